@@ -470,8 +470,7 @@ static void run(struct program *program)
         log_write(LOG_LEVEL_ERROR, "cannot create the event loop", NULL);
     else if (start_http(program) && start_node(program) && watch_signals(program)) {
         program->exit_code = EXIT_SUCCESS;
-        /* Do not wait for the node to be ready: that may need other nodes, which may start
-         * later. */
+        /* Do not wait until the node is ready: that may need other nodes, which may start later. */
         supervisor_notify("READY=1\nSTATUS=serving HTTP, not ready yet");
         loop_run(program->base);
         log_write(LOG_LEVEL_INFO, "stopped", NULL);

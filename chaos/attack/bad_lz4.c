@@ -85,8 +85,7 @@ static void add_damaged(struct bad_requests *requests)
     for (size_t at = 0; at < frame.count; at++) {
         memcpy(longer, frame.bytes, frame.count);
         longer[at] ^= 0x80;
-        /* A flip in the first block's length makes it exceed the maximum, which is also
-         * rejected. */
+        /* A flip in the first block's length puts it over the maximum, which is also rejected. */
         add_frame(requests, "LZ4, a bit flipped", &answer, longer, frame.count);
     }
     memcpy(longer, frame.bytes, frame.count);

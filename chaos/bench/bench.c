@@ -128,8 +128,7 @@ static uint64_t median(uint64_t *numbers, size_t count)
     return numbers[count / 2];
 }
 
-/* Closes idle epochs until memory reaches its steady state, in which each new summary replaces an
- * old one. */
+/* Closes idle epochs until memory is steady: each new summary replaces an old one. */
 static enum status settle_memory(struct bench *bench)
 {
     enum status status = STATUS_OK;

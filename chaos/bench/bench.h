@@ -4,8 +4,7 @@
  * encoded records, CLOSE records close epochs, summaries are merged into the global board, and
  * SETTLE records settle limited treasures. Sockets, Raft and the disk are excluded.
  *
- * Times are thread CPU time, so other processes do not affect them. Generating the claims is not
- * timed. */
+ * Thread CPU time, which other processes do not affect. Generating claims is not timed. */
 #ifndef CAIRN_CHAOS_BENCH_BENCH_H
 #define CAIRN_CHAOS_BENCH_BENCH_H
 

@@ -4,8 +4,7 @@
 
 #include "cluster/base/check.h"
 
-/* Each cell of a square grid holds one treasure, at most JITTER from its centre, so that no two
- * overlap. */
+/* One treasure per cell of a square grid, at most JITTER from its centre, so none overlap. */
 #define CELL       1000
 #define JITTER     300
 #define RADIUS_LOW 25

@@ -8,8 +8,7 @@
 #include "chaos/bench/bench_ranges.h"
 #include "cluster/base/status.h"
 
-/* Looks up the ranks of `count` random players on the latest global board. Returns the total time
- * in nanoseconds. */
+/* Returns the nanoseconds taken to rank `count` random players on the latest global board. */
 uint64_t bench_lookups_rank(const struct bench_ranges *ranges, uint32_t players, uint32_t count);
 
 /* Queries all ranges for the ten neighbours on either side of `count` random players, after a

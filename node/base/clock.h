@@ -2,8 +2,7 @@
  * the wall clock at start and then slewed towards it by at most 1 %, so a wall-clock step never
  * reaches a stamp. The clock includes time suspended, and never runs backwards.
  *
- * The arithmetic is separate from the system calls, so tests can supply readings. Event-loop thread
- * only. */
+ * System calls are kept apart, so tests can supply readings. Event-loop thread only. */
 #ifndef CAIRN_NODE_BASE_CLOCK_H
 #define CAIRN_NODE_BASE_CLOCK_H
 
@@ -62,8 +61,7 @@ void clock_init(struct clock *clock, const struct clock_reading *reading);
  * stamp (0 before 1970). */
 struct now clock_advance(struct clock *clock, const struct clock_reading *reading);
 
-/* Returns how far the wall clock is ahead of this clock, after a step or drift; negative if it is
- * behind. */
+/* Returns the wall clock's lead over this clock, after a step or drift; negative if behind. */
 int64_t clock_behind_us(const struct clock *clock, const struct clock_reading *reading);
 
 /* Returns the time of a system clock, such as CLOCK_REALTIME. Any thread. */

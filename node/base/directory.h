@@ -4,8 +4,7 @@
 
 #include "cluster/base/status.h"
 
-/* Creates the directory and any missing parents, with mode 0700. STATUS_IO: see errno. Any
- * thread. */
+/* Creates the directory and missing parents, with mode 0700. STATUS_IO: see errno. Any thread. */
 MUST_USE enum status directory_make(const char *path);
 
 /* Fsyncs the directory. STATUS_IO: see errno. Any thread. */

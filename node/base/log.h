@@ -4,9 +4,8 @@
  *    2026-12-01T18:00:00.123Z info store opened path="run/n1/log" groups=17
  *    {"time":"2026-12-01T18:00:00.123Z","level":"info","message":"store opened","groups":17}
  *
- * Messages are constant, so that they can be searched for; variable data goes into fields. There is
- * one logger per process, usable from any thread. Each line is one write, truncated to
- * LOG_LINE_BYTES. */
+ * Messages are constant, so they can be searched for; variable data goes into fields. One logger
+ * per process, usable from any thread. Each line is one write, truncated to LOG_LINE_BYTES. */
 #ifndef CAIRN_NODE_BASE_LOG_H
 #define CAIRN_NODE_BASE_LOG_H
 

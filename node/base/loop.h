@@ -50,8 +50,7 @@ void loop_timer_after(struct loop_event *timer, uint64_t delay_us);
 /* The same for a time of clock_monotonic_us. It never fires early. */
 void loop_timer_at(struct loop_event *timer, uint64_t at_us);
 
-/* Arms it for the next multiple of the period, so that periodic tasks coalesce and wake an idle
- * node once. */
+/* Arms it for the next multiple of the period, so periodic tasks wake an idle node together. */
 void loop_timer_beat(struct loop_event *timer, uint64_t period_us);
 
 /* Fires it after the events of its priority that are already pending. */

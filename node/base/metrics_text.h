@@ -41,13 +41,11 @@ struct metrics_label {
     const char *value; /* UTF-8; escaped on output */
 };
 
-/* Begins a family. Both strings must be literals. The name matches cairn_[a-z0-9_]*, and `help` is
- * a sentence. */
+/* Begins a family. Takes literals: a name matching cairn_[a-z0-9_]*, and a sentence as `help`. */
 void metrics_text_family(struct metrics_text *text, const char *name, enum metrics_type type,
                          const char *help);
 
-/* Writes a sample of the current counter or gauge. Without a label (NULL), a family has one
- * sample. */
+/* Writes a sample of the current counter or gauge. An unlabelled (NULL) family has one sample. */
 void metrics_text_number(struct metrics_text *text, const struct metrics_label *label,
                          uint64_t value);
 /* Microseconds as seconds, exactly. */

@@ -1,9 +1,8 @@
 /* node/base/suggest.h -- Spelling suggestions: the known word nearest to an unknown one, for error
  * messages.
  *
- * The distance is the number of bytes to insert, delete or replace, or of adjacent bytes to swap,
- * ignoring ASCII case. A word is near if at most a third of it differs, and at most three bytes.
- * Pure. */
+ * The distance counts byte insertions, deletions, replacements and adjacent swaps, ignoring ASCII
+ * case. A word is near if at most a third of it differs, and at most three bytes. Pure. */
 #ifndef CAIRN_NODE_BASE_SUGGEST_H
 #define CAIRN_NODE_BASE_SUGGEST_H
 

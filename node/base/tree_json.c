@@ -1,6 +1,5 @@
-/* A JSON parser (RFC 8259) that records lines. jansson reports lines only for syntax errors, and
- * silently drops duplicate keys, so the structure is parsed here and jansson decodes the
- * scalars. */
+/* A JSON parser (RFC 8259) that records lines. jansson reports lines only for syntax errors and
+ * drops duplicate keys, so the structure is parsed here and jansson decodes the scalars. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -108,8 +108,7 @@ static void fail_whole(struct config_faults *faults, const char *format, ...)
     va_end(arguments);
 }
 
-/* A key in the file is validated even if --set overrides it, so that a file is valid or not on its
- * own. */
+/* A key in the file is validated even if --set overrides it, so each file is judged on its own. */
 static enum status make(struct config_loader *loader)
 {
     config_set_defaults(loader);
@@ -276,8 +275,7 @@ static void print_value(const struct config *config, const struct config_field *
     UNREACHABLE();
 }
 
-/* Prints "key: ". A key in a nested mapping is indented, and the first is preceded by the mapping's
- * name. */
+/* Prints "key: ". Keys in a nested mapping are indented, and preceded by the mapping's name. */
 static void print_key(const char *key, const char *before, FILE *out)
 {
     const size_t group = config_group(key);

@@ -95,8 +95,7 @@ struct config_source {
 MUST_USE enum status config_parse(struct config *ret_config, const struct config_source *source,
                                   struct config_faults *faults);
 
-/* Returns true if the file or a setting gave this member of `config`, and false if it has its
- * default. */
+/* Returns true if the file or a setting gave this member of `config`, false if defaulted. */
 bool config_is_given(const struct config *config, const void *member);
 
 /* Accepts a zeroed struct. */

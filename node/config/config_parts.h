@@ -18,8 +18,7 @@ enum config_kind {
     CONFIG_LIST,
 };
 
-/* A key with a dot is in a nested mapping: `http: { tls: { cert: ... } }` has section "http" and
- * key "tls.cert". */
+/* Dots mean nesting: `http: { tls: { cert: ... } }` has section "http" and key "tls.cert". */
 struct config_field {
     const char *section, *key;
     enum config_kind kind;
@@ -37,8 +36,7 @@ size_t config_find(const char *section, const char *key);
 /* Returns the length of the key's mapping prefix, including the dot, or 0 if it has none. */
 size_t config_group(const char *key);
 
-/* The state of loading a configuration. Errors do not stop it: an invalid value leaves the default
- * in place. */
+/* A configuration being loaded. Errors do not stop it: an invalid value keeps the default. */
 struct config_loader {
     struct config *config;
     const struct config_source *source;
@@ -53,8 +51,7 @@ PRINTF_LIKE(4, 5)
 void config_fail_at(struct config_loader *loader, const struct tree_node *node, const char *name,
                     const char *format, ...);
 
-/* Reports an error in a field, at the place where it was given. `item` is an index into its list,
- * or negative. */
+/* Reports an error where the field was given. `item` is an index into its list, or negative. */
 PRINTF_LIKE(4, 5)
 void config_fail(struct config_loader *loader, size_t field, long item, const char *format, ...);
 

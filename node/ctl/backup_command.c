@@ -259,8 +259,7 @@ static void renew_pins(struct backup_download *backup)
     }
 }
 
-/* Waits until every group has a source. Followers lag slightly behind leaders, so it then polls
- * once more. */
+/* Waits until every group has a source. Then polls once more, because followers lag slightly. */
 static bool await_epoch(struct backup_download *backup)
 {
     const uint64_t wait_us =

@@ -50,8 +50,7 @@ struct ctl_answer {
 struct ctl_answer ctl_send(struct ctl *ctl, const struct ctl_request *request);
 struct ctl_answer ctl_get(struct ctl *ctl, const char *target);
 
-/* GET for a body that is not JSON. On success `json` is NULL, and the bytes are valid until the
- * next request. */
+/* GET for a non-JSON body. On success `json` is NULL, and the bytes last until the next request. */
 struct ctl_answer ctl_get_bytes(struct ctl *ctl, const char *target, const char **ret_data,
                                 size_t *ret_bytes);
 

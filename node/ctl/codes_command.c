@@ -81,8 +81,7 @@ static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
 
 /* --- Cards ------------------------------------------------------------------------------------ */
 
-/* Copies the base URL of the players' pages without trailing slashes. Returns false if it is
- * invalid. */
+/* Copies the base URL of the players' pages without trailing slashes. Returns false if invalid. */
 static bool read_base(char *base, size_t size, const char *url)
 {
     size_t length = strlen(url);

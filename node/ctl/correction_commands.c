@@ -1,6 +1,5 @@
-/* The commands for corrections: ban, unban, adjust, withdraw, void and their history. Bans and
- * voids first show the player and ask for confirmation, so that a typo does not cost somebody a
- * prize. */
+/* Correction commands: ban, unban, adjust, withdraw, void and their history. Bans and voids first
+ * show the player and ask for confirmation, so that a typo does not cost a prize. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -152,8 +151,7 @@ static void show_adjusted(const json_t *answer)
     (void)fputc('\n', stdout);
 }
 
-/* The argument has the form "found-the-dog=20", so that negative points do not look like an
- * option. */
+/* The argument looks like "found-the-dog=20", so that negative points are not read as an option. */
 int ctl_adjust(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     char key[64];

@@ -14,8 +14,7 @@ struct csv_file {
     bool inside; /* the current row has a cell */
 };
 
-/* Writes the byte order mark and the header row. `heads` ends with NULL. Check the stream for write
- * errors. */
+/* Writes the byte order mark and header row. `heads` ends with NULL. Check ferror() afterwards. */
 void csv_begin(struct csv_file *csv, FILE *stream, char separator, const char *const *heads);
 
 /* Append a cell to the current row. */

@@ -191,8 +191,7 @@ static bool make_files(struct tables *tables, const struct ctl_arguments *argume
     return true;
 }
 
-/* Publishes the files if `keeps` is set and all writes succeeded, and returns true. Otherwise
- * removes them. */
+/* Publishes the files and returns true if `keeps` and all writes succeeded; else removes them. */
 static bool end_files(struct tables *tables, bool keeps)
 {
     for (enum export_table table = PLAYERS; table < TABLES; table++) {

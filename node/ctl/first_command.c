@@ -105,8 +105,7 @@ static void show_claim(const json_t *claim)
     (void)fputc('\n', stdout);
 }
 
-/* Returns the maximum offset between the two clocks. *ret_known is false if that is only the worst
- * case. */
+/* Returns the clocks' maximum offset. *ret_known is false if it is just the worst case. */
 static uint64_t clocks_apart_us(const json_t *first, const json_t *second, bool *ret_known)
 {
     const json_t *a = json_object_get(first, "uncertainty_us");

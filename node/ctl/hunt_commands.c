@@ -95,8 +95,7 @@ static bool find_id(struct name *ret_id, const struct file *file)
     return found;
 }
 
-/* Without an id there is no URL to send the file to, so this runs the server's validation
- * locally. */
+/* Without an id there is no URL to send the file to, so the server's validation runs locally. */
 static struct ctl_answer check_here(const struct file *file)
 {
     const struct hunt_file hunt_file = {

@@ -133,8 +133,7 @@ static void show(const struct ctl *ctl, const struct definition *definition, con
     json_decref(hunt);
 }
 
-/* Validates the generated file as `hunts put` would, so that it never prints one that would be
- * rejected. */
+/* Validates the generated file as `hunts put` would, so that an invalid one is never printed. */
 static int write_hunt(const struct ctl *ctl, struct import_places *places, const struct name *hunt,
                       const char *file)
 {

@@ -70,8 +70,7 @@ static void show_drained(const json_t *member)
                                                      : " is empty, and can be stopped");
 }
 
-/* Polls until the node can be stopped. The connected node may learn of the drain slightly after it
- * was committed. */
+/* Polls until the node can be stopped. The connected node may see the drain slightly late. */
 static struct ctl_answer wait_drained(struct ctl *ctl, const char *name)
 {
     const struct timespec second = {.tv_sec = 1};

@@ -5,8 +5,7 @@
 
 #include "node/ctl/print.h"
 
-/* The delay is short because a node that returns 503 has usually waited seconds for a leader
- * already. */
+/* The delay is short: a node that returns 503 has usually waited seconds for a leader already. */
 #define TRIES    20
 #define RETRY_NS 300000000L
 

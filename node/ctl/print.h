@@ -48,8 +48,7 @@ void sheet_init(struct sheet *sheet, const char *const *heads);
 
 /* Appends the next cell, row by row. */
 void sheet_text(struct sheet *sheet, const char *text);
-/* Appends a member of any type: a string, a number, a boolean ("yes", "no") or a list; "-" if it is
- * missing. */
+/* Appends a member: a string, number, boolean ("yes", "no") or list; "-" if it is missing. */
 void sheet_member(struct sheet *sheet, const json_t *object, const char *key);
 
 /* Prints the sheet on stdout and frees it. */

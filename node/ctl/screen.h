@@ -17,9 +17,8 @@ struct screen {
     struct screen_size size;
 };
 
-/* Redraws the changed rows, and leaves the cursor below the text. Long lines wrap, and rows that do
- * not fit are dropped. The text is copied, and must have no control characters except line
- * feeds. */
+/* Redraws the changed rows and leaves the cursor below the text. Long lines wrap, and rows that do
+ * not fit are dropped. The text is copied and must have no control characters except line feeds. */
 void screen_show(struct screen *screen, FILE *terminal, struct screen_size size, const char *text);
 
 /* Forces a full redraw, for when another process has written to the terminal. */

@@ -250,8 +250,7 @@ static void show_certificate(const json_t *status)
     (void)fputc('\n', stdout);
 }
 
-/* Prints the time and age of the last backup. Below LEVEL_BACKUP_TIME the cluster does not record
- * it. */
+/* Prints the last backup's time and age. Below LEVEL_BACKUP_TIME the cluster does not record it. */
 static void show_backup(const json_t *status)
 {
     const long long until_ms = print_integer(status, "last_backup_ms");

@@ -1,5 +1,4 @@
-/* node/ctl/traffic.h -- A node's claim rate and latency, computed from two scrapes of GET /metrics.
- * Pure. */
+/* node/ctl/traffic.h -- A node's claim rate and latency, from two scrapes of GET /metrics. Pure. */
 #ifndef CAIRN_NODE_CTL_TRAFFIC_H
 #define CAIRN_NODE_CTL_TRAFFIC_H
 

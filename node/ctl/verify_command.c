@@ -1,6 +1,5 @@
 /* The `proof` and `verify` commands. Verification checks that saved lists of winners, checkpoints
- * and receipts are consistent. It works offline, so that nobody has to trust the cluster being
- * checked. */
+ * and receipts are consistent. It works offline, so the cluster need not be trusted. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
@@ -182,8 +181,7 @@ static bool is_better(const struct verify *verify, const struct verify_kept *kep
 /* Verifies a list. A valid one is a candidate for the reference. */
 static void check_list(struct verify *verify, struct verify_kept *kept)
 {
-    /* A line takes at least 60 bytes, so a count that the text cannot hold is rejected before
-     * allocating. */
+    /* A line takes at least 60 bytes, so an impossible count is rejected before allocating. */
     uint64_t at = 0;
     enum proof_fault fault = PROOF_OTHER_COUNT;
     struct proof_line *lines = NULL;

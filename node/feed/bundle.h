@@ -2,8 +2,7 @@
  * readers.
  *
  * It is formatted once and sent to every reader from the same memory. It includes the HTTP chunk
- * framing (RFC 9112 7.1), which is left out for HTTP/1.0 readers. Any thread may hold a
- * reference. */
+ * framing (RFC 9112 7.1), omitted for HTTP/1.0 readers. Any thread may hold a reference. */
 #ifndef CAIRN_NODE_FEED_BUNDLE_H
 #define CAIRN_NODE_FEED_BUNDLE_H
 

@@ -217,8 +217,7 @@ static bool write_page(struct feed_page *page, const struct feed_hunt *hunt,
     return page->bundle != NULL;
 }
 
-/* Gives the page to the readers that await it. If the query failed, they go idle and retry
- * later. */
+/* Gives the page to its waiting readers. If the query failed, they go idle and retry later. */
 static void hand_out(struct feed_page *page, bool good)
 {
     struct channel *channel;

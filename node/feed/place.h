@@ -1,7 +1,6 @@
 /* node/feed/place.h -- Position in a hunt's event feed: the last stamp delivered for each range.
  *
- * A position takes 8 KB, so readers at the same one share it by reference count. Not
- * thread-safe. */
+ * A position takes 8 KB, so readers at the same one share it by refcount. Not thread-safe. */
 #ifndef CAIRN_NODE_FEED_PLACE_H
 #define CAIRN_NODE_FEED_PLACE_H
 

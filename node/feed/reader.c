@@ -12,8 +12,7 @@
 
 #include "cluster/base/check.h"
 
-/* Without this limit the kernel would buffer megabytes for a stalled reader. Linux doubles the
- * value. */
+/* Without this limit the kernel buffers megabytes per stalled reader. Linux doubles the value. */
 #define SOCKET_BYTES (128 << 10)
 
 /* Readers have no reason to send data. One that sends more than this is disconnected. */

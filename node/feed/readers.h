@@ -31,8 +31,7 @@ enum reader_news {
     READER_CUT,   /* disconnected as a slow consumer */
 };
 
-/* Status callback. After LEFT or CUT the reader must not be used. It may call the functions
- * below. */
+/* Status callback. After LEFT or CUT the reader is invalid. It may call the functions below. */
 typedef void readers_fn(void *context, void *owner, enum reader_news news);
 
 struct readers_settings {

@@ -44,8 +44,7 @@ struct handshakes *handshakes_new(const struct handshakes_settings *settings);
 /* Stops the thread and closes unfinished connections. Accepts NULL. */
 void handshakes_free(struct handshakes *handshakes);
 
-/* Takes ownership of the socket, and calls `done` once, later. On STATUS_NO_MEMORY it closes the
- * socket instead. */
+/* Takes over the socket and calls `done` once, later; on STATUS_NO_MEMORY, just closes it. */
 MUST_USE enum status handshakes_begin(struct handshakes *handshakes,
                                       const struct certificate *certificate,
                                       const struct http_arrival *arrival);

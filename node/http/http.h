@@ -151,16 +151,14 @@ const char *http_request_header(const struct http_request *request, const char *
 bool http_request_is_type(const struct http_request *request, const char *type);
 /* Returns true if Accept-Encoding names this coding (not "*") with q above 0. */
 bool http_request_accepts_coding(const struct http_request *request, const char *coding);
-/* Returns true if Accept-Encoding allows this coding, by name or "*", and does not prefer
- * identity. */
+/* Returns true if Accept-Encoding allows this coding (or "*") and does not prefer identity. */
 bool http_request_prefers_coding(const struct http_request *request, const char *coding);
 
 /* Contiguous, followed by a zero that is not counted; never NULL. */
 const void *http_request_body(const struct http_request *request);
 size_t http_request_body_bytes(const struct http_request *request);
 
-/* Returns true if the client has shut down its sending side, which usually means that it has
- * gone. */
+/* Returns true if the client has shut down its sending side, which usually means it has gone. */
 bool http_request_is_last(const struct http_request *request);
 /* Returns true if, in addition, the request has waited for HTTP_OVERDUE_MS: the client has given
  * up, and may have retried elsewhere. This happens when the process was paused, or waited in vain
@@ -238,9 +236,8 @@ struct http_answer {
     const struct http_shared *shared; /* NULL: the body is copied */
 };
 
-/* Sends the response and ends the request, which must not be used afterwards. Copies everything
- * except a shared body. A request whose connection has broken still needs a reply, which only frees
- * it. */
+/* Sends the response and ends the request, which is then invalid. Copies everything except a shared
+ * body. A request whose connection has broken still needs a reply, which only frees it. */
 void http_reply(struct http_request *request, const struct http_answer *answer);
 
 struct http_problem {

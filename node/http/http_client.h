@@ -45,9 +45,8 @@ struct http_url {
     } addresses[HTTP_URL_ADDRESSES_MAX];
 };
 
-/* Parses "http://HOST:PORT", "https://HOST:PORT" or "HOST:PORT" and resolves the host, which may
- * block. The result must not be copied. STATUS_INVALID: malformed. STATUS_NOT_FOUND: unknown
- * host. */
+/* Parses "http://HOST:PORT", "https://HOST:PORT" or "HOST:PORT" and resolves the host (may block).
+ * The result must not be copied. STATUS_INVALID: malformed. STATUS_NOT_FOUND: unknown host. */
 MUST_USE enum status http_url_parse(struct http_url *ret_url, const char *text);
 
 /* Client. */

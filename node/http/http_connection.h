@@ -29,8 +29,7 @@
 struct bufferevent;
 struct http_stream;
 
-/* Time slice for requests, or for one connection's pipelined requests, so that they do not delay
- * urgent events. */
+/* Time slice for requests, or one connection's pipeline, so as not to delay urgent events. */
 #define HTTP_PORTION_US 1000
 
 /* Kinds of timeout. */

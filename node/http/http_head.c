@@ -181,8 +181,7 @@ static int take_end(http_parser *parser)
 {
     struct parse *parse = parser->data;
     parse->complete = true;
-    /* An Upgrade header may be ignored (RFC 9110 7.8). Java's client sends one with every
-     * request. */
+    /* An Upgrade header may be ignored (RFC 9110 7.8). Java's client sends one on every request. */
     parse->tunnel = parser->method == HTTP_CONNECT;
     parse->major = parser->http_major;
     parse->minor = parser->http_minor;
@@ -364,8 +363,7 @@ static void terminate_texts(const struct http_head *head, char *block)
     }
 }
 
-/* Requires one space on each side of the target and nothing after the version. The library is more
- * lenient. */
+/* Requires one space each side of the target and nothing after the version, unlike the library. */
 static bool line_is_exact(const char *block, const struct http_lines *lines)
 {
     const char *target = block + lines->target_at;

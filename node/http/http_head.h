@@ -1,9 +1,8 @@
 /* node/http/http_head.h -- The parser of request heads.
  *
- * It has two steps. The scan finds the end of the head and checks the raw line endings, on which
- * Debian's build of http-parser is lenient: disagreeing with a proxy about a bare LF allows request
- * smuggling. The parse runs the library over the contiguous head, then applies our own framing
- * rules. */
+ * The scan finds the end of the head and checks the raw line endings, on which Debian's build of
+ * http-parser is lenient: disagreeing with a proxy about a bare LF allows request smuggling. The
+ * parse runs the library over the contiguous head, then applies our own framing rules. */
 #ifndef CAIRN_NODE_HTTP_HTTP_HEAD_H
 #define CAIRN_NODE_HTTP_HTTP_HEAD_H
 
@@ -85,9 +84,8 @@ struct http_head {
 /* Resets the head for a new request, keeping the cached previous one. */
 void http_head_init(struct http_head *head);
 
-/* Parses one complete head, and zero-terminates its parts in place. Returns NULL if it is
- * acceptable. Otherwise returns the fault, and *ret_head has the verb, version and fields parsed so
- * far. */
+/* Parses one complete head, and zero-terminates its parts in place. Returns NULL if it is valid, or
+ * the fault; then *ret_head has the verb, version and fields parsed so far. */
 MUST_USE const struct http_fault *http_head_parse(struct http_head *ret_head, char *block,
                                                   size_t bytes);
 

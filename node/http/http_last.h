@@ -21,14 +21,12 @@ struct http_last {
     char head[HTTP_LAST_BYTES];
 };
 
-/* Replaces the cached head. `length` is its Content-Length value, or NULL with 0 bytes if it has
- * none. */
+/* Replaces the cached head. `length` is its Content-Length value, or NULL and 0 bytes if absent. */
 void http_last_keep(struct http_last *last, const char *head, size_t bytes, const char *length,
                     size_t length_bytes);
 void http_last_forget(struct http_last *last);
 
-/* Returns true if the data begin with the cached head. The length's digits may differ, but not
- * their count. */
+/* Returns true if the data begin with the cached head. The length may differ, but not in width. */
 bool http_last_matches(const struct http_last *last, const char *data, size_t bytes);
 /* Returns the Content-Length of a matching head, or 0 if it has none. */
 uint64_t http_last_length(const struct http_last *last, const char *data);

@@ -1,8 +1,7 @@
 /* node/http/http_received.h -- A connection's input buffer: bytes received but not yet part of a
  * request.
  *
- * It is contiguous, so a head can be scanned in place. A small buffer is reused between
- * requests. */
+ * It is contiguous, so a head is scanned in place. A small buffer is reused between requests. */
 #ifndef CAIRN_NODE_HTTP_HTTP_RECEIVED_H
 #define CAIRN_NODE_HTTP_HTTP_RECEIVED_H
 

@@ -86,9 +86,8 @@ struct bufferevent *http_secure_stream(const struct http_connection *connection)
                                           BUFFEREVENT_SSL_OPEN, BEV_OPT_DEFER_CALLBACKS);
 }
 
-/* Sends head and body as one record and one packet. If the write would block, OpenSSL requires a
- * retry with the same contiguous bytes; a single append to an empty buffer keeps them
- * contiguous. */
+/* Sends head and body as one record and packet. If the write would block, OpenSSL requires a retry
+ * with the same contiguous bytes; a single append to an empty buffer keeps them contiguous. */
 bool http_secure_send(struct http_connection *connection, const struct iovec *parts,
                       size_t parts_count)
 {

@@ -32,8 +32,7 @@ static void read_rate(const struct section *top)
                                {"per_ms", {1, RATE_PER_MS_MAX}, &section.definition->rate_per_ms}});
 }
 
-/* An invalid emoji leaves an empty entry, so that the indexes in definition_check's errors match
- * the file. */
+/* An invalid emoji leaves an empty entry, so that definition_check's indexes match the file. */
 static void read_emoji(const struct section *section)
 {
     struct definition *definition = section->definition;

@@ -9,8 +9,7 @@
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"
 
-/* Warns about an unquoted title or hint that ends at a comment: the value of `title: Hunt #1` is
- * "Hunt". */
+/* Warns about an unquoted title or hint that ends at a comment: `title: Hunt #1` means "Hunt". */
 void hunt_note_remarks(const struct tree *tree, struct hunt_faults *notes);
 
 /* Marks the treasures that are far from the others, but would be among them with latitude and

@@ -21,8 +21,7 @@ static size_t digits(const char *text)
     return count;
 }
 
-/* Counts the digits before the point. As in JSON, a leading zero must stand alone; otherwise
- * returns 0. */
+/* Counts the digits before the point. Returns 0 if a leading zero is not alone, as in JSON. */
 static size_t whole_digits(const char *text)
 {
     const size_t count = digits(text);
@@ -66,8 +65,7 @@ struct decimal {
     int exponent;
 };
 
-/* Exponents are clamped to this. A hunt file is too small for enough digits to offset a larger
- * one. */
+/* Exponents are clamped to this. A hunt file cannot hold enough digits to offset a larger one. */
 #define EXPONENT_MAX 10000000
 
 static bool split_exponent(const char *text, int *ret_exponent)
@@ -145,9 +143,8 @@ enum status scalar_degrees(const char *text, int32_t limit, int32_t *ret_value)
     return STATUS_OK;
 }
 
-/* Conversion between days since 1970-01-01 and the proleptic Gregorian calendar. From H. Hinnant,
- * "chrono-Compatible Low-Level Date Algorithms": years start in March, so that the leap day comes
- * last. */
+/* Converts between days since 1970-01-01 and the proleptic Gregorian calendar. From H. Hinnant,
+ * "chrono-Compatible Low-Level Date Algorithms": years start in March, so the leap day is last. */
 static int64_t days_of_date(int64_t year, int64_t month, int64_t day)
 {
     year -= month <= 2;
@@ -217,8 +214,7 @@ static bool take_fraction(const char **text, int64_t *ret_ms)
     return count > 0;
 }
 
-/* Parses Z, UTC or an offset, which must end the text. Returns STATUS_TRUNCATED if it is
- * missing. */
+/* Parses Z, UTC or an offset, which must end the text. Returns STATUS_TRUNCATED if missing. */
 static enum status take_offset(const char *text, int64_t *ret_minutes)
 {
     text += strspn(text, " ");

@@ -72,8 +72,7 @@ static void reject_key(const struct section *section, const char *const *known,
 
 void section_keys(const struct section *section, const char *const *known)
 {
-    /* Cached instead of looked up for each duplicate: a file may repeat a key ten thousand
-     * times. */
+    /* Cached, not looked up for each duplicate: a file may repeat a key ten thousand times. */
     const struct tree_node *first[SECTION_KEYS_MAX] = {0};
     const struct tree_node *before = NULL;
     for (const struct tree_node *node = section->map->first; node != NULL;

@@ -59,8 +59,7 @@ bool section_has(const struct section *section, const char *key);
 /* Reports an error if the member is missing or null. */
 void section_require(const struct section *section, const char *key);
 
-/* Returns the scalar without surrounding spaces, or NULL if it is not a string in this file
- * format. */
+/* Returns the scalar without surrounding spaces, or NULL if it is not a string in this format. */
 const char *section_word(const struct section *section, const struct tree_node *node);
 
 enum got section_get_number(const struct section *section, const char *key, struct limits limits,
@@ -98,12 +97,10 @@ bool section_get_pair(const struct section *section, const struct hunt_file_sect
 MUST_USE enum status section_get_prose(const struct section *section, const char *key,
                                        const char **ret_prose);
 
-/* Enters the mapping under `key`. Returns false if it is absent or has another type, and reports
- * the latter. */
+/* Enters the mapping under `key`. Returns false if absent or of another type (an error). */
 bool section_enter(const struct section *outer, const char *key, struct section *ret_inner);
 
-/* Returns the list under `key`, or NULL if it is absent or has another type, and reports the
- * latter. */
+/* Returns the list under `key`, or NULL if it is absent or of another type (an error). */
 const struct tree_node *section_get_list(const struct section *section, const char *key);
 
 #endif

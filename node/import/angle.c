@@ -6,8 +6,7 @@
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/import/plain.h"
 
-/* Numbers are parsed as billionths. WHOLE_MAX degrees, in billionths of an arcsecond, fit into 64
- * bits. */
+/* Numbers are in billionths. WHOLE_MAX degrees, in billionths of an arcsecond, fit in 64 bits. */
 #define BILLION   INT64_C(1000000000)
 #define WHOLE_MAX INT64_C(999999)
 

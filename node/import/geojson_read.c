@@ -1,5 +1,4 @@
-/* GeoJSON reader (RFC 7946). It uses the same tree parser as hunt files, which tracks line
- * numbers. */
+/* GeoJSON reader (RFC 7946). It uses the hunt files' tree parser, which tracks line numbers. */
 #include <stdio.h>
 #include <string.h>
 

@@ -18,8 +18,7 @@ enum place_field {
     PLACE_FIELD_COUNT,
 };
 
-/* Returns the heading's rank, or 0 if it is not recognised. Of two headings for the same field, the
- * lower rank wins. */
+/* Returns the heading's rank, or 0 if unknown. Of two for the same field, the lower rank wins. */
 unsigned heading_rank(const char *heading);
 
 /* Returns the field for a non-zero rank. */

@@ -203,8 +203,7 @@ static void read_number(struct places_reading *reading, enum place_field kind, s
         *ret_value = (uint32_t)value;
 }
 
-/* Copies the text, truncating it to fit. Control characters become spaces, except those in
- * `kept`. */
+/* Copies the text, truncated to fit. Control characters become spaces, except those in `kept`. */
 static void copy_clean(char *out, size_t size, const char *text, const char *kept)
 {
     size_t used = 0;

@@ -1,6 +1,5 @@
-/* node/import/places.h -- The places of an import. Each format's reader supplies the raw fields of
- * one place at a time. This module converts them to values, or to an error that names the line and
- * the place. */
+/* node/import/places.h -- The places of an import. Each format's reader supplies one place's raw
+ * fields at a time, which become values, or an error that names the line and the place. */
 #ifndef CAIRN_NODE_IMPORT_PLACES_H
 #define CAIRN_NODE_IMPORT_PLACES_H
 

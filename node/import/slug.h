@@ -1,5 +1,4 @@
-/* node/import/slug.h -- Conversion of names to ids: "Hauptbühne (Süd)" becomes hauptbuehne-sued.
- * Pure. */
+/* node/import/slug.h -- Ids from names: "Hauptbühne (Süd)" becomes hauptbuehne-sued. Pure. */
 #ifndef CAIRN_NODE_IMPORT_SLUG_H
 #define CAIRN_NODE_IMPORT_SLUG_H
 

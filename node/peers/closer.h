@@ -11,8 +11,7 @@
 
 struct closer;
 
-/* `close` is called for each item on the closer's thread. Returns NULL if out of memory or
- * threads. */
+/* `close` runs for each item on the closer's thread. Returns NULL if out of memory or threads. */
 struct closer *closer_new(void (*close)(void *thing));
 
 /* Waits briefly for the queue to drain. Accepts NULL. Returns false if a close is blocked; the item

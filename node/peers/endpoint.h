@@ -1,5 +1,4 @@
-/* node/peers/endpoint.h -- Socket addresses of peers, and the options of all sockets between
- * nodes. */
+/* node/peers/endpoint.h -- Peer addresses, and the options of all sockets between nodes. */
 #ifndef CAIRN_NODE_PEERS_ENDPOINT_H
 #define CAIRN_NODE_PEERS_ENDPOINT_H
 

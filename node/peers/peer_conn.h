@@ -9,9 +9,8 @@
  * A connection dials once; its owner handles timeouts and reconnects. A partly sent message is lost
  * when the connection ends.
  *
- * `changed` is called when the state changes or the connection becomes idle, always from the loop
- * and never from a function here. It is the last action of an event, so it may close the
- * connection. */
+ * `changed` is called when the state changes or the connection becomes idle, from the loop and
+ * never from a function here. It is the last action of an event, so it may close the connection. */
 #ifndef CAIRN_NODE_PEERS_PEER_CONN_H
 #define CAIRN_NODE_PEERS_PEER_CONN_H
 

@@ -117,8 +117,7 @@ static void drop(struct inbound *inbound)
 
 enum peer_listener_taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
 
-/* Delivers complete messages. TAKEN_SOME: the rest must wait. TAKEN_ENDED: the connection was
- * closed. */
+/* Delivers whole messages. TAKEN_SOME: the rest waits. TAKEN_ENDED: the connection is closed. */
 static enum peer_listener_taken take(struct inbound *inbound, struct sp_bytes *read)
 {
     const struct peer_listener_settings *settings = &inbound->listener->settings;

@@ -15,8 +15,7 @@
  * evicted or, if there is none, the new one is rejected. One that keeps sending without a valid
  * message drops to the priority of client requests.
  *
- * Backpressure: while the core is not ready, bytes already read are held and the connection is not
- * read. */
+ * Backpressure: until the core is ready, bytes already read are held and reading stops. */
 #ifndef CAIRN_NODE_PEERS_PEER_LISTENER_H
 #define CAIRN_NODE_PEERS_PEER_LISTENER_H
 

@@ -90,8 +90,7 @@ struct peers_settings {
     /* Called, while peers_overhear is on, for a valid message that a cluster member sent to our
      * address but meant for another node or another boot of this one. */
     void (*overheard)(void *context, const struct envelope *envelope);
-    /* Called for a valid message from a member of the former cluster. `body` is valid during the
-     * call. */
+    /* Receives a valid message from a former cluster's member. `body` is valid during the call. */
     void (*heard_former)(void *context, const struct envelope *envelope, const uint8_t *body,
                          size_t body_bytes);
     void (*stuck)(void *context);
@@ -140,8 +139,7 @@ bool peers_send_to(struct peers *peers, const char *address, bool former, const 
  * is no link or the queue is full. */
 bool peers_send(struct peers *peers, uint64_t peer, const void *frame, size_t bytes);
 
-/* Queues a bulk frame, in a second queue of the same capacity. Bulk is sent in order and needs no
- * flush. */
+/* Queues a bulk frame in a second queue of equal capacity. Bulk is ordered and needs no flush. */
 bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *frame, size_t bytes);
 
 /* Sends queued frames with `stamp` on idle links. The others follow when they become idle. */

@@ -140,13 +140,11 @@ MUST_USE enum status where_begin(struct peer_location *where, const char *addres
 void where_end(struct peer_location *where);
 /* Returns the endpoint to try, or NULL while the name is being resolved. */
 const char *where_present(struct peer_location *where);
-/* Record a successful attempt, or one that failed with an errno. where_missed returns true if the
- * next endpoint should be tried at once, and false if all have failed; a name is then resolved
- * again. */
+/* Record a successful attempt, or a failure and its errno. where_missed returns true if the next
+ * endpoint should be tried at once, and false if all have failed; a name is then resolved again. */
 void where_found(struct peer_location *where);
 bool where_missed(struct peer_location *where, int error);
-/* Keeps resolving the name while connected. Returns true if `endpoint` is no longer the one to
- * try. */
+/* Keeps resolving while connected. Returns true if `endpoint` is no longer the one to try. */
 bool where_has_moved(struct peer_location *where, const char *endpoint);
 
 /* peers_watch.c */

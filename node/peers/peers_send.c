@@ -1,6 +1,5 @@
-/* Outgoing messages. A link's queued frames are sent as one message once the previous one has been
- * written. Bulk uses its own connection if the peer supports that, and otherwise follows the other
- * frames. */
+/* Outgoing messages. A link's queued frames are sent as one message once the previous is written.
+ * Bulk uses its own connection if the peer supports it, or else follows the other frames. */
 #include "cluster/base/check.h"
 #include "node/peers/peers_parts.h"
 
@@ -38,8 +37,7 @@ static void count_sent(struct peers *peers, size_t bytes)
     peers->measures.sent_bytes += bytes;
 }
 
-/* Sends the first `bytes` of the queue; 0 sends only an acknowledgement. Returns false if out of
- * memory. */
+/* Sends the queue's first `bytes`; 0 only acknowledges. Returns false if out of memory. */
 static bool send_envelope(struct peers *peers, struct link *link, size_t bytes, uint64_t now_ms)
 {
     uint8_t *buffer = peer_conn_reserve(link->conn, envelope_bytes_max(bytes));

@@ -11,8 +11,7 @@
 
 #include "node/peers/peers_parts.h"
 
-/* Reconnect backoff: a restarted peer is back after about 20 ms; a dead one is tried five times a
- * second. */
+/* Reconnect backoff: a restarted peer is back in about 20 ms; a dead one is tried every 200 ms. */
 #define REDIAL_MS_MIN 20
 #define REDIAL_MS_MAX 200
 

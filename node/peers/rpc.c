@@ -74,8 +74,7 @@ struct rpc_node *rpc_find(const struct rpc *rpc, uint64_t node)
     return NULL;
 }
 
-/* Uses a free slot, or that of a node without calls. An evicted node repeats its HELLO when it
- * returns. */
+/* Uses a free slot, or that of a node with no calls. An evicted node sends HELLO again. */
 static struct rpc_node *add_node(struct rpc *rpc, uint64_t node)
 {
     struct rpc_node *place = rpc_find(rpc, 0);

@@ -116,8 +116,7 @@ enum rpc_outcome {
     RPC_LOST,     /* the outcome is unknown */
 };
 
-/* Called once, and may start new calls. The response is zero-terminated and valid during the
- * call. */
+/* Called once; may start new calls. The response is zero-terminated and valid during the call. */
 typedef void rpc_done_fn(void *context, enum rpc_outcome end, const char *answer, size_t bytes);
 
 struct rpc_call {

@@ -74,8 +74,7 @@ void rpc_cancel(struct rpc *rpc, uint64_t number)
     }
 }
 
-/* A response may arrive before the request is fully acknowledged, but not before it is fully
- * sent. */
+/* A response may come before the request is fully acknowledged, but not before it is fully sent. */
 void rpc_client_on_response(struct rpc *rpc, struct rpc_node *node,
                             const struct payload_frame *frame)
 {
@@ -132,8 +131,7 @@ static struct rpc_pending *find_late(const struct rpc_node *node, uint64_t now_m
     return NULL;
 }
 
-/* A callback may change the list, so each search starts over. Calls started meanwhile are
- * exempt. */
+/* A callback may change the list, so each search restarts. Calls started meanwhile are exempt. */
 void rpc_client_expire(struct rpc *rpc, struct rpc_node *node, bool all)
 {
     const uint64_t newest = rpc->number;

@@ -27,8 +27,7 @@ static void drop(struct rpc_request *request)
     rpc_give(rpc, request, sizeof *request);
 }
 
-/* Ensures at-most-once execution. Returns false for a number that was seen before or is too old to
- * tell. */
+/* Ensures at-most-once execution. Returns false for a number already seen, or too old to tell. */
 static bool note_begun(struct rpc_node *node, uint64_t number)
 {
     if (number > node->begun_last) {
@@ -163,8 +162,7 @@ void rpc_respond(struct rpc_request *request, const struct rpc_payload *answer)
 {
     CHECK(request->state == RPC_REQUEST_HANDLING);
     CHECK(answer->head_bytes > 0);
-    /* The request may have been executed, so without memory for the response it is lost, not
-     * rejected. */
+    /* The request may have run, so without memory for the response it is lost, not rejected. */
     if (request->gone || !keep_answer(request, answer)) {
         drop(request);
         return;

@@ -64,8 +64,7 @@ static bool see_length(const struct sp_stream *stream, const struct sp_bytes *be
     return true;
 }
 
-/* Appends input to the partial message, up to a total of `bytes`. Returns false if out of
- * memory. */
+/* Appends input to the partial message, up to `bytes` in all. Returns false if out of memory. */
 static bool go_on(struct sp_stream *stream, struct sp_bytes *read, size_t bytes)
 {
     CHECK(stream->used < bytes);

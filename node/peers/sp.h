@@ -52,8 +52,7 @@ enum sp_next {
     SP_NO_MEMORY, /* for a long message */
 };
 
-/* Parses the next greeting or message. After SP_BROKEN or SP_NO_MEMORY the stream must be
- * closed. */
+/* Parses the next greeting or message. After SP_BROKEN or SP_NO_MEMORY close the stream. */
 enum sp_next sp_next(struct sp_stream *stream, struct sp_bytes *read, struct sp_bytes *ret_message);
 
 #endif

@@ -1,5 +1,4 @@
-/* node/recover/rebuild.h -- Writer of a recovered or restored cluster into its first node's data
- * directory. */
+/* node/recover/rebuild.h -- Initial data directory of a recovered or restored cluster. */
 #ifndef CAIRN_NODE_RECOVER_REBUILD_H
 #define CAIRN_NODE_RECOVER_REBUILD_H
 
@@ -25,8 +24,7 @@ snapshot_report_fn rebuild_report;
 MUST_USE enum status rebuild(struct survivor *survivor, struct rebuild_progress *news,
                              struct recovery *recovery, uint64_t cluster);
 
-/* Sleeps until the new cluster's first epoch. Its stamps start there, and other nodes reject stamps
- * from the future. */
+/* Sleeps until the new cluster's first epoch, or other nodes would reject its future stamps. */
 void rebuild_await_epoch(const struct settings *settings);
 
 #endif

@@ -348,8 +348,7 @@ static int report_done(void)
     return EXIT_SUCCESS;
 }
 
-/* A node that runs as another user, the owner of the log, could not read the files that root
- * writes. */
+/* A node running as another user, the owner of the log, could not read files that root writes. */
 static bool is_of_other_user(const char *data)
 {
     char path[PATH_BYTES];

@@ -51,9 +51,8 @@ static bool is_passed(const struct deliveries *deliveries, const struct delivery
                                 deliveries->newest > delivery->number);
 }
 
-/* Returns true if every open delivery has failed or hangs, and one has failed repeatedly or hangs
- * on its first attempt. Only a probe can then show whether the event or the receiver is at
- * fault. */
+/* Returns true if every open delivery has failed or hangs, and one failed repeatedly or hangs on
+ * its first attempt. Only a probe can then show whether the event or the receiver is at fault. */
 static bool is_stuck(const struct deliveries *deliveries, uint64_t now_ms)
 {
     bool often = false;

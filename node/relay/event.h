@@ -66,8 +66,7 @@ struct relay_round {
     bool gone[BATCH_EVENTS_MAX];
 };
 
-/* Advances to the next round, starting from a zeroed struct. Returns false when no events are
- * left. */
+/* Advances to the next round, starting from a zeroed struct. Returns false if no events remain. */
 bool round_next(struct relay_round *round, const struct relay_batch *batch);
 
 #endif

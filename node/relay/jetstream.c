@@ -184,8 +184,7 @@ static uint32_t range_of(const char *subject)
                                                                                : (uint32_t)range;
 }
 
-/* Reads a subject's last message into `place`. *newest is the sequence that the cursor came
- * from. */
+/* Reads a subject's last message into `place`. *newest is the sequence the cursor came from. */
 static enum status read_last(struct jetstream *jetstream, const char *subject,
                              struct relay_position *place, uint64_t *newest,
                              struct sink_fault *fault)
@@ -263,9 +262,8 @@ static void subject_of(const struct jetstream *jetstream, uint32_t range, char r
         (void)snprintf(ret, NAME_BYTES, "cairn.%s.%" PRIu32, jetstream->settings->hunt, range);
 }
 
-/* Everything up to `cursor` must be in the stream already. The message id includes the cluster id,
- * because the server drops duplicate ids for some minutes and a restored cluster repeats its
- * events. */
+/* Everything up to `cursor` must be in the stream. The message id includes the cluster id, because
+ * the server drops duplicate ids for some minutes and a restored cluster repeats its events. */
 static natsStatus publish(struct jetstream *jetstream, const struct relay_event *event,
                           const char *cursor)
 {

@@ -188,8 +188,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
     }
 }
 
-/* Reads the first line of `path`, which may be NULL. On failure, prints the reason and returns
- * false. */
+/* Reads the first line of `path`, which may be NULL. On failure, prints why and returns false. */
 static bool read_secret(const char **ret_secret, char place[TOKEN_BYTES], const char *path)
 {
     if (path == NULL)

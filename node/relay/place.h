@@ -25,8 +25,7 @@ uint64_t cursor_stamp(const char *cursor);
 /* Copies the cursor, limited to `stamp`. */
 void cursor_cut(char ret_cursor[CURSOR_BYTES], const char *cursor, uint64_t stamp);
 
-/* Computes a cursor that repeats every event of the batch, and everything after the batch's own
- * cursor. */
+/* Computes a cursor that repeats all the batch's events, and everything after its own cursor. */
 void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batch);
 
 /* Sets the cursor, which must be valid or "". */

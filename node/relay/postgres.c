@@ -95,8 +95,7 @@ static void close_postgres(struct sink *sink)
 
 static enum status connect_postgres(struct postgres *postgres, struct sink_fault *fault)
 {
-    /* Later entries take precedence: the URL overrides the defaults, and the secret overrides the
-     * URL. */
+    /* Later entries win: the URL overrides the defaults, and the secret overrides the URL. */
     const char *const names[] = {"connect_timeout", "tcp_user_timeout", "application_name",
                                  "dbname",          "password",         NULL};
     const char *const values[] = {

@@ -100,8 +100,7 @@ static enum status put_aside(struct webhook *webhook, struct delivery *delivery,
     return STATUS_OK;
 }
 
-/* Returns true for statuses that mean "try later". Any other failure status rejects the event
- * itself. */
+/* Returns true for statuses that mean "try later". Any other failure rejects the event itself. */
 static bool is_busy(long answer)
 {
     return answer == 0 || answer == 408 || answer == 425 || answer == 429 ||

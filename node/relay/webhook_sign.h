@@ -17,8 +17,7 @@ struct webhook_secret {
     size_t count;
 };
 
-/* Parses "whsec_" followed by base64. Returns STATUS_INVALID for another format or a bad key
- * length. */
+/* Parses "whsec_" followed by base64. Returns STATUS_INVALID for a bad format or key length. */
 MUST_USE enum status webhook_secret_parse(struct webhook_secret *ret_secret, const char *text);
 
 /* Writes the signature as "v1,...". */

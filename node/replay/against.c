@@ -194,8 +194,7 @@ static enum status report_early_exit(struct against *against)
                 end, against->answered, next, player, judged->seq);
 }
 
-/* Processes the available output. Sets *ret_ended once the output has ended with every claim
- * answered. */
+/* Processes the available output. Sets *ret_ended once it has ended with every claim answered. */
 static enum status take_answers(struct against *against, bool *ret_ended)
 {
     for (;;) {

@@ -7,8 +7,7 @@
  * - hunts played before the logs begin, whose history the other engine lacks;
  * - deleted hunts whose id was reused.
  *
- * The final outcome of a `pending` claim is reported once its range has settled it. Not
- * thread-safe. */
+ * A `pending` claim's final outcome is reported once its range has settled it. Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_CLAIMS_H
 #define CAIRN_NODE_REPLAY_AGAINST_CLAIMS_H
 

@@ -105,8 +105,7 @@ static int fail_file(void)
     return replay_fail(sentence);
 }
 
-/* The file is private, because it shows who found what and when. An incomplete file is
- * discarded. */
+/* The file is private, as it shows who found what and when. An incomplete file is discarded. */
 static int write_differences(const struct joined *joined, struct against_options *options)
 {
     bool judged = false;

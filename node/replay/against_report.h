@@ -1,6 +1,5 @@
-/* node/replay/against_report.h -- Report of the differences between Cairn and another engine:
- * counts by kind, the first few claims on stdout, and optionally all of them in a file. Not
- * thread-safe. */
+/* node/replay/against_report.h -- Differences between Cairn and another engine: counts by kind, the
+ * first few claims on stdout, and optionally all of them in a file. Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_REPORT_H
 #define CAIRN_NODE_REPLAY_AGAINST_REPORT_H
 
@@ -40,8 +39,7 @@ void against_report_add(struct against_report *report, uint64_t number,
 
 /* Prints the report on stdout, including the omitted hunts. */
 void against_report_print(struct against_report *report, const struct against_claims *claims);
-/* Prints the report as one line of JSON, without individual claims. Returns false if out of
- * memory. */
+/* Prints the report as a JSON line, without individual claims. Returns false if out of memory. */
 bool against_report_json(const struct against_report *report, const struct against_claims *claims);
 
 #endif

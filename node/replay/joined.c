@@ -82,8 +82,7 @@ static enum status list_parts(struct joined *joined, struct joined_error *error)
     return status == STATUS_OK ? status : refuse(joined, status, joined->file.fault, error);
 }
 
-/* Takes a group's parts: an optional snapshot, its log, and the end marker. Returns false if they
- * are malformed. */
+/* Takes a group's optional snapshot, log and end marker. Returns false if they are malformed. */
 static bool take_group(struct joined *joined, uint32_t group, size_t *at)
 {
     struct joined_group *taken = &joined->groups[place_of(joined, group)];

@@ -34,8 +34,7 @@ void joined_close(struct joined *joined);
 const struct backup_head *joined_head(const struct joined *joined);
 const struct settings *joined_settings(const struct joined *joined);
 
-/* The log of one group: GROUP_SYSTEM or a range. Any number may be open at once, each on its own
- * thread. */
+/* The log of GROUP_SYSTEM or a range. Any number may be open at once, each on its own thread. */
 
 struct joined_log_parts;
 
@@ -61,8 +60,7 @@ MUST_USE enum status joined_log_open(struct joined_log *ret_log, const struct jo
 /* Also frees the state. Accepts a zeroed log. */
 void joined_log_close(struct joined_log *log);
 
-/* Loads another copy of the base state, which the caller frees with read_state_free. Fails like
- * joined_log_open. */
+/* Loads a copy of the base state; free it with read_state_free. Fails like joined_log_open. */
 MUST_USE enum status joined_log_state(const struct joined_log *log, struct read_state *ret_state,
                                       struct joined_error *error);
 

@@ -28,16 +28,14 @@ struct replay_mode {
     /* The mode's options. The parser's input is the struct replay_arguments; it stores its own
      * values itself. */
     const struct argp *argp;
-    /* Returns the exit code: EXIT_SUCCESS, or EXIT_FAILURE, with a message on stderr, for bad input
-     * or a mismatch. */
+    /* Returns EXIT_SUCCESS, or EXIT_FAILURE and a message on stderr for bad input or a mismatch. */
     int (*run)(const struct replay_arguments *arguments, const struct joined *joined);
 };
 
 /* Selects a mode, from its option parser. Selecting two modes is a usage error and exits. */
 void replay_choose(const struct replay_mode *mode, struct argp_state *state);
 
-/* Prints an error on stderr after the program's name; it may contain untrusted text. Returns
- * EXIT_FAILURE. */
+/* Prints the program's name and an error (may be untrusted) on stderr. Returns EXIT_FAILURE. */
 int replay_fail(const char *sentence);
 
 extern const struct replay_mode mode_whole; /* the default: replay and verify everything */

@@ -143,8 +143,7 @@ static bool read_until_end(struct until_reading *reading, bool *ret_ended)
     return *ret_ended;
 }
 
-/* Computes the range's boards at the close of the epoch. The closing entry is not part of the
- * snapshot. */
+/* Computes the range's boards at the epoch's close. The closing entry is not in the snapshot. */
 static bool read_boards(struct until_reading *reading, bool ended, uint64_t *ret_boards)
 {
     const struct range_state *state = reading->follow.state.range;

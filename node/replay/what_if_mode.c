@@ -278,8 +278,7 @@ static void print_failure(enum what_if_end end, const struct logs *logs, uint32_
     }
 }
 
-/* Formats the hunt's start time, which distinguishes hunts of the same name; "" if it was not
- * recorded. */
+/* Formats the hunt's start time, which distinguishes hunts of the same name; "" if not recorded. */
 static void write_began(char ret_text[SCALAR_TIME_BYTES], const struct hunt *hunt,
                         uint32_t epoch_ms)
 {

@@ -47,8 +47,7 @@ struct prize {
     uint32_t count[2];
 };
 
-/* Advances to the next treasure by name; `at` is the position in each winner list. Returns false at
- * the end. */
+/* Advances to the next treasure by name; `at` indexes each winner list. False at the end. */
 static bool next_prize(const struct what_if_show_lists *lists, uint32_t at[2],
                        struct prize *ret_prize)
 {
@@ -128,8 +127,7 @@ static int order_of_places(const void *left, const void *right)
     return (a->places[0] == 0) - (b->places[0] == 0);
 }
 
-/* Lists the players who are in only one winner list. The caller frees *ret_list. Returns false if
- * out of memory. */
+/* Lists the players in only one winner list. The caller frees *ret_list. False if out of memory. */
 static bool find_movers(const struct prize *prize, struct mover **ret_list, uint32_t *ret_count)
 {
     const uint32_t all = prize->count[0] + prize->count[1];

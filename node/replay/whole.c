@@ -1,6 +1,5 @@
 /* Default mode of cairn-replay: replays every group from its oldest available state through the
- * backup's last entry, and checks the result against each snapshot on the way and against the
- * backup. */
+ * backup's last entry, and checks the result against each snapshot on the way and the backup. */
 #include <inttypes.h>
 #include <stdatomic.h>
 #include <stdio.h>

@@ -59,8 +59,7 @@ bool routes_is_player(const struct call *call);
  * player's, and to 0 otherwise. The range's leader checks that the generation is current. */
 bool routes_take_own(const struct call *call, const struct hunt *hunt,
                      const struct player_id *player, uint16_t *ret_generation);
-/* Checks that the caller may submit all of these actions, and stores the player token's generation
- * in each. */
+/* Checks that the caller may submit all the actions, and sets their token generation. */
 bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
                           const struct request_actions *actions);
 /* Replies 401: the player token is invalid or revoked. */
@@ -68,8 +67,7 @@ void routes_refuse_token(struct http_request *request);
 
 /* --- Frozen boards (routes_frozen.c) ---------------------------------------------------------- */
 
-/* Returns true, and the last epoch whose board the caller may see, if a freeze limits the caller.
- */
+/* Returns true, and the last epoch with a visible board, if a freeze limits the caller. */
 bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *ret_last);
 /* Returns the first stamp that is hidden from the caller, or 0 if the caller is trusted or the
  * freeze has not begun. */

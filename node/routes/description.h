@@ -1,5 +1,4 @@
-/* node/routes/description.h -- The OpenAPI 3.1 description: node/routes/openapi.yaml, embedded at
- * build time. */
+/* node/routes/description.h -- OpenAPI 3.1 description, embedded from openapi.yaml. */
 #ifndef CAIRN_NODE_ROUTES_DESCRIPTION_H
 #define CAIRN_NODE_ROUTES_DESCRIPTION_H
 

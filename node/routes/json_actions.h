@@ -24,8 +24,7 @@
 #include "node/base/json_text.h"
 #include "proto/request.h"
 
-/* A parsed body. Its actions are decoded later, because the form of a position depends on the
- * hunt. */
+/* A parsed body. Its actions are decoded later, because a position's form depends on the hunt. */
 struct json_request {
     json_t *root;
     bool names_hunt;  /* POST /hunt; otherwise the path names the hunt */

@@ -35,8 +35,7 @@ struct proof_news {
     atomic_bool cancelled; /* set by another thread to cancel the work */
 };
 
-/* Builds the text, with one reference, on any thread. Returns NULL if out of memory or
- * cancelled. */
+/* Builds the text (one reference) on any thread. Returns NULL if out of memory or cancelled. */
 struct proof_text *proof_text_write(struct proof_news *news);
 
 #endif

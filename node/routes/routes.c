@@ -295,9 +295,8 @@ static void reply_options(struct http_request *request, const char *allow)
                             .headers_count = preflight ? sizeof headers / sizeof headers[0] : 1});
 }
 
-/* Returns true for a PUT or DELETE that has been queued for too long. Its client has retried, and
- * may since have undone the change. Claims are deduplicated by seq, so they are safe at any
- * time. */
+/* Returns true for a PUT or DELETE that was queued for too long. Its client has retried, and may
+ * since have undone the change. Claims are deduplicated by seq, so they are safe at any time. */
 static bool is_too_late(const struct http_request *request)
 {
     const enum http_verb verb = http_request_verb(request);

@@ -17,8 +17,7 @@ struct routes *routes_new(struct node *node);
 /* Call after the HTTP server is closed; the node may still owe replies. Accepts NULL. */
 void routes_free(struct routes *routes);
 
-/* Returns the number of requests whose large bodies await parsing. The core has not seen them
- * yet. */
+/* Returns the number of large requests that await parsing. The core has not seen them yet. */
 unsigned routes_bodies_waiting(const struct routes *routes);
 
 /* Ends the event streams, so that clients reconnect to another node, and answers the long polls. */

@@ -224,8 +224,7 @@ static void post_large(const struct call *call, struct wire_request *wire)
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
-/* Parses the body on the event loop, and closes `wire`. Returns false once the request is
- * answered. */
+/* Parses the body on the event loop, and closes `wire`. Returns false once it has replied. */
 static bool read_here(const struct call *call, struct wire_request *wire,
                       struct request_actions *ret_actions)
 {

@@ -12,8 +12,7 @@ static const char *member_name(const struct system_state *system, uint64_t node)
     return member != NULL ? member->name.text : NULL;
 }
 
-/* The reported state of a range. Without a local replica, it is the planned placement and the last
- * known leader. */
+/* A range's reported state; without a local replica, planned placement and last known leader. */
 struct range_report {
     uint32_t range;
     uint64_t leader; /* 0 if unknown */

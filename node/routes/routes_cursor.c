@@ -16,8 +16,7 @@
  *   awards  u8 version | u16 hunt | u64 epoch | u16 treasure | u32 place | u8 zero
  *   list    u8 version | u16 hunt | u16 treasure | u64 epoch | u64 stamp | u16 range | u8 zero
  *
- * Each length is a multiple of 3 bytes, so no bits are left over and a cursor has only one
- * encoding. */
+ * Each length is a multiple of 3 bytes, so no bits are left over and a cursor has one encoding. */
 #define CURSOR_VERSION 1
 #define FIELDS_MAX     6
 #define RAW_BYTES_MAX  24

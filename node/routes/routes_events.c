@@ -78,8 +78,7 @@ static bool take_types(const struct call *call, uint32_t *types)
     return true;
 }
 
-/* Rejects a cursor from before a restore or recovery: this cluster may lack events that the reader
- * has seen. */
+/* Rejects a cursor from before a restore or recovery: events that the reader saw may be lost. */
 static void refuse_gone(const struct call *call)
 {
     char restart[EVENT_CURSOR_BYTES];

@@ -1,5 +1,4 @@
-/* node/routes/routes_events.h -- Requests for a hunt's events: access, parameters, pages and
- * streams. */
+/* node/routes/routes_events.h -- Event requests: access, parameters, pages and streams. */
 #ifndef CAIRN_NODE_ROUTES_ROUTES_EVENTS_H
 #define CAIRN_NODE_ROUTES_ROUTES_EVENTS_H
 
@@ -48,8 +47,7 @@ void routes_write_hunt_state(struct json_text *text, const struct routes *routes
 
 /* Returns true if the client prefers a stream to a page. */
 bool routes_wants_stream(const struct call *call);
-/* Replies 503 and returns false if this node cannot serve the stream. Streams are never
- * forwarded. */
+/* Replies 503 and returns false if this node cannot serve the stream; it is never forwarded. */
 bool routes_knows_streamed(const struct call *call);
 /* Replies with a stream. */
 void routes_stream_events(const struct call *call, const struct events_request *wanted);

@@ -31,8 +31,7 @@
 #define READ_MS   5000
 #define CHANGE_MS (2 * READ_MS)
 
-/* Peers are greeted and checked for liveness every LOOK_TICKS, and on each of the first
- * NEW_TICKS. */
+/* Peers are greeted and health-checked every LOOK_TICKS, and on each of the first NEW_TICKS. */
 #define LOOK_TICKS 5
 #define NEW_TICKS  60
 
@@ -303,8 +302,7 @@ static bool answer_next(struct forwarder *forwarder)
     return true;
 }
 
-/* Dispatches a lost request from the start, since the leader may have changed, even to this
- * node. */
+/* Dispatches a lost request from the start, as the leader may have changed, even to this node. */
 static bool retry_next(struct forwarder *forwarder)
 {
     struct forwarded_request *forwarded = TAILQ_FIRST(&forwarder->lost);

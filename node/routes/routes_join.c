@@ -172,8 +172,7 @@ static void entered(void *context, const struct query_reply *reply)
 
 /* --- Joining */
 
-/* Implements ACCESS_JOIN_CODE. Returns the token keys, or replies with an error and returns
- * NULL. */
+/* Implements ACCESS_JOIN_CODE. Returns the token keys, or NULL after replying with an error. */
 static const struct player_keys *open_entrance(const struct call *call, const struct hunt *hunt,
                                                const struct code *code)
 {

@@ -16,8 +16,7 @@
 /* 16 hex digits, a suffix, quotes and a NUL. */
 #define TAG_BYTES 32
 
-/* The plain and gzipped bodies are different representations, so each has its own strong ETag (RFC
- * 9110 8.8.3.3). */
+/* Each representation, plain or gzipped, has its own strong ETag (RFC 9110 8.8.3.3). */
 struct tags {
     char plain[TAG_BYTES];
     char gzip[TAG_BYTES];

@@ -115,8 +115,7 @@ bool routes_knows_streamed(const struct call *call)
     return false;
 }
 
-/* A stream is live and specific to its reader, so caches and proxies must not store or buffer
- * it. */
+/* A stream is live and specific to a reader, so caches and proxies must not store or buffer it. */
 static const struct http_header headers[] = {{"Cache-Control", "no-store"},
                                              {"Vary", "Accept-Encoding, Accept"},
                                              {"X-Accel-Buffering", "no"}};

@@ -103,8 +103,7 @@ bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
     const bool open = hunt_entrance(hunt) == NULL;
     if (open && call->routes->backend.text == NULL)
         return true;
-    /* If a back-end token is configured, the dispatcher has already checked it or the admin
-     * token. */
+    /* If a back-end token is set, the dispatcher has already checked it or the admin token. */
     if (!routes_is_player(call) && (open || routes_sees_all(call)))
         return true;
     struct player_token token;

@@ -128,8 +128,7 @@ static bool take_body(const struct call *call, struct wire_request *wire)
     return false;
 }
 
-/* Allocates a full-size buffer. This is deferred until parsing, because many requests can be
- * queued. */
+/* Allocates a full-size buffer. Deferred until parsing, because many requests can be queued. */
 static enum status ensure_buffer(struct wire_scratch *scratch)
 {
     if (scratch->decoded != NULL)

@@ -48,8 +48,7 @@ struct wire_request {
 
 /* The functions that return bool reply with the error and return false on failure. */
 
-/* Takes the body, and decompresses it if the result is small. On failure there is nothing to
- * close. */
+/* Takes the body, decompressing it if the result is small. On failure there is nothing to close. */
 bool routes_wire_open(const struct call *call, bool names_hunt, struct wire_request *ret_wire);
 void routes_wire_close(struct wire_request *wire);
 

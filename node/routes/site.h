@@ -1,5 +1,4 @@
-/* node/routes/site.h -- The web pages: the files of node/pages/, embedded at build time and sorted
- * by path. */
+/* node/routes/site.h -- The files of node/pages/, embedded at build time, sorted by path. */
 #ifndef CAIRN_NODE_ROUTES_SITE_H
 #define CAIRN_NODE_ROUTES_SITE_H
 

@@ -71,8 +71,7 @@ struct snapshots {
 };
 
 /* snapshots_worker.c */
-/* The worker's main function. On shutdown it finishes a committed snapshot and discards the
- * rest. */
+/* The worker's main function. On shutdown, finishes a committed snapshot and discards the rest. */
 void snapshots_worker_run(void *context);
 
 /* snapshots_files.c */

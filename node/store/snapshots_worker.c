@@ -201,8 +201,7 @@ static bool commit_waits(const struct snapshots *snapshots)
     return false;
 }
 
-/* Waits for the next command. Returns false on shutdown, once no commit is queued. The caller holds
- * the mutex. */
+/* Waits for a command, with the mutex held. Returns false on shutdown if no commit is queued. */
 static bool take_command(struct snapshots *snapshots, struct snapshot_command *ret_command)
 {
     while (snapshots->count == 0 && !snapshots->worker.ending)

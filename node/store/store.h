@@ -57,8 +57,7 @@ struct store_error {
 MUST_USE enum status store_open(struct store **ret_store, const struct store_settings *settings,
                                 struct store_error *error);
 
-/* Writes all submitted turns and closes the store. An unsubmitted turn is discarded. Accepts
- * NULL. */
+/* Writes all submitted turns and closes the store. Discards an unsubmitted turn. Accepts NULL. */
 void store_close(struct store *store);
 
 /* --- Building a turn. Data is copied; store_submit() reports overflow; indexes start at 1. ---- */
@@ -102,8 +101,7 @@ void store_compact(struct store *store, uint32_t group, const struct store_compa
 /* Deletes a group's entries, hard state and snapshot reference. */
 void store_drop(struct store *store, uint32_t group);
 
-/* Stores a small named value, such as the node's id. `name`: 1 to STORE_META_NAME_MAX
- * characters. */
+/* Stores a small named value, such as the node id. `name`: 1 to STORE_META_NAME_MAX characters. */
 void store_put_meta(struct store *store, const char *name, const void *value, size_t bytes);
 
 /* Queues the turn for writing. `ticket` must be greater than all earlier ones.
@@ -114,8 +112,7 @@ void store_put_meta(struct store *store, const char *name, const void *value, si
  * - STATUS_IO: the store is dead. */
 MUST_USE enum status store_submit(struct store *store, uint64_t ticket);
 
-/* Returns the bytes submitted but not yet durable. Apply backpressure before they reach the
- * limit. */
+/* Returns the bytes submitted but not durable. Apply backpressure before they reach the limit. */
 size_t store_backlog(struct store *store);
 
 /* Returns the total bytes submitted since store_open(). Thread-safe. */

@@ -8,9 +8,8 @@
  * never reached. Zeros would be ambiguous, because damaged disks return them too
  * (store_recovery.c).
  *
- * Programs before level 5 mistake the fill for corruption, so it is used only in directories that
- * they cannot open. RocksDB truncates unused fill when it closes a log; after a crash, recovery
- * does. */
+ * Programs before level 5 mistake the fill for corruption, so it is used only in directories they
+ * cannot open. RocksDB truncates unused fill when it closes a log; after a crash, recovery does. */
 #ifndef CAIRN_NODE_STORE_STORE_FILL_H
 #define CAIRN_NODE_STORE_STORE_FILL_H
 

@@ -70,8 +70,7 @@ static enum status make_directory(const struct store *store, struct store_error 
     return io_failure(store, "creating the directory", error);
 }
 
-/* RocksDB has its own lock, but takes it only after we have read, and perhaps truncated, its
- * logs. */
+/* RocksDB takes its own lock only after we have read, and perhaps truncated, its logs. */
 static enum status lock_directory(struct store *store, struct store_error *error)
 {
     char name[PATH_MAX];
@@ -129,8 +128,7 @@ static void set_options(struct store *store, size_t memtable_bytes)
     rocksdb_options_set_max_open_files(options, OPEN_FILES_MAX);
     rocksdb_options_set_max_file_opening_threads(options, 1);
 
-    /* Entries are compact and live only until the next snapshot: use few, large, uncompressed
-     * tables. */
+    /* Entries are compact and last until the next snapshot: use few, large, uncompressed tables. */
     rocksdb_options_set_compression(options, rocksdb_no_compression);
     rocksdb_options_set_level0_file_num_compaction_trigger(options, LEVEL0_COMPACT);
     rocksdb_options_set_level0_slowdown_writes_trigger(options, LEVEL0_SLOW);
@@ -220,8 +218,7 @@ static enum status open_database(struct store *store, size_t memtable_bytes,
 {
     struct store_verdict verdict;
     enum status status = store_recovery_verify(store->path, read_flushed, &verdict, error);
-    /* Sync even an existing directory: the process that created it may have crashed before its
-     * sync. */
+    /* Sync even an existing directory: the process that created it may have crashed first. */
     if (status == STATUS_OK)
         status = sync_parent(store, error);
     if (status != STATUS_OK)

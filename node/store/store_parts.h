@@ -10,8 +10,7 @@
 #include "node/store/store_fill.h"
 #include "node/store/store_pace.h"
 
-/* One or more turns, as an ordered list of operations. Allocated once; untouched pages use no
- * memory. */
+/* One or more turns' operations, in order. Allocated once; untouched pages use no memory. */
 struct store_buffer {
     uint8_t *data;
     size_t used;

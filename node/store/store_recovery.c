@@ -445,8 +445,7 @@ static enum status check_all(struct verifier *verifier)
 }
 
 /* Truncates a torn tail, and syncs even if there is none: an earlier run may have crashed between
- * truncating and syncing, and a power loss would then bring the tail back before complete
- * writes. */
+ * truncating and syncing, and a power loss would then restore the tail before complete writes. */
 static enum status truncate_and_sync(struct verifier *verifier, const struct log_file *log)
 {
     char name[FILE_NAME_MAX];

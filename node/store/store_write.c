@@ -320,8 +320,7 @@ static void keep_pace(struct store *store)
     worker_lock(&store->worker);
 }
 
-/* Waits for turns and takes all of them. Returns false on shutdown with an empty queue. The caller
- * holds the mutex. */
+/* Waits for turns, with the mutex held, and takes all. Returns false on shutdown with none. */
 static bool take_queued(struct store *store)
 {
     while (store->queued.turns == 0 && !store->worker.ending)

@@ -40,8 +40,7 @@ MUST_USE enum status identity_load(struct identity *ret_identity, struct store *
  * none. STATUS_CORRUPT; STATUS_IO. */
 MUST_USE enum status identity_inspect(struct identity *ret_identity, struct store *store);
 
-/* Records in the current turn that this is the first node of `cluster`, recovered from
- * `made_of`. */
+/* Records in this turn that this is the first node of `cluster`, recovered from `made_of`. */
 void identity_put_recovered(struct store *store, uint64_t cluster, uint64_t made_of);
 
 /* Records the cluster's id, in the turn that founds or joins it. */

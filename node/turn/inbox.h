@@ -1,5 +1,4 @@
-/* node/turn/inbox.h -- Mailbox from worker threads to the event-loop thread, which an eventfd
- * wakes. */
+/* node/turn/inbox.h -- Mailbox from worker threads to the event loop, which an eventfd wakes. */
 #ifndef CAIRN_NODE_TURN_INBOX_H
 #define CAIRN_NODE_TURN_INBOX_H
 

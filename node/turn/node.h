@@ -45,20 +45,17 @@ struct node_settings {
 
 /* Opens the data directory, loads or founds the cluster, and starts running on `base`. On failure,
  * logs the error and sets *ret_exit_code: 74 (disk), 78 (configuration) or 1. If the disk fails
- * later, or the log turns out to be invalid, the process exits at once without answering or writing
- * anything more. */
+ * later, or the log proves invalid, the process exits at once with no more replies or writes. */
 MUST_USE enum status node_start(struct node **ret_node, const struct node_settings *settings,
                                 struct event_base *base, int *ret_exit_code);
 
-/* Stops gracefully: rejects new requests, finishes accepted ones, then calls `fn` once,
- * asynchronously. */
+/* Stops gracefully: rejects new requests, finishes accepted ones, then calls `fn` once, later. */
 void node_stop(struct node *node, void (*fn)(void *context), void *context);
 
 /* Frees the node. Call after node_stop() has called back, or directly if the process is exiting. */
 void node_close(struct node *node);
 
-/* Submits up to ACTIONS_PER_REQUEST_MAX actions, which are copied. `results` has one element for
- * each, in order. */
+/* Submits up to ACTIONS_PER_REQUEST_MAX actions (copied). `results` has one each, in order. */
 typedef void node_results_fn(void *context, const struct result *results, uint32_t count);
 void node_actions(struct node *node, const struct action *actions, uint32_t count,
                   node_results_fn *fn, void *context);
@@ -76,8 +73,7 @@ void node_player_command(struct node *node, const struct player_command *command
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,
                   void *context);
 
-/* Proposes a new version of a hunt, which must have passed system_state_check(). The definition is
- * not retained. */
+/* Proposes a hunt version that has passed system_state_check(). Does not retain `definition`. */
 typedef void node_defined_fn(void *context, const struct effect *defined);
 void node_define(struct node *node, const struct definition *definition, node_defined_fn *fn,
                  void *context);
@@ -93,8 +89,7 @@ void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, vo
 void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
                        void *context);
 
-/* Submits an operator's command about the cluster's next level. Returns false if the node is
- * busy. */
+/* Submits an operator's command for the cluster's next level. Returns false if the node is busy. */
 MUST_USE bool node_level_command(struct node *node, const struct level_command *command);
 
 /* A peer frame that is not for the core: its kind is PEER_FRAME_NODE or higher
@@ -108,8 +103,7 @@ struct node_frame {
     size_t bytes;
 };
 
-/* Registers the handler for frames of this kind. It may send frames, but must not submit
- * requests. */
+/* Registers the handler for frames of this kind. It may send frames, but not submit requests. */
 typedef void node_frame_fn(void *context, const struct node_frame *frame);
 void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *context);
 

@@ -230,8 +230,7 @@ void node_refuse(const struct node *node, uint64_t cluster)
                         log_text("peer", node->self.peer)));
 }
 
-/* Starts a node without replicas: it founds, joins or reconnects, or logs what it is waiting
- * for. */
+/* Starts a node without replicas: it founds, joins or reconnects, or logs what it waits for. */
 static void start_without_replicas(struct node *node)
 {
     const bool member = node->identity.cluster != 0;

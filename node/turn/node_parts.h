@@ -172,8 +172,7 @@ void node_peers_joined(struct node *node);
 void node_peers_send(struct node *node, const struct effect *effect);
 void node_peers_dial(struct node *node, const struct effect *effect);
 void node_peers_hang_up(struct node *node, uint64_t id);
-/* Forgets the addresses of members that were removed while this node was down. The member list must
- * be current. */
+/* Forgets addresses of members removed while this node was down. Needs a current member list. */
 void node_peers_prune_contacts(struct node *node);
 /* Sends the messages that the turns have queued. */
 void node_peers_flush(struct node *node);
@@ -241,8 +240,7 @@ void node_log_alarms(struct node *node);
 
 /* node_restore.c */
 
-/* Loads all stored groups into the core before it starts. Logs failures. *ret_groups is their
- * number. */
+/* Loads the stored groups before the core starts. Logs failures. *ret_groups is their number. */
 MUST_USE enum status restore_groups(struct node *node, uint32_t *ret_groups, int *ret_exit_code);
 
 #endif

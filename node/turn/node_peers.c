@@ -109,8 +109,7 @@ void node_peers_hang_up(struct node *node, uint64_t id)
     peers_unlink(node->peers, id);
 }
 
-/* After a recovery, the former cluster's nodes are kept so that they can be notified
- * (on_former). */
+/* After a recovery, the former cluster's nodes are kept to be notified (on_former). */
 void node_peers_prune_contacts(struct node *node)
 {
     struct contacts *remembered = &node->remembered;
@@ -257,8 +256,7 @@ static void on_news(void *context, uint64_t peer, enum peer_news news)
     turn_schedule(node);
 }
 
-/* Evidence for the startup checks: the directory was lost, or members know only the node's previous
- * boot. */
+/* For the startup checks: the directory was lost, or members know only the node's previous boot. */
 static void on_overheard(void *context, const struct envelope *envelope)
 {
     struct node *node = context;
@@ -429,8 +427,7 @@ static bool is_in_configuration(const struct config_list *join, const char *addr
     return false;
 }
 
-/* The seeds and the remembered members, with the optional seeds last; returns how many those are.
- */
+/* The seeds and remembered members, with the optional seeds last; returns how many those are. */
 static uint32_t list_contacts(const struct node *node, struct address_list *ret_list)
 {
     const struct seed_list *seeds = seeds_list(node->seeds);
@@ -470,8 +467,7 @@ static void link_contacts(struct node *node, const struct address_list *wanted,
     }
 }
 
-/* Returns true if the port is ephemeral and not advertised, so no other node can know the
- * address. */
+/* Returns true if the port is ephemeral and not advertised, so no other node can know it. */
 static bool is_hidden(const struct node *node)
 {
     struct address address;

@@ -1,7 +1,6 @@
-/* Coordination of snapshots between the core, the snapshot thread and the log store. For each group
- * it tracks the file that the log store refers to, any newer stored file, and the ticket of the
- * write with the latest reference. Once that write is durable, older files and the compacted log
- * are deleted. */
+/* Coordinates snapshots between the core, the snapshot thread and the log store. Per group, it
+ * tracks the file the log store refers to, any newer stored file, and the ticket of the write with
+ * the latest reference. Once that is durable, older files and the compacted log are deleted. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"

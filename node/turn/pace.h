@@ -16,8 +16,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* The number of in-flight actions that counts as high load, and the interval between batches
- * then. */
+/* The number of in-flight actions that counts as high load, and the batch interval then. */
 #define PACE_HIGH_LOAD    16
 #define PACE_HIGH_LOAD_US UINT64_C(4000)
 

@@ -1,10 +1,9 @@
 /* node/turn/restore_marker.h -- Marker file for a data directory in which `cairnd --restore` has
  * not completed.
  *
- * Such a directory belongs to no cluster, so a node that started with it would found an empty
- * cluster or join one. The marker is a separate file, not a value in the log store, so that it
- * exists even if the disk is too full for the store. It is ignored once the directory belongs to a
- * cluster. */
+ * Such a directory belongs to no cluster, so a node started on it would found an empty cluster or
+ * join one. The marker is a separate file, not a value in the log store, so it exists even if the
+ * disk is too full for the store. It is ignored once the directory belongs to a cluster. */
 #ifndef CAIRN_NODE_TURN_RESTORE_MARKER_H
 #define CAIRN_NODE_TURN_RESTORE_MARKER_H
 
