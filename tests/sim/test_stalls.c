@@ -210,7 +210,7 @@ static void a_node_that_is_rejected_says_why(void **state)
     grow(3, 4);
     play.rig.members[3].name = play.rig.members[1].name;
     rig_join(&play.rig, 3, 0);
-    await_warning(3, ALARM_JOINING, "does not take this node in: a member has its name already");
+    await_warning(3, ALARM_JOINING, "does not take this node in: another member has the same name");
 }
 
 static enum rig_fate lose_appends_to_new_replicas(const struct message *message)
