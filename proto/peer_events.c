@@ -74,13 +74,6 @@ static bool names_claim(enum hunt_event_type type)
     return type == HUNT_EVENT_WON || type == HUNT_EVENT_VOIDED;
 }
 
-static void write_text(const char *text, struct writer *writer)
-{
-    const size_t bytes = strlen(text);
-    put_u8(writer, (uint8_t)bytes);
-    put_bytes(writer, text, bytes);
-}
-
 static void write_event(const struct hunt_event *event, struct writer *writer)
 {
     put_u8(writer, (uint8_t)event->type);
@@ -89,7 +82,7 @@ static void write_event(const struct hunt_event *event, struct writer *writer)
     put_u64(writer, event->log_index);
     put_u64(writer, event->epoch);
     peer_player_write(&event->player, writer);
-    write_text(event->name.text, writer);
+    put_string(writer, event->name.text);
     put_i32(writer, event->points);
     if (is_of_claim(event->type)) {
         put_u32(writer, event->seq);
@@ -104,23 +97,19 @@ static void write_event(const struct hunt_event *event, struct writer *writer)
     if (names_claim(event->type))
         put_u64(writer, event->claim_hlc);
     if (event->type >= HUNT_EVENT_VOIDED) {
-        write_text(event->texts->key.text, writer);
-        write_text(event->texts->reason.text, writer);
-        write_text(event->texts->reason.by, writer);
+        put_string(writer, event->texts->key.text);
+        put_string(writer, event->texts->reason.text);
+        put_string(writer, event->texts->reason.by);
     }
 }
 
 static bool read_texts(struct hunt_event *event, struct arena *arena, struct reader *reader)
 {
     struct hunt_event_texts *texts = arena_take(arena, sizeof *texts);
-    uint8_t key_bytes;
     memset(texts, 0, sizeof *texts);
     event->texts = texts;
-    return correction_take_text(reader, texts->key.text, NAME_LENGTH_MAX, &key_bytes) &&
-           correction_take_text(reader, texts->reason.text, REASON_BYTES_MAX,
-                                &texts->reason.text_bytes) &&
-           correction_take_text(reader, texts->reason.by, REASON_BY_BYTES_MAX,
-                                &texts->reason.by_bytes);
+    (void)take_string(reader, texts->key.text, NAME_LENGTH_MAX);
+    return reason_decode(&texts->reason, reader);
 }
 
 static bool read_event(struct hunt_event *event, struct arena *arena, struct reader *reader)

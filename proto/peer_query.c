@@ -100,13 +100,6 @@ void peer_player_read(struct player_id *player, struct reader *reader)
         memcpy(player->bytes, bytes, sizeof player->bytes);
 }
 
-static void write_called(const struct player_name *name, struct writer *writer)
-{
-    const size_t bytes = strlen(name->text);
-    put_u8(writer, (uint8_t)bytes);
-    put_bytes(writer, name->text, bytes);
-}
-
 bool peer_name_read(struct player_name *name, struct reader *reader)
 {
     const uint8_t bytes = take_u8(reader);
@@ -256,7 +249,7 @@ static void write_winners(const struct query_reply_message *reply, struct writer
         put_u64(writer, award->epoch);
         put_u32(writer, reply->winners[i].range);
         put_u8(writer, (uint8_t)(award->voided | award->banned << 1 | award->tagged << 2));
-        write_called(&reply->winners[i].name, writer);
+        put_string(writer, reply->winners[i].name.text);
         if (award->tagged)
             peer_player_write(&award->tag, writer);
     }
@@ -413,7 +406,7 @@ static void write_lines(const struct query_reply_message *reply, struct writer *
         const struct list_line *line = &reply->lines[i];
         write_list_place(&line->place, writer);
         peer_player_write(&line->player, writer);
-        write_called(&line->name, writer);
+        put_string(writer, line->name.text);
         if (reply->kind == ASK_PLAYERS)
             write_player_line(line, writer);
         else

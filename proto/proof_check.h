@@ -13,7 +13,6 @@
 
 enum proof_fault {
     PROOF_SOUND = 0,
-    PROOF_NOT_SIGNED,  /* signed with another key, or modified since */
     PROOF_BAD_LINE,    /* `at`: malformed, or valid only in a receipt */
     PROOF_OTHER_COUNT, /* the line count differs from the checkpoint's */
     PROOF_OTHER_ROOT,  /* the root hash differs from the checkpoint's */

@@ -74,6 +74,18 @@ void put_bytes(struct writer *writer, const void *data, size_t size)
         memcpy(place, data, size);
 }
 
+void put_counted(struct writer *writer, const void *data, size_t size)
+{
+    CHECK(size <= UINT8_MAX);
+    put_u8(writer, (uint8_t)size);
+    put_bytes(writer, data, size);
+}
+
+void put_string(struct writer *writer, const char *text)
+{
+    put_counted(writer, text, strlen(text));
+}
+
 void put_padding(struct writer *writer, size_t alignment)
 {
     CHECK(alignment > 0);
@@ -176,6 +188,19 @@ int32_t take_i32(struct reader *reader)
 int64_t take_i64(struct reader *reader)
 {
     return (int64_t)take_u64(reader);
+}
+
+uint8_t take_string(struct reader *reader, char *text, size_t length_max)
+{
+    const uint8_t length = take_u8(reader);
+    const uint8_t *bytes = take_bytes(reader, length);
+    if (bytes == NULL || length > length_max || memchr(bytes, 0, length) != NULL) {
+        reader->failed = true;
+        return 0;
+    }
+    memcpy(text, bytes, length);
+    text[length] = '\0';
+    return length;
 }
 
 void take_padding(struct reader *reader, size_t alignment)

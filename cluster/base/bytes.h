@@ -25,6 +25,9 @@ void put_u64(struct writer *writer, uint64_t value);
 void put_i32(struct writer *writer, int32_t value);
 void put_i64(struct writer *writer, int64_t value);
 void put_bytes(struct writer *writer, const void *data, size_t size);
+/* Write a u8 length, then the bytes: at most 255, and without a string's terminating zero. */
+void put_counted(struct writer *writer, const void *data, size_t size);
+void put_string(struct writer *writer, const char *text);
 /* Writes zeros up to the next multiple of `alignment` (a power of two). */
 void put_padding(struct writer *writer, size_t alignment);
 /* Writes LEB128: seven bits per byte, least significant first. */
@@ -50,6 +53,9 @@ int32_t take_i32(struct reader *reader);
 int64_t take_i64(struct reader *reader);
 /* Returns a pointer into the data, or NULL if too few bytes are left. A size of 0 is valid. */
 const uint8_t *take_bytes(struct reader *reader, size_t size);
+/* Reads what put_string wrote into `text`, terminates it, and returns its length. Fails if it is
+ * longer than `length_max` or contains a zero. */
+uint8_t take_string(struct reader *reader, char *text, size_t length_max);
 /* Fails unless the bytes up to the next multiple of `alignment` are zeros. */
 void take_padding(struct reader *reader, size_t alignment);
 /* Fails on more than ten bytes and on non-minimal encodings. */

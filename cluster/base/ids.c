@@ -94,6 +94,13 @@ enum status name_set(struct name *name, const char *text, size_t length)
     return STATUS_OK;
 }
 
+bool name_decode(struct name *name, struct reader *reader)
+{
+    const uint8_t length = take_u8(reader);
+    const uint8_t *text = take_bytes(reader, length);
+    return text != NULL && name_set(name, (const char *)text, length) == STATUS_OK;
+}
+
 bool name_equal(const struct name *a, const struct name *b)
 {
     return strcmp(a->text, b->text) == 0;

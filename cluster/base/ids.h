@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cluster/base/bytes.h"
 #include "cluster/base/status.h"
 
 /* A player's UUID in network byte order (RFC 9562). Any 16 bytes are a valid id. */
@@ -45,6 +46,8 @@ struct name {
 
 /* Returns STATUS_INVALID if the text is empty or too long, or contains any other character. */
 MUST_USE enum status name_set(struct name *name, const char *text, size_t length);
+/* Reads what put_string wrote. Returns false if it is not a valid name. */
+bool name_decode(struct name *name, struct reader *reader);
 bool name_equal(const struct name *a, const struct name *b);
 
 #endif

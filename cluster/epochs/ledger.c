@@ -98,8 +98,7 @@ static void put_reaction(struct writer *writer, const struct ledger_reaction *re
 {
     CHECK(reaction->emoji.length <= EMOJI_BYTES_MAX);
     put_bytes(writer, reaction->to.bytes, sizeof reaction->to.bytes);
-    put_u8(writer, reaction->emoji.length);
-    put_bytes(writer, reaction->emoji.text, reaction->emoji.length);
+    put_counted(writer, reaction->emoji.text, reaction->emoji.length);
     put_varint(writer, reaction->count);
 }
 
@@ -229,16 +228,9 @@ static bool read_treasures(struct ledger_walk *walk, struct ledger_hunt *hunt)
 static bool read_reaction(struct reader *reader, struct ledger_reaction *reaction)
 {
     const uint8_t *to = take_bytes(reader, sizeof reaction->to.bytes);
-    const uint8_t length = take_u8(reader);
-    if (to == NULL || length == 0 || length > EMOJI_BYTES_MAX)
-        return false;
-    const uint8_t *text = take_bytes(reader, length);
-    /* The text is later printed as a C string. */
-    if (text == NULL || memchr(text, 0, length) != NULL)
+    if (to == NULL || !emoji_decode(&reaction->emoji, reader))
         return false;
     memcpy(reaction->to.bytes, to, sizeof reaction->to.bytes);
-    memcpy(reaction->emoji.text, text, length);
-    reaction->emoji.length = length;
     const uint64_t count = take_varint(reader);
     reaction->count = (uint32_t)count;
     return reader_ok(reader) && count > 0 && count <= UINT32_MAX;

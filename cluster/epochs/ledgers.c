@@ -378,14 +378,6 @@ bool ledgers_have_all(const struct ledgers *ledgers, uint64_t from, uint64_t *re
     return true;
 }
 
-static int compare_ledgers(const void *left, const void *right)
-{
-    const struct settle_ledger *a = left, *b = right;
-    if (a->epoch != b->epoch)
-        return a->epoch < b->epoch ? -1 : 1;
-    return (a->range > b->range) - (a->range < b->range);
-}
-
 /* Counts the ledgers of the epochs, and fills `list` unless it is NULL. */
 static uint32_t list_ledgers(const struct ledgers *ledgers, uint64_t from, uint64_t through,
                              struct settle_ledger *list)
@@ -418,7 +410,7 @@ enum status ledgers_gather(const struct ledgers *ledgers, uint64_t from, uint64_
         return STATUS_NO_MEMORY;
     list_ledgers(ledgers, from, through, list);
     if (count > 0)
-        qsort(list, count, sizeof *list, compare_ledgers);
+        qsort(list, count, sizeof *list, settle_ledger_compare);
     *ret_list = list;
     *ret_count = count;
     return STATUS_OK;

@@ -483,6 +483,14 @@ out:
     return status;
 }
 
+int settle_ledger_compare(const void *left, const void *right)
+{
+    const struct settle_ledger *a = left, *b = right;
+    if (a->epoch != b->epoch)
+        return a->epoch < b->epoch ? -1 : 1;
+    return (a->range > b->range) - (a->range < b->range);
+}
+
 void settlement_free(struct settlement *settlement)
 {
     free(settlement);

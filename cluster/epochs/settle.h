@@ -29,6 +29,9 @@ struct settle_ledger {
     const struct ledger *ledger;
 };
 
+/* Orders by (epoch, range), for qsort. */
+int settle_ledger_compare(const void *left, const void *right);
+
 struct settle_winner {
     uint16_t hunt, treasure;
     uint32_t range;
@@ -36,6 +39,9 @@ struct settle_winner {
     uint64_t epoch; /* of the claim */
     struct ledger_claim claim;
 };
+
+/* Converts a winner to the form that its own range applies. */
+struct engine_winner settle_own_winner(const struct settle_winner *winner);
 
 struct settle_reaction {
     uint16_t hunt;

@@ -130,7 +130,7 @@ static void put_winner(struct writer *writer, const struct engine_winner *winner
     put_u32(writer, winner->uncertainty_us);
 }
 
-static struct engine_winner own_winner(const struct settle_winner *winner)
+struct engine_winner settle_own_winner(const struct settle_winner *winner)
 {
     return (struct engine_winner){
         .hunt = winner->hunt,
@@ -147,8 +147,7 @@ static void put_reaction(struct writer *writer, const struct settle_reaction *it
     const struct ledger_reaction *reaction = &item->reaction;
     put_u16(writer, item->hunt);
     put_bytes(writer, reaction->to.bytes, sizeof reaction->to.bytes);
-    put_u8(writer, reaction->emoji.length);
-    put_bytes(writer, reaction->emoji.text, reaction->emoji.length);
+    put_counted(writer, reaction->emoji.text, reaction->emoji.length);
     put_u32(writer, reaction->count);
 }
 
@@ -166,7 +165,7 @@ void settle_encode_part(const struct settle_share *share, uint32_t part, struct 
     for (uint32_t i = packer.winners.from; i < packer.winners.to; i++) {
         if (settlement->winners[i].range != share->range)
             continue;
-        const struct engine_winner winner = own_winner(&settlement->winners[i]);
+        const struct engine_winner winner = settle_own_winner(&settlement->winners[i]);
         put_winner(writer, &winner);
     }
     for (uint32_t i = packer.reactions.from; i < packer.reactions.to; i++) {
@@ -285,16 +284,9 @@ static bool read_reaction(struct reader *reader, struct settle_reaction *item)
     struct ledger_reaction *reaction = &item->reaction;
     item->hunt = take_u16(reader);
     const uint8_t *to = take_bytes(reader, sizeof reaction->to.bytes);
-    const uint8_t length = take_u8(reader);
-    if (to == NULL || item->hunt >= HUNTS_MAX || length == 0 || length > EMOJI_BYTES_MAX)
-        return false;
-    const uint8_t *text = take_bytes(reader, length);
-    if (text == NULL || memchr(text, 0, length) != NULL)
+    if (to == NULL || item->hunt >= HUNTS_MAX || !emoji_decode(&reaction->emoji, reader))
         return false;
     memcpy(reaction->to.bytes, to, sizeof reaction->to.bytes);
-    memcpy(reaction->emoji.text, text, length);
-    reaction->emoji.text[length] = 0;
-    reaction->emoji.length = length;
     reaction->count = take_u32(reader);
     return reader_ok(reader) && reaction->count > 0;
 }

@@ -63,9 +63,7 @@ static void put_name(struct writer *writer, const struct engine *engine, uint32_
 {
     struct player_name name;
     (void)engine_name_at(engine, slot, &name);
-    const size_t bytes = strlen(name.text);
-    put_u8(writer, (uint8_t)bytes);
-    put_bytes(writer, name.text, bytes);
+    put_string(writer, name.text);
 }
 
 /* Omits names if `engine` is NULL. */

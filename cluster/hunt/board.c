@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 
 /* The tree of counters. A leaf counts the players at each of 128 consecutive scores; an inner node
@@ -90,14 +91,11 @@ static union node *node_at(const struct pool *pool, uint32_t number)
 
 static bool pool_grow(struct pool *pool)
 {
-    if (pool->chunk_count == pool->chunk_capacity) {
-        const uint32_t capacity = pool->chunk_capacity > 0 ? 2 * pool->chunk_capacity : 16;
-        union node **chunks = realloc(pool->chunks, capacity * sizeof *chunks);
-        if (chunks == NULL)
-            return false;
-        pool->chunks = chunks;
-        pool->chunk_capacity = capacity;
-    }
+    union node **chunks =
+        array_reserve(pool->chunks, sizeof *chunks, pool->chunk_count, &pool->chunk_capacity, 16);
+    if (chunks == NULL)
+        return false;
+    pool->chunks = chunks;
     union node *chunk = calloc(CHUNK_NODES, sizeof *chunk);
     if (chunk == NULL)
         return false;

@@ -65,12 +65,6 @@ static uint64_t index_hash(uint32_t player)
     return (player + UINT64_C(1)) * UINT64_C(0x9e3779b97f4a7c15) >> 32;
 }
 
-static void put_text(struct writer *writer, const char *text, size_t bytes)
-{
-    put_u8(writer, (uint8_t)bytes);
-    put_bytes(writer, text, bytes);
-}
-
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
                          const struct correction *request)
 {
@@ -80,9 +74,9 @@ uint32_t corrections_add(struct corrections *corrections, const struct corrected
     added->text = corrections->text_bytes;
     struct writer writer;
     writer_init(&writer, corrections->texts + corrections->text_bytes, text_bytes(request));
-    put_text(&writer, request->key.text, strlen(request->key.text));
-    put_text(&writer, request->reason.text, request->reason.text_bytes);
-    put_text(&writer, request->reason.by, request->reason.by_bytes);
+    put_string(&writer, request->key.text);
+    put_counted(&writer, request->reason.text, request->reason.text_bytes);
+    put_counted(&writer, request->reason.by, request->reason.by_bytes);
     CHECK(writer_ok(&writer));
     corrections->text_bytes += (uint32_t)writer.used;
     table_insert(&corrections->index, index_hash(added->player), corrections->count);
@@ -130,16 +124,12 @@ static bool take_texts(const struct corrections *corrections, const struct corre
                        struct name *ret_key, struct reason *ret_reason)
 {
     struct reader reader;
-    uint8_t key_bytes;
     if (corrected->text > corrections->text_bytes)
         return false;
     reader_init(&reader, corrections->texts + corrected->text,
                 corrections->text_bytes - corrected->text);
-    return correction_take_text(&reader, ret_key->text, NAME_LENGTH_MAX, &key_bytes) &&
-           correction_take_text(&reader, ret_reason->text, REASON_BYTES_MAX,
-                                &ret_reason->text_bytes) &&
-           correction_take_text(&reader, ret_reason->by, REASON_BY_BYTES_MAX,
-                                &ret_reason->by_bytes);
+    (void)take_string(&reader, ret_key->text, NAME_LENGTH_MAX);
+    return reason_decode(ret_reason, &reader);
 }
 
 void corrections_texts(const struct corrections *corrections, const struct corrected *corrected,

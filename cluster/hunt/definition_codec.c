@@ -86,13 +86,6 @@ size_t definition_bytes(const struct definition *definition)
     return size;
 }
 
-static void put_name(struct writer *writer, const struct name *name)
-{
-    const size_t length = strlen(name->text);
-    put_u8(writer, (uint8_t)length);
-    put_bytes(writer, name->text, length);
-}
-
 static void put_text(struct writer *writer, const char *text)
 {
     const size_t length = text_length(text);
@@ -109,7 +102,7 @@ static void put_treasure(struct writer *writer, const struct treasure *treasure)
                              (treasure->decay_delay_ms != 0 ? FLAG_DELAY : 0u) |
                              (code_given(&treasure->code) ? FLAG_CODE : 0u) |
                              (treasure->placeless ? FLAG_PLACELESS : 0u)));
-    put_name(writer, &treasure->id);
+    put_string(writer, treasure->id.text);
     put_u16(writer, treasure->number);
     put_i32(writer, treasure->x);
     put_i32(writer, treasure->y);
@@ -153,7 +146,7 @@ void definition_encode(const struct definition *definition, struct writer *write
                              (more_flags(definition) != 0 ? FLAG_MORE : 0u)));
     if (more_flags(definition) != 0)
         put_u8(writer, more_flags(definition));
-    put_name(writer, &definition->hunt);
+    put_string(writer, definition->hunt.text);
     put_text(writer, definition->title);
     if (definition->has_opens_at)
         put_i64(writer, definition->opens_at_ms);
@@ -176,8 +169,7 @@ void definition_encode(const struct definition *definition, struct writer *write
     put_u32(writer, definition->rate_per_ms);
     put_u8(writer, (uint8_t)definition->emoji_count);
     for (uint16_t i = 0; i < definition->emoji_count; i++) {
-        put_u8(writer, definition->emoji[i].length);
-        put_bytes(writer, definition->emoji[i].text, definition->emoji[i].length);
+        put_counted(writer, definition->emoji[i].text, definition->emoji[i].length);
     }
     put_u16(writer, definition->treasure_count);
     for (uint16_t i = 0; i < definition->treasure_count; i++)
@@ -186,9 +178,7 @@ void definition_encode(const struct definition *definition, struct writer *write
 
 static void take_name(struct reader *reader, struct name *name)
 {
-    const size_t length = take_u8(reader);
-    const uint8_t *bytes = take_bytes(reader, length);
-    if (bytes == NULL || name_set(name, (const char *)bytes, length) != STATUS_OK)
+    if (!name_decode(name, reader))
         reader->failed = true;
 }
 

@@ -2,8 +2,8 @@
  * boards, and the judging of actions.
  *
  * Everything here is replicated state: it depends only on the sequence of calls, and uses integer
- * arithmetic. Capacities are fixed at creation; memory is touched as it fills. Judging does not
- * allocate. Not thread-safe. */
+ * arithmetic. Capacities are fixed at creation; memory is touched as it fills. Only the player
+ * index and the boards' pools allocate during judging. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_H
 
@@ -259,7 +259,8 @@ const struct engine_tally *engine_tally(const struct engine *engine);
 /* ---- Names. */
 
 /* Sets a player's name at the stamp `hlc`; "" removes it. Naming an unknown player creates them
- * with score 0. STATUS_NOT_FOUND: no such hunt. STATUS_FULL: no capacity for another player. */
+ * with score 0. STATUS_NOT_FOUND: no such hunt. STATUS_FULL: no capacity for another player.
+ * STATUS_INVALID: the player was erased and has a tag. */
 MUST_USE enum status engine_name_player(struct engine *engine, uint16_t hunt,
                                         const struct player_id *player,
                                         const struct player_name *name, uint64_t hlc);

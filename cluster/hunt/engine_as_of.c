@@ -31,16 +31,7 @@ static void list_claims(const struct engine *engine, const struct player *player
             (*known == OUTCOME_NONE || *known == OUTCOME_LOST))
             *known = (uint8_t)outcome;
     }
-    for (uint16_t number = 0; number < TREASURE_NUMBERS_MAX; number++) {
-        if (outcomes[number] == OUTCOME_FOUND)
-            page->found[page->found_count++] = number;
-        else if (outcomes[number] == OUTCOME_PENDING)
-            page->pending[page->pending_count++] = number;
-        else if (outcomes[number] == OUTCOME_WON)
-            page->won[page->won_count++] = number;
-        else if (outcomes[number] == OUTCOME_LOST)
-            page->lost[page->lost_count++] = number;
-    }
+    engine_page_outcomes(page, outcomes);
 }
 
 void engine_player_before(const struct engine *engine, uint16_t hunt,

@@ -2,7 +2,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_INTERNAL_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_INTERNAL_H
 
-#include "cluster/values/levels.h"
 #include "cluster/hunt/awards.h"
 #include "cluster/hunt/claims.h"
 #include "cluster/hunt/corrections.h"
@@ -15,6 +14,7 @@
 #include "cluster/hunt/players.h"
 #include "cluster/hunt/receipts.h"
 #include "cluster/hunt/received.h"
+#include "cluster/values/levels.h"
 
 /* Average capacity for distinct emoji per player; few hunts have more. */
 #define RECEIVED_PER_PLAYER 4
@@ -84,6 +84,9 @@ struct engine_total {
     uint64_t hlc;
 };
 struct engine_total engine_add_up(const struct engine *engine, const struct player *player);
+
+/* Adds each treasure number to the page's list for its outcome: found, pending, won or lost. */
+void engine_page_outcomes(struct player_page *page, const uint8_t outcomes[TREASURE_NUMBERS_MAX]);
 
 /* Returns false if the player in this slot has no tag. */
 bool engine_tag(const struct engine *engine, uint32_t slot, struct player_id *ret_tag);

@@ -18,6 +18,20 @@ static enum outcome better_outcome(enum outcome a, enum outcome b)
     return a;
 }
 
+void engine_page_outcomes(struct player_page *page, const uint8_t outcomes[TREASURE_NUMBERS_MAX])
+{
+    for (uint16_t number = 0; number < TREASURE_NUMBERS_MAX; number++) {
+        if (outcomes[number] == OUTCOME_FOUND)
+            page->found[page->found_count++] = number;
+        else if (outcomes[number] == OUTCOME_PENDING)
+            page->pending[page->pending_count++] = number;
+        else if (outcomes[number] == OUTCOME_WON)
+            page->won[page->won_count++] = number;
+        else if (outcomes[number] == OUTCOME_LOST)
+            page->lost[page->lost_count++] = number;
+    }
+}
+
 static void list_claims(const struct engine *engine, const struct player *player,
                         struct player_page *page)
 {
@@ -30,16 +44,7 @@ static void list_claims(const struct engine *engine, const struct player *player
                 (uint8_t)better_outcome((enum outcome) * outcome, (enum outcome)receipt->outcome);
         receipt = receipts_at(&engine->receipts, receipt->next);
     }
-    for (uint16_t number = 0; number < TREASURE_NUMBERS_MAX; number++) {
-        if (outcomes[number] == OUTCOME_FOUND)
-            page->found[page->found_count++] = number;
-        else if (outcomes[number] == OUTCOME_PENDING)
-            page->pending[page->pending_count++] = number;
-        else if (outcomes[number] == OUTCOME_WON)
-            page->won[page->won_count++] = number;
-        else if (outcomes[number] == OUTCOME_LOST)
-            page->lost[page->lost_count++] = number;
-    }
+    engine_page_outcomes(page, outcomes);
 }
 
 /* Lists the treasures that the player can claim now as open, or as locked if only reactions are

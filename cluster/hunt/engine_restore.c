@@ -42,17 +42,6 @@ enum status engine_restore_head(struct engine_restore *restore, struct reader *r
     return reader_ok(reader) && fits ? STATUS_OK : STATUS_CORRUPT;
 }
 
-static bool take_emoji(struct reader *reader, struct emoji *ret_emoji)
-{
-    const uint8_t length = take_u8(reader);
-    const uint8_t *text = take_bytes(reader, length);
-    if (text == NULL || length == 0 || length > EMOJI_BYTES_MAX || memchr(text, 0, length) != NULL)
-        return false;
-    *ret_emoji = (struct emoji){.length = length};
-    memcpy(ret_emoji->text, text, length);
-    return true;
-}
-
 static bool take_all_emoji(struct reader *reader, struct hunt_state *hunt)
 {
     const uint16_t count = take_u16(reader);
@@ -60,7 +49,7 @@ static bool take_all_emoji(struct reader *reader, struct hunt_state *hunt)
         return false;
     for (uint16_t i = 0; i < count; i++) {
         struct emoji emoji;
-        if (!take_emoji(reader, &emoji) || hunt_state_emoji(hunt, &emoji) != EMOJI_NUMBER_NONE)
+        if (!emoji_decode(&emoji, reader) || hunt_state_emoji(hunt, &emoji) != EMOJI_NUMBER_NONE)
             return false;
         hunt->emoji[hunt->emoji_count++] = emoji;
     }
@@ -341,7 +330,7 @@ static bool take_given(struct engine *engine, struct reader *reader)
     struct given_reaction reaction = {0};
     const bool named = take_id(reader, &reaction.to);
     reaction.hunt = take_u16(reader);
-    if (!named || !take_emoji(reader, &reaction.emoji))
+    if (!named || !emoji_decode(&reaction.emoji, reader))
         return false;
     reaction.count = take_u32(reader);
     const struct hunt_state *hunt = engine_hunt(engine, reaction.hunt);

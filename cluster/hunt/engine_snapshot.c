@@ -138,12 +138,6 @@ void engine_put_head(const struct engine *engine, struct writer *writer)
     put_u32(writer, engine->corrections.text_bytes);
 }
 
-static void put_text(struct writer *writer, const char *text, size_t length)
-{
-    put_u8(writer, (uint8_t)length);
-    put_bytes(writer, text, length);
-}
-
 size_t engine_hunt_bytes(const struct engine *engine, uint16_t hunt)
 {
     const struct hunt_state *known = engine_hunt(engine, hunt);
@@ -166,10 +160,10 @@ void engine_put_hunt(const struct engine *engine, uint16_t hunt, struct writer *
     put_u32(writer, known->version);
     put_u16(writer, known->emoji_count);
     for (uint16_t i = 0; i < known->emoji_count; i++)
-        put_text(writer, known->emoji[i].text, known->emoji[i].length);
+        put_counted(writer, known->emoji[i].text, known->emoji[i].length);
     put_u16(writer, known->names_count);
     for (uint16_t i = 0; i < known->names_count; i++) {
-        put_text(writer, known->names[i].text, strlen(known->names[i].text));
+        put_string(writer, known->names[i].text);
         put_u32(writer, known->awarded[i]);
         if (engine->rules >= LEVEL_CORRECTIONS)
             put_u32(writer, known->returned[i]);
@@ -235,11 +229,11 @@ static void put_player(const struct engine *engine, struct writer *writer, uint3
     const struct cut *taps = &engine->players.taps.cut;
     put_taps(writer, player->taps != 0 ? cut_at(taps, player->taps - 1) : NULL);
     if (named)
-        put_text(writer, name.text, strlen(name.text));
+        put_string(writer, name.text);
     if (player->generation != 0)
         put_u16(writer, player->generation);
     if (tagged)
-        put_text(writer, tag.text, strlen(tag.text));
+        put_string(writer, tag.text);
 }
 
 static void put_receipt(struct writer *writer, const void *element)
@@ -288,7 +282,7 @@ static void put_given(struct writer *writer, const void *element)
     const struct given_reaction *given = element;
     put_bytes(writer, given->to.bytes, sizeof given->to.bytes);
     put_u16(writer, given->hunt);
-    put_text(writer, given->emoji.text, given->emoji.length);
+    put_counted(writer, given->emoji.text, given->emoji.length);
     put_u32(writer, given->count);
 }
 

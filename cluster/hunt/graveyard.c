@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 
 void graveyard_open(struct graveyard *graveyard)
@@ -24,12 +25,8 @@ void graveyard_take(struct graveyard *graveyard, struct definition *definition)
         definition_free(definition);
         return;
     }
-    if (graveyard->count == graveyard->capacity) {
-        const uint32_t capacity = graveyard->capacity == 0 ? 4 : 2 * graveyard->capacity;
-        struct definition **list = realloc(graveyard->list, capacity * sizeof(struct definition *));
-        CHECK(list != NULL);
-        graveyard->list = list;
-        graveyard->capacity = capacity;
-    }
+    graveyard->list = array_reserve(graveyard->list, sizeof(struct definition *), graveyard->count,
+                                    &graveyard->capacity, 4);
+    CHECK(graveyard->list != NULL);
     graveyard->list[graveyard->count++] = definition;
 }

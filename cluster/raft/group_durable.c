@@ -1,5 +1,6 @@
 #include <stdlib.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
@@ -44,13 +45,9 @@ static void note_write(struct group *group, uint64_t ticket, uint64_t last)
         group->writes[group->writes_count - 1].last = last;
         return;
     }
-    if (group->writes_count == group->writes_capacity) {
-        const uint32_t capacity = group->writes_capacity == 0 ? 8 : group->writes_capacity * 2;
-        struct written *writes = realloc(group->writes, capacity * sizeof *writes);
-        CHECK(writes != NULL);
-        group->writes = writes;
-        group->writes_capacity = capacity;
-    }
+    group->writes = array_reserve(group->writes, sizeof *group->writes, group->writes_count,
+                                  &group->writes_capacity, 8);
+    CHECK(group->writes != NULL);
     group->writes[group->writes_count++] = (struct written){ticket, last};
 }
 

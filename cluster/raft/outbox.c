@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 
 void outbox_init(struct outbox *outbox)
@@ -52,13 +53,9 @@ static void ensure_capacity(struct outbox *outbox, uint64_t to)
         outbox_remove(outbox, victim(outbox, 0));
         outbox->overflowed++;
     }
-    if (outbox->count < outbox->capacity)
-        return;
-    const uint32_t capacity = outbox->capacity == 0 ? 8 : outbox->capacity * 2;
-    struct held_message *list = realloc(outbox->list, capacity * sizeof *list);
-    CHECK(list != NULL);
-    outbox->list = list;
-    outbox->capacity = capacity;
+    outbox->list =
+        array_reserve(outbox->list, sizeof *outbox->list, outbox->count, &outbox->capacity, 8);
+    CHECK(outbox->list != NULL);
 }
 
 void outbox_add(struct outbox *outbox, const struct held_message *held)

@@ -3,6 +3,7 @@
 #include <raft.h>
 #include <stdlib.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 
 #define CAPACITY_MIN 16
@@ -127,13 +128,9 @@ void tail_defer_free(struct tail *tail, void *block)
 {
     if (block == NULL)
         return;
-    if (tail->released_count == tail->released_capacity) {
-        const uint32_t capacity = tail->released_capacity == 0 ? 16 : tail->released_capacity * 2;
-        void **released = realloc(tail->released, capacity * sizeof *released);
-        CHECK(released != NULL);
-        tail->released = released;
-        tail->released_capacity = capacity;
-    }
+    tail->released = array_reserve(tail->released, sizeof *tail->released, tail->released_count,
+                                   &tail->released_capacity, 16);
+    CHECK(tail->released != NULL);
     tail->released[tail->released_count++] = block;
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 
 void terms_init(struct terms *terms)
@@ -14,15 +15,6 @@ void terms_fini(struct terms *terms)
 {
     free(terms->runs);
     terms_init(terms);
-}
-
-static void grow(struct terms *terms)
-{
-    const uint32_t capacity = terms->capacity == 0 ? 8 : terms->capacity * 2;
-    struct term_run *runs = realloc(terms->runs, capacity * sizeof *runs);
-    CHECK(runs != NULL);
-    terms->runs = runs;
-    terms->capacity = capacity;
 }
 
 void terms_begin(struct terms *terms, uint64_t base, uint64_t base_term)
@@ -58,8 +50,9 @@ void terms_append(struct terms *terms, uint64_t term)
     terms->last_index++;
     if (term == last && terms->count > 0)
         return;
-    if (terms->count == terms->capacity)
-        grow(terms);
+    terms->runs =
+        array_reserve(terms->runs, sizeof *terms->runs, terms->count, &terms->capacity, 8);
+    CHECK(terms->runs != NULL);
     terms->runs[terms->count++] = (struct term_run){terms->last_index, term};
 }
 

@@ -37,7 +37,7 @@ void range_ended_fini(struct range_ended *ended);
 bool range_ended_settled(struct range_ended *ended, uint64_t settled_next, struct engine **engine,
                          bool snapshot_open, uint64_t *ret_gone);
 
-/* Call when an epoch closes or a snapshot finishes. */
+/* Call when an epoch closes. Retired engines are stripped or freed only if no snapshot is open. */
 void range_ended_closed(struct range_ended *ended, bool snapshot_open);
 
 /* Snapshot encoding, from rules 3 on: u64 bitmap of the deleted hunts, then u64 `from` for each. */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 
 void range_kept_fini(struct range_kept *kept)
@@ -26,14 +27,11 @@ static size_t unsettled_bytes(const struct range_kept *kept, const struct summar
 
 static enum status push(struct range_kept *kept, struct summary *summary)
 {
-    if (kept->count == kept->capacity) {
-        const uint32_t capacity = kept->capacity == 0 ? BOARDS_KEPT : 2 * kept->capacity;
-        struct summary **list = realloc(kept->list, capacity * sizeof(struct summary *));
-        if (list == NULL)
-            return STATUS_NO_MEMORY;
-        kept->list = list;
-        kept->capacity = capacity;
-    }
+    struct summary **list = array_reserve(kept->list, sizeof(struct summary *), kept->count,
+                                          &kept->capacity, BOARDS_KEPT);
+    if (list == NULL)
+        return STATUS_NO_MEMORY;
+    kept->list = list;
     kept->list[kept->count++] = summary;
     kept->unsettled_bytes += unsettled_bytes(kept, summary);
     return STATUS_OK;

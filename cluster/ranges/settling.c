@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 
 void settling_init(struct settling *settling)
@@ -49,16 +50,13 @@ enum status settling_take(struct settling *settling, struct settle_part *part, u
     }
     if (part->part == 1)
         forget(settling);
-    if (settling->count == settling->capacity) {
-        const uint32_t capacity = settling->capacity == 0 ? 4 : 2 * settling->capacity;
-        struct settle_part **parts = realloc(settling->parts, capacity * sizeof *parts);
-        if (parts == NULL) {
-            free(part);
-            return STATUS_NO_MEMORY;
-        }
-        settling->parts = parts;
-        settling->capacity = capacity;
+    struct settle_part **parts =
+        array_reserve(settling->parts, sizeof *parts, settling->count, &settling->capacity, 4);
+    if (parts == NULL) {
+        free(part);
+        return STATUS_NO_MEMORY;
     }
+    settling->parts = parts;
     settling->term = term;
     settling->parts[settling->count++] = part;
     return STATUS_OK;

@@ -104,14 +104,6 @@ static enum status add_ledger(struct deciding *deciding, const struct summary *s
     return STATUS_OK;
 }
 
-static int by_epoch(const void *left, const void *right)
-{
-    const struct settle_ledger *a = left, *b = right;
-    if (a->epoch != b->epoch)
-        return a->epoch < b->epoch ? -1 : 1;
-    return (a->range > b->range) - (a->range < b->range);
-}
-
 static enum status gather(struct deciding *deciding)
 {
     enum status status = STATUS_OK;
@@ -125,7 +117,8 @@ static enum status gather(struct deciding *deciding)
         }
     }
     if (status == STATUS_OK && deciding->count > 0)
-        qsort(deciding->ledgers, deciding->count, sizeof deciding->ledgers[0], by_epoch);
+        qsort(deciding->ledgers, deciding->count, sizeof deciding->ledgers[0],
+              settle_ledger_compare);
     return status;
 }
 
@@ -185,16 +178,8 @@ static struct engine_winner *list_winners(struct arena *arena, const struct sett
     *ret_count = 0;
     for (uint32_t i = 0; i < settlement->winner_count; i++) {
         const struct settle_winner *winner = &settlement->winners[i];
-        if (winner->range != range)
-            continue;
-        list[(*ret_count)++] = (struct engine_winner){
-            .hunt = winner->hunt,
-            .treasure = winner->treasure,
-            .place = winner->place,
-            .player = winner->claim.player,
-            .seq = winner->claim.seq,
-            .uncertainty_us = winner->claim.uncertainty_us,
-        };
+        if (winner->range == range)
+            list[(*ret_count)++] = settle_own_winner(winner);
     }
     return list;
 }

@@ -2,17 +2,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/replay/what_if_internal.h"
 
 #define AFFECTED_MAX (UINT32_C(1) << 30)
-
-static bool no_memory(struct what_if *what_if)
-{
-    what_if->end = WHAT_IF_NO_MEMORY;
-    return false;
-}
 
 /* --- Players with a changed result ------------------------------------------------------------ */
 
@@ -37,16 +32,12 @@ static bool note_changed(struct what_if *what_if, const struct player_id *player
     const uint32_t count = (uint32_t)what_if->counts.players;
     if (count == AFFECTED_MAX || (what_if->affected.cells == NULL &&
                                   table_init(&what_if->affected, AFFECTED_MAX) != STATUS_OK))
-        return no_memory(what_if);
-    if (count == what_if->affected_capacity) {
-        const uint32_t capacity =
-            what_if->affected_capacity == 0 ? 256 : 2 * what_if->affected_capacity;
-        struct player_id *grown = realloc(what_if->affected_list, capacity * sizeof *grown);
-        if (grown == NULL)
-            return no_memory(what_if);
-        what_if->affected_list = grown;
-        what_if->affected_capacity = capacity;
-    }
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
+    struct player_id *grown = array_reserve(what_if->affected_list, sizeof *grown, count,
+                                            &what_if->affected_capacity, 256);
+    if (grown == NULL)
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
+    what_if->affected_list = grown;
     what_if->affected_list[count] = *player;
     table_insert(&what_if->affected, hash_player(player), count);
     what_if->counts.players++;
@@ -72,14 +63,11 @@ static bool same_answer(const struct result *played, const struct result *change
 static bool wait_for(struct what_if *what_if, struct what_if_lane *lane,
                      const struct action *action)
 {
-    if (lane->claim_count == lane->claim_capacity) {
-        const uint32_t capacity = lane->claim_capacity == 0 ? 64 : 2 * lane->claim_capacity;
-        struct waiting_claim *grown = realloc(lane->claims, capacity * sizeof *grown);
-        if (grown == NULL)
-            return no_memory(what_if);
-        lane->claims = grown;
-        lane->claim_capacity = capacity;
-    }
+    struct waiting_claim *grown =
+        array_reserve(lane->claims, sizeof *grown, lane->claim_count, &lane->claim_capacity, 64);
+    if (grown == NULL)
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
+    lane->claims = grown;
     lane->claims[lane->claim_count++] =
         (struct waiting_claim){.player = action->player, .seq = action->seq};
     return true;

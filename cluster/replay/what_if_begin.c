@@ -73,31 +73,25 @@ static bool has_awards(struct what_if *what_if, const struct engine *engine)
     return false;
 }
 
-static bool refuse(struct what_if *what_if, enum what_if_end end)
-{
-    what_if->end = end;
-    return false;
-}
-
 /* Returns true if the replay can start from the range's current state. */
 static bool check_start(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_version version;
     if (is_undecided(what_if, lane))
-        return refuse(what_if, WHAT_IF_BEGUN);
+        return what_if_fail(what_if, WHAT_IF_BEGUN);
     if (!is_ours(what_if, lane, &version))
         return true;
     const struct engine *engine = range_state_engine(lane->played);
     const enum status status = find_player(what_if, engine);
     if (status == STATUS_NO_MEMORY)
-        return refuse(what_if, WHAT_IF_NO_MEMORY);
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
     if (status != STATUS_OK || has_awards(what_if, engine) ||
         version.active_from > range_state_open_epoch(lane->played))
-        return refuse(what_if, WHAT_IF_BEGUN);
+        return what_if_fail(what_if, WHAT_IF_BEGUN);
     if (version.definition->plane != what_if->text->plane)
-        return refuse(what_if, WHAT_IF_PLANE);
+        return what_if_fail(what_if, WHAT_IF_PLANE);
     if (definition_rules(what_if->text) > range_state_rules(lane->played))
-        return refuse(what_if, WHAT_IF_TOO_NEW);
+        return what_if_fail(what_if, WHAT_IF_TOO_NEW);
     adopt_names(what_if, engine);
     lane->version_offset = 1;
     lane->ours = true;
@@ -132,7 +126,7 @@ bool begin_all(struct what_if *what_if, uint32_t *ret_range)
         what_if->found = what_if->found || what_if->lanes[i].version_offset > 0;
     }
     if (what_if->found && definition_number(what_if->text, what_if->names) != STATUS_OK)
-        return refuse(what_if, WHAT_IF_FULL);
+        return what_if_fail(what_if, WHAT_IF_FULL);
     for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
         *ret_range = i;
         if (what_if->lanes[i].version_offset > 0 && !activate_text(what_if, &what_if->lanes[i]))

@@ -16,8 +16,7 @@ static bool keep(struct what_if *what_if, struct what_if_lane *lane, const struc
     kept.data = malloc(kept.bytes);
     if (grown == NULL || kept.data == NULL) {
         free(kept.data);
-        what_if->end = WHAT_IF_NO_MEMORY;
-        return false;
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
     }
     const enum status status = record_encode(record, kept.data, kept.bytes);
     CHECK(status == STATUS_OK);

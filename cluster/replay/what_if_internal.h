@@ -86,6 +86,12 @@ struct what_if {
     struct what_if_lane lanes[];
 };
 
+static inline bool what_if_fail(struct what_if *what_if, enum what_if_end end)
+{
+    what_if->end = end;
+    return false;
+}
+
 /* what_if_lane.c. On failure, each function returns false and sets what_if->end. */
 bool lane_apply(struct what_if *what_if, struct what_if_lane *lane);
 /* Applies `record` to one of the states, at the position of the lane's next entry. */

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/epochs/global_board.h"
@@ -92,14 +93,11 @@ static bool add_player(const struct what_if *what_if, uint32_t range, uint32_t a
     };
     if (player.played.score == player.changed.score && player.played.rank == player.changed.rank)
         return true;
-    if (places->count == places->capacity) {
-        const uint32_t capacity = places->capacity == 0 ? 256 : 2 * places->capacity;
-        struct what_if_player *grown = realloc(places->list, capacity * sizeof *grown);
-        if (grown == NULL)
-            return false;
-        places->list = grown;
-        places->capacity = capacity;
-    }
+    struct what_if_player *grown =
+        array_reserve(places->list, sizeof *grown, places->count, &places->capacity, 256);
+    if (grown == NULL)
+        return false;
+    places->list = grown;
     places->list[places->count++] = player;
     return true;
 }
@@ -172,14 +170,11 @@ struct what_if_report_winners {
 
 static bool add_winner(struct what_if_report_winners *winners, const struct what_if_winner *winner)
 {
-    if (winners->count == winners->capacity) {
-        const uint32_t capacity = winners->capacity == 0 ? 64 : 2 * winners->capacity;
-        struct what_if_winner *grown = realloc(winners->list, capacity * sizeof *grown);
-        if (grown == NULL)
-            return false;
-        winners->list = grown;
-        winners->capacity = capacity;
-    }
+    struct what_if_winner *grown =
+        array_reserve(winners->list, sizeof *grown, winners->count, &winners->capacity, 64);
+    if (grown == NULL)
+        return false;
+    winners->list = grown;
     winners->list[winners->count++] = *winner;
     return true;
 }

@@ -6,12 +6,6 @@
 #include "cluster/base/check.h"
 #include "cluster/replay/what_if_internal.h"
 
-static bool no_memory(struct what_if *what_if)
-{
-    what_if->end = WHAT_IF_NO_MEMORY;
-    return false;
-}
-
 /* --- For all ranges --------------------------------------------------------------------------- */
 
 /* Reduces a ledger to this hunt; returns false if nothing is left. The version is set to 0, because
@@ -76,7 +70,7 @@ static bool compute(struct what_if *what_if, const struct what_if_lane *lane, ui
     struct settle_ledger *ledgers;
     uint32_t count;
     if (ledgers_gather(what_if->ledgers, from, through, &ledgers, &count) != STATUS_OK)
-        return no_memory(what_if);
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
     for (uint32_t i = 0; i < count; i++) {
         if (only_ours(what_if, &what_if->arena, &ledgers[i]))
             ledgers[input.ledger_count++] = ledgers[i];
@@ -90,7 +84,7 @@ static bool compute(struct what_if *what_if, const struct what_if_lane *lane, ui
     if (status == STATUS_CORRUPT)
         what_if->end = WHAT_IF_CORRUPT;
     if (status != STATUS_OK)
-        return status == STATUS_NO_MEMORY && no_memory(what_if);
+        return status == STATUS_NO_MEMORY && what_if_fail(what_if, WHAT_IF_NO_MEMORY);
     return check_awards_visible(what_if);
 }
 
@@ -282,7 +276,7 @@ bool settle_again(struct what_if *what_if, struct what_if_lane *lane)
     bool ignored;
     if (settle_decode_part(&part, lane->record.body, lane->record.body_bytes) != STATUS_OK ||
         settling_take(&lane->settling, part, lane->entry.term, next, &ignored) != STATUS_OK)
-        return no_memory(what_if);
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
     if (range_state_settle_next(lane->played) == next)
         return lane_skip(what_if, lane, true);
     if (ignored)

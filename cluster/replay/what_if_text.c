@@ -5,12 +5,6 @@
 #include "cluster/ranges/range_recover.h"
 #include "cluster/replay/what_if_internal.h"
 
-static bool refuse(struct what_if *what_if, enum what_if_end end)
-{
-    what_if->end = end;
-    return false;
-}
-
 bool text_is_ours(const struct what_if *what_if, uint32_t version,
                   const struct definition *definition)
 {
@@ -24,13 +18,13 @@ static bool give_numbers(struct what_if *what_if, const struct definition *first
     for (uint16_t i = 0; i < first->treasure_count; i++) {
         const struct treasure *treasure = &first->treasures[i];
         if (treasure->number >= TREASURE_NUMBERS_MAX)
-            return refuse(what_if, WHAT_IF_CORRUPT);
+            return what_if_fail(what_if, WHAT_IF_CORRUPT);
         names->names[treasure->number] = treasure->id;
         if (names->count <= treasure->number)
             names->count = (uint16_t)(treasure->number + 1);
     }
     if (definition_number(what_if->text, names) != STATUS_OK)
-        return refuse(what_if, WHAT_IF_FULL);
+        return what_if_fail(what_if, WHAT_IF_FULL);
     what_if->found = true;
     return true;
 }
@@ -68,16 +62,16 @@ bool text_learn_changed(struct what_if *what_if, struct what_if_lane *lane,
     record.body = body;
     struct range_applied applied;
     return lane_apply_record(what_if, lane, true, &record, &applied) &&
-           (!applied.ignored || refuse(what_if, WHAT_IF_CORRUPT));
+           (!applied.ignored || what_if_fail(what_if, WHAT_IF_CORRUPT));
 }
 
 static bool take_version(struct what_if *what_if, struct what_if_lane *lane,
                          const struct definition *logged)
 {
     if (logged->plane != what_if->text->plane)
-        return refuse(what_if, WHAT_IF_PLANE);
+        return what_if_fail(what_if, WHAT_IF_PLANE);
     if (definition_rules(what_if->text) > rules_of(lane))
-        return refuse(what_if, WHAT_IF_TOO_NEW);
+        return what_if_fail(what_if, WHAT_IF_TOO_NEW);
     if (!what_if->found && !give_numbers(what_if, logged))
         return false;
     struct range_applied applied;
@@ -87,7 +81,7 @@ static bool take_version(struct what_if *what_if, struct what_if_lane *lane,
         return true;
     struct definition *version = make_version(what_if, lane, logged);
     if (version == NULL)
-        return refuse(what_if, WHAT_IF_NO_MEMORY);
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
     const bool learned = text_learn_changed(what_if, lane, version);
     definition_free(version);
     return learned;
@@ -113,7 +107,8 @@ bool text_learn(struct what_if *what_if, struct what_if_lane *lane)
     const enum status status =
         definition_decode(&logged, lane->record.body, lane->record.body_bytes);
     if (status != STATUS_OK)
-        return refuse(what_if, status == STATUS_NO_MEMORY ? WHAT_IF_NO_MEMORY : WHAT_IF_CORRUPT);
+        return what_if_fail(what_if,
+                            status == STATUS_NO_MEMORY ? WHAT_IF_NO_MEMORY : WHAT_IF_CORRUPT);
     bool done;
     lane->ours = lane->ours || text_is_ours(what_if, lane->record.version, logged);
     if (!lane->ours) {
@@ -139,7 +134,7 @@ static bool keep_times(struct what_if *what_if, struct what_if_lane *lane)
         return true;
     struct definition *text = definition_copy(version.definition);
     if (text == NULL)
-        return refuse(what_if, WHAT_IF_NO_MEMORY);
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
     text->resumes = 0;
     definition_free(lane->text);
     lane->text = text;

@@ -4,7 +4,7 @@
  * Each group's snapshot includes the cluster settings, so that a range can be restored before the
  * system group.
  *
- * Layout: u8 kind, u32 group, the settings (system_codec.h), the base (group_base.h). */
+ * Layout: u8 kind, u32 group, the settings (values/settings.h), the base (group_base.h). */
 #ifndef CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_HEAD_H
 #define CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_HEAD_H
 

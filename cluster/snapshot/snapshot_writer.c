@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/snapshot/snapshot.h"
@@ -62,14 +63,11 @@ static struct item *add_item(struct snapshot_writer *writer, enum snapshot_secti
 {
     CHECK(writer->chunks == 0);
     CHECK(writer->count == 0 || writer->items[writer->count - 1].section <= section);
-    if (writer->count == writer->capacity) {
-        const uint32_t capacity = writer->capacity == 0 ? 16 : 2 * writer->capacity;
-        struct item *items = realloc(writer->items, capacity * sizeof *items);
-        if (items == NULL)
-            return NULL;
-        writer->items = items;
-        writer->capacity = capacity;
-    }
+    struct item *items =
+        array_reserve(writer->items, sizeof *items, writer->count, &writer->capacity, 16);
+    if (items == NULL)
+        return NULL;
+    writer->items = items;
     struct item *item = &writer->items[writer->count++];
     *item = (struct item){.section = section};
     return item;

@@ -69,13 +69,6 @@ static enum status add_head(const struct system_state *state, const struct snaps
     return snapshot_add(snapshot, SECTION_HEAD, bytes, writer.used, NULL);
 }
 
-static void put_name(struct writer *writer, const struct name *name)
-{
-    const size_t length = strlen(name->text);
-    put_u8(writer, (uint8_t)length);
-    put_bytes(writer, name->text, length);
-}
-
 /* Hunt fields added by level 3. */
 #define HUNT_COMMANDS_BYTES_MAX (4 + 8 + 8 + 1 + MESSAGE_BYTES_MAX + 8 + 1)
 
@@ -84,8 +77,7 @@ static void put_hunt_commands(struct writer *writer, const struct hunt *hunt)
     put_u32(writer, hunt->pause.number);
     put_u64(writer, hunt->pause.since_us);
     put_u64(writer, hunt->pause.until_epoch);
-    put_u8(writer, (uint8_t)strlen(hunt->message));
-    put_bytes(writer, hunt->message, strlen(hunt->message));
+    put_string(writer, hunt->message);
     put_u64(writer, hunt->ended_from);
     put_u8(writer, hunt->freed);
 }
@@ -95,19 +87,14 @@ static bool take_hunt_commands(struct reader *reader, struct hunt *hunt)
     hunt->pause.number = take_u32(reader);
     hunt->pause.since_us = take_u64(reader);
     hunt->pause.until_epoch = take_u64(reader);
-    const uint8_t length = take_u8(reader);
-    const uint8_t *message = take_bytes(reader, length);
-    if (message == NULL || length > MESSAGE_BYTES_MAX || memchr(message, 0, length) != NULL)
-        return false;
-    memcpy(hunt->message, message, length);
+    (void)take_string(reader, hunt->message, MESSAGE_BYTES_MAX);
     hunt->ended_from = take_u64(reader);
     const uint8_t freed = take_u8(reader);
     hunt->freed = freed == 1;
     return reader_ok(reader) && freed <= 1 && (freed == 0 || hunt->ended_from != 0);
 }
 
-/* Hunt fields added by level 4: u64 first epoch + 1, u16 number of join quotas (0, or one per
- * range), each a u32. */
+/* Hunt fields added by level 4. */
 static void put_quotas(const struct system_state *state, struct writer *writer,
                        const struct hunt *hunt)
 {
@@ -134,7 +121,7 @@ static bool take_quotas(const struct system_state *state, struct reader *reader,
 static void put_hunt(struct writer *writer, const struct hunt *hunt)
 {
     put_u16(writer, hunt->number);
-    put_name(writer, &hunt->name);
+    put_string(writer, hunt->name.text);
     put_u32(writer, hunt->newest);
     put_u16(writer, (uint16_t)hunt->version_count);
     for (uint32_t i = 0; i < hunt->version_count; i++) {
@@ -144,7 +131,7 @@ static void put_hunt(struct writer *writer, const struct hunt *hunt)
     }
     put_u16(writer, hunt->names.count);
     for (uint16_t i = 0; i < hunt->names.count; i++) {
-        put_name(writer, &hunt->names.names[i]);
+        put_string(writer, hunt->names.names[i].text);
         put_u8(writer, (uint8_t)(hunt->names.limited[i] | hunt->names.retired[i] << 1));
     }
 }
@@ -331,13 +318,6 @@ static enum status restore_head(struct system_restore *restore, const struct sna
     return reader_done(&reader) ? STATUS_OK : STATUS_CORRUPT;
 }
 
-static bool take_name(struct reader *reader, struct name *name)
-{
-    const uint8_t length = take_u8(reader);
-    const uint8_t *text = take_bytes(reader, length);
-    return text != NULL && name_set(name, (const char *)text, length) == STATUS_OK;
-}
-
 /* Versions must ascend, and only the newest may be undecided. */
 static bool take_versions(struct reader *reader, struct hunt *hunt)
 {
@@ -367,7 +347,7 @@ static bool take_ids(struct reader *reader, struct definition_names *names)
     if (count > TREASURE_NUMBERS_MAX)
         return false;
     for (uint16_t i = 0; i < count; i++) {
-        if (!take_name(reader, &names->names[i]))
+        if (!name_decode(&names->names[i], reader))
             return false;
         const uint8_t flags = take_u8(reader);
         names->limited[i] = (flags & FLAG_LIMITED) != 0;
@@ -390,7 +370,7 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
     if (hunt == NULL)
         return STATUS_NO_MEMORY;
     hunt->number = take_u16(&reader);
-    const bool named = take_name(&reader, &hunt->name);
+    const bool named = name_decode(&hunt->name, &reader);
     const bool ok =
         named && hunt->number == state->hunt_count && take_versions(&reader, hunt) &&
         take_ids(&reader, &hunt->names) &&

@@ -2,15 +2,21 @@
  * snapshot items.
  *
  *   SECTION_HEAD        snapshot_head.h, then u64 digest, u16 members, u16 hunts, each member
- *                       (system_codec.h), the placement (placement.h); from rules 2 on, the
- *                       excluded members (system_codec.h)
+ *                       (values/settings.h), the placement (placement.h)
+ *     from rules 2 on   the excluded members (values/settings.h)
+ *     from rules 3 on   each member's zone and u8 state; u16 removed members, each: u64 id; u64
+ *                       time of the last backup
+ *     from rules 4 on   each member's public address; u8 1 and the secret, or u8 0
  *   SECTION_HUNT        u16 number, u8 length and name, u32 newest version, u16 versions, each: u32
  *                       version, u8 state, u64 active from; u16 ids, each: u8 length, id, u8 flags
  *                       (1 limited, 2 retired); by number
+ *     from rules 3 on   the pause: u32 number, u64 since, u64 until epoch; u8 length and message,
+ *                       u64 ended from, u8 freed
+ *     from rules 4 on   u64 first epoch + 1, u16 join quotas (0, or one per range), each a u32
  *   SECTION_DEFINITION  u16 hunt, u32 version, the definition's canonical form; of all versions, in
  *                       order
  *
- * Later levels append further fields to the head and the hunts. Not thread-safe. */
+ * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_SYSTEM_SYSTEM_SNAPSHOT_H
 #define CAIRN_CLUSTER_SYSTEM_SYSTEM_SNAPSHOT_H
 

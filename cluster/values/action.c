@@ -57,6 +57,13 @@ bool emoji_equal(const struct emoji *a, const struct emoji *b)
     return a->length == b->length && memcmp(a->text, b->text, a->length) == 0;
 }
 
+bool emoji_decode(struct emoji *emoji, struct reader *reader)
+{
+    *emoji = (struct emoji){0};
+    emoji->length = take_string(reader, emoji->text, EMOJI_BYTES_MAX);
+    return emoji->length > 0;
+}
+
 /* Returns the offset of the next byte that is not part of a U+FE0F. */
 static uint8_t skip_selectors(const struct emoji *emoji, uint8_t at)
 {
@@ -146,8 +153,7 @@ void action_encode(const struct action *action, struct writer *writer)
     }
     put_bytes(writer, bytes, HEADER_BYTES);
     put_bytes(writer, action->to.bytes, sizeof action->to.bytes);
-    put_u8(writer, action->emoji.length);
-    put_bytes(writer, action->emoji.text, action->emoji.length);
+    put_counted(writer, action->emoji.text, action->emoji.length);
 }
 
 static bool decode_position(struct action *action, struct reader *reader)
@@ -171,17 +177,10 @@ static bool decode_claim(struct action *action, uint8_t form, struct reader *rea
 static bool decode_reaction(struct action *action, struct reader *reader)
 {
     const uint8_t *to = take_bytes(reader, sizeof action->to.bytes);
-    const uint8_t length = take_u8(reader);
-    if (to == NULL || length == 0 || length > EMOJI_BYTES_MAX)
-        return false;
-    const uint8_t *text = take_bytes(reader, length);
-    /* The text is printed as a C string, so it must not contain a zero. */
-    if (text == NULL || memchr(text, 0, length) != NULL)
+    if (to == NULL)
         return false;
     memcpy(action->to.bytes, to, sizeof action->to.bytes);
-    action->emoji.length = length;
-    memcpy(action->emoji.text, text, length);
-    return true;
+    return emoji_decode(&action->emoji, reader);
 }
 
 bool action_decode(struct action *action, struct reader *reader)

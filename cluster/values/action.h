@@ -30,6 +30,9 @@ bool emoji_alike(const struct emoji *a, const struct emoji *b);
 /* Compares like memcmp. */
 int emoji_compare(const struct emoji *a, const struct emoji *b);
 
+/* Reads a u8 length and the bytes. Returns false if they are empty, too long or contain a zero. */
+bool emoji_decode(struct emoji *emoji, struct reader *reader);
+
 struct action {
     enum action_kind kind;
     uint16_t hunt;       /* the hunt's number in this cluster */

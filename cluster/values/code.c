@@ -65,8 +65,7 @@ void code_encode(const struct code *code, struct writer *writer)
 {
     const size_t length = strlen(code->text);
     CHECK(length <= CODE_LENGTH_MAX);
-    put_u8(writer, (uint8_t)length);
-    put_bytes(writer, code->text, length);
+    put_counted(writer, code->text, length);
 }
 
 bool code_decode(struct code *ret_code, struct reader *reader)

@@ -34,12 +34,6 @@ static enum record_kind record_kind_of(enum correction_kind kind)
     UNREACHABLE();
 }
 
-static void put_text(struct writer *writer, const char *text, size_t bytes)
-{
-    put_u8(writer, (uint8_t)bytes);
-    put_bytes(writer, text, bytes);
-}
-
 void correction_write(const struct correction *correction, uint8_t body[CORRECTION_BODY_BYTES_MAX],
                       struct record *ret_record)
 {
@@ -49,13 +43,13 @@ void correction_write(const struct correction *correction, uint8_t body[CORRECTI
     writer_init(&writer, body, CORRECTION_BODY_BYTES_MAX);
     put_u8(&writer, undone);
     if (kind == CORRECTION_ADJUST || kind == CORRECTION_WITHDRAW)
-        put_text(&writer, correction->key.text, strlen(correction->key.text));
+        put_string(&writer, correction->key.text);
     if (kind == CORRECTION_ADJUST)
         put_i32(&writer, correction->points);
     if (kind == CORRECTION_VOID)
         put_u32(&writer, correction->seq);
-    put_text(&writer, correction->reason.text, correction->reason.text_bytes);
-    put_text(&writer, correction->reason.by, correction->reason.by_bytes);
+    put_counted(&writer, correction->reason.text, correction->reason.text_bytes);
+    put_counted(&writer, correction->reason.by, correction->reason.by_bytes);
     CHECK(writer_ok(&writer));
     *ret_record = (struct record){
         .kind = record_kind_of(kind),
@@ -66,23 +60,11 @@ void correction_write(const struct correction *correction, uint8_t body[CORRECTI
     };
 }
 
-bool correction_take_text(struct reader *reader, char *text, size_t bytes_max, uint8_t *ret_bytes)
+bool reason_decode(struct reason *reason, struct reader *reader)
 {
-    const uint8_t bytes = take_u8(reader);
-    const uint8_t *data = take_bytes(reader, bytes);
-    if (data == NULL || bytes > bytes_max || memchr(data, 0, bytes) != NULL)
-        return false;
-    memcpy(text, data, bytes);
-    text[bytes] = '\0';
-    *ret_bytes = bytes;
-    return true;
-}
-
-static bool take_key(struct reader *reader, struct name *key)
-{
-    const uint8_t bytes = take_u8(reader);
-    const uint8_t *data = take_bytes(reader, bytes);
-    return data != NULL && name_set(key, (const char *)data, bytes) == STATUS_OK;
+    reason->text_bytes = take_string(reader, reason->text, REASON_BYTES_MAX);
+    reason->by_bytes = take_string(reader, reason->by, REASON_BY_BYTES_MAX);
+    return reader_ok(reader);
 }
 
 static bool take_change(struct reader *reader, enum record_kind kind, struct correction *correction)
@@ -96,7 +78,7 @@ static bool take_change(struct reader *reader, enum record_kind kind, struct cor
         return true;
     case RECORD_ADJUST:
         correction->kind = undone == 1 ? CORRECTION_WITHDRAW : CORRECTION_ADJUST;
-        if (!take_key(reader, &correction->key))
+        if (!name_decode(&correction->key, reader))
             return false;
         correction->points = undone == 1 ? 0 : take_i32(reader);
         return correction->points >= -ADJUSTMENT_MAX && correction->points <= ADJUSTMENT_MAX;
@@ -112,13 +94,10 @@ static bool take_change(struct reader *reader, enum record_kind kind, struct cor
 bool correction_read(struct correction *ret_correction, const struct record *record)
 {
     struct correction correction = {.hunt = record->hunt, .player = record->player};
-    struct reason *reason = &correction.reason;
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     if (!take_change(&reader, record->kind, &correction) ||
-        !correction_take_text(&reader, reason->text, REASON_BYTES_MAX, &reason->text_bytes) ||
-        !correction_take_text(&reader, reason->by, REASON_BY_BYTES_MAX, &reason->by_bytes) ||
-        !reader_done(&reader))
+        !reason_decode(&correction.reason, &reader) || !reader_done(&reader))
         return false;
     *ret_correction = correction;
     return true;

@@ -39,9 +39,8 @@ struct reason {
     char by[REASON_BY_BYTES_MAX + 1];
 };
 
-/* Reads a text with a u8 length prefix as a C string. Returns false if it is truncated or too long,
- * or contains a zero. */
-bool correction_take_text(struct reader *reader, char *text, size_t bytes_max, uint8_t *ret_bytes);
+/* Reads both texts with take_string. Returns false if the reader has failed. */
+bool reason_decode(struct reason *reason, struct reader *reader);
 
 /* Copies both texts. Returns STATUS_INVALID if one is too long. */
 MUST_USE enum status reason_set(struct reason *reason, const char *text, const char *by);

@@ -17,34 +17,13 @@ bool settings_valid(const struct settings *settings)
            settings->players_max <= PLAYERS_MAX_LIMIT;
 }
 
-static void put_text(struct writer *writer, const char *text)
-{
-    const size_t length = strlen(text);
-    CHECK(length <= UINT8_MAX);
-    put_u8(writer, (uint8_t)length);
-    put_bytes(writer, text, length);
-}
-
-/* `text` must hold `capacity` characters and a terminator. An embedded zero fails the reader. */
-static void take_text(struct reader *reader, char *text, size_t capacity)
-{
-    const size_t length = take_u8(reader);
-    const uint8_t *bytes = take_bytes(reader, length);
-    if (bytes == NULL || length > capacity || memchr(bytes, 0, length) != NULL) {
-        reader->failed = true;
-        return;
-    }
-    memcpy(text, bytes, length);
-    text[length] = '\0';
-}
-
 void member_encode(const struct member *member, struct writer *writer)
 {
     put_u64(writer, member->id);
     put_u64(writer, member->boot);
-    put_text(writer, member->name.text);
-    put_text(writer, member->http);
-    put_text(writer, member->peer);
+    put_string(writer, member->name.text);
+    put_string(writer, member->http);
+    put_string(writer, member->peer);
 }
 
 bool member_decode(struct member *member, struct reader *reader)
@@ -53,13 +32,10 @@ bool member_decode(struct member *member, struct reader *reader)
     memset(&decoded, 0, sizeof decoded);
     decoded.id = take_u64(reader);
     decoded.boot = take_u64(reader);
-    char name[NAME_LENGTH_MAX + 1] = "";
-    take_text(reader, name, NAME_LENGTH_MAX);
-    take_text(reader, decoded.http, ADDRESS_LENGTH_MAX);
-    take_text(reader, decoded.peer, ADDRESS_LENGTH_MAX);
-    if (!reader_ok(reader) || decoded.id == 0)
-        return false;
-    if (name_set(&decoded.name, name, strlen(name)) != STATUS_OK)
+    const bool named = name_decode(&decoded.name, reader);
+    (void)take_string(reader, decoded.http, ADDRESS_LENGTH_MAX);
+    (void)take_string(reader, decoded.peer, ADDRESS_LENGTH_MAX);
+    if (!named || !reader_ok(reader) || decoded.id == 0)
         return false;
     *member = decoded;
     return true;
@@ -67,14 +43,14 @@ bool member_decode(struct member *member, struct reader *reader)
 
 void zone_encode(const struct name *zone, struct writer *writer)
 {
-    put_text(writer, zone->text);
+    put_string(writer, zone->text);
 }
 
 bool zone_decode(struct name *zone, struct reader *reader)
 {
     char text[NAME_LENGTH_MAX + 1] = "";
     struct name decoded = {0};
-    take_text(reader, text, NAME_LENGTH_MAX);
+    (void)take_string(reader, text, NAME_LENGTH_MAX);
     if (!reader_ok(reader) ||
         (text[0] != '\0' && name_set(&decoded, text, strlen(text)) != STATUS_OK))
         return false;
@@ -84,13 +60,13 @@ bool zone_decode(struct name *zone, struct reader *reader)
 
 void public_encode(const struct member *member, struct writer *writer)
 {
-    put_text(writer, member->public);
+    put_string(writer, member->public);
 }
 
 bool public_decode(struct member *member, struct reader *reader)
 {
     char text[ADDRESS_LENGTH_MAX + 1] = "";
-    take_text(reader, text, ADDRESS_LENGTH_MAX);
+    (void)take_string(reader, text, ADDRESS_LENGTH_MAX);
     if (!reader_ok(reader))
         return false;
     memcpy(member->public, text, sizeof text);
