@@ -260,8 +260,7 @@ bool cluster_quiescent(const struct cluster *cluster);
 /* Returns false while the node may send only start-up messages. They must not carry its id, which
  * another process may be using. */
 bool cluster_acts(const struct cluster *cluster);
-/* Returns true if the node can never participate with this directory; cluster_ready gives the
- * reason. */
+/* Returns true if the node can never participate with this directory; cluster_ready says why. */
 bool cluster_stays_out(const struct cluster *cluster);
 /* Returns true if the node stays out because its directory was rolled back, and every group that it
  * votes in has a quorum without it. It can then rejoin as a new member with an empty directory.
@@ -349,8 +348,7 @@ bool cluster_settled(const struct cluster *cluster, uint64_t *ret_epoch);
 /* NULL until the settings are known. */
 const struct merge *cluster_merge(const struct cluster *cluster);
 
-/* Returns false while the local system replica may be behind, so that lookups in the system state
- * may be stale. */
+/* Returns false while the local system replica may be behind, making system state lookups stale. */
 bool cluster_system_read(const struct cluster *cluster);
 
 /* Returns true if every local replica has a leader and has caught up (group_in_sync). Otherwise

@@ -1,5 +1,4 @@
-/* cluster/query.h -- Queries to the core and their replies. A reply is valid until the end of the
- * turn. */
+/* cluster/query.h -- Queries to the core and their replies, valid until the end of the turn. */
 #ifndef CAIRN_CLUSTER_QUERY_H
 #define CAIRN_CLUSTER_QUERY_H
 

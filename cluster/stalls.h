@@ -1,8 +1,7 @@
 /* cluster/stalls.h -- Reasons why the cluster cannot make progress, as far as this node knows.
  *
- * Each stall names the groups and nodes that it concerns; node/turn/alarms.h puts it into
- * words. Ranges without a quorum are in cluster_health. Read on the event-loop thread, between
- * steps. */
+ * Each stall names the groups and nodes concerned; node/turn/alarms.h puts it into words. Ranges
+ * without a quorum are in cluster_health. Read on the event-loop thread, between steps. */
 #ifndef CAIRN_CLUSTER_STALLS_H
 #define CAIRN_CLUSTER_STALLS_H
 

@@ -222,8 +222,7 @@ static size_t result_bytes_max(const struct result *result)
     return fields * FIELD_BYTES_MAX + sizeof result->player + 2 * name;
 }
 
-/* Allocates the upper bound, because protobuf-c takes as long to measure a message as to pack
- * it. */
+/* Allocates the upper bound, as protobuf-c takes as long to measure a message as to pack it. */
 struct actions_bytes actions_reply_write(struct arena *arena, const struct result *results,
                                          uint32_t count)
 {

@@ -5,8 +5,7 @@
  * UTF-8 are 400. Unknown fields are ignored, as usual in protobuf. proto3 cannot distinguish an
  * absent number from 0, so it is validated as 0; an empty player, `to` or `hunt` counts as missing.
  *
- * Messages are built in an arena, with no allocation per claim, and are invalid after its reset.
- * Pure. */
+ * Messages are built in an arena, with no allocation per claim, and last until its reset. Pure. */
 #ifndef CAIRN_PROTO_ACTIONS_H
 #define CAIRN_PROTO_ACTIONS_H
 
@@ -53,8 +52,7 @@ struct actions_bytes actions_reply_write(struct arena *arena, const struct resul
 
 /* For clients. */
 
-/* Encodes a request in the arena. Claims must come first in the list. `hunt` may be "" if the path
- * names it. */
+/* Encodes a request in the arena. List the claims first. `hunt` may be "" if the path names it. */
 struct actions_bytes actions_request_write(struct arena *arena, const char *hunt,
                                            const struct request_actions *actions);
 

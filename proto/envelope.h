@@ -40,15 +40,13 @@
 #define ENVELOPE_BODY_MAX    (UINT32_C(4) << 20)
 #define ENVELOPE_MESSAGE_MAX (ENVELOPE_BYTES + ENVELOPE_BODY_MAX + ENVELOPE_AEAD_BYTES)
 
-/* Bodies of at least this size are compressed if that makes them smaller. Shorter ones rarely
- * shrink. */
+/* Bodies of at least this size are compressed if they shrink. Shorter ones rarely do. */
 #define ENVELOPE_LZ4_BYTES 512
 
 #define ENVELOPE_KEY_BYTES 32
 #define ENVELOPE_KEYS_MAX  8
 
-/* The cluster's key ring: the first key encrypts, and any decrypts. Without keys, messages are only
- * checksummed. */
+/* The key ring: the first key encrypts, any decrypts. With none, messages are only checksummed. */
 struct envelope_keys {
     uint32_t count;
     struct envelope_key {

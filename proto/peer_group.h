@@ -17,8 +17,7 @@
 size_t peer_group_bytes(const struct group_message *message);
 void peer_group_write(const struct group_message *message, struct writer *writer);
 
-/* Returns false if malformed. The list of entries is in the arena; their data point into the
- * input. */
+/* Returns false if malformed. The entries are in the arena; their data point into the input. */
 bool peer_group_read(struct group_message *message, struct arena *arena, struct reader *reader);
 
 #endif

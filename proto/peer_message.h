@@ -36,8 +36,7 @@ struct peer_frame {
     uint32_t bytes;
 };
 
-/* Reads the next frame. Returns false at the end or, if the reader has failed, on malformed
- * input. */
+/* Reads the next frame. Returns false at the end, or on malformed input (the reader fails). */
 bool peer_frame_next(struct reader *body, struct peer_frame *ret_frame);
 
 /* Writes a frame of any kind. */

@@ -51,8 +51,7 @@ void player_token_write(char text[PLAYER_TOKEN_BYTES], const struct player_keys 
 
 /* Parses untrusted text, without verifying it. STATUS_INVALID: malformed. */
 MUST_USE enum status player_token_read(struct player_token *ret_token, const char *text);
-/* Returns true if this cluster issued the token. `hunt` is the name for its hunt number. Constant
- * time. */
+/* Returns true if this cluster issued the token. `hunt` names its hunt number. Constant time. */
 MUST_USE bool player_token_verify(const struct player_keys *keys, const struct name *hunt,
                                   const struct player_token *token);
 

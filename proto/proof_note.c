@@ -83,8 +83,7 @@ void proof_key_write(char text[PROOF_KEY_TEXT_BYTES], const struct proof_key *ke
     CHECK(length > 0 && length < PROOF_KEY_TEXT_BYTES);
 }
 
-/* Keys are pasted from emails and web pages, so surrounding characters are tolerated. A missing
- * digit is not. */
+/* Keys are pasted from emails and web pages: tolerate surrounding text, but no missing digit. */
 enum status proof_key_read(struct proof_key *ret_key, const char *text)
 {
     struct proof_key key = {0};

@@ -56,8 +56,7 @@ void proof_key_write(char text[PROOF_KEY_TEXT_BYTES], const struct proof_key *ke
 /* STATUS_INVALID: malformed, or the id does not match the key. */
 MUST_USE enum status proof_key_read(struct proof_key *key, const char *text);
 
-/* Signs `bytes` of text, and writes the note's signature line with a newline and a zero. Returns
- * its length. */
+/* Signs the text; writes the note's signature line, a newline and a zero. Returns its length. */
 #define PROOF_SIGNATURE_LINE_BYTES 256
 size_t proof_sign(char line[PROOF_SIGNATURE_LINE_BYTES], const struct proof_keys *keys,
                   const struct proof_name *name, const void *text, size_t bytes);

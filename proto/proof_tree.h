@@ -13,8 +13,7 @@
 
 struct proof_tree {
     uint64_t count;
-    /* [i]: the root of 2^i lines, if bit i of the count is set. Higher entries cover earlier
-     * lines. */
+    /* [i]: the root of 2^i lines, if bit i of the count is set. A higher i covers earlier lines. */
     uint8_t edge[64][PROOF_HASH_BYTES];
 };
 

@@ -3,8 +3,7 @@
 #define VARINT_BYTES_MAX 10
 #define TAG_MAX          UINT32_C(0x1fffffff)
 
-/* Unlike take_varint, accepts overlong encodings: some writers reserve space for a length before
- * they know it. */
+/* Unlike take_varint, accepts overlong encodings: some writers reserve a length's space ahead. */
 static uint64_t take_long_number(struct reader *reader)
 {
     const uint8_t *bytes = reader->data + reader->at;

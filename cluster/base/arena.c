@@ -44,8 +44,7 @@ static struct arena_block *block_new(size_t size, size_t size_min)
     return block;
 }
 
-/* Returns the next block that can hold `size` bytes, skipping retained blocks that are too
- * small. */
+/* Returns the next block that can hold `size` bytes, skipping retained blocks that are smaller. */
 static struct arena_block *block_with_capacity(struct arena *arena, size_t size)
 {
     struct arena_block **link = arena->current != NULL ? &arena->current->next : &arena->first;

@@ -34,8 +34,7 @@ struct player_name {
     char text[PLAYER_NAME_BYTES_MAX + 1];
 };
 
-/* Returns STATUS_INVALID if the text is too long or contains a zero. `text` may be NULL if `bytes`
- * is 0. */
+/* Returns STATUS_INVALID if `text` is too long or has a zero. It may be NULL if `bytes` is 0. */
 MUST_USE enum status player_name_set(struct player_name *name, const void *text, size_t bytes);
 
 /* A hunt's or a treasure's name: 1 to 63 of a-z 0-9 -, zero terminated. */

@@ -1,6 +1,5 @@
 /* cluster/base/rng.h -- A deterministic pseudorandom generator: xoshiro256** (Blackman and Vigna,
- * 2018), seeded by splitmix64. The same seed gives the same sequence on every machine. Not for
- * secrets. */
+ * 2018), seeded by splitmix64. A seed gives the same sequence everywhere. Not for secrets. */
 #ifndef CAIRN_CLUSTER_BASE_RNG_H
 #define CAIRN_CLUSTER_BASE_RNG_H
 

@@ -1,5 +1,4 @@
-/* cluster/base/wide.h -- Minimal 128-bit arithmetic in portable C, for distances and fixed-point
- * numbers. */
+/* cluster/base/wide.h -- Portable 128-bit arithmetic for distances and fixed-point numbers. */
 #ifndef CAIRN_CLUSTER_BASE_WIDE_H
 #define CAIRN_CLUSTER_BASE_WIDE_H
 

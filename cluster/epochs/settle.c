@@ -220,8 +220,7 @@ static void gather_returns(struct scratch *scratch, const struct settle_input *i
               compare_returns);
 }
 
-/* Returns a treasure's totals before the run. Keys must be ascending across calls; *at is the
- * cursor. */
+/* Returns a treasure's totals before the run. Keys must ascend across calls; *at is the cursor. */
 static struct engine_awarded awarded_before(const struct settle_input *input, uint32_t key,
                                             uint32_t *at)
 {

@@ -337,8 +337,7 @@ static void sort_equals(struct board *board)
     }
 }
 
-/* One radix sort pass. A key is the distance from the best score, with the position in its low
- * bits. */
+/* One radix sort pass. A key is the distance from the best score, with the position in low bits. */
 #define POSITION_BITS 16
 #define DIGIT_BITS    11
 #define DIGITS        (1U << DIGIT_BITS)
@@ -416,8 +415,7 @@ static void index_candidates(struct board *board)
     }
 }
 
-/* Prunes the list to the best BOARD_TOP, and makes the last of them the threshold for new
- * entries. */
+/* Prunes the list to the best BOARD_TOP, whose last becomes the threshold for new entries. */
 static void prune_candidates(struct board *board)
 {
     CHECK(board->candidate_count > BOARD_TOP);

@@ -112,8 +112,7 @@ struct definition_feature {
 };
 struct definition_feature definition_feature(const struct definition *definition);
 
-/* Returns true if the hunt has `frozen_at`, and sets *ret_last to the last epoch whose board is
- * public. */
+/* Returns true if the hunt has `frozen_at`, and sets *ret_last to the last public board's epoch. */
 bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, uint64_t *ret_last);
 
 /* Returns a deep copy, or NULL if out of memory. */

@@ -347,8 +347,7 @@ static enum status take_head(struct reader *reader, struct definition *definitio
     return reader_ok(reader) ? STATUS_OK : STATUS_INVALID;
 }
 
-/* The declared count determines the allocation, so it is checked against the remaining bytes
- * first. */
+/* The declared count sizes the allocation, so it is checked against the remaining bytes first. */
 static enum status take_treasures(struct reader *reader, struct definition *definition)
 {
     const uint16_t count = take_u16(reader);

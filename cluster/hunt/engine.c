@@ -504,8 +504,7 @@ bool engine_needs_settling(const struct engine *engine, const struct action *act
 
 /* Software prefetching. Actions are processed in blocks: while one block is judged, the player
  * lookups of the following blocks each advance by one stage. A block's loads are issued together so
- * that they overlap. Each touches a different page, and waiting for them one by one would dominate
- * the time. */
+ * that they overlap. Each touches a different page, and serial waits would dominate the time. */
 #define BLOCK           8
 #define PREFETCH_BLOCKS 3 /* prefetch stages before judging */
 

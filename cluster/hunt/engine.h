@@ -40,10 +40,9 @@ void engine_free(struct engine *engine);
 MUST_USE enum status engine_learn(struct engine *engine, uint16_t hunt,
                                   const struct definition *definition);
 
-/* Makes this version the active one from the start of `epoch`, learning it first if necessary. The
- * caller owns the definition, and must keep it alive while it is active. Fails like engine_learn,
- * and with STATUS_INVALID for version 0 or epoch UINT64_MAX; the previous version then stays
- * active. */
+/* Activates this version from the start of `epoch`, learning it first if necessary. The caller owns
+ * the definition, and must keep it alive while it is active. Fails like engine_learn, and with
+ * STATUS_INVALID for version 0 or epoch UINT64_MAX; the previous version then stays active. */
 MUST_USE enum status engine_activate(struct engine *engine, uint16_t hunt, uint32_t version,
                                      const struct definition *definition, uint64_t epoch);
 
@@ -306,10 +305,9 @@ uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt,
 /* ---- Erasure. */
 
 /* Anonymises a player: replaces their id with `other` and removes their name. Their history stays,
- * so no other rank, receipt or award changes. The old id counts as a new player afterwards. `other`
- * is random, so if it already exists, this is a retry and succeeds. STATUS_NOT_FOUND: no such
- * player. STATUS_CONFLICT: the player has a pending claim, which the ledgers list under the old
- * id. */
+ * so no other rank, receipt or award changes. The old id then counts as a new player. `other` is
+ * random, so if it already exists, this is a retry and succeeds. STATUS_NOT_FOUND: no such player.
+ * STATUS_CONFLICT: the player has a pending claim, which the ledgers list under the old id. */
 MUST_USE enum status engine_erase_player(struct engine *engine, uint16_t hunt,
                                          const struct player_id *player,
                                          const struct player_id *other);
@@ -324,9 +322,8 @@ bool engine_player_tag(const struct engine *engine, uint16_t hunt, const struct 
 
 /* ---- Reading. */
 
-/* The contents of a player's page. `found`, `pending`, `won` and `lost` hold distinct treasure
- * numbers in ascending order. A treasure that was lost but has since become pending or won is not
- * in `lost`. */
+/* A player's page. `found`, `pending`, `won` and `lost` hold distinct treasure numbers in ascending
+ * order. A treasure that was lost but has since become pending or won is not in `lost`. */
 struct player_page {
     bool known;
     bool banned;
@@ -367,8 +364,7 @@ uint32_t engine_reactions(const struct engine *engine, uint16_t hunt,
                           struct engine_received list[RECEIVED_KINDS_MAX]);
 
 /* engine_awards lists this range's awards after a position, sorted by (treasure, place); {0, 0}
- * precedes all. It returns how many were written, at most `capacity`. Awards are kept
- * permanently. */
+ * precedes all. It returns their number, at most `capacity`. Awards are kept permanently. */
 struct engine_award {
     uint16_t treasure;
     uint32_t place;
@@ -422,8 +418,7 @@ int64_t engine_score_before(const struct engine *engine, uint16_t hunt,
 bool engine_known_before(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                          uint64_t before);
 
-/* Fills a player's page as of `before`, the first stamp of an epoch. No treasure is listed as
- * open. */
+/* Fills a player's page as of `before`, the first stamp of an epoch. It lists no open treasure. */
 void engine_player_before(const struct engine *engine, uint16_t hunt,
                           const struct player_id *player, uint64_t before,
                           struct player_page *ret_page);

@@ -21,8 +21,7 @@ static uint64_t log_index_of(const struct decisions *decisions, uint64_t hlc)
                : 0;
 }
 
-/* Collects the newest references in ascending order, by insertion since most arrive sorted. Returns
- * their number. */
+/* Insertion-sorts the newest references, as most arrive ascending. Returns their number. */
 static uint32_t newest(const struct engine *engine, uint32_t slot, uint32_t list[ENGINE_AUDIT_MAX],
                        uint32_t *ret_all)
 {

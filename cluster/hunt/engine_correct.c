@@ -1,10 +1,9 @@
 /* Corrections and their effect on scores.
  *
- * A score is the sum of the finds and wins that are not voided, and of the adjustments that are not
- * withdrawn. It is clamped to [0, BOARD_SCORE_MAX]; the unclamped sum is not stored but recomputed.
- * Its tie-break stamp is that of the latest valid claim that scored or, failing that, of the
- * earliest positive adjustment. A corrected player therefore ranks as if the correction had always
- * been in effect. */
+ * A score is the sum of the finds and wins not voided, and the adjustments not withdrawn. It is
+ * clamped to [0, BOARD_SCORE_MAX]; the unclamped sum is not stored but recomputed. Its tie-break
+ * stamp is that of the latest valid claim that scored or, failing that, of the earliest positive
+ * adjustment. A corrected player therefore ranks as if the correction had always been in effect. */
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"

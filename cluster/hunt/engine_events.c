@@ -4,8 +4,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* A cursor over both lists: the next unvisited records or, going backwards, the last visited
- * ones. */
+/* A cursor over both lists: the next unvisited records or, backwards, the last visited. */
 struct engine_events_walk {
     const struct engine *engine;
     struct engine_events *events;

@@ -50,8 +50,7 @@ struct player *engine_add_player(struct engine *engine, uint16_t hunt,
  * sorted by stamp and `stride` bytes apart; `stamp` points to the first one's. */
 uint32_t engine_seek(const uint64_t *stamp, size_t stride, uint32_t count, uint64_t from);
 
-/* Points (at least 1) scored by the claim stamped `hlc`, which boards count from the stamp
- * `from`. */
+/* Points (at least 1) of the claim stamped `hlc`, which boards count from the stamp `from`. */
 struct gain {
     uint32_t points;
     uint64_t hlc;
@@ -65,8 +64,7 @@ struct board_entry engine_place_of(const struct engine *engine, const struct pla
 /* Returns the stamp from which boards count a receipt's points. */
 uint64_t engine_counts_from(const struct engine *engine, const struct receipt *receipt);
 
-/* These return true if the void or ban was in effect before `before`, the first stamp of an
- * epoch. */
+/* These return true if the void or ban applied before `before`, the first stamp of an epoch. */
 bool engine_voided_before(const struct engine *engine, const struct receipt *receipt,
                           uint64_t before);
 bool engine_banned_before(const struct engine *engine, const struct player *player,

@@ -134,8 +134,7 @@ static struct rank_cursor find_place(const struct engine *engine, uint16_t hunt,
     return rank_index_find(&engine->ranks->ranks, &key);
 }
 
-/* Builds the entry from the key, without reading the record. Returns false for another hunt's
- * key. */
+/* Builds the entry from the key, not from the record. Returns false for another hunt's key. */
 static bool offer_key(const struct engine *engine, uint16_t hunt, const struct rank_key *key,
                       struct nearest *nearest)
 {

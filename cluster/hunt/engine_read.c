@@ -47,8 +47,7 @@ static void list_claims(const struct engine *engine, const struct player *player
     engine_page_outcomes(page, outcomes);
 }
 
-/* Lists the treasures that the player can claim now as open, or as locked if only reactions are
- * missing. */
+/* Lists the treasures claimable now as open, or as locked if only reactions are missing. */
 static void list_open(const struct engine *engine, const struct hunt_state *hunt,
                       const struct player *player, uint64_t t_us, struct player_page *page)
 {

@@ -88,8 +88,7 @@ static uint32_t count_lost(const struct engine *engine)
     return lost;
 }
 
-/* Requires the receipts' owners to be set. Surplus decisions would use up the capacity needed for
- * future ones. */
+/* Requires the receipts' owners to be set. Surplus decisions would take future ones' capacity. */
 static bool check_decisions(const struct engine *engine)
 {
     if (engine->decisions.count >

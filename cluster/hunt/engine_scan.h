@@ -12,8 +12,7 @@
 
 #include "cluster/hunt/engine.h"
 
-/* A scan result: the stamp of the player's first action or of the claim, and its index in the
- * engine. */
+/* A scan result: the stamp of the player's first action or of the claim, and its engine index. */
 struct engine_scan_entry {
     uint64_t hlc;
     uint32_t at;
@@ -58,9 +57,8 @@ struct engine_finder {
 };
 void engine_read_finder(const struct engine *engine, uint32_t at, struct engine_finder *ret_finder);
 
-/* Returns true if the hunt's results in this range are final before `before`, the first stamp of an
- * epoch that the range has reached: the hunt has closed, no claim is pending, and the boards count
- * all points. */
+/* Returns true if the hunt's results here are final before `before`, the first stamp of an epoch
+ * this range has reached: the hunt has closed, no claim is pending, and boards count all points. */
 bool engine_is_over(const struct engine *engine, uint16_t hunt, uint64_t before);
 
 #endif

@@ -6,8 +6,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* Returns the number of pending claims up to the end of `epoch`. They are sorted by stamp, so these
- * form a prefix. */
+/* Counts the pending claims through `epoch`: a prefix, since they are sorted by stamp. */
 static uint32_t pending_through(const struct engine *engine, uint64_t epoch)
 {
     uint32_t low = 0;
@@ -308,8 +307,7 @@ uint32_t engine_undecided(const struct engine *engine, uint64_t through)
     return pending_through(engine, through);
 }
 
-/* Adds decisions for earlier settlements: the winners in award order, then the losers in claim
- * order. */
+/* Adds decisions for earlier settlements: winners in award order, then losers in claim order. */
 static void enter_settled(struct engine *engine, uint64_t last_hlc, uint64_t log_index)
 {
     struct settle_position place = {hlc_add(last_hlc, 1), log_index};

@@ -27,8 +27,7 @@ struct spot geo_spot(enum plane plane, int32_t x, int32_t y);
 /* Converts a radius (at most RADIUS_MAX) to a straight-line distance between spots. */
 uint32_t geo_reach(enum plane plane, uint32_t radius);
 
-/* Returns true if `b` is within `reach` of `a`, and then sets *ret_square to the squared
- * distance. */
+/* Returns true if `b` is within `reach` of `a`, and sets *ret_square to the squared distance. */
 static inline bool geo_within(const struct spot *a, const struct spot *b, uint32_t reach,
                               uint64_t *ret_square)
 {

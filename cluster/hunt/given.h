@@ -1,8 +1,7 @@
 /* cluster/hunt/given.h -- The reactions that a range's players gave in the open epoch, aggregated
  * by (hunt, recipient, emoji).
  *
- * At most GIVEN_MAX distinct keys, which bounds an epoch's ledger. Memory is touched as it
- * fills. */
+ * At most GIVEN_MAX distinct keys, bounding an epoch's ledger. Memory is touched as it fills. */
 #ifndef CAIRN_CLUSTER_HUNT_GIVEN_H
 #define CAIRN_CLUSTER_HUNT_GIVEN_H
 

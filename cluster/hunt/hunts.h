@@ -60,8 +60,7 @@ MUST_USE enum status hunt_state_activate(struct hunt_state *hunt, uint32_t versi
 /* Deactivates the hunt. */
 void hunt_state_end(struct hunt_state *hunt);
 
-/* Returns true if all of the definition's treasures are registered with the same names and
- * numbers. */
+/* Returns true if the definition's treasures all are registered with the same names and numbers. */
 bool hunt_state_knows(const struct hunt_state *hunt, const struct definition *definition);
 
 /* Reactivates the version that was active in a snapshot, after the rest has been restored. Returns

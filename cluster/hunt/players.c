@@ -24,8 +24,7 @@ uint64_t player_bit(uint16_t treasure)
 enum status players_init(struct players *players, uint32_t capacity, uint64_t secret)
 {
     *players = (struct players){.capacity = capacity, .secret = secret};
-    /* calloc leaves large allocations untouched until they are used, but does not align them to a
-     * cache line. */
+    /* calloc leaves large allocations untouched until used, but not aligned to a cache line. */
     players->storage = calloc((size_t)capacity + 1, sizeof(struct player));
     players->hunts = calloc(capacity / PLAYERS_BLOCK + 1, sizeof players->hunts[0]);
     if (players->storage == NULL || players->hunts == NULL ||

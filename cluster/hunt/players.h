@@ -60,8 +60,7 @@ struct player {
     uint16_t generation; /* of the player token; 0: none */
 };
 
-/* Each block of this many records has a mask of its hunts, so that a scan of one hunt can skip
- * blocks. */
+/* Each block of this many records has a mask of its hunts, so a scan of one hunt can skip it. */
 #define PLAYERS_BLOCK UINT32_C(64)
 
 struct players {
@@ -103,8 +102,7 @@ struct player *players_seek_finish(const struct players *players,
                                    const struct players_search *search, uint16_t hunt,
                                    const struct player_id *id);
 
-/* Adds a record, zeroed except for id and hunt. The player must be unknown, and the array not
- * full. */
+/* Adds a record, zeroed except for id and hunt. The player must be unknown, the array not full. */
 struct player *players_add(struct players *players, uint16_t hunt, const struct player_id *id);
 
 /* The new id must be unused in this hunt. */

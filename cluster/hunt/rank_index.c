@@ -139,8 +139,7 @@ static bool split(struct rank_index *ranks, uint32_t at)
     return true;
 }
 
-/* Merges a block with the next. Returns false if there is none, or the result would be too
- * large. */
+/* Merges a block with the next. Returns false if there is none, or the result is too large. */
 static bool join(struct rank_index *ranks, uint32_t at)
 {
     if (at + 1 >= ranks->count || ranks->blocks[at]->count + ranks->blocks[at + 1]->count > JOINED)

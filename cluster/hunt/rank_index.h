@@ -2,9 +2,8 @@
  * iteration.
  *
  * Players are stored in blocks of at most 64, and a directory holds each block's first key. An
- * update shifts a few entries in one block, and occasionally splits or merges a block. Sparse
- * neighbouring blocks are merged, which keeps memory within about 100 bytes per player. Not
- * thread-safe. */
+ * update shifts a few entries in one block, and occasionally splits or merges a block. Merging
+ * sparse neighbours keeps memory within about 100 bytes per player. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_RANK_INDEX_H
 #define CAIRN_CLUSTER_HUNT_RANK_INDEX_H
 
@@ -36,8 +35,7 @@ MUST_USE enum status rank_index_init(struct rank_index *ranks, uint32_t slots);
 /* Accepts a zeroed struct. */
 void rank_index_fini(struct rank_index *ranks);
 
-/* Inserts or moves a player. Keys must be unique. After STATUS_NO_MEMORY, the player is not
- * indexed. */
+/* Inserts or moves a player. Keys must be unique. STATUS_NO_MEMORY leaves the player out. */
 MUST_USE enum status rank_index_put(struct rank_index *ranks, uint32_t slot,
                                     const struct rank_key *key);
 

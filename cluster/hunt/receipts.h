@@ -63,8 +63,7 @@ const struct receipt *receipts_find(const struct receipts *receipts, uint32_t he
 /* Returns the reference to the receipt of this seq in a chain, or 0. */
 uint32_t receipts_seek(const struct receipts *receipts, uint32_t head, uint32_t seq);
 
-/* Returns a receipt for modification. The reference must not be 0; `seq` and `next` must not
- * change. */
+/* Returns a writable receipt. The reference must not be 0; `seq` and `next` must not change. */
 struct receipt *receipts_open(struct receipts *receipts, uint32_t reference);
 
 /* These add a copy to a chain; the array must not be full. receipts_push assumes that the seq is

@@ -34,8 +34,7 @@ struct verdict {
 
 void rules_judge(const struct trial *trial, struct verdict *ret_verdict);
 
-/* Returns true if the claim matches a limited treasure that is not sold out, regardless of the
- * player. */
+/* Returns true if the claim matches a limited treasure that is not sold out, for any player. */
 bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim);
 
 /* Returns true if the player holds every treasure that this one requires. */

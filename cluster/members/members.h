@@ -107,8 +107,7 @@ void members_tick(struct members *members, const struct now *now, struct members
 /* Returns when the next tick is needed, as of the last event. */
 uint64_t members_next_us(const struct members *members);
 
-/* The sender of a message, from its envelope. The message itself is untrusted: out-of-range values
- * are ignored. */
+/* The sender, from the envelope. The message is untrusted: out-of-range values are ignored. */
 struct members_sender {
     uint64_t id, boot;
 };
@@ -123,9 +122,8 @@ enum members_link {
 void members_link(struct members *members, const struct now *now, uint64_t id,
                   enum members_link link, struct members_output *output);
 
-/* A member according to the system group. members_list() replaces the full list of them; they are
- * dialled and pinged indefinitely. It skips this node, and returns STATUS_FULL if some did not
- * fit. */
+/* A member according to the system group. members_list() replaces the full list; they are dialled
+ * and pinged indefinitely. It skips this node, and returns STATUS_FULL if some did not fit. */
 struct members_listed {
     uint64_t id;
     struct member_details details; /* used until the member gossips its own */
@@ -161,8 +159,7 @@ uint32_t members_count(const struct members *members);
 struct members_view members_at(const struct members *members, uint32_t place);
 bool members_find(const struct members *members, uint64_t id, struct members_view *ret_view);
 
-/* Returns the view's digest. It covers id, boot, incarnation, and alive (or suspect), failed or
- * left. */
+/* Returns the view's digest of id, boot, incarnation, and alive (or suspect), failed or left. */
 uint64_t members_digest(const struct members *members);
 
 /* Counts the alive and suspect members, including this node. */
@@ -173,12 +170,10 @@ uint32_t members_live(const struct members *members);
 uint32_t members_clocks(const struct members *members, const struct now *now,
                         struct skew_sample list[MEMBERS_MAX]);
 
-/* Returns the local health score, from 0 (healthy) to 8 (missing replies, and slowest to suspect
- * others). */
+/* Returns the local health score, 0 (healthy) to 8 (missing replies, slowest to suspect others). */
 uint32_t members_health(const struct members *members);
 
-/* Returns true if another process runs with this id and a later boot. This process should then
- * stop. */
+/* Returns true if another process runs with this id and a later boot. This one should then stop. */
 bool members_usurped(const struct members *members);
 
 #endif

@@ -60,8 +60,7 @@ void probe_touch(struct members *members, const struct now *now, uint64_t id,
     send_ping(members, new_ping(members, now, PING_TOUCH, id), output);
 }
 
-/* Pings members that may have recovered, so that they learn their reported state and any
- * updates. */
+/* Pings members that may have recovered, so they learn their reported state and any updates. */
 static void touch_troubled(struct members *members, const struct now *now,
                            struct members_output *output)
 {

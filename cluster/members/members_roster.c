@@ -1,5 +1,4 @@
-/* cluster/members/members_roster.c -- The member table, liveness transitions and the view
- * digest. */
+/* cluster/members/members_roster.c -- The member table, liveness transitions and view digest. */
 #include <string.h>
 
 #include "cluster/base/bytes.h"

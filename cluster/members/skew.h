@@ -58,8 +58,7 @@ enum skew_verdict skew_step(struct skew *skew, uint64_t now_us, const struct ske
  * worth reporting even with two nodes or without a majority. */
 uint32_t skew_apart(const struct skew_view *view);
 
-/* Gets the median sample, which a node reports as its own offset and error. Returns false if there
- * are no samples. */
+/* Gets the median sample, a node's reported offset and error. Returns false if there is none. */
 bool skew_median(const struct skew_view *view, struct skew_sample *ret_sample);
 
 #endif

@@ -154,8 +154,7 @@ static void keep(struct group *group, const struct log_part *given)
     group->kept = (struct log_part){.first = next, .count = count, .entries = entries};
 }
 
-/* The requested entries are durable and were not truncated, so the result must match what was
- * written. */
+/* The requested entries are durable and were not truncated, so they must match what was written. */
 static bool readable(const struct group *group, const struct log_part *given)
 {
     if (given->count == 0 || given->first != group->read_first ||

@@ -81,8 +81,7 @@ bool group_lags(const struct group *group, uint64_t replica)
 
 void lag_heard_leader(struct group *group, const struct group_message *append)
 {
-    /* A restarted leader does not know the commit index yet, but starts sending from the end of its
-     * log. */
+    /* A restarted leader does not know the commit index yet, but sends from the end of its log. */
     const uint64_t index = append->append.commit > append->append.previous_index
                                ? append->append.commit
                                : append->append.previous_index;

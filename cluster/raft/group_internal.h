@@ -37,8 +37,7 @@
 /* A replica has lost contact if its leader is silent for longer than this. */
 #define GROUP_CONTACT_MS (UINT64_C(2) * GROUP_ELECTION_MS)
 
-/* Limit of entries awaiting the disk or replication. Their bytes are limited to twice the
- * tail's. */
+/* Limit of entries awaiting the disk or replication. The byte limit is twice the tail's. */
 #define GROUP_PENDING_ENTRIES_MAX 4096
 
 /* Limit of entries in the tail, since tiny entries cost more than their payload. */
@@ -53,8 +52,7 @@ struct written {
     uint64_t ticket, last;
 };
 
-/* Entries read from the log: either the caller's (only during group_log_read) or copies waiting to
- * be applied. */
+/* Entries read from the log: the caller's (only during group_log_read) or copies to be applied. */
 struct log_part {
     uint64_t first;
     uint32_t count;
@@ -238,8 +236,7 @@ void compact_more(struct group *group, const struct group_turn *turn);
  * report the need only every 30 s, so it is remembered per replica. */
 void compact_strand(struct group *group, uint64_t replica);
 void compact_unstrand(struct group *group, uint64_t replica);
-/* Returns true if the message starts the log of an empty replica, and a snapshot would be
- * cheaper. */
+/* Returns true if the message starts an empty replica's log, and a snapshot would be cheaper. */
 bool compact_prefers_snapshot(const struct group *group, const struct group_message *append);
 
 /* Returns true if the log has an entry with this index and term. */

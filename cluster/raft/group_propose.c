@@ -45,9 +45,8 @@ enum status group_propose(struct group *group, const struct group_turn *turn, ui
     return status;
 }
 
-/* Proposes a no-op. Until it commits an entry of its own term, a leader cannot rule out that
- * another CHANGE may still commit. libraft adds such an entry only if it inherits uncommitted
- * ones. */
+/* Proposes a no-op. Until it commits an entry of its term, a leader cannot rule out that another
+ * CHANGE may still commit. libraft adds such an entry only if it inherits uncommitted ones. */
 static enum status barrier(struct group *group, const struct group_turn *turn)
 {
     if (terms_last(&group->terms) == libraft_term(group))

@@ -243,8 +243,7 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
     group->leader_gone = false;
     group->everywhere = message->append.everywhere;
 
-    /* If too much is waiting for the disk, drop the entries and treat the message as a
-     * heartbeat. */
+    /* If too much awaits the disk, drop the entries and treat the message as a heartbeat. */
     struct group_message taken = *message;
     skip_compacted(group, &taken);
     if (!durable_has_capacity(group, append_bytes(&taken), taken.append.count))

@@ -271,8 +271,7 @@ static bool send_run(struct group *group, const struct group_turn *turn, struct 
     return true;
 }
 
-/* Sends the held messages whose writes are durable. Returns false if this call's effects are
- * full. */
+/* Sends held messages whose writes are durable. Returns false if this call's effects are full. */
 static bool send_outbox(struct group *group, const struct group_turn *turn)
 {
     uint32_t i = 0;

@@ -113,8 +113,7 @@ enum status replica_set_change(const struct replica_set *present, const struct r
     if (differences != 1)
         return STATUS_INVALID;
 
-    /* A sole voter elects itself without asking anyone, so a larger group must never shrink to
-     * one. */
+    /* A sole voter elects itself without votes, so a larger group must never shrink to one. */
     const uint32_t voters = replica_set_voters(&made);
     if (voters == 0 || (voters == 1 && replica_set_voters(present) > 1))
         return STATUS_INVALID;

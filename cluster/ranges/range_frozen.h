@@ -2,8 +2,7 @@
  *
  * While a hunt is frozen, possibly for hours, the public sees the last board that closed before,
  * but boards are normally kept only for minutes. So the summary that covers that epoch stays in the
- * range's state until a version changes or removes the freeze. This state depends only on the
- * log. */
+ * range's state until a version changes or removes the freeze. This depends only on the log. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_FROZEN_H
 #define CAIRN_CLUSTER_RANGES_RANGE_FROZEN_H
 
@@ -41,8 +40,7 @@ const struct summary *range_frozen_find(const struct range_frozen *frozen, uint6
 #define RANGE_FROZEN_BYTES (8 + 8 + HUNTS_MAX * 8)
 void range_frozen_put(const struct range_frozen *frozen, struct writer *writer);
 bool range_frozen_take(struct range_frozen *frozen, struct reader *reader);
-/* Takes over the reference on success. Returns STATUS_CORRUPT if the summary is not the expected
- * one. */
+/* Takes over the reference on success. Returns STATUS_CORRUPT for an unexpected summary. */
 MUST_USE enum status range_frozen_restore(struct range_frozen *frozen, uint32_t range,
                                           struct summary *summary);
 bool range_frozen_whole(const struct range_frozen *frozen);

@@ -25,8 +25,7 @@ void range_kept_fini(struct range_kept *kept);
 /* Adds the summary of a newly closed run, taking a reference. Can return STATUS_NO_MEMORY. */
 MUST_USE enum status range_kept_add(struct range_kept *kept, struct summary *summary);
 
-/* Records that all ranges have settled the epochs before `next`. Ignores a lower value than
- * before. */
+/* Records that all ranges have settled the epochs before `next`. Ignores a decrease. */
 void range_kept_settled(struct range_kept *kept, uint64_t next);
 
 /* Returns the index of the first summary that has boards. */

@@ -1,5 +1,4 @@
-/* cluster/ranges/range_ledger.h -- Construction of a range's ledger for the epoch that it is
- * closing. */
+/* cluster/ranges/range_ledger.h -- Construction of a range's ledger for the closing epoch. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_LEDGER_H
 #define CAIRN_CLUSTER_RANGES_RANGE_LEDGER_H
 

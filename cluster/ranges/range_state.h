@@ -84,8 +84,7 @@ bool range_state_unresolved(const struct range_state *state, uint32_t at,
 /* Returns the hunt's newest learned version, or 0. */
 uint32_t range_state_learned(const struct range_state *state, uint16_t hunt);
 
-/* Returns the id of the hunt with this number, or NULL if there is none or its deletion is
- * resolved. */
+/* Returns this hunt number's id, or NULL if there is none or its deletion is resolved. */
 const struct name *range_state_hunt_id(const struct range_state *state, uint16_t hunt);
 /* Returns true if the number was used, and has no active or pending hunt. */
 bool range_state_hunt_ended(const struct range_state *state, uint16_t hunt);

@@ -3,8 +3,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/ranges/range_ledger.h"
 
-/* Returns the active version's tie rule. Before the first version nobody plays, so any rule will
- * do. */
+/* Returns the active version's tie rule. Before the first version nobody plays, so any will do. */
 static enum ties ties_now(const struct engine *engine, uint16_t hunt)
 {
     uint32_t version;

@@ -337,8 +337,7 @@ static enum status create_missing_states(struct recovery *recovery)
     return recovery->system != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-/* Advances index and term past everything seen, as if one more entry had made this node the only
- * replica. */
+/* Advances index and term past everything seen, as if an entry had made this the only replica. */
 static void advance_logs(struct recovery *recovery, const struct recovery_log *above)
 {
     for (uint32_t place = 0; place < RECOVERY_PLACES; place++) {

@@ -136,8 +136,7 @@ MUST_USE enum status recovery_finish(struct recovery *recovery,
 uint32_t recovery_unreadable(const struct recovery *recovery);
 
 /* A limited treasure with an award that some range knows was voided, but that is valid again
- * because the void itself was lost. It is not awarded again until enough of its awards are
- * voided. */
+ * because the void was lost. It is not awarded again until enough of its awards are voided. */
 struct recovery_conflict {
     uint16_t hunt, treasure;
     struct name hunt_id, treasure_id;

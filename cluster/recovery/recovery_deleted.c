@@ -32,8 +32,7 @@ static struct hunt_view range_view(const struct range_state *state, uint16_t hun
     return view;
 }
 
-/* Level 3 does not record the first epoch, but keeps the first version until the version list
- * fills. */
+/* Level 3 does not record the first epoch, but keeps the first version until the list fills. */
 static uint64_t system_began(const struct hunt *hunt)
 {
     if (hunt->began_plus_1 != 0)

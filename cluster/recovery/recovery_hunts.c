@@ -2,8 +2,7 @@
  *
  * The groups' logs end at different times, so a version may be active in one range and unknown to
  * another or to the system group. A version that any range has activated is kept, and all other
- * groups learn it. One that is undecided everywhere is cancelled, since its upload was never
- * acknowledged. */
+ * groups learn it. One undecided everywhere is cancelled, as its upload was never acknowledged. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -141,8 +140,7 @@ static enum status apply_version(struct recovery *recovery, uint32_t range, cons
     return resolve(recovery, range, hunt->number, judges ? version : NULL, version->version);
 }
 
-/* Returns the oldest version to activate. Earlier ones are learned only for their treasure
- * names. */
+/* Returns the oldest version to activate. Earlier ones are learned only for treasure names. */
 static uint32_t first_to_judge(const struct hunt *hunt)
 {
     uint32_t first = UINT32_MAX, count = 0;

@@ -47,8 +47,7 @@ MUST_USE enum status recovery_apply(struct recovery *recovery, uint32_t range,
 
 /* Removes deleted hunts from the groups that missed the deletion. */
 MUST_USE enum status recovery_drop_deleted(struct recovery *recovery);
-/* Removes the earlier of two hunts with the same id. The system group must already know all
- * hunts. */
+/* Removes the earlier of two hunts with the same id. The system group must know all hunts. */
 MUST_USE enum status recovery_drop_namesakes(struct recovery *recovery);
 MUST_USE enum status recovery_hunts(struct recovery *recovery);
 /* Closes and settles all epochs before the new cluster's first. */

@@ -30,8 +30,7 @@ MUST_USE enum status follow_entry(struct follow *follow, uint64_t index,
 
 uint64_t follow_digest(const struct follow *follow);
 
-/* Returns the epoch that the group would be in after applying `entry` next, or 0 if the entry has
- * no stamp. */
+/* Returns the group's epoch if it applied `entry` next, or 0 if the entry has no stamp. */
 uint64_t follow_epoch(const struct follow *follow, const struct log_entry *entry);
 
 /* Begins a snapshot of the current state (range_snapshot_begin, system_snapshot_begin). Returns

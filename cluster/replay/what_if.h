@@ -54,8 +54,7 @@ struct what_if_config {
     void *context;
 };
 
-/* Takes ownership of the states of all settings->ranges ranges, even on failure. Returns NULL if
- * out of memory. */
+/* Takes over all settings->ranges states, even on failure. Returns NULL if out of memory. */
 struct what_if *what_if_new(const struct what_if_config *config,
                             const struct what_if_range *ranges);
 void what_if_free(struct what_if *what_if);

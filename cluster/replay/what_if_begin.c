@@ -59,8 +59,7 @@ static void adopt_names(struct what_if *what_if, const struct engine *engine)
     }
 }
 
-/* Returns true if any range has awarded a treasure of the hunt, which the new definition might not
- * have awarded. */
+/* Returns true if any range has an award of the hunt, which the new definition might not give. */
 static bool has_awards(struct what_if *what_if, const struct engine *engine)
 {
     const uint32_t count = engine_awarded_list(engine, NULL, 0);

@@ -47,8 +47,7 @@ static bool do_changed(struct what_if *what_if, struct what_if_lane *lane,
     return !waits || applied.ignored || keep(what_if, lane, record);
 }
 
-/* A player must be erased in both states or in neither; otherwise they would appear as two
- * players. */
+/* A player must be erased in both states or neither, or they would appear as two players. */
 bool hand_erase(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied applied;

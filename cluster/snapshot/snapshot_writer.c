@@ -108,8 +108,7 @@ bool snapshot_failed(const struct snapshot_writer *writer)
     return writer->failed;
 }
 
-/* Definitions are encoded lazily, because they are most of the work for a snapshot's small
- * items. */
+/* Definitions are encoded lazily, as they are most of the work for a snapshot's small items. */
 static bool append_definition(struct item *item)
 {
     if (item->definition == NULL)

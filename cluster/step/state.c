@@ -6,9 +6,8 @@
 #include "cluster/step/replicas/grow.h"
 #include "cluster/step/hunts/rollout.h"
 
-/* The approximate limit on a turn's arena use and proposed bytes; remaining work continues in the
- * next turn. A turn is one write batch, and the store treats a batch of over four times this size
- * as fatal. */
+/* The approximate limit on a turn's arena use and proposed bytes; the rest waits for the next turn.
+ * A turn is one write batch, and the store treats a batch of over four times this size as fatal. */
 #define TURN_BYTES_MAX (UINT32_C(8) << 20)
 
 uint64_t cluster_now_ms(const struct cluster *cluster)

@@ -178,8 +178,7 @@ static bool next_place(const struct plan *plan, uint32_t place, struct plan_step
     return true;
 }
 
-/* Picks the replica to remove: one on an unusable node, or else in the fullest zone and then on the
- * fullest node. */
+/* Picks the replica to remove: on an unusable node, else by fullest zone, then fullest node. */
 static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
 {
     const struct placed *placed = &plan->placement->groups[place];
@@ -432,8 +431,7 @@ static bool is_in_share(const struct plan *plan, const struct leading *leading, 
     return (leading->able & bit(node)) != 0 && count(leading->able & (bit(node) - 1)) == turn;
 }
 
-/* Prefers the node whose contiguous share includes the range, and otherwise the one that leads
- * fewest. */
+/* Prefers the node whose contiguous share includes the range, or else the one that leads fewest. */
 static uint32_t choose_leader(const struct plan *plan, const struct leading *leading,
                               uint32_t place)
 {
@@ -450,8 +448,7 @@ static uint32_t choose_leader(const struct plan *plan, const struct leading *lea
     return chosen;
 }
 
-/* Picks a range whose leadership can move between these nodes, preferably one in the share of
- * `to`. */
+/* Picks a range whose leadership can move between these nodes, preferably in the share of `to`. */
 static uint32_t choose_led(const struct plan *plan, const struct leading *leading, uint32_t from,
                            uint32_t to)
 {

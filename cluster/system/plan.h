@@ -19,8 +19,7 @@
  * A node holds at most one replica of a group, so there may be no direct move from the fullest node
  * to an underloaded one. The planner then finds the shortest chain of moves (an augmenting path, as
  * in bipartite matching) and makes the last one first. Each move evens the loads or shortens the
- * next chain, so this terminates. No state is kept between calls, so a new leader continues from
- * the log. */
+ * next chain, so this terminates. It is stateless, so a new leader continues from the log. */
 #ifndef CAIRN_CLUSTER_SYSTEM_PLAN_H
 #define CAIRN_CLUSTER_SYSTEM_PLAN_H
 

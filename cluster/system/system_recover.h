@@ -6,8 +6,7 @@
 #include "cluster/base/status.h"
 #include "cluster/system/system_state.h"
 
-/* Creates a state with only settings and rules, to replace a lost system group. Returns NULL if out
- * of memory. */
+/* Creates a state of only settings and rules, for a lost system group. NULL if out of memory. */
 struct system_state *system_recover_new(const struct settings *settings, uint32_t rules);
 
 /* Raises the level. A stale system group may have missed an increase that ranges have logged. */

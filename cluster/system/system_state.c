@@ -307,8 +307,7 @@ static void remove_member(struct system_state *state, uint32_t at)
             (state->member_count - at) * sizeof state->members[0]);
 }
 
-/* The last member cannot be removed. A removed member's replicas leave as soon as their groups can
- * spare them. */
+/* The last member cannot be removed. A removed one's replicas leave once groups can spare them. */
 static bool apply_member_state(struct system_state *state, const struct record *record)
 {
     uint64_t node;
@@ -403,8 +402,7 @@ static struct hunt *enter_hunt(struct system_state *state, const struct definiti
 {
     struct hunt *freed = state->hunt_count == HUNTS_MAX ? find_freed(state) : NULL;
     if (freed != NULL) {
-        /* Version and pause numbers continue, because the ranges remember those that they have
-         * seen. */
+        /* Version and pause numbers continue, because the ranges remember those seen. */
         *freed = (struct hunt){.number = freed->number,
                                .name = definition->hunt,
                                .newest = freed->newest,

@@ -95,8 +95,7 @@ const struct member *system_state_find_member(const struct system_state *state, 
 
 bool system_state_removed(const struct system_state *state, uint64_t node);
 
-/* Checks whether the member could join. Returns STATUS_CONFLICT if its id or name is taken, or
- * STATUS_FULL. */
+/* Checks that the member could join: STATUS_CONFLICT if its id or name is taken, or STATUS_FULL. */
 enum status system_state_admits(const struct system_state *state, const struct member *member);
 
 /* Returns the placement, which is valid once the cluster is founded. */
@@ -110,8 +109,7 @@ bool system_state_has_capacity(const struct system_state *state);
 /* Does not find deleted hunts. */
 const struct hunt *system_state_find_hunt(const struct system_state *state, const char *name);
 
-/* Returns true if every upload of the hunt was cancelled. It keeps its number until it is
- * deleted. */
+/* Returns true if every upload of the hunt was cancelled. It keeps its number until deleted. */
 bool hunt_cancelled(const struct hunt *hunt);
 
 /* Returns true if the hunt is known to be paused in this epoch. */
@@ -132,8 +130,7 @@ const struct hunt_version *hunt_newest_active(const struct hunt *hunt);
 /* Returns NULL if the version never existed or was discarded. */
 const struct hunt_version *hunt_version(const struct hunt *hunt, uint32_t version);
 
-/* Lists every fault for which DEFINE would be ignored, so that a PUT can fail before proposing
- * it. */
+/* Lists every fault for which DEFINE would be ignored, so a PUT can fail before proposing it. */
 void system_state_check(const struct system_state *state, const struct definition *definition,
                         struct definition_faults *faults);
 
@@ -142,8 +139,7 @@ void system_state_check(const struct system_state *state, const struct definitio
 const uint8_t *system_state_secret(const struct system_state *state);
 
 /* hunt_quota() returns how many players may join the hunt in a range. hunt_quota_due() returns how
- * many more than `entered` to grant a range that has used its quota, or 0 if the limit is
- * reached. */
+ * many more than `entered` to grant a range whose quota is used, or 0 if the limit is reached. */
 uint32_t hunt_quota(const struct system_state *state, const struct hunt *hunt, uint32_t range);
 uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hunt, uint32_t range,
                         uint32_t entered);

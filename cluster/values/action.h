@@ -95,8 +95,7 @@ enum outcome {
 /* Returns the name used in JSON: "found", "sold_out", ... */
 const char *outcome_name(enum outcome outcome);
 
-/* Returns true for found, pending, won and lost: the claims whose receipts are kept as long as the
- * hunt. */
+/* Returns true for found, pending, won and lost: their receipts are kept as long as the hunt. */
 bool outcome_accepted(enum outcome outcome);
 
 #endif

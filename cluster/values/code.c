@@ -6,8 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-/* Returns the length of the separator at `text`, or 0. Phones insert typographic spaces and
- * dashes. */
+/* Returns the length of the separator at `text`, or 0. Phones add typographic spaces and dashes. */
 static size_t separator_bytes(const char *text, size_t left)
 {
     static const char *const separators[] = {

@@ -22,8 +22,7 @@ enum liveness {
 /* Returns a lower-case name for logs: "alive", "suspect", ... */
 const char *liveness_name(enum liveness liveness);
 
-/* A node's versioned liveness. It only increases in the order of life_compare, whatever the kind of
- * evidence. */
+/* A node's versioned liveness. It only increases by life_compare, whatever the evidence. */
 struct life {
     uint64_t boot;        /* how many times the node has started; 0: unheard */
     uint64_t incarnation; /* incremented only by the node itself, to refute a suspicion */

@@ -61,8 +61,7 @@ struct hunt_event {
     const struct hunt_event_texts *texts;
 };
 
-/* The limit on the total size of the names and texts in a list of events. A single event always
- * fits. */
+/* The limit on the total size of an event list's names and texts. A single event always fits. */
 #define HUNT_EVENT_TEXTS_MAX (UINT32_C(128) << 10)
 uint32_t hunt_event_text_bytes(const struct hunt_event *event);
 

@@ -88,8 +88,7 @@ struct quota_request_message {
     uint32_t entered; /* players who have joined in the range */
 };
 
-/* From a group's leader to the system group's: this replica has permanently left the group's
- * configuration. */
+/* From a group's leader to the system group's: this replica has left the configuration for good. */
 struct left_message {
     uint32_t group;
     uint64_t replica; /* its number */
@@ -111,8 +110,7 @@ struct forward_message {
     uint32_t count; /* 1 to FORWARD_ACTIONS_MAX */
 };
 
-/* The result of a forwarded action. A receiver that does not lead the range returns a leader hint
- * instead. */
+/* The result of a forwarded action. A node that does not lead the range returns a leader hint. */
 struct forwarded_result {
     uint64_t number;
     bool judged;
@@ -159,8 +157,7 @@ struct pull_message {
  * (cluster/step/hunts/summary_parts.h). */
 #define SUMMARY_PART_BYTES (UINT32_C(1) << 20)
 
-/* An offset in an encoded summary. As MESSAGE_SUMMARY_PART_PULL, it requests the part at that
- * offset. */
+/* An offset in an encoded summary. As MESSAGE_SUMMARY_PART_PULL, it requests the part there. */
 struct summary_place {
     uint32_t range;
     uint64_t from, through; /* the summary's epochs */

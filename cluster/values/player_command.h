@@ -32,8 +32,7 @@ struct player_command {
 bool is_player_command(unsigned kind);
 /* Returns the level that this kind of command requires. */
 uint32_t player_command_level(enum record_kind kind);
-/* Like player_command_level, but also considers the body: an erasure with a tag needs
- * LEVEL_TOKENS. */
+/* Like player_command_level, but considers the body: an erasure with a tag needs LEVEL_TOKENS. */
 uint32_t player_command_body_level(const struct player_command *command);
 
 #define ENTER_NAME_AT 4 /* offset in the body */

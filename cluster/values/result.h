@@ -1,5 +1,4 @@
-/* cluster/values/result.h -- The result of an action, which is also the receipt that can be read
- * later. */
+/* cluster/values/result.h -- The result of an action, also readable later as its receipt. */
 #ifndef CAIRN_CLUSTER_VALUES_RESULT_H
 #define CAIRN_CLUSTER_VALUES_RESULT_H
 

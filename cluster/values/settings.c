@@ -1,5 +1,4 @@
-/* The bodies of FOUND, MEMBER, JOIN and PLACE records: fixed little-endian layouts with a version.
- */
+/* The bodies of FOUND, MEMBER, JOIN and PLACE records: fixed, versioned little-endian layouts. */
 #include "cluster/values/settings.h"
 
 #include <string.h>

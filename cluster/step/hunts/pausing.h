@@ -30,8 +30,7 @@ void pausing_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* Runs on the system group's leader. */
 void pausing_received(struct cluster *cluster, const struct paused_message *message);
-/* Returns true, and lists the missing ranges, if a request that has waited since `since_ms` should
- * be replied to. */
+/* Returns true, and the missing ranges, if a request waiting since `since_ms` is due a reply. */
 bool pausing_done(struct cluster *cluster, uint16_t hunt, uint64_t since_ms,
                   struct effect *ret_what);
 

@@ -325,8 +325,7 @@ static void settle_learned(struct cluster *cluster, struct range_replica *local,
     }
 }
 
-/* RESOLVE goes first: a range that has learned a re-created hunt then knows that the old one ended.
- */
+/* RESOLVE goes first: a range that learns a re-created hunt then knows that the old one ended. */
 void rollout_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
@@ -374,8 +373,7 @@ void rollout_received(struct cluster *cluster, const struct learned_message *mes
     struct learning *learning = learning_of(cluster, hunt);
     if (learning == NULL)
         return;
-    /* A new range leader may have learned the version again later, so the largest promise
-     * counts. */
+    /* A new range leader may have relearned the version later, so the largest promise counts. */
     if (message->promise > learning->promise)
         learning->promise = message->promise;
     if (!learning->reported[message->range]) {

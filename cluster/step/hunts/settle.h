@@ -1,5 +1,4 @@
-/* cluster/step/hunts/settle.h -- Settlement of limited treasures and reactions, with
- * backpressure. */
+/* cluster/step/hunts/settle.h -- Settlement of limited treasures and reactions; backpressure. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 #define CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 
@@ -38,9 +37,8 @@ void settle_free(struct cluster *cluster);
 void settle_tick(struct cluster *cluster);
 void settle_tick_range(struct cluster *cluster, struct range_replica *local);
 
-/* Backpressure on a range's leader. Returns false if the action must be rejected as unavailable,
- * because it would add to unsettled ledgers that exceed their budget (twice the budget for a
- * claim). */
+/* Backpressure on a range's leader. Returns false if the action must be rejected as unavailable, as
+ * it would add to unsettled ledgers that exceed their budget (twice the budget for a claim). */
 bool settle_admits(struct cluster *cluster, const struct range_replica *local,
                    const struct action *action);
 

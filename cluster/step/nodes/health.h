@@ -8,8 +8,7 @@
 
 struct cluster;
 
-/* Lists the voters of the group at this placement index, and returns their number. The settings
- * must be known. */
+/* Lists and counts the voters of the group at this placement index. The settings must be known. */
 uint32_t health_voters(const struct cluster *cluster, uint32_t place,
                        uint64_t nodes[REPLICA_SET_MAX]);
 

@@ -151,8 +151,7 @@ static void ask_all(struct cluster *cluster)
     }
 }
 
-/* Returns true for a peer that is linked and active but never responds: it runs the first
- * release. */
+/* Returns true for a linked, active peer that never responds: it runs the first release. */
 static bool is_mute(const struct inquiry_asked *asked, uint64_t now_ms)
 {
     return !asked->can_answer && asked->linked_ms != 0 &&

@@ -27,8 +27,7 @@
 /* A rejection is logged at most this often. */
 #define REFUSED_LOG_MS 5000
 
-/* A contact that has the member list is preferred for this long, in all but one of INFORMED_TURNS
- * attempts. */
+/* How long a contact with the member list is preferred, in all but 1 of INFORMED_TURNS attempts. */
 #define INFORMED_MS    2000
 #define INFORMED_TURNS 4
 
@@ -80,8 +79,7 @@ static bool is_listed(const struct cluster *cluster, const struct member *member
             strcmp(known->public, member->public) == 0);
 }
 
-/* Returns true if the system group's leader and its address are known, or the state is a peer's
- * copy. */
+/* Returns true if the system leader and its address are known, or the state is a peer's copy. */
 static bool is_in_touch(const struct cluster *cluster)
 {
     if (cluster_settings(cluster) == NULL)

@@ -16,8 +16,7 @@ struct cluster_event;
 /* The interval of join requests, and of system state pulls by members without a replica. */
 #define JOIN_ASK_MS 200
 
-/* How long a restarted node relies on its snapshot's addresses before it also tries its
- * contacts. */
+/* How long a restarted node relies on its snapshot's addresses before also trying its contacts. */
 #define JOIN_FALLBACK_MS 2000
 
 struct joining {

@@ -5,8 +5,7 @@
  * the hint.
  *
  * The log may name many more than NODES_MAX nodes, so removed ones give up their slots. A removal
- * may be uncommitted, so a removed node is still dialled while it is in a local replica's
- * configuration. */
+ * may be uncommitted, so the node is still dialled while in a local replica's configuration. */
 #include "cluster/step/nodes/last_addresses.h"
 
 #include <string.h>

@@ -27,9 +27,8 @@
 /* The rate limit for advertisements to an ignored peer. */
 #define ASK_MS 50
 
-/* A peer that is active for this long without advertising a level is taken for an older program. A
- * gap between messages counts for at most GAP_MS, as either side may have been paused or
- * disconnected. */
+/* A peer active this long without advertising a level is taken for an older program. A gap between
+ * messages counts for at most GAP_MS, as either side may have been paused or disconnected. */
 #define SILENT_MS 2000
 #define GAP_MS    500
 

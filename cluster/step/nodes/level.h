@@ -50,8 +50,7 @@ void level_take_command(struct cluster *cluster, const struct level_command *com
 
 /* Records that this boot of a node was seen. Returns the entry of its newest boot. */
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
-/* Returns the highest level that both this program and the node's current boot are known to
- * support. */
+/* Returns the highest level that this program and the node's current boot are known to support. */
 uint32_t level_shared(const struct cluster *cluster, uint64_t node);
 /* Returns true if the message should be processed. */
 bool level_takes(struct cluster *cluster, const struct cluster_event *event);

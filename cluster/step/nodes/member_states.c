@@ -5,8 +5,7 @@
  *   FULL <--> PASSIVE   no node can take its replicas, so only its leaderships move
  *   any  -->  REMOVED   permanent, and only when dead; its replicas are replaced at once
  *
- * A member is not removed while a range has no quorum without it, since that range could never
- * regain one. */
+ * A member is not removed while a range has no quorum without it, as it could never regain one. */
 #include "cluster/step/nodes/member_states.h"
 
 #include "cluster/base/check.h"

@@ -13,8 +13,7 @@ struct cluster;
 struct cluster_event;
 
 /* The newest command for each member that this node has proposed as the system group's leader. A
- * new command is checked against the unapplied ones: two drains may each be possible, but not
- * both. */
+ * new one is checked against those unapplied: two drains may each be possible, but not both. */
 struct member_commands {
     struct proposed_member_state {
         uint64_t node;

@@ -1,5 +1,4 @@
-/* cluster/step/nodes/membership.h -- The core's adapter for the gossip failure detector
- * (members/). */
+/* cluster/step/nodes/membership.h -- The adapter for the gossip failure detector (members/). */
 #ifndef CAIRN_CLUSTER_STEP_NODES_MEMBERSHIP_H
 #define CAIRN_CLUSTER_STEP_NODES_MEMBERSHIP_H
 

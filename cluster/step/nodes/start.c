@@ -43,8 +43,7 @@ static bool are_all_present(const struct start_view *view)
     return view->expect != 0 ? empty == view->expect : !view->named || empty > 1;
 }
 
-/* Once all report empty, the candidate with the smallest id founds. They all agree which that
- * is. */
+/* Once all report empty, the candidate with the smallest id founds. All agree which that is. */
 static struct start_decision decide_together(const struct start_view *view)
 {
     if (view->overheard)

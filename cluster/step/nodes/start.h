@@ -51,8 +51,7 @@
 /* A peer that is linked for this long without responding does not support probes. */
 #define START_MUTE_MS 2000
 
-/* An earlier boot that is silent for this long has ended. A running node contacts every member
- * every 200 ms. */
+/* An earlier boot silent this long has ended: a running node contacts each member every 200 ms. */
 #define START_SILENT_MS 500
 
 /* How long a node that needs no responses still waits for them. */

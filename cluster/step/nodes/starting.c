@@ -202,8 +202,7 @@ static bool is_irreplaceable(const struct cluster *cluster)
     return false;
 }
 
-/* Returns true if the node's address is unchanged. Without a system replica it relies on its
- * peers. */
+/* Returns true if the node's address is unchanged. Without a system replica it relies on peers. */
 static bool was_here(const struct cluster *cluster)
 {
     const struct last_addresses *known = &cluster->last_addresses;

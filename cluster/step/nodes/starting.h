@@ -1,5 +1,4 @@
-/* cluster/step/nodes/starting.h -- The start-up sequence, which carries out the decisions of
- * start.h. */
+/* cluster/step/nodes/starting.h -- The start-up sequence, which acts on start.h's decisions. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_STARTING_H
 #define CAIRN_CLUSTER_STEP_NODES_STARTING_H
 

@@ -17,8 +17,7 @@ bool system_is_ours(const struct cluster *cluster);
 
 /* Returns true if this node leads the system group and has applied all entries of earlier terms. */
 bool system_leads(const struct cluster *cluster);
-/* Called on each tick. A new leader stops waiting for its own earlier proposals that were
- * truncated. */
+/* Called on each tick. A new leader stops waiting for its earlier, truncated proposals. */
 void system_enter_term(struct cluster *cluster);
 
 /* Returns the system log index that `cluster->system` reflects, or 0. */
@@ -41,8 +40,7 @@ MUST_USE enum status system_replica_adopted(struct cluster *cluster, struct syst
 /* Applies an entry to the replica's state. */
 MUST_USE enum status system_apply(struct cluster *cluster, uint64_t index,
                                   const struct log_entry *entry);
-/* Called when the replica has applied through `index`. It replaces the copy once it has caught
- * up. */
+/* Called when the replica has applied through `index`. Once caught up, it replaces the copy. */
 MUST_USE enum status system_applied(struct cluster *cluster, uint64_t index);
 
 /* Gives the ranges their new or restored state machines once the settings are known. */

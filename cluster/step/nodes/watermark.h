@@ -41,8 +41,7 @@ void watermark_forget(struct cluster *cluster, uint64_t node);
 /* Called for every message received. */
 void watermark_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
 MUST_USE enum status watermark_received(struct cluster *cluster, const struct cluster_event *event);
-/* Sends the watermark with this step's votes and acknowledgements, and periodically to all
- * members. */
+/* Sends the watermark with this step's votes and acknowledgements, and regularly to all members. */
 void watermark_report(struct cluster *cluster);
 
 /* Sends a probe or a response to an address, which is copied. */

@@ -111,8 +111,7 @@ static bool find_settled(const struct cluster *cluster, const struct range_repli
     return true;
 }
 
-/* Treasure indexes in the active definition, with the time and reaction count to evaluate them
- * at. */
+/* Treasure indexes in the active definition, and the time and reaction count to evaluate at. */
 struct open_places {
     uint16_t hunt;
     const struct definition *definition;

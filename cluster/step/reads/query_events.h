@@ -1,5 +1,4 @@
-/* cluster/step/reads/query_events.h -- The event query: reading local ranges and merging the nodes'
- * responses. */
+/* cluster/step/reads/query_events.h -- The event query: local reads and merging of responses. */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_EVENTS_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_EVENTS_H
 
@@ -9,8 +8,7 @@
 
 struct cluster;
 
-/* The deadline of an event query. It is short so that one slow range does not delay the others'
- * events. */
+/* An event query's deadline: short, so that one slow range does not delay the others' events. */
 #define EVENTS_HOLD_MS 300
 
 /* The responses collected for one query. */

@@ -9,9 +9,8 @@
  * Awards are thus as of one settled epoch, which any later leader has settled too. Ranks come from
  * the coordinator's newest complete board; leaders report their players' scores on it.
  *
- * A round ends when every range has responded once. Ranges are retried as in leader_retry.h, and at
- * the deadline the query fails, listing the missing ranges. Only EVENTS returns a partial
- * result. */
+ * A round ends once every range has responded. Ranges are retried as in leader_retry.h, and at the
+ * deadline the query fails, listing the missing ranges. Only EVENTS returns a partial result. */
 #include "cluster/step/reads/scatter.h"
 
 #include <stdlib.h>
@@ -158,8 +157,7 @@ static void read_here(struct cluster *cluster, struct scatter *scatter)
     gather_add(scatter, &response);
 }
 
-/* Finds or adds the node's request among those from `first` on. Returns NULL if the table is
- * full. */
+/* Finds or adds the node's request from `first` on. Returns NULL if the table is full. */
 static struct asked *find_asked(struct scatter *scatter, uint32_t first, uint64_t node)
 {
     for (uint32_t i = first; i < scatter->asked_count; i++) {

@@ -1,5 +1,4 @@
-/* cluster/step/reads/scatter.h -- Scatter queries: reads that fan out to the leaders of all
- * ranges. */
+/* cluster/step/reads/scatter.h -- Scatter queries: reads that fan out to all range leaders. */
 #ifndef CAIRN_CLUSTER_STEP_READS_SCATTER_H
 #define CAIRN_CLUSTER_STEP_READS_SCATTER_H
 

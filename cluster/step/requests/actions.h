@@ -1,5 +1,4 @@
-/* cluster/step/requests/actions.h -- Batching, proposing and replying to actions on a range's
- * leader. */
+/* cluster/step/requests/actions.h -- Action batches, proposals and replies on a range's leader. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 

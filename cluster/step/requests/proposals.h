@@ -28,8 +28,7 @@ struct proposal {
 bool proposal_must_hold(const struct cluster *cluster, const struct range_replica *local,
                         uint64_t stamp, uint32_t count);
 
-/* Proposes the record. Returns false, leaving the proposal unchanged, if Raft does not accept it.
- */
+/* Proposes the record. Returns false, leaving the proposal unchanged, if Raft rejects it. */
 bool proposal_submit(struct cluster *cluster, struct range_replica *local,
                      const struct record *record, struct proposal *ret_proposal);
 
@@ -42,8 +41,7 @@ enum waiter_kind {
     WAITER_ANY = WAITER_READ | WAITER_CORRECTION,
 };
 
-/* A request that waits for its proposal. It is the first member of a malloc'd struct of its kind.
- */
+/* A request awaiting its proposal. It is the first member of a malloc'd struct of its kind. */
 struct waiter {
     struct waiter *next;
     enum waiter_kind kind;

@@ -1,5 +1,4 @@
-/* cluster/step/snapshots/snapshot_send.h -- Sending a snapshot to a replica that needs compacted
- * entries. */
+/* cluster/step/snapshots/snapshot_send.h -- Snapshots for replicas that need compacted entries. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 
@@ -12,8 +11,7 @@
 
 struct cluster;
 
-/* A node sends one snapshot at a time. Chunks from `taken` to `made` are kept for
- * retransmission. */
+/* A node sends one snapshot at a time. Chunks from `taken` to `made` are kept for resending. */
 #define SNAPSHOT_SEND_WINDOW 4
 
 struct snapshot_send {

@@ -136,8 +136,7 @@ static void write_chunk(struct cluster *cluster)
     }
 }
 
-/* Commits once the log is locally durable up to the snapshot's index, since entries may be applied
- * earlier. */
+/* Commits once the local log is durable to the snapshot's index: entries may be applied earlier. */
 static void commit(struct cluster *cluster)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;

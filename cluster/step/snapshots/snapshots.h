@@ -35,12 +35,10 @@ void snapshots_turn_end(struct cluster *cluster);
 /* Returns true if a snapshot of the group is being written to disk. */
 bool snapshots_store(const struct cluster *cluster, uint32_t group);
 
-/* Returns true if a local snapshot is reading the group's state, which allows one reader at a
- * time. */
+/* Returns true if a local snapshot is reading the group's state, which allows only one reader. */
 bool snapshots_cuts(const struct cluster *cluster, uint32_t group);
 
-/* Callbacks of snapshot_file: the snapshot is stored, so the log is compacted; it has ended, stored
- * or not. */
+/* Callbacks of snapshot_file: stored, so the log is compacted; ended, stored or not. */
 void snapshots_stored(struct cluster *cluster, uint64_t bytes);
 void snapshots_ended(struct cluster *cluster);
 
