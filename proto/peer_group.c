@@ -7,7 +7,6 @@
  *    timeout now    u64 last index, u64 last term */
 #include "proto/peer_group.h"
 
-#include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 
 #define HEAD_BYTES  80 /* upper bound for a message without its entries */

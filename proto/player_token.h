@@ -14,7 +14,6 @@
 #define CAIRN_PROTO_PLAYER_TOKEN_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -6,7 +6,6 @@
 #define CAIRN_PROTO_PROOF_CHECK_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "proto/proof_read.h"

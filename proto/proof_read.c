@@ -1,6 +1,5 @@
 #include "proto/proof_read.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <sodium.h>

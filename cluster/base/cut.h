@@ -11,7 +11,6 @@
 #define CAIRN_CLUSTER_BASE_CUT_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

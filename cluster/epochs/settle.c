@@ -1,7 +1,6 @@
 #include "cluster/epochs/settle.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"

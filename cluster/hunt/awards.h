@@ -5,8 +5,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_AWARDS_H
 #define CAIRN_CLUSTER_HUNT_AWARDS_H
 
-#include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "cluster/base/cut.h"

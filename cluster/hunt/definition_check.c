@@ -1,7 +1,6 @@
 #include "cluster/hunt/definition.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"

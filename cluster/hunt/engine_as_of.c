@@ -1,7 +1,6 @@
 /* A player's state as of the start of an epoch. */
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 

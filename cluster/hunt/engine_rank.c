@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/rank_index.h"
 

@@ -1,5 +1,4 @@
 /* Reads of the engine: player pages, awards and neighbours. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"

@@ -1,6 +1,5 @@
 #include <stdlib.h>
 
-#include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/engine_restore.h"
 

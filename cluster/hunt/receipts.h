@@ -9,7 +9,6 @@
 #define CAIRN_CLUSTER_HUNT_RECEIPTS_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "cluster/base/cut.h"

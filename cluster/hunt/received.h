@@ -7,7 +7,6 @@
 #define CAIRN_CLUSTER_HUNT_RECEIVED_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "cluster/base/cut.h"

@@ -1,5 +1,4 @@
 /* cluster/members/members_merge.c -- Merging of received rumours into the local view. */
-#include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
 /* Announces this node as alive, or as left, in the incarnation after this one. */

@@ -1,5 +1,4 @@
 /* cluster/members/members_probe.c -- Direct and indirect probes: pings, acks and nacks. */
-#include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
 /* A helper's delay before a nack; short enough that the requester is still waiting. */

@@ -8,7 +8,6 @@
  *
  * Members are assigned to buckets by a hash of their id, so in a view of 1,000 members one missing
  * member costs about 16 records. */
-#include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
 /* In a large cluster, digests differ while updates are spreading. So a node pulls only after its

@@ -1,4 +1,3 @@
-#include <stdlib.h>
 
 #include "cluster/base/array.h"
 #include "cluster/base/check.h"

@@ -1,4 +1,3 @@
-#include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
 /* Every message is fully validated before libraft sees it. libraft's assertions are compiled out,

@@ -1,6 +1,5 @@
 #include "cluster/raft/outbox.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

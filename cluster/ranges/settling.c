@@ -1,7 +1,6 @@
 #include "cluster/ranges/settling.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/array.h"
 #include "cluster/base/check.h"

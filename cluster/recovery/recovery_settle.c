@@ -1,7 +1,6 @@
 /* Closes and settles all epochs through the last stamp, from the surviving ledgers. */
 #include <stdlib.h>
 
-#include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/settle.h"

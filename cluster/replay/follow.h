@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_REPLAY_FOLLOW_H
 #define CAIRN_CLUSTER_REPLAY_FOLLOW_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/arena.h"

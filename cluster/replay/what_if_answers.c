@@ -1,5 +1,4 @@
 /* Counts the results that differ between the two states, and the claims that follow them. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/array.h"

@@ -1,7 +1,6 @@
 /* Voids and erasures. If the changed state still has a claim pending that was already decided in
  * the real history, the record is deferred and retried after each settlement of the range. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/replay/what_if_internal.h"

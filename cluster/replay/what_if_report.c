@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "cluster/base/array.h"
-#include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/epochs/global_board.h"
 #include "cluster/hunt/engine_scan.h"

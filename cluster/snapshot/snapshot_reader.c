@@ -4,7 +4,6 @@
 #include "cluster/base/bytes.h"
 #include "cluster/base/hash.h"
 #include "cluster/snapshot/snapshot.h"
-#include "cluster/values/record.h"
 
 void snapshot_reader_init(struct snapshot_reader *reader)
 {

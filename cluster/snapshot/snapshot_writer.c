@@ -5,7 +5,6 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/snapshot/snapshot.h"
-#include "cluster/values/record.h"
 
 #define PAYLOAD_BYTES_MAX (SNAPSHOT_CHUNK_BYTES_MAX - SNAPSHOT_HEADER_BYTES)
 _Static_assert(ENGINE_BLOCK_BYTES_MAX <= PAYLOAD_BYTES_MAX, "a block fits into a chunk");

@@ -1,7 +1,5 @@
 #include "cluster/values/result.h"
 
-#include <stddef.h>
-
 #include "cluster/base/check.h"
 
 const char *why_name(enum why why)

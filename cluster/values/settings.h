@@ -4,7 +4,6 @@
 #define CAIRN_CLUSTER_VALUES_SETTINGS_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -5,7 +5,6 @@
 
 #include <stdlib.h>
 
-#include "cluster/base/check.h"
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"

@@ -1,6 +1,5 @@
 #include "cluster/step/hunts/hunt_commands.h"
 
-#include "cluster/base/check.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/state.h"

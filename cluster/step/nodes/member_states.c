@@ -11,7 +11,6 @@
 #include "cluster/base/check.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
-#include "cluster/step/replicas/moves.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"

@@ -5,7 +5,6 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
-#include "cluster/values/player_command.h"
 
 void secret_tick(struct cluster *cluster)
 {

@@ -17,7 +17,6 @@
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/membership.h"
-#include "cluster/step/reads/query.h"
 #include "cluster/step/reads/scatter.h"
 #include "cluster/step/snapshots/snapshot_file.h"
 #include "cluster/step/nodes/start.h"

@@ -1,8 +1,6 @@
 /* Player queries in a frozen hunt, served as of the end of the last public epoch. */
-#include "cluster/base/check.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query.h"
-#include "cluster/step/reads/scatter.h"
 #include "cluster/step/state.h"
 
 static uint64_t last_epoch(const struct cluster *cluster, const struct query *query)

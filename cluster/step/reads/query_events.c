@@ -8,7 +8,6 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_events.h"
-#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
 /* --- Merging ---------------------------------------------------------------------------------- */

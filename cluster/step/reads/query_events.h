@@ -2,8 +2,6 @@
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_EVENTS_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_EVENTS_H
 
-#include <stdint.h>
-
 #include "cluster/query_message.h"
 
 struct cluster;

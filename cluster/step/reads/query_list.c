@@ -4,7 +4,6 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_scan.h"
-#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
 _Static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "a single row always fits");

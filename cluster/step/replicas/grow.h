@@ -4,7 +4,6 @@
 #define CAIRN_CLUSTER_STEP_REPLICAS_GROW_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 #include "cluster/base/status.h"
 #include "cluster/raft/group.h"

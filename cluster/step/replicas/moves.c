@@ -9,10 +9,7 @@
  * an older state, creates no replicas until it has reached that index. */
 #include "cluster/step/replicas/moves.h"
 
-#include <stdlib.h>
-
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/grow.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"

@@ -2,7 +2,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_RESTORE_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_RESTORE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

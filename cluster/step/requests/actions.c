@@ -11,7 +11,6 @@
 #include "cluster/step/requests/forward.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
-#include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"

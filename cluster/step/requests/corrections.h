@@ -3,8 +3,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_CORRECTIONS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_CORRECTIONS_H
 
-#include <stdint.h>
-
 #include "cluster/ranges/range_state.h"
 #include "cluster/values/correction.h"
 

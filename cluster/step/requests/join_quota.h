@@ -4,8 +4,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 
-#include <stdint.h>
-
 #include "cluster/values/player_command.h"
 #include "cluster/values/message.h"
 

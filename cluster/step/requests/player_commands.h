@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/values/message.h"

@@ -1,7 +1,6 @@
 #include "cluster/step/snapshots/snapshot_file.h"
 
 #include "cluster/base/check.h"
-#include "cluster/snapshot/snapshot.h"
 #include "cluster/step/snapshots/snapshot_recv.h"
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/state.h"

@@ -4,8 +4,6 @@
  * (base/cut.h), at most one chunk per step, which bounds the added latency. */
 #include "cluster/step/snapshots/snapshots.h"
 
-#include <string.h>
-
 #include "cluster/step/snapshots/backup.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/snapshots/snapshot_file.h"

@@ -1,7 +1,6 @@
 #include "cluster/step/snapshots/state_reader.h"
 
 #include "cluster/raft/group.h"
-#include "cluster/step/state.h"
 
 enum status state_reader_begin(struct state_reader *reader, uint32_t group, uint64_t index_secret)
 {
