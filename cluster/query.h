@@ -96,8 +96,7 @@ struct player_answer {
     const struct definition *definition; /* the active version's; NULL: none */
     uint32_t version;                    /* its number, or 0 */
     uint64_t epoch;                      /* the range's open epoch */
-    /* The rank on the newest complete board (rank_epoch 0: none). `ranked` is false if the player
-     * is not on it. */
+    /* The rank on the newest complete board (rank_epoch 0: none). `ranked`: the player is on it. */
     bool ranked;
     uint64_t rank, rank_epoch;
     bool settled; /* the range has settled an epoch */

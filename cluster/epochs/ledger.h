@@ -104,8 +104,7 @@ struct ledger_outline {
     uint32_t hunts, treasures, claims, reactions, returns;
 };
 
-/* Validates untrusted bytes. Returns STATUS_INVALID if they are not canonical or break a rule of
- * the layout. */
+/* Validates untrusted bytes: STATUS_INVALID if they are not canonical or break the layout. */
 MUST_USE enum status ledger_check(struct ledger_outline *ret_outline, const void *data,
                                   size_t size);
 

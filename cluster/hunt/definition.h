@@ -105,8 +105,7 @@ struct definition {
 /* Returns the lowest level (values/levels.h) that supports the whole definition. */
 uint32_t definition_rules(const struct definition *definition);
 
-/* The feature that requires that level, for error messages: its field in the hunt file, and its
- * name. */
+/* The feature that requires that level, for error messages: its hunt-file field and its name. */
 struct definition_feature {
     const char *field, *what;
 };

@@ -235,7 +235,6 @@ static bool answer_known_seq(const struct engine *engine, const struct player *p
     return true;
 }
 
-/* A new action and its verdict. */
 struct judgement {
     const struct action *action;
     const struct moment *moment;

@@ -2,8 +2,8 @@
  * boards, and the judging of actions.
  *
  * Everything here is replicated state: it depends only on the sequence of calls, and uses integer
- * arithmetic. Capacities are fixed at creation; memory is touched as it fills. Only the player
- * index and the boards' pools allocate during judging. Not thread-safe. */
+ * arithmetic. Capacities are fixed at creation; memory is touched as it fills. Judging can still
+ * allocate: the player index and the boards' pools grow. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_H
 

@@ -7,8 +7,7 @@
 
 #define BLOCK 64
 
-/* A block with fewer than FEW entries is merged with a neighbour if together they have at most
- * JOINED. */
+/* A block under FEW entries merges with a neighbour if together they have at most JOINED. */
 #define FEW    (BLOCK / 4)
 #define JOINED (BLOCK * 3 / 4)
 

@@ -289,8 +289,7 @@ void group_node_gone(struct group *group, uint64_t now_ms, uint64_t node)
                                   now_ms + (uint64_t)voters_before_us(group) * GROUP_HEARTBEAT_MS);
 }
 
-/* On a follower or candidate, libraft's timeout only starts an election, so it is safe to
- * withhold. */
+/* On a follower or candidate, libraft's timeout only starts an election and can be withheld. */
 static bool is_passive(const struct group *group)
 {
     return group->passive && group->role != GROUP_LEADER;

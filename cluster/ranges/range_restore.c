@@ -57,8 +57,7 @@ static void take_state(struct range_state *state, struct reader *reader)
         state->learned[i] = take_u32(reader);
 }
 
-/* Checks that no epoch precedes the first, settled epochs are closed, and another epoch can still
- * open. */
+/* Checks that no epoch precedes the first, settled epochs are closed, and another can open. */
 static bool epochs_fit(const struct range_restore *restore)
 {
     const struct range_state *state = restore->state;

@@ -32,8 +32,7 @@ MUST_USE enum status settling_take(struct settling *settling, struct settle_part
 /* Returns true if all parts have arrived. */
 bool settling_whole(const struct settling *settling);
 
-/* Converts a complete run into the engine's input, with its lists in the arena, and discards the
- * run. */
+/* Converts a complete run into the engine's input, with lists in the arena, and discards it. */
 void settling_finish(struct settling *settling, struct arena *arena,
                      struct engine_settlement *ret_settlement, uint64_t *ret_all_settled_next);
 

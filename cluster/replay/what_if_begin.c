@@ -25,8 +25,7 @@ static bool is_undecided(const struct what_if *what_if, const struct what_if_lan
     return false;
 }
 
-/* Returns STATUS_CONFLICT if any player has played. Merely having a name or a token does not
- * count. */
+/* Returns STATUS_CONFLICT if any player has played. A name or token alone does not count. */
 static enum status find_player(const struct what_if *what_if, const struct engine *engine)
 {
     const uint32_t players = engine_players(engine);

@@ -157,8 +157,7 @@ bool text_resolve(struct what_if *what_if, struct what_if_lane *lane)
            lane_apply_record(what_if, lane, true, &changed, &applied) && keep_times(what_if, lane);
 }
 
-/* Deletion is modelled as a permanent pause: no more actions are judged, and pending claims are
- * still settled. */
+/* Deletion acts as a permanent pause: judging stops, but pending claims are still settled. */
 bool text_end(struct what_if *what_if, struct what_if_lane *lane)
 {
     if (lane->over_from == 0 || lane->over ||

@@ -283,8 +283,7 @@ static bool find_move(const struct move_graph *move_graph, uint32_t *ret_from, u
     }
 }
 
-/* Returns true if the group has a leader and exactly the desired staying replicas, all on usable
- * nodes. */
+/* Returns true if the group is led and has just the desired staying replicas, on usable nodes. */
 static bool is_whole(const struct plan *plan, uint32_t place)
 {
     return !plan->nodes->leaderless[place] && (plan->staying[place] & ~plan->usable) == 0 &&

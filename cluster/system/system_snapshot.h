@@ -37,8 +37,7 @@ struct system_restore;
 struct system_restore *system_restore_new(uint32_t group);
 void system_restore_free(struct system_restore *restore);
 
-/* Looks up a member in the state being restored. Returns NULL if there is none, or the head has not
- * been read. */
+/* Returns a member of the state being restored, or NULL if unknown or the head is still unread. */
 const struct member *system_restore_member(const struct system_restore *restore, uint64_t id);
 
 /* Like range_restore_item() and range_restore_take(). */

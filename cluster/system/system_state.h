@@ -118,7 +118,6 @@ bool hunt_paused(const struct hunt *hunt, uint64_t epoch);
 /* Returns the `join` settings of the newest active or scheduled version, or NULL if players cannot
  * join by themselves and the back end is trusted. */
 const struct entrance *hunt_entrance(const struct hunt *hunt);
-/* Returns true if the hunt's finds are public in this epoch. */
 bool hunt_finds_public(const struct hunt *hunt, uint64_t epoch);
 
 /* Returns the undecided version, or NULL. */

@@ -30,7 +30,6 @@ struct player_command {
 
 /* Returns true if records of this kind are player commands. */
 bool is_player_command(unsigned kind);
-/* Returns the level that this kind of command requires. */
 uint32_t player_command_level(enum record_kind kind);
 /* Like player_command_level, but considers the body: an erasure with a tag needs LEVEL_TOKENS. */
 uint32_t player_command_body_level(const struct player_command *command);
@@ -38,7 +37,6 @@ uint32_t player_command_body_level(const struct player_command *command);
 #define ENTER_NAME_AT 4 /* offset in the body */
 #define RENEW_BYTES   2
 
-/* The result of applying a command. */
 struct player_command_result {
     enum status status; /* OK: in effect; the meaning of errors depends on the kind */
     uint64_t hlc;       /* the record's own stamp */

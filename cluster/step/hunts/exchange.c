@@ -246,9 +246,8 @@ static bool first_missing(const struct cluster *cluster, uint32_t range, uint64_
     return *ret_epoch <= newest;
 }
 
-/* Takes a summary. When it closes the start of a longer gap, the next one is requested at once, so
- * a node catches up by one summary per round trip. A duplicate closes nothing and requests nothing.
- */
+/* Takes a summary. If it closes the start of a longer gap, the next is requested at once, so a node
+ * catches up by one summary per round trip. A duplicate closes nothing and requests nothing. */
 static enum status take_and_continue(struct cluster *cluster, struct summary *summary, bool whole)
 {
     uint64_t before, after;

@@ -183,8 +183,7 @@ static const struct settlement *settlement_for(struct cluster *cluster,
     return computed;
 }
 
-/* Proposes the run's remaining parts while the turn has capacity: a write batch is bounded, but a
- * share is not. */
+/* Proposes the remaining parts that fit in the turn: a write batch is bounded, a share is not. */
 static void log_parts(struct cluster *cluster, struct range_replica *local,
                       const struct settle_share *share)
 {

@@ -423,8 +423,7 @@ static uint64_t rest_ends_ms(const struct cluster *cluster, uint32_t next)
     return last_ms + cluster->config.level_wait_ms;
 }
 
-/* Lists the members that lack support for the level or, with `marks`, its mark. Returns their
- * number. */
+/* Lists and counts the members that lack support for the level or, with `marks`, its mark. */
 static uint32_t list_lacking(const struct cluster *cluster, uint32_t next, bool marks,
                              uint64_t nodes[NODES_MAX])
 {

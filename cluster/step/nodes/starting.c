@@ -27,8 +27,7 @@
 /* The tick interval before the node has started. */
 #define TICK_US 10000
 
-/* The rate limit for notifying nodes of the former cluster. They keep sending, so all are
- * reached. */
+/* Rate limit for notifying the former cluster's nodes. They keep sending, so all are reached. */
 #define FORMER_MS 20
 
 /* The delay before rejoining: peers may have been rolled back too, and not have noticed yet. */

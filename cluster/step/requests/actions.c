@@ -259,7 +259,6 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
     batch->used = 0;
 }
 
-/* Replies to the flight's local requests. */
 static void reply_to_requests(struct cluster *cluster, const struct flight *flight,
                               const struct result *results)
 {

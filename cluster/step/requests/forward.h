@@ -9,7 +9,6 @@
 #include "cluster/step/requests/actions.h"
 #include "cluster/values/message.h"
 
-/* A forwarded action. */
 struct forward {
     struct forward *next, *previous; /* in `waiting` or `sent` */
     uint32_t generation;             /* of this slot, to ignore late responses */

@@ -78,8 +78,7 @@ static void redirect(struct cluster *cluster, uint64_t node, uint64_t number, ui
 }
 
 /* Replacing a token takes two idempotent steps: read the current generation, then set the next. A
- * delayed duplicate thus changes nothing. Returns true after turning the first step into the
- * second. */
+ * late duplicate thus changes nothing. Returns true after turning step one into step two. */
 static bool continue_renewal(struct player_command *command,
                              const struct player_command_result *done)
 {

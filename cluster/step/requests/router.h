@@ -20,8 +20,7 @@ struct router {
 /* Records a hint. It is ignored if the node or the term is 0. */
 void router_learn(struct router *router, uint32_t range, uint64_t node, uint64_t term);
 
-/* Forgets the node if it is the recorded leader. The term stays, so hints of older terms are still
- * ignored. */
+/* Forgets the node if it is the recorded leader. The term stays, so older hints stay ignored. */
 void router_forget(struct router *router, uint32_t range, uint64_t node);
 
 /* Return 0 if unknown. */
