@@ -43,9 +43,9 @@ size_t peer_message_bytes_max(const struct message *message)
     case MESSAGE_WATERMARK:
         return NUMBERS_BYTES + strlen(message->watermark.address);
     case MESSAGE_QUERY:
-        return peer_query_bytes(message->ask);
+        return peer_query_bytes(message->query);
     case MESSAGE_QUERY_REPLY:
-        return PEER_FRAME_HEAD + peer_query_reply_bytes(message->told);
+        return PEER_FRAME_HEAD + peer_query_reply_bytes(message->query_reply);
     case MESSAGE_PLAYER_COMMAND:
         return NUMBERS_BYTES + message->command->command.bytes;
     case MESSAGE_PLAYER_COMMAND_RESULT:
@@ -251,7 +251,7 @@ static bool read_gossip(struct message *message, struct arena *arena, struct rea
 static bool read_ask(struct message *message, struct arena *arena, struct reader *reader)
 {
     struct query_message *ask = arena_take(arena, sizeof *ask);
-    message->ask = ask;
+    message->query = ask;
     return peer_query_read(ask, arena, reader);
 }
 
@@ -273,7 +273,7 @@ static bool read_player_command_result(struct message *message, struct arena *ar
 static bool read_query_reply(struct message *message, struct arena *arena, struct reader *reader)
 {
     struct query_reply_message *told = arena_take(arena, sizeof *told);
-    message->told = told;
+    message->query_reply = told;
     return peer_query_reply_read(told, arena, reader);
 }
 
@@ -393,10 +393,10 @@ static void write_content(const struct message *message, struct writer *writer)
         write_watermark(&message->watermark, writer);
         return;
     case MESSAGE_QUERY:
-        peer_query_write(message->ask, writer);
+        peer_query_write(message->query, writer);
         return;
     case MESSAGE_QUERY_REPLY:
-        peer_query_reply_write(message->told, writer);
+        peer_query_reply_write(message->query_reply, writer);
         return;
     case MESSAGE_PLAYER_COMMAND:
         peer_player_command_write(message->command, writer);

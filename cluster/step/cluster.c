@@ -138,10 +138,10 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
         snapshot_send_acked(cluster, event->received.node, &message->snapshot_taken);
         break;
     case MESSAGE_QUERY:
-        scatter_serve(cluster, event->received.node, message->ask);
+        scatter_serve(cluster, event->received.node, message->query);
         break;
     case MESSAGE_QUERY_REPLY:
-        scatter_answered(cluster, event->received.node, message->told);
+        scatter_answered(cluster, event->received.node, message->query_reply);
         break;
     case MESSAGE_PLAYER_COMMAND:
         player_commands_received(cluster, event->received.node, message->command);

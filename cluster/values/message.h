@@ -320,8 +320,8 @@ struct message {
         struct snapshot_taken_message snapshot_taken;
         struct watermark_message watermark;
         const struct gossip *gossip; /* membership; the data it points to has the same lifetime */
-        const struct query_message *ask;
-        const struct query_reply_message *told;
+        const struct query_message *query;
+        const struct query_reply_message *query_reply;
         const struct player_command_message *command;
         const struct player_command_result_message *player_command_result;
         struct level_message level;

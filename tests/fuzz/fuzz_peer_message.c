@@ -28,13 +28,13 @@ static void check_limits(const struct message *message)
     if (message->kind == MESSAGE_SNAPSHOT)
         CHECK(message->snapshot.bytes >= 1 && message->snapshot.bytes <= SNAPSHOT_CHUNK_BYTES_MAX);
     if (message->kind == MESSAGE_QUERY)
-        CHECK(message->ask->limit >= 1 && message->ask->limit <= ASK_LIMIT_MAX);
+        CHECK(message->query->limit >= 1 && message->query->limit <= ASK_LIMIT_MAX);
     if (message->kind == MESSAGE_QUERY_REPLY)
-        CHECK(message->told->winner_count <= ASK_LIMIT_MAX &&
-              message->told->above_count <= ASK_LIMIT_MAX &&
-              message->told->below_count <= ASK_LIMIT_MAX &&
-              message->told->line_count <= ASK_LIMIT_MAX &&
-              message->told->event_count <= QUERY_LIMIT_MAX);
+        CHECK(message->query_reply->winner_count <= ASK_LIMIT_MAX &&
+              message->query_reply->above_count <= ASK_LIMIT_MAX &&
+              message->query_reply->below_count <= ASK_LIMIT_MAX &&
+              message->query_reply->line_count <= ASK_LIMIT_MAX &&
+              message->query_reply->event_count <= QUERY_LIMIT_MAX);
 }
 
 static void check_written(const struct message *message, const struct peer_frame *frame)

@@ -470,8 +470,9 @@ static void write_peer_queries(void)
             .number = 1, .kind = kind, .ranges = {{1}}, .limit = 1, .until = 1, .told = &positions};
         struct query_reply_message answer = told;
         answer.kind = kind;
-        peer_message_write(&(struct message){.kind = MESSAGE_QUERY, .ask = &ask}, &out);
-        peer_message_write(&(struct message){.kind = MESSAGE_QUERY_REPLY, .told = &answer}, &out);
+        peer_message_write(&(struct message){.kind = MESSAGE_QUERY, .query = &ask}, &out);
+        peer_message_write(&(struct message){.kind = MESSAGE_QUERY_REPLY, .query_reply = &answer},
+                           &out);
     }
     end("peer_message", "questions");
 }

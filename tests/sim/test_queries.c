@@ -356,8 +356,8 @@ static uint64_t reported_since_ms;
 
 static enum rig_fate note_since(const struct message *message)
 {
-    if (message->kind == MESSAGE_QUERY_REPLY && message->told->behind_since_ms != 0)
-        reported_since_ms = message->told->behind_since_ms;
+    if (message->kind == MESSAGE_QUERY_REPLY && message->query_reply->behind_since_ms != 0)
+        reported_since_ms = message->query_reply->behind_since_ms;
     return RIG_ARRIVES;
 }
 

@@ -237,7 +237,7 @@ static uint32_t reply_count;
 static enum rig_fate note_reply(const struct message *message)
 {
     if (message->kind == MESSAGE_QUERY_REPLY) {
-        told = message->told->ranges;
+        told = message->query_reply->ranges;
         reply_count++;
     }
     return RIG_ARRIVES;
@@ -251,7 +251,7 @@ static bool speaks(uint32_t range, struct query_message ask)
     const uint32_t before = reply_count;
     ask.limit = 1;
     range_set_add(&ask.ranges, range);
-    const struct message message = {.kind = MESSAGE_QUERY, .ask = &ask};
+    const struct message message = {.kind = MESSAGE_QUERY, .query = &ask};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = play.rig.members[requester].id,

@@ -316,21 +316,21 @@ static const struct message samples[] = {
                    .votes = true,
                    .replaced = true,
                    .address = ""}},
-    {.kind = MESSAGE_QUERY, .ask = &asks[0]},
-    {.kind = MESSAGE_QUERY, .ask = &asks[1]},
-    {.kind = MESSAGE_QUERY, .ask = &asks[2]},
-    {.kind = MESSAGE_QUERY, .ask = &asks[3]},
-    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[0]},
-    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[1]},
-    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[2]},
-    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[3]},
-    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[4]},
-    {.kind = MESSAGE_QUERY, .ask = &asks[4]},
-    {.kind = MESSAGE_QUERY, .ask = &asks[5]},
-    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[5]},
-    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[6]},
-    {.kind = MESSAGE_QUERY, .ask = &asks[6]},
-    {.kind = MESSAGE_QUERY_REPLY, .told = &tolds[7]},
+    {.kind = MESSAGE_QUERY, .query = &asks[0]},
+    {.kind = MESSAGE_QUERY, .query = &asks[1]},
+    {.kind = MESSAGE_QUERY, .query = &asks[2]},
+    {.kind = MESSAGE_QUERY, .query = &asks[3]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[0]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[1]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[2]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[3]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[4]},
+    {.kind = MESSAGE_QUERY, .query = &asks[4]},
+    {.kind = MESSAGE_QUERY, .query = &asks[5]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[5]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[6]},
+    {.kind = MESSAGE_QUERY, .query = &asks[6]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[7]},
     {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[0]},
     {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[1]},
     {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[2]},
@@ -644,16 +644,16 @@ static void assert_within_limits(const struct message *message, size_t bytes)
         assert_in_range(message->snapshot.bytes, 1, SNAPSHOT_CHUNK_BYTES_MAX);
         break;
     case MESSAGE_QUERY:
-        assert_in_range(message->ask->limit, 1, ASK_LIMIT_MAX);
-        assert_true(message->ask->hunt < HUNTS_MAX);
+        assert_in_range(message->query->limit, 1, ASK_LIMIT_MAX);
+        assert_true(message->query->hunt < HUNTS_MAX);
         break;
     case MESSAGE_QUERY_REPLY:
-        assert_true(message->told->winner_count <= ASK_LIMIT_MAX);
-        assert_true(message->told->above_count <= ASK_LIMIT_MAX);
-        assert_true(message->told->below_count <= ASK_LIMIT_MAX);
-        for (uint32_t i = 0; i < message->told->treasure_count; i++)
-            assert_true(message->told->treasures[i].treasure < TREASURE_NUMBERS_MAX);
-        assert_true(message->told->line_count <= ASK_LIMIT_MAX);
+        assert_true(message->query_reply->winner_count <= ASK_LIMIT_MAX);
+        assert_true(message->query_reply->above_count <= ASK_LIMIT_MAX);
+        assert_true(message->query_reply->below_count <= ASK_LIMIT_MAX);
+        for (uint32_t i = 0; i < message->query_reply->treasure_count; i++)
+            assert_true(message->query_reply->treasures[i].treasure < TREASURE_NUMBERS_MAX);
+        assert_true(message->query_reply->line_count <= ASK_LIMIT_MAX);
         break;
     default:
         break;

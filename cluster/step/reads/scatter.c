@@ -185,7 +185,7 @@ static void send_asked(struct cluster *cluster, const struct scatter *scatter, s
     ask->number = asked->number;
     ask->ranges = asked->ranges;
     asked->sent_ms = cluster_now_ms(cluster);
-    cluster_send(cluster, asked->node, &(struct message){.kind = MESSAGE_QUERY, .ask = ask});
+    cluster_send(cluster, asked->node, &(struct message){.kind = MESSAGE_QUERY, .query = ask});
 }
 
 /* Sends each leader one request for all of its outstanding ranges. */
@@ -412,7 +412,8 @@ void scatter_serve(struct cluster *cluster, uint64_t node, const struct query_me
         return;
     struct query_reply_message *response = arena_take(&cluster->arena, sizeof *response);
     query_read(cluster, ask, response);
-    cluster_send(cluster, node, &(struct message){.kind = MESSAGE_QUERY_REPLY, .told = response});
+    cluster_send(cluster, node,
+                 &(struct message){.kind = MESSAGE_QUERY_REPLY, .query_reply = response});
 }
 
 /* Returns NULL if the request was retried or is unknown. */
