@@ -1,6 +1,5 @@
-/* chaos/attack/attack.h -- Misbehaving client: repeats the requests of bad_requests.h at a given
- * rate for a given time, and holds slow connections that send an occasional byte. It checks the
- * status of every response.
+/* chaos/attack/attack.h -- cairn-attack, a misbehaving client: repeats the requests of
+ * bad_requests.h at a given rate, checks each response's status, and holds slow connections open.
  *
  * It first uploads the two hunts that the requests refer to, so use it only on your own node.
  * Single-threaded; blocks until the run ends. */

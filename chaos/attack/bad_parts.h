@@ -1,4 +1,4 @@
-/* chaos/attack/bad_parts.h -- Internal helpers shared by the bad_*.c files. */
+/* chaos/attack/bad_parts.h -- Helpers of the bad_*.c files, which implement bad_requests.h. */
 #ifndef CAIRN_CHAOS_ATTACK_BAD_PARTS_H
 #define CAIRN_CHAOS_ATTACK_BAD_PARTS_H
 

@@ -1,6 +1,6 @@
-/* chaos/bench/baseline.h -- Baseline load generator: cairn-load's players, sending the same claims
- * to Redis Cluster (judged by a server-side function) or etcd (judged by transactions). Open and
- * closed loops work as in load.h.
+/* chaos/bench/baseline.h -- cairn-rival, a load generator for comparisons: it sends cairn-load's
+ * claims to a baseline system, Redis Cluster (judged by a server-side function) or etcd (judged by
+ * transactions). Open and closed loops work as in load.h.
  *
  * It measures a healthy system only: a lost connection or an error ends the run. */
 #ifndef CAIRN_CHAOS_BENCH_BASELINE_H

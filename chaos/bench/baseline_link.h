@@ -1,5 +1,5 @@
-/* chaos/bench/baseline_link.h -- Connection to a baseline system, with its in-flight claims.
- * Requests are buffered until a flush, so that they are pipelined. */
+/* chaos/bench/baseline_link.h -- cairn-rival's connection to Redis or etcd (baseline.h), with its
+ * in-flight claims. Requests are buffered until a flush, so that they are pipelined. */
 #ifndef CAIRN_CHAOS_BENCH_BASELINE_LINK_H
 #define CAIRN_CHAOS_BENCH_BASELINE_LINK_H
 
@@ -43,8 +43,8 @@ struct baseline_link {
     struct event *readable, *writable;
     struct baseline_lane *lanes;
     uint32_t lanes_count;
-    bool waits; /* needs a flush; for the caller's use */
-    size_t sent, heard;
+    bool waits;         /* needs a flush; for the caller's use */
+    size_t sent, heard; /* bytes of `out` sent; unparsed bytes in `in_data` */
     struct writer out;
     uint8_t *out_data, *in_data;
 };

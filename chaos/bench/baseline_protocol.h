@@ -1,5 +1,5 @@
-/* chaos/bench/baseline_protocol.h -- Wire protocols of the baseline systems: RESP in
- * baseline_redis.c, gRPC in baseline_etcd.c. No I/O. */
+/* chaos/bench/baseline_protocol.h -- Wire protocols of the systems that Cairn is compared with
+ * (baseline.h): RESP in baseline_redis.c, gRPC in baseline_etcd.c. No I/O. */
 #ifndef CAIRN_CHAOS_BENCH_BASELINE_PROTOCOL_H
 #define CAIRN_CHAOS_BENCH_BASELINE_PROTOCOL_H
 

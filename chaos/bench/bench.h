@@ -1,10 +1,10 @@
-/* chaos/bench/bench.h -- Engine microbenchmark: log entries in, results out, on one core.
+/* chaos/bench/bench.h -- cairn-bench, the engine microbenchmark: log entries in, results out.
  *
  * The ranges judge claims as they do in a node: range_state_apply decodes, stamps and judges
  * encoded records, CLOSE records close epochs, summaries are merged into the global board, and
  * SETTLE records settle limited treasures. Sockets, Raft and the disk are excluded.
  *
- * Thread CPU time, which other processes do not affect. Generating claims is not timed. */
+ * Times are one thread's CPU time, unaffected by other processes. Claim generation is untimed. */
 #ifndef CAIRN_CHAOS_BENCH_BENCH_H
 #define CAIRN_CHAOS_BENCH_BENCH_H
 

@@ -1,7 +1,5 @@
-/* chaos/bench/bench_ranges.h -- Benchmark harness for all ranges' state machines, without a node.
- * Records are fed in as encoded log entries.
- *
- * Times are in nanoseconds of the calling thread's CPU time. */
+/* chaos/bench/bench_ranges.h -- cairn-bench's harness for all ranges' state machines, without a
+ * node. Records are fed in as encoded log entries. Times are the calling thread's CPU time. */
 #ifndef CAIRN_CHAOS_BENCH_BENCH_RANGES_H
 #define CAIRN_CHAOS_BENCH_BENCH_RANGES_H
 
@@ -39,8 +37,7 @@ struct bench_ranges {
     struct global_board *board;              /* of the last closed epoch */
 };
 
-/* Sizes the ranges for `players` and activates the hunt in the first epoch. May return
- * STATUS_NO_MEMORY. */
+/* Sizes the ranges for `players` and activates the hunt in the first epoch. STATUS_NO_MEMORY. */
 MUST_USE enum status bench_ranges_init(struct bench_ranges *ranges, const struct bench_hunt *hunt,
                                        uint32_t players);
 void bench_ranges_fini(struct bench_ranges *ranges);

@@ -1,5 +1,4 @@
-/* chaos/load/load.h -- Load generator: simulated players send claims over HTTP, and the results are
- * counted.
+/* chaos/load/load.h -- cairn-load, the load generator: simulated players send claims over HTTP.
  *
  * In an open loop, claims become due at fixed times regardless of the servers, and latency is
  * measured from the due time to the response. Time spent waiting for a free connection is included,
@@ -35,7 +34,7 @@ enum load_format {
 };
 
 struct load_options {
-    struct http_url *targets; /* connections are spread over them evenly */
+    struct http_url *targets; /* the nodes; connections are spread over them evenly */
     uint32_t targets_count;
     const char *hunt;
     const char *token; /* NULL: none */

@@ -34,7 +34,7 @@ struct load_request {
     uint32_t tries;
     const char *node; /* target of the last attempt */
     bool in_use;
-    struct event *pause;
+    struct event *pause;       /* backoff timer before a retry */
     struct load_request *next; /* in the ready list or the unused list */
 };
 
@@ -116,8 +116,8 @@ struct load_request *load_upstream_pop(struct load *load, struct load_upstream *
 /* Redistributes the queued requests after a change of leader or of reachability. */
 void load_upstreams_sort(struct load *load);
 
-void load_lane_idle(struct load_lane *lane);
-void load_lane_rest(struct load_lane *lane, uint64_t rest_us);
+void load_lane_idle(struct load_lane *lane);                   /* marks it idle */
+void load_lane_rest(struct load_lane *lane, uint64_t rest_us); /* starts its backoff */
 /* Ends the lane's backoff and marks it idle. */
 void load_lane_rested(struct load_lane *lane);
 

@@ -1,5 +1,5 @@
-/* chaos/load/load_leaders.h -- Map from ranges to the targets that lead them, built from responses
- * to GET /v1/cluster.
+/* chaos/load/load_leaders.h -- cairn-load's map from each range to the target (a node's URL) that
+ * leads it, built from responses to GET /v1/cluster.
  *
  * Each response names its node, which links addresses to node names. Responses may be stale: the
  * higher term wins. No I/O; not thread-safe. */

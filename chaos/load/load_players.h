@@ -44,14 +44,14 @@ struct load_player {
     struct player_id id;
     uint32_t last_seq;
     uint16_t range; /* index of the player's pool */
-    uint16_t held;
-    bool has_all; /* nothing is open to the player until they find something else */
+    uint16_t held;  /* number of finds */
+    bool has_all;   /* nothing is open to the player until they find something else */
 };
 
 /* A range's players with no request in flight. Those with finds come first. */
 struct load_pool {
     uint32_t *free;
-    uint32_t holders;
+    uint32_t holders; /* those with finds */
     uint32_t count;
 };
 
@@ -67,8 +67,7 @@ struct load_players {
     uint32_t ranges; /* number of pools */
 };
 
-/* The player ids depend only on `seed`. `hunt` must outlive the players. May return
- * STATUS_NO_MEMORY. */
+/* The player ids depend only on `seed`. `hunt` must outlive the players. STATUS_NO_MEMORY. */
 MUST_USE enum status load_players_init(struct load_players *ret_players,
                                        const struct load_hunt *hunt, uint32_t count, uint64_t seed);
 void load_players_fini(struct load_players *players);

@@ -1,7 +1,5 @@
-/* chaos/load/load_route.h -- Leader discovery: polls GET /v1/cluster on the targets, round-robin,
- * during a run.
- *
- * Only the configured targets are polled or sent claims. Runs on the event loop's thread. */
+/* chaos/load/load_route.h -- Leader discovery for cairn-load: polls GET /v1/cluster round-robin on
+ * the targets (the configured nodes), and contacts no others. Runs on the event loop's thread. */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_ROUTE_H
 #define CAIRN_CHAOS_LOAD_LOAD_ROUTE_H
 

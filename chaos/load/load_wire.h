@@ -1,4 +1,4 @@
-/* chaos/load/load_wire.h -- Encoding of claims and decoding of results, in JSON or protobuf. */
+/* chaos/load/load_wire.h -- cairn-load's codec for claims and results, in JSON or protobuf. */
 #ifndef CAIRN_CHAOS_LOAD_LOAD_WIRE_H
 #define CAIRN_CHAOS_LOAD_LOAD_WIRE_H
 
@@ -49,7 +49,7 @@ MUST_USE enum status load_wire_request(struct load_wire *wire, const char *hunt,
 
 /* Parses a response. Returns the number of results, or 0 if it is invalid. */
 size_t load_wire_answer(struct load_wire *wire, const struct http_response *response);
-void load_wire_forget(struct load_wire *wire);
+void load_wire_forget(struct load_wire *wire); /* frees the parsed response */
 
 /* One result, in the response's format. Valid until load_wire_forget. */
 struct load_wire_result {

@@ -1,5 +1,5 @@
-/* chaos/planted/points.h -- Crash points (failpoints). With CAIRN_CRASH=POINT:N, the node kills
- * itself with SIGKILL the Nth time it reaches POINT. Thread-safe. */
+/* chaos/planted/points.h -- Failpoints of a test build of cairnd. With CAIRN_CRASH=POINT:N, the
+ * node kills itself with SIGKILL the Nth time it reaches POINT. Thread-safe. */
 #ifndef CAIRN_CHAOS_PLANTED_POINTS_H
 #define CAIRN_CHAOS_PLANTED_POINTS_H
 

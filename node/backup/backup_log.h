@@ -1,9 +1,7 @@
-/* node/backup/backup_log.h -- Encoding of a group's log entries for backups, in transit and in the
- * file. One LZ4 frame holds consecutive entries:
+/* node/backup/backup_log.h -- Encoding of a Raft group's log entries for backups, in transit and in
+ * the file. One LZ4 frame holds consecutive entries, little-endian. No I/O; thread-safe.
  *
- *     entry   term u64  type u32  bytes u32  data, zero-padded to a multiple of 8
- *
- * Little-endian. Pure and thread-safe. */
+ *     entry   term u64  type u32  bytes u32  data, zero-padded to a multiple of 8 */
 #ifndef CAIRN_NODE_BACKUP_BACKUP_LOG_H
 #define CAIRN_NODE_BACKUP_BACKUP_LOG_H
 
@@ -14,8 +12,7 @@
 #include "cluster/values/log_entry.h"
 #include "node/store/store.h"
 
-/* Limit on a frame's uncompressed size: above the largest entry, below the largest response between
- * nodes. */
+/* Limit on an uncompressed frame: above the largest entry, below the largest RPC response. */
 #define BACKUP_LOG_BYTES_MAX (UINT32_C(3) << 20)
 
 /* Encodes as many of the `count` entries as fit, and at least one. The caller frees *ret_frame.

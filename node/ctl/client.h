@@ -1,5 +1,4 @@
-/* node/ctl/client.h -- cairnctl's blocking HTTP client: requests to a node, JSON responses and
- * error reporting. Single-threaded. */
+/* node/ctl/client.h -- cairnctl's blocking HTTP client and error reporting. Single-threaded. */
 #ifndef CAIRN_NODE_CTL_CLIENT_H
 #define CAIRN_NODE_CTL_CLIENT_H
 
@@ -26,8 +25,7 @@ struct ctl {
     struct http_trust *trust; /* for https, otherwise NULL; freed by ctl_close */
 };
 
-/* The caller sets url, token, json and trust, and must not move `ctl` afterwards. May return
- * STATUS_NO_MEMORY. */
+/* Set url, token, json and trust first; `ctl` must not move afterwards. STATUS_NO_MEMORY. */
 MUST_USE enum status ctl_open(struct ctl *ctl);
 void ctl_close(struct ctl *ctl);
 

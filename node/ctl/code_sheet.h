@@ -1,4 +1,4 @@
-/* node/ctl/code_sheet.h -- Generation of treasure codes, and printable QR code cards. */
+/* node/ctl/code_sheet.h -- Random treasure codes and printable QR cards, for `cairnctl codes`. */
 #ifndef CAIRN_NODE_CTL_CODE_SHEET_H
 #define CAIRN_NODE_CTL_CODE_SHEET_H
 

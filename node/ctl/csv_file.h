@@ -11,10 +11,10 @@
 struct csv_file {
     FILE *stream; /* borrowed */
     char separator;
-    bool inside; /* the current row has a cell */
+    bool inside; /* the current row already has a cell, so the next needs a separator */
 };
 
-/* Writes the byte order mark and header row. `heads` ends with NULL. Check ferror() afterwards. */
+/* Writes the byte order mark and the column titles `heads`, which end with NULL. Check ferror(). */
 void csv_begin(struct csv_file *csv, FILE *stream, char separator, const char *const *heads);
 
 /* Append a cell to the current row. */

@@ -1,4 +1,4 @@
-/* node/ctl/input.h -- Input files of commands, where `-` means standard input. */
+/* node/ctl/input.h -- Input files of cairnctl's commands, where `-` means standard input. */
 #ifndef CAIRN_NODE_CTL_INPUT_H
 #define CAIRN_NODE_CTL_INPUT_H
 

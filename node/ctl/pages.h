@@ -1,4 +1,4 @@
-/* node/ctl/pages.h -- Reading paginated lists from a node. Single-threaded. */
+/* node/ctl/pages.h -- cairnctl's iteration over a paginated list of the API. Single-threaded. */
 #ifndef CAIRN_NODE_CTL_PAGES_H
 #define CAIRN_NODE_CTL_PAGES_H
 

@@ -9,10 +9,10 @@
 
 #include <jansson.h>
 
-/* Returns a string member, borrowed from the object, or "" if it is missing or not a string. */
+/* Getter: returns a string member, borrowed, or "" if it is missing or not a string. */
 const char *print_text(const json_t *object, const char *key);
 
-/* Return a member that is an integer, or any number; 0 if it is missing or has another type. */
+/* Getters: return an integer member, or any number; 0 if it is missing or has another type. */
 long long print_integer(const json_t *object, const char *key);
 double print_number(const json_t *object, const char *key);
 
@@ -36,7 +36,7 @@ void print_hunt_file(const json_t *hunt);
 
 struct sheet {
     size_t columns;
-    const char *const *heads; /* a leading '>' right-aligns the column */
+    const char *const *heads; /* column titles; a leading '>' right-aligns the column */
     char **cells;             /* row by row; owned */
     size_t cells_count;
     size_t capacity;

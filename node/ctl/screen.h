@@ -1,6 +1,5 @@
-/* node/ctl/screen.h -- Incremental redrawing of a terminal. Only changed lines are written, which
- * avoids flicker, preserves the mouse selection and suits slow connections. Uses ECMA-48 sequences,
- * which every terminal supports. */
+/* node/ctl/screen.h -- Incremental terminal redrawing for `cairnctl watch`, with ECMA-48 sequences.
+ * Writing only changed lines avoids flicker, keeps the selection and suits slow links. */
 #ifndef CAIRN_NODE_CTL_SCREEN_H
 #define CAIRN_NODE_CTL_SCREEN_H
 
@@ -13,7 +12,7 @@ struct screen_size {
 
 /* Initialise with zeros. */
 struct screen {
-    char *shown; /* NULL if unknown */
+    char *shown; /* the text on the terminal; NULL if unknown */
     struct screen_size size;
 };
 

@@ -1,4 +1,4 @@
-/* node/ctl/traffic.h -- A node's claim rate and latency, from two scrapes of GET /metrics. Pure. */
+/* node/ctl/traffic.h -- Claim rate and latency for `cairnctl watch`, from /metrics. */
 #ifndef CAIRN_NODE_CTL_TRAFFIC_H
 #define CAIRN_NODE_CTL_TRAFFIC_H
 
@@ -21,7 +21,7 @@ struct traffic {
     double lag_epochs; /* ended but not settled */
 };
 
-/* Returns false unless the page comes from a node that is in a cluster. */
+/* Parses the text of GET /metrics. Returns false unless the node is in a cluster. */
 bool traffic_read(struct traffic *ret_traffic, const char *page);
 
 struct traffic_rates {

@@ -1,5 +1,4 @@
-/* node/feed/bundle.h -- Immutable, reference-counted chunk of a stream's body, shared by its
- * readers.
+/* node/feed/bundle.h -- Immutable, reference-counted chunk of an event stream's HTTP body.
  *
  * It is formatted once and sent to every reader from the same memory. It includes the HTTP chunk
  * framing (RFC 9112 7.1), omitted for HTTP/1.0 readers. Any thread may hold a reference. */

@@ -1,8 +1,8 @@
 /* node/feed/feeds.h -- Live event feeds: Server-Sent Events streams (HTML 9.2) and long polls.
  *
- * Each hunt that has readers on this node has one feed. The feed polls the ranges at most once per
- * FEED_ASK_MS and formats new events once per kind of reader. All readers of a kind get the same
- * bytes:
+ * A reader is an HTTP client that follows a hunt's events. Each hunt with readers on this node has
+ * one feed, which polls the ranges at most once per FEED_ASK_MS and formats new events once per
+ * kind of reader (view and event types). All readers of a kind get the same bytes:
  *
  *                       +--> page by page, from its cursor --+
  *   feeds_follow -------|                                    +--> live: the shared bytes
@@ -48,7 +48,7 @@ struct feeds_settings {
     uint32_t ask_ms;     /* 0: FEED_ASK_MS */
     uint32_t silence_ms; /* 0: FEED_SILENCE_MS */
 
-    /* Returns false if the hunt does not exist any more. */
+    /* Describes the hunt with this number. Returns false if it does not exist any more. */
     bool (*look)(void *context, uint16_t hunt, struct feed_hunt *ret_hunt);
     /* Writes the hunt's state message as an object. It is sent again whenever it changes. */
     void (*write_state)(void *context, uint16_t hunt, enum event_view view, struct json_text *text);
@@ -95,7 +95,7 @@ typedef bool feed_left_fn(void *context);
 struct feed_wait {
     uint64_t until_us;
     feed_news_fn *fn;
-    feed_left_fn *left;
+    feed_left_fn *left; /* returns true if the client has gone */
     void *context;
 };
 struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_subscription *subscription,

@@ -16,16 +16,16 @@
 
 #define EVENT_VIEWS (EVENT_VIEW_FINDS + 1)
 
-/* The event loop's state for one stream reader. */
+/* The event loop's state for one stream reader. Unrelated to a Raft follower. */
 struct feed_follower {
     TAILQ_ENTRY(feed_follower) entry; /* in its channel */
     TAILQ_ENTRY(feed_follower) due;   /* in feeds->due, if `is_due` */
     struct channel *channel;
     struct feed_reader *reader;
-    struct feed_position *place; /* NULL if it starts with the newest events, or is live */
+    struct feed_position *place; /* in the feed; NULL if live or starting with the newest */
     uint32_t newest;
     struct feed_page *awaits; /* the pending page, or NULL */
-    uint64_t state;           /* digest of the last state message sent */
+    uint64_t state;           /* hash of the last state message sent */
     uint64_t sent_us;         /* time of the last send */
     bool is_due;
     bool ready; /* the socket has taken everything sent so far */
@@ -42,8 +42,8 @@ struct channel {
     enum event_view view;
     uint32_t types; /* limited to the types in the view */
     struct follower_list followers;
-    uint32_t live;
-    uint64_t state; /* digest of the last state message sent to the live readers */
+    uint32_t live;  /* number of live followers */
+    uint64_t state; /* hash of the last state message sent to the live readers */
     uint64_t sent_us;
 };
 TAILQ_HEAD(channel_list, channel);
@@ -83,10 +83,9 @@ struct feed {
     struct waiter_list waiters;
     struct page_list pages;
     uint32_t page_count, pages_asked;
-    struct feed_position
-        *position; /* position of live readers and waiters; NULL before the first */
-    bool asking;
-    bool more;         /* the last reply had more events */
+    struct feed_position *position; /* of live readers and waiters; NULL at first */
+    bool asking;                    /* a poll of the ranges is pending */
+    bool more;                      /* the last reply had more events */
     uint64_t asked_us; /* time of the last query; `heartbeat` is from the same moment */
     uint64_t heartbeat;
     uint64_t before; /* the last value of feed_hunt.before */
@@ -100,11 +99,11 @@ TAILQ_HEAD(feed_list, feed);
 struct feeds {
     struct feeds_settings settings;
     struct readers *readers;
-    struct loop_event *beat, *work;
+    struct loop_event *beat, *work; /* timers: the periodic tick; deferred work */
     struct feed_list list;
     struct follower_list due;
     struct called_list called;
-    bool *channels; /* which of the readers_max numbers are in use */
+    bool *channels; /* which channel numbers are in use; readers_max of them */
     bool stopping;
     struct feeds_measures measures;
     /* Scratch buffers. */
@@ -116,7 +115,7 @@ struct feeds {
 };
 
 /* feeds.c */
-void feeds_follower_due(struct feed_follower *follower);
+void feeds_follower_due(struct feed_follower *follower); /* schedules its next step */
 /* Schedules the waiter's callback. */
 void feeds_wake(struct feed_waiter *waiter);
 

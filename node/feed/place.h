@@ -1,6 +1,5 @@
-/* node/feed/place.h -- Position in a hunt's event feed: the last stamp delivered for each range.
- *
- * A position takes 8 KB, so readers at the same one share it by refcount. Not thread-safe. */
+/* node/feed/place.h -- A reader's position (a "place") in a hunt's event feed: the last stamp
+ * delivered for each range. It takes 8 KB, so readers share it by refcount. Not thread-safe. */
 #ifndef CAIRN_NODE_FEED_PLACE_H
 #define CAIRN_NODE_FEED_PLACE_H
 
@@ -13,7 +12,7 @@ struct feed_position {
     unsigned references;
     uint32_t ranges;
     uint64_t complete; /* the minimum over all ranges: no event up to it is missing */
-    uint64_t digest;
+    uint64_t digest;   /* hash of `positions`, for fast comparison */
     struct event_positions positions;
 };
 

@@ -1,6 +1,5 @@
-/* node/feed/reader.h -- One stream reader's connection, on the feed thread. Private to readers.c.
- *
- * Data that the socket does not accept at once is buffered by reference. */
+/* node/feed/reader.h -- Connection of one event stream client, on the feed thread (readers.h).
+ * Private to readers.c. Data that the socket does not accept at once is buffered by reference. */
 #ifndef CAIRN_NODE_FEED_READER_H
 #define CAIRN_NODE_FEED_READER_H
 
@@ -37,7 +36,7 @@ struct feed_reader {
     struct event readable, writable;
     struct evbuffer *waiting; /* unsent data; NULL until needed */
     size_t received_bytes;    /* received and discarded */
-    bool owes_ready;
+    bool owes_ready;          /* report READER_READY once the buffer is empty */
 };
 
 /* Sends the stream's initial bytes and starts watching the socket. */

@@ -1,15 +1,13 @@
-/* node/feed/readers.h -- The feed thread, which writes to the connections of stream readers.
+/* node/feed/readers.h -- The feed thread, which writes to the clients ("readers") of event streams.
  *
  * A thousand socket writes take as long as a thousand claims, so they are kept off the event loop.
  * Each reader gets its data in call order. A channel is a list of readers that are sent the same
- * bundles:
+ * chunks (bundle.h):
  *
  *   readers_take --> readers_send ... --> readers_join --> readers_broadcast
  *
  * A slow consumer is disconnected once more than READER_BYTES_MAX would be buffered for it. Data
- * from readers is discarded.
- *
- * All functions are called on the event loop. */
+ * from readers is discarded. All functions are called on the event loop. */
 #ifndef CAIRN_NODE_FEED_READERS_H
 #define CAIRN_NODE_FEED_READERS_H
 

@@ -24,15 +24,15 @@
 
 struct event_cursor {
     uint64_t cluster;
-    uint64_t complete;
+    uint64_t complete; /* every range is delivered up to this stamp */
     uint32_t count;
     struct {
         uint32_t range;
-        uint64_t through;          /* above `complete` */
+        uint64_t through;          /* last stamp delivered; above `complete` */
     } beyond[EVENT_CURSOR_RANGES]; /* sorted by range */
 };
 
-/* Including the NUL. */
+/* Hex id, '.', decimal stamp, '.', base64 of a u16 range and a u64 stamp per range, and a NUL. */
 #define EVENT_CURSOR_BYTES (16 + 1 + 20 + 1 + (EVENT_CURSOR_RANGES * 10 + 2) / 3 * 4 + 1)
 
 void event_cursor_format(char text[EVENT_CURSOR_BYTES], const struct event_cursor *cursor);

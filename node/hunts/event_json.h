@@ -19,16 +19,14 @@ enum event_view {
 /* Returns a bit for each event type that the view includes. */
 uint32_t event_view_types(enum event_view view);
 
-/* Returns false if this node does not know the name of the event's treasure yet. Delivery must then
- * be delayed briefly. */
+/* Returns false if this node does not know the event's treasure yet; delay delivery briefly. */
 bool event_json_can_name(const struct definition_names *names, const struct hunt_event *event);
 
 /* Writes one object. `names` are those of the hunt's treasures. */
 void event_json_write(struct json_text *text, const struct definition_names *names,
                       const struct hunt_event *event, enum event_view view);
 
-/* Writes the hunt's state into an object that the caller has opened: `play` in the epoch `present`,
- * `version` and `message`. */
+/* Writes the members `play` (as of the epoch `present`), `version` and `message` of the hunt. */
 void event_json_write_state(struct json_text *text, const struct hunt *hunt, uint64_t present);
 
 #endif

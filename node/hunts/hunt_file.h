@@ -37,9 +37,9 @@ struct hunt_file {
     const struct name *hunt; /* the required hunt id, or NULL for any */
 };
 
-/* Parses the file into a new definition that passes definition_check. Its treasures are in file
- * order and not yet numbered. Returns STATUS_INVALID with the errors in *faults, STATUS_TOO_LARGE
- * above HUNT_FILE_BYTES_MAX, or STATUS_NO_MEMORY. */
+/* Parses the file into a new `struct definition`, the in-memory form of one version of a hunt, that
+ * passes definition_check. Treasures are in file order and not yet numbered. Returns STATUS_INVALID
+ * with the errors in *faults, STATUS_TOO_LARGE above HUNT_FILE_BYTES_MAX, or STATUS_NO_MEMORY. */
 MUST_USE enum status hunt_file_read(struct definition **ret_definition,
                                     const struct hunt_file *file, struct hunt_faults *faults);
 

@@ -17,7 +17,7 @@ void hunt_note_remarks(const struct tree *tree, struct hunt_faults *notes);
 void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX]);
 #define HUNT_NOTE_SWAPPED "is far from the other places: are latitude and longitude swapped?"
 
-/* Adds a warning for each of those. */
+/* Adds a warning for each treasure that hunt_find_swapped marks. */
 void hunt_note_places(const struct tree *tree, const struct definition *definition,
                       struct hunt_faults *notes);
 

@@ -1,5 +1,4 @@
-/* node/hunts/hunt_file_scalar.h -- Parsers for the numbers, degrees and times of hunt files.
- * hunt_file.h gives the rules. Pure. */
+/* node/hunts/hunt_file_scalar.h -- Number, degree and time parsers, by the rules of hunt_file.h. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_SCALAR_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_SCALAR_H
 

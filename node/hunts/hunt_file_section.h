@@ -64,6 +64,7 @@ const char *section_word(const struct section *section, const struct tree_node *
 
 enum got section_get_number(const struct section *section, const char *key, struct limits limits,
                             uint32_t *ret_value);
+/* Like section_get_number, for 64-bit values. */
 enum got section_get_span(const struct section *section, const char *key, struct limits limits,
                           int64_t *ret_value);
 enum got section_get_time(const struct section *section, const char *key, int64_t *ret_time_ms);
@@ -92,8 +93,7 @@ struct hunt_file_section_pair {
 };
 bool section_get_pair(const struct section *section, const struct hunt_file_section_pair pair[2]);
 
-/* Copies free text into the definition. An empty string counts as absent. May return
- * STATUS_NO_MEMORY. */
+/* Copies free text into the definition. An empty string counts as absent. STATUS_NO_MEMORY. */
 MUST_USE enum status section_get_prose(const struct section *section, const char *key,
                                        const char **ret_prose);
 

@@ -1,6 +1,6 @@
-/* node/hunts/hunt_summary.h -- Summary of a parsed hunt and of the changes in a new version. It
- * lets the organiser spot mistakes such as places in the wrong ocean, a truncated title or dropped
- * treasures. The functions write members into a JSON object that the caller has opened. */
+/* node/hunts/hunt_summary.h -- Description of an uploaded hunt and its changes; not an epoch
+ * summary. It lets the organiser spot mistakes such as places in the wrong ocean, a truncated title
+ * or dropped treasures. The functions write members into an open JSON object. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_SUMMARY_H
 #define CAIRN_NODE_HUNTS_HUNT_SUMMARY_H
 

@@ -3,7 +3,7 @@
  *   52.5163   52,5163   -13.3777   52.5163° N   N 52° 30.978'   52 30.978 N   52°30'58.7"N
  *
  * Only the last of degrees, minutes and seconds may have a fraction. A comma between two digits is
- * a decimal comma. Pure. */
+ * a decimal comma. No I/O. */
 #ifndef CAIRN_NODE_IMPORT_ANGLE_H
 #define CAIRN_NODE_IMPORT_ANGLE_H
 

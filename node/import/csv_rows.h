@@ -38,8 +38,7 @@ MUST_USE enum status csv_rows_open(struct csv_rows *rows, const char *text, size
                                    char separator);
 void csv_rows_close(struct csv_rows *rows);
 
-/* Reads the next row, even an empty one. Returns STATUS_NOT_FOUND at the end, or
- * STATUS_NO_MEMORY. */
+/* Reads the next row, even an empty one. STATUS_NOT_FOUND at the end; STATUS_NO_MEMORY. */
 MUST_USE enum status csv_rows_next(struct csv_rows *rows);
 
 #endif

@@ -1,5 +1,5 @@
-/* node/import/heading.h -- Recognition of the names of columns, properties and elements. Case,
- * units and spaces are ignored. Covers English, German and a few words of other languages. */
+/* node/import/heading.h -- Mapping of an imported file's column, property and element names to
+ * fields. Ignores case, units and spaces. Covers English, German and a few other words. */
 #ifndef CAIRN_NODE_IMPORT_HEADING_H
 #define CAIRN_NODE_IMPORT_HEADING_H
 

@@ -1,5 +1,5 @@
-/* node/import/import.h -- Import of places from spreadsheets, phones and maps into a hunt file. The
- * format (CSV, GPX, KML or GeoJSON) is detected from the content.
+/* node/import/import.h -- Converter behind `cairnctl hunts import`: a list of places (future
+ * treasures) to a hunt file. The format (CSV, GPX, KML or GeoJSON) is detected from the content.
  *
  *   decode                             bytes to text: encodings, line endings
  *   csv_read, xml_read, geojson_read   text to the raw fields of each place

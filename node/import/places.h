@@ -1,5 +1,5 @@
-/* node/import/places.h -- The places of an import. Each format's reader supplies one place's raw
- * fields at a time, which become values, or an error that names the line and the place. */
+/* node/import/places.h -- Places (future treasures) read by `cairnctl hunts import`. Each format's
+ * reader supplies a place's raw fields, which become values, or an error with its line and name. */
 #ifndef CAIRN_NODE_IMPORT_PLACES_H
 #define CAIRN_NODE_IMPORT_PLACES_H
 

@@ -1,5 +1,5 @@
 /* node/import/plain.h -- Conversion of typographic characters to ASCII. Numbers and coordinates
- * copied from maps, letters and web pages contain dashes, primes and invisible spaces. Pure. */
+ * copied from maps, letters and web pages contain dashes, primes and invisible spaces. No I/O. */
 #ifndef CAIRN_NODE_IMPORT_PLAIN_H
 #define CAIRN_NODE_IMPORT_PLAIN_H
 

@@ -1,4 +1,4 @@
-/* node/import/slug.h -- Ids from names: "Hauptbühne (Süd)" becomes hauptbuehne-sued. Pure. */
+/* node/import/slug.h -- Treasure ids from names: "Hauptbühne (Süd)" becomes hauptbuehne-sued. */
 #ifndef CAIRN_NODE_IMPORT_SLUG_H
 #define CAIRN_NODE_IMPORT_SLUG_H
 

@@ -1,4 +1,4 @@
-/* node/recover/rebuild.h -- Initial data directory of a recovered or restored cluster. */
+/* node/recover/rebuild.h -- Writer of a recovered or restored cluster's first data directory. */
 #ifndef CAIRN_NODE_RECOVER_REBUILD_H
 #define CAIRN_NODE_RECOVER_REBUILD_H
 

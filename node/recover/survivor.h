@@ -1,4 +1,4 @@
-/* node/recover/survivor.h -- The data directory of a stopped node, as read by --recover. Not
+/* node/recover/survivor.h -- A stopped node's data directory, read by --recover. Not
  * thread-safe. */
 #ifndef CAIRN_NODE_RECOVER_SURVIVOR_H
 #define CAIRN_NODE_RECOVER_SURVIVOR_H
@@ -44,7 +44,7 @@ MUST_USE enum status survivor_read(struct survivor *survivor, enum survivor_part
                                    const struct recovery_choice *choice, uint32_t place,
                                    struct recovery *recovery);
 
-/* Maps a group id to its recovery index; RECOVERY_PLACES if the id is invalid. */
+/* Returns a group's index in the recovery's arrays, or RECOVERY_PLACES if its id is invalid. */
 uint32_t survivor_place(uint32_t group);
 
 #endif

@@ -33,7 +33,7 @@
 #define DELIVERY_HANGS_MS 5000
 
 struct delivery {
-    bool open; /* if false, the other fields are meaningless */
+    bool open; /* started and not finished; if false, the other fields are meaningless */
     bool sent; /* in flight */
     char id[EVENT_ID_BYTES];
     uint32_t range;
@@ -63,14 +63,13 @@ struct deliveries {
     uint32_t first;               /* all earlier events have begun */
 };
 
-/* Resets to a position, with no open deliveries. */
+/* Resets to a position in the event feed, with no open deliveries. */
 void deliveries_begin(struct deliveries *deliveries, const struct relay_position *place);
 
-/* Starts the next batch. Open deliveries stay open. */
+/* Starts the next batch; unrelated to the event loop's turn. Open deliveries stay open. */
 void deliveries_turn(struct deliveries *deliveries);
 
-/* Opens the next event that may be sent, and stores its batch index in `ret_at`. Returns NULL if
- * there is none at present. */
+/* Opens the next event that may be sent, or returns NULL. *ret_at is its index in the batch. */
 struct delivery *deliveries_open(struct deliveries *deliveries, const struct relay_batch *batch,
                                  uint64_t now_ms, uint32_t *ret_at);
 
@@ -78,6 +77,7 @@ struct delivery *deliveries_open(struct deliveries *deliveries, const struct rel
 #define DELIVERY_NOT_YET UINT64_MAX
 uint64_t delivery_due_ms(const struct deliveries *deliveries, const struct delivery *delivery,
                          uint64_t now_ms);
+/* Record that an attempt has started, and that the receiver has accepted the event. */
 void delivery_send(struct deliveries *deliveries, struct delivery *delivery, uint64_t now_ms);
 
 void delivery_taken(struct deliveries *deliveries, struct delivery *delivery);
@@ -91,10 +91,10 @@ void delivery_over(struct deliveries *deliveries, struct delivery *delivery);
  * has failed or is slow. */
 bool deliveries_want_more(const struct deliveries *deliveries, const struct relay_batch *batch,
                           uint64_t now_ms);
-bool deliveries_all_over(const struct deliveries *deliveries);
+bool deliveries_all_over(const struct deliveries *deliveries); /* true if none is open */
 
-/* Computes the position to resume from after a crash, which redelivers the open events. Leaves it
- * unchanged while a `restored` event is undelivered. */
+/* Updates the feed position to resume from after a crash, which redelivers the open events. Leaves
+ * it unchanged while a `restored` event (sink.h) is undelivered. */
 void deliveries_place(const struct deliveries *deliveries, const struct relay_batch *batch,
                       struct relay_position *place);
 

@@ -13,7 +13,7 @@
 #define EVENT_ID_BYTES   48
 #define EVENT_TYPE_BYTES 32
 
-/* Pseudo-range of the relay's own `restored` event. */
+/* Pseudo-range of `restored`, the relay's own event that announces a restored cluster (sink.h). */
 #define EVENT_RANGE_NONE RANGES_MAX
 
 #define CURSOR_BYTES 1024 /* the maximum length of an SSE id */
@@ -63,7 +63,7 @@ struct relay_round {
 
     /* Private. */
     uint32_t first;
-    bool gone[BATCH_EVENTS_MAX];
+    bool gone[BATCH_EVENTS_MAX]; /* already in a round */
 };
 
 /* Advances to the next round, starting from a zeroed struct. Returns false if no events remain. */

@@ -28,8 +28,8 @@ void feed_free(struct relay_feed *feed);
 /* Closes the connection. The next feed_read reconnects at its position. */
 void feed_reset(struct relay_feed *feed);
 
-/* Waits up to a second for events that are new to `place`, and appends them and their cursor to
- * `batch`, which must not be full. The batch is unchanged if there are none. When starting from
+/* Waits up to a second for events past the feed position `place`, and appends them and their cursor
+ * to `batch`, which must not be full. The batch is unchanged if there are none. When starting from
  * CURSOR_LATEST, nothing is returned until the first real cursor has arrived.
  *
  * Returns STATUS_NOT_FOUND if the cluster was restored or recovered. The caller must then discard

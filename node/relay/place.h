@@ -1,7 +1,7 @@
-/* node/relay/place.h -- The relay's position in the feed. It deduplicates the feed, which is
- * at-least-once and unordered across ranges.
+/* node/relay/place.h -- The relay's position (its "place") in a hunt's event feed. It deduplicates
+ * the feed, which is at-least-once and unordered across ranges.
  *
- * A cursor is a stamp up to which every range is complete. Each range's events arrive in order, so
+ * A cursor holds a stamp up to which no event is missing. Each range's events arrive in order, so
  * an event is new if its stamp is above the last one taken from its range. No I/O. */
 #ifndef CAIRN_NODE_RELAY_PLACE_H
 #define CAIRN_NODE_RELAY_PLACE_H

@@ -1,5 +1,5 @@
-/* node/relay/place_file.h -- State file: the relay's position on disk, for sinks that cannot store
- * it. Writes are durable. One process at a time may use it.
+/* node/relay/place_file.h -- State file: the relay's position ("place") in the event feed, for
+ * sinks that cannot store it. Writes are durable. One process at a time may use it.
  *
  *   {"hunt":"park","cursor":"6f3c0a1e9d2b7710.7362692357835874303","last":{"3":"7362692357835874304"}}
  *
@@ -32,8 +32,7 @@ MUST_USE enum status place_file_read(const struct place_file *file,
 MUST_USE enum status place_file_write(const struct place_file *file,
                                       const struct relay_position *place);
 
-/* Appends an event to the dead-letter file: its id, the reason and the body that was sent. Returns
- * STATUS_IO with errno set. */
+/* Appends an event's id, the reason and the sent body to the dead-letter file. STATUS_IO: errno. */
 MUST_USE enum status place_file_add_dead_letter(const struct place_file *file, const char *id,
                                                 const char *why, const char *body);
 

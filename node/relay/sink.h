@@ -1,8 +1,7 @@
-/* node/relay/sink.h -- Sink interface: a destination for events, such as a database, a stream or a
- * webhook.
+/* node/relay/sink.h -- Interface of cairn-relay's destinations: a database, a stream or a webhook.
  *
- * The sink is the only authority on the relay's position. Every failure is therefore handled alike:
- * close the sink, reopen it, and resume from the position that it reports. Not thread-safe. */
+ * The sink is the only authority on the relay's position in the event feed. So every failure is
+ * handled alike: close the sink, reopen it, and resume from its position. Not thread-safe. */
 #ifndef CAIRN_NODE_RELAY_SINK_H
 #define CAIRN_NODE_RELAY_SINK_H
 

@@ -1,4 +1,5 @@
-/* node/relay/webhook_call.h -- One signed webhook request. Not thread-safe. */
+/* node/relay/webhook_call.h -- One signed HTTP request of the relay's webhook sink. Not
+ * thread-safe. */
 #ifndef CAIRN_NODE_RELAY_WEBHOOK_CALL_H
 #define CAIRN_NODE_RELAY_WEBHOOK_CALL_H
 
@@ -15,19 +16,19 @@ struct caller {
 };
 
 struct webhook_call {
-    char *body;   /* owned by the caller */
-    CURL *handle; /* NULL: not in flight */
-    struct curl_slist *fields;
+    char *body;                /* owned by the caller */
+    CURL *handle;              /* NULL: not in flight */
+    struct curl_slist *fields; /* HTTP headers */
     char curl_error[CURL_ERROR_SIZE];
 };
 
 /* Creates the curl handle. The caller runs it. */
 void call_begin(struct webhook_call *call, const struct caller *caller, const char *id);
 
-/* Idempotent. */
+/* Frees the curl handle and the headers. Idempotent. */
 void call_end(struct webhook_call *call);
 
-bool call_is_taken(CURLcode code, long answer);
+bool call_is_taken(CURLcode code, long answer); /* true for a 2xx response */
 
 /* Describes the result, for logs. */
 void call_describe(const struct webhook_call *call, CURLcode code, long answer,

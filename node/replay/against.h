@@ -1,6 +1,6 @@
-/* node/replay/against.h -- Differential test against another engine: writes each claim as a line to
- * a user-supplied program, and reports where its answers differ from Cairn's. docs/replay.md
- * defines the line format. Single-threaded. */
+/* node/replay/against.h -- Driver of `cairn-replay --against`, which compares Cairn's results with
+ * those of an external rules program. It writes each logged claim to the program as one line, and
+ * reports where the answers differ. docs/replay.md defines the line format. Single-threaded. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_H
 #define CAIRN_NODE_REPLAY_AGAINST_H
 
@@ -14,12 +14,12 @@
 #define AGAINST_SHOWN 20
 
 struct against_options {
-    const char *command; /* for /bin/sh */
-    uint32_t shown_max;  /* differing claims to print; all are counted */
-    FILE *all;           /* receives all differing claims as TSV, or NULL */
-    bool json;           /* print one JSON object */
-    struct against_deleted *deleted;
-    bool progress; /* show a progress line on stderr */
+    const char *command;             /* for /bin/sh */
+    uint32_t shown_max;              /* differing claims to print; all are counted */
+    FILE *all;                       /* receives all differing claims as TSV, or NULL */
+    bool json;                       /* print one JSON object */
+    struct against_deleted *deleted; /* hunts whose claims are omitted */
+    bool progress;                   /* show a progress line on stderr */
 };
 
 struct against_error {

@@ -1,10 +1,10 @@
-/* node/replay/against_claims.h -- Iterator over the claims of all ranges, merged in stamp order,
- * each with Cairn's result.
+/* node/replay/against_claims.h -- Claim iterator of `cairn-replay --against`, which compares
+ * Cairn's results with those of an external rules program. It merges all ranges in stamp order.
  *
  * Each claim appears once, where it consumed its player's seq (docs/hunts.md). Omitted are:
  * - reactions, retries, and claims that were `stale`, `conflict`, `full` or `unavailable`;
  * - claims made while the player was banned, or the hunt was paused or did not exist;
- * - hunts played before the logs begin, whose history the other engine lacks;
+ * - hunts played before the logs begin, whose history the program lacks;
  * - deleted hunts whose id was reused.
  *
  * A `pending` claim's final outcome is reported once its range has settled it. Not thread-safe. */
@@ -48,7 +48,7 @@ MUST_USE enum status against_claims_next(struct against_claims *claims,
                                          struct against_claim *ret_claim, uint32_t *ret_range);
 
 struct against_decided {
-    uint64_t number;      /* of the claim, starting at 1 */
+    uint64_t number;      /* the claim's position in the iteration, from 1 */
     enum outcome outcome; /* won or lost; NONE: no longer known */
     uint32_t points;
 };

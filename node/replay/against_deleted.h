@@ -1,6 +1,7 @@
-/* node/replay/against_deleted.h -- Deleted hunts whose id was reused, typically rehearsals. The
- * other engine knows hunts only by id, so a rehearsal's finds would turn later claims into
- * `already`. Not thread-safe. */
+/* node/replay/against_deleted.h -- Filter for deleted hunts in `cairn-replay --against`, which
+ * compares Cairn's results with those of an external rules program. Logs identify a hunt by its
+ * number, but the program sees only its id ("park"). If a hunt, such as a rehearsal, is deleted and
+ * its id reused, its finds would turn later claims into `already`, so it is omitted. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_DELETED_H
 #define CAIRN_NODE_REPLAY_AGAINST_DELETED_H
 
@@ -13,11 +14,11 @@
 #include "cluster/system/system_state.h"
 
 struct against_deleted_hunt {
-    struct name name;
-    uint16_t number; /* hunt number, shared with earlier deleted hunts */
-    uint64_t until;  /* first epoch in which it was no longer judged */
-    bool followed;   /* a later hunt has its id */
-    uint64_t claims; /* omitted so far */
+    struct name name; /* the hunt's id */
+    uint16_t number;  /* as in the logs; numbers are reused too */
+    uint64_t until;   /* first epoch in which it was no longer judged */
+    bool followed;    /* a later hunt reuses its id, so its claims are omitted */
+    uint64_t claims;  /* omitted so far */
 };
 
 struct against_deleted {
@@ -31,7 +32,7 @@ MUST_USE enum status against_deleted_read(struct against_deleted *deleted,
                                           struct system_state *state, const struct log_reader *log);
 void against_deleted_fini(struct against_deleted *deleted);
 
-/* Returns true, and counts the claim, if a claim of this hunt and epoch must be omitted. */
+/* Returns true, and counts the claim, if a claim of this hunt number and epoch must be omitted. */
 bool against_deleted_takes(struct against_deleted *deleted, uint16_t hunt, uint64_t epoch);
 
 #endif

@@ -1,4 +1,5 @@
-/* node/replay/against_program.h -- Child process that reads lines and answers each with one line.
+/* node/replay/against_program.h -- Child process of `cairn-replay --against`: the external rules
+ * program whose results are compared with Cairn's. It answers each input line with one line.
  *
  * The user's command runs under /bin/sh on the same terminal, so ^C stops it too and it can prompt
  * for a password. It shares our stderr. Its stdin and stdout are polled together, so it may buffer
@@ -22,8 +23,8 @@ struct against_program {
     int input, output; /* our ends of its stdin and stdout; -1: closed */
     bool last;         /* no more input will follow */
     size_t to_used, from_first, from_used;
-    struct sigaction sigpipe; /* the previous handler */
-    char to[PROGRAM_CAPACITY], from[PROGRAM_CAPACITY + 1];
+    struct sigaction sigpipe;                              /* the previous handler */
+    char to[PROGRAM_CAPACITY], from[PROGRAM_CAPACITY + 1]; /* buffers to and from the program */
 };
 
 /* Returns STATUS_IO with errno set. */
@@ -45,8 +46,7 @@ void against_program_put(struct against_program *program, const char *line, size
 /* Marks the end of the input. */
 void against_program_finish(struct against_program *program);
 
-/* Waits up to `wait_ms` (-1: indefinitely) for the program to read or write. Returns false if it
- * did neither. */
+/* Waits up to `wait_ms` (-1: no limit) for the program to read or write; false if it did not. */
 bool against_program_wait(struct against_program *program, int wait_ms);
 
 enum program_news {

@@ -1,5 +1,6 @@
-/* node/replay/against_report.h -- Differences between Cairn and another engine: counts by kind, the
- * first few claims on stdout, and optionally all of them in a file. Not thread-safe. */
+/* node/replay/against_report.h -- Report of `cairn-replay --against`, which compares Cairn's
+ * results with those of an external rules program: counts by kind of difference, the first few
+ * claims on stdout, and optionally all of them in a file. Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_REPORT_H
 #define CAIRN_NODE_REPLAY_AGAINST_REPORT_H
 
@@ -17,14 +18,13 @@
 struct against_report {
     const struct against_texts *texts;
     uint64_t claims, alike, differing;
-    uint64_t silent;    /* the other engine had no opinion */
+    uint64_t silent;    /* the program had no opinion */
     uint64_t undecided; /* still pending at the end of the logs */
-    /* Differences, indexed by Cairn's outcome and the other engine's. If the outcomes agree, the
-     * treasure or the points differ. */
+    /* Differences in outcome, by [Cairn's][the program's]; else in treasure or points. */
     uint64_t outcomes[OUTCOME_COUNT][OUTCOME_COUNT];
     uint64_t treasures[OUTCOME_COUNT], points[OUTCOME_COUNT];
     uint32_t shown, shown_max;
-    struct sheet first;
+    struct sheet first;  /* the first `shown_max` differing claims */
     struct csv_file all; /* stream NULL: none */
 };
 

@@ -1,5 +1,6 @@
-/* node/replay/against_texts.h -- String interning for hunt and treasure names, so that millions of
- * claims can refer to them by number. Not thread-safe. */
+/* node/replay/against_texts.h -- String interning for `cairn-replay --against`, which compares
+ * Cairn's results with those of an external rules program. Millions of queued claims refer to hunt
+ * and treasure ids by an index into this table. Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_TEXTS_H
 #define CAIRN_NODE_REPLAY_AGAINST_TEXTS_H
 
@@ -9,7 +10,7 @@
 #include "cluster/base/status.h"
 #include "cluster/base/table.h"
 
-/* Twice the number of treasures that a cluster's hunts can have. */
+/* HUNTS_MAX * TREASURE_NUMBERS_MAX, doubled because the program may answer with other names. */
 #define AGAINST_TEXTS_MAX (UINT32_C(1) << 19)
 #define AGAINST_TEXT_NONE UINT32_MAX
 
@@ -23,8 +24,7 @@ struct against_texts {
 MUST_USE enum status against_texts_init(struct against_texts *texts);
 void against_texts_fini(struct against_texts *texts);
 
-/* Returns the text's number, counting from 0. Fails with STATUS_FULL beyond AGAINST_TEXTS_MAX, or
- * STATUS_NO_MEMORY. */
+/* Returns the text's index, adding it if it is new. STATUS_FULL; STATUS_NO_MEMORY. */
 MUST_USE enum status against_texts_add(struct against_texts *texts, const char *text,
                                        uint32_t *ret_number);
 

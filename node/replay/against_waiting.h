@@ -1,8 +1,8 @@
-/* node/replay/against_waiting.h -- Queue of claims that await their answers.
+/* node/replay/against_waiting.h -- Claim queue of `cairn-replay --against`, which compares Cairn's
+ * results with those of an external rules program. Claims wait here for its answers.
  *
- * A program that reads all input before answering leaves millions queued. They are stored in
- * unlinked temporary files, mapped one megabyte at a time, so that the kernel can page them out.
- * Not thread-safe. */
+ * A program that reads all input before answering leaves millions queued, so they are stored in
+ * unlinked temporary files, mapped a megabyte at a time for paging out. Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_WAITING_H
 #define CAIRN_NODE_REPLAY_AGAINST_WAITING_H
 
@@ -12,7 +12,7 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/status.h"
 
-/* One engine's result for a claim. */
+/* Cairn's or the program's result for a claim. */
 struct against_opinion {
     uint8_t outcome;   /* enum outcome; NONE: no opinion */
     bool has_points;   /* `points` is set */

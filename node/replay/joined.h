@@ -1,5 +1,5 @@
-/* node/replay/joined.h -- Merged view of a backup and any number of archives. For each group it
- * provides a base state, and every later entry exactly once, through the backup's last entry.
+/* node/replay/joined.h -- Input of cairn-replay: a backup and any number of archives, merged. For
+ * each Raft group it gives a base state, and each later entry once, through the backup's last.
  *
  * An archive holds the log that its node has compacted (store/archive_file.h); the backup holds the
  * rest. All copies of an entry must be identical. If one source is damaged or ends, the others
@@ -41,13 +41,11 @@ struct joined_log_parts;
 struct joined_log {
     /* Describes entries that are missing between older archived ones and the base state, or "". */
     const char *gap;
-    /* The base state; base.index 0 means empty, starting at the first entry. To keep the state,
-     * take it and leave NULL. */
+    /* The base state; empty if base.index is 0. To keep it, take its pointer and leave NULL. */
     struct read_state state;
     struct log_reader entries; /* the entries after the base state */
     uint64_t last;             /* index of the last entry */
-    uint64_t
-        boards; /* ranges: range_backup_boards at the end of the backup's epoch; 0: not recorded */
+    uint64_t boards;           /* a range's board digest (range_backup_boards); 0: none */
     struct joined_log_parts *parts;
 };
 

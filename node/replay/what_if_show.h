@@ -1,4 +1,5 @@
-/* node/replay/what_if_show.h -- Report of cairn-replay --hunt, as text or JSON. */
+/* node/replay/what_if_show.h -- Report of `cairn-replay --hunt`, which judges the logged claims
+ * again under a changed hunt file (cluster/replay/what_if.h). As text or JSON. */
 #ifndef CAIRN_NODE_REPLAY_WHAT_IF_SHOW_H
 #define CAIRN_NODE_REPLAY_WHAT_IF_SHOW_H
 

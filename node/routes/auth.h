@@ -55,8 +55,8 @@ const char *routes_bearer(const struct http_request *request);
 const struct player_keys *routes_player_keys(const struct call *call);
 /* Returns true if the bearer token has a player token's prefix. Does not verify it. */
 bool routes_is_player(const struct call *call);
-/* Verifies the player token, if there is one. Sets *ret_generation to its generation if it is this
- * player's, and to 0 otherwise. The range's leader checks that the generation is current. */
+/* Verifies the player token, if there is one. Sets *ret_generation to its generation (which changes
+ * when a token is replaced) if it is this player's, else to 0. The range's leader checks it. */
 bool routes_take_own(const struct call *call, const struct hunt *hunt,
                      const struct player_id *player, uint16_t *ret_generation);
 /* Checks that the caller may submit all the actions, and sets their token generation. */

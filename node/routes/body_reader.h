@@ -1,16 +1,13 @@
-/* node/routes/body_reader.h -- Worker thread for request bodies that are too large to parse on the
- * event loop.
- *
- * It runs at a lower priority, so the event loop wins when cores are scarce.
+/* node/routes/body_reader.h -- Worker thread for request bodies too large to parse on the event
+ * loop. It runs at a lower priority, so the event loop wins when cores are scarce.
  *
  *   body_reader_run -> work (worker) -> done (event loop) -> drop (worker)
  *
  * Jobs run in FIFO order, and none starts before the previous one is dropped: a parsed body can be
  * a hundred times as large as its text, so only one may exist at a time.
  *
- * A separate instance writes the signed lists of winners (proofs.h), which can take seconds.
- *
- * All functions are called on the event loop. */
+ * A separate instance writes the signed lists of winners (proofs.h), which can take seconds. All
+ * functions are called on the event loop. */
 #ifndef CAIRN_NODE_ROUTES_BODY_READER_H
 #define CAIRN_NODE_ROUTES_BODY_READER_H
 

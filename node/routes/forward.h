@@ -15,7 +15,7 @@ enum route_owner {
 /* Forwards the request to `node`. Returns false, and the caller keeps the request, if `node` is 0
  * or unreachable, or if the request may not be forwarded again. */
 bool routes_forward(const struct call *call, uint64_t node);
-/* Like routes_forward(), to the owner that the row names. Returns false if that is this node. */
+/* Forwards to the owner that the route table (table.h) names. Returns false if it is this node. */
 bool routes_forward_to_owner(const struct call *call);
 /* Returns the system group's leader, or 0 if it is unknown or this node. */
 uint64_t routes_system_node(const struct call *call);

@@ -1,5 +1,4 @@
-/* node/routes/json_correction.h -- JSON decoding of a correction's body: reason, author and points.
- * Thread-safe. */
+/* node/routes/json_correction.h -- JSON decoding of a correction's reason, author and points. */
 #ifndef CAIRN_NODE_ROUTES_JSON_CORRECTION_H
 #define CAIRN_NODE_ROUTES_JSON_CORRECTION_H
 

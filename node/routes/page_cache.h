@@ -21,7 +21,7 @@ struct kept_page {
     struct page_key key;
     char *data; /* NULL if the entry is unused */
     size_t bytes;
-    uint64_t digest; /* of data */
+    uint64_t digest; /* hash of `data`, for the ETag */
     void *gzip;      /* NULL until it is compressed */
     size_t gzip_bytes;
     uint64_t asked; /* the cache's `count` at the last use */

@@ -1,9 +1,9 @@
-/* node/routes/proof_gather.h -- Incremental collection of the awards and voids that a list of
- * winners lacks.
+/* node/routes/proof_gather.h -- Collection of the new awards and voids that extend a hunt's proof,
+ * its signed list of winners (proofs.h).
  *
  * It queries all ranges page by page, so it never blocks other requests. The cost depends only on
- * what is new, because the list records the last place of each treasure and its event position in
- * each range. Updating a recent list takes one page. Not thread-safe. */
+ * what is new, because the list records each treasure's last awarded place (1st, 2nd, ...) and each
+ * range's event feed position. Updating a recent list takes one page. Not thread-safe. */
 #ifndef CAIRN_NODE_ROUTES_PROOF_GATHER_H
 #define CAIRN_NODE_ROUTES_PROOF_GATHER_H
 
@@ -17,7 +17,7 @@ struct http_request;
 struct loop_event;
 struct node;
 
-/* Maximum length of a list. */
+/* Maximum number of awards and voids in a list. */
 #define PROOF_LINES_MAX (UINT32_C(1) << 20)
 
 /* The extent of a list. All zeros means no list. */
@@ -49,9 +49,9 @@ struct proof_gather {
     /* The result. */
     enum gather_fault fault;
     const struct query_reply *reply;
-    struct proof_reach reach;    /* including the new entries */
-    struct proof_entry *entries; /* awards, then voids */
-    uint32_t won, count, capacity;
+    struct proof_reach reach;      /* including the new entries */
+    struct proof_entry *entries;   /* awards, then voids */
+    uint32_t won, count, capacity; /* `won` of the `count` entries are awards */
 };
 
 /* `reach` is the extent of the current list. Returns NULL if out of memory. */

@@ -14,10 +14,10 @@
 struct proof_text {
     char *data; /* lines, checkpoint and signature */
     size_t bytes, lines_bytes;
-    uint64_t digest; /* of data */
+    uint64_t digest; /* hash of `data`, for the ETag */
     void *gzip;
     size_t gzip_bytes;
-    struct proof_tree tree; /* of the lines */
+    struct proof_tree tree; /* Merkle tree of the lines */
     uint32_t users;         /* reference count; not atomic */
 };
 
@@ -31,8 +31,8 @@ struct proof_news {
     struct proof_keys keys;
     const struct proof_text *before; /* NULL for the first text */
     struct proof_entry *entries;     /* awards, then voids */
-    size_t won, voids;
-    atomic_bool cancelled; /* set by another thread to cancel the work */
+    size_t won, voids;               /* the number of each */
+    atomic_bool cancelled;           /* set by another thread to cancel the work */
 };
 
 /* Builds the text (one reference) on any thread. Returns NULL if out of memory or cancelled. */

@@ -1,12 +1,9 @@
-/* node/routes/proofs.h -- Cache of signed lists of winners, built on demand.
+/* node/routes/proofs.h -- Cache of the hunts' proofs (signed lists of winners), built on demand.
  *
  * A list is kept as last signed, and the next request extends it with the epochs settled since.
- * Concurrent requests share one update. Nothing is computed unless a client asks.
- *
- * Awards and voids are read from the ranges page by page. Formatting, hashing and signing run on a
- * worker thread, so that they delay no claim.
- *
- * All functions are called on the event loop. */
+ * Concurrent requests share one update. Awards and voids are read from the ranges page by page.
+ * Formatting, hashing and signing run on a worker thread, so that they delay no claim. All
+ * functions are called on the event loop. */
 #ifndef CAIRN_NODE_ROUTES_PROOFS_H
 #define CAIRN_NODE_ROUTES_PROOFS_H
 

@@ -1,4 +1,4 @@
-/* node/routes/reply.h -- Responses: problems (errors), bodies, and shared JSON members. */
+/* node/routes/reply.h -- HTTP responses: errors (RFC 9457 "problems"), bodies, and JSON members. */
 #ifndef CAIRN_NODE_ROUTES_REPLY_H
 #define CAIRN_NODE_ROUTES_REPLY_H
 
@@ -17,7 +17,7 @@ void routes_refuse_ranges(struct http_request *request, const struct http_proble
 void routes_refuse_leaderless(struct http_request *request);
 /* 503: a scatter query failed, as `reply` describes. */
 void routes_refuse_unanswered(struct http_request *request, const struct query_reply *reply);
-/* 503: the hunt's number may be stale (cluster/hunt_numbers.h). */
+/* 503: this node's mapping of the hunt's id to its number may be stale (cluster/hunt_numbers.h). */
 void routes_refuse_stale(struct http_request *request);
 /* 503: node_player_command() failed with this status. */
 void routes_refuse_player_command(struct http_request *request, enum status status);

@@ -1,7 +1,6 @@
-/* node/routes/routes.h -- The public HTTP API: maps requests to calls into the node, and replies to
- * responses.
- *
- * openapi.yaml is its specification. Everything here runs on the event loop. */
+/* node/routes/routes.h -- The public HTTP API: maps requests to calls into the node, and its
+ * replies to responses. openapi.yaml is the specification. Everything here runs on the event
+ * loop. */
 #ifndef CAIRN_NODE_ROUTES_ROUTES_H
 #define CAIRN_NODE_ROUTES_ROUTES_H
 

@@ -10,13 +10,14 @@
 #include "cluster/base/status.h"
 #include "cluster/query.h"
 
+/* A cursor into a board. */
 struct cursor {
     uint16_t hunt;
     uint64_t epoch;
     uint32_t offset; /* of the next entry; 1 to BOARD_TOP */
 };
 
-/* Including the NUL. */
+/* The encoded struct and a NUL. */
 #define CURSOR_BYTES 21
 
 void cursor_format(char text[CURSOR_BYTES], const struct cursor *cursor);
@@ -29,10 +30,10 @@ struct award_cursor {
     uint16_t hunt;
     uint64_t epoch; /* the last epoch whose claims are listed */
     uint16_t treasure;
-    uint32_t place; /* of the last winner returned, from 1 */
+    uint32_t place; /* of the last winner returned; 1 is the treasure's first winner */
 };
 
-/* Including the NUL. */
+/* The encoded struct and a NUL. */
 #define AWARD_CURSOR_BYTES 25
 
 void award_cursor_format(char text[AWARD_CURSOR_BYTES], const struct award_cursor *cursor);
@@ -41,14 +42,14 @@ MUST_USE enum status award_cursor_parse(struct award_cursor *ret_cursor, const c
 /* A cursor into a list that is sorted by stamp. */
 struct list_cursor {
     uint16_t hunt;
-    uint16_t treasure; /* whose finders are listed, or LIST_CURSOR_PLAYERS */
-    uint64_t epoch;    /* of the board that players' scores and ranks come from */
-    struct list_place place;
+    uint16_t treasure;       /* whose finders are listed, or LIST_CURSOR_PLAYERS */
+    uint64_t epoch;          /* of the board that players' scores and ranks come from */
+    struct list_place place; /* position in the list: stamp and range */
 };
 
 #define LIST_CURSOR_PLAYERS UINT16_MAX
 
-/* Including the NUL. */
+/* The encoded struct and a NUL. */
 #define LIST_CURSOR_BYTES 33
 
 void list_cursor_format(char text[LIST_CURSOR_BYTES], const struct list_cursor *cursor);

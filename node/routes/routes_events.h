@@ -1,4 +1,4 @@
-/* node/routes/routes_events.h -- Event requests: access, parameters, pages and streams. */
+/* node/routes/routes_events.h -- Requests for a hunt's event feed: access, pages and streams. */
 #ifndef CAIRN_NODE_ROUTES_ROUTES_EVENTS_H
 #define CAIRN_NODE_ROUTES_ROUTES_EVENTS_H
 
@@ -19,7 +19,7 @@ struct events_access {
 struct events_request {
     uint16_t hunt;
     struct events_access access;
-    uint32_t types;
+    uint32_t types; /* a bit per event type */
     uint32_t limit;
     bool newest; /* `cursor=latest` */
     struct event_cursor cursor;

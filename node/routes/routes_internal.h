@@ -55,7 +55,7 @@ struct call {
     const struct routes *routes;
     struct http_request *request;
     const struct http_path *path;
-    const struct route_method *method; /* the table's row; NULL in callbacks */
+    const struct route_method *method; /* the row of the route table; NULL in callbacks */
 };
 
 /* A request that awaits the core's reply. The callback owns and frees it. `request` becomes NULL
@@ -63,7 +63,7 @@ struct call {
 struct waiting {
     struct http_request *request;
     const struct routes *routes;
-    uint16_t hunt;
+    uint16_t hunt; /* the hunt's number, as in the logs */
     struct name name;
     struct player_id player;
     uint16_t treasure; /* whose finders are listed, or LIST_CURSOR_PLAYERS */
@@ -87,9 +87,9 @@ const struct hunt *routes_waiting_hunt(const struct waiting *waiting);
 bool routes_admit_load(const struct call *call);
 /* 503 while the disk is too full for requests that grow the log. */
 bool routes_admit_growth(const struct call *call);
-/* 503 if a write for this player must not wait for a leader (cluster/hunt_numbers.h). */
+/* 503 if this node is cut off and the hunt's number may be stale (cluster_may_hold_write()). */
 bool routes_admit_write(const struct call *call, const struct player_id *player);
-/* 501 if the cluster's level is below the row's. The problem includes the `level` object. */
+/* 501 if the cluster's level is below the route's. The problem includes the `level` object. */
 bool routes_admit_level(const struct call *call);
 /* Like routes_admit_level(), without the `level` object. `field` may be NULL. */
 bool routes_admit_level_brief(const struct call *call, const char *field);
@@ -105,8 +105,8 @@ bool routes_hunt_paused(const struct call *call, const struct hunt *hunt);
 uint64_t routes_last_backup_ms(const struct routes *routes);
 /* Returns the epoch that is open by this node's clock. */
 uint64_t routes_present_epoch(const struct routes *routes, const struct settings *settings);
-/* Computes the PROOF_TAG_BYTES that identify a player in the hunt's proofs. Returns false if the
- * hunt cannot have issued a proof yet. */
+/* Computes the player's tag, the PROOF_TAG_BYTES that stand for their id in the hunt's proofs.
+ * Returns false if the hunt cannot have issued a proof yet. */
 bool routes_player_tag(const struct call *call, const struct hunt *hunt,
                        const struct player_id *player, uint8_t *ret_tag);
 

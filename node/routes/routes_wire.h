@@ -1,7 +1,5 @@
 /* node/routes/routes_wire.h -- Request and response bodies of POST /hunt: JSON or protobuf, plain
- * or LZ4.
- *
- * The response has the request's media type, and is an LZ4 frame if the client accepts that. */
+ * or LZ4. The response has the request's media type, and is LZ4 if the client accepts that. */
 #ifndef CAIRN_NODE_ROUTES_ROUTES_WIRE_H
 #define CAIRN_NODE_ROUTES_ROUTES_WIRE_H
 
