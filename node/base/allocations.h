@@ -1,4 +1,4 @@
-/* node/base/allocations.h -- A counter of the process's heap allocations.
+/* node/base/allocations.h -- A counter of the process's heap allocations, for the metrics.
  *
  * malloc, calloc, realloc and the aligned variants are interposed here, and forward to the
  * process's allocator: glibc's, or a preloaded or linked one such as jemalloc. Libraries and their

@@ -29,10 +29,10 @@ struct certificate {
 MUST_USE enum status certificate_read(struct certificate *ret_certificate, const char *path,
                                       const char *key_path, struct certificate_fault *ret_fault);
 
-/* Returns a new reference. */
+/* Returns a new reference to the same context, which needs its own certificate_fini. */
 struct certificate certificate_share(const struct certificate *certificate);
 
-/* Accepts a zeroed one. */
+/* Releases the reference. Accepts a zeroed struct. */
 void certificate_fini(struct certificate *certificate);
 
 /* Creates a client context that trusts the CA or server certificates in `path` or, for NULL, the

@@ -1,8 +1,8 @@
-/* node/base/clock.h -- The node's clock: CLOCK_BOOTTIME plus an offset. The offset is taken from
- * the wall clock at start and then slewed towards it by at most 1 %, so a wall-clock step never
- * reaches a stamp. The clock includes time suspended, and never runs backwards.
+/* node/base/clock.h -- The physical clock behind stamps: CLOCK_BOOTTIME plus an offset. The offset
+ * is taken from the wall clock at start and then slewed towards it by at most 1 %, so a wall-clock
+ * step never reaches a stamp. The clock includes time suspended, and never runs backwards.
  *
- * System calls are kept apart, so tests can supply readings. Event-loop thread only. */
+ * Readings are arguments, so tests can supply their own. Event-loop thread only. */
 #ifndef CAIRN_NODE_BASE_CLOCK_H
 #define CAIRN_NODE_BASE_CLOCK_H
 
@@ -12,7 +12,7 @@
 
 #include "cluster/values/now.h"
 
-/* The maximum slew rate is one part in this many. */
+/* The maximum slew rate is one part in this many: 1 %. */
 #define CLOCK_SLEW_PART 100
 
 /* A longer gap between readings (suspend, a stopped process) counts as this long for slewing: even
@@ -26,7 +26,7 @@
  * bound at zero. */
 #define CLOCK_ERROR_FLOOR_US 1000
 
-/* The kernel's estimate of the wall clock's accuracy (adjtimex). */
+/* The wall clock's accuracy, which clock_error() derives from the results of adjtimex(). */
 struct clock_error {
     uint32_t error_us; /* error bound */
     bool synchronised; /* if false, error_us is the maximum */
@@ -34,19 +34,18 @@ struct clock_error {
 struct timex;
 struct clock_error clock_error(int state, const struct timex *timex);
 
-/* One reading of the system clocks. */
 struct clock_reading {
     uint64_t monotonic_us;
     int64_t boot_us;        /* since boot, including suspend */
     int64_t wall_us;        /* since 1970 UTC; negative before */
     uint32_t wall_error_us; /* the kernel's error bound */
-    bool synchronised;      /* struct clock_error */
+    bool synchronised;      /* as in struct clock_error */
 };
 
 struct clock {
-    int64_t offset_us; /* physical time minus boot_us */
+    int64_t offset_us; /* this clock's time minus boot_us */
     int64_t boot_us;   /* of the last reading */
-    int64_t credit_us; /* elapsed time not yet used for slewing; below one part */
+    int64_t credit_us; /* elapsed time not yet used for slewing; below CLOCK_SLEW_PART */
     uint32_t wall_error_us;
     bool synchronised;
     uint64_t wall_error_read_us; /* when it was read, which costs a system call */

@@ -1,12 +1,12 @@
 /* node/base/histogram.h -- A latency histogram with log-linear buckets (as in HdrHistogram, Tene,
  * 2012): exact up to 255 microseconds and within 1/128 above, in a fixed 27 KB. A zeroed one is
- * empty. Pure; one thread. */
+ * empty. Not thread-safe. */
 #ifndef CAIRN_NODE_BASE_HISTOGRAM_H
 #define CAIRN_NODE_BASE_HISTOGRAM_H
 
 #include <stdint.h>
 
-/* Every power of two from 2^8 on is cut into this many equal buckets. */
+/* Buckets for each of the 24 powers of two from 2^8 to 2^31. Below 2^8 each value has its own. */
 #define HISTOGRAM_STEPS 128
 /* Longer durations (over 71 minutes) are clamped, but the maximum is exact. */
 #define HISTOGRAM_US_MAX  UINT64_C(0xffffffff)

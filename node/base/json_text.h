@@ -1,7 +1,7 @@
 /* node/base/json_text.h -- A streaming JSON writer with a growing buffer.
  *
  * Commas are inserted automatically. An allocation failure is sticky, so one json_text_ok at the
- * end suffices. Strings must be UTF-8. Any thread, one at a time. */
+ * end suffices. Strings must be UTF-8. A zeroed struct is empty. Not thread-safe. */
 #ifndef CAIRN_NODE_BASE_JSON_TEXT_H
 #define CAIRN_NODE_BASE_JSON_TEXT_H
 
@@ -11,7 +11,6 @@
 
 #include "cluster/base/ids.h"
 
-/* A zeroed one is empty. */
 struct json_text {
     char *data; /* owned; not zero-terminated */
     size_t used;

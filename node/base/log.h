@@ -64,7 +64,7 @@ struct log_field log_id(const char *key, uint64_t id);
 void log_write(enum log_level level, const char *message, const struct log_field *fields);
 
 /* Formats a line as log_write would at Unix time `wall_ms`, with a newline and a terminating zero.
- * Returns its length. Pure. */
+ * Returns its length, and prints nothing. */
 struct log_line {
     enum log_format format;
     int64_t wall_ms;

@@ -8,12 +8,11 @@
 /* Parses a decimal number from `low` to `high`. Otherwise prints a usage error and exits. */
 uint64_t option_number(const char *text, uint64_t low, uint64_t high, struct argp_state *state);
 
-/* The same for 32 bits. */
 uint32_t option_number32(const char *text, uint32_t low, uint32_t high, struct argp_state *state);
 
 /* Parses the command line, passing `input` to the parser. On a usage error, prints it and exits
  * with EXIT_USAGE. --version prints argp_program_version ("cairnd 0.3.0"), which the program must
- * define, followed by the commit and the newest level. */
+ * define, followed by the commit and the highest cluster level that it supports. */
 void option_parse(const struct argp *argp, int count, char **arguments, void *input);
 
 /* The same, with argp_parse's flags. */

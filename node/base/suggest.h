@@ -2,7 +2,7 @@
  * messages.
  *
  * The distance counts byte insertions, deletions, replacements and adjacent swaps, ignoring ASCII
- * case. A word is near if at most a third of it differs, and at most three bytes. Pure. */
+ * case. A word is near if at most a third of it differs, and at most three bytes. */
 #ifndef CAIRN_NODE_BASE_SUGGEST_H
 #define CAIRN_NODE_BASE_SUGGEST_H
 

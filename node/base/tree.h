@@ -3,8 +3,7 @@
  *
  * Input is UTF-8, or UTF-16 with a byte order mark, with any line endings. Only the JSON-compatible
  * subset of YAML 1.1 is accepted: no anchors, aliases, tags, directives, merge keys or multiple
- * documents. Spaces, including invisible ones, are trimmed from keys and from values other than
- * free text. */
+ * documents. Spaces, including invisible ones, are trimmed from keys and from a value's `word`. */
 #ifndef CAIRN_NODE_BASE_TREE_H
 #define CAIRN_NODE_BASE_TREE_H
 
@@ -14,8 +13,8 @@
 
 #include "cluster/base/status.h"
 
-/* The largest hunt needs 40 nodes per treasure, 41 thousand in all, and four levels of nesting. The
- * limits guard against hostile input. */
+/* The largest hunt needs 40 tree nodes per treasure, 41 thousand in all, and four levels of
+ * nesting. The limits guard against hostile input. */
 #define TREE_NODES_MAX 60000
 #define TREE_DEPTH_MAX 8
 
@@ -33,7 +32,7 @@ enum tree_kind {
 struct tree_node {
     enum tree_kind kind;
     bool plain;                     /* a scalar without quotes */
-    bool remark;                    /* a plain YAML scalar followed by a comment */
+    bool remark;                    /* an unquoted YAML scalar followed by a # comment */
     uint32_t line;                  /* of its key, or else of its start; from 1 */
     uint32_t column;                /* likewise, in characters; 0 for JSON */
     char *key;                      /* members of a map; else NULL */
@@ -56,7 +55,7 @@ struct tree_fault {
     char detail[160];
 };
 
-/* Returns NULL if out of memory. */
+/* Allocates an empty tree. Returns NULL if out of memory. */
 struct tree *tree_new(void);
 void tree_free(struct tree *tree);
 

@@ -24,7 +24,7 @@ void tree_text_close(struct tree_text *text);
 /* Returns the line of an offset, from 1. Lines end with LF, CR LF or CR. */
 uint32_t text_line(const char *text, size_t at);
 
-/* Returns the name and size of the invisible character here, or NULL. */
+/* Returns the name and size of an invisible character at the start of `text`, or NULL. */
 const char *invisible_at(const char *text, size_t left, size_t *ret_bytes);
 
 /* Trims ASCII and invisible spaces from both ends. */

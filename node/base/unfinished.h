@@ -14,7 +14,7 @@
 #include "cluster/base/status.h"
 
 struct unfinished {
-    const char *path;       /* the caller's; NULL: not open */
+    const char *path;       /* the final name, borrowed; NULL: not open */
     int fd;                 /* for reading and writing */
     char partial[PATH_MAX]; /* its temporary name; "": it has none */
     struct unfinished *next;

@@ -46,14 +46,14 @@ void worker_leave(struct worker *worker);
 void worker_lock(struct worker *worker);
 void worker_unlock(struct worker *worker);
 
-/* These require the mutex, which is released while waiting. Wake-ups may be spurious. */
+/* The owner wakes and awaits; the thread sleeps and notifies. All require the mutex, which is
+ * released while waiting. Wake-ups may be spurious. */
 void worker_wake(struct worker *worker);
 void worker_sleep(struct worker *worker);
 /* Returns false on timeout. */
 bool worker_sleep_ms(struct worker *worker, uint32_t ms);
 void worker_notify(struct worker *worker);
 void worker_await(struct worker *worker);
-/* Waits at most `ms`. */
 void worker_await_ms(struct worker *worker, uint32_t ms);
 
 /* Lowers the calling thread's priority, in favour of the event loop. */

@@ -42,7 +42,7 @@ struct config {
     } peer;
     struct {
         struct config_list join;
-        bool found;
+        bool found;      /* may bootstrap a new cluster */
         uint32_t expect; /* empty nodes that bootstrap together, or 0. Implies `found` */
         uint32_t ranges, replicas, epoch_ms, replace_after_ms, players_max;
         uint32_t level; /* of a new cluster */
@@ -61,7 +61,7 @@ struct config {
         enum log_level level;
         enum log_format format;
     } log;
-    uint64_t given; /* for config_is_given */
+    uint64_t given; /* one bit per key, for config_is_given */
 };
 
 /* Error messages with their location ("n1.yaml:4:12: cluster.ranges: ..."), in file order. Those
@@ -98,7 +98,7 @@ MUST_USE enum status config_parse(struct config *ret_config, const struct config
 /* Returns true if the file or a setting gave this member of `config`, false if defaulted. */
 bool config_is_given(const struct config *config, const void *member);
 
-/* Accepts a zeroed struct. */
+/* Frees the strings and lists. Accepts a zeroed struct. */
 void config_fini(struct config *config);
 
 /* Writes YAML that loads to the same configuration. */

@@ -1,3 +1,4 @@
+/* Configuration checks that involve several keys, or more than a value's syntax. */
 #include <string.h>
 
 #include <sodium.h>

@@ -33,7 +33,7 @@ extern const struct config_field config_fields[CONFIG_FIELDS];
 /* Returns the key's index, or CONFIG_FIELDS if it is unknown. */
 size_t config_find(const char *section, const char *key);
 
-/* Returns the length of the key's mapping prefix, including the dot, or 0 if it has none. */
+/* Returns the length of a nested key's prefix ("tls." of "tls.cert"), or 0 if it has none. */
 size_t config_group(const char *key);
 
 /* A configuration being loaded. Errors do not stop it: an invalid value keeps the default. */
@@ -58,7 +58,7 @@ void config_fail(struct config_loader *loader, size_t field, long item, const ch
 void config_set_defaults(struct config_loader *loader);
 void config_set_from_file(struct config_loader *loader);
 
-/* "section.key=value" */
+/* Applies one --set: "section.key=value". */
 void config_set_from_command(struct config_loader *loader, const char *setting);
 
 /* Runs all checks beyond the type and bounds of a single key. */

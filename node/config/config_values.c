@@ -1,3 +1,4 @@
+/* Parsing of configuration values from the file and --set, and the reporting of errors. */
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdlib.h>

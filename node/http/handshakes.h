@@ -1,4 +1,4 @@
-/* node/http/handshakes.h -- TLS handshakes on a background thread. One costs as much as twenty
+/* node/http/handshakes.h -- TLS handshakes on a background thread. One takes the CPU time of twenty
  * claims or more, and when a node dies all its players reconnect to the others at once.
  *
  *    handshakes_begin -> (thread) first bytes -> handshake -> (event loop) done

@@ -1,5 +1,4 @@
-/* node/http/http.h -- An HTTP/1.1 server on one event loop (RFC 9110, 9112; problem details: RFC
- * 9457).
+/* node/http/http.h -- An HTTP/1.1 server on one event loop (RFC 9110, 9112; errors: RFC 9457).
  *
  * A server and its requests may be used only from the thread that runs its event base. There are no
  * globals, so several threads may each run a server on the same port (`reuse_port`). The program
@@ -8,7 +7,7 @@
  * With a certificate it serves TLS 1.2 or 1.3, and plain HTTP requests get an error response.
  *
  * The handler is called once for each well-formed request within the limits, and must reply exactly
- * once, immediately or later:
+ * once, immediately or later. The "head" is the request line and the headers:
  *
  *    accept -> head -> body -> handler ... http_reply -> next request or close
  *
@@ -58,15 +57,13 @@ struct http_settings {
     const struct certificate *certificate; /* NULL: plain HTTP */
 };
 
-/* Sets the defaults: 127.0.0.1:7801, 1 MiB bodies, 8192-byte heads, timeouts of 10 s (request), 60
- * s (idle) and 30 s (write), 10 000 connections, unlimited requests per connection, default
- * priority, and no port sharing, CORS or TLS. */
+/* Sets the defaults: 127.0.0.1:7801, 1 MiB bodies, 8192-byte heads, 10 000 connections, timeouts of
+ * 10 s (request), 60 s (idle) and 30 s (write), default priority, and everything else off. */
 void http_settings_init(struct http_settings *settings);
 
 /* Server. */
 
-/* Called on the loop's thread for each request. Must lead to one http_reply or
- * http_reply_problem. */
+/* Called on the loop's thread for each request. Must lead to exactly one reply. */
 typedef void http_handler(struct http_request *request, void *context);
 
 /* Listens, and accepts once the base runs. `settings` is copied; `base` must outlive the server.
@@ -94,8 +91,8 @@ void http_server_renew(struct http_server *server, const struct certificate *cer
 /* Returns the current certificate, or NULL for plain HTTP. */
 const struct certificate *http_server_certificate(const struct http_server *server);
 
-/* Returns true if CORS allows this origin in addition to settings.cors or, for NULL, if it allows
- * any. This grants no other trust. */
+/* A callback that extends settings.cors. Returns true if it allows this origin or, for NULL, if it
+ * allows any. This grants no trust beyond CORS. */
 typedef bool http_origins_fn(void *context, const char *origin);
 /* Sets that callback; NULL removes it. */
 void http_server_share(struct http_server *server, http_origins_fn *shares, void *context);
@@ -111,7 +108,7 @@ struct http_counters {
     uint64_t handshakes;          /* successful TLS handshakes */
     uint64_t handshakes_failed;
     uint64_t requests;   /* handed to the handler */
-    uint64_t replies[6]; /* by class: [2] is 2xx; the server's and the handler's */
+    uint64_t replies[6]; /* by status class: [2] is 2xx; the server's and the handler's */
     uint64_t malformed;  /* rejected by the server, for any rule or limit */
     uint64_t timeouts;   /* 408 */
     uint64_t bytes_in;   /* including discarded bytes */
@@ -160,9 +157,8 @@ size_t http_request_body_bytes(const struct http_request *request);
 
 /* Returns true if the client has shut down its sending side, which usually means it has gone. */
 bool http_request_is_last(const struct http_request *request);
-/* Returns true if, in addition, the request has waited for HTTP_OVERDUE_MS: the client has given
- * up, and may have retried elsewhere. This happens when the process was paused, or waited in vain
- * for another node. */
+/* Returns true if that holds and the request is HTTP_OVERDUE_MS old: the client gave up while this
+ * process was paused or waited for another node, and may have retried elsewhere. */
 #define HTTP_OVERDUE_MS 250
 bool http_request_is_overdue(const struct http_request *request);
 
@@ -194,7 +190,7 @@ void http_request_hold(struct http_request *request, void *state, void (*release
 /* Detaches the state without releasing it. The request may be held again. */
 void http_request_take_back(struct http_request *request);
 
-/* Internal requests: client requests that another node has authorised and forwarded. */
+/* Internal ("inside") requests: client requests that another node has authorised and forwarded. */
 
 /* Receives the serialised head and body of the response, valid during the call. */
 typedef void http_inside_fn(void *context, const void *head, size_t head_bytes, const void *body,

@@ -29,10 +29,10 @@
 struct bufferevent;
 struct http_stream;
 
-/* Time slice for requests, or one connection's pipeline, so as not to delay urgent events. */
+/* Time slice for requests, or one connection's pipeline, between urgent events (loop.h). */
 #define HTTP_PORTION_US 1000
 
-/* Kinds of timeout. */
+/* Kinds of timeout. LINGER: discarding input before a close (http.h). */
 enum http_wait {
     HTTP_WAIT_NOTHING, /* the handler has it */
     HTTP_WAIT_REQUEST,
@@ -86,19 +86,19 @@ struct http_connection {
     uint64_t acked_bytes; /* by the client, at the last write deadline */
 
     bool loopback;
-    bool begun;          /* part of the current request has arrived */
-    bool reading;        /* as opposed to leaving input in the kernel */
-    bool ended;          /* the client has sent EOF */
-    bool closing;        /* after this response */
-    bool endless;        /* a streaming response, which takes the socket */
-    bool queues;         /* the stream may have bytes to send */
-    bool running;        /* in http_connection_run, which frees it if CLOSED */
-    bool resuming;       /* will be run from the event loop */
-    bool surplus;        /* over connections_max: gets a 503 */
-    bool misplaced;      /* plain HTTP on a TLS port: gets a 400 */
-    uint32_t served;     /* requests */
-    uint64_t arrived_us; /* when the pending input was read */
-    uint64_t dropped_bytes;
+    bool begun;             /* part of the current request has arrived */
+    bool reading;           /* as opposed to leaving input in the kernel */
+    bool ended;             /* the client has sent EOF */
+    bool closing;           /* after this response */
+    bool endless;           /* a streaming response, which takes the socket */
+    bool queues;            /* the stream may have bytes to send */
+    bool running;           /* in http_connection_run, which frees it if CLOSED */
+    bool resuming;          /* will be run from the event loop */
+    bool surplus;           /* over connections_max: gets a 503 */
+    bool misplaced;         /* plain HTTP on a TLS port: gets a 400 */
+    uint32_t served;        /* requests */
+    uint64_t arrived_us;    /* when the pending input was read */
+    uint64_t dropped_bytes; /* input discarded while LINGERING */
 
     struct http_request request;
     struct http_scan scan;
@@ -149,16 +149,16 @@ struct http_server {
     struct http_connections resuming;
     size_t resuming_count;
     struct http_waits waits[HTTP_WAIT_COUNT];
-    size_t surplus;
+    size_t surplus;  /* open connections over connections_max */
     uint64_t now_us; /* updated on each entry from the event loop or a reply */
-    bool reads;      /* reading input that was ready when this iteration began */
+    bool reads;      /* now_us is already set for this loop iteration's socket reads */
     int64_t date_s;
     char date[40]; /* "Sun, 06 Nov 1994 08:49:37 GMT" of date_s */
     struct http_counters counters;
 };
 
 /* http.c */
-void http_server_tick(struct http_server *server);
+void http_server_tick(struct http_server *server); /* updates now_us */
 /* Starts the timeout `wait` for the connection. */
 void http_server_await(struct http_connection *connection, enum http_wait wait);
 /* Schedules http_connection_run on the event loop. */
@@ -170,7 +170,6 @@ void http_server_admit(struct http_server *server, int fd, bool loopback);
 /* Accounts for the close of an admitted connection. */
 void http_server_leave(struct http_server *server, bool surplus);
 
-/* The result of one step of a connection's state machine. */
 enum http_step {
     HTTP_STEP_WAIT, /* for input, the handler, or the client to read */
     HTTP_STEP_MORE,
@@ -204,7 +203,7 @@ size_t http_connection_unsent(const struct http_connection *connection);
  * current request. May free the connection. */
 void http_connection_leave(struct http_connection *connection, struct http_stream *ret_stream);
 void http_connection_move(struct http_connection *connection, enum http_state next);
-/* Gives up the connection. A request that the handler holds outlives it. */
+/* Closes the connection without a response. A request that the handler holds outlives it. */
 void http_connection_abandon(struct http_connection *connection);
 /* Sends at most two parts. Returns false if the connection broke. */
 bool http_connection_send(struct http_connection *connection, const struct iovec *parts,
@@ -239,7 +238,7 @@ MUST_USE enum status http_secure_start(struct http_server *server);
 void http_secure_admit(struct http_server *server, const struct http_arrival *arrival);
 /* Closes an admitted connection, with or without TLS. */
 void http_secure_refuse(struct http_server *server, const struct http_arrival *arrival);
-/* Accepts a server without TLS. */
+/* Undoes http_secure_start. Does nothing for a server without TLS. */
 void http_secure_end(struct http_server *server);
 /* Creates the stream of a TLS connection. Returns NULL if out of memory. */
 struct bufferevent *http_secure_stream(const struct http_connection *connection);
@@ -248,7 +247,6 @@ struct bufferevent *http_secure_stream(const struct http_connection *connection)
 #define HTTP_RECORD_BYTES 16384
 bool http_secure_send(struct http_connection *connection, const struct iovec *parts,
                       size_t parts_count);
-/* Sends close_notify. */
 void http_secure_close_notify(struct http_connection *connection);
 /* Call after freeing the stream. */
 void http_secure_close(struct http_connection *connection);

@@ -1,4 +1,4 @@
-/* node/http/http_head.h -- The parser of request heads.
+/* node/http/http_head.h -- The parser of request heads: the request line and the header fields.
  *
  * The scan finds the end of the head and checks the raw line endings, on which Debian's build of
  * http-parser is lenient: disagreeing with a proxy about a bare LF allows request smuggling. The
@@ -76,7 +76,7 @@ struct http_head {
     uint16_t fields_count;
     struct http_field fields[HTTP_FIELDS_MAX];
 
-    /* The last valid head, whose fields are those above. */
+    /* Cache of the last valid head (http_last.h): its bytes and its parse. Shares `fields`. */
     struct http_last last;
     struct http_lines lines;
 };

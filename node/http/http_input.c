@@ -1,3 +1,4 @@
+/* Parsing of a connection's input into requests, and rejection of malformed ones. */
 #include "node/http/http_connection.h"
 
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-/* node/http/http_last.h -- A per-connection cache of the last head.
+/* node/http/http_last.h -- A per-connection cache of the last HTTP head (start line and headers).
  *
  * A client repeats the same head with each request, as does a server with its responses within one
  * second, apart from the digits of Content-Length. Parsing it again would be the largest user-space

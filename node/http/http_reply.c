@@ -1,3 +1,4 @@
+/* Serialisation of HTTP responses. */
 #include "node/http/http.h"
 
 #include <stdio.h>

@@ -1,3 +1,4 @@
+/* The accessors of a request (http.h). */
 #include "node/http/http.h"
 
 #include <netinet/tcp.h>

@@ -1,5 +1,5 @@
-/* node/http/http_stream.h -- Streaming responses. The connection is detached from the server, so
- * that another thread may write the body.
+/* node/http/http_stream.h -- Streaming responses, for the event feed. The connection is detached
+ * from the server, so that another thread may write the body.
  *
  * HTTP/1.1 clients get the chunked coding (RFC 9112 7.1), and can tell the end from a broken
  * connection. For HTTP/1.0, closing the connection ends the body. */

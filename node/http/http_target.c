@@ -1,3 +1,4 @@
+/* Decoding of a request's path and query string. */
 #include "node/http/http.h"
 
 #include <string.h>

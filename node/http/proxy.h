@@ -1,8 +1,9 @@
-/* node/http/proxy.h -- A reverse proxy that forwards requests to another node over HTTP.
+/* node/http/proxy.h -- A reverse proxy that forwards requests to another node over HTTP. It is used
+ * only at cluster level 1, whose nodes may lack RPC (peers/rpc_http.h).
  *
- * A forwarded request carries "Cairn-Forwarded" and is never forwarded again: a node that gets it
- * through a stale hint returns 503, and the client retries. Each node has a small connection pool
- * and a bounded queue; overflow gets 503.
+ * A forwarded request carries "Cairn-Forwarded" and is never forwarded again: a node that would
+ * have to returns 503, and the client retries. Each target has a small connection pool and a
+ * bounded queue; overflow gets 503.
  *
  * Event-loop thread only. */
 #ifndef CAIRN_NODE_HTTP_PROXY_H
@@ -17,8 +18,7 @@ struct event_base;
 struct http_request;
 struct proxy;
 
-/* Returns NULL if out of memory. */
-struct proxy *proxy_new(struct event_base *base);
+struct proxy *proxy_new(struct event_base *base); /* NULL: out of memory */
 /* Pending requests are released by their server. Accepts NULL. */
 void proxy_free(struct proxy *proxy);
 

@@ -1,7 +1,7 @@
-/* node/peers/bulk.h -- Bulk transport over nng, beside the main connections (peer_conn.h). Epoch
- * summaries, snapshots and RPCs go through nng's threads, so they cost the event loop little and
- * never delay a heartbeat. Each nng message wakes several threads, which is too expensive for
- * claims.
+/* node/peers/bulk.h -- Connections for large messages, over the messaging library nng (see
+ * peers.h). Epoch summaries, snapshots and RPCs go through nng's threads, so they cost the event
+ * loop little and never delay a heartbeat. Each nng message wakes several threads, which is too
+ * expensive for claims; those use peer_conn.h.
  *
  * nng is used in the only way in which its links survive killed peers: one dialling PUSH socket per
  * connection, plain TCP, one message in flight until its callback, and no timeouts, cancellation or
@@ -36,7 +36,7 @@ MUST_USE enum status bulk_open(struct bulk **ret_bulk, void (*wake)(void *contex
  * false if nng is blocked, in which case it may still call `wake`. */
 bool bulk_close(struct bulk *bulk);
 
-/* Returns the number of overdue closes. If there are any, nng's state is unknown. */
+/* Returns the number of hung socket closes. If there are any, nng's state is unknown. */
 uint32_t bulk_stuck(struct bulk *bulk);
 
 /* Starts dialling. Returns NULL if out of memory, if the address is invalid, or if too many sockets
@@ -52,7 +52,6 @@ enum bulk_state {
 };
 enum bulk_state bulk_state(struct bulk_conn *conn);
 
-/* A message allocated by nng. */
 struct bulk_message {
     void *message; /* NULL: none */
     uint8_t *data;

@@ -1,13 +1,12 @@
-/* node/peers/closer.h -- A background thread for close calls that may block for ever. A blocked
- * thread is abandoned, and a new one continues with the queue. */
+/* node/peers/closer.h -- A background thread for closing nng's sockets (bulk.h), which may block
+ * for ever. A blocked thread is abandoned, and a new one continues with the queue. */
 #ifndef CAIRN_NODE_PEERS_CLOSER_H
 #define CAIRN_NODE_PEERS_CLOSER_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Capacity of the queue. */
-#define CLOSER_MAX 1024
+#define CLOSER_MAX 1024 /* capacity of the queue */
 
 struct closer;
 
@@ -18,7 +17,7 @@ struct closer *closer_new(void (*close)(void *thing));
  * and the closer are then leaked. */
 bool closer_free(struct closer *closer);
 
-/* Queues an item. The queue must not be full. */
+/* Queues an item to be closed. The queue must not be full. */
 void closer_take(struct closer *closer, void *thing);
 
 /* Returns the length of the queue. */

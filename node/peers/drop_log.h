@@ -33,7 +33,7 @@ struct drop_log {
     uint64_t unlogged[DROP_REASONS]; /* drops since the last line */
 };
 
-/* `peer` names the sender or the receiver. */
+/* Records `count` drops, and logs them if a line is due. `peer` names the sender or receiver. */
 void drop_log_note(struct drop_log *log, enum drop_reason reason, struct log_field peer,
                    uint64_t count, uint64_t now_ms);
 

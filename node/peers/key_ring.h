@@ -1,5 +1,5 @@
-/* node/peers/key_ring.h -- Loading of the cluster keys. The first line of each key file holds 32
- * random bytes in Base64, as written by `head -c 32 /dev/urandom | base64`. */
+/* node/peers/key_ring.h -- Loading of the shared keys that encrypt peer messages (`peer.keys`). A
+ * file's first line holds 32 random bytes in Base64: `head -c 32 /dev/urandom | base64`. */
 #ifndef CAIRN_NODE_PEERS_KEY_RING_H
 #define CAIRN_NODE_PEERS_KEY_RING_H
 

@@ -10,7 +10,7 @@
 #include "cluster/base/bounds.h"
 #include "node/base/address.h"
 
-/* Addresses kept per name: two per node. getaddrinfo sorts them by preference. */
+/* Addresses kept per name, which may stand for all nodes: two for each, in getaddrinfo's order. */
 #define ENDPOINTS_MAX (2 * NODES_MAX)
 
 /* Minimum interval between lookups of a name. */

@@ -1,6 +1,6 @@
-/* node/peers/peer_conn.h -- An outgoing connection to a peer: plain TCP on the event loop, so a
- * message costs one system call and wakes no other thread. It uses nng's wire format (sp.h), which
- * the first release's PULL socket accepts.
+/* node/peers/peer_conn.h -- The main outgoing connection to a peer (peers.h): plain TCP on the
+ * event loop, so a message costs one system call and wakes no other thread. It uses nng's wire
+ * format (sp.h), so nodes of release 0.1.0, which listen with nng, accept it.
  *
  *    PEER_CONN_CONNECTING --accepted--> PEER_CONN_GREETING --greeted back--> PEER_CONN_UP
  *          \______________________________\______________________/
@@ -35,11 +35,10 @@ enum peer_conn_state peer_conn_state(const struct peer_conn *conn);
 /* Returns the errno that ended the connection. */
 int peer_conn_error(const struct peer_conn *conn);
 
-/* Returns the node id that the other end announced, or 0. It is not authenticated. */
+/* Returns the node id that the other end announced, or 0. Unauthenticated (peer_listener.h). */
 uint64_t peer_conn_node(const struct peer_conn *conn);
 
-/* Returns the boot counter that the other end announced to offer a separate bulk connection, or 0.
- * See peer_listener.h. */
+/* Returns the boot number with which the other end offered a bulk connection, or 0. */
 uint64_t peer_conn_boot(const struct peer_conn *conn);
 
 /* Returns true if the connection is up and has nothing left to send. */

@@ -1,6 +1,6 @@
 /* node/peers/peer_listener.h -- The peer port: accepts connections from other nodes and reads their
  * messages on the event loop. It uses nng's wire format (sp.h), and so serves main connections
- * (peer_conn.h), nng's PUSH sockets (bulk.h) and nodes of the first release alike.
+ * (peer_conn.h), nng's PUSH sockets (bulk.h) and nodes of release 0.1.0 alike.
  *
  * After the greeting it sends two notices, which PUSH sockets discard. The first identifies this
  * node. The second says that bulk may use a separate connection with its own sequence numbers
@@ -15,7 +15,7 @@
  * evicted or, if there is none, the new one is rejected. One that keeps sending without a valid
  * message drops to the priority of client requests.
  *
- * Backpressure: until the core is ready, bytes already read are held and reading stops. */
+ * Backpressure: while `ready` returns false, bytes already read are held and reading stops. */
 #ifndef CAIRN_NODE_PEERS_PEER_LISTENER_H
 #define CAIRN_NODE_PEERS_PEER_LISTENER_H
 
@@ -26,19 +26,18 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
 
-/* Two connections per node, doubled to allow for replacement. */
+/* Two connections per node (main and bulk), doubled to allow for replacement. */
 #define PEER_LISTENER_CONNS_MAX (4 * NODES_MAX)
 
 /* A connection is closed when a partial greeting or message makes no progress for this long. An
  * untrusted one must complete it within this time. */
 #define PEER_LISTENER_STALL_MS 10000
 
-#define PEER_LISTENER_NOTICE_BYTES 12
+#define PEER_LISTENER_NOTICE_BYTES 12 /* four letters and a u64 */
 
 struct event_base;
 struct peer_listener;
 
-/* A received message. */
 struct raw_message {
     const uint8_t *data;
     size_t bytes;
@@ -53,9 +52,9 @@ struct peer_listener_settings {
     const char *listen;           /* "tcp://127.0.0.1:7901"; port 0 picks a free one */
     size_t message_bytes_max;     /* a longer message closes the connection */
     uint64_t node;                /* this node's id; 0: not announced */
-    uint64_t boot;                /* this node's; 0: no separate bulk connections */
+    uint64_t boot;                /* this node's boot number; 0: no bulk connections */
     bool (*ready)(void *context); /* false: backpressure, try again later */
-    /* The message is valid during the call. Returns true if it is authentic and fresh. */
+    /* Receives a message, valid during the call. Returns true if authentic and not a replay. */
     bool (*take)(void *context, const struct raw_message *raw_message);
     /* Called when this node closes a connection, losing any partial message. May be NULL. */
     void (*dropped)(void *context, const char *from);
@@ -80,7 +79,7 @@ struct peer_listener_notices {
     uint64_t node, boot;
 };
 
-/* Records a notice. Any other message is ignored. */
+/* For the dialling side: records a notice. Any other message is ignored. */
 void peer_listener_read_notice(struct peer_listener_notices *notices, const uint8_t *notice,
                                size_t bytes);
 

@@ -1,22 +1,23 @@
 /* node/peers/peers.h -- The peer transport: authenticated messages to and from other nodes,
- * reconnection, and reports of unreachable peers.
+ * reconnection, and reports of unreachable peers. A "boot" is one run of a node (turn/identity.h).
  *
- * Frames for a peer collect in a bounded queue, and are sent as one message once peers_flush() has
- * been called and the link is idle. Stale frames are dropped, since a late heartbeat is worse than
- * none. Messages may be lost, delayed or, after a reconnect, reordered. They are never delivered
- * twice or from outside the cluster.
+ * A link is the outgoing path to one peer. Frames (proto/peer_message.h) collect in its bounded
+ * queue, and are sent as one message (proto/envelope.h) once peers_flush() has been called and the
+ * link is idle. Stale frames are dropped, since a late heartbeat is worse than none. Messages may
+ * be lost, delayed or, after a reconnect, reordered. They are never delivered twice or from outside
+ * the cluster.
  *
  * A link has two connections: the main one on the event loop (peer_conn.h), and an nng one for bulk
  * (bulk.h), that is, epoch summaries, snapshots and forwarded requests. Bulk has its own queue and
- * sequence numbers, so neither blocks the other. Nodes of the first release accept only one
- * sequence, so their bulk shares the main connection: about PEERS_BULK_BYTES per message, with at
- * most two such messages unacknowledged. A heartbeat thus never waits behind megabytes, in our
- * queue or the kernel's.
+ * sequence numbers, so neither blocks the other. Nodes of release 0.1.0 accept only one sequence,
+ * so their bulk shares the main connection: about PEERS_BULK_BYTES per message, with at most two
+ * such messages unacknowledged. A heartbeat thus never waits behind megabytes, in our queue or the
+ * kernel's.
  *
- * Link monitoring. Every message acknowledges the highest number received from its recipient; a
- * node with nothing to send acknowledges with an empty message after a short delay. After a second
- * without an acknowledgement the connection is replaced. One that ends is redialled at once, and a
- * refusal means that no process is listening (PEER_REFUSED).
+ * Every message acknowledges the highest sequence number received from its recipient; a node with
+ * nothing to send acknowledges with an empty message after a short delay. After a second without an
+ * acknowledgement the connection is replaced. One that ends is redialled at once, and a refusal
+ * means that no process is listening (PEER_REFUSED).
  *
  * A host name is resolved on another thread. Its addresses are tried in turn, and it is resolved
  * again if none answers. A different node at an address counts as no answer.
@@ -71,8 +72,8 @@ enum peer_news {
 
 struct peer_delivery {
     uint64_t node, boot;
-    uint64_t stamp;
-    bool to_us;      /* addressed to this boot; otherwise accept only a first contact */
+    uint64_t stamp;  /* the sender's HLC */
+    bool to_us;      /* addressed to this boot; if not, see message_is_first_contact() */
     bool in_cluster; /* the sender names our cluster */
     const uint8_t *body;
     size_t body_bytes; /* above 0 */
@@ -87,8 +88,8 @@ struct peers_settings {
     bool (*ready)(void *context); /* false: backpressure, try again later; NULL: always ready */
     void (*received)(void *context, const struct peer_delivery *message);
     void (*news)(void *context, uint64_t peer, enum peer_news news);
-    /* Called, while peers_overhear is on, for a valid message that a cluster member sent to our
-     * address but meant for another node or another boot of this one. */
+    /* Called, while peers_overhear is on, for a member's valid message that was meant for another
+     * node or boot at our address. The start-up checks use it (cluster/step/nodes/start.h). */
     void (*overheard)(void *context, const struct envelope *envelope);
     /* Receives a valid message from a former cluster's member. `body` is valid during the call. */
     void (*heard_former)(void *context, const struct envelope *envelope, const uint8_t *body,
@@ -103,7 +104,6 @@ MUST_USE enum status peers_open(struct peers **ret_peers, const struct peers_set
 /* Accepts NULL. */
 void peers_close(struct peers *peers);
 
-/* Returns the bound port. */
 uint16_t peers_port(const struct peers *peers);
 
 /* Sets the cluster id, once this node has one. */
@@ -152,8 +152,8 @@ struct peers_measures {
     uint64_t dropped_unlinked;            /* frames for a missing or removed link */
     uint64_t connections_dropped;         /* incoming ones closed by this node (peer_listener.h) */
     uint64_t refused[ENVELOPE_FAULTS];    /* messages, by reason */
-    uint64_t replayed;                    /* messages with an old number or boot */
-    uint64_t replaced;                    /* sockets of links */
+    uint64_t replayed;                    /* messages with an old sequence number or boot */
+    uint64_t replaced;                    /* connections replaced */
     uint64_t queued_bytes;                /* gauge */
     uint32_t links, links_up;             /* gauges */
     uint64_t other_cluster_ms; /* monotonic time of the last message from another cluster, or 0 */

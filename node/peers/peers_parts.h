@@ -39,10 +39,10 @@ uint32_t peers_queue_drop_before(struct frame_queue *queue, uint64_t before_ms);
 /* Returns the size of the leading frames that fit into `bytes_max`, but of at least one frame; 0 if
  * the queue is empty. */
 size_t peers_queue_first(const struct frame_queue *queue, size_t bytes_max);
-/* Removes those frames. */
+/* Removes the frames that peers_queue_first measured. */
 void peers_queue_take(struct frame_queue *queue, size_t bytes);
 
-/* Replay state for one sending node. */
+/* The sequence numbers received from one node, for rejecting replayed messages. */
 struct sender {
     uint64_t node, boot;
     uint64_t number;      /* highest in the main sequence */
@@ -56,7 +56,7 @@ struct sender {
 /* A pseudo errno: a different node listens at the endpoint. */
 #define WHERE_OTHER_NODE (-1)
 
-/* A peer's candidate endpoints. */
+/* A peer's candidate endpoints (numeric addresses), which the where_ functions try in turn. */
 struct peer_location {
     struct address address;
     char endpoints[WHERE_ENDPOINTS_MAX][ENDPOINT_BYTES]; /* the address, or those of its name */
@@ -72,9 +72,9 @@ struct peer_location {
 struct link {
     struct peers *peers;
     bool in_use;
-    uint64_t peer; /* node id, or a local number for an address */
+    uint64_t peer; /* node id or, if `is_address`, a handle from peers_link_address */
     bool is_address;
-    bool former;       /* to a member of the former cluster */
+    bool former;       /* to a member of the cluster that ours was recovered from */
     uint64_t until_ms; /* expiry; 0: permanent */
     char address[ADDRESS_LENGTH_MAX + 1];
     struct peer_location where;
@@ -130,7 +130,7 @@ void peers_log_drop(const struct link *link, enum drop_reason reason, uint64_t c
 
 /* peers_send.c */
 void peers_send_link(struct peers *peers, struct link *link);
-/* Sends one message over an open connection, although the link is not up. */
+/* Sends one message although the link is not up: a different node answered at its address. */
 void peers_send_once(struct peers *peers, struct link *link);
 
 /* peers_where.c */

@@ -1,3 +1,4 @@
+/* The bounded queues in which a link's frames wait to be sent. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -14,9 +14,8 @@
  * Nothing is retransmitted. The caller gets RPC_LOST when the call times out or the other node
  * restarts, and decides whether to retry. Duplicate and late frames are ignored.
  *
- * A node is called only after its current boot has sent HELLO, since the first release does not
- * know these frames. Integers are little-endian. Call numbers increase within one boot of the
- * client.
+ * A node is called only after its current boot (process run) has sent HELLO, since release 0.1.0
+ * has no RPC. Integers are little-endian. Call numbers increase within one boot of the client.
  *
  *    HELLO           u8   1: the sender has received ours
  *    REQUEST,        u64  call number
@@ -66,7 +65,7 @@ enum rpc_frame {
 struct rpc;
 struct rpc_request; /* an incoming request that needs a response */
 
-/* A payload in two parts. */
+/* A payload: `head` followed by `body`. */
 struct rpc_payload {
     const void *head, *body;
     size_t head_bytes, body_bytes;
@@ -146,7 +145,6 @@ void rpc_respond(struct rpc_request *request, const struct rpc_payload *answer);
 /* Rejects a request that was not executed. */
 void rpc_reject(struct rpc_request *request);
 
-/* Statistics. */
 struct rpc_stats {
     uint32_t asking;    /* outstanding outgoing calls */
     uint32_t answering; /* outstanding incoming calls */

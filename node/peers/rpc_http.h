@@ -13,10 +13,10 @@
 struct http_request;
 
 /* Returns the head of the forwarded request, which the caller frees, or NULL if out of memory. The
- * body follows unchanged. `sees_all` lets the client see frozen boards; its header is never copied
- * from a client's request. */
+ * body follows unchanged. `sees_all` marks a trusted client (routes/auth.h); its header is never
+ * copied from a client's request. */
 #define RPC_SEES_ALL   "Cairn-Sees-All"
-#define RPC_SECOND_HOP "Cairn-Second-Hop" /* the request had come from another node */
+#define RPC_SECOND_HOP "Cairn-Second-Hop" /* marks a request that is forwarded again */
 char *rpc_write_head(const struct http_request *request, bool sees_all, size_t *ret_bytes);
 
 /* Replies with another node's response. Returns false if that is malformed; the caller then still

@@ -14,7 +14,7 @@
 #include "node/peers/drop_log.h"
 #include "node/peers/rpc.h"
 
-/* Header of a payload frame. */
+/* Header of a payload frame: call number, payload size and frame index (rpc.h). */
 #define PAYLOAD_HEAD_BYTES 16
 
 /* Size of the per-node deduplication window. Older call numbers are treated as duplicates. */
@@ -33,9 +33,9 @@ struct rpc_outgoing {
 struct incoming {
     char *data; /* grows as frames arrive; zero-terminated when complete */
     size_t capacity;
-    uint32_t bytes; /* 0: nothing received yet */
-    uint32_t taken; /* frames */
-    uint64_t have[RPC_FRAMES_MAX / 64];
+    uint32_t bytes;                     /* 0: nothing received yet */
+    uint32_t taken;                     /* frames */
+    uint64_t have[RPC_FRAMES_MAX / 64]; /* bitmap of the frames received */
 };
 
 /* One frame of a payload. */
@@ -55,9 +55,8 @@ bool outgoing_is_sent(const struct rpc_outgoing *outgoing);
 /* Records an acknowledgement of `frames` frames. */
 void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t frames);
 
-/* The result of receiving a frame. */
 enum incoming_step {
-    INCOMING_IGNORED, /* ignored: mismatched or duplicate */
+    INCOMING_IGNORED, /* mismatched or duplicate */
     INCOMING_FULL,    /* out of memory */
     INCOMING_MORE,
     INCOMING_WHOLE,
@@ -118,8 +117,8 @@ struct rpc_node {
     struct rpc_pending_list calls;
     struct rpc_request_list requests;
     uint32_t call_count, request_count;
-    uint64_t begun_last; /* highest call number seen from it */
-    uint64_t begun[BEGUN_MAX / 64];
+    uint64_t begun_last;            /* highest call number seen from it */
+    uint64_t begun[BEGUN_MAX / 64]; /* ring bitmap of the call numbers seen */
 };
 
 struct rpc {
@@ -129,7 +128,7 @@ struct rpc {
     uint64_t number;               /* of our newest call */
     uint64_t now_ms;               /* as last passed in */
     size_t held_bytes;
-    uint64_t lost, passed_by;
+    uint64_t lost, passed_by; /* see struct rpc_stats */
     struct drop_log drops;
     /* Scratch space for one payload frame. */
     uint8_t buffer[PAYLOAD_HEAD_BYTES + RPC_FRAME_BYTES];
@@ -145,7 +144,7 @@ bool rpc_hold(struct rpc *rpc, size_t bytes);
 void rpc_release(struct rpc *rpc, size_t bytes);
 /* Accounts for and allocates zeroed memory. Returns NULL on failure. */
 void *rpc_take(struct rpc *rpc, size_t bytes);
-void rpc_give(struct rpc *rpc, void *memory, size_t bytes);
+void rpc_give(struct rpc *rpc, void *memory, size_t bytes); /* frees what rpc_take returned */
 
 /* Sends as many frames as the window allows; the rest follow an acknowledgement or a tick. Returns
  * false if the link's queue is full, which blocks other calls too. */

@@ -1,6 +1,7 @@
-/* node/peers/seeds.h -- The addresses of cluster.join, with each host name expanded to all of its
- * addresses. One name may stand for all nodes, and gain addresses while they start, so names are
- * resolved again every second. A name whose lookup fails keeps its last addresses.
+/* node/peers/seeds.h -- Seed addresses, at which a node looks for its cluster: `cluster.join`, with
+ * each host name expanded to all of its addresses. One name may stand for all nodes, and gain
+ * addresses while they start, so names are resolved again every second. A name whose lookup fails
+ * keeps its last addresses.
  *
  * A node listens in one address family. Where a name has addresses in that family, those of the
  * other are optional: they are dialled too, but need not be reachable. One thread. */
@@ -17,7 +18,7 @@
 
 struct seed_list {
     uint32_t count;
-    uint32_t optional;      /* how many, at the end */
+    uint32_t optional;      /* the last this many addresses are optional */
     bool named;             /* an entry has a host name */
     const char *unresolved; /* an entry whose addresses are not known, or do not fit; NULL: none */
     /* Numeric and distinct. A name that could never be resolved stands for itself, so that its

@@ -1,14 +1,12 @@
-/* node/peers/sp.h -- The subset of nng's wire format needed for a one-way message stream (SP over
- * TCP, PIPELINE protocol).
+/* node/peers/sp.h -- Framing of the connections between nodes: the one-way subset of the wire
+ * format of the messaging library nng (Scalability Protocols over TCP, PIPELINE). No I/O.
  *
  *    0  00 "SP" 00   u16 socket type (SP_PUSH, SP_PULL)   00 00     sent by both sides at once
  *    8  u64 message size, the message; repeated
  *
  * Integers are big-endian. A stream fails at the first wrong byte, and on an oversized length
  * before allocating. A partial message is buffered in memory that grows as it arrives; an idle
- * stream holds none.
- *
- * Pure. */
+ * stream holds none. */
 #ifndef CAIRN_NODE_PEERS_SP_H
 #define CAIRN_NODE_PEERS_SP_H
 
@@ -22,6 +20,7 @@
 #define SP_GREETING_BYTES 8
 #define SP_LENGTH_BYTES   8
 
+/* Encode the greeting, and a message's size prefix. */
 void sp_greet(uint8_t greeting[SP_GREETING_BYTES], uint8_t socket);
 void sp_measure(uint8_t length[SP_LENGTH_BYTES], uint64_t bytes);
 
@@ -47,7 +46,7 @@ struct sp_bytes {
 enum sp_next {
     SP_WAITS,     /* all input consumed; more is needed */
     SP_GREETED,   /* the greeting is complete */
-    SP_MESSAGE,   /* *ret_message is valid until the next call, while `read` is */
+    SP_MESSAGE,   /* *ret_message is valid until the next call; may point into `read` */
     SP_BROKEN,    /* protocol violation */
     SP_NO_MEMORY, /* for a long message */
 };

@@ -1,5 +1,5 @@
-/* node/store/archive.h -- Log archive: keeps the entries that snapshots have replaced for some more
- * days. archive_folder.h describes the layout.
+/* node/store/archive.h -- Log archive: keeps the entries that snapshots have replaced for
+ * `keep_days`, so that cairn-replay can read them. archive_folder.h describes the layout.
  *
  * Once a snapshot of a replica's own state is durable, and before that is reported, the snapshot
  * thread submits the log segment that it replaces (archive_add). Archiving resumes after the
@@ -7,12 +7,13 @@
  * store still has the entries. Snapshots received from a leader are not archived: the replica's log
  * below them may hold entries that were never committed.
  *
- * A replay needs an initial state, so each run of files starts with the group's preceding snapshot,
- * hard-linked or copied; a run that starts at entry 1 needs none. A new run starts after a gap, and
- * after archive_run_us(). A run is deleted as a whole as soon as a claim in it could be `keep_days`
- * old. Runs of other nodes and clusters in the same directory are deleted too, by the retention
- * recorded in their files, since a node that is gone cannot do it. Age is measured by the stamps in
- * the logs, which a quorum agreed on: a wrong clock at startup would otherwise delete everything.
+ * A replay needs an initial state, so each run (a gapless sequence of one group's files) starts
+ * with the preceding snapshot, hard-linked or copied; a run that starts at entry 1 needs none. A
+ * new run starts after a gap, and after archive_run_us(). A run is deleted as a whole as soon as a
+ * claim in it could be `keep_days` old. Runs of other nodes and clusters in the same directory are
+ * deleted too, by the retention recorded in their files, since a node that is gone cannot do it.
+ * Age is measured by the stamps in the logs, which a quorum agreed on: a wrong clock at startup
+ * would otherwise delete everything.
  *
  * Claims never wait for the archive. A snapshot waits at most `patience_ms`; after one timeout,
  * snapshots wait only briefly until a segment has been written or an hour has passed. A dedicated
@@ -81,11 +82,12 @@ struct archive_measures {
 };
 void archive_measure(struct archive *archive, struct archive_measures *ret_measures);
 
+/* Arguments of archive_remove_old(). */
 struct archive_inspect {
     const char *directory;
     uint64_t node;                /* `keep_days` applies to this node's folders only */
     uint32_t keep_days;           /* the current setting */
-    uint64_t now_us;              /* log time, not the wall clock */
+    uint64_t now_us;              /* by the logs' stamps, not the wall clock */
     bool (*go_on)(void *context); /* called before each run; false stops; may be NULL */
     void *context;
 };

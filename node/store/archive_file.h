@@ -29,7 +29,6 @@
 #define ARCHIVE_HEAD_BYTES  88
 #define ARCHIVE_CHUNK_BYTES (UINT32_C(64) << 10)
 
-/* The file's header. */
 struct archive_head {
     uint64_t cluster, node; /* the cluster, and the node that wrote the file */
     uint32_t group;         /* a range, or GROUP_SYSTEM */

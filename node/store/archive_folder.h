@@ -29,7 +29,6 @@ enum archive_kind {
     ARCHIVE_LOG,
 };
 
-/* A parsed file name. */
 struct archive_name {
     enum archive_kind kind;
     uint32_t group;

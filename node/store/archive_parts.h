@@ -16,7 +16,7 @@ struct archive {
     struct store *store;
     uint64_t node;
     uint32_t keep_days, patience_ms;
-    uint64_t boot_us; /* log time minus uptime; 0: unknown. Archive thread only */
+    uint64_t boot_us; /* archive_now_us() minus uptime; 0: unknown. Archive thread only */
 
     struct worker worker;           /* its mutex guards the fields below */
     struct archive_segment segment; /* queued or being written */
@@ -30,7 +30,6 @@ struct archive {
     struct archive_measures measures;
 };
 
-/* The result of writing a segment. */
 struct archive_outcome {
     uint64_t bytes; /* file size; 0: there was nothing to write */
     char why[ARCHIVE_WHY_BYTES];

@@ -18,8 +18,8 @@
 struct disk_space;
 struct store;
 
-/* The disk is full below the reserve, and stays full until a quarter more is free. The hysteresis
- * keeps the state from flapping whenever RocksDB deletes a file. */
+/* Returns the next value of `full`: true below the reserve, and then until a quarter more is free.
+ * The hysteresis keeps it from flapping whenever RocksDB deletes a file. */
 bool disk_space_is_full(bool full, uint64_t free_bytes, uint64_t reserve_bytes);
 
 /* Monitors the file system of `path`; the first poll happens before it returns. `store` must

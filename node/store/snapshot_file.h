@@ -28,19 +28,19 @@
 #define SNAPSHOT_FILE_CHUNK_BYTES 24 /* size of a chunk's header */
 #define SNAPSHOT_FILE_END_BYTES   40
 
-/* Identifies a snapshot by its owner and the last entry that it includes. */
+/* Identifies a snapshot by the replica that it belongs to and the last entry that it includes. */
 struct snapshot_id {
     uint64_t cluster, node;
     uint32_t group;
     uint64_t index, term;
 };
 
-/* Sizes and digest of a snapshot. */
+/* Totals of a snapshot; the digest is a hash of the uncompressed content. */
 struct snapshot_sum {
     uint32_t chunks;
     uint64_t content_bytes; /* before compression */
     uint64_t file_bytes;
-    uint64_t digest; /* of the content */
+    uint64_t digest;
 };
 
 struct snapshot_file_writer {

@@ -41,7 +41,7 @@ enum snapshot_progress {
 
 struct snapshot_report {
     enum snapshot_progress news;
-    uint64_t number; /* unique to each snapshots_begin(); unset for KEPT */
+    uint64_t number; /* counts calls of snapshots_begin(); unset for KEPT */
     struct snapshot_id id;
     struct snapshot_sum sum;
     enum status status;   /* STORED: OK, FULL, IO, NO_MEMORY */
@@ -105,8 +105,8 @@ MUST_USE enum status snapshots_read(struct snapshots *snapshots, const struct sn
                                     const struct snapshot_sum *sum, struct snapshots_error *error,
                                     snapshot_chunk_fn *fn, void *context);
 
-/* Copies up to `capacity` bytes of a snapshot file from offset `at`; fewer only at the end of the
- * file. Thread-safe. STATUS_NOT_FOUND: the file does not exist; STATUS_IO. */
+/* For backups: copies `capacity` raw bytes of a snapshot file from offset `at`, or fewer at its
+ * end. Thread-safe. STATUS_NOT_FOUND: the file does not exist; STATUS_IO. */
 struct snapshot_chunk {
     uint32_t group;
     uint64_t index; /* of the snapshot */

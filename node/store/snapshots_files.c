@@ -1,3 +1,4 @@
+/* Naming, reading and deletion of snapshot files. */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>

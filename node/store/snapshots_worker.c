@@ -1,3 +1,4 @@
+/* The snapshot thread, which executes the queued commands. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>

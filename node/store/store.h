@@ -1,11 +1,11 @@
 /* node/store/store.h -- Log store: the entries, term and vote of every Raft group on this node, and
  * the node's metadata, in one RocksDB database.
  *
- * The event-loop thread builds a turn with the calls below and passes it to store_submit(). The log
- * thread writes all queued turns as one record with one fsync (group commit), then calls
- * `completed(context, ticket, status)` once with the highest ticket of that write. Turns become
- * durable in submission order. Within a turn, operations apply in call order: a truncation followed
- * by an append at the same index leaves the new entry.
+ * The event-loop thread builds a turn (an atomic write batch) with the calls below and passes it to
+ * store_submit(). The log thread writes all queued turns as one record with one fsync (group
+ * commit), then calls `completed(context, ticket, status)` once with the highest ticket of that
+ * write. Turns become durable in submission order. Within a turn, operations apply in call order: a
+ * truncation followed by an append at the same index leaves the new entry.
  *
  * After a failed write or fsync the store is dead: `completed` is called once with the error, and
  * later submissions are rejected. An fsync is never retried, because the kernel may have dropped
@@ -33,7 +33,7 @@ struct store;
 #define STORE_LEVEL_MAX      255
 #define STORE_META_NAME_MAX  32 /* characters */
 #define STORE_META_BYTES_MAX 1024
-#define STORE_START_NAME     "boot" /* metadata key of the node's boot number */
+#define STORE_START_NAME     "boot" /* metadata key of the boot number (turn/identity.h) */
 
 struct store_settings {
     const char *path;         /* directory, created if missing (but not its parent); copied */
@@ -69,7 +69,7 @@ struct store_entry {
     size_t bytes;     /* below 2^32 */
 };
 
-/* A group exists from its first hard state on. `replica` is this node's replica number in it. */
+/* Stores Raft's term and vote, creating the group if needed. `replica` is our Raft id in it. */
 void store_hard_state(struct store *store, uint32_t group, uint64_t term, uint64_t vote,
                       uint64_t replica);
 
@@ -85,7 +85,7 @@ void store_truncate(struct store *store, uint32_t group, uint64_t from_index);
 struct store_snapshot {
     uint64_t index, term; /* the last entry included; index 0: no snapshot */
     uint64_t bytes;       /* file size */
-    uint64_t digest;      /* of its content */
+    uint64_t digest;      /* hash of its uncompressed content */
 };
 
 struct store_compaction {
@@ -94,8 +94,7 @@ struct store_compaction {
 };
 
 /* Records the group's snapshot and deletes entries that it replaces. `through` is at most the
- * snapshot's index, which may be past the last entry if the leader sent it. Neither may
- * decrease. */
+ * snapshot's index, which may be past the last entry if the leader sent it. Neither decreases. */
 void store_compact(struct store *store, uint32_t group, const struct store_compaction *compaction);
 
 /* Deletes a group's entries, hard state and snapshot reference. */
@@ -205,8 +204,8 @@ struct store_measures {
     uint64_t writes;             /* synced writes that carried them */
     uint64_t bytes;              /* of those writes, before RocksDB's framing */
     uint64_t memtable_bytes;     /* memory used by memtables */
-    uint64_t memtables;          /* awaiting flush; 2 of 3 slow writes down */
-    uint64_t level0_files;       /* too many slow writes down */
+    uint64_t memtables;          /* awaiting flush; writes slow down at 2 (of 3) */
+    uint64_t level0_files;       /* in RocksDB's level 0; too many slow writes down */
     uint64_t table_bytes;        /* size of all table files */
     uint64_t disk_free_bytes;    /* available to this user */
     uint64_t table_memory_bytes; /* memory used by open table files */

@@ -4,11 +4,11 @@
  * one: up to three disk round trips instead of one. So the file is extended in large steps between
  * writes, and RocksDB overwrites bytes that already exist.
  *
- * These bytes, the fill, repeat a fixed pattern. After a power loss it shows which sectors a write
- * never reached. Zeros would be ambiguous, because damaged disks return them too
- * (store_recovery.c).
+ * The preallocated bytes, called the fill, repeat a fixed pattern. After a power loss it shows
+ * which sectors a write never reached. Zeros would be ambiguous, because damaged disks return them
+ * too (store_recovery.c).
  *
- * Programs before level 5 mistake the fill for corruption, so it is used only in directories they
+ * Releases below level 5 mistake the fill for corruption, so it is used only in directories they
  * cannot open. RocksDB truncates unused fill when it closes a log; after a crash, recovery does. */
 #ifndef CAIRN_NODE_STORE_STORE_FILL_H
 #define CAIRN_NODE_STORE_STORE_FILL_H
@@ -21,11 +21,11 @@
 
 #define STORE_FILL_BYTES (UINT32_C(256) << 10) /* bytes added per step */
 
-/* State of the log thread. */
+/* Used by the log thread only. */
 struct store_fill {
     uint64_t log;     /* number of the preallocated file; 0: none */
     size_t left;      /* bytes of fill ahead of the log */
-    uint64_t version; /* as of the last call */
+    uint64_t version; /* as last passed to store_fill_wrote() */
 };
 
 /* Accounts for a record of `bytes` bytes written to the log in `path`, and extends the file if

@@ -18,7 +18,7 @@
  *     entry       version u8  type u8  zero u16  bytes u32  term u64  checksum u64  data
  *     compaction  through u64, then the snapshot's index u64  term u64  bytes u64  digest u64
  *
- * 'w' is the marker, the last operation of every write; `number` increases by one each time. It
+ * 'w' is the marker, the last operation of every write; `number` is the watermark (store.h). It
  * ends with a non-zero magic string that can be searched for: store_recovery.c explains why. */
 #ifndef CAIRN_NODE_STORE_STORE_FORMAT_H
 #define CAIRN_NODE_STORE_STORE_FORMAT_H
@@ -33,14 +33,14 @@
 
 #define STORE_FORMAT_VERSION 1
 
-#define STORE_GROUP_KEY_BYTES  5
-#define STORE_ENTRY_KEY_BYTES  13
+#define STORE_GROUP_KEY_BYTES  5  /* letter, group */
+#define STORE_ENTRY_KEY_BYTES  13 /* letter, group, index */
 #define STORE_META_KEY_MAX     (1 + STORE_META_NAME_MAX)
 #define STORE_ENTRY_HEAD_BYTES 24
 #define STORE_HARD_STATE_BYTES 24 /* term, vote, replica */
 #define STORE_COMPACTION_BYTES 40
-#define STORE_SMALL_BYTES_MAX  (1 + STORE_META_BYTES_MAX + 8)
-#define STORE_MARKER_BYTES     25
+#define STORE_SMALL_BYTES_MAX  (1 + STORE_META_BYTES_MAX + 8) /* version, payload, checksum */
+#define STORE_MARKER_BYTES     25                             /* the value of 'w' */
 #define STORE_MARKER_WORD      "CairnEnd"
 
 struct store_key {
@@ -65,7 +65,7 @@ void store_entry_head(uint8_t head[STORE_ENTRY_HEAD_BYTES], const struct store_k
 MUST_USE enum status store_entry_read(struct store_entry *ret_entry, const struct store_key *key,
                                       const void *value, size_t size);
 
-/* A small value: version, payload, checksum. */
+/* The value of a 'c', 'h' or 'm' key: version, payload, checksum. */
 struct store_small {
     uint8_t version; /* STORE_FORMAT_VERSION; in the boot number, the level */
     const uint8_t *payload;

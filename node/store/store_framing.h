@@ -1,5 +1,5 @@
 /* node/store/store_framing.h -- Strict parser for RocksDB's log format, which its write-ahead logs
- * and manifest use. Unlike RocksDB, it reports where and how a file ends.
+ * and manifest use. Unlike RocksDB, it reports where and how a file ends, for store_recovery.h.
  *
  * A file consists of 32 KiB blocks. A record is one FULL fragment, or FIRST, any number of MIDDLE,
  * and LAST. A fragment never spans blocks, so FIRST and MIDDLE extend to the end of theirs. If
@@ -18,7 +18,7 @@
 
 #define FRAMING_BLOCK_BYTES  32768
 #define FRAMING_HEADER_BYTES 7
-#define FRAMING_TAIL_BYTES   25 /* kept of each record: the size of our marker */
+#define FRAMING_TAIL_BYTES   25 /* kept of each record: STORE_MARKER_BYTES */
 
 enum framing_end {
     FRAMING_MORE,    /* not at the end */

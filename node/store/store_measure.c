@@ -1,3 +1,4 @@
+/* Statistics of the log store, for the metrics. */
 #include "node/store/store_parts.h"
 
 #include <stdio.h>

@@ -1,3 +1,4 @@
+/* Opening and closing of the log store, and its RocksDB options. */
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>

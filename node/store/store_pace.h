@@ -1,19 +1,17 @@
 /* node/store/store_pace.h -- Pacing of log writes (group commit delay).
  *
  * A write costs one fsync, however many turns it carries. Turns that arrive singly are written at
- * once. A write with several turns indicates high load, so the next one is delayed until writing
- * takes only a small share of the time. The disk and the CPUs have other work too, and constant
- * fsyncs delay every response by more than this wait does. The faster the disk, the shorter the
- * wait.
- *
- * Pure. */
+ * once. A write with several turns indicates high load, so the log thread delays the next one:
+ * back-to-back fsyncs take disk and CPU time from other work, and delay every response by more than
+ * this wait does. The faster the disk, the shorter the wait. */
 #ifndef CAIRN_NODE_STORE_STORE_PACE_H
 #define CAIRN_NODE_STORE_STORE_PACE_H
 
 #include <stdint.h>
 
-/* Interval between the starts of two writes: this multiple of the last write's duration, capped. */
-#define STORE_PACE_TIMES  8
+/* Under load, writes start STORE_PACE_TIMES x the last write's duration apart, so that writing
+ * takes an eighth of the time. STORE_PACE_MAX_US caps that interval. */
+#define STORE_PACE_TIMES  8 /* a multiplier */
 #define STORE_PACE_MAX_US UINT64_C(2000)
 
 /* The last write. */

@@ -1,4 +1,4 @@
-/* node/store/store_parts.h -- Internals of the log store. */
+/* node/store/store_parts.h -- Internals of the log store (store.h). */
 #ifndef CAIRN_NODE_STORE_STORE_PARTS_H
 #define CAIRN_NODE_STORE_STORE_PARTS_H
 
@@ -39,7 +39,7 @@ struct store {
     rocksdb_writebatch_t *batch;        /* log thread only */
     struct store_pace pace;             /* log thread only */
     struct store_fill fill;             /* log thread only */
-    atomic_uint_fast64_t durable_write; /* incremented by the log thread */
+    atomic_uint_fast64_t durable_write; /* the watermark; incremented by the log thread */
     atomic_uint_fast32_t level;         /* the directory's durable level */
     uint8_t next_level; /* the level including pending turns; event-loop thread only */
 

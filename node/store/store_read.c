@@ -1,3 +1,4 @@
+/* The read path of the log store. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

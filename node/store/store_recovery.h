@@ -10,7 +10,7 @@
 #include "node/store/store.h"
 
 struct store_verdict {
-    uint64_t last_write; /* number of the newest write in the logs; 0: none */
+    uint64_t last_write; /* newest write number (store.h) in the write-ahead logs; 0: none */
 };
 
 /* Reads the number of the newest write in the database's tables, without its logs; 0: none. */

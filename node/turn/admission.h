@@ -11,9 +11,7 @@
  * has accumulated, so under light load the rate reflects demand and not capacity, and a burst would
  * be rejected needlessly. The wait is the time that the event loop takes to reach a request (busy
  * CPU) plus the age of the write in progress (busy disk). An idle disk adds nothing, so it always
- * gets a new write.
- *
- * Pure. */
+ * gets a new write. */
 #ifndef CAIRN_NODE_TURN_ADMISSION_H
 #define CAIRN_NODE_TURN_ADMISSION_H
 
@@ -42,9 +40,9 @@ struct admission {
     bool shedding;
 };
 
-/* `actions_max` (limits.waiting_actions) limits accepted but unanswered actions. It bounds memory,
- * about 300 bytes each, and the work left when clients stop. The last admitted request may exceed
- * it. */
+/* Updates `shedding` and returns true to admit. `actions_max` (limits.waiting_actions) limits
+ * unanswered actions. It bounds memory, about 300 bytes each, and the work left when clients stop.
+ * The last admitted request may exceed it. */
 bool admission_admits(struct admission *admission, const struct node_load *load,
                       uint32_t actions_max);
 

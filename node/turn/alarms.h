@@ -9,17 +9,17 @@
 #include "cluster/stalls.h"
 
 enum alarm_kind {
-    ALARM_MAJORITY, /* ranges have no quorum */
-    ALARM_SYSTEM_MAJORITY,
+    ALARM_MAJORITY,        /* ranges have no quorum */
+    ALARM_SYSTEM_MAJORITY, /* the system group has none */
     ALARM_NO_LEADER,
-    ALARM_NOT_STARTED,
+    ALARM_NOT_STARTED, /* local replicas await the check of the data directory */
     ALARM_REPLICA_FAILED,
     ALARM_COPIES, /* ranges are under-replicated */
     ALARM_VOTER_LAGS,
-    ALARM_SETTLING,
-    ALARM_MOVES,
-    ALARM_OTHER_CLUSTER, /* nodes of another cluster send messages to this one */
-    ALARM_DISK,
+    ALARM_SETTLING,       /* settlement of epochs has stalled */
+    ALARM_MOVES,          /* rebalancing has stalled */
+    ALARM_OTHER_CLUSTER,  /* nodes of another cluster send messages to this one */
+    ALARM_DISK,           /* the disk is nearly full */
     ALARM_UNSYNCHRONISED, /* the system clock is not synchronised */
     ALARM_CLOCK_SET,      /* the system clock jumped while the node ran */
     ALARM_JOINING,        /* no member admits this node */
@@ -27,8 +27,8 @@ enum alarm_kind {
     ALARM_COUNT,
 };
 
-/* Holds the names of all nodes, and a list of ranges that is abbreviated after ALARM_SPANS_MAX
- * runs of consecutive numbers. */
+/* A text holds every node's name with a separator (4), up to ALARM_SPANS_MAX spans of ranges such
+ * as ", 3-7" (11 each; the rest is abbreviated), and the sentence itself (384). */
 #define ALARM_SPANS_MAX 32
 #define ALARM_BYTES     (NODES_MAX * (NAME_LENGTH_MAX + 4) + ALARM_SPANS_MAX * 11 + 384)
 

@@ -14,8 +14,7 @@
 #include "cluster/base/status.h"
 #include "node/store/store.h"
 
-/* Every other member fits. */
-#define CONTACTS_REMEMBERED NODES_MAX
+#define CONTACTS_REMEMBERED NODES_MAX /* every other member fits */
 
 struct contact {
     uint64_t node;

@@ -2,9 +2,10 @@
  * directory and not to the name, the boot number, and the state used by the startup checks
  * (cluster/step/nodes/start.h). Event-loop thread only.
  *
- * Boot numbers increase and never repeat, whatever happens to the directory: each exceeds both the
- * previous one and the current time, and has 20 random bits. Peers accept messages only from a
- * node's newest boot, and the node id and boot number go into the nonces for message encryption. */
+ * A boot number identifies one run of the process. It never repeats, whatever happens to the
+ * directory: it is the greater of the last one and (Unix ms << 20), plus a random 1 to 2^20. Peers
+ * accept messages only from a node's newest boot, and the node id and boot number go into the
+ * nonces for message encryption. */
 #ifndef CAIRN_NODE_TURN_IDENTITY_H
 #define CAIRN_NODE_TURN_IDENTITY_H
 
@@ -20,11 +21,11 @@ struct identity {
     uint64_t boot;    /* this process's boot number */
     uint64_t cluster; /* 0: not in a cluster yet */
     uint64_t made_of; /* the cluster that this directory was recovered from; 0: none */
-    struct cluster_directory directory;
-    struct settings settings; /* of `cluster`, for a recovery; 0 ranges: not stored */
+    struct cluster_directory directory; /* for the startup checks */
+    struct settings settings;           /* of `cluster`, for a recovery; 0 ranges: not stored */
 };
 
-/* Generates a non-zero random number. STATUS_IO: getrandom() failed. */
+/* Generates a random, non-zero id. STATUS_IO: getrandom() failed. */
 MUST_USE enum status identity_random(uint64_t *ret_number);
 
 /* Returns the boot number that follows `last` at this wall-clock time; 0 on overflow. */
@@ -55,7 +56,7 @@ bool identity_put_settings(struct identity *identity, struct store *store,
 /* Returns the watermark that is sent to peers. It is above 0 even before the first write. */
 uint64_t identity_last_write(const struct store *store);
 
-/* Adds the content of an EFFECT_REMEMBER to the current turn. */
+/* Adds the fact in an EFFECT_REMEMBER, which the next startup checks, to the current turn. */
 void identity_remember(struct store *store, const struct effect *effect);
 
 /* Reads the snapshot that `group` refers to, if any, and checks that it is this node's. Fails like

@@ -1,4 +1,4 @@
-/* node/turn/inbox.h -- Mailbox from worker threads to the event loop, which an eventfd wakes. */
+/* node/turn/inbox.h -- Mailbox from the log and snapshot threads to the event loop. */
 #ifndef CAIRN_NODE_TURN_INBOX_H
 #define CAIRN_NODE_TURN_INBOX_H
 
@@ -17,7 +17,6 @@ struct inbox_updates {
     struct snapshot_report written, stored;
 };
 
-/* Allocated by the caller; one per node. */
 struct inbox {
     pthread_mutex_t mutex;
     int wake; /* an eventfd, readable when there are updates */

@@ -60,44 +60,44 @@ typedef void node_results_fn(void *context, const struct result *results, uint32
 void node_actions(struct node *node, const struct action *actions, uint32_t count,
                   node_results_fn *fn, void *context);
 
-/* Submits a query. `query->token` is ignored. */
+/* Submits a read. The node assigns the `token` (request id) of queries and commands itself. */
 typedef void node_answer_fn(void *context, const struct query_reply *reply);
 void node_query(struct node *node, const struct query *query, node_answer_fn *fn, void *context);
 
-/* Submits a player command, whichever node leads the player's range. For the reply, see
- * EVENT_PLAYER_COMMAND in cluster.h. */
+/* Submits a player command, whichever node leads the player's range. The reply: see cluster.h. */
 void node_player_command(struct node *node, const struct player_command *command,
                          node_answer_fn *fn, void *context);
 
-/* Submits a correction (cluster.h), which is copied. The reply has `corrected`. */
+/* Submits a correction (cluster.h), which is copied. The result is in `reply->corrected`. */
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,
                   void *context);
 
-/* Proposes a hunt version that has passed system_state_check(). Does not retain `definition`. */
+/* Proposes a hunt version that has passed system_state_check(). Does not retain `definition`. The
+ * callback gets the result as an EFFECT_DEFINED, as do those of the next three calls. */
 typedef void node_defined_fn(void *context, const struct effect *defined);
 void node_define(struct node *node, const struct definition *definition, node_defined_fn *fn,
                  void *context);
 
-/* Proposes a change of a member's state (cluster.h). The command's token is ignored. */
+/* Proposes a change of a member's state, such as draining (cluster.h). */
 void node_member_command(struct node *node, const struct member_command *command,
                          node_defined_fn *fn, void *context);
 
 /* Records that a backup through the end of `epoch` has completed. */
 void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, void *context);
 
-/* Proposes a command for a whole hunt (cluster.h). The command's token is ignored. */
+/* Proposes a command for a whole hunt (cluster.h). */
 void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
                        void *context);
 
 /* Submits an operator's command for the cluster's next level. Returns false if the node is busy. */
 MUST_USE bool node_level_command(struct node *node, const struct level_command *command);
 
-/* A peer frame that is not for the core: its kind is PEER_FRAME_NODE or higher
+/* A peer frame that is not for the core, such as an RPC's: its kind is PEER_FRAME_NODE or higher
  * (proto/peer_message.h). Nodes skip kinds that they do not know. */
 struct node_frame {
     uint64_t from; /* the sender, authenticated if there is a cluster key */
     uint64_t boot; /* the sender's boot number */
-    bool to_us;    /* addressed to this boot; otherwise stale, or from a joining node */
+    bool to_us;    /* always true: frames for another node or boot are dropped earlier */
     uint8_t kind;
     const uint8_t *data; /* valid during the call */
     size_t bytes;
@@ -129,13 +129,11 @@ uint64_t node_monotonic_us(const struct node *node);
 /* Returns the node's metrics, which the routes update too. */
 struct metrics *node_metrics(struct node *node);
 
-/* Reads the log store's statistics (store.h). */
 void node_measure_store(const struct node *node, struct store_measures *ret_measures);
 
 /* Reads the archive's statistics (archive.h). Returns false if there is no archive. */
 bool node_measure_archive(const struct node *node, struct archive_measures *ret_measures);
 
-/* Reads the statistics of the peer connections (peers.h). */
 void node_measure_peers(const struct node *node, struct peers_measures *ret_measures);
 
 /* The live snapshots, and the state of the disk reserve. */
@@ -162,7 +160,6 @@ MUST_USE bool node_hold_backup(struct node *node);
 const struct snapshots *node_snapshot_files(const struct node *node);
 struct store *node_store(const struct node *node);
 
-/* Collects the current alarms. */
 void node_alarms(const struct node *node, struct alarms *ret_alarms);
 
 /* Expiry of the HTTPS certificate, in Unix seconds; 0 if there is none. */
@@ -171,8 +168,7 @@ uint64_t node_certificate_end(const struct node *node);
 
 struct node_load node_load(const struct node *node);
 
-/* Returns true if the disk is nearly full, so requests that grow the log must be rejected
- * (disk_space.h). */
+/* Returns true if requests that grow the log must be rejected for lack of space (disk_space.h). */
 bool node_disk_full(const struct node *node);
 
 /* Admission check for a request that needs the core; call it before reading the body. `received_us`

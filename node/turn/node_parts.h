@@ -43,7 +43,7 @@ struct log_readings {
     uint32_t count, capacity;
 };
 
-/* One group's snapshots. */
+/* One group's snapshot files, tracked until the older ones can be deleted. */
 struct held_snapshot {
     uint32_t group;
     struct store_snapshot reference; /* recorded in the log store, perhaps not yet durably */
@@ -56,11 +56,10 @@ struct held_snapshot {
 struct node_snapshots {
     struct held_snapshot *list;
     uint32_t count, capacity;
-    bool written_due, stored_due; /* to be stepped */
+    bool written_due, stored_due; /* the reports below await delivery to the core */
     struct snapshot_report written, stored;
 };
 
-/* An alarm that has been logged. */
 struct logged_alarm {
     uint64_t since_us; /* when it was last logged; 0: inactive */
     char text[ALARM_BYTES];
@@ -86,7 +85,7 @@ struct node {
     struct event_base *base;
     struct loop_event *ticks;       /* EVENT_TICK and periodic work */
     struct loop_event *news;        /* the inbox has updates */
-    struct loop_event *work;        /* runs after the current round of requests */
+    struct loop_event *work;        /* runs after a round: the requests of one loop iteration */
     struct loop_event *batch_timer; /* flushes a batch that has waited long enough */
     struct store *store;
     struct snapshots *snapshots;
@@ -96,7 +95,7 @@ struct node {
     struct inbox inbox;
     struct clock clock;
     struct identity identity;
-    uint64_t anonymous_id; /* random sender id, used while the core is inactive */
+    uint64_t anonymous_id; /* random sender id, used while cluster_acts() is false */
     struct member self;
     struct cluster *cluster;
     struct effects *effects;
@@ -106,17 +105,17 @@ struct node {
     struct drop_log drops; /* of incoming messages */
     struct admission admission;
 
-    bool running;         /* the core has started and may be stepped */
-    bool open;            /* the current turn has at least one step */
-    bool more;            /* EVENT_CONTINUE must precede any other event */
-    bool wrote;           /* this turn has writes */
-    bool gathers;         /* a batch of actions is open */
-    bool calling;         /* a request's callback is running */
-    bool work_scheduled;  /* `work` is scheduled */
-    bool disk_full;       /* below the reserve: reject requests that grow the log */
-    uint64_t unsubmitted; /* ticket of a turn that the store could not queue yet; 0: none */
-    uint64_t submitted, durable;
-    uint64_t submitted_us;
+    bool running;                /* the core has started and may be stepped */
+    bool open;                   /* the current turn has at least one step */
+    bool more;                   /* EVENT_CONTINUE must precede any other event */
+    bool wrote;                  /* this turn has writes */
+    bool gathers;                /* a batch of actions is open */
+    bool calling;                /* a request's callback is running */
+    bool work_scheduled;         /* `work` is scheduled */
+    bool disk_full;              /* below the reserve: reject requests that grow the log */
+    uint64_t unsubmitted;        /* ticket of a turn that the store could not queue yet; 0: none */
+    uint64_t submitted, durable; /* the newest ticket in each state */
+    uint64_t submitted_us;       /* start of the write in progress */
     uint64_t batching_since_us;
     uint64_t flushed_us; /* when the last batch was proposed */
     uint32_t flushed;    /* actions in that batch */
@@ -156,7 +155,7 @@ _Noreturn void node_refuse(const struct node *node, uint64_t cluster);
 MUST_USE enum status node_peers_open(struct node *node, int *ret_exit_code);
 /* Accepts a node whose peers were never opened. */
 void node_peers_close(struct node *node);
-/* Returns the address at which peers reach this node. */
+/* Writes the address at which peers reach this node. */
 void node_peers_address(const struct node *node, char address[ADDRESS_LENGTH_MAX + 1]);
 /* Connects to the seed addresses, and to a member's stored contacts, and steps EVENT_JOIN. Returns
  * false if there are no addresses. */
@@ -164,7 +163,7 @@ bool node_peers_join(struct node *node);
 /* Steps EVENT_JOIN if the core newly needs contacts, or a name resolves to other addresses. Returns
  * false if nothing was stepped. */
 bool node_peers_seek(struct node *node);
-/* Updates the sender id and the overhearing of foreign messages to match the core's state. */
+/* Sets peers_speak_as() and peers_overhear() to match the core's start-up state. */
 void node_peers_follow(struct node *node);
 /* Closes the links to the seeds once this node is in a cluster. */
 void node_peers_joined(struct node *node);

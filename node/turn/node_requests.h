@@ -1,5 +1,5 @@
-/* node/turn/node_requests.h -- Table of pending requests. It maps the token that the core returns
- * with each part of a reply to the request's callback.
+/* node/turn/node_requests.h -- Table of pending requests. It maps a token (a request id, which the
+ * core returns with each part of the reply) to the request's callback.
  *
  *   add -> [ waiting ] -- last part, or expire --> [ answered ] -- deliver --> freed
  *
@@ -33,8 +33,8 @@ void requests_call_answer(struct requests *requests, uint64_t token, node_answer
 void requests_call_defined(struct requests *requests, uint64_t token, node_defined_fn *fn,
                            void *context);
 
-/* Record parts of replies. Data that they point to must stay valid until requests_deliver(), except
- * for a result's treasure name, which is copied. */
+/* Record one action's result, a query's reply or an EFFECT_DEFINED. Data that they point to must
+ * stay valid until requests_deliver(), except for a result's treasure name, which is copied. */
 void requests_result(struct requests *requests, const struct reply *reply);
 void requests_answer(struct requests *requests, uint64_t token, const struct query_reply *reply);
 void requests_defined(struct requests *requests, const struct effect *defined);

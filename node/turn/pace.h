@@ -3,13 +3,11 @@
  * Each batch costs a round trip to every replica. Under light load claims are proposed at once, and
  * only each node's log writer batches them (store/store_pace.h). Under high load the CPUs are the
  * bottleneck and less work per claim lowers latency, so batches are proposed at a fixed interval.
- * The local disk is ignored: it is one of three, and a quorum may be faster.
+ * The local disk is ignored: a quorum of other replicas may be faster.
  *
  * A single node waits only for its disk: whatever arrives during one write goes into the next, so
  * the batch size follows the load. After a batch of several claims more are likely, so the next
- * write is delayed slightly, for the reasons in store/store_pace.h.
- *
- * Pure. */
+ * write is delayed slightly, for the reasons in store/store_pace.h. */
 #ifndef CAIRN_NODE_TURN_PACE_H
 #define CAIRN_NODE_TURN_PACE_H
 
@@ -23,7 +21,7 @@
 /* The interval on a single node, after a batch of several actions. */
 #define PACE_ALONE_US UINT64_C(600)
 
-/* Means: wait until the current write completes. */
+/* A result of pace_wait_us(): wait until the current log write completes. */
 #define PACE_DISK UINT64_MAX
 
 struct pace {

@@ -1,6 +1,7 @@
-/* node/turn/rejoin.h -- Rejoining with an empty data directory. A node whose directory was rolled
- * back, and is not needed by the cluster, comes back as a new member. The old data is moved aside
- * and never deleted: it is small, and the operator may want to inspect it. */
+/* node/turn/rejoin.h -- Rejoining with an empty data directory. A node whose directory was replaced
+ * by an older copy may have forgotten votes and entries (cluster/step/nodes/start.h). If every
+ * quorum can do without it, it comes back as a new member. The old data is moved aside and never
+ * deleted: it is small, and the operator may want to inspect it. */
 #ifndef CAIRN_NODE_TURN_REJOIN_H
 #define CAIRN_NODE_TURN_REJOIN_H
 

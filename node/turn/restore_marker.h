@@ -11,7 +11,7 @@
 
 #include "cluster/base/status.h"
 
-/* The marker is durable on return. STATUS_IO: see errno. */
+/* Creates the marker in the data directory `data`, durably. STATUS_IO: see errno. */
 MUST_USE enum status restore_marker_set(const char *data);
 bool restore_marker_is_set(const char *data);
 void restore_marker_clear(const char *data);
