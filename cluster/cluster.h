@@ -1,8 +1,8 @@
 /* cluster/cluster.h -- The core of a node: a deterministic state machine with no I/O.
  *
- * cluster_step() takes one event and fills a list of effects for the caller to perform. It uses no
- * clock, file, socket, thread or callback, so a whole cluster can be simulated in one process from
- * one seed.
+ * cluster_step() takes one event and fills a list of effects (values/effects.h) for the caller to
+ * perform. It uses no clock, file, socket, thread or callback, so a whole cluster can be simulated
+ * in one process from one seed. Not thread-safe.
  *
  * A turn is any number of steps followed by cluster_turn_end(). Perform each step's effects in
  * order before the next step. All writes of a turn carry one ticket and must become durable
@@ -11,7 +11,10 @@
  *
  * After cluster_new, step EVENT_FOUND or EVENT_JOIN, or restore: for each stored group
  * EVENT_RESTORE_SNAPSHOT (its snapshot's chunks, if any) and EVENT_RESTORE (hard state and entries,
- * in order), and finally EVENT_START. Not thread-safe. */
+ * in order), and finally EVENT_START.
+ *
+ * A request's `token` is the caller's id for it, echoed in the reply effect (such as EFFECT_DEFINED
+ * or EFFECT_QUERIED). A node's `boot` counts its starts, and so identifies one run of it. */
 #ifndef CAIRN_CLUSTER_CLUSTER_H
 #define CAIRN_CLUSTER_CLUSTER_H
 
@@ -30,17 +33,17 @@
 #include "cluster/values/now.h"
 #include "cluster/values/levels.h"
 
-/* Long enough to observe the last upgraded node and to roll it back. */
+/* The default of level_wait_ms: time to observe the last upgraded node and to roll it back. */
 #define LEVEL_WAIT_MS UINT32_C(600000)
 
-/* Metadata read from the data directory. */
+/* Metadata read from the data directory, where EFFECT_REMEMBER stored it. */
 struct cluster_directory {
     uint64_t write; /* the last durable write at opening, or at the last start that peers verified
                        if none has been verified since; 0: a new directory */
-    bool old;       /* REMEMBER_OLD */
-    uint64_t replaced_by;                /* REMEMBER_REPLACED; 0: it was not */
-    uint64_t dropped_index;              /* REMEMBER_DROPPED */
-    struct heard_write heard[NODES_MAX]; /* REMEMBER_HEARD */
+    bool old;       /* it was found to be rolled back */
+    uint64_t replaced_by;                /* the cluster recovered without this node; 0: none */
+    uint64_t dropped_index;              /* the system log index of the last replica deletion */
+    struct heard_write heard[NODES_MAX]; /* the peers' watermarks */
     uint32_t heard_count;
 };
 
@@ -48,7 +51,7 @@ struct cluster_config {
     uint64_t node;                /* this node's id, not 0 */
     uint64_t seed;                /* randomises election timeouts */
     uint64_t index_secret;        /* random, private hash key of the player indexes */
-    uint8_t secret[SECRET_BYTES]; /* random; used if the cluster has none; zeros (tests): none */
+    uint8_t secret[SECRET_BYTES]; /* random; proposed as the cluster secret; zeros (tests): none */
     uint32_t tail_bytes_max;      /* per group; TAIL_BYTES_MAX, smaller in tests */
     uint64_t snapshot_bytes; /* log growth that triggers a snapshot, or the last snapshot's size if
                                 larger; SNAPSHOT_LOG_BYTES, smaller in tests; 0: no snapshots */
@@ -155,7 +158,7 @@ struct cluster_event {
     uint64_t write; /* PERSISTED: the store's last durable write number; 0: unknown */
     union {
         struct {
-            uint64_t token; /* returned in every reply */
+            uint64_t token; /* echoed in the reply to each action */
             const struct action *list;
             uint32_t count;
         } actions;
@@ -254,7 +257,6 @@ uint64_t cluster_ticket(const struct cluster *cluster);
 
 /* When EVENT_TICK is due next, in monotonic microseconds. */
 uint64_t cluster_next_tick_us(const struct cluster *cluster);
-/* Returns true if the node is idle (step/replicas/quiesce.h). */
 bool cluster_quiescent(const struct cluster *cluster);
 
 /* Returns false while the node may send only start-up messages. They must not carry its id, which
@@ -307,7 +309,7 @@ enum level_waits {
 };
 
 struct cluster_level_view {
-    uint32_t level; /* cluster_level() */
+    uint32_t level; /* the current level */
     uint32_t known; /* the highest that this program supports */
     uint32_t next;  /* 0: none */
     enum level_waits waits;
@@ -337,8 +339,8 @@ struct global_board *cluster_frozen_board(const struct cluster *cluster, uint16_
  * names the hunt's proofs. Returns false if there is none yet, or below level 4. */
 bool cluster_hunt_began(const struct cluster *cluster, uint16_t hunt, uint64_t *ret_epoch);
 
-/* The tag that replaces an erased player in the proof of winners (hunt/engine.h). Returns false if
- * there is none, or the player's range is not on this node. */
+/* The pseudonym of an erased player in the proof of winners (hunt/engine.h). Returns false if there
+ * is none, or the player's range is not on this node. */
 bool cluster_player_tag(const struct cluster *cluster, uint16_t hunt,
                         const struct player_id *player, struct player_id *ret_tag);
 
@@ -387,7 +389,6 @@ uint64_t cluster_system_leader(const struct cluster *cluster);
  * this node, and returns `but` (may be 0) only as a last resort. 0 if there is none. */
 uint64_t cluster_whole_node(const struct cluster *cluster, uint64_t but);
 
-/* The local applied index of a range. */
 uint64_t cluster_applied(const struct cluster *cluster, uint32_t range);
 
 /* A member and its liveness. Strings are valid until the next step. */
@@ -440,7 +441,7 @@ void cluster_range_move(const struct cluster *cluster, uint32_t range,
 struct cluster_membership {
     uint32_t live;             /* alive or suspect, including this node */
     uint32_t gone;             /* failed, or left */
-    uint32_t health;           /* members_health */
+    uint32_t health;           /* members_health: 0 (healthy) to 8 */
     uint64_t failures;         /* member failures detected */
     uint64_t sent, received;   /* gossip messages */
     uint64_t messages_refused; /* stamped too far ahead */
@@ -478,7 +479,7 @@ struct cluster_backup {
     uint64_t through; /* the last entry that is applied and locally durable */
     bool leads;
     bool boards_known;
-    uint64_t boards; /* at the end of the epoch (ranges/range_backup.h) */
+    uint64_t boards; /* their digest at the epoch's end (ranges/range_backup.h) */
 };
 /* Returns false if the group is absent or not yet durable, the range has not closed `epoch`, or its
  * snapshot is from a later one. Epoch 0 means any. */

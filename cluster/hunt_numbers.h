@@ -18,7 +18,7 @@
 
 #include "cluster/cluster.h"
 
-/* This node has followed the system group within the last second. */
+/* Returns true if this node's system state was up to date within the last second. */
 bool cluster_system_current(const struct cluster *cluster);
 
 /* The hunt's id may have another number by now: a local replica has seen the hunt end, or the node

@@ -1,4 +1,6 @@
-/* cluster/query.h -- Queries to the core and their replies, valid until the end of the turn. */
+/* cluster/query.h -- Read requests to the core (EVENT_QUERY) and their replies (EFFECT_QUERIED),
+ * valid until the end of the turn. `token` is the caller's request id; `hunt` and `treasure` are
+ * numbers, the compact form of their ids. A reply fills the union member for its query's kind. */
 #ifndef CAIRN_CLUSTER_QUERY_H
 #define CAIRN_CLUSTER_QUERY_H
 
@@ -17,9 +19,9 @@
 #include "cluster/values/levels.h"
 
 enum query_kind {
-    QUERY_PLAYER = 1, /* a player's page, from their range's leader */
+    QUERY_PLAYER = 1, /* a player's state in a hunt, from their range's leader */
     QUERY_RECEIPT,    /* the result of one action, likewise */
-    QUERY_DONE,       /* a player's audit trail, likewise */
+    QUERY_DONE,       /* the corrections made to a player (audit trail), likewise */
     QUERY_RANGES,     /* the local replicas, the system group last */
     /* Scatter queries, sent to the leaders of all ranges. */
     QUERY_AWARDS,  /* the winners of limited treasures */
@@ -103,10 +105,10 @@ struct player_answer {
     uint64_t settled_through;
 };
 
-/* A player's audit trail, in stamp order. */
+/* The reply to QUERY_DONE, in stamp order: the newest `count` entries out of `all`. */
 struct done_answer {
     uint32_t range;
-    const struct engine_audit *list; /* the newest entries */
+    const struct engine_audit *list;
     uint32_t count, all;
 };
 

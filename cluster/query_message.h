@@ -1,4 +1,4 @@
-/* cluster/query_message.h -- The RPC messages of scatter queries (step/reads/scatter.c).
+/* cluster/query_message.h -- The RPC messages of scatter queries (step/reads/scatter.h).
  *
  * The responder replies at once and keeps no state; the sender retries if the response is lost. All
  * lists are bounded by QUERY_LIMIT_MAX, so a response is smaller than a snapshot chunk. */
@@ -48,7 +48,7 @@ struct query_message {
     /* EVENTS: as in struct query. */
     uint32_t types;
     bool newest;
-    uint64_t until;                     /* UINT64_MAX: all */
+    uint64_t until;                     /* exclusive stamp limit; UINT64_MAX: none */
     const struct event_positions *told; /* for the requested ranges */
 };
 

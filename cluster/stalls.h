@@ -13,7 +13,7 @@
 struct cluster;
 
 enum stall_kind {
-    STALL_SYSTEM_QUORUM,  /* it has no quorum; nodes: its dead voters */
+    STALL_SYSTEM_QUORUM,  /* the system group has no quorum; nodes: its dead voters */
     STALL_NO_LEADER,      /* for seconds, although a quorum is alive; nodes: the live voters */
     STALL_NOT_STARTED,    /* replicas here wait to hear from other voters; nodes: those voters */
     STALL_REPLICA_FAILED, /* local replicas have stopped after an error */
@@ -43,7 +43,7 @@ enum settling_cause {
 enum join_stall {
     JOIN_STALL_NONE,
     JOIN_STALL_STARTING,   /* start-up is waiting for peers; see join_detail */
-    JOIN_STALL_REJECTED,   /* join_detail */
+    JOIN_STALL_REJECTED,   /* the reason is in join_detail */
     JOIN_STALL_TRANSFER,   /* the system state is partly transferred */
     JOIN_STALL_UNANSWERED, /* it was neither admitted nor rejected */
 };

@@ -138,8 +138,6 @@ void members_set_hints(struct members *members, const struct member_hints *hints
 /* Announces a graceful shutdown. Keep ticking for a few periods so that it spreads. */
 void members_leave(struct members *members);
 
-/* Queries. */
-
 /* The local view of a member. Pointers stay valid until the next mutating call. */
 struct members_view {
     uint64_t id;

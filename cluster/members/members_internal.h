@@ -1,4 +1,5 @@
-/* cluster/members/members_internal.h -- Declarations shared by the membership module's files. */
+/* cluster/members/members_internal.h -- Declarations shared by the membership module's files. See
+ * members.h for the protocol. A `place` is a member's index in `entries`. */
 #ifndef CAIRN_CLUSTER_MEMBERS_MEMBERS_INTERNAL_H
 #define CAIRN_CLUSTER_MEMBERS_MEMBERS_INTERNAL_H
 
@@ -25,7 +26,6 @@
 #define FANOUT           4
 #define MESSAGE_NEWS_MAX 12
 
-/* Index of this node in `entries`. */
 #define SELF 0
 
 /* A member's frequently read state. Details and hints are in separate arrays. */
@@ -40,7 +40,7 @@ struct entry {
     uint8_t accusation_count;
     uint8_t own_evidence; /* our refused connections and failed probes, for this life */
 
-    uint8_t bucket;     /* of the digest */
+    uint8_t bucket;     /* its anti-entropy bucket (members_sync.c) */
     uint8_t news_left;  /* remaining transmissions of its life */
     uint8_t hints_left; /* remaining transmissions of its hints */
     bool pending;       /* in members.pending */

@@ -1,5 +1,5 @@
 /* cluster/raft/group.h -- Raft group: this node's replica of one group, as a driver for libraft's
- * pure core.
+ * pure core. A CHANGE is a configuration entry (replica_set.h).
  *
  * libraft (0.22.1, raft_step) decides elections, replication and commitment. It stores no entries,
  * only a trail of their terms. This module is its only caller: it caches the newest entries (the
@@ -137,7 +137,6 @@ MUST_USE enum status group_restore(struct group *group, const struct log_entry *
 MUST_USE enum status group_start(struct group *group, const struct group_turn *turn,
                                  const struct hard_state *hard_state);
 
-/* Returns true after group_found() or group_start(). */
 bool group_started(const struct group *group);
 
 /* Permanently stops the replica from participating, because its log is older than what it has
@@ -293,7 +292,6 @@ bool group_in_sync(const struct group *group);
  * GROUP_LAGGING_MS. */
 bool group_lags(const struct group *group, uint64_t replica);
 
-/* Returns the bytes of entries cached in the tail. */
 uint64_t group_tail_bytes(const struct group *group);
 
 /* Returns an entry's term, or 0 if there is no such entry. For checks. */

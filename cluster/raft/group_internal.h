@@ -43,8 +43,8 @@
 /* Limit of entries in the tail, since tiny entries cost more than their payload. */
 #define GROUP_TAIL_ENTRIES_MAX 4096
 
-/* Maximum steps per AppendEntries; the remaining entries are treated as lost. Each step produces up
- * to three effects. */
+/* Maximum libraft steps into which one AppendEntries is split (group.h); the remaining entries are
+ * treated as lost. Each step produces up to three effects. */
 #define GROUP_PARTS_MAX 8
 
 /* A pending write: the last index that it makes durable, lowered by later truncations. */
@@ -91,7 +91,7 @@ struct group {
     struct group_config config;
     struct raft raft;
     bool started, broken;
-    bool passive;                /* group_set_passive */
+    bool passive;                /* it never campaigns */
     struct replica_set replicas; /* newest in the log, even if uncommitted */
     struct terms terms;
     struct tail tail;
@@ -130,7 +130,7 @@ struct group {
     uint64_t base_before;                /* previous snapshot's index; 0: none since the start */
     struct replica_set replicas_applied; /* as of the applied index */
     uint64_t replicas_applied_index;
-    uint64_t everywhere;                /* on a follower: the leader's latest value */
+    uint64_t everywhere; /* on a follower: the index that all replicas have persisted */
     uint64_t stranded[REPLICA_SET_MAX]; /* on a leader: replicas needing a snapshot; 0: unused */
 
     bool reading; /* READ_LOG of read_first..read_last is outstanding */
@@ -213,8 +213,7 @@ bool send_wants(const struct group *group, uint64_t *ret_first, uint64_t *ret_la
 /* Returns this replica's node, or 0 until the configuration includes it. */
 uint64_t send_own_node(const struct group *group);
 
-/* group_follower.c */
-/* Creates the record if necessary. */
+/* group_follower.c. follower_of() creates the record if necessary. */
 struct follower *follower_of(struct group *group, uint64_t replica);
 void followers_elected(struct group *group);
 void lag_watch_followers(struct group *group);
@@ -227,8 +226,7 @@ void apply_skip_internal(struct group *group);
 void apply_read_log(struct group *group, const struct group_turn *turn);
 void apply_evict(struct group *group);
 
-/* group_compact.c */
-/* Returns the last index that all replicas are known to have persisted. */
+/* group_compact.c. Returns the last index that all replicas are known to have persisted. */
 uint64_t compact_everywhere(const struct group *group);
 /* Compacts the log further if that has become possible. */
 void compact_more(struct group *group, const struct group_turn *turn);

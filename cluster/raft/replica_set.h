@@ -46,7 +46,7 @@ struct replica {
 struct replica_set {
     uint32_t count;
     struct replica list[REPLICA_SET_MAX];
-    uint64_t out; /* highest number ever used, if above all of these; else 0 */
+    uint64_t out; /* highest number ever used, if that replica was removed; else 0 */
 };
 
 /* Returns STATUS_INVALID for no or too many replicas, a duplicate number, or a number, node or role

@@ -1,7 +1,11 @@
 /* cluster/step/state.h -- The core's state, and helpers shared by all of cluster/step.
  *
  * Each member is written only by the module that declares its type; others read it or call that
- * module. These headers are private to cluster/step. */
+ * module. These headers are private to cluster/step, and share these conventions:
+ * - x_begin initialises, x_tick runs on EVENT_TICK, x_tick_range does so for a range led here,
+ *   x_take accepts a request, x_received handles a peer's message, and x_applied a log entry.
+ * - Capitals such as JOIN name a RECORD_, MESSAGE_ or EFFECT_ kind (values/). To "log" a record is
+ *   to propose it to Raft. `token` and `boot` are as in cluster.h. */
 #ifndef CAIRN_CLUSTER_STEP_STATE_H
 #define CAIRN_CLUSTER_STEP_STATE_H
 
@@ -50,7 +54,7 @@ struct cluster {
     struct hlc hlc;
     struct now now;          /* of this step */
     struct effects *effects; /* of this step */
-    bool page_answered;      /* a reply of this step points into the current state */
+    bool page_answered;      /* a reply of this step points into the state, so applying must wait */
     struct arena arena;      /* of this turn */
     uint64_t ticket, persisted_ticket;
     size_t proposed_bytes; /* proposed in this turn */

@@ -1,4 +1,5 @@
-/* cluster/step/hunts/epochs.h -- Closing epochs and publishing the global boards. */
+/* cluster/step/hunts/epochs.h -- Epochs: each range's leader logs CLOSE when an epoch ends, and
+ * every node merges the resulting summaries into the cluster-wide boards and publishes them. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H
 
@@ -31,13 +32,13 @@ uint64_t epochs_next_us(const struct cluster *cluster);
 MUST_USE enum status epochs_applied(struct cluster *cluster, const struct range_replica *local,
                                     const struct range_applied *applied);
 
-/* Adds a summary from another node. Unless `whole`, only its ledger is used. */
+/* Adds a summary from another node. `whole`: it has boards; otherwise only its ledger is used. */
 MUST_USE enum status epochs_received(struct cluster *cluster, struct summary *summary, bool whole);
 
 /* Loads the summaries that the restored ranges retain. Returns STATUS_CORRUPT if they conflict. */
 MUST_USE enum status epochs_restored(struct cluster *cluster);
 
-/* Does the same for one range that has installed a snapshot. */
+/* Does the same for one range, after it has installed a leader's snapshot. */
 MUST_USE enum status epochs_adopted(struct cluster *cluster, const struct range_replica *local);
 
 #endif

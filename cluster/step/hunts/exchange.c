@@ -1,8 +1,3 @@
-/* A range's leader pushes each summary when its epochs close. Pushes can be lost, so nodes also
- * pull what they lack. Large summaries travel in parts (summary_parts.h).
- *
- * A node with a replica computes the summary itself and compares it with the pushed one. A
- * difference raises the alarm that the range has diverged. */
 #include "cluster/step/hunts/exchange.h"
 
 #include <string.h>

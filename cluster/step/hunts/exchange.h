@@ -1,4 +1,9 @@
-/* cluster/step/hunts/exchange.h -- The exchange of epoch summaries between nodes. */
+/* cluster/step/hunts/exchange.h -- The exchange of epoch summaries between nodes. A range's leader
+ * pushes each summary when its epochs close. Pushes can be lost, so nodes also pull what they lack.
+ * Large summaries travel in parts (summary_parts.h).
+ *
+ * A node with a replica computes the summary itself and compares it with the pushed one. A
+ * difference raises the alarm that the range has diverged. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_EXCHANGE_H
 #define CAIRN_CLUSTER_STEP_HUNTS_EXCHANGE_H
 

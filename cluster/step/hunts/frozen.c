@@ -1,6 +1,3 @@
-/* A freeze can outlast board retention and node restarts. Each node therefore pins the last public
- * board, or rebuilds it from the summaries that the ranges retain (ranges/range_frozen.h), pulling
- * those of remote ranges. */
 #include "cluster/step/hunts/frozen.h"
 
 #include <stdlib.h>

@@ -1,4 +1,6 @@
-/* cluster/step/hunts/frozen.h -- The public boards of frozen hunts. */
+/* cluster/step/hunts/frozen.h -- The public boards of frozen hunts. A freeze can outlast board
+ * retention and node restarts. Each node therefore pins the last public board, or rebuilds it from
+ * the summaries that the ranges retain (ranges/range_frozen.h), pulling those of remote ranges. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 #define CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 
@@ -11,7 +13,7 @@ struct cluster;
 
 struct frozen_hunt {
     uint64_t last;
-    struct global_board *board; /* NULL: still collecting summaries */
+    struct global_board *board; /* of `last`, the last public epoch; NULL: collecting */
     struct summary **summaries; /* indexed by range */
     uint32_t count;
     uint32_t looked; /* collection attempts */

@@ -1,8 +1,3 @@
-/* After PAUSE in the system log, each range's leader logs PAUSED, which takes effect from that
- * record. For YOUNG_US it also reports this to the system group's leader.
- *
- * A leaderless range does not block the pause: the reply lists it, and its next leader logs PAUSED.
- * A new version ends the pause (rollout.c). */
 #include "cluster/step/hunts/pausing.h"
 
 #include <stdlib.h>

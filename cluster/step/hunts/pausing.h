@@ -1,4 +1,9 @@
-/* cluster/step/hunts/pausing.h -- Propagation of a hunt's pause to every range's log. */
+/* cluster/step/hunts/pausing.h -- Propagation of a hunt's pause to every range's log. After PAUSE
+ * in the system log, each range's leader logs PAUSED, which takes effect from that record. For
+ * YOUNG_US it also reports this to the system group's leader.
+ *
+ * A leaderless range does not block the pause: the reply lists it, and its next leader logs PAUSED.
+ * A new version ends the pause (rollout.h). */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_PAUSING_H
 #define CAIRN_CLUSTER_STEP_HUNTS_PAUSING_H
 
@@ -12,7 +17,7 @@
 struct cluster;
 struct range_replica;
 
-/* On the system group's leader: the ranges that have applied a hunt's newest pause. */
+/* On the system group's leader: the ranges that have applied a hunt's newest pause, `number`. */
 struct pause_reports {
     uint32_t number;
     uint32_t count;

@@ -1,14 +1,3 @@
-/* A rollout resembles a two-phase commit, coordinated by the system group's leader:
- *
- *   1. DEFINE in the system log numbers the version, which is undecided.
- *   2. Each range's leader logs LEARN(v, definition) and reports a promise p: the range opens
- *      no epoch after p before RESOLVE.
- *   3. With all promises, the coordinator logs ACTIVATE(v, max p + 1); after DECIDE_MS without
- *      them, CANCEL.
- *   4. Each range's leader logs RESOLVE(v, epoch or none).
- *
- * A range's replicas act only on their own log. LEARN and RESOLVE are retried once per term, and
- * promises every REPORT_MS until the decision. */
 #include "cluster/step/hunts/rollout.h"
 
 #include <stdlib.h>

@@ -1,5 +1,18 @@
-/* cluster/step/hunts/rollout.h -- Rollout of a hunt version, which becomes active in all ranges at
- * the same epoch. Also tracks the requests that wait for records of the system group. */
+/* cluster/step/hunts/rollout.h -- Rollout of a hunt version, which makes it active in all ranges
+ * from the same epoch. It resembles a two-phase commit, coordinated by the system group's leader:
+ *
+ *   1. DEFINE in the system log numbers the version v, which is undecided.
+ *   2. Each range's leader logs LEARN(v, definition) and reports a promise p: the range will
+ *      start no epoch after p until it has logged RESOLVE.
+ *   3. With every range's promise, the coordinator logs ACTIVATE(v, max p + 1), an epoch that no
+ *      range has started. After DECIDE_MS without them, it logs CANCEL.
+ *   4. Each range's leader logs RESOLVE(v, that epoch or none), which ends its promise.
+ *
+ * A range's replicas act only on their own log. LEARN and RESOLVE are retried once per term, and
+ * promises every REPORT_MS until the decision.
+ *
+ * The module also holds the other requests that wait for a system record, such as a pause or a
+ * drain. Each gets one EFFECT_DEFINED with its `token`, the caller's id for the request. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_ROLLOUT_H
 #define CAIRN_CLUSTER_STEP_HUNTS_ROLLOUT_H
 
@@ -14,7 +27,7 @@ struct cluster;
 struct cluster_event;
 struct range_replica;
 
-/* A request that waits for a DEFINE or another system record. */
+/* A request that waits for its system record to apply, and then for any rollout or pause. */
 struct defining {
     bool in_use, applied;
     uint64_t token;
@@ -28,7 +41,8 @@ struct defining {
     uint64_t since_ms;
 };
 
-/* The limit on pending requests. Further ones get STATUS_NOT_LEADER, which clients retry. */
+/* The limit on pending requests. Further ones get STATUS_NOT_LEADER, as does every transient
+ * failure here, because that is the status which clients retry. */
 #define DEFINING_MAX 64
 
 /* The promises that the system group's leader has collected for an undecided version. */
@@ -45,7 +59,7 @@ struct rollout {
     struct defining defining[DEFINING_MAX];
     uint64_t term; /* the term that `learning` belongs to */
     struct learning *learning[HUNTS_MAX];
-    uint64_t free_index; /* of the last FREE proposed (hunt_commands.c) */
+    uint64_t free_index; /* of the last FREE proposed, which releases a deleted hunt's number */
 };
 
 /* The rollout records that a range's leader has proposed in its term. */
@@ -59,28 +73,25 @@ struct range_rollout {
 void rollout_free(struct cluster *cluster);
 
 void rollout_define(struct cluster *cluster, const struct cluster_event *event);
-/* Replies with the result of the deletion, or with the version's error. */
+/* Rolls out a version, then deletes the hunt. Replies with the last step's result. */
 void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
                                 const struct definition *definition);
 /* Proposes a record to the system group, and replies with DEFINED once it is applied. Returns its
  * index, or 0 if it was rejected. */
 uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record);
-/* Returns true if fewer than DEFINING_MAX requests are pending. */
 bool rollout_has_capacity(const struct cluster *cluster);
 /* Replies with an error at once. */
 void rollout_refuse(struct cluster *cluster, uint64_t token, enum status status);
 /* Returns true if no request is pending. */
 bool rollout_finished(const struct cluster *cluster);
 
-/* Called when the system group has applied an entry. */
 void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
                      const struct system_change *change);
 void rollout_tick(struct cluster *cluster);
 void rollout_received(struct cluster *cluster, const struct learned_message *message);
 
-/* Called when a range has applied an entry. */
 void rollout_applied_range(struct range_replica *local, uint64_t index);
-/* Called when a range has installed a snapshot, which supersedes this node's proposals. */
+/* Called when a range has installed a snapshot. Stops waiting for a LEARN that it superseded. */
 void rollout_adopted_range(struct range_replica *local);
 void rollout_tick_range(struct cluster *cluster, struct range_replica *local);
 

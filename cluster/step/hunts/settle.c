@@ -1,6 +1,3 @@
-/* Settlement has no coordinator. Every node collects all ranges' ledgers. Once they are complete
- * through an epoch, each range's leader computes the same result and logs its own share as SETTLE,
- * so followers need no other range's ledger. Ledgers are dropped when all ranges have settled. */
 #include "cluster/step/hunts/settle.h"
 
 #include <stdlib.h>

@@ -1,4 +1,8 @@
-/* cluster/step/hunts/settle.h -- Settlement of limited treasures and reactions; backpressure. */
+/* cluster/step/hunts/settle.h -- Settlement of limited treasures and reactions, and backpressure
+ * when it falls behind. Settlement has no coordinator. Every node collects all ranges' ledgers.
+ * Once they are complete through an epoch, each range's leader computes the same result and logs
+ * its own share as SETTLE, so followers need no other range's ledger. Ledgers are dropped when all
+ * ranges have settled. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 #define CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 
@@ -24,7 +28,7 @@ struct settle_progress {
     bool diverged;                             /* nodes disagree, and settlement has stopped */
 };
 
-/* The run of epochs that a leader is settling, or settled last. */
+/* The consecutive epochs that a leader is settling, or settled last. Each part is one SETTLE. */
 struct settle_run {
     uint64_t from, through;
     uint64_t all_settled_next; /* as in its first part */
@@ -43,7 +47,7 @@ bool settle_admits(struct cluster *cluster, const struct range_replica *local,
                    const struct action *action);
 
 MUST_USE enum status settle_summary(struct cluster *cluster, const struct summary *summary);
-/* Adds a summary that has no boards. */
+/* Like settle_summary, which stores a summary's ledger, for one that came without boards. */
 MUST_USE enum status settle_fill(struct cluster *cluster, const struct summary *summary);
 
 /* Stops settlement because nodes disagree about an epoch of the range. Logs it once. */

@@ -4,7 +4,7 @@
  * pending claim of an epoch, and its boards the top list of every hunt. So of a summary above
  * SUMMARY_PART_BYTES only the first part is sent. The receiver requests the others one by one,
  * which is also the flow control; the sender keeps no state. A transfer that stalls is dropped, and
- * the summary is pulled again like any missing one (exchange.c).
+ * the summary is pulled again like any missing one (exchange.h).
  *
  * Programs before level 6 do not know parts. They get one message, if the summary fits. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_SUMMARY_PARTS_H
@@ -24,7 +24,7 @@ struct summary_transfer;
 /* For each range at most one incoming summary with boards and one without, so that new boards
  * cannot starve the old ledgers that settling waits for. */
 struct summary_parts {
-    struct summary_transfer *transfers[RANGES_MAX][2]; /* by range and `whole`; NULL: none */
+    struct summary_transfer *transfers[RANGES_MAX][2]; /* by range and `whole` (with boards) */
 };
 
 void summary_parts_free(struct cluster *cluster);

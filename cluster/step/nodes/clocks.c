@@ -1,14 +1,3 @@
-/* A message stamped more than HLC_MAX_OFFSET_US ahead is dropped (cluster.c), so no node adopts a
- * bad clock's time. To find out whose clock is wrong, membership pings carry clock readings that
- * are only compared. A node that is far ahead of or behind most others considers itself skewed
- * (members/skew.h), and:
- *
- * - transfers its leaderships; if peers drop its messages, they elect a new leader anyway;
- * - starts no elections (group_set_passive);
- * - reports itself not ready, and tells its peers, which then transfer nothing to it.
- *
- * It still votes and follows, since neither depends on time. With two nodes there is no majority,
- * so both only warn. */
 #include "cluster/step/nodes/clocks.h"
 
 #include <inttypes.h>

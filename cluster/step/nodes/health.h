@@ -8,7 +8,7 @@
 
 struct cluster;
 
-/* Lists and counts the voters of the group at this placement index. The settings must be known. */
+/* Lists and counts a group's voters. `place` is replicas_placement_index(). Needs the settings. */
 uint32_t health_voters(const struct cluster *cluster, uint32_t place,
                        uint64_t nodes[REPLICA_SET_MAX]);
 

@@ -1,5 +1,5 @@
-/* cluster/step/nodes/inquiry.h -- The start-up probes that a node sends to its peers. starting.c
- * acts on the responses.
+/* cluster/step/nodes/inquiry.h -- Start-up probes, which ask peers whether they are in a cluster
+ * and which of this node's writes they have seen. start.h decides from the responses.
  *
  * A node without a system replica knows only addresses at first (its contacts). Once it has the
  * member list it probes the members by id, because its fellow voters may not be among the contacts,
@@ -59,7 +59,6 @@ void inquiry_overheard(struct cluster *cluster, uint64_t node);
 void inquiry_list_changed(struct cluster *cluster);
 /* Stops probing a node that is not a member. */
 void inquiry_forget(struct cluster *cluster, uint64_t node);
-/* Records a message from the node. */
 void inquiry_heard(struct cluster *cluster, uint64_t node, enum message_kind kind);
 /* Returns the cluster_send destination through which the node responded, or 0. */
 uint64_t inquiry_route(const struct cluster *cluster, uint64_t node);

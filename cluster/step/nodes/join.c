@@ -1,10 +1,3 @@
-/* A new node repeatedly sends JOIN to its contacts, which forward it to the system group's leader
- * to be logged. Once the node is listed, its next JOIN is answered with the first chunks of the
- * system state, and SYSTEM_PULL fetches the rest (system_copy.c). It then serves and forwards
- * claims, and creates the replicas that are placed on it.
- *
- * A member uses the same path when its address has changed, or when it restarts and reaches none of
- * the members in its snapshot. */
 #include "cluster/step/nodes/join.h"
 
 #include <string.h>

@@ -1,4 +1,11 @@
-/* cluster/step/nodes/join.h -- Joining a cluster, and keeping a member's entry up to date. */
+/* cluster/step/nodes/join.h -- Joining a cluster, and keeping a member's entry up to date. A new
+ * node repeatedly sends JOIN to its contacts, which forward it to the system group's leader to be
+ * logged. Once the node is listed, its next JOIN is answered with the first chunks of the system
+ * state, and SYSTEM_PULL fetches the rest (system_copy.h). It then serves and forwards claims, and
+ * creates the replicas that are placed on it.
+ *
+ * A member uses the same path when its address has changed, or when it restarts and reaches none of
+ * the members in its snapshot. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_JOIN_H
 #define CAIRN_CLUSTER_STEP_NODES_JOIN_H
 
@@ -42,7 +49,6 @@ void join_tick(struct cluster *cluster);
 void join_add_contact(struct cluster *cluster, uint64_t node);
 /* Called after founding, when contacts are not needed. */
 void join_forget_contacts(struct cluster *cluster);
-/* Called when the member list has changed. */
 void join_list_changed(struct cluster *cluster);
 /* Makes the next tick send the next pull. */
 void join_ask_soon(struct cluster *cluster);

@@ -1,11 +1,3 @@
-/* A restarted node knows only its system snapshot. Later entries are applied once a leader confirms
- * that they are committed, but no leader can be elected or reached until the nodes connect. So the
- * addresses in the restored log, committed or not, are dialled as hints. If a hint is wrong, the
- * member sends its address once it links to this node (join_introduce), and applied entries replace
- * the hint.
- *
- * The log may name many more than NODES_MAX nodes, so removed ones give up their slots. A removal
- * may be uncommitted, so the node is still dialled while in a local replica's configuration. */
 #include "cluster/step/nodes/last_addresses.h"
 
 #include <string.h>

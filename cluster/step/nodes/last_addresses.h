@@ -1,5 +1,12 @@
 /* cluster/step/nodes/last_addresses.h -- Member addresses recovered from the stored system log,
- * used to reconnect after a restart. */
+ * used to reconnect after a restart. A restarted node knows only its system snapshot. Later entries
+ * are applied once a leader confirms that they are committed, but no leader can be elected or
+ * reached until the nodes connect. So the addresses in the restored log, committed or not, are
+ * dialled as hints. If a hint is wrong, the member sends its address once it links to this node
+ * (join_introduce), and applied entries replace the hint.
+ *
+ * The log may name many more than NODES_MAX nodes, so removed ones give up their slots. A removal
+ * may be uncommitted, so the node is still dialled while in a local replica's configuration. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_LAST_ADDRESSES_H
 #define CAIRN_CLUSTER_STEP_NODES_LAST_ADDRESSES_H
 
@@ -35,7 +42,6 @@ void last_addresses_dial(struct cluster *cluster);
 void last_addresses_heard(struct cluster *cluster, const struct member *member);
 /* Returns the node's address if it is from a boot later than `boot`, or NULL. */
 const char *last_addresses_after(const struct cluster *cluster, uint64_t node, uint64_t boot);
-/* Forgets a node that is not a member. */
 void last_addresses_forget(struct cluster *cluster, uint64_t node);
 
 #endif

@@ -1,18 +1,3 @@
-/* A program silently skips records that it does not know (values/record.h), and would diverge.
- * Newer records are therefore written only when no older program can run any more. Nodes can be
- * upgraded one by one, in any order:
- *
- *   1. Each node advertises the highest level that it supports (MESSAGE_LEVEL). One that has
- *      not done so in its current boot counts as level 1.
- *   2. When all members support the next level, none has restarted recently and no operator
- *      holds it, the system group's leader has every data directory marked. Older programs
- *      refuse a marked directory; until then a node can be rolled back.
- *   3. When all marks are confirmed, the leader logs LEVEL with the excluded members.
- *   4. Once LEVEL is applied, the leaders of all groups write records of that level.
- *
- * From level 2 on, a peer is ignored and sent no entries until its current boot has advertised the
- * level. This stops an older program on a copy of an old directory. Only the level in the system
- * log is authoritative; everything else here is soft state. */
 #include "cluster/step/nodes/level.h"
 
 #include "cluster/base/check.h"

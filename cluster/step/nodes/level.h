@@ -1,4 +1,19 @@
-/* cluster/step/nodes/level.h -- Negotiation and raising of the cluster level. */
+/* cluster/step/nodes/level.h -- Negotiation and raising of the cluster level. A program silently
+ * skips records that it does not know (values/record.h), and would diverge. Newer records are
+ * therefore written only when no older program can run any more. Nodes can be upgraded one by one,
+ * in any order:
+ *
+ *   1. Each node advertises the highest level that it supports (MESSAGE_LEVEL). One that has
+ *      not done so in its current boot counts as level 1.
+ *   2. When all members support the next level, none has restarted recently and no operator
+ *      holds it, the system group's leader has every data directory marked. Older programs
+ *      refuse a marked directory; until then a node can be rolled back.
+ *   3. When all marks are confirmed, the leader logs LEVEL with the excluded members.
+ *   4. Once LEVEL is applied, the leaders of all groups write records of that level.
+ *
+ * From level 2 on, a peer is ignored and sent no entries until its current boot has advertised the
+ * level. This stops an older program on a copy of an old directory. Only the level in the system
+ * log is authoritative; everything else here is soft state. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_LEVEL_H
 #define CAIRN_CLUSTER_STEP_NODES_LEVEL_H
 
@@ -13,7 +28,7 @@
 struct cluster;
 struct cluster_event;
 
-/* The levels that a peer has advertised in its current boot. */
+/* A peer's current boot, its highest supported level (`known`) and its directory's (`marked`). */
 struct level_peer {
     uint64_t node, boot;
     uint32_t known, marked;
@@ -52,7 +67,7 @@ void level_take_command(struct cluster *cluster, const struct level_command *com
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
 /* Returns the highest level that this program and the node's current boot are known to support. */
 uint32_t level_shared(const struct cluster *cluster, uint64_t node);
-/* Returns true if the message should be processed. */
+/* Returns false if the message must be ignored because of its sender's level. */
 bool level_takes(struct cluster *cluster, const struct cluster_event *event);
 /* Removes this step's appends and snapshots for peers that are being ignored. */
 void level_hold_back(struct cluster *cluster);

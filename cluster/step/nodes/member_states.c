@@ -1,11 +1,3 @@
-/* A member's state is stored in the system log (RECORD_MEMBER_STATE), so any leader's plan follows
- * it (system/plan.h):
- *
- *   FULL <--> DRAINING  its replicas move away; it can then be stopped and removed
- *   FULL <--> PASSIVE   no node can take its replicas, so only its leaderships move
- *   any  -->  REMOVED   permanent, and only when dead; its replicas are replaced at once
- *
- * A member is not removed while a range has no quorum without it, as it could never regain one. */
 #include "cluster/step/nodes/member_states.h"
 
 #include "cluster/base/check.h"

@@ -1,5 +1,12 @@
 /* cluster/step/nodes/member_states.h -- Operator commands that drain, restore or remove a member.
- * Requires LEVEL_MOVES. */
+ * Requires LEVEL_MOVES. A member's state is stored in the system log (RECORD_MEMBER_STATE), so any
+ * leader's plan follows it (system/plan.h):
+ *
+ *   FULL <--> DRAINING  its replicas move away; it can then be stopped and removed
+ *   FULL <--> PASSIVE   no node can take its replicas, so only its leaderships move
+ *   any  -->  REMOVED   permanent, and only when dead; its replicas are replaced at once
+ *
+ * A member is not removed while a range has no quorum without it, as it could never regain one. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_MEMBER_STATES_H
 #define CAIRN_CLUSTER_STEP_NODES_MEMBER_STATES_H
 

@@ -1,9 +1,3 @@
-/* members/ makes the decisions. This file turns its messages into effects, its verdicts into log
- * lines and its addresses into links. A verdict never changes ownership: the core only avoids dead
- * nodes and follows leader hints. Elections, placement and joining (join.c) go through the logs.
- *
- *   EVENT_TICK, EVENT_LINK, MESSAGE_GOSSIP --> members --> EFFECT_SEND, EFFECT_NOTE
- *   the system group's member list ----------> members --> EFFECT_DIAL, at the newest address */
 #include "cluster/step/nodes/membership.h"
 
 #include <stdlib.h>

@@ -1,4 +1,10 @@
-/* cluster/step/nodes/membership.h -- The adapter for the gossip failure detector (members/). */
+/* cluster/step/nodes/membership.h -- The adapter for the gossip failure detector (members/).
+ * members/ makes the decisions. This module turns its messages into effects, its verdicts into log
+ * lines and its addresses into links. A verdict never changes ownership: the core only avoids dead
+ * nodes and follows leader hints. Elections, placement and joining (join.h) go through the logs.
+ *
+ *   EVENT_TICK, EVENT_LINK, MESSAGE_GOSSIP --> members --> EFFECT_SEND, EFFECT_NOTE
+ *   the system group's member list ----------> members --> EFFECT_DIAL, at the newest address */
 #ifndef CAIRN_CLUSTER_STEP_NODES_MEMBERSHIP_H
 #define CAIRN_CLUSTER_STEP_NODES_MEMBERSHIP_H
 
@@ -37,7 +43,6 @@ struct membership {
 MUST_USE enum status membership_begin(struct cluster *cluster);
 void membership_free(struct cluster *cluster);
 void membership_tick(struct cluster *cluster);
-/* Returns when membership next needs a tick. */
 uint64_t membership_next_us(const struct cluster *cluster);
 void membership_received(struct cluster *cluster, const struct cluster_event *event);
 void membership_link(struct cluster *cluster, const struct cluster_event *event);

@@ -1,5 +1,5 @@
 /* cluster/step/nodes/secret.h -- Creation of the cluster secret (system_state_secret). The system
- * group's leader logs its random value once the level allows it. The first one logged wins. */
+ * group's leader logs its random value from LEVEL_TOKENS on. The first one logged wins. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_SECRET_H
 #define CAIRN_CLUSTER_STEP_NODES_SECRET_H
 

@@ -67,7 +67,7 @@ enum start_says {
     START_SAYS_OURSELVES /* the address is our own */
 };
 
-/* An address from cluster.join, or a member named in the directory. */
+/* A probed peer, from cluster.join or the directory's member list. `says` is its response. */
 struct start_peer {
     enum start_says says;
     uint64_t node;  /* the responder; 0: unknown */

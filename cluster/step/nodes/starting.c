@@ -1,6 +1,3 @@
-/* A node with a used directory links to the members in its log and sends only probes (inquiry.c),
- * without its id (cluster_acts), until one responds. Each group then starts once enough peers have
- * responded. Silent peers are still probed afterwards, as a late response may reveal a rollback. */
 #include "cluster/step/nodes/starting.h"
 
 #include <inttypes.h>

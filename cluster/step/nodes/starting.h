@@ -1,4 +1,7 @@
-/* cluster/step/nodes/starting.h -- The start-up sequence, which acts on start.h's decisions. */
+/* cluster/step/nodes/starting.h -- The start-up sequence, which acts on start.h's decisions. A node
+ * with a used directory links to the members in its log and sends only probes (inquiry.h), without
+ * its id (cluster_acts), until one responds. Each group then starts once enough peers have
+ * responded. Silent peers are still probed afterwards, as a late response may reveal a rollback. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_STARTING_H
 #define CAIRN_CLUSTER_STEP_NODES_STARTING_H
 

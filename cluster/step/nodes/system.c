@@ -1,5 +1,3 @@
-/* A node without a system replica, or with a new one, uses a copy from a peer (system_copy.c). A
- * new replica applies its log alongside the copy, and takes over when it has caught up. */
 #include "cluster/step/nodes/system.h"
 
 #include "cluster/base/check.h"

@@ -1,5 +1,3 @@
-/* A node sends SYSTEM_PULL with the index of its copy. A node with a newer replica responds with
- * snapshot chunks, and keeps no state per receiver. */
 #include "cluster/step/nodes/system_copy.h"
 
 #include <stdlib.h>

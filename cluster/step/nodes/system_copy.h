@@ -1,4 +1,6 @@
-/* cluster/step/nodes/system_copy.h -- Transfer of the system state to nodes without a replica. */
+/* cluster/step/nodes/system_copy.h -- Transfer of the system state to nodes without a replica. A
+ * node sends SYSTEM_PULL with the index of its copy. A node with a newer replica responds with
+ * snapshot chunks, and keeps no state per receiver. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_SYSTEM_COPY_H
 #define CAIRN_CLUSTER_STEP_NODES_SYSTEM_COPY_H
 

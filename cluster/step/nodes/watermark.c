@@ -1,11 +1,3 @@
-/* Each node reports the number of its last durable write, and keeps the highest seen from each
- * peer. A rolled-back or cloned directory has a lower one.
- *
- * The watermark accompanies each vote and acknowledgement, since the receiver relies on them, and
- * goes to all members once a second in case that receiver is lost. Received watermarks are
- * persisted once a second. That forces a write only at shutdown and shortly after this node has
- * logged something, as its fellow voters then have too. Otherwise it waits up to FLUSH_MS for
- * another write, or idle nodes would trigger each other's writes for ever. */
 #include "cluster/step/nodes/watermark.h"
 
 #include <string.h>

@@ -1,5 +1,12 @@
 /* cluster/step/nodes/watermark.h -- Durable-write watermarks, exchanged to detect a rolled-back
- * data directory. */
+ * data directory. Each node reports the number of its last durable write, and keeps the highest
+ * seen from each peer. A rolled-back or cloned directory has a lower one.
+ *
+ * The watermark accompanies each vote and acknowledgement, since the receiver relies on them, and
+ * goes to all members once a second in case that receiver is lost. Received watermarks are
+ * persisted once a second. That forces a write only at shutdown and shortly after this node has
+ * logged something, as its fellow voters then have too. Otherwise it waits up to FLUSH_MS for
+ * another write, or idle nodes would trigger each other's writes for ever. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_WATERMARK_H
 #define CAIRN_CLUSTER_STEP_NODES_WATERMARK_H
 
@@ -36,7 +43,6 @@ void watermark_begin(struct cluster *cluster);
 void watermark_persisted(struct cluster *cluster, uint64_t write);
 /* Called when peers have confirmed the directory and this turn's write records that. */
 void watermark_checked(struct cluster *cluster);
-/* Forgets a node that is not a member. */
 void watermark_forget(struct cluster *cluster, uint64_t node);
 /* Called for every message received. */
 void watermark_heard(struct cluster *cluster, uint64_t node, uint64_t boot);

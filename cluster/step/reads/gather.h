@@ -1,5 +1,5 @@
-/* cluster/step/reads/gather.h -- The gather half of a scatter query: merging the ranges' responses
- * into one reply. Used only by scatter.c. */
+/* cluster/step/reads/gather.h -- The gather half of a scatter query (scatter.h): the state of one
+ * query, and the merging of the ranges' responses into one reply. */
 #ifndef CAIRN_CLUSTER_STEP_READS_GATHER_H
 #define CAIRN_CLUSTER_STEP_READS_GATHER_H
 
@@ -9,7 +9,7 @@
 #include "cluster/step/reads/query_list.h"
 #include "cluster/step/reads/query_merge.h"
 
-/* An outstanding request to one node. */
+/* An outstanding request to one node; `number` is its id. */
 struct asked {
     uint64_t node, number;
     uint64_t sent_ms;

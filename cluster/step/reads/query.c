@@ -1,4 +1,3 @@
-/* Single-player reads and replica status. Cross-range queries are in scatter.c. */
 #include "cluster/step/reads/query.h"
 
 #include <stdlib.h>

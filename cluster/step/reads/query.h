@@ -1,4 +1,5 @@
-/* cluster/step/reads/query.h -- Query handling (cluster/query.h) and helpers for replies. */
+/* cluster/step/reads/query.h -- The entry point of queries (cluster/query.h), and reply helpers. It
+ * serves single-player reads and replica status. Cross-range queries are in scatter.h. */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_H
 
@@ -14,7 +15,7 @@ struct range_replica;
 struct waiter;
 
 void query_take(struct cluster *cluster, const struct query *query);
-/* Serves a consistent read whose barrier has been applied. */
+/* Serves a linearizable read, once the barrier entry that it proposed has been applied. */
 void query_applied(struct cluster *cluster, const struct range_replica *local,
                    const struct waiter *waiter);
 

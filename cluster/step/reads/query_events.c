@@ -1,6 +1,3 @@
-/* Any replica can serve events, since all replicas agree on the applied prefix of the log. Each
- * range reports the stamp through which its response is complete; no later event can have an
- * earlier stamp. */
 #include "cluster/step/reads/query_events.h"
 
 #include <stdlib.h>

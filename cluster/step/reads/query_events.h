@@ -1,4 +1,7 @@
-/* cluster/step/reads/query_events.h -- The event query: local reads and merging of responses. */
+/* cluster/step/reads/query_events.h -- The scatter query for a hunt's event feed: local reads and
+ * merging of responses. Any replica can serve events, since all replicas agree on the applied
+ * prefix of the log. Each range reports the stamp through which its response is complete; no later
+ * event can have an earlier stamp. */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_EVENTS_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_EVENTS_H
 

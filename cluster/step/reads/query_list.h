@@ -10,7 +10,7 @@
 
 struct cluster;
 
-/* The first `capacity` rows added, with copies of their treasures. */
+/* A bounded merge of rows (lines): the first `capacity`, with copies of their treasures. */
 struct lines {
     uint32_t capacity, count;
     struct list_line *list, *spare;        /* `capacity` each */

@@ -8,7 +8,7 @@
 
 #include "cluster/query_message.h"
 
-/* In (treasure, place) order. */
+/* Ordered by treasure, then by place among its winners. */
 struct merged_winners {
     uint32_t capacity, count;
     struct award_winner *list, *spare; /* `capacity` each */

@@ -1,4 +1,17 @@
-/* cluster/step/reads/scatter.h -- Scatter queries: reads that fan out to all range leaders. */
+/* cluster/step/reads/scatter.h -- Scatter queries: reads that fan out to all range leaders. Any
+ * node can coordinate one. It sends each leader one request for all of that leader's ranges, and
+ * merges the responses (gather.h). A query takes one or two rounds:
+ *
+ *   AWARDS            ASK_SETTLED (take the minimum)   then ASK_AWARDS up to that epoch
+ *   AROUND            ASK_PLACE (the player's range)   then ASK_AROUND that entry
+ *   PLAYERS, FINDERS  ASK_PLAYERS, ASK_FINDERS
+ *   EVENTS            ASK_EVENTS
+ *
+ * Awards are thus as of one settled epoch, which any later leader has settled too. Ranks come from
+ * the coordinator's newest complete board; leaders report their players' scores on it.
+ *
+ * A round ends once every range has responded. Ranges are retried as in leader_retry.h, and at the
+ * deadline the query fails, listing the missing ranges. Only EVENTS returns a partial result. */
 #ifndef CAIRN_CLUSTER_STEP_READS_SCATTER_H
 #define CAIRN_CLUSTER_STEP_READS_SCATTER_H
 

@@ -1,6 +1,3 @@
-/* A range may stay leaderless indefinitely. Once the outage has outlasted any election, its
- * replicas serve reads and report the time up to which they are complete. The freshness of the
- * system state is tracked here too (hunt_numbers.h). */
 #include "cluster/step/reads/stale_reads.h"
 
 #include "cluster/base/hlc.h"

@@ -1,5 +1,3 @@
-/* Work over all groups is a resumable sweep: when the effect list or the turn's arena is full, the
- * step ends with `more`, and EVENT_CONTINUE resumes at the same position. */
 #include "cluster/step/replicas/dispatch.h"
 
 #include "cluster/base/check.h"

@@ -1,5 +1,7 @@
 /* cluster/step/replicas/dispatch.h -- Dispatch of ticks, completed writes and Raft messages to the
- * local replicas, and the loop that applies committed entries. */
+ * local replicas, and the loop that applies committed entries. Work over all groups is a resumable
+ * sweep: when the effect list or the turn's arena is full, the step ends with `more`, and
+ * EVENT_CONTINUE resumes at the same position. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_DISPATCH_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_DISPATCH_H
 
@@ -12,7 +14,7 @@ struct cluster;
 struct cluster_event;
 struct group_message;
 
-/* A pass over all groups, which may span several steps. */
+/* A pass over all groups, which dispatch_sweep() schedules and dispatch_work() performs. */
 enum sweep_kind {
     SWEEP_PERSISTED,
     SWEEP_TICK,

@@ -1,11 +1,3 @@
-/* How a new node gets replicas:
- *
- *   JOIN    any node forwards the request; the system group's leader logs it (join.c)
- *   PLACE, LEAVE, LEAD
- *           that leader logs the placement and the preferred leaders (planning.c), and each
- *           node creates empty replicas for its share
- *   CHANGE  each group's leader changes its configuration to match, one step at a time
- *           (system/reshape.h); moves.c deletes the removed replicas */
 #include "cluster/step/replicas/grow.h"
 
 #include <string.h>

@@ -1,5 +1,13 @@
-/* cluster/step/replicas/grow.h -- Reconciliation of replicas, voters and leaders with the
- * placement, and leadership transfer at shutdown. */
+/* cluster/step/replicas/grow.h -- Reconciliation of replicas, voters and leaders with the placement
+ * (the system group's record of where they belong), and leadership transfer at shutdown. How a new
+ * node gets replicas:
+ *
+ *   JOIN    any node forwards the request; the system group's leader logs it (join.h)
+ *   PLACE, LEAVE, LEAD
+ *           that leader logs the placement and the preferred leaders (planning.h), and each
+ *           node creates empty replicas for its share
+ *   CHANGE  each group's leader changes its configuration to match, one step at a time
+ *           (system/reshape.h); moves.h deletes the removed replicas */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_GROW_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_GROW_H
 
@@ -16,7 +24,6 @@ struct growing {
     bool replicas_due; /* the placement needs checking */
 };
 
-/* Schedules a check of the local replicas against the placement. */
 void grow_replicas_due(struct cluster *cluster);
 /* Creates the missing replicas that are placed on this node. */
 MUST_USE enum status grow_make_replicas(struct cluster *cluster);
@@ -26,6 +33,7 @@ void grow_tick_group(struct cluster *cluster, const struct local_replica *replic
 /* Restarts the delay before rebalancing leadership, in a new term. */
 void grow_lead(struct cluster *cluster, struct range_replica *local);
 
+/* If this node leads the group, transfers the leadership to a successor, if there is one. */
 void grow_hand_over(struct cluster *cluster, struct group *group);
 /* Returns true while a stopping node leads a group that has a possible successor. */
 bool grow_handing_over(const struct cluster *cluster);

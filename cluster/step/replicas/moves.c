@@ -1,12 +1,3 @@
-/* After a group's leader has removed a replica (grow.c):
- *
- *   LEFT   that leader reports the removal to the system group's leader
- *   GONE   the system group's leader logs it
- *   DROP   the replica's node learns of it and deletes the replica in one write
- *
- * A replica that has voted must never return empty under the same number. The deleting write
- * therefore records the system log index. A restarted node that replays older entries, or receives
- * an older state, creates no replicas until it has reached that index. */
 #include "cluster/step/replicas/moves.h"
 
 #include "cluster/base/check.h"

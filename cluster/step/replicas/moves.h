@@ -1,5 +1,14 @@
 /* cluster/step/replicas/moves.h -- The last phase of a move: recording that a replica has left its
- * group, and deleting its data. Requires LEVEL_MOVES. */
+ * group, and deleting its data. Requires LEVEL_MOVES. After a group's leader has removed a replica
+ * (grow.h):
+ *
+ *   LEFT   that leader reports the removal to the system group's leader
+ *   GONE   the system group's leader logs it
+ *   DROP   the replica's node learns of it and deletes the replica in one write
+ *
+ * A replica that has voted must never return empty under the same number. The deleting write
+ * therefore records the system log index. A restarted node that replays older entries, or receives
+ * an older state, creates no replicas until it has reached that index. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_MOVES_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_MOVES_H
 
@@ -23,7 +32,7 @@ struct moves {
     uint64_t gone[MOVES_AT_ONCE];
 
     uint64_t led_ms;        /* when the local system replica last knew a leader */
-    uint64_t dropped_index; /* cluster_directory */
+    uint64_t dropped_index; /* the system log index of the last drop */
     uint64_t dropped_ticket;
     /* Dropped in this turn; freed after it, as effects may point into them. */
     uint32_t dropped_count;
@@ -35,7 +44,8 @@ void moves_begin(struct cluster *cluster);
 void moves_tick(struct cluster *cluster);
 void moves_received(struct cluster *cluster, const struct left_message *message);
 
-/* Proposes PLACE, LEAVE, LEAD or GONE. Returns false if Raft does not accept it. */
+/* Proposes PLACE, LEAVE, LEAD or GONE; `what` is the record's node or replica number
+ * (values/record.h). Returns false if Raft does not accept it. */
 bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, uint64_t what,
                uint64_t *ret_index);
 

@@ -1,12 +1,3 @@
-/* The system group's leader logs the steps that system/plan.h chooses, until replicas and leaders
- * are balanced over the live members:
- *
- *   PLACE  add a replica on a node
- *   LEAVE  remove a replica (from level 3)
- *   LEAD   choose the preferred leader (from level 3)
- *
- * A replica on a long-dead node is replaced; up to level 2 it also stays in the group. Moves that
- * are stalled for long are reported in the log. */
 #include "cluster/step/replicas/planning.h"
 
 #include <stdio.h>

@@ -1,4 +1,12 @@
-/* cluster/step/replicas/planning.h -- The rebalancer, run by the system group's leader. */
+/* cluster/step/replicas/planning.h -- The rebalancer, run by the system group's leader. It logs the
+ * steps that system/plan.h chooses, until replicas and leaders are balanced over the live members:
+ *
+ *   PLACE  add a replica on a node
+ *   LEAVE  remove a replica (from level 3)
+ *   LEAD   choose the preferred leader (from level 3)
+ *
+ * A replica on a long-dead node is replaced; up to level 2 it also stays in the group. Moves that
+ * are stalled for long are reported in the log. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_PLANNING_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_PLANNING_H
 

@@ -58,7 +58,7 @@ struct local_replica *replicas_find(const struct cluster *cluster, uint32_t numb
 struct group *replicas_group(const struct cluster *cluster, uint32_t number);
 struct range_replica *cluster_range_replica(const struct cluster *cluster, uint32_t range);
 
-/* Returns the group's index in the placement. The settings must be known. */
+/* Returns the group's index in the placement, where the system group is last. Needs settings. */
 uint32_t replicas_placement_index(const struct cluster *cluster, uint32_t group);
 
 void replicas_free(struct cluster *cluster);
@@ -66,6 +66,7 @@ void replicas_free(struct cluster *cluster);
 void replicas_free_range(struct range_replica *local);
 void replicas_free_system(struct local_replica *replica);
 MUST_USE enum status replicas_add(struct cluster *cluster, uint32_t number, uint64_t replica);
+/* Handles EVENT_FOUND: bootstraps every group of a new cluster. */
 MUST_USE enum status replicas_found(struct cluster *cluster, const struct cluster_event *event);
 /* Starts a restored group. */
 MUST_USE enum status replicas_start_one(struct cluster *cluster,

@@ -1,6 +1,3 @@
-/* A range's leader collects actions in a batch, and EVENT_FLUSH proposes each batch as one entry.
- * If the entry is applied in the same term, its results are the replies. If leadership is lost
- * first, the outcome is unknown and the client retries with the same seq. */
 #include "cluster/step/requests/actions.h"
 
 #include <stdlib.h>

@@ -1,4 +1,7 @@
-/* cluster/step/requests/actions.h -- Action batches, proposals and replies on a range's leader. */
+/* cluster/step/requests/actions.h -- Action batching and replies. A range's leader collects actions
+ * in a batch, and EVENT_FLUSH proposes each batch as one entry. If the entry is applied in the same
+ * term, its results are the replies. If leadership is lost first, the outcome is unknown and the
+ * client retries with the same seq. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 
@@ -67,7 +70,6 @@ enum taken_actions {
 MUST_USE enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
                                              struct origin origin, struct result *ret_refusal);
 
-/* Proposes the range's batch. */
 void actions_flush(struct cluster *cluster, struct range_replica *local);
 
 /* Replies to the actions in the entry at `index`. */

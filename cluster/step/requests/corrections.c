@@ -1,4 +1,3 @@
-/* Corrections are idempotent, so a client can safely retry one whose leader was lost. */
 #include "cluster/step/requests/corrections.h"
 
 #include <stdlib.h>

@@ -1,5 +1,6 @@
 /* cluster/step/requests/corrections.h -- Proposing and replying to corrections (bans, adjustments,
- * voids) on the leader of the player's range. */
+ * voids) on the leader of the player's range. Corrections are idempotent, so a client can safely
+ * retry one whose leader was lost. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_CORRECTIONS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_CORRECTIONS_H
 

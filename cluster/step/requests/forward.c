@@ -1,13 +1,3 @@
-/* The states of a forwarded action:
- *
- *   accepted -> [ waiting ] -- leader known --> [ sent ] -- judged --> replied
- *                  |  ^                            |
- *                  |  '--- redirect or timeout ----'
- *                  '-- after HOLD_MS --> unavailable
- *
- * Retries are safe: the leader recognises the seq and returns the stored result. A client therefore
- * sees a lost message or an election only as latency, up to HOLD_MS. Forwarding takes one hop: a
- * node that does not lead the range responds with a leader hint. */
 #include "cluster/step/requests/forward.h"
 
 #include <stdlib.h>

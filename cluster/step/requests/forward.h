@@ -1,4 +1,14 @@
-/* cluster/step/requests/forward.h -- Forwarding actions to the leaders of their ranges. */
+/* cluster/step/requests/forward.h -- Forwarding actions to the leaders of their ranges. The states
+ * of a forwarded action:
+ *
+ *   accepted -> [ waiting ] -- leader known --> [ sent ] -- judged --> replied
+ *                  |  ^                            |
+ *                  |  '--- redirect or timeout ----'
+ *                  '-- after HOLD_MS --> unavailable
+ *
+ * Retries are safe: the leader recognises the seq and returns the stored result. A client therefore
+ * sees a lost message or an election only as latency, up to HOLD_MS. Forwarding takes one hop: a
+ * node that does not lead the range responds with a leader hint. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 
@@ -21,7 +31,7 @@ struct forward {
     uint64_t not_before_ms; /* the earliest next attempt */
     struct origin origin;
     struct action action;
-    struct remark remark; /* received ahead of the result with remark_hlc */
+    struct remark remark; /* seq recovery hints, sent ahead of the result stamped remark_hlc */
     uint64_t remark_hlc;
 };
 

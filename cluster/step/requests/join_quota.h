@@ -16,7 +16,7 @@ enum join_quota {
     JOIN_QUOTA_EXHAUSTED,
 };
 
-/* `command` must be an ENTER for this range, which this node leads. */
+/* `command` must be an ENTER (a player's join) for this range, which this node leads. */
 enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *local,
                                  struct player_command *command);
 

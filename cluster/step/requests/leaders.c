@@ -1,5 +1,3 @@
-/* The sources are the local replica, cached redirects (router.h) and gossip. Any may be stale; a
- * wrong guess costs a redirect. */
 #include "cluster/step/requests/leaders.h"
 
 #include "cluster/step/replicas/replicas.h"

@@ -1,6 +1,6 @@
-/* cluster/step/requests/leaders.h -- Leader lookup for ranges and the system group.
- *
- * cluster.h declares cluster_range_leader, cluster_range_holder and cluster_system_leader. */
+/* cluster/step/requests/leaders.h -- Leader lookup for ranges and the system group; cluster.h
+ * declares the public functions. Their sources are the local replica, cached redirects (router.h)
+ * and gossip. Any may be stale; a wrong guess costs a redirect. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_LEADERS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_LEADERS_H
 

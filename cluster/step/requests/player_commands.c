@@ -1,11 +1,3 @@
-/* The states of a command:
- *
- *   accepted -> [ waiting ] -- this node leads ----> [ proposed ] -- applied --> replied
- *                           -- another node leads -> [ sent ] ----- response --> replied
- *
- * A command returns to waiting if its entry is overwritten or has no effect, or after a redirect or
- * timeout. Commands are idempotent, so they are retried like actions; after HOLD_MS the outcome is
- * unknown. Forwarding takes one hop. Commands are rare, so one list suffices. */
 #include "cluster/step/requests/player_commands.h"
 
 #include <stdlib.h>

@@ -1,5 +1,12 @@
 /* cluster/step/requests/player_commands.h -- Routing player commands (values/player_command.h) from
- * any node to the leader of the player's range. */
+ * any node to the leader of the player's range. The states of a command:
+ *
+ *   accepted -> [ waiting ] -- this node leads ----> [ proposed ] -- applied --> replied
+ *                           -- another node leads -> [ sent ] ----- response --> replied
+ *
+ * A command returns to waiting if its entry is overwritten or has no effect, or after a redirect or
+ * timeout. Commands are idempotent, so they are retried like actions; after HOLD_MS the outcome is
+ * unknown. Forwarding takes one hop. Commands are rare, so one list suffices. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 

@@ -1,7 +1,3 @@
-/* Chunks are decoded as they arrive and written like those of a local snapshot, so only one of
- * either kind is in progress. Written chunks are acknowledged to the leader. Once the file is
- * stored, the decoded state replaces the replica's and its log restarts at the snapshot, in one
- * write. Any earlier failure just discards the snapshot. */
 #include "cluster/step/snapshots/snapshot_recv.h"
 
 #include <string.h>

@@ -1,4 +1,8 @@
-/* cluster/step/snapshots/snapshot_recv.h -- Receiving and installing a leader's snapshot. */
+/* cluster/step/snapshots/snapshot_recv.h -- Receiving and installing a leader's snapshot. Chunks
+ * are decoded as they arrive and written like those of a local snapshot, so only one of either kind
+ * is in progress. Written chunks are acknowledged to the leader. Once the file is stored, the
+ * decoded state replaces the replica's and its log restarts at the snapshot, in one write. Any
+ * earlier failure just discards the snapshot. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_RECV_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_RECV_H
 

@@ -1,14 +1,3 @@
-/* The leader streams its current state with a sliding window, retransmitting from the first
- * unacknowledged chunk. It sends at most one chunk per turn, so that heartbeats are not delayed.
- *
- *   begin      chunk 0 is repeated until the receiver acknowledges it, or declines, which
- *              makes it another replica's turn
- *   transfer   up to SNAPSHOT_SEND_WINDOW chunks are in flight
- *   done       the receiver installs the snapshot, and its match index ends the stream
- *   aborted    the leadership or term ends, the receiver loses its progress, or it times out
- *
- * Meanwhile the group takes no local snapshot, so that the receiver can continue from the log. That
- * is bounded by the timeout and by LOG_FACTOR. */
 #include "cluster/step/snapshots/snapshot_send.h"
 
 #include <stdlib.h>

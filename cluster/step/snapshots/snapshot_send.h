@@ -1,4 +1,16 @@
-/* cluster/step/snapshots/snapshot_send.h -- Snapshots for replicas that need compacted entries. */
+/* cluster/step/snapshots/snapshot_send.h -- Sending snapshots to replicas that need compacted
+ * entries. The leader streams its current state with a sliding window, retransmitting from the
+ * first unacknowledged chunk. It sends at most one chunk per turn, so that heartbeats are not
+ * delayed.
+ *
+ *   begin      chunk 0 is repeated until the receiver acknowledges it, or declines, which
+ *              makes it another replica's turn
+ *   transfer   up to SNAPSHOT_SEND_WINDOW chunks are in flight
+ *   done       the receiver installs the snapshot, and its match index ends the stream
+ *   aborted    the leadership or term ends, the receiver loses its progress, or it times out
+ *
+ * Meanwhile the group takes no local snapshot, so that the receiver can continue from the log. That
+ * is bounded by the timeout and by LOG_FACTOR. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 
@@ -11,7 +23,8 @@
 
 struct cluster;
 
-/* A node sends one snapshot at a time. Chunks from `taken` to `made` are kept for resending. */
+/* A node sends one snapshot at a time. Chunks are counted as `made` (encoded), `sent` and `taken`
+ * (acknowledged); those from `taken` to `made` are kept for resending. */
 #define SNAPSHOT_SEND_WINDOW 4
 
 struct snapshot_send {
@@ -43,6 +56,7 @@ void snapshot_send_tick(struct cluster *cluster);
 void snapshot_send_work(struct cluster *cluster);
 void snapshot_send_acked(struct cluster *cluster, uint64_t node,
                          const struct snapshot_taken_message *message);
+/* Returns true if a transfer is reading the group's state, which allows only one reader. */
 bool snapshot_send_cuts(const struct cluster *cluster, uint32_t group);
 /* Returns true if compaction must wait for a transfer. `bytes` is the log since the last snapshot,
  * and `least` the size that makes one due. Aborts the transfer if the log has grown too much. */

@@ -1,7 +1,3 @@
-/* A group takes a snapshot when its log has grown by the configured size or by the size of its last
- * snapshot, whichever is larger, so that snapshots write no more than the log does. It may also
- * take one by age. Groups take turns, one at a time. The state is read through a copy-on-write view
- * (base/cut.h), at most one chunk per step, which bounds the added latency. */
 #include "cluster/step/snapshots/snapshots.h"
 
 #include "cluster/step/snapshots/backup.h"
