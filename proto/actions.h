@@ -5,7 +5,7 @@
  * UTF-8 are 400. Unknown fields are ignored, as usual in protobuf. proto3 cannot distinguish an
  * absent number from 0, so it is validated as 0; an empty player, `to` or `hunt` counts as missing.
  *
- * Messages are built in an arena, with no allocation per claim, and last until its reset. Pure. */
+ * Messages are built in an arena, with no allocation per claim, and last until its reset. */
 #ifndef CAIRN_PROTO_ACTIONS_H
 #define CAIRN_PROTO_ACTIONS_H
 

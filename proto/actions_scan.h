@@ -4,7 +4,7 @@
  * their width and strings at a zero, and allocates without limit. So the wire format is scanned
  * first, without allocating. The scan bounds the number of actions, rejects known fields that are
  * repeated or of the wrong type, and requires UTF-8. Unknown fields, from later versions, are
- * ignored but limited in number. Pure. */
+ * ignored but limited in number. */
 #ifndef CAIRN_PROTO_ACTIONS_SCAN_H
 #define CAIRN_PROTO_ACTIONS_SCAN_H
 

@@ -24,7 +24,7 @@
  * node, and the receiver accepts only increasing numbers (which the caller tracks). Only a first
  * contact names no boot; the caller decides what to accept from it.
  *
- * Pure; any thread. Encryption requires sodium_init(). */
+ * Thread-safe. Encryption requires sodium_init(). */
 #ifndef CAIRN_PROTO_ENVELOPE_H
 #define CAIRN_PROTO_ENVELOPE_H
 
@@ -62,7 +62,7 @@ struct envelope {
     uint64_t cluster;
     uint64_t node, boot, number;
     uint64_t to_node, to_boot;
-    uint64_t heard;
+    uint64_t heard; /* the acknowledgement */
     uint64_t stamp;
 };
 
@@ -102,8 +102,8 @@ struct envelope_reader {
 enum envelope_fault envelope_misses(const struct envelope *envelope,
                                     const struct envelope_reader *reader);
 
-/* Opens a message into the first half of `body`, which must hold ENVELOPE_OVERHEAD_BYTES. Only the
- * header is read before the tag or checksum is verified. */
+/* Verifies, decrypts and decompresses a message into `body`, of ENVELOPE_OVERHEAD_BYTES: the
+ * second half is scratch space. Only the header is read before the tag or checksum is verified. */
 #define ENVELOPE_OVERHEAD_BYTES (2 * (size_t)ENVELOPE_BODY_MAX)
 MUST_USE enum envelope_fault envelope_open(struct envelope *ret_envelope,
                                            const struct envelope_reader *reader,

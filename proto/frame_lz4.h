@@ -1,6 +1,6 @@
 /* proto/frame_lz4.h -- LZ4 compression of bodies, each exactly one frame (LZ4 Frame Format 1.6).
  *
- * LZ4 can expand 255-fold, so decoding is bounded by the caller's buffer. Pure; any thread. */
+ * LZ4 can expand 255-fold, so decoding is bounded by the caller's buffer. Thread-safe. */
 #ifndef CAIRN_PROTO_FRAME_LZ4_H
 #define CAIRN_PROTO_FRAME_LZ4_H
 

@@ -2,7 +2,7 @@
  *
  * Before allocating, decoding rejects oversized messages or strings, too many rumours, and fields
  * that are repeated or of the wrong type. Unknown fields are ignored. cluster/members validates the
- * meaning. Pure. */
+ * meaning. */
 #ifndef CAIRN_PROTO_GOSSIP_H
 #define CAIRN_PROTO_GOSSIP_H
 

@@ -2,7 +2,7 @@
  *
  * protobuf-c allocates without limit, so the wire format is scanned first. The scan bounds the
  * number of rumours, accusations and unknown fields, rejects repeated or mistyped fields, and
- * checks that strings are short and have no embedded zero. Pure. */
+ * checks that strings are short and have no embedded zero. */
 #ifndef CAIRN_PROTO_GOSSIP_SCAN_H
 #define CAIRN_PROTO_GOSSIP_SCAN_H
 

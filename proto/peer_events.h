@@ -22,7 +22,7 @@
 #include "cluster/base/bytes.h"
 #include "cluster/query_message.h"
 
-/* Upper bounds on the encoded sizes. */
+/* Upper bounds on the encoded sizes of a query ("ask"; its fields are above) and of a reply. */
 #define PEER_EVENTS_ASK_BYTES (4 + 1 + 8 + RANGES_MAX * 8)
 size_t peer_events_bytes(const struct query_reply_message *reply);
 

@@ -1,4 +1,4 @@
-/* proto/peer_group.h -- Encoding of Raft messages; part of proto/peer_message. Pure. */
+/* proto/peer_group.h -- Encoding of Raft messages; part of proto/peer_message. */
 #ifndef CAIRN_PROTO_PEER_GROUP_H
 #define CAIRN_PROTO_PEER_GROUP_H
 

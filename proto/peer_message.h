@@ -8,7 +8,7 @@
  *
  * The envelope's version covers these formats too. Decoding checks every length before allocating,
  * and everything else that needs no state; the core validates the meaning. Unknown kinds are
- * skipped. Pure. */
+ * skipped. */
 #ifndef CAIRN_PROTO_PEER_MESSAGE_H
 #define CAIRN_PROTO_PEER_MESSAGE_H
 
@@ -29,7 +29,6 @@ size_t peer_message_bytes_max(const struct message *message);
 /* Writes the message as one frame. The writer must have space for it. */
 void peer_message_write(const struct message *message, struct writer *writer);
 
-/* One frame of a body. */
 struct peer_frame {
     uint8_t kind;
     const uint8_t *data;
@@ -39,7 +38,6 @@ struct peer_frame {
 /* Reads the next frame. Returns false at the end, or on malformed input (the reader fails). */
 bool peer_frame_next(struct reader *body, struct peer_frame *ret_frame);
 
-/* Writes a frame of any kind. */
 void peer_frame_write(const struct peer_frame *frame, struct writer *writer);
 
 /* Decodes a frame's message, which points into the frame or the arena. STATUS_UNSUPPORTED: unknown

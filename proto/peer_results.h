@@ -1,4 +1,4 @@
-/* proto/peer_results.h -- Encoding of forwarded results; part of proto/peer_message. Pure. */
+/* proto/peer_results.h -- Encoding of forwarded results; part of proto/peer_message. */
 #ifndef CAIRN_PROTO_PEER_RESULTS_H
 #define CAIRN_PROTO_PEER_RESULTS_H
 

@@ -41,7 +41,7 @@ struct player_id player_of_key(const struct player_keys *keys, const struct name
 struct player_token {
     struct player_id player;
     uint16_t hunt;       /* its number */
-    uint16_t generation; /* from 1 */
+    uint16_t generation; /* from 1; raised to revoke earlier tokens */
     uint8_t mac[16];
 };
 

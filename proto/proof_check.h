@@ -1,7 +1,5 @@
-/* proto/proof_check.h -- Verification of a hunt's saved proofs, and of their consistency with each
- * other.
- *
- * Pure; any thread. Requires sodium_init(). */
+/* proto/proof_check.h -- Verification of a hunt's saved proofs of winners (proof_list.h), and of
+ * their consistency with each other. Thread-safe. Requires sodium_init(). */
 #ifndef CAIRN_PROTO_PROOF_CHECK_H
 #define CAIRN_PROTO_PROOF_CHECK_H
 
@@ -41,6 +39,7 @@ enum proof_fault proof_check_older(const struct proof_line *lines, uint64_t coun
 uint64_t proof_agree(const struct proof_line *a, uint64_t a_count, const struct proof_line *b,
                      uint64_t b_count);
 
+/* Verifies that a receipt agrees with the list: a win is in it, and no later claim won instead. */
 enum proof_fault proof_check_receipt(const struct proof_line *lines, uint64_t count,
                                      const struct proof_line *receipt, uint64_t *ret_at);
 

@@ -1,8 +1,8 @@
 /* proto/proof_list.h -- A hunt's proof of winners: one line for each award of a limited treasure
- * and each voided award, and a signed checkpoint.
+ * and each voided award, and a checkpoint: their count and Merkle root, signed.
  *
  * The list is append-only: ordered by epoch, then awards before voids, then by treasure and place.
- * So all nodes write the same list, and a lagging node writes a prefix of it. Pure; any thread. */
+ * So all nodes write the same list, and a lagging node writes a prefix of it. Thread-safe. */
 #ifndef CAIRN_PROTO_PROOF_LIST_H
 #define CAIRN_PROTO_PROOF_LIST_H
 
@@ -22,7 +22,7 @@ struct proof_entry {
     struct proof_line line;
 };
 
-/* Replaces player ids with tags. */
+/* Replaces player ids with tags, the pseudonyms of proof_tag(). */
 void proof_hide_players(struct proof_entry *entries, size_t count, const struct proof_keys *keys,
                         const struct proof_name *name);
 

@@ -1,10 +1,10 @@
-/* proto/proof_note.h -- Signed notes in C2SP's signed-note format (type 1, Ed25519), and their
- * keys.
+/* proto/proof_note.h -- Keys and signatures for proofs of winners and receipts, in C2SP's
+ * signed-note format (type 1, Ed25519).
  *
  * A hunt's proofs are named "cairn/CLUSTER/HUNT/EPOCH": the cluster id in 16 digits, the hunt, and
  * the first epoch in which one of its treasures was active. No two lists share a name.
  *
- * All keys are derived from the cluster secret. Requires sodium_init(). Any thread. */
+ * All keys are derived from the cluster secret. Requires sodium_init(). Thread-safe. */
 #ifndef CAIRN_PROTO_PROOF_NOTE_H
 #define CAIRN_PROTO_PROOF_NOTE_H
 
@@ -41,8 +41,8 @@ struct proof_keys {
 };
 void proof_keys_derive(struct proof_keys *keys, const uint8_t secret[PROOF_SECRET_BYTES]);
 
-/* Computes a player's pseudonym within one hunt. Player ids may be guessable, and must stay private
- * after erasure. */
+/* Computes a player's tag: their pseudonym within one hunt. Player ids may be guessable, and must
+ * stay private after erasure. */
 void proof_tag(uint8_t tag[PROOF_TAG_BYTES], const struct proof_keys *keys,
                const struct proof_name *name, const struct player_id *player);
 

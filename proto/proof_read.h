@@ -1,7 +1,7 @@
 /* proto/proof_read.h -- The parser of saved proofs: lists with their checkpoints, bare checkpoints
  * and receipts. One text may hold any number, in any order, separated by blank lines.
  *
- * It checks only syntax; proto/proof_check.h verifies. Pure; any thread. */
+ * It checks only syntax; proto/proof_check.h verifies. Thread-safe. */
 #ifndef CAIRN_PROTO_PROOF_READ_H
 #define CAIRN_PROTO_PROOF_READ_H
 

@@ -2,7 +2,7 @@
  * lines reveals any later change, removal or insertion among them.
  *
  * Only the right edge is stored, so a line costs one or two hashes, and a root one per bit of the
- * count. Pure; any thread. */
+ * count. Thread-safe. */
 #ifndef CAIRN_PROTO_PROOF_TREE_H
 #define CAIRN_PROTO_PROOF_TREE_H
 

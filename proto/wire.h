@@ -1,5 +1,5 @@
 /* proto/wire.h -- A non-allocating reader of protobuf fields, for validating a message before it is
- * unpacked. Pure.
+ * unpacked.
  *
  * Source: https://protobuf.dev/programming-guides/encoding (varints, keys, wire types). */
 #ifndef CAIRN_PROTO_WIRE_H
@@ -18,9 +18,8 @@ enum wire {
     WIRE_FIXED_32 = 5,
 };
 
-/* One encoded field. */
 struct wire_field {
-    uint64_t tag;
+    uint64_t tag; /* the field number */
     unsigned wire;
     uint64_t value;      /* WIRE_VARINT */
     const uint8_t *data; /* WIRE_BYTES */

@@ -1,12 +1,12 @@
-/* cluster/base/cut.h -- A point-in-time view of an array (copy-on-write), read incrementally while
- * the array keeps changing.
+/* cluster/base/cut.h -- A cut: a copy-on-write view of an array at one point in time, so that a
+ * snapshot can be written incrementally while the array keeps changing. `number` is an element's
+ * index.
  *
  * The caller must call cut_touch before it modifies an existing element. That costs one comparison
  * while no cut is active, and otherwise at most one copy of a small block. Elements appended after
  * cut_begin are not part of the cut. Elements are read in order, and a block's copy is freed once
- * it has been read, so the copies never take more memory than the array, and usually far less.
- *
- * A zeroed cut is inactive. Not thread-safe. */
+ * it has been read, so the copies never take more memory than the array, and usually far less. A
+ * zeroed cut is inactive. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_BASE_CUT_H
 #define CAIRN_CLUSTER_BASE_CUT_H
 

@@ -57,7 +57,6 @@ void table_insert(struct table *table, uint64_t hash, uint32_t number);
 /* Removes a number that was inserted with this hash. */
 void table_remove(struct table *table, uint64_t hash, uint32_t number);
 
-/* Returns the current memory use, for the metrics. */
 size_t table_bytes(const struct table *table);
 
 #endif

@@ -5,7 +5,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* An unsigned 128-bit integer. */
 struct wide {
     uint64_t high, low;
 };

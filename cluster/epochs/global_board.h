@@ -43,7 +43,7 @@ struct global_hunt {
     struct global_entry *entries; /* the best BOARD_TOP, best first */
     char *names; /* NUL-terminated, as of the epoch's end; NULL: no entry has a name */
     size_t names_bytes;
-    /* Covers number, ties, players, histogram, and entries with ranks and names; not the epoch. */
+    /* Hashes number, ties, players, histogram, and entries with ranks and names; not the epoch. */
     uint64_t digest;
     uint16_t places[GLOBAL_PLACES]; /* hash table by player: entry index + 1; 0: free */
 };

@@ -90,7 +90,6 @@ struct ledger {
  * is as for memcmp(). */
 int ledger_reaction_compare(const struct ledger_reaction *a, const struct ledger_reaction *b);
 
-/* Returns true if there are no claims, reactions or returns. */
 bool ledger_empty(const struct ledger *ledger);
 
 /* Size and encoding of the canonical form. The lists must be sorted. */

@@ -77,7 +77,6 @@ struct ledgers_settled {
 };
 void ledgers_settled(const struct ledgers *ledgers, struct ledgers_settled *ret_settled);
 
-/* Returns the bytes charged to the budget, for metrics. */
 size_t ledgers_bytes(const struct ledgers *ledgers);
 
 #endif

@@ -60,7 +60,6 @@ struct summary *merge_summary(const struct merge *merge, uint64_t epoch, uint32_
 MUST_USE enum status merge_board(struct merge *merge, uint64_t epoch,
                                  struct global_board **ret_board);
 
-/* Returns the bytes held in summaries and boards, for metrics. */
 uint64_t merge_bytes(const struct merge *merge);
 
 #endif

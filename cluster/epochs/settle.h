@@ -59,7 +59,7 @@ struct settle_input {
     const struct engine_awarded *awarded;
     uint32_t awarded_count;
     uint64_t settled_digest; /* before `from`; 0 if nothing was settled */
-    /* The ledgers whose returns count, sorted like `ledgers`. NULL: use `ledgers`. */
+    /* The ledgers whose voided awards count, sorted like `ledgers`. NULL: use `ledgers`. */
     const struct settle_ledger *returning;
     uint32_t returning_count;
 };
@@ -130,8 +130,7 @@ struct settle_share {
 /* Returns the number of parts, at least 1. */
 uint32_t settle_parts(const struct settle_share *share);
 
-/* Encodes part `part`, from 1 to settle_parts(share). Writes at most SETTLE_PART_BYTES_MAX bytes.
- * Deterministic. */
+/* Encodes part `part` (from 1) deterministically, in at most SETTLE_PART_BYTES_MAX bytes. */
 void settle_encode_part(const struct settle_share *share, uint32_t part, struct writer *writer);
 
 /* Re-encodes a decoded part, with the same format and bound as settle_encode_part(). */

@@ -1,7 +1,7 @@
 /* cluster/hunt/awards.h -- The awards won by a range's claims, kept permanently.
  *
- * A fixed-capacity array in which each treasure's awards form a linked list, in ascending order of
- * place. A reference is an index plus 1; 0 means none. */
+ * A fixed-capacity array in which each treasure's awards form a linked list, ascending by `place`
+ * (1 for its first winner, and so on). A reference is an index plus 1; 0 means none. */
 #ifndef CAIRN_CLUSTER_HUNT_AWARDS_H
 #define CAIRN_CLUSTER_HUNT_AWARDS_H
 

@@ -1,7 +1,7 @@
-/* cluster/hunt/claims.h -- The queue of a range's pending claims, in log order.
- *
- * Claims are appended, and settlement removes them from the front. Each has its own receipt, and a
- * receipt is pending only once, so a queue with the capacity of the receipts never overflows. */
+/* cluster/hunt/claims.h -- The queue of a range's pending claims: those on limited treasures that
+ * await settlement, in log order. Settlement removes them from the front. Each has its own receipt,
+ * and a receipt is pending only once, so a queue with the capacity of the receipts never
+ * overflows. */
 #ifndef CAIRN_CLUSTER_HUNT_CLAIMS_H
 #define CAIRN_CLUSTER_HUNT_CLAIMS_H
 
@@ -11,7 +11,7 @@
 #include "cluster/base/status.h"
 
 struct pending_claim {
-    uint32_t receipt; /* reference, never 0 */
+    uint32_t receipt; /* index in the receipts plus 1, never 0 */
     uint32_t player;  /* slot in the player array */
     uint32_t uncertainty_us;
 };

@@ -1,7 +1,7 @@
 /* cluster/hunt/corrections.h -- The permanent history of corrections to a range's players.
  *
  * A fixed-capacity array in log order, a buffer for their texts, and an index by player. Few
- * players have corrections, so a player's record holds only a flag. */
+ * players have corrections, so their record holds only a flag. A reference is an index plus 1. */
 #ifndef CAIRN_CLUSTER_HUNT_CORRECTIONS_H
 #define CAIRN_CLUSTER_HUNT_CORRECTIONS_H
 

@@ -21,7 +21,7 @@ enum decision_kind {
 struct decision {
     uint64_t hlc; /* strictly increasing in the list */
     uint64_t log_index;
-    uint32_t of; /* reference, never 0 */
+    uint32_t of; /* index in that list plus 1, never 0 */
     uint8_t kind;
     uint8_t zero[3];
 };

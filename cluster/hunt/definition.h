@@ -36,20 +36,20 @@ enum plane {
 };
 
 enum ties {
-    TIES_FIRST = 0,
-    TIES_SHARED = 1,
+    TIES_FIRST = 0,  /* of equal scores, the one reached first ranks higher */
+    TIES_SHARED = 1, /* equal scores share a rank */
 };
 
 struct treasure {
     struct name id;
-    uint16_t number;  /* stable across versions; 0 until assigned by definition_number */
+    uint16_t number;  /* short form of `id`, stable across versions; see definition_number */
     int32_t x, y;     /* geo: longitude, latitude in 1e-7 degrees */
     uint32_t radius;  /* units or metres */
     struct code code; /* if set, only claims with this code match the treasure */
     bool placeless;   /* the code alone suffices: x, y and radius are 0 */
     uint32_t points;
-    uint32_t supply; /* 0: unlimited, once per player */
-    bool shown;
+    uint32_t supply;  /* 0: unlimited, once per player */
+    bool shown;       /* players to whom it is open see its position */
     const char *hint; /* NULL: none; owned by the definition */
     uint16_t requires_count;
     uint16_t requires[REQUIRES_MAX]; /* indexes into the definition's treasures */
@@ -133,7 +133,6 @@ const char *definition_text(struct definition *definition, const char *text, siz
 /* Returns the length of the longest prefix that is valid UTF-8 (RFC 3629). */
 size_t utf8_prefix(const char *text, size_t length);
 
-/* A validation error in a definition. */
 struct definition_fault {
     char field[80];   /* "treasures[3].radius" */
     char detail[160]; /* a human-readable description */

@@ -24,7 +24,7 @@ void engine_rank_moved(struct engine *engine, const struct player *player);
 /* Drops the index, for example because the players' slots have changed. */
 void engine_rank_forget(struct engine_rank *ranks);
 
-/* Offers `nearest` a superset of the hunt's players who are closest to its place. */
+/* Passes nearest_offer() a superset of the hunt's players who rank closest to nearest->place. */
 void engine_rank_offer(const struct engine *engine, uint16_t hunt, struct nearest *nearest);
 
 #endif

@@ -24,7 +24,7 @@ struct spot {
 /* Accepts any x and y: the latitude is clamped to the poles, and the longitude wraps around. */
 struct spot geo_spot(enum plane plane, int32_t x, int32_t y);
 
-/* Converts a radius (at most RADIUS_MAX) to a straight-line distance between spots. */
+/* Converts a radius (at most RADIUS_MAX) to a `reach`: a straight-line distance between spots. */
 uint32_t geo_reach(enum plane plane, uint32_t radius);
 
 /* Returns true if `b` is within `reach` of `a`, and sets *ret_square to the squared distance. */

@@ -1,4 +1,4 @@
-/* cluster/hunt/graveyard.h -- Deferred freeing of superseded definitions that a snapshot in
+/* cluster/hunt/graveyard.h -- Deferred freeing of superseded hunt definitions that a snapshot in
  * progress still has to write. A closed (zeroed) graveyard frees immediately. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_GRAVEYARD_H
 #define CAIRN_CLUSTER_HUNT_GRAVEYARD_H

@@ -19,7 +19,7 @@
 
 struct hunt_state {
     struct board *board;
-    uint64_t score_from; /* the maximum over its players: later boards count all points */
+    uint64_t score_from; /* stamp after which boards count all of its players' points */
     uint32_t entered;    /* players who have, or had, a token */
 
     /* The active version; NULL and 0 when there is none yet. */
@@ -57,7 +57,6 @@ MUST_USE enum status hunt_state_learn(struct hunt_state *hunt, const struct defi
 MUST_USE enum status hunt_state_activate(struct hunt_state *hunt, uint32_t version,
                                          const struct definition *definition, uint64_t epoch);
 
-/* Deactivates the hunt. */
 void hunt_state_end(struct hunt_state *hunt);
 
 /* Returns true if the definition's treasures all are registered with the same names and numbers. */

@@ -1,11 +1,9 @@
 /* cluster/hunt/names.h -- The display names of a range's players.
  *
  * Most players may have no name, so names are not part of the player record. An array indexed by
- * slot refers to them, and its memory is touched only where a name exists. A name is stored in a
- * chain of cells, usually just one. The names are replicated state; the references and cells are
- * not.
- *
- * Not thread-safe. */
+ * player slot (players.h) refers to them, and its memory is touched only where a name exists. A
+ * name is stored in a chain of cells, usually just one. The names are replicated state; the
+ * references and cells are not. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_NAMES_H
 #define CAIRN_CLUSTER_HUNT_NAMES_H
 

@@ -1,7 +1,7 @@
-/* cluster/hunt/places.h -- A spatial index of one version's treasures. They are sorted by one
- * coordinate, and a claim examines the interval that the largest radius spans around it. The start
- * of that interval is found through equal-width buckets, and then by binary search within the
- * bucket.
+/* cluster/hunt/places.h -- A spatial index of a hunt version's treasures, to find those that a
+ * claim hits. They are sorted by one coordinate, and a claim examines the interval that the largest
+ * radius spans around it. Its start is found through equal-width buckets, then by binary search in
+ * the bucket.
  *
  * Treasures with a code are kept separately: a claim with a code matches only the treasure with
  * that code, and a claim without one matches none of them. */
@@ -20,11 +20,10 @@ struct places;
 struct places *places_new(const struct definition *definition);
 void places_free(struct places *places);
 
-/* An iterator over the treasures without a code whose radius includes a spot, in no particular
- * order:
+/* An unordered iterator over the treasures without a code whose radius includes a spot (geo.h):
  *
- *    struct places_scan scan = places_around(places, &spot);
- *    while (places_next(&scan, &hit)) ... */
+ *     struct places_scan scan = places_around(places, &spot);
+ *     while (places_next(&scan, &hit)) ... */
 struct places_hit {
     uint16_t place;  /* index into the definition's treasures */
     uint64_t square; /* the squared distance */

@@ -44,7 +44,7 @@ struct player {
     uint32_t taps;      /* reference to the tap patterns; 0: none */
     uint32_t reactions; /* emoji received and delivered; saturates */
     uint16_t hunt;
-    bool has_bucket;    /* false: no token was ever taken, and the bucket is full */
+    bool has_bucket;    /* false: no action was ever charged, so the bucket is full */
     bool has_place : 1; /* a claim with a position was accepted */
     bool banned : 1;
     bool corrected : 1; /* has corrections (corrections.h) */

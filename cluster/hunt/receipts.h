@@ -18,7 +18,7 @@ struct receipt {
     uint64_t hlc;
     uint64_t log_index;
     uint32_t seq;
-    uint32_t content; /* window_content of the action */
+    uint32_t content; /* hash of the action, to recognise a retry (window_content) */
     uint32_t points;
     uint32_t version;
     uint32_t final_after; /* won, lost: epochs from the claim's to the one that settled it */
@@ -29,7 +29,7 @@ struct receipt {
     uint32_t player; /* the owner's slot */
 };
 
-/* Receipts per block. */
+/* Receipts per block, and bits in a block's filter. */
 #define RECEIPTS_BLOCK UINT32_C(512)
 #define RECEIPTS_MARKS 512
 struct receipts_marks {

@@ -1,8 +1,7 @@
-/* cluster/hunt/received.h -- Per-emoji counts of the reactions that a range's players have
- * received.
+/* cluster/hunt/received.h -- Per-emoji counts of the reactions that a range's players received.
  *
  * A fixed-capacity array in which each player's counts form a linked list, in order of first
- * receipt. A reference is an index plus 1; 0 means none. */
+ * arrival. A reference is an index plus 1; 0 means none. */
 #ifndef CAIRN_CLUSTER_HUNT_RECEIVED_H
 #define CAIRN_CLUSTER_HUNT_RECEIVED_H
 

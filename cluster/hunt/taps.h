@@ -1,5 +1,5 @@
-/* cluster/hunt/taps.h -- A player's unfinished tap patterns: the times of their taps on at most
- * TAPS_PATTERNS treasures. All zeros means none. */
+/* cluster/hunt/taps.h -- A player's unfinished tap patterns: the times of their recent claims on at
+ * most TAPS_PATTERNS treasures that need several (`taps`). All zeros means none. */
 #ifndef CAIRN_CLUSTER_HUNT_TAPS_H
 #define CAIRN_CLUSTER_HUNT_TAPS_H
 
@@ -35,10 +35,8 @@ uint32_t taps_count(const struct tap_set *set, uint16_t treasure, uint64_t t_us,
  * decrease between calls. */
 void taps_click(struct tap_set *set, uint16_t treasure, uint64_t t_us);
 
-/* Returns true if no pattern is in progress. */
 bool taps_empty(const struct tap_set *set);
 
-/* Removes the treasure's pattern. */
 void taps_forget(struct tap_set *set, uint16_t treasure);
 
 #endif

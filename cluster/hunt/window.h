@@ -38,7 +38,7 @@ struct window {
     struct window_entry entries[WINDOW_SEQS];
 };
 
-/* Returns the stored 32 bits of action_content. */
+/* Returns the stored 32 bits of action_content, the hash that tells a retry from a conflict. */
 uint32_t window_content(const struct action *action);
 
 uint64_t window_hlc(const struct window_entry *entry);

@@ -32,8 +32,8 @@ struct range_ended {
 
 void range_ended_fini(struct range_ended *ended);
 
-/* Call when all epochs before `settled_next` are settled. Purges the hunts that ended by then,
- * replacing *engine. Returns false if out of memory. */
+/* Call when all epochs before `settled_next` are settled. Purges the hunts that ended by then (the
+ * bitmap *ret_gone), replacing *engine. Returns false if out of memory. */
 bool range_ended_settled(struct range_ended *ended, uint64_t settled_next, struct engine **engine,
                          bool snapshot_open, uint64_t *ret_gone);
 

@@ -24,9 +24,8 @@
 #include "cluster/ranges/range_state.h"
 #include "cluster/snapshot/snapshot.h"
 
-/* Starts a point-in-time snapshot; the state can keep changing. Only one may be open per state.
- * Pass *ret_writer to range_snapshot_end() before freeing the state. Can return
- * STATUS_NO_MEMORY. */
+/* Starts a point-in-time snapshot, one at a time; the state can keep changing. Pass *ret_writer to
+ * range_snapshot_end() before freeing the state. Can return STATUS_NO_MEMORY. */
 MUST_USE enum status range_snapshot_begin(struct range_state *state,
                                           const struct settings *settings,
                                           const struct group_base *base,

@@ -1,14 +1,15 @@
-/* cluster/ranges/range_snapshot_internal.h -- Declarations shared by range_snapshot.c and
- * range_restore.c. */
+/* cluster/ranges/range_snapshot_internal.h -- The start of a SECTION_DEFINITION item in a range's
+ * snapshot (range_snapshot.h), shared by its writer and its reader. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_SNAPSHOT_INTERNAL_H
 #define CAIRN_CLUSTER_RANGES_RANGE_SNAPSHOT_INTERNAL_H
 
-/* These values are stored on disk. */
+/* Whether a hunt version is in effect or still to come. These values are stored on disk. */
 enum definition_role {
     DEFINITION_ACTIVE = 1,
     DEFINITION_PENDING = 2,
 };
 
+/* u8 role, u16 hunt, u32 version, u64 promise (range_state.h), u64 first active epoch. */
 #define DEFINITION_PREFIX_BYTES (1 + 2 + 4 + 8 + 8)
 
 #endif

@@ -5,15 +5,16 @@
  * digest on every replica. It decides:
  * - Each action's stamp: hlc = base + i, where base = max(the record's stamp, last + 1). If base
  *   and base + n - 1 are in different epochs, base moves to the start of the later one.
- * - From rules 3 on, the stamps of settlement results and manual changes, in the same way: a record
+ * - From rules 3 on, the stamps of settlement results and corrections, in the same way: a record
  *   with n decisions takes n stamps.
  * - When an epoch closes: on CLOSE, or on the first record stamped in a later epoch. A closed epoch
  *   never changes. One close covers a run of epochs with the same active versions, so a record that
  *   passes a version's activation closes one run before it and another from it. Runs may differ
  *   between ranges, but each epoch's tie rule does not.
  * - Which rules apply: the highest of any record in this log so far (values/record.h).
- * - Which version of a hunt is active. LEARN introduces a version and promises that no epoch after
- *   `promise` opens before RESOLVE; a record that would open one is ignored.
+ * - Which version of a hunt is active. All ranges must switch in the same epoch, so this takes two
+ *   phases. LEARN stores a version, and promises that no epoch after `promise` opens (a record that
+ *   would open one is ignored) until RESOLVE gives its first epoch or cancels it.
  *
  * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_STATE_H

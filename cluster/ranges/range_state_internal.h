@@ -19,7 +19,7 @@
 /* Limit of pending versions. A hunt can have one unresolved and another waiting for its epoch. */
 #define COMING_MAX (2 * HUNTS_MAX)
 
-/* A pending version: unresolved, or waiting for its epoch to open. */
+/* A pending hunt version: awaiting RESOLVE (range_state.h), or waiting for its epoch to open. */
 struct coming {
     uint16_t hunt;
     uint32_t version;
@@ -44,9 +44,9 @@ struct range_state {
     struct range_ended ended;
     uint32_t coming_count;
     struct coming coming[COMING_MAX];
-    uint32_t learned[HUNTS_MAX];
-    struct definition *judging[HUNTS_MAX];
-    struct graveyard graveyard; /* defers freeing definitions during a snapshot */
+    uint32_t learned[HUNTS_MAX];           /* newest version learned */
+    struct definition *judging[HUNTS_MAX]; /* the active version; NULL: none */
+    struct graveyard graveyard;            /* defers freeing definitions during a snapshot */
 };
 
 /* Returns the stamp of the first of n actions in a record stamped `stamp`. */

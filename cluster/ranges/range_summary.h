@@ -1,4 +1,4 @@
-/* cluster/ranges/range_summary.h -- Construction of a range's summary of a run of epochs. */
+/* cluster/ranges/range_summary.h -- Construction of a range's summary when it closes epochs. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_SUMMARY_H
 #define CAIRN_CLUSTER_RANGES_RANGE_SUMMARY_H
 

@@ -33,7 +33,7 @@
 #include "cluster/values/log_entry.h"
 #include "cluster/values/settings.h"
 
-/* Groups are indexed by "place": a range's number, or RECOVERY_SYSTEM for the system group. */
+/* `place` is a group's index: a range's number, or RECOVERY_SYSTEM for the system group. */
 #define RECOVERY_SYSTEM RANGES_MAX
 #define RECOVERY_PLACES (RANGES_MAX + 1)
 
@@ -70,7 +70,7 @@ struct recovery_choice {
     struct recovery_log above[RECOVERY_PLACES]; /* highest term and index in any directory */
 };
 
-/* The new cluster is written to the first directory. */
+/* Picks each group's newest log. The new cluster is written to the first directory. */
 void recovery_choose(const struct recovery_directory *const *directories, uint32_t count,
                      struct recovery_choice *ret_choice);
 
@@ -81,7 +81,7 @@ struct recovery;
 struct recovery_config {
     uint64_t cluster;      /* id of the new cluster */
     struct member self;    /* its first member */
-    uint64_t last_epoch;   /* ignore the ranges' entries of later epochs; 0: no limit */
+    uint64_t last_epoch;   /* restoring a backup: ignore the ranges' later epochs; 0: no limit */
     uint64_t first_epoch;  /* lower bound of the new cluster's first epoch */
     uint64_t index_secret; /* as in cluster_config */
 };
@@ -132,7 +132,7 @@ uint64_t recovery_players(const struct recovery *recovery);
 MUST_USE enum status recovery_finish(struct recovery *recovery,
                                      const struct recovery_log above[RECOVERY_PLACES]);
 
-/* Returns the place whose snapshot failed verification, or RECOVERY_PLACES. */
+/* Returns the index of the group whose new snapshot failed verification, or RECOVERY_PLACES. */
 uint32_t recovery_unreadable(const struct recovery *recovery);
 
 /* A limited treasure with an award that some range knows was voided, but that is valid again
@@ -144,13 +144,11 @@ struct recovery_conflict {
     uint32_t winner_count;
     struct engine_award *winners; /* valid awards, sorted by place */
 };
-/* Returns the conflicts, sorted by (hunt, treasure) and owned by the recovery. Call it after
- * recovery_finish(). */
+/* After recovery_finish(): the conflicts, sorted by (hunt, treasure) and owned by the recovery. */
 const struct recovery_conflict *recovery_conflicts(const struct recovery *recovery,
                                                    uint32_t *ret_count);
 
-/* Returns true if ledgers contradicted each other, so that no pending claim won. Call it after
- * recovery_finish(). */
+/* After recovery_finish(): true if ledgers disagreed (settle_compute), so no pending claim won. */
 bool recovery_contradicts(const struct recovery *recovery);
 /* Returns the level to record in the data directory. */
 uint32_t recovery_level(const struct recovery *recovery);

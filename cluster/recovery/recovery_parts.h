@@ -1,14 +1,15 @@
-/* cluster/recovery/recovery_parts.h -- Private declarations of the recovery module.
+/* cluster/recovery/recovery_parts.h -- State and steps shared by the files of disaster recovery,
+ * which recovery.h describes.
  *
- *   recovery.c            reads the logs and writes the new states
- *   recovery_boards.c     board digests at a backup's last epoch
- *   recovery_choose.c     validates the directories and picks the logs
- *   recovery_conflicts.c  treasures with too many winners because a void was lost
- *   recovery_deleted.c    hunts that one group has deleted and a stale one still has
- *   recovery_hunts.c      reconciles hunt versions
- *   recovery_pauses.c     reconciles pauses
- *   recovery_settle.c     closes and settles all epochs
- *   recovery_supplies.c   allocates the remaining supply of limited treasures */
+ *    recovery.c            reads the logs and writes the new states
+ *    recovery_boards.c     board digests at a backup's last epoch
+ *    recovery_choose.c     validates the directories and picks the logs
+ *    recovery_conflicts.c  treasures with too many winners because a void was lost
+ *    recovery_deleted.c    hunts that one group has deleted and a stale one still has
+ *    recovery_hunts.c      reconciles hunt versions
+ *    recovery_pauses.c     reconciles pauses
+ *    recovery_settle.c     closes and settles all epochs
+ *    recovery_supplies.c   allocates the remaining supply of limited treasures */
 #ifndef CAIRN_CLUSTER_RECOVERY_RECOVERY_PARTS_H
 #define CAIRN_CLUSTER_RECOVERY_RECOVERY_PARTS_H
 
@@ -27,18 +28,18 @@ struct recovery {
     struct recovered_log {
         uint64_t index, term;        /* of the last entry */
         struct replica_set replicas; /* latest configuration in the log */
-        bool left;                   /* the group survived */
+        bool left;                   /* a snapshot or an entry of the group survived */
         bool ended;                  /* the remaining entries are after `last_epoch` */
     } logs[RECOVERY_PLACES];
-    uint32_t reads; /* the place whose snapshot is being read */
+    uint32_t reads; /* index of the group that `reader` is reading; RECOVERY_PLACES: none */
     struct state_reader reader;
     struct arena arena;
-    uint64_t first_epoch; /* of the new cluster */
-    bool contradicts;
+    uint64_t first_epoch;         /* of the new cluster */
+    bool contradicts;             /* two ledgers of one epoch disagreed on a supply or a version */
     uint64_t dropped[RANGES_MAX]; /* bitmap of deleted hunts to ignore in the range's ledgers */
     struct recovery_conflict *conflicts;
     uint32_t conflict_count;
-    uint32_t unreadable; /* the place whose new snapshot cannot be read back */
+    uint32_t unreadable; /* index of a group whose new snapshot is invalid; RECOVERY_PLACES: none */
 };
 
 /* Applies a record to a range as if its leader had logged it. */
@@ -47,12 +48,13 @@ MUST_USE enum status recovery_apply(struct recovery *recovery, uint32_t range,
 
 /* Removes deleted hunts from the groups that missed the deletion. */
 MUST_USE enum status recovery_drop_deleted(struct recovery *recovery);
-/* Removes the earlier of two hunts with the same id. The system group must know all hunts. */
+/* Deletes each hunt whose name a later hunt has reused. The system group must know all hunts. */
 MUST_USE enum status recovery_drop_namesakes(struct recovery *recovery);
+/* Runs the two above, and gives every group the hunt versions that any group knows. */
 MUST_USE enum status recovery_hunts(struct recovery *recovery);
 /* Closes and settles all epochs before the new cluster's first. */
 MUST_USE enum status recovery_settle(struct recovery *recovery);
-/* Call both after recovery_settle(). */
+/* After recovery_settle(), these give every group the newest pauses, and fill `conflicts`. */
 void recovery_pauses(struct recovery *recovery);
 MUST_USE enum status recovery_find_conflicts(struct recovery *recovery);
 

@@ -19,8 +19,7 @@ struct follow {
 
 /* Takes ownership of `state`, and zeroes it. */
 void follow_init(struct follow *follow, struct read_state *state);
-/* Accepts a zeroed struct. */
-void follow_fini(struct follow *follow);
+void follow_fini(struct follow *follow); /* accepts a zeroed struct */
 
 /* Applies the next entry. Returns STATUS_CORRUPT if the entry is invalid at this position. After
  * STATUS_NO_MEMORY the state must not be used. */
@@ -37,8 +36,7 @@ uint64_t follow_epoch(const struct follow *follow, const struct log_entry *entry
 MUST_USE enum status follow_snapshot(struct follow *follow, struct snapshot_writer **ret_writer);
 void follow_snapshot_end(struct follow *follow, struct snapshot_writer *writer);
 
-/* Computes a digest of the whole state by hashing the chunks of its snapshot in order. Fails like
- * follow_snapshot. */
+/* Hashes the whole state, as the chunks of its snapshot. Fails like follow_snapshot. */
 MUST_USE enum status follow_content(struct follow *follow, uint64_t *ret_content);
 
 #endif

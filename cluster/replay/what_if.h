@@ -49,7 +49,7 @@ struct what_if_config {
     uint16_t hunt;          /* its number in the logs */
     uint32_t first_version; /* lower versions belong to an earlier hunt with the same number and are
                              * unchanged; 0: unknown */
-    const struct definition *text; /* must have passed definition_check; copied */
+    const struct definition *text; /* the new definition; has passed definition_check; copied */
     void (*answered)(void *context, const struct what_if_answer *answer); /* optional */
     void *context;
 };

@@ -1,14 +1,14 @@
-/* cluster/replay/what_if_internal.h -- Internals of the what-if analysis, shared by these files
- * only:
+/* cluster/replay/what_if_internal.h -- Internals of the what-if analysis (what_if.h). A "lane"
+ * replays one range; "text" is the new hunt definition.
  *
- *   what_if.c          runs the ranges in lockstep
- *   what_if_lane.c     applies one entry to both states
- *   what_if_begin.c    starts from ranges that already know the hunt
- *   what_if_text.c     substitutes the new definition for the hunt's versions
- *   what_if_settle.c   recomputes settlements
- *   what_if_hand.c     defers voids and erasures
- *   what_if_answers.c  counts changed results
- *   what_if_report.c   reports ranks and winners in both states */
+ *    what_if.c          runs the ranges in lockstep
+ *    what_if_lane.c     applies one entry to both states
+ *    what_if_begin.c    starts from ranges that already know the hunt
+ *    what_if_text.c     substitutes the new definition for the hunt's versions
+ *    what_if_settle.c   recomputes settlements
+ *    what_if_hand.c     defers voids and erasures
+ *    what_if_answers.c  counts changed results
+ *    what_if_report.c   reports ranks and winners in both states */
 #ifndef CAIRN_CLUSTER_REPLAY_WHAT_IF_INTERNAL_H
 #define CAIRN_CLUSTER_REPLAY_WHAT_IF_INTERNAL_H
 
@@ -23,7 +23,7 @@ struct waiting_claim {
     uint32_t seq;
 };
 
-/* A record deferred because of a pending claim. */
+/* A void or an erasure, deferred because a claim is still pending in the changed state. */
 struct waiting_record {
     uint8_t *data;
     uint32_t bytes;
@@ -52,7 +52,7 @@ struct what_if_lane {
     struct definition *text; /* with its times shifted by a pause; NULL: unshifted */
     uint32_t last_version;   /* the version that deletes the hunt; 0: none */
     uint64_t over_from;      /* the epoch of the deletion; 0: none */
-    bool over;
+    bool over;               /* the deletion has taken effect */
 
     struct settling settling; /* the logged settlement */
     struct waiting_claim *claims;
@@ -118,13 +118,13 @@ bool text_end(struct what_if *what_if, struct what_if_lane *lane);
 /* what_if_settle.c */
 bool settle_again(struct what_if *what_if, struct what_if_lane *lane);
 
-/* what_if_hand.c */
+/* what_if_hand.c: these apply the lane's ERASE or VOID to both states, deferring it if need be. */
 bool hand_erase(struct what_if *what_if, struct what_if_lane *lane);
 bool hand_void(struct what_if *what_if, struct what_if_lane *lane);
 /* Retries the deferred records after a settlement. */
 bool hand_settled(struct what_if *what_if, struct what_if_lane *lane);
 
-/* what_if_answers.c */
+/* what_if_answers.c: these compare the results of an entry's actions, and of settled claims. */
 bool answers_note(struct what_if *what_if, struct what_if_lane *lane,
                   const struct range_applied *played, const struct range_applied *changed);
 bool answers_settled(struct what_if *what_if, struct what_if_lane *lane);

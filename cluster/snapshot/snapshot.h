@@ -54,7 +54,7 @@ enum snapshot_section {
 
 struct snapshot_writer;
 
-/* Creates a writer for a state with these rules. Returns NULL if out of memory. */
+/* Creates a writer for a state at this level. Returns NULL if out of memory. */
 struct snapshot_writer *snapshot_writer_new(uint32_t rules);
 void snapshot_writer_free(struct snapshot_writer *writer);
 

@@ -21,7 +21,7 @@
 #include "cluster/base/status.h"
 #include "cluster/raft/replica_set.h"
 
-/* Groups are indexed by "place": the ranges first, then the system group. */
+/* `place` is a group's index: a range's number, or the range count for the system group. */
 #define PLACEMENT_GROUPS_MAX (RANGES_MAX + 1)
 
 struct placed_replica {
@@ -44,8 +44,8 @@ struct placement {
     struct placed groups[PLACEMENT_GROUPS_MAX];
 };
 
-/* Creates the initial placement, with a replica of every group on each node. Numbers start at 1 and
- * are consecutive within a group. `count` is 1 to REPLICAS_MAX. */
+/* Initialises a new cluster's placement: a replica of every group on each of `count` nodes (1 to
+ * REPLICAS_MAX). Replica numbers start at 1 and are consecutive within a group. */
 void placement_found(struct placement *placement, uint32_t ranges, const uint64_t *nodes,
                      uint32_t count);
 
@@ -53,18 +53,17 @@ void placement_found(struct placement *placement, uint32_t ranges, const uint64_
  * node already has one, or STATUS_FULL at REPLICAS_MAX. */
 MUST_USE enum status placement_add(struct placement *placement, uint32_t place, uint64_t node,
                                    uint64_t *ret_number);
-/* Replaces placement_add() from LEVEL_MOVES on. If the node has a leaving replica, that one stays
- * and keeps its number. The limit is PLACED_MAX. */
+/* Like placement_add(), from LEVEL_MOVES on, with the limit PLACED_MAX. If the node's replica is
+ * LEAVING, cancels its removal instead: it is PLACED again, with the same number. */
 MUST_USE enum status placement_put(struct placement *placement, uint32_t place, uint64_t node,
                                    uint64_t *ret_number);
 
-/* Marks a replica as leaving. Returns false if it is not a staying replica, or is the last one. */
+/* Marks a PLACED replica as LEAVING. Returns false if it is not PLACED, or is the last such. */
 MUST_USE bool placement_leave(struct placement *placement, uint32_t place, uint64_t number);
-/* Removes a replica. Returns false if it does not exist or is the last one. */
+/* Makes a replica GONE by unlisting it. Returns false if it is not listed or is the last one. */
 MUST_USE bool placement_gone(struct placement *placement, uint32_t place, uint64_t number);
 
-/* Sets the preferred leader. Returns false if it is not a staying replica, or is already
- * preferred. */
+/* Sets the preferred leader. Returns false if the replica is not PLACED, or already preferred. */
 MUST_USE bool placement_lead(struct placement *placement, uint32_t place, uint64_t number);
 /* Returns the preferred leader, or NULL. */
 const struct placed_replica *placement_leader(const struct placement *placement, uint32_t place);
@@ -72,7 +71,7 @@ const struct placed_replica *placement_leader(const struct placement *placement,
 /* Returns NULL if the replica is gone or not known yet (see placement_was_given). */
 const struct placed_replica *placement_replica(const struct placement *placement, uint32_t place,
                                                uint64_t number);
-/* Returns true if this placement has allocated the number. */
+/* Returns true if the replica number has been allocated, whether or not it is GONE since. */
 bool placement_was_given(const struct placement *placement, uint64_t number);
 /* Counts the group's replicas that are not leaving. */
 uint32_t placement_staying(const struct placement *placement, uint32_t place);
@@ -84,10 +83,10 @@ uint32_t placement_voters(uint32_t replicas, uint32_t nodes);
  * if there are two nodes. Two voters could not tolerate the loss of either. */
 uint32_t placement_copies(uint32_t replicas, uint32_t nodes);
 
-/* A missing replica. placement_next() finds the first group with fewer than `wanted` replicas on
- * these nodes, and picks the least loaded node, or the first of several. Replicas on other nodes
- * are neither counted nor removed. It returns false if none is missing, no node is available, or
- * the group is full. */
+/* A replica to add, below LEVEL_MOVES (later: plan.h). placement_next() finds a group, the system
+ * group first, with fewer than `wanted` replicas on `nodes`, and picks the node with the fewest
+ * replicas; a tie goes to the earliest in `nodes`. Replicas on other nodes are neither counted nor
+ * removed. It returns false if no group both needs and can take another. */
 struct placement_step {
     uint32_t place;
     uint64_t node;

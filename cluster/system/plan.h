@@ -36,7 +36,7 @@
  * one (replica_set_change). */
 #define MOVED_REPLICAS_MIN 3
 
-/* The current members. Replicas on other nodes are replaced. */
+/* The current members. Replicas on other nodes are replaced. For `place`, see placement.h. */
 struct plan_nodes {
     bool leaderless[PLACEMENT_GROUPS_MAX]; /* by place: the group has long been leaderless */
     uint32_t count;
@@ -58,7 +58,7 @@ enum plan_kind {
 
 struct plan_step {
     enum plan_kind kind;
-    uint32_t place;  /* of the group */
+    uint32_t place;  /* the group's index */
     uint64_t what;   /* PLACE: the node; else the replica's number */
     uint64_t leaves; /* PLACE: the replica that it replaces; 0: none */
 };
@@ -84,7 +84,7 @@ enum plan_obstacle {
 struct plan_wait {
     enum plan_obstacle obstacle;
     uint64_t node;  /* AWAY, OVERLOADED */
-    uint32_t place; /* BUSY, UNLED */
+    uint32_t place; /* BUSY, LEADERLESS: the group */
 };
 
 void plan_waits(const struct placement *placement, const struct plan_nodes *nodes,

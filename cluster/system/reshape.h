@@ -38,7 +38,7 @@
 struct reshape_replica {
     uint64_t number;
     enum replica_role role;
-    bool stays;
+    bool stays;    /* not leaving or gone in the placement */
     bool current;  /* replied recently, and has all committed entries */
     bool dead;     /* its node is down */
     bool leads;    /* it is the leader */

@@ -38,7 +38,7 @@ void system_recover_pause(struct system_state *state, uint16_t hunt,
 void system_recover_entered(struct system_state *state, uint16_t hunt, uint32_t range,
                             uint32_t entered);
 
-/* Makes the state a new cluster of this one member. `given`: the highest replica number seen. */
+/* Bootstraps a new cluster with this one member. `given`: the highest replica number seen. */
 void system_recover_found(struct system_state *state, const struct settings *settings,
                           const struct member *member, uint64_t given);
 

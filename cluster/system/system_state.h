@@ -20,7 +20,6 @@
 #include "cluster/values/settings.h"
 #include "cluster/values/record.h"
 
-/* Number of versions kept per hunt. */
 #define HUNT_VERSIONS_KEPT 16
 
 enum version_state {

@@ -27,7 +27,6 @@ bool emoji_equal(const struct emoji *a, const struct emoji *b);
 /* Compares ignoring U+FE0F, the emoji presentation selector, which phones send inconsistently. */
 bool emoji_alike(const struct emoji *a, const struct emoji *b);
 
-/* Compares like memcmp. */
 int emoji_compare(const struct emoji *a, const struct emoji *b);
 
 /* Reads a u8 length and the bytes. Returns false if they are empty, too long or contain a zero. */
@@ -36,8 +35,8 @@ bool emoji_decode(struct emoji *emoji, struct reader *reader);
 struct action {
     enum action_kind kind;
     uint16_t hunt;       /* the hunt's number in this cluster */
-    uint16_t generation; /* of the player token, for the range's leader to check; not logged. 0: the
-                          * sender may act for any player */
+    uint16_t generation; /* of the player token (proto/player_token.h), which the range's leader
+                            checks; not logged. 0: the sender may act for any player */
     uint32_t seq;        /* the player's sequence number, from 1 */
     struct player_id player;
     int64_t time_ms; /* the client's clock, ms since 1970 UTC */
@@ -62,7 +61,6 @@ void action_encode(const struct action *action, struct writer *writer);
 /* Returns false and fails the reader if the action is invalid. */
 bool action_decode(struct action *action, struct reader *reader);
 
-/* The maximum size that action_encode writes. */
 #define ACTION_BYTES_MAX 80
 
 /* The values match the public schema and are never reused. */

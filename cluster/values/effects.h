@@ -37,21 +37,21 @@ enum effect_kind {
     EFFECT_DIAL,            /* connect to a node until HANG_UP; at most LINKS_MAX at a time */
     EFFECT_HANG_UP,         /* close the link to a node and forget its address */
     EFFECT_NOTE,            /* write a log message */
-    EFFECT_FOUND,           /* no cluster exists for this node: step EVENT_FOUND */
+    EFFECT_FOUND,           /* bootstrap a cluster, as none exists: step EVENT_FOUND */
     EFFECT_REFUSE,          /* the node must not continue: report why and exit */
     EFFECT_REMEMBER,        /* persist a fact for the next start */
 };
 
 enum remembered {
-    REMEMBER_CHECKED,  /* no peer has seen a later write than this start found */
-    REMEMBER_OLD,      /* a peer has: the directory was rolled back, whatever is written later */
+    REMEMBER_CHECKED,  /* startup check passed: no peer has seen a later write */
+    REMEMBER_OLD,      /* it failed: the directory was rolled back, whatever is written later */
     REMEMBER_REPLACED, /* another cluster was recovered from this one, without this node */
     REMEMBER_HEARD,    /* the peers' watermarks */
     REMEMBER_DROPPED,  /* with DROP: the system group's log index that caused it; placement is never
                         * read from an older state */
 };
 
-/* The result of the action at index `place` in the request `token`. */
+/* The result of the action at index `place` of a request; `token` is the caller's id for that. */
 struct reply {
     uint64_t token;
     uint32_t place;

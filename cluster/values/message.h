@@ -127,8 +127,8 @@ struct results_message {
     uint32_t count; /* 1 to FORWARD_ACTIONS_MAX */
 };
 
-/* The remark of a result whose seq was rejected. Remarks are sent just before the results, because
- * the wire format of results_message has no field for them. */
+/* A `struct remark` (result.h) for a forwarded action whose seq was rejected. It is sent just
+ * before the results, because the wire format of results_message has no field for it. */
 struct forwarded_remark {
     uint64_t number; /* the action's */
     uint64_t hlc;    /* the result's, since a retried action may get a different result */
@@ -291,7 +291,7 @@ enum message_kind {
     MESSAGE_SUMMARY_PART_PULL = 25,
 };
 
-/* Kinds accepted from a sender that does not know our boot number yet. */
+/* Kinds accepted from a sender that does not know our boot number (count of starts) yet. */
 static inline bool message_is_first_contact(enum message_kind kind)
 {
     return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED || kind == MESSAGE_SNAPSHOT ||

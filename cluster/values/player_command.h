@@ -1,11 +1,15 @@
-/* cluster/values/player_command.h -- Player commands: set a name, erase a player, join a hunt, or
- * replace a token. Each is idempotent, and is logged as one record (record.h) in the player's
- * range, whichever node received the request.
+/* cluster/values/player_command.h -- Player commands: writes to one player other than actions and
+ * corrections. Each is idempotent, and is logged as a record (record.h) in the player's range.
  *
- * Bodies (little-endian):
- *   ENTER: u32 the range's join quota for the hunt, filled in by its leader; then an optional name
- *   RENEW: u16 the token's new generation, ignored if the current one is higher. A request
- *          carries 0, meaning the next generation, which is looked up first */
+ * The kinds, with their little-endian bodies and the hunt/engine.h function that lists the errors:
+ *    NAME   sets the display name, which is the body (engine_name_player)
+ *    ERASE  anonymises the player (engine_erase_player): a 16-byte replacement id, then optionally
+ *           the 16-byte tag, their pseudonym in the proof of winners, which must not change
+ *    ENTER  joins the hunt (engine_enter_player): u32 the range's join quota, filled in by its
+ *           leader, then an optional name
+ *    RENEW  replaces the player's token (engine_renew_token): u16 generation, which is only raised.
+ *           The node that took the request sends 0 to read it, then sends that plus 1. Each step
+ *           carries an absolute value, so a duplicate changes nothing */
 #ifndef CAIRN_CLUSTER_VALUES_PLAYER_COMMAND_H
 #define CAIRN_CLUSTER_VALUES_PLAYER_COMMAND_H
 
@@ -22,23 +26,22 @@ struct player_command {
     enum record_kind kind; /* satisfies is_player_command */
     uint16_t hunt;
     struct player_id player;
-    uint16_t generation; /* of the player token that came with it; not logged. 0: the caller may act
-                          * for any player */
+    uint16_t generation; /* of the caller's player token, which the leader checks; not logged. 0:
+                            the caller may act for any player */
     uint32_t bytes;
     uint8_t body[PLAYER_COMMAND_BYTES_MAX]; /* of the record */
 };
 
-/* Returns true if records of this kind are player commands. */
 bool is_player_command(unsigned kind);
+/* The level that a kind, or a particular command, needs: an ERASE with a tag needs LEVEL_TOKENS. */
 uint32_t player_command_level(enum record_kind kind);
-/* Like player_command_level, but considers the body: an erasure with a tag needs LEVEL_TOKENS. */
 uint32_t player_command_body_level(const struct player_command *command);
 
 #define ENTER_NAME_AT 4 /* offset in the body */
 #define RENEW_BYTES   2
 
 struct player_command_result {
-    enum status status; /* OK: in effect; the meaning of errors depends on the kind */
+    enum status status; /* OK: in effect; errors: see above. INVALID also for a malformed body */
     uint64_t hlc;       /* the record's own stamp */
     int64_t score;      /* the player's current score */
     /* ENTER, RENEW: */

@@ -42,8 +42,7 @@ enum record_kind {
     RECORD_SETTLE = 6,  /* body: a part of a settlement (epochs/settle.h) */
     /* Player commands for `player` in `hunt` (LEVEL_PLAYER_COMMANDS). */
     RECORD_NAME = 7,  /* body: the display name; empty: removes the name */
-    RECORD_ERASE = 8, /* body: the 16-byte replacement id; from LEVEL_TOKENS, optionally followed by
-                       * a 16-byte tag (hunt/engine.h) */
+    RECORD_ERASE = 8, /* anonymises the player; body: values/player_command.h */
     /* Corrections of `player` in `hunt` (LEVEL_CORRECTIONS); bodies: values/correction.h. */
     RECORD_BAN = 9,     /* bans or unbans the player */
     RECORD_ADJUST = 10, /* sets or withdraws a score adjustment under a key */

@@ -8,7 +8,6 @@
 #include "cluster/base/ids.h"
 #include "cluster/values/action.h"
 
-/* No treasure was hit. */
 #define TREASURE_NONE UINT16_MAX
 
 /* The reason behind an outcome. The values match the public schema. */

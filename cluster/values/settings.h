@@ -17,7 +17,7 @@ struct settings {
     uint32_t ranges;
     uint32_t replicas;
     uint32_t epoch_ms;
-    uint32_t replace_after_ms;
+    uint32_t replace_after_ms; /* downtime after which a member's replicas are rebuilt elsewhere */
     uint32_t players_max;
 };
 
@@ -45,35 +45,34 @@ bool settings_valid(const struct settings *settings);
 
 bool settings_equal(const struct settings *a, const struct settings *b);
 
-/* The canonical encoding. Decoding returns false, leaving the output unchanged, if the input is
- * malformed or out of range. */
+/* The encoding is the struct's fields in order. Here and for zones, public addresses and left_out,
+ * decoding returns false, leaving the output unchanged, if the input is invalid. */
 #define SETTINGS_BYTES (2 * 8 + 5 * 4)
 void settings_encode(const struct settings *settings, struct writer *writer);
 bool settings_decode(struct settings *settings, struct reader *reader);
 
-/* The maximum sizes that member_encode and found_encode write. */
+/* A member is u64 id, u64 boot, then name, http and peer, each with a u8 length. "found" is the
+ * body of RECORD_FOUND, which bootstraps a cluster: its settings and first members. */
 #define MEMBER_BYTES_MAX (16 + 3 + NAME_LENGTH_MAX + 2 * ADDRESS_LENGTH_MAX)
 #define FOUND_BYTES_MAX  (64 + NODES_MAX * MEMBER_BYTES_MAX)
 
 /* From LEVEL_MOVES, the zone follows an encoded member in records and messages. */
 #define ZONE_BYTES_MAX (1 + NAME_LENGTH_MAX)
 void zone_encode(const struct name *zone, struct writer *writer);
-/* Returns false, leaving the output unchanged, if the input is malformed. */
 bool zone_decode(struct name *zone, struct reader *reader);
 
 /* From LEVEL_PUBLIC_ADDRESS, the address for browsers follows the zone. */
 #define PUBLIC_BYTES_MAX (1 + ADDRESS_LENGTH_MAX)
 void public_encode(const struct member *member, struct writer *writer);
-/* Returns false, leaving the output unchanged, if the input is malformed. */
 bool public_decode(struct member *member, struct reader *reader);
 
-/* u64 node, u8 member state. */
+/* The body of RECORD_MEMBER_STATE: u64 node, u8 member state. */
 #define MEMBER_STATE_BYTES 9
 void member_state_encode(uint64_t node, enum member_state member_state, struct writer *writer);
 bool member_state_decode(uint64_t *ret_node, enum member_state *ret_member_state,
                          struct reader *reader);
 
-/* u32 group, u64 node. */
+/* The body of RECORD_PLACE: u32 group, u64 node. */
 #define PLACE_BYTES 12
 void place_encode(uint32_t group, uint64_t node, struct writer *writer);
 bool place_decode(uint32_t *ret_group, uint64_t *ret_node, struct reader *reader);
@@ -86,7 +85,6 @@ struct left_out {
 };
 #define LEFT_OUT_BYTES_MAX (2 + NODES_MAX * 8)
 void left_out_encode(const struct left_out *left_out, struct writer *writer);
-/* Returns false, leaving the output unchanged, if the input is malformed. */
 bool left_out_decode(struct left_out *left_out, struct reader *reader);
 
 /* Omits the zone, the member state and the public address. */
