@@ -1,5 +1,5 @@
 /* cluster/values/level.h -- Operator commands that hold or raise the cluster's level
- * (cluster/step/nodes/level.c). The levels of features are in levels.h. */
+ * (cluster/step/nodes/level.h). The levels of features are in levels.h. */
 #ifndef CAIRN_CLUSTER_VALUES_LEVEL_H
 #define CAIRN_CLUSTER_VALUES_LEVEL_H
 

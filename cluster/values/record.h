@@ -17,7 +17,7 @@
  * version seen in its log as its `rules`, and applies that record and all later ones by those
  * rules, even records of a lower version. The same log therefore gives the same state on every
  * program that supports it. A version above RULES_FIRST is written only once no older program can
- * run (cluster/step/nodes/level.c), because such a program would silently skip the record. levels.h
+ * run (cluster/step/nodes/level.h), because such a program would silently skip the record. levels.h
  * lists what each level enables. */
 #ifndef CAIRN_CLUSTER_VALUES_RECORD_H
 #define CAIRN_CLUSTER_VALUES_RECORD_H
