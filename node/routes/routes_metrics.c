@@ -81,7 +81,7 @@ static void write_actions(const struct metrics_response *page)
         metrics_text_number(page->text, &outcome, metrics->actions[i]);
     }
     counter(page, "cairn_requests_shed_total", metrics->requests_shed,
-            "Requests rejected unread by load shedding.");
+            "Requests rejected with 503 because of overload.");
     counter(page, "cairn_requests_expired_total", metrics->requests_expired,
             "Requests that timed out waiting for the core.");
     durations(page, "cairn_parse_duration_seconds", &metrics->parse,
@@ -159,7 +159,7 @@ static void write_queues(const struct metrics_response *page)
     gauge(page, "cairn_log_backlog_bytes", load.write_backlog,
           "Log bytes waiting to be written to disk.");
     gauge_seconds(page, "cairn_queue_wait_seconds", load.queue_us,
-                  "Time that a request waits for the event loop.");
+                  "Time that the latest request waited for the event loop.");
     durations(page, "cairn_tick_late_seconds", &page->metrics->tick_late,
               "Delay of the node's periodic tick, which drives heartbeats.");
     gauge(page, "cairn_forwards_waiting", cluster_forwards(node_cluster(page->node)),
@@ -170,13 +170,13 @@ static void write_queues(const struct metrics_response *page)
 static void write_refused(const struct metrics_response *page, const struct peers_measures *peers)
 {
     metrics_text_family(page->text, "cairn_peer_messages_refused_total", METRICS_COUNTER,
-                        "Incoming peer messages rejected, by reason.");
+                        "Incoming peer messages rejected; troubleshoot.md explains the reasons.");
     for (unsigned i = ENVELOPE_OK + 1; i < ENVELOPE_FAULTS; i++) {
         const struct metrics_label why = {"reason", envelope_fault_name((enum envelope_fault)i)};
         metrics_text_number(page->text, &why, peers->refused[i]);
     }
     counter(page, "cairn_peer_messages_replayed_total", peers->replayed,
-            "Peer messages that were duplicates or from an earlier boot.");
+            "Duplicate or outdated peer messages.");
     counter(page, "cairn_peer_pieces_malformed_total", page->metrics->messages_malformed,
             "Frames of valid peer messages that this node could not decode.");
 }
@@ -237,11 +237,11 @@ static void write_members(const struct metrics_response *page)
     counter(page, "cairn_gossip_messages_received_total", membership.received,
             "Membership (gossip) messages received.");
     counter(page, "cairn_peer_messages_ahead_total", membership.messages_refused,
-            "Peer messages dropped because their stamps were too far ahead of this node's clock.");
+            "Peer messages dropped for a stamp over 250 ms in the future.");
     gauge(page, "cairn_clock_skewed", membership.skew != SKEW_NONE,
-          "1 while this node stands aside because its clock disagrees with most others.");
+          "1 while this node leads no group because its clock is over 250 ms from the majority's.");
     gauge(page, "cairn_clocks_apart", membership.clocks_apart,
-          "Other members whose clocks are far from this node's.");
+          "Members whose clocks are over 250 ms from this node's.");
 }
 
 /* The warnings of /readyz, as gauges. */
@@ -251,16 +251,17 @@ static void write_health(const struct metrics_response *page)
     struct alarms alarms;
     cluster_health(node_cluster(page->node), &health);
     node_alarms(page->node, &alarms);
-    metrics_text_family(page->text, "cairn_warning", METRICS_GAUGE,
-                        "1 while /readyz, which gives the details, has a warning with this cause.");
+    metrics_text_family(
+        page->text, "cairn_warning", METRICS_GAUGE,
+        "1 while /readyz has a warning with this cause; troubleshoot.md explains each.");
     for (int kind = 0; kind < ALARM_COUNT; kind++) {
         const struct metrics_label cause = {"cause", alarm_cause((enum alarm_kind)kind)};
         metrics_text_number(page->text, &cause, alarms.text[kind][0] != '\0');
     }
     gauge(page, "cairn_range_copies_wanted", health.copies_wanted,
-          "Target number of voters on live nodes for each range.");
+          "Target number of voting replicas for each range.");
     gauge(page, "cairn_range_copies_least", health.copies_least,
-          "Lowest number of voters on live nodes of any range.");
+          "Fewest voting replicas on live nodes that any range has.");
     gauge(page, "cairn_ranges_short", health.ranges_short, "Under-replicated ranges.");
     gauge(page, "cairn_ranges_without_majority", health.ranges_stalled,
           "Ranges that accept no claims because they have lost their quorum.");
@@ -313,11 +314,9 @@ static void write_level(const struct metrics_response *page)
     cluster_level_view(node_cluster(page->node), &view);
     gauge(page, "cairn_level", view.level,
           "The cluster's level: the version of the log and peer formats in use.");
-    gauge(page, "cairn_level_known", view.known,
-          "Highest level that this node's program supports.");
+    gauge(page, "cairn_level_known", view.known, "Highest level that this node's cairnd supports.");
     metrics_text_family(page->text, "cairn_level_waits", METRICS_GAUGE,
-                        "1 for what the next level is waiting for: nodes to be upgraded, an "
-                        "operator, a period without restarts, or marks on data directories.");
+                        "1 for what keeps the level from rising; releases.md explains the values.");
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         const struct metrics_label label = {"for", names[i]};
         metrics_text_number(page->text, &label, view.waits == waits[i]);
@@ -340,7 +339,7 @@ static void write_epochs(const struct metrics_response *page, const struct setti
     const uint64_t now_us = page->now.physical_us;
     gauge(page, "cairn_epoch", present, "Current epoch by this node's clock.");
     gauge_seconds(page, "cairn_epoch_length_seconds", (uint64_t)settings->epoch_ms * 1000,
-                  "Length of an epoch.");
+                  "Configured length of an epoch.");
     gauge_seconds(page, "cairn_epoch_lag_seconds", now_us > end_us ? now_us - end_us : 0,
                   "Time since the end of the newest epoch with a complete board.");
     durations(page, "cairn_epoch_completion_seconds", &page->metrics->completion,
@@ -348,7 +347,7 @@ static void write_epochs(const struct metrics_response *page, const struct setti
     counter(page, "cairn_epochs_completed_total", page->metrics->epochs_completed,
             "Complete boards published. One board can cover several idle epochs.");
     gauge_seconds(page, "cairn_epoch_duration_seconds", page->metrics->completing_us,
-                  "Time between the two newest complete boards.");
+                  "Measured time between the two newest complete boards.");
     gauge(page, "cairn_settle_lag_epochs", present > unsettled_from ? present - unsettled_from : 0,
           "Epochs that have ended but are not settled in all ranges.");
 }
@@ -437,7 +436,7 @@ static void write_disk(const struct metrics_response *page)
     gauge(page, "cairn_snapshots_bytes", disk.snapshot_bytes,
           "Total size of the snapshots on disk.");
     gauge(page, "cairn_log_behind_snapshots_bytes", cluster_log_bytes(node_cluster(page->node)),
-          "Size of the log after the snapshots, which a restart must replay.");
+          "Log that no snapshot covers yet, which a restart must replay.");
     counter(page, "cairn_snapshots_stored_total", metrics->snapshots_stored, "Snapshots stored.");
     counter(page, "cairn_snapshots_failed_total", metrics->snapshots_failed,
             "Snapshots that failed for lack of disk space.");
