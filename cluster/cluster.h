@@ -261,7 +261,7 @@ bool cluster_quiescent(const struct cluster *cluster);
 
 /* Returns false while the node may send only start-up messages. They must not carry its id, which
  * another process may be using. */
-bool cluster_acts(const struct cluster *cluster);
+bool cluster_may_use_id(const struct cluster *cluster);
 /* Returns true if the node can never participate with this directory; cluster_ready says why. */
 bool cluster_stays_out(const struct cluster *cluster);
 /* Returns true if the node stays out because its directory was rolled back, and every group that it
@@ -351,7 +351,7 @@ bool cluster_settled(const struct cluster *cluster, uint64_t *ret_epoch);
 const struct merge *cluster_merge(const struct cluster *cluster);
 
 /* Returns false while the local system replica may be behind, making system state lookups stale. */
-bool cluster_system_read(const struct cluster *cluster);
+bool cluster_system_caught_up(const struct cluster *cluster);
 
 /* Returns true if every local replica has a leader and has caught up (group_in_sync). Otherwise
  * sets *ret_reason. */
@@ -387,7 +387,7 @@ uint64_t cluster_system_leader(const struct cluster *cluster);
 
 /* A live node that can serve scatter queries (below level 3, one that holds all ranges). Prefers
  * this node, and returns `but` (may be 0) only as a last resort. 0 if there is none. */
-uint64_t cluster_whole_node(const struct cluster *cluster, uint64_t but);
+uint64_t cluster_scatter_node(const struct cluster *cluster, uint64_t but);
 
 uint64_t cluster_applied(const struct cluster *cluster, uint32_t range);
 

@@ -21,7 +21,7 @@
 enum query_kind {
     QUERY_PLAYER = 1, /* a player's state in a hunt, from their range's leader */
     QUERY_RECEIPT,    /* the result of one action, likewise */
-    QUERY_DONE,       /* the corrections made to a player (audit trail), likewise */
+    QUERY_AUDIT,      /* the corrections made to a player (audit trail), likewise */
     QUERY_RANGES,     /* the local replicas, the system group last */
     /* Scatter queries, sent to the leaders of all ranges. */
     QUERY_AWARDS,  /* the winners of limited treasures */
@@ -75,11 +75,11 @@ struct query {
      * current state. EVENTS: return only earlier events. */
     uint64_t before;
 
-    /* EVENTS: the events after `told` whose type is in the bit mask `types`. With `newest`, the
-     * last `limit` events, ignoring `told`. */
+    /* EVENTS: the events after `cursor` whose type is in the bit mask `types`. With `newest`, the
+     * last `limit` events, ignoring `cursor`. */
     uint32_t types;
     bool newest;
-    const struct event_positions *told; /* valid during the step; NULL: the beginning */
+    const struct event_positions *cursor; /* valid during the step; NULL: the beginning */
 };
 
 /* The current state of a treasure that is open or locked for a player. */
@@ -105,8 +105,8 @@ struct player_answer {
     uint64_t settled_through;
 };
 
-/* The reply to QUERY_DONE, in stamp order: the newest `count` entries out of `all`. */
-struct done_answer {
+/* The reply to QUERY_AUDIT, in stamp order: the newest `count` entries out of `all`. */
+struct audit_answer {
     uint32_t range;
     const struct engine_audit *list;
     uint32_t count, all;
@@ -186,16 +186,16 @@ struct list_answer {
 /* A page of events in (hlc, range) order. A range that does not respond in time keeps its cursor,
  * and a later query returns its events.
  *
- * A consumer passes `told` to its next query: at once if `more` is set, otherwise when there may be
- * new events. Each event is then delivered once, in its range's log order. A cursor is valid on any
- * node.
+ * A consumer passes `cursor` to its next query: at once if `more` is set, otherwise when there may
+ * be new events. Each event is then delivered once, in its range's log order. A cursor is valid on
+ * any node.
  *
  * Requires LEVEL_EVENTS; below it the status is UNSUPPORTED. */
 struct events_answer {
     const struct hunt_event *list; /* up to `limit`; may be short or empty despite `more` */
     uint32_t count;
-    const struct event_positions *told; /* the new cursor; never moves back */
-    uint64_t complete; /* the minimum of `told`, through which nothing is missing. An idle range
+    const struct event_positions *cursor; /* the new cursor; never moves back */
+    uint64_t complete; /* the minimum of `cursor`, through which nothing is missing. An idle range
                           advances it once per epoch */
     bool more;         /* more events are available */
     struct range_set silent; /* ranges that did not respond */
@@ -224,7 +224,7 @@ struct query_reply {
         } missing;
         struct player_answer player;
         struct result receipt;
-        struct done_answer by_hand;
+        struct audit_answer by_hand;
         struct engine_corrected corrected; /* of EVENT_CORRECT */
         struct awards_answer awards;
         struct around_answer around;

@@ -48,8 +48,8 @@ struct query_message {
     /* EVENTS: as in struct query. */
     uint32_t types;
     bool newest;
-    uint64_t until;                     /* exclusive stamp limit; UINT64_MAX: none */
-    const struct event_positions *told; /* for the requested ranges */
+    uint64_t until;                       /* exclusive stamp limit; UINT64_MAX: none */
+    const struct event_positions *cursor; /* for the requested ranges */
 };
 
 /* A limited treasure's counts, as known to the responding ranges. */

@@ -102,9 +102,9 @@ struct envelope_reader {
 enum envelope_fault envelope_misses(const struct envelope *envelope,
                                     const struct envelope_reader *reader);
 
-/* Verifies, decrypts and decompresses a message into `body`, of ENVELOPE_OVERHEAD_BYTES: the
+/* Verifies, decrypts and decompresses a message into `body`, of ENVELOPE_SCRATCH_BYTES: the
  * second half is scratch space. Only the header is read before the tag or checksum is verified. */
-#define ENVELOPE_OVERHEAD_BYTES (2 * (size_t)ENVELOPE_BODY_MAX)
+#define ENVELOPE_SCRATCH_BYTES (2 * (size_t)ENVELOPE_BODY_MAX)
 MUST_USE enum envelope_fault envelope_open(struct envelope *ret_envelope,
                                            const struct envelope_reader *reader,
                                            const uint8_t *message, size_t bytes, uint8_t *body,

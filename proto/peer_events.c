@@ -43,21 +43,21 @@ static const struct event_positions *read_positions(const struct range_set *rang
     return positions;
 }
 
-void peer_events_ask_write(const struct query_message *query, struct writer *writer)
+void peer_events_query_write(const struct query_message *query, struct writer *writer)
 {
     put_u32(writer, query->types);
     put_u8(writer, query->newest);
     put_u64(writer, query->until);
-    write_positions(query->told, &query->ranges, writer);
+    write_positions(query->cursor, &query->ranges, writer);
 }
 
-bool peer_events_ask_read(struct query_message *query, struct arena *arena, struct reader *reader)
+bool peer_events_query_read(struct query_message *query, struct arena *arena, struct reader *reader)
 {
     query->types = take_u32(reader);
     const uint8_t newest = take_u8(reader);
     query->newest = newest == 1;
     query->until = take_u64(reader);
-    query->told = read_positions(&query->ranges, arena, reader);
+    query->cursor = read_positions(&query->ranges, arena, reader);
     return newest <= 1 && query->until > 0 && query->limit <= QUERY_LIMIT_MAX;
 }
 

@@ -23,14 +23,15 @@
 #include "cluster/query_message.h"
 
 /* Upper bounds on the encoded sizes of a query ("ask"; its fields are above) and of a reply. */
-#define PEER_EVENTS_ASK_BYTES (4 + 1 + 8 + RANGES_MAX * 8)
+#define PEER_EVENTS_QUERY_BYTES (4 + 1 + 8 + RANGES_MAX * 8)
 size_t peer_events_bytes(const struct query_reply_message *reply);
 
-void peer_events_ask_write(const struct query_message *query, struct writer *writer);
+void peer_events_query_write(const struct query_message *query, struct writer *writer);
 void peer_events_write(const struct query_reply_message *reply, struct writer *writer);
 
 /* Return false if the message is malformed, even if the reader has not failed. */
-bool peer_events_ask_read(struct query_message *query, struct arena *arena, struct reader *reader);
+bool peer_events_query_read(struct query_message *query, struct arena *arena,
+                            struct reader *reader);
 bool peer_events_read(struct query_reply_message *reply, struct arena *arena,
                       struct reader *reader);
 

@@ -272,9 +272,9 @@ static bool read_player_command_result(struct message *message, struct arena *ar
 
 static bool read_query_reply(struct message *message, struct arena *arena, struct reader *reader)
 {
-    struct query_reply_message *told = arena_take(arena, sizeof *told);
-    message->query_reply = told;
-    return peer_query_reply_read(told, arena, reader);
+    struct query_reply_message *reply = arena_take(arena, sizeof *reply);
+    message->query_reply = reply;
+    return peer_query_reply_read(reply, arena, reader);
 }
 
 #define LEVEL_ASKS     1

@@ -56,7 +56,7 @@ static uint32_t treasures_of(const struct list_line *line)
 
 size_t peer_query_bytes(const struct query_message *query)
 {
-    return ASK_BYTES + (query->kind == ASK_EVENTS ? PEER_EVENTS_ASK_BYTES : 0);
+    return ASK_BYTES + (query->kind == ASK_EVENTS ? PEER_EVENTS_QUERY_BYTES : 0);
 }
 
 size_t peer_query_reply_bytes(const struct query_reply_message *reply)
@@ -165,7 +165,7 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
         put_u16(writer, query->treasure);
     } else if (query->kind == ASK_EVENTS) {
         put_u64(writer, query->before);
-        peer_events_ask_write(query, writer);
+        peer_events_query_write(query, writer);
     }
 }
 
@@ -193,7 +193,7 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
         query->treasure = take_u16(reader);
     } else if (kind == ASK_EVENTS) {
         query->before = take_u64(reader);
-        if (!peer_events_ask_read(query, arena, reader))
+        if (!peer_events_query_read(query, arena, reader))
             return false;
     }
     return reader_ok(reader) && is_kind(kind) && query->hunt < HUNTS_MAX && query->limit >= 1 &&

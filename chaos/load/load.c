@@ -158,7 +158,7 @@ static enum status begin_players(struct load *load)
 
 static void on_leaders(void *context)
 {
-    load_upstreams_sort(context);
+    load_upstreams_redistribute(context);
     load_pump(context);
 }
 

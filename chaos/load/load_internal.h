@@ -114,12 +114,12 @@ void load_upstreams_push(struct load *load, struct load_request *request, bool f
 struct load_request *load_upstream_pop(struct load *load, struct load_upstream *upstream,
                                        struct load_lane **ret_lane);
 /* Redistributes the queued requests after a change of leader or of reachability. */
-void load_upstreams_sort(struct load *load);
+void load_upstreams_redistribute(struct load *load);
 
-void load_lane_idle(struct load_lane *lane);                   /* marks it idle */
-void load_lane_rest(struct load_lane *lane, uint64_t rest_us); /* starts its backoff */
+void load_lane_idle(struct load_lane *lane);                            /* marks it idle */
+void load_lane_begin_backoff(struct load_lane *lane, uint64_t rest_us); /* starts its backoff */
 /* Ends the lane's backoff and marks it idle. */
-void load_lane_rested(struct load_lane *lane);
+void load_lane_end_backoff(struct load_lane *lane);
 
 /* Allocates the lanes and requests. After STATUS_NO_MEMORY, call the fini. */
 MUST_USE enum status load_requests_init(struct load *load);

@@ -232,7 +232,7 @@ static void on_rest_over(evutil_socket_t fd, short what, void *context)
     struct load_lane *lane = context;
     (void)fd;
     (void)what;
-    load_lane_rested(lane);
+    load_lane_end_backoff(lane);
     load_pump(lane->load);
 }
 
@@ -244,7 +244,7 @@ static void on_answer(void *context, const struct http_response *response)
     lane->request = NULL;
     if (response->failure != HTTP_FAILURE_NONE) {
         load_problem_answer(load->report, lane->url->text, "/hunt", response);
-        load_lane_rest(lane, backoff_us(lane->failures++));
+        load_lane_begin_backoff(lane, backoff_us(lane->failures++));
         request_retry(request);
         load_pump(load);
         return;

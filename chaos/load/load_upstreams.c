@@ -83,7 +83,7 @@ struct load_request *load_upstream_pop(struct load *load, struct load_upstream *
     return request;
 }
 
-void load_upstreams_sort(struct load *load)
+void load_upstreams_redistribute(struct load *load)
 {
     struct load_request *first = NULL;
     struct load_request **end = &first;
@@ -110,14 +110,14 @@ void load_lane_idle(struct load_lane *lane)
     upstream->idle[at] = (uint32_t)(lane - lane->load->lanes);
 }
 
-void load_lane_rest(struct load_lane *lane, uint64_t rest_us)
+void load_lane_begin_backoff(struct load_lane *lane, uint64_t rest_us)
 {
     load_arm(lane->rest, rest_us);
     if (++lane->upstream->resting == lane->upstream->lanes)
-        load_upstreams_sort(lane->load);
+        load_upstreams_redistribute(lane->load);
 }
 
-void load_lane_rested(struct load_lane *lane)
+void load_lane_end_backoff(struct load_lane *lane)
 {
     CHECK(lane->upstream->resting > 0);
     lane->upstream->resting--;

@@ -27,14 +27,14 @@ struct inner {
     uint32_t child[FAN];
 };
 
-union node {
+union board_node {
     struct leaf leaf;
     struct inner inner;
     uint32_t next_free; /* only while on the free list */
 };
 
 struct pool {
-    union node **chunks; /* nodes never move */
+    union board_node **chunks; /* nodes never move */
     uint32_t chunk_count, chunk_capacity;
     uint32_t used; /* node numbers allocated so far */
     uint32_t free; /* head of the free list */
@@ -84,19 +84,19 @@ int board_entry_compare(const struct board_entry *a, const struct board_entry *b
     return player_id_compare(&a->player, &b->player);
 }
 
-static union node *node_at(const struct pool *pool, uint32_t number)
+static union board_node *node_at(const struct pool *pool, uint32_t number)
 {
     return pool->chunks[number >> CHUNK_BITS] + (number & (CHUNK_NODES - 1));
 }
 
 static bool pool_grow(struct pool *pool)
 {
-    union node **chunks =
+    union board_node **chunks =
         array_reserve(pool->chunks, sizeof *chunks, pool->chunk_count, &pool->chunk_capacity, 16);
     if (chunks == NULL)
         return false;
     pool->chunks = chunks;
-    union node *chunk = calloc(CHUNK_NODES, sizeof *chunk);
+    union board_node *chunk = calloc(CHUNK_NODES, sizeof *chunk);
     if (chunk == NULL)
         return false;
     pool->chunks[pool->chunk_count++] = chunk;
@@ -108,7 +108,7 @@ static uint32_t node_take(struct pool *pool)
 {
     const uint32_t number = pool->free;
     if (number != 0) {
-        union node *node = node_at(pool, number);
+        union board_node *node = node_at(pool, number);
         pool->free = node->next_free;
         node->next_free = 0;
         return number;
@@ -644,5 +644,5 @@ uint64_t board_bytes(const struct board *board)
 {
     const struct pool *pool = &board->pool;
     return sizeof *board + pool->chunk_capacity * sizeof *pool->chunks +
-           (uint64_t)pool->chunk_count * CHUNK_NODES * sizeof(union node);
+           (uint64_t)pool->chunk_count * CHUNK_NODES * sizeof(union board_node);
 }

@@ -287,8 +287,8 @@ static uint32_t add_receipt(struct engine *engine, struct player *player,
         receipts_push(&engine->receipts, &player->receipts, &receipt);
     else
         receipts_insert(&engine->receipts, &player->receipts, &receipt);
-    receipts_own(&engine->receipts, engine->receipts.count, players_slot(&engine->players, player),
-                 player->hunt);
+    receipts_set_owner(&engine->receipts, engine->receipts.count,
+                       players_slot(&engine->players, player), player->hunt);
     return engine->receipts.count;
 }
 

@@ -249,7 +249,7 @@ static enum status void_claim(const struct engine_correct_work *work)
     if (!receipt_counts(receipt))
         return STATUS_CONFLICT;
     (void)record_correction(work, &(struct corrected){.of = reference});
-    receipts_open(&engine->receipts, reference)->voided = 1;
+    receipts_modify(&engine->receipts, reference)->voided = 1;
     player->own &= ~player_bit(receipt->treasure);
     engine_rescore(engine, player, work->moment->hlc);
     return STATUS_OK;

@@ -42,7 +42,7 @@ static void take_players(struct engine *to, const struct engine *from, struct re
         *player = *old;
         if (old->taps != 0) {
             player->taps = tap_pool_take(&to->players.taps);
-            *tap_pool_open(&to->players.taps, player->taps) =
+            *tap_pool_modify(&to->players.taps, player->taps) =
                 *tap_pool_at(&from->players.taps, old->taps);
         }
         struct player_name name;
@@ -77,7 +77,7 @@ static void take_claims(struct engine *to, const struct engine *from, const stru
     for (uint32_t slot = 0; slot < to->players.count; slot++) {
         const struct player *player = &to->players.records[slot];
         for (uint32_t at = player->receipts; at != 0; at = to->receipts.list[at - 1].next)
-            receipts_own(&to->receipts, at, slot, player->hunt);
+            receipts_set_owner(&to->receipts, at, slot, player->hunt);
     }
     for (uint32_t at = 1; at <= from->received.count; at++) {
         if (remap->received[at] == 0)

@@ -57,8 +57,8 @@ static void list_open(const struct engine *engine, const struct hunt_state *hunt
     holdings_init(&holdings, player, &engine->receipts);
     for (uint16_t place = 0; place < definition->treasure_count; place++) {
         const struct treasure *treasure = &definition->treasures[place];
-        if (!rules_reached(definition, treasure, &holdings) || !rules_in_window(treasure, t_us) ||
-            holdings_own(&holdings, treasure->number) ||
+        if (!rules_requires_met(definition, treasure, &holdings) ||
+            !rules_in_window(treasure, t_us) || holdings_own(&holdings, treasure->number) ||
             holdings_pending(&holdings, treasure->number))
             continue;
         if (rules_unlocked(treasure, player))

@@ -178,7 +178,7 @@ static bool take_taps(struct reader *reader, struct players *players, struct pla
     if (count == 0)
         return reader_ok(reader);
     player->taps = tap_pool_take(&players->taps);
-    struct tap_set *set = tap_pool_open(&players->taps, player->taps);
+    struct tap_set *set = tap_pool_modify(&players->taps, player->taps);
     for (uint8_t i = 0; i < count; i++) {
         if (!take_pattern(reader, &set->patterns[i]))
             return false;

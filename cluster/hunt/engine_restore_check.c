@@ -35,7 +35,7 @@ static bool takes_effect(struct engine *engine, const struct corrected *correcte
         if (corrected->of == 0 || corrected->of > engine->receipts.count ||
             !receipt_counts(receipts_at(&engine->receipts, corrected->of)))
             return false;
-        receipts_open(&engine->receipts, corrected->of)->voided = 1;
+        receipts_modify(&engine->receipts, corrected->of)->voided = 1;
         return true;
     case CORRECTION_KINDS:
         break;
@@ -179,7 +179,7 @@ static bool check_receipts(struct audit *audit, uint32_t slot)
             return false;
         struct receipt *receipt = &receipts->list[at - 1];
         audit->owners[at - 1] = slot + 1;
-        receipts_own(&audit->engine->receipts, at, slot, player->hunt);
+        receipts_set_owner(&audit->engine->receipts, at, slot, player->hunt);
         if ((above != 0 && receipt->seq >= above) || !count_receipt(audit, slot, receipt, &sum))
             return false;
         above = receipt->seq;

@@ -222,7 +222,7 @@ static void apply_winner(struct engine *engine, const struct engine_settlement *
         return;
     }
     struct player *player = players_find(&engine->players, winner->hunt, &winner->player);
-    struct receipt *receipt = receipts_open(&engine->receipts, reference);
+    struct receipt *receipt = receipts_modify(&engine->receipts, reference);
     receipt->outcome = OUTCOME_WON;
     decide(engine, player, receipt, settlement->final_epoch);
     player->own |= player_bit(receipt->treasure);
@@ -253,7 +253,7 @@ static void drop_losers(struct engine *engine, const struct engine_settlement *s
     const uint32_t count = pending_through(engine, settlement->through);
     for (uint32_t n = 0; n < count; n++) {
         const struct pending_claim *claim = claims_at(&engine->claims, n);
-        struct receipt *receipt = receipts_open(&engine->receipts, claim->receipt);
+        struct receipt *receipt = receipts_modify(&engine->receipts, claim->receipt);
         if (receipt->outcome != OUTCOME_PENDING)
             continue;
         receipt->outcome = OUTCOME_LOST;

@@ -58,7 +58,7 @@ const struct receipt *receipts_find(const struct receipts *receipts, uint32_t he
     return receipts_at(receipts, receipts_seek(receipts, head, seq));
 }
 
-struct receipt *receipts_open(struct receipts *receipts, uint32_t reference)
+struct receipt *receipts_modify(struct receipts *receipts, uint32_t reference)
 {
     CHECK(reference > 0);
     CHECK(reference <= receipts->count);
@@ -79,7 +79,7 @@ void receipts_insert(struct receipts *receipts, uint32_t *head, const struct rec
 {
     uint32_t *link = head;
     while (*link != 0 && receipts_at(receipts, *link)->seq > receipt->seq)
-        link = &receipts_open(receipts, *link)->next;
+        link = &receipts_modify(receipts, *link)->next;
     CHECK(*link == 0 || receipts_at(receipts, *link)->seq != receipt->seq);
     receipts_push(receipts, link, receipt);
 }
@@ -107,7 +107,8 @@ bool receipts_may_share(const struct receipts *receipts, uint32_t place,
     return both != 0;
 }
 
-void receipts_own(struct receipts *receipts, uint32_t reference, uint32_t player, uint16_t hunt)
+void receipts_set_owner(struct receipts *receipts, uint32_t reference, uint32_t player,
+                        uint16_t hunt)
 {
     CHECK(reference > 0);
     CHECK(reference <= receipts->count);

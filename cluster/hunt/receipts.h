@@ -63,7 +63,7 @@ const struct receipt *receipts_find(const struct receipts *receipts, uint32_t he
 uint32_t receipts_seek(const struct receipts *receipts, uint32_t head, uint32_t seq);
 
 /* Returns a writable receipt. The reference must not be 0; `seq` and `next` must not change. */
-struct receipt *receipts_open(struct receipts *receipts, uint32_t reference);
+struct receipt *receipts_modify(struct receipts *receipts, uint32_t reference);
 
 /* These add a copy to a chain; the array must not be full. receipts_push assumes that the seq is
  * the highest in the chain, and receipts_insert only that it is new. */
@@ -71,7 +71,8 @@ void receipts_push(struct receipts *receipts, uint32_t *head, const struct recei
 void receipts_insert(struct receipts *receipts, uint32_t *head, const struct receipt *receipt);
 
 /* Sets the receipt's owner, and adds its treasure in `hunt` to the block's filter. */
-void receipts_own(struct receipts *receipts, uint32_t reference, uint32_t player, uint16_t hunt);
+void receipts_set_owner(struct receipts *receipts, uint32_t reference, uint32_t player,
+                        uint16_t hunt);
 /* Returns false if the block that contains index `place` has no receipt for the treasure. */
 bool receipts_may_have(const struct receipts *receipts, uint32_t place, uint16_t hunt,
                        uint16_t treasure);

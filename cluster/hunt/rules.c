@@ -128,8 +128,8 @@ bool rules_unlocked(const struct treasure *treasure, const struct player *player
     return player->reactions >= treasure->unlock_reactions;
 }
 
-bool rules_reached(const struct definition *definition, const struct treasure *treasure,
-                   struct holdings *holdings)
+bool rules_requires_met(const struct definition *definition, const struct treasure *treasure,
+                        struct holdings *holdings)
 {
     for (uint32_t i = 0; i < treasure->requires_count; i++) {
         CHECK(treasure->requires[i] < definition -> treasure_count);
@@ -194,7 +194,8 @@ static struct rules_candidate candidate_of(const struct trial *trial, const stru
 {
     const struct definition *definition = trial->hunt->definition;
     const struct treasure *treasure = &definition->treasures[hit->place];
-    if (!rules_unlocked(treasure, trial->player) || !rules_reached(definition, treasure, holdings))
+    if (!rules_unlocked(treasure, trial->player) ||
+        !rules_requires_met(definition, treasure, holdings))
         return (struct rules_candidate){.class = CLASS_NONE};
     return (struct rules_candidate){
         .class = classify(trial, treasure, holdings),

@@ -38,8 +38,8 @@ void rules_judge(const struct trial *trial, struct verdict *ret_verdict);
 bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim);
 
 /* Returns true if the player holds every treasure that this one requires. */
-bool rules_reached(const struct definition *definition, const struct treasure *treasure,
-                   struct holdings *holdings);
+bool rules_requires_met(const struct definition *definition, const struct treasure *treasure,
+                        struct holdings *holdings);
 
 /* Returns true if the player has received enough reactions to unlock the treasure. */
 bool rules_unlocked(const struct treasure *treasure, const struct player *player);

@@ -30,7 +30,7 @@ const struct tap_set *tap_pool_at(const struct tap_pool *pool, uint32_t referenc
     return &pool->sets[reference - 1];
 }
 
-struct tap_set *tap_pool_open(struct tap_pool *pool, uint32_t reference)
+struct tap_set *tap_pool_modify(struct tap_pool *pool, uint32_t reference)
 {
     CHECK(reference > 0);
     CHECK(reference <= pool->count);
@@ -45,7 +45,7 @@ uint32_t tap_pool_take(struct tap_pool *pool)
         CHECK(pool->count < pool->capacity);
         return ++pool->count;
     }
-    struct tap_set *set = tap_pool_open(pool, reference);
+    struct tap_set *set = tap_pool_modify(pool, reference);
     pool->free_list = (uint32_t)set->LINK;
     set->LINK = 0;
     return reference;
@@ -53,7 +53,7 @@ uint32_t tap_pool_take(struct tap_pool *pool)
 
 void tap_pool_release(struct tap_pool *pool, uint32_t reference)
 {
-    struct tap_set *set = tap_pool_open(pool, reference);
+    struct tap_set *set = tap_pool_modify(pool, reference);
     CHECK(taps_empty(set));
     set->LINK = pool->free_list;
     pool->free_list = reference;

@@ -30,8 +30,8 @@ uint32_t tap_pool_take(struct tap_pool *pool);
 /* The set must be empty. */
 void tap_pool_release(struct tap_pool *pool, uint32_t reference);
 
-/* These return an allocated set; tap_pool_open returns it for modification. */
+/* These return an allocated set; tap_pool_modify returns it for modification. */
 const struct tap_set *tap_pool_at(const struct tap_pool *pool, uint32_t reference);
-struct tap_set *tap_pool_open(struct tap_pool *pool, uint32_t reference);
+struct tap_set *tap_pool_modify(struct tap_pool *pool, uint32_t reference);
 
 #endif

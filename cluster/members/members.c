@@ -86,7 +86,7 @@ static void wake(struct members *members, const struct now *now)
         return;
     members->probe.active = false;
     suspect_delay(members, gap_us);
-    suspect_health(members, 1);
+    suspect_adjust_health(members, 1);
 }
 
 /* Randomises the probe phase so that the nodes do not all probe at once. */

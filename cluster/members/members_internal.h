@@ -187,7 +187,7 @@ void suspect_hear(struct members *members, uint32_t place, const struct rumour *
 void suspect_expire(struct members *members, struct members_output *output);
 /* Extends all suspicion timeouts after a local pause. */
 void suspect_delay(struct members *members, uint64_t gap_us);
-void suspect_health(struct members *members, int change);
+void suspect_adjust_health(struct members *members, int change);
 
 /* members_merge.c: merging of received rumours. */
 

@@ -24,7 +24,7 @@ static void refute(struct members *members, const struct life *rumoured)
     if (rumoured->boot != own->boot || life_compare(rumoured, own) <= 0)
         return;
     if (rumoured->liveness != LIVENESS_ALIVE)
-        suspect_health(members, 1);
+        suspect_adjust_health(members, 1);
     raise_incarnation(members, rumoured->incarnation);
 }
 

@@ -139,7 +139,7 @@ static void probe_timed_out(struct members *members, struct members_output *outp
 {
     struct probe *probe = &members->probe;
     const uint32_t silent = probe->helpers > probe->nacks ? probe->helpers - probe->nacks : 0;
-    suspect_health(members, probe->helpers > 0 ? (int)silent : 1);
+    suspect_adjust_health(members, probe->helpers > 0 ? (int)silent : 1);
     probe->active = false;
     const uint32_t place = roster_place(members, probe->target);
     if (place != PLACE_NONE)
@@ -149,7 +149,7 @@ static void probe_timed_out(struct members *members, struct members_output *outp
 static void answered(struct members *members)
 {
     members->probe.active = false;
-    suspect_health(members, -1);
+    suspect_adjust_health(members, -1);
 }
 
 /* Tells requesters that their indirect probe has had no ack yet. */

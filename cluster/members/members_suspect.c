@@ -155,7 +155,7 @@ void suspect_delay(struct members *members, uint64_t gap_us)
     }
 }
 
-void suspect_health(struct members *members, int change)
+void suspect_adjust_health(struct members *members, int change)
 {
     if (change < 0)
         members->health -= members->health > 0;

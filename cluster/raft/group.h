@@ -120,8 +120,9 @@ void group_free(struct group *group);
 /* Bootstraps and starts the group, in place of group_restore() and group_start(). Writes the
  * initial CHANGE and the optional `command`, both in term 1. They must be identical on every
  * founding replica. */
-void group_found(struct group *group, const struct group_turn *turn, const struct replica *replicas,
-                 uint32_t count, const struct log_entry *command);
+void group_bootstrap(struct group *group, const struct group_turn *turn,
+                     const struct replica *replicas, uint32_t count,
+                     const struct log_entry *command);
 
 /* Recovery after a restart. Call in order: group_restore_base() if there is a snapshot;
  * group_restore_first() if the log does not start at entry 1; group_restore() for each entry (only
@@ -177,7 +178,7 @@ void group_log_read(struct group *group, const struct group_turn *turn, uint64_t
                     const struct log_entry *entries, uint32_t count);
 
 /* Returns true while a READ_LOG is outstanding. */
-bool group_reads(const struct group *group);
+bool group_log_read_pending(const struct group *group);
 
 /* Allocates an entry's payload; `bytes` is a multiple of 8. Returns NULL if out of memory.
  * group_propose() takes ownership even if it fails. */

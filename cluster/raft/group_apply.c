@@ -171,7 +171,7 @@ static bool readable(const struct group *group, const struct log_part *given)
     return true;
 }
 
-bool group_reads(const struct group *group)
+bool group_log_read_pending(const struct group *group)
 {
     return group->reading;
 }

@@ -132,8 +132,9 @@ static void start(struct group *group, const struct group_turn *turn, struct har
     group_leave(group, turn);
 }
 
-void group_found(struct group *group, const struct group_turn *turn, const struct replica *replicas,
-                 uint32_t count, const struct log_entry *command)
+void group_bootstrap(struct group *group, const struct group_turn *turn,
+                     const struct replica *replicas, uint32_t count,
+                     const struct log_entry *command)
 {
     CHECK(!group->started);
     CHECK(group->terms.last_index == 0);

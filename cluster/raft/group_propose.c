@@ -93,7 +93,7 @@ enum status group_change(struct group *group, const struct group_turn *turn,
     if (!new_voters_are_up_to_date(group, &next) ||
         group->replicas_applied_index < libraft_last_change(group))
         return STATUS_CONFLICT;
-    replica_set_follow(&next, replica_set_last(&group->replicas_applied));
+    replica_set_note_used(&next, replica_set_last(&group->replicas_applied));
 
     uint8_t payload[REPLICA_SET_BYTES_MAX];
     const uint32_t bytes = replica_set_encode(&next, payload);

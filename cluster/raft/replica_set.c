@@ -66,7 +66,7 @@ uint64_t replica_set_last(const struct replica_set *set)
     return set->out > number ? set->out : number;
 }
 
-void replica_set_follow(struct replica_set *set, uint64_t last)
+void replica_set_note_used(struct replica_set *set, uint64_t last)
 {
     set->out = last > replica_set_last(set) ? last : set->out;
 }

@@ -60,7 +60,7 @@ uint32_t replica_set_voters(const struct replica_set *set);
 /* Returns the highest replica number ever used. */
 uint64_t replica_set_last(const struct replica_set *set);
 /* Records that number `last` was used in an earlier set. */
-void replica_set_follow(struct replica_set *set, uint64_t last);
+void replica_set_note_used(struct replica_set *set, uint64_t last);
 bool replica_set_sole_voter(const struct replica_set *set, uint64_t number);
 
 /* Sets `next` to `present` plus the single difference in `wanted`: one replica added, removed or

@@ -34,7 +34,7 @@ void range_frozen_from(struct range_frozen *frozen, uint16_t hunt, uint64_t last
     range_frozen_drop(frozen, hunt);
     frozen->hunts[hunt].frozen = true;
     frozen->hunts[hunt].last = last;
-    for (uint32_t i = range_kept_whole(kept); i < kept->count; i++) {
+    for (uint32_t i = range_kept_first_with_boards(kept); i < kept->count; i++) {
         if (covers(kept->list[i], last))
             frozen->hunts[hunt].summary = summary_hold(kept->list[i]);
     }
@@ -99,7 +99,7 @@ enum status range_frozen_restore(struct range_frozen *frozen, uint32_t range,
     return STATUS_OK;
 }
 
-bool range_frozen_whole(const struct range_frozen *frozen)
+bool range_frozen_restored(const struct range_frozen *frozen)
 {
     return frozen->expected == 0;
 }

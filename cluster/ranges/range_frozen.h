@@ -43,6 +43,6 @@ bool range_frozen_take(struct range_frozen *frozen, struct reader *reader);
 /* Takes over the reference on success. Returns STATUS_CORRUPT for an unexpected summary. */
 MUST_USE enum status range_frozen_restore(struct range_frozen *frozen, uint32_t range,
                                           struct summary *summary);
-bool range_frozen_whole(const struct range_frozen *frozen); /* no summary is still expected */
+bool range_frozen_restored(const struct range_frozen *frozen); /* no summary is still expected */
 
 #endif

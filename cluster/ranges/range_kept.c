@@ -14,7 +14,7 @@ void range_kept_fini(struct range_kept *kept)
     *kept = (struct range_kept){0};
 }
 
-uint32_t range_kept_whole(const struct range_kept *kept)
+uint32_t range_kept_first_with_boards(const struct range_kept *kept)
 {
     return kept->count > BOARDS_KEPT ? kept->count - BOARDS_KEPT : 0;
 }
@@ -76,7 +76,7 @@ static enum status replace(struct range_kept *kept, uint32_t at, struct summary 
 /* Strips the boards from the summary that has just left the newest BOARDS_KEPT, or drops it. */
 static enum status age(struct range_kept *kept)
 {
-    const uint32_t whole = range_kept_whole(kept);
+    const uint32_t whole = range_kept_first_with_boards(kept);
     if (whole == 0)
         return STATUS_OK;
     const uint32_t at = whole - 1;
@@ -110,7 +110,7 @@ void range_kept_settled(struct range_kept *kept, uint64_t next)
     if (next <= kept->all_settled_next)
         return;
     kept->all_settled_next = next;
-    while (range_kept_whole(kept) > 0 && kept->list[0]->through < next)
+    while (range_kept_first_with_boards(kept) > 0 && kept->list[0]->through < next)
         remove_at(kept, 0);
     kept->unsettled_bytes = 0;
     for (uint32_t i = 0; i < kept->count; i++)

@@ -29,7 +29,7 @@ MUST_USE enum status range_kept_add(struct range_kept *kept, struct summary *sum
 void range_kept_settled(struct range_kept *kept, uint64_t next);
 
 /* Returns the index of the first summary that has boards. */
-uint32_t range_kept_whole(const struct range_kept *kept);
+uint32_t range_kept_first_with_boards(const struct range_kept *kept);
 
 /* Adds the next summary from a snapshot, and takes over the reference on success. Returns
  * STATUS_CORRUPT if it is another range's or out of order, or STATUS_NO_MEMORY. */

@@ -185,7 +185,7 @@ static enum status restore_part(struct range_restore *restore, const struct snap
         settling_take(&state->settling, part, state->settling.term, state->settle_next, &ignored);
     if (status != STATUS_OK)
         return status;
-    return ignored || settling_whole(&state->settling) ? STATUS_CORRUPT : STATUS_OK;
+    return ignored || settling_complete(&state->settling) ? STATUS_CORRUPT : STATUS_OK;
 }
 
 static enum status restore_summary(struct range_restore *restore, const struct snapshot_item *item)
@@ -221,7 +221,7 @@ static bool is_complete(const struct range_restore *restore)
     return restore->hunts_seen == restore->hunts && restore->judging_seen == restore->judging &&
            state->coming_count == restore->coming && state->settling.count == restore->parts &&
            kept->count == restore->summaries && next == state->open_epoch &&
-           range_frozen_whole(&state->frozen);
+           range_frozen_restored(&state->frozen);
 }
 
 static enum status restore_end(struct range_restore *restore)

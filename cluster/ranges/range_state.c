@@ -542,7 +542,7 @@ static enum status apply_settle(struct range_state *state, const struct range_po
         status = open_epoch_of(state, &moment, position->arena, applied);
         state->last_hlc = moment.hlc + decided - 1;
     }
-    if (status == STATUS_OK && settling_whole(&state->settling))
+    if (status == STATUS_OK && settling_complete(&state->settling))
         status = settle_whole(state, &moment, position->arena, applied);
     if (status == STATUS_OK && !applied->ignored && decided == 0)
         move_hlc(state, record->stamp);
@@ -691,7 +691,7 @@ struct summary *const *range_state_kept(const struct range_state *state, uint32_
                                         uint32_t *ret_whole)
 {
     *ret_count = state->kept.count;
-    *ret_whole = range_kept_whole(&state->kept);
+    *ret_whole = range_kept_first_with_boards(&state->kept);
     return state->kept.list;
 }
 

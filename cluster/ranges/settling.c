@@ -61,7 +61,7 @@ enum status settling_take(struct settling *settling, struct settle_part *part, u
     return STATUS_OK;
 }
 
-bool settling_whole(const struct settling *settling)
+bool settling_complete(const struct settling *settling)
 {
     return settling->count > 0 && settling->count == settling->parts[0]->parts;
 }
@@ -113,7 +113,7 @@ static void join_reactions(const struct settling *settling, struct arena *arena,
 void settling_finish(struct settling *settling, struct arena *arena,
                      struct engine_settlement *ret_settlement, uint64_t *ret_all_settled_next)
 {
-    CHECK(settling_whole(settling));
+    CHECK(settling_complete(settling));
     const struct settle_part *first = settling->parts[0];
     *ret_settlement = (struct engine_settlement){
         .through = first->through,

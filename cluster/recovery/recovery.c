@@ -392,29 +392,29 @@ enum status recovery_finish(struct recovery *recovery,
     CHECK(recovery->reads == RECOVERY_PLACES);
     enum status status = create_missing_states(recovery);
     if (status == STATUS_OK)
-        status = recovery_hunts(recovery);
+        status = recovery_reconcile_hunts(recovery);
     if (status == STATUS_OK)
         status = recovery_settle(recovery);
     if (status == STATUS_OK)
         status = recovery_find_conflicts(recovery);
     if (status != STATUS_OK)
         return status;
-    recovery_pauses(recovery);
+    recovery_reconcile_pauses(recovery);
     advance_logs(recovery, above);
     recovery->settings.cluster_id = recovery->config.cluster;
     recovery->settings.first_epoch = recovery->first_epoch;
-    system_recover_found(recovery->system, &recovery->settings, &recovery->config.self,
-                         highest_replica(recovery));
+    system_recover_bootstrap(recovery->system, &recovery->settings, &recovery->config.self,
+                             highest_replica(recovery));
     system_recover_backed_up(recovery->system, recovery->config.last_epoch);
     return read_back_all(recovery);
 }
 
-uint32_t recovery_unreadable(const struct recovery *recovery)
+uint32_t recovery_invalid_group(const struct recovery *recovery)
 {
     return recovery->unreadable;
 }
 
-bool recovery_contradicts(const struct recovery *recovery)
+bool recovery_ledgers_disagreed(const struct recovery *recovery)
 {
     return recovery->contradicts;
 }

@@ -133,7 +133,7 @@ MUST_USE enum status recovery_finish(struct recovery *recovery,
                                      const struct recovery_log above[RECOVERY_PLACES]);
 
 /* Returns the index of the group whose new snapshot failed verification, or RECOVERY_PLACES. */
-uint32_t recovery_unreadable(const struct recovery *recovery);
+uint32_t recovery_invalid_group(const struct recovery *recovery);
 
 /* A limited treasure with an award that some range knows was voided, but that is valid again
  * because the void was lost. It is not awarded again until enough of its awards are voided. */
@@ -149,7 +149,7 @@ const struct recovery_conflict *recovery_conflicts(const struct recovery *recove
                                                    uint32_t *ret_count);
 
 /* After recovery_finish(): true if ledgers disagreed (settle_compute), so no pending claim won. */
-bool recovery_contradicts(const struct recovery *recovery);
+bool recovery_ledgers_disagreed(const struct recovery *recovery);
 /* Returns the level to record in the data directory. */
 uint32_t recovery_level(const struct recovery *recovery);
 

@@ -134,7 +134,7 @@ enum status recovery_drop_deleted(struct recovery *recovery)
     return status;
 }
 
-static bool has_later_namesake(const struct system_state *system, const struct hunt *hunt)
+static bool has_reused_name(const struct system_state *system, const struct hunt *hunt)
 {
     const uint64_t own = system_view(hunt).active.active_from;
     for (uint32_t i = 0; i < system_state_hunts(system); i++) {
@@ -146,12 +146,12 @@ static bool has_later_namesake(const struct system_state *system, const struct h
     return false;
 }
 
-enum status recovery_drop_namesakes(struct recovery *recovery)
+enum status recovery_drop_reused_names(struct recovery *recovery)
 {
     uint64_t hunts = 0;
     for (uint32_t i = 0; i < system_state_hunts(recovery->system); i++) {
         const struct hunt *hunt = system_state_hunt(recovery->system, i);
-        if (hunt->ended_from != 0 || !has_later_namesake(recovery->system, hunt))
+        if (hunt->ended_from != 0 || !has_reused_name(recovery->system, hunt))
             continue;
         hunts |= UINT64_C(1) << i;
         system_recover_delete(recovery->system, hunt->number);

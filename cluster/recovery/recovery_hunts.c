@@ -177,13 +177,13 @@ static enum status catch_up_range(struct recovery *recovery, uint32_t range)
     return status;
 }
 
-enum status recovery_hunts(struct recovery *recovery)
+enum status recovery_reconcile_hunts(struct recovery *recovery)
 {
     enum status status = recovery_drop_deleted(recovery);
     if (status == STATUS_OK)
         status = merge_into_system(recovery);
     if (status == STATUS_OK)
-        status = recovery_drop_namesakes(recovery);
+        status = recovery_drop_reused_names(recovery);
     if (status != STATUS_OK)
         return status;
     cancel_undecided(recovery);

@@ -49,13 +49,13 @@ MUST_USE enum status recovery_apply(struct recovery *recovery, uint32_t range,
 /* Removes deleted hunts from the groups that missed the deletion. */
 MUST_USE enum status recovery_drop_deleted(struct recovery *recovery);
 /* Deletes each hunt whose name a later hunt has reused. The system group must know all hunts. */
-MUST_USE enum status recovery_drop_namesakes(struct recovery *recovery);
+MUST_USE enum status recovery_drop_reused_names(struct recovery *recovery);
 /* Runs the two above, and gives every group the hunt versions that any group knows. */
-MUST_USE enum status recovery_hunts(struct recovery *recovery);
+MUST_USE enum status recovery_reconcile_hunts(struct recovery *recovery);
 /* Closes and settles all epochs before the new cluster's first. */
 MUST_USE enum status recovery_settle(struct recovery *recovery);
 /* After recovery_settle(), these give every group the newest pauses, and fill `conflicts`. */
-void recovery_pauses(struct recovery *recovery);
+void recovery_reconcile_pauses(struct recovery *recovery);
 MUST_USE enum status recovery_find_conflicts(struct recovery *recovery);
 
 #endif

@@ -33,7 +33,7 @@ static bool all_will_resume(const struct recovery *recovery, uint16_t hunt,
     return true;
 }
 
-void recovery_pauses(struct recovery *recovery)
+void recovery_reconcile_pauses(struct recovery *recovery)
 {
     for (uint32_t i = 0; i < system_state_hunts(recovery->system); i++) {
         const struct hunt *hunt = system_state_hunt(recovery->system, i);

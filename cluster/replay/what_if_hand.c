@@ -47,7 +47,7 @@ static bool do_changed(struct what_if *what_if, struct what_if_lane *lane,
 }
 
 /* A player must be erased in both states or neither, or they would appear as two players. */
-bool hand_erase(struct what_if *what_if, struct what_if_lane *lane)
+bool lane_apply_erase(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied applied;
     if (!lane_apply_record(what_if, lane, false, &lane->record, &applied))
@@ -60,7 +60,7 @@ bool hand_erase(struct what_if *what_if, struct what_if_lane *lane)
     return do_changed(what_if, lane, &record);
 }
 
-bool hand_void(struct what_if *what_if, struct what_if_lane *lane)
+bool lane_apply_void(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied played, changed;
     if (!lane_apply_record(what_if, lane, false, &lane->record, &played))
@@ -71,7 +71,7 @@ bool hand_void(struct what_if *what_if, struct what_if_lane *lane)
     return do_changed(what_if, lane, &lane->record);
 }
 
-bool hand_settled(struct what_if *what_if, struct what_if_lane *lane)
+bool lane_retry_deferred(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct waiting_record *records = lane->records;
     const uint32_t count = lane->record_count;

@@ -119,10 +119,10 @@ bool text_end(struct what_if *what_if, struct what_if_lane *lane);
 bool settle_again(struct what_if *what_if, struct what_if_lane *lane);
 
 /* what_if_hand.c: these apply the lane's ERASE or VOID to both states, deferring it if need be. */
-bool hand_erase(struct what_if *what_if, struct what_if_lane *lane);
-bool hand_void(struct what_if *what_if, struct what_if_lane *lane);
+bool lane_apply_erase(struct what_if *what_if, struct what_if_lane *lane);
+bool lane_apply_void(struct what_if *what_if, struct what_if_lane *lane);
 /* Retries the deferred records after a settlement. */
-bool hand_settled(struct what_if *what_if, struct what_if_lane *lane);
+bool lane_retry_deferred(struct what_if *what_if, struct what_if_lane *lane);
 
 /* what_if_answers.c: these compare the results of an entry's actions, and of settled claims. */
 bool answers_note(struct what_if *what_if, struct what_if_lane *lane,

@@ -81,9 +81,9 @@ static bool apply(struct what_if *what_if, struct what_if_lane *lane)
     case RECORD_RESOLVE:
         return text_resolve(what_if, lane);
     case RECORD_ERASE:
-        return hand_erase(what_if, lane);
+        return lane_apply_erase(what_if, lane);
     case RECORD_VOID:
-        return hand_void(what_if, lane);
+        return lane_apply_void(what_if, lane);
     default:
         return apply_both(what_if, lane);
     }

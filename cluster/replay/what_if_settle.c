@@ -258,7 +258,7 @@ static bool settle_through(struct what_if *what_if, struct what_if_lane *lane,
                                              .range = lane->range,
                                              .all_settled_next = all_settled_next};
     if (!apply_share_in_time(what_if, lane, &range_share) || !answers_settled(what_if, lane) ||
-        !hand_settled(what_if, lane))
+        !lane_retry_deferred(what_if, lane))
         return false;
     forget_ledgers(what_if);
     return true;

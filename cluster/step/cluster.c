@@ -193,7 +193,7 @@ static enum status receive(struct cluster *cluster, const struct cluster_event *
     /* Before it has started, a node only collects peer addresses. */
     if (!cluster->started && message->kind == MESSAGE_JOIN)
         join_received(cluster, event->received.node, &message->join);
-    if (!cluster->started || !level_takes(cluster, event))
+    if (!cluster->started || !level_accepts_message(cluster, event))
         return STATUS_OK;
     if (hlc_observe(&cluster->hlc, cluster->now.physical_us, event->received.stamp) != STATUS_OK) {
         cluster->skewed_messages++;
@@ -282,7 +282,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
         starts_former(cluster, event);
         return STATUS_OK;
     case EVENT_FOUND:
-        return replicas_found(cluster, event);
+        return replicas_bootstrap(cluster, event);
     case EVENT_RESTORE:
         return restore_group(cluster, &event->restore);
     case EVENT_RESTORE_SNAPSHOT:
@@ -454,7 +454,7 @@ static bool is_led(const struct group *group)
     return view.leader != 0 && takes && founded;
 }
 
-bool cluster_system_read(const struct cluster *cluster)
+bool cluster_system_caught_up(const struct cluster *cluster)
 {
     if (cluster->system_replica == NULL)
         return true;

@@ -5,8 +5,8 @@
 
 #include <string.h>
 
-void placement_found(struct placement *placement, uint32_t ranges, const uint64_t *nodes,
-                     uint32_t count)
+void placement_bootstrap(struct placement *placement, uint32_t ranges, const uint64_t *nodes,
+                         uint32_t count)
 {
     CHECK(ranges >= 1 && ranges <= RANGES_MAX);
     CHECK(count >= 1 && count <= REPLICAS_MAX);
@@ -82,7 +82,7 @@ const struct placed_replica *placement_replica(const struct placement *placement
     return NULL;
 }
 
-bool placement_was_given(const struct placement *placement, uint64_t number)
+bool placement_was_allocated(const struct placement *placement, uint64_t number)
 {
     return number < placement->next_number;
 }
@@ -97,7 +97,7 @@ uint32_t placement_staying(const struct placement *placement, uint32_t place)
     return staying;
 }
 
-bool placement_leave(struct placement *placement, uint32_t place, uint64_t number)
+bool placement_mark_leaving(struct placement *placement, uint32_t place, uint64_t number)
 {
     if (place >= placement->group_count || placement_staying(placement, place) < 2)
         return false;
@@ -114,7 +114,7 @@ bool placement_leave(struct placement *placement, uint32_t place, uint64_t numbe
     return false;
 }
 
-bool placement_gone(struct placement *placement, uint32_t place, uint64_t number)
+bool placement_remove(struct placement *placement, uint32_t place, uint64_t number)
 {
     if (place >= placement->group_count || placement->groups[place].count == 1)
         return false;
@@ -132,7 +132,7 @@ bool placement_gone(struct placement *placement, uint32_t place, uint64_t number
     return true;
 }
 
-bool placement_lead(struct placement *placement, uint32_t place, uint64_t number)
+bool placement_set_leader(struct placement *placement, uint32_t place, uint64_t number)
 {
     const struct placed_replica *replica =
         place < placement->group_count ? placement_replica(placement, place, number) : NULL;

@@ -46,8 +46,8 @@ struct placement {
 
 /* Initialises a new cluster's placement: a replica of every group on each of `count` nodes (1 to
  * REPLICAS_MAX). Replica numbers start at 1 and are consecutive within a group. */
-void placement_found(struct placement *placement, uint32_t ranges, const uint64_t *nodes,
-                     uint32_t count);
+void placement_bootstrap(struct placement *placement, uint32_t ranges, const uint64_t *nodes,
+                         uint32_t count);
 
 /* Adds a replica of a group on a node. Returns STATUS_INVALID if the group does not exist or the
  * node already has one, or STATUS_FULL at REPLICAS_MAX. */
@@ -59,20 +59,20 @@ MUST_USE enum status placement_put(struct placement *placement, uint32_t place, 
                                    uint64_t *ret_number);
 
 /* Marks a PLACED replica as LEAVING. Returns false if it is not PLACED, or is the last such. */
-MUST_USE bool placement_leave(struct placement *placement, uint32_t place, uint64_t number);
+MUST_USE bool placement_mark_leaving(struct placement *placement, uint32_t place, uint64_t number);
 /* Makes a replica GONE by unlisting it. Returns false if it is not listed or is the last one. */
-MUST_USE bool placement_gone(struct placement *placement, uint32_t place, uint64_t number);
+MUST_USE bool placement_remove(struct placement *placement, uint32_t place, uint64_t number);
 
 /* Sets the preferred leader. Returns false if the replica is not PLACED, or already preferred. */
-MUST_USE bool placement_lead(struct placement *placement, uint32_t place, uint64_t number);
+MUST_USE bool placement_set_leader(struct placement *placement, uint32_t place, uint64_t number);
 /* Returns the preferred leader, or NULL. */
 const struct placed_replica *placement_leader(const struct placement *placement, uint32_t place);
 
-/* Returns NULL if the replica is gone or not known yet (see placement_was_given). */
+/* Returns NULL if the replica is gone or not known yet (see placement_was_allocated). */
 const struct placed_replica *placement_replica(const struct placement *placement, uint32_t place,
                                                uint64_t number);
 /* Returns true if the replica number has been allocated, whether or not it is GONE since. */
-bool placement_was_given(const struct placement *placement, uint64_t number);
+bool placement_was_allocated(const struct placement *placement, uint64_t number);
 /* Counts the group's replicas that are not leaving. */
 uint32_t placement_staying(const struct placement *placement, uint32_t place);
 

@@ -191,8 +191,8 @@ void system_recover_entered(struct system_state *state, uint16_t number, uint32_
         hunt->places[range] = entered;
 }
 
-void system_recover_found(struct system_state *state, const struct settings *settings,
-                          const struct member *member, uint64_t given)
+void system_recover_bootstrap(struct system_state *state, const struct settings *settings,
+                              const struct member *member, uint64_t given)
 {
     CHECK(settings->ranges == state->settings.ranges);
     const uint64_t next = state->placement.next_number;
@@ -203,7 +203,7 @@ void system_recover_found(struct system_state *state, const struct settings *set
     state->left_out = (struct left_out){0};
     state->removed = (struct removed){0};
     hunts_note_began(state);
-    placement_found(&state->placement, settings->ranges, &member->id, 1);
+    placement_bootstrap(&state->placement, settings->ranges, &member->id, 1);
     for (uint32_t place = 0; place < state->placement.group_count; place++)
         state->placement.groups[place].list[0].number += above;
     state->placement.next_number += above;

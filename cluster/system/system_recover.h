@@ -39,8 +39,8 @@ void system_recover_entered(struct system_state *state, uint16_t hunt, uint32_t 
                             uint32_t entered);
 
 /* Bootstraps a new cluster with this one member. `given`: the highest replica number seen. */
-void system_recover_found(struct system_state *state, const struct settings *settings,
-                          const struct member *member, uint64_t given);
+void system_recover_bootstrap(struct system_state *state, const struct settings *settings,
+                              const struct member *member, uint64_t given);
 
 /* Records that the cluster was restored from a backup through this epoch. */
 void system_recover_backed_up(struct system_state *state, uint64_t epoch);

@@ -185,7 +185,7 @@ static bool apply_found(struct system_state *state, const struct record *record)
     }
     for (uint32_t i = 0; i < state->member_count; i++)
         nodes[i] = state->members[i].id;
-    placement_found(&state->placement, state->settings.ranges, nodes, state->member_count);
+    placement_bootstrap(&state->placement, state->settings.ranges, nodes, state->member_count);
     state->founded = true;
     return true;
 }
@@ -258,7 +258,7 @@ static bool apply_leave(struct system_state *state, const struct record *record)
     uint32_t place;
     uint64_t number;
     return read_place(state, record, &place, &number) &&
-           placement_leave(&state->placement, place, number);
+           placement_mark_leaving(&state->placement, place, number);
 }
 
 static bool apply_gone(struct system_state *state, const struct record *record)
@@ -266,7 +266,7 @@ static bool apply_gone(struct system_state *state, const struct record *record)
     uint32_t place;
     uint64_t number;
     return read_place(state, record, &place, &number) &&
-           placement_gone(&state->placement, place, number);
+           placement_remove(&state->placement, place, number);
 }
 
 static bool apply_lead(struct system_state *state, const struct record *record)
@@ -274,7 +274,7 @@ static bool apply_lead(struct system_state *state, const struct record *record)
     uint32_t place;
     uint64_t number;
     return read_place(state, record, &place, &number) &&
-           placement_lead(&state->placement, place, number);
+           placement_set_leader(&state->placement, place, number);
 }
 
 static bool apply_member(struct system_state *state, const struct record *record)

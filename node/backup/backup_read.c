@@ -144,7 +144,7 @@ static enum status make_states(struct backup_reading *reading, const struct reco
     if (settings->ranges != head->ranges || settings->epoch_ms != head->epoch_ms)
         return refuse(reading, "its header does not match the cluster's settings");
     const enum status finished = recovery_finish(reading->recovery, above);
-    reading->place = recovery_unreadable(reading->recovery);
+    reading->place = recovery_invalid_group(reading->recovery);
     if (reading->place != RECOVERY_PLACES)
         return refuse(reading, "a node could not start with the snapshot that is built from it");
     return check_content(reading, finished);

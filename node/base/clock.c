@@ -40,8 +40,8 @@ void clock_init(struct clock *clock, const struct clock_reading *reading)
 static void slew(struct clock *clock, int64_t elapsed_us, int64_t difference_us)
 {
     clock->credit_us += bounded(elapsed_us, 0, CLOCK_GAP_MAX_US);
-    const int64_t allowed_us = clock->credit_us / CLOCK_SLEW_PART;
-    clock->credit_us %= CLOCK_SLEW_PART;
+    const int64_t allowed_us = clock->credit_us / CLOCK_SLEW_DIVISOR;
+    clock->credit_us %= CLOCK_SLEW_DIVISOR;
     clock->offset_us += bounded(difference_us, -allowed_us, allowed_us);
 }
 

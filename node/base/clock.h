@@ -13,7 +13,7 @@
 #include "cluster/values/now.h"
 
 /* The maximum slew rate is one part in this many: 1 %. */
-#define CLOCK_SLEW_PART 100
+#define CLOCK_SLEW_DIVISOR 100
 
 /* A longer gap between readings (suspend, a stopped process) counts as this long for slewing: even
  * 1 % of a night would be a jump. */
@@ -45,7 +45,7 @@ struct clock_reading {
 struct clock {
     int64_t offset_us; /* this clock's time minus boot_us */
     int64_t boot_us;   /* of the last reading */
-    int64_t credit_us; /* elapsed time not yet used for slewing; below CLOCK_SLEW_PART */
+    int64_t credit_us; /* elapsed time not yet used for slewing; below CLOCK_SLEW_DIVISOR */
     uint32_t wall_error_us;
     bool synchronised;
     uint64_t wall_error_read_us; /* when it was read, which costs a system call */

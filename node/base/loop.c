@@ -161,7 +161,7 @@ void loop_timer_at(struct loop_event *timer, uint64_t at_us)
     loop_timer_after(timer, at_us > now_us ? at_us - now_us : 0);
 }
 
-void loop_timer_beat(struct loop_event *timer, uint64_t period_us)
+void loop_timer_aligned(struct loop_event *timer, uint64_t period_us)
 {
     loop_timer_at(timer, (clock_monotonic_us() / period_us + 1) * period_us);
 }

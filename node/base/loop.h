@@ -51,7 +51,7 @@ void loop_timer_after(struct loop_event *timer, uint64_t delay_us);
 void loop_timer_at(struct loop_event *timer, uint64_t at_us);
 
 /* Arms it for the next multiple of the period, so periodic tasks wake an idle node together. */
-void loop_timer_beat(struct loop_event *timer, uint64_t period_us);
+void loop_timer_aligned(struct loop_event *timer, uint64_t period_us);
 
 /* Fires it after the events of its priority that are already pending. */
 void loop_timer_now(struct loop_event *timer);

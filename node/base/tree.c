@@ -151,7 +151,7 @@ bool tree_is_empty(const struct tree_node *node)
     return node->kind == TREE_SCALAR && node->plain && node->text[0] == '\0';
 }
 
-bool word_truth(const char *word, bool *ret_truth)
+bool word_parse_bool(const char *word, bool *ret_truth)
 {
     static const char *const words[] = {"false", "true", "no", "yes", "off", "on"};
     for (unsigned i = 0; i < sizeof words / sizeof words[0]; i++) {

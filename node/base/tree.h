@@ -74,7 +74,7 @@ bool tree_is_null(const struct tree_node *node);
 bool tree_is_empty(const struct tree_node *node);
 
 /* Parses true, yes, on, false, no or off, ignoring case. Returns false for anything else. */
-bool word_truth(const char *word, bool *ret_truth);
+bool word_parse_bool(const char *word, bool *ret_truth);
 
 /* Returns the line of a path such as "treasures[3].radius", or of its deepest existing node. */
 uint32_t tree_line(const struct tree *tree, const char *field);

@@ -79,7 +79,7 @@ void worker_stop(struct worker *worker)
     worker->running = false;
 }
 
-void worker_leave(struct worker *worker)
+void worker_abandon(struct worker *worker)
 {
     (void)pthread_detach(worker->thread);
     worker->running = false;

@@ -41,7 +41,7 @@ MUST_USE enum status worker_start(struct worker *worker, const char *name,
 /* Sets `ending`, wakes the thread and joins it. Does nothing if it is not running. */
 void worker_stop(struct worker *worker);
 /* Abandons a blocked thread. `worker` must then never be freed. */
-void worker_leave(struct worker *worker);
+void worker_abandon(struct worker *worker);
 
 void worker_lock(struct worker *worker);
 void worker_unlock(struct worker *worker);

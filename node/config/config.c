@@ -79,7 +79,7 @@ size_t config_find(const char *section, const char *key)
     return CONFIG_FIELDS;
 }
 
-size_t config_group(const char *key)
+size_t config_prefix_length(const char *key)
 {
     const char *dot = strchr(key, '.');
     return dot != NULL ? (size_t)(dot - key) + 1 : 0;
@@ -278,7 +278,7 @@ static void print_value(const struct config *config, const struct config_field *
 /* Prints "key: ". Keys in a nested mapping are indented, and preceded by the mapping's name. */
 static void print_key(const char *key, const char *before, FILE *out)
 {
-    const size_t group = config_group(key);
+    const size_t group = config_prefix_length(key);
     if (group > 0 && strncmp(key, before, group) != 0)
         (void)fprintf(out, "  %.*s:\n", (int)group - 1, key);
     (void)fprintf(out, group > 0 ? "    %s: " : "  %s: ", key + group);

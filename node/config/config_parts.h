@@ -34,7 +34,7 @@ extern const struct config_field config_fields[CONFIG_FIELDS];
 size_t config_find(const char *section, const char *key);
 
 /* Returns the length of a nested key's prefix ("tls." of "tls.cert"), or 0 if it has none. */
-size_t config_group(const char *key);
+size_t config_prefix_length(const char *key);
 
 /* A configuration being loaded. Errors do not stop it: an invalid value keeps the default. */
 struct config_loader {

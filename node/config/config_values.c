@@ -49,7 +49,7 @@ static const struct tree_node *find_node(const struct config_loader *loader, siz
                                          long item)
 {
     const char *key = config_fields[field].key;
-    const size_t group = config_group(key);
+    const size_t group = config_prefix_length(key);
     const struct tree_node *map = member_of(loader->tree->root, config_fields[field].section);
     if (group > 0) {
         char name[GROUP_BYTES];
@@ -147,7 +147,7 @@ static void set_scalar(struct config_loader *loader, size_t field, const char *t
         set_number(loader, field, text);
         return;
     case CONFIG_FLAG:
-        if (!word_truth(text, at))
+        if (!word_parse_bool(text, at))
             config_fail(loader, field, -1, "must be true or false, got '%.40s'", text);
         return;
     case CONFIG_LEVEL:
@@ -302,8 +302,8 @@ static bool group_exists(const char *section, const char *name)
     const size_t length = strlen(name);
     for (size_t i = 0; i < CONFIG_FIELDS; i++) {
         const char *key = config_fields[i].key;
-        if (strcmp(config_fields[i].section, section) == 0 && config_group(key) == length + 1 &&
-            strncmp(key, name, length) == 0)
+        if (strcmp(config_fields[i].section, section) == 0 &&
+            config_prefix_length(key) == length + 1 && strncmp(key, name, length) == 0)
             return true;
     }
     return false;
@@ -335,7 +335,7 @@ static bool set_from_key(struct config_loader *loader, const struct keys *keys,
     (void)snprintf(key, sizeof key, "%s%.40s", keys->group, node->key);
     (void)snprintf(name, sizeof name, "%s.%s", keys->section, key);
     const size_t field =
-        config_group(node->key) == 0 ? config_find(keys->section, key) : CONFIG_FIELDS;
+        config_prefix_length(node->key) == 0 ? config_find(keys->section, key) : CONFIG_FIELDS;
     const bool is_group = group_exists(keys->section, key);
     if (field == CONFIG_FIELDS && !is_group)
         config_fail_at(loader, node, name, "unknown key `%.40s`%s", node->key,

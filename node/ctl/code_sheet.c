@@ -20,7 +20,7 @@
 /* Codes are printed in groups of this size, for reading aloud and typing. */
 #define GROUP 4
 
-void code_draw(char ret_code[DRAWN_CODE_LENGTH + 1])
+void code_generate(char ret_code[DRAWN_CODE_LENGTH + 1])
 {
     /* No vowels; no 0 O Q, 1 I L, 2 Z, 5 S, 8 B, U V. */
     static const char characters[] = "CDFGHJKMNPRTWXY34679";

@@ -11,7 +11,7 @@
 #define DRAWN_CODE_LENGTH 10
 
 /* Generates a random code from characters that are not easily confused and cannot spell words. */
-void code_draw(char ret_code[DRAWN_CODE_LENGTH + 1]);
+void code_generate(char ret_code[DRAWN_CODE_LENGTH + 1]);
 
 /* Returns the URL on a card, such as "https://play.example.org/play/park#c=K7QXM2PLRA". Browsers do
  * not send the fragment to any server. `base` has no trailing slash. The caller frees the result,

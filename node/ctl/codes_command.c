@@ -50,7 +50,7 @@ static bool draw_codes(json_t *hunt, const char *names, unsigned *ret_drawn)
         if (json_object_get(treasure, "code") != NULL ||
             !is_named(names, print_text(treasure, "id")))
             continue;
-        code_draw(code);
+        code_generate(code);
         if (json_object_set_new(treasure, "code", json_string(code)) != 0)
             return false;
         (*ret_drawn)++;

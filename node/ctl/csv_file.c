@@ -16,7 +16,7 @@ void csv_begin(struct csv_file *csv, FILE *stream, char separator, const char *c
     (void)fputs("\xef\xbb\xbf", stream);
     for (; *heads != NULL; heads++)
         csv_text(csv, *heads);
-    csv_end_line(csv);
+    csv_end_row(csv);
 }
 
 void csv_text(struct csv_file *csv, const char *text)
@@ -39,7 +39,7 @@ void csv_number(struct csv_file *csv, int64_t number)
     (void)fprintf(csv->stream, "%" PRId64, number);
 }
 
-void csv_end_line(struct csv_file *csv)
+void csv_end_row(struct csv_file *csv)
 {
     (void)fputs("\r\n", csv->stream);
     csv->inside = false;

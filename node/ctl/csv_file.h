@@ -20,6 +20,6 @@ void csv_begin(struct csv_file *csv, FILE *stream, char separator, const char *c
 /* Append a cell to the current row. */
 void csv_text(struct csv_file *csv, const char *text);
 void csv_number(struct csv_file *csv, int64_t number);
-void csv_end_line(struct csv_file *csv);
+void csv_end_row(struct csv_file *csv);
 
 #endif

@@ -93,7 +93,7 @@ static bool take_players(void *context, const json_t *page)
         csv_number(csv, strtoll(print_text(player, "score"), NULL, 10));
         put_treasures(tables, json_object_get(player, "found"));
         put_treasures(tables, json_object_get(player, "won"));
-        csv_end_line(csv);
+        csv_end_row(csv);
         tables->lines[PLAYERS]++;
     }
     if (json_object_get(tables->about, "epoch") == NULL)
@@ -121,7 +121,7 @@ static bool take_finders(void *context, const json_t *page)
         put_number(csv, finder, "range");
         csv_text(csv, print_text(finder, "log_index"));
         csv_text(csv, print_text(finder, "hlc"));
-        csv_end_line(csv);
+        csv_end_row(csv);
         tables->lines[FINDS]++;
     }
     return true;
@@ -143,7 +143,7 @@ static void take_winners(struct tables *tables, const char *treasure, const json
         put_number(csv, winner, "range");
         csv_text(csv, print_text(winner, "log_index"));
         csv_text(csv, print_text(winner, "hlc"));
-        csv_end_line(csv);
+        csv_end_row(csv);
         tables->lines[AWARDS]++;
     }
 }

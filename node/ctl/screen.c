@@ -30,7 +30,7 @@ static size_t take_row(const char **text, size_t columns, const char **ret_row)
     return length;
 }
 
-void screen_forget(struct screen *screen)
+void screen_invalidate(struct screen *screen)
 {
     free(screen->shown);
     screen->shown = NULL;
@@ -39,7 +39,7 @@ void screen_forget(struct screen *screen)
 void screen_show(struct screen *screen, FILE *terminal, struct screen_size size, const char *text)
 {
     if (size.rows != screen->size.rows || size.columns != screen->size.columns)
-        screen_forget(screen);
+        screen_invalidate(screen);
     const char *before = screen->shown, *now = text;
     size_t row = 1;
     if (before == NULL)
@@ -58,7 +58,7 @@ void screen_show(struct screen *screen, FILE *terminal, struct screen_size size,
     }
     (void)fprintf(terminal, "\033[%zu;1H\033[J", row);
     (void)fflush(terminal);
-    screen_forget(screen);
+    screen_invalidate(screen);
     screen->shown = strdup(text); /* on failure, the next call redraws everything */
     screen->size = size;
 }

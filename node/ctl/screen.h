@@ -21,6 +21,6 @@ struct screen {
 void screen_show(struct screen *screen, FILE *terminal, struct screen_size size, const char *text);
 
 /* Forces a full redraw, for when another process has written to the terminal. */
-void screen_forget(struct screen *screen);
+void screen_invalidate(struct screen *screen);
 
 #endif

@@ -133,7 +133,7 @@ static int paint(struct ctl *ctl, struct screen *screen, struct ctl_answer *answ
     int code = EXIT_FAILURE;
     char *text = draw(ctl, answer, &code);
     if (continued != 0)
-        screen_forget(screen);
+        screen_invalidate(screen);
     continued = 0;
     if (text != NULL)
         screen_show(screen, stdout, measure(), text);
@@ -164,6 +164,6 @@ int ctl_watch(struct ctl *ctl, const struct ctl_arguments *arguments)
         code = paints ? paint(ctl, &screen, &answer) : ctl_finish(ctl, &answer, show);
         (void)fflush(stdout);
     }
-    screen_forget(&screen);
+    screen_invalidate(&screen);
     return code;
 }

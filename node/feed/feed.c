@@ -197,7 +197,7 @@ static void resume_idle(const struct feed *feed)
             if (!follower->idle)
                 continue;
             follower->idle = false;
-            feeds_follower_due(follower);
+            feeds_schedule_follower(follower);
         }
     }
 }
@@ -232,7 +232,7 @@ static void on_events(void *context, const struct query_reply *reply)
         !feed_knows_treasures(&hunt, &reply->events))
         return;
     const struct events_answer *answer = &reply->events;
-    struct feed_position *position = place_new(answer->told, feed->ranges);
+    struct feed_position *position = place_new(answer->cursor, feed->ranges);
     if (position == NULL)
         return; /* the next query returns the same events */
     place_release(feed->position);
@@ -264,7 +264,7 @@ static void ask(struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us
                                 .hunt = feed->hunt,
                                 .limit = QUERY_LIMIT_MAX,
                                 .types = HUNT_EVENTS_ALL,
-                                .told = &feed->position->positions};
+                                .cursor = &feed->position->positions};
     feed->asking = true;
     feed->asked_us = now_us;
     feed->heartbeat = hunt->heartbeat;

@@ -192,7 +192,7 @@ static void take_page(struct feed_follower *follower, const struct feed_page *pa
     if (page->bundle == NULL)
         send_keepalive(follower, now_us);
     if (follower->ready && page->more)
-        feeds_follower_due(follower);
+        feeds_schedule_follower(follower);
 }
 
 /* --- Querying */
@@ -204,7 +204,7 @@ static bool write_page(struct feed_page *page, const struct feed_hunt *hunt,
     struct feed *feed = page->feed;
     struct stream_text *text = &feed->feeds->text;
     const struct feed_batch batch = {.hunt = hunt, .answer = answer, .view = page->view};
-    page->to = place_new(answer->told, feed->ranges);
+    page->to = place_new(answer->cursor, feed->ranges);
     page->more = answer->more;
     if (page->to == NULL)
         return false;
@@ -265,7 +265,7 @@ static void ask(struct feed_page *page, uint64_t before)
                                 .types = page->types & event_view_types(page->view),
                                 .newest = page->newest > 0,
                                 .before = page->view == EVENT_VIEW_WHOLE ? 0 : before,
-                                .told = page->from != NULL ? &page->from->positions : NULL};
+                                .cursor = page->from != NULL ? &page->from->positions : NULL};
     settings->ask(settings->context, &query, on_page, page);
 }
 

@@ -16,7 +16,7 @@
 
 /* --- Deferred work: a reply callback of the core must not query the core */
 
-void feeds_follower_due(struct feed_follower *follower)
+void feeds_schedule_follower(struct feed_follower *follower)
 {
     struct feeds *feeds = follower->channel->feed->feeds;
     if (follower->is_due)
@@ -187,7 +187,7 @@ static void on_reader(void *context, void *owner, enum reader_news news)
     struct feed_follower *follower = owner;
     if (news == READER_READY) {
         follower->ready = true;
-        feeds_follower_due(follower);
+        feeds_schedule_follower(follower);
         return;
     }
     feeds->measures.cut += news == READER_CUT ? 1 : 0;
@@ -287,7 +287,7 @@ struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_subscript
     return waiter;
 }
 
-void feeds_forget(struct feeds *feeds, struct feed_waiter *waiter)
+void feeds_cancel_wait(struct feeds *feeds, struct feed_waiter *waiter)
 {
     if (waiter->feed != NULL)
         TAILQ_REMOVE(&waiter->feed->waiters, waiter, entry);

@@ -101,7 +101,7 @@ struct feed_wait {
 struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_subscription *subscription,
                                 const struct feed_wait *wait);
 /* Cancels a wait. Must not be called once `fn` has been. */
-void feeds_forget(struct feeds *feeds, struct feed_waiter *waiter);
+void feeds_cancel_wait(struct feeds *feeds, struct feed_waiter *waiter);
 
 struct feeds_measures {
     uint32_t streams, waiters;

@@ -115,7 +115,7 @@ struct feeds {
 };
 
 /* feeds.c */
-void feeds_follower_due(struct feed_follower *follower); /* schedules its next step */
+void feeds_schedule_follower(struct feed_follower *follower); /* schedules its next step */
 /* Schedules the waiter's callback. */
 void feeds_wake(struct feed_waiter *waiter);
 

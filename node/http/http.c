@@ -43,7 +43,7 @@ void http_settings_init(struct http_settings *settings)
     };
 }
 
-void http_server_tick(struct http_server *server)
+void http_server_update_time(struct http_server *server)
 {
     server->now_us = clock_monotonic_us();
 }
@@ -108,7 +108,7 @@ static void on_timer(evutil_socket_t fd, short what, void *context)
     (void)what;
     struct http_server *server = context;
     uint64_t due_us = UINT64_MAX;
-    http_server_tick(server);
+    http_server_update_time(server);
     server->timer_due_us = UINT64_MAX;
     for (int wait = HTTP_WAIT_REQUEST; wait < HTTP_WAIT_COUNT; wait++) {
         const uint64_t next_us = expire(server, &server->waits[wait]);
@@ -150,13 +150,13 @@ static void on_resume(evutil_socket_t fd, short what, void *context)
     struct http_server *server = context;
     size_t turns = server->resuming_count;
     server->reads = false;
-    http_server_tick(server);
+    http_server_update_time(server);
     const uint64_t until_us = server->now_us + HTTP_PORTION_US;
     while (turns > 0 && !TAILQ_EMPTY(&server->resuming) && server->now_us < until_us) {
         struct http_connection *first = TAILQ_FIRST(&server->resuming);
         http_server_forget_resume(first);
         http_connection_run(first);
-        http_server_tick(server);
+        http_server_update_time(server);
         turns--;
     }
     if (!TAILQ_EMPTY(&server->resuming))
@@ -220,7 +220,7 @@ static void on_accept(evutil_socket_t fd, short what, void *context)
 {
     (void)what;
     struct http_server *server = context;
-    http_server_tick(server);
+    http_server_update_time(server);
     for (int i = 0; i < ACCEPTS_PER_TURN; i++) {
         union socket_address peer = {0};
         socklen_t bytes = sizeof peer;
@@ -364,7 +364,7 @@ static struct http_server *server_new(const struct http_settings *settings, stru
     server->waits[HTTP_WAIT_IDLE].after_us = (uint64_t)settings->idle_ms * 1000;
     server->waits[HTTP_WAIT_WRITE].after_us = (uint64_t)settings->write_ms * 1000;
     server->waits[HTTP_WAIT_LINGER].after_us = LINGER_US;
-    http_server_tick(server);
+    http_server_update_time(server);
     return server;
 }
 

@@ -95,7 +95,7 @@ const struct certificate *http_server_certificate(const struct http_server *serv
  * allows any. This grants no trust beyond CORS. */
 typedef bool http_origins_fn(void *context, const char *origin);
 /* Sets that callback; NULL removes it. */
-void http_server_share(struct http_server *server, http_origins_fn *shares, void *context);
+void http_server_set_cors_fn(struct http_server *server, http_origins_fn *shares, void *context);
 
 /* Returns the bound address, with the actual port. Valid for the server's lifetime. */
 const char *http_server_address(const struct http_server *server);
@@ -156,7 +156,7 @@ const void *http_request_body(const struct http_request *request);
 size_t http_request_body_bytes(const struct http_request *request);
 
 /* Returns true if the client has shut down its sending side, which usually means it has gone. */
-bool http_request_is_last(const struct http_request *request);
+bool http_request_is_half_closed(const struct http_request *request);
 /* Returns true if that holds and the request is HTTP_OVERDUE_MS old: the client gave up while this
  * process was paused or waited for another node, and may have retried elsewhere. */
 #define HTTP_OVERDUE_MS 250
@@ -188,7 +188,7 @@ void http_request_handle_again(struct http_request *request);
  * inside the reply, or inside http_server_close, which cancels pending requests. */
 void http_request_hold(struct http_request *request, void *state, void (*release)(void *state));
 /* Detaches the state without releasing it. The request may be held again. */
-void http_request_take_back(struct http_request *request);
+void http_request_detach(struct http_request *request);
 
 /* Internal ("inside") requests: client requests that another node has authorised and forwarded. */
 

@@ -291,7 +291,7 @@ void http_connection_answer(struct http_connection *connection, const struct iov
 {
     CHECK(connection->state == HTTP_HANDLING_STATE);
     CHECK(parts_count > 0);
-    http_server_tick(connection->server);
+    http_server_update_time(connection->server);
     if (connection->inside != NULL)
         http_inside_answer(connection, parts, parts_count);
     const bool sent =
@@ -307,7 +307,7 @@ void http_connection_answer(struct http_connection *connection, const struct iov
         http_server_resume(connection);
 }
 
-void http_connection_leave(struct http_connection *connection, struct http_stream *ret_stream)
+void http_connection_detach(struct http_connection *connection, struct http_stream *ret_stream)
 {
     CHECK(connection->state == HTTP_HANDLING_STATE);
     CHECK(connection->stream != NULL);
@@ -317,7 +317,7 @@ void http_connection_leave(struct http_connection *connection, struct http_strea
     (void)evbuffer_unfreeze(output, 1); /* otherwise only libevent may drain it */
     const int taken = evbuffer_remove(output, ret_stream->first, unsent);
     CHECK(taken == (int)unsent);
-    http_server_tick(server);
+    http_server_update_time(server);
     count_answer(connection);
     http_socket_close(connection);
     bufferevent_free(connection->stream);
@@ -394,7 +394,7 @@ static void pause_run(struct http_connection *connection)
 static bool listen_to(const struct http_connection *connection, bool on)
 {
     if (connection->ssl == NULL)
-        return http_socket_listen(connection, on);
+        return http_socket_set_reading(connection, on);
     return (on ? bufferevent_enable(connection->stream, EV_READ)
                : bufferevent_disable(connection->stream, EV_READ)) == 0;
 }
@@ -440,7 +440,7 @@ void http_connection_run(struct http_connection *connection)
 /* Parsing is deferred until all readable sockets have been read. Otherwise each unread socket would
  * be reported again whenever the loop polls for urgent events between time slices, which with
  * thousands of connections takes nearly all the CPU. */
-void http_connection_look(struct http_connection *connection)
+void http_connection_on_input(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
     if (connection->resuming) {
@@ -448,7 +448,7 @@ void http_connection_look(struct http_connection *connection)
         return;
     }
     if (!server->reads)
-        http_server_tick(server);
+        http_server_update_time(server);
     server->reads = true;
     connection->arrived_us = server->now_us;
     http_server_resume(connection);
@@ -456,14 +456,14 @@ void http_connection_look(struct http_connection *connection)
 
 void http_connection_end(struct http_connection *connection)
 {
-    http_server_tick(connection->server);
+    http_server_update_time(connection->server);
     connection->ended = true;
     http_connection_run(connection);
 }
 
 void http_connection_break(struct http_connection *connection)
 {
-    http_server_tick(connection->server);
+    http_server_update_time(connection->server);
     http_connection_abandon(connection);
     reap(connection);
 }
@@ -480,7 +480,7 @@ static void on_input(struct bufferevent *stream, void *context)
     const bool added = data != NULL && http_received_add(&connection->received, data, bytes);
     (void)evbuffer_drain(input, bytes);
     if (added)
-        http_connection_look(connection);
+        http_connection_on_input(connection);
     else
         http_connection_break(connection);
 }
@@ -490,7 +490,7 @@ static void on_output(struct bufferevent *stream, void *context)
 {
     (void)stream;
     struct http_connection *connection = context;
-    http_server_tick(connection->server);
+    http_server_update_time(connection->server);
     /* With TLS this callback is deferred, and more output may have been added since. */
     if (unsent_bytes(connection) > 0)
         return;

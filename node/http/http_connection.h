@@ -158,7 +158,7 @@ struct http_server {
 };
 
 /* http.c */
-void http_server_tick(struct http_server *server); /* updates now_us */
+void http_server_update_time(struct http_server *server); /* updates now_us */
 /* Starts the timeout `wait` for the connection. */
 void http_server_await(struct http_connection *connection, enum http_wait wait);
 /* Schedules http_connection_run on the event loop. */
@@ -184,7 +184,7 @@ void http_connection_free(struct http_connection *connection);
 /* Processes buffered input, and frees the connection if that ends it. */
 void http_connection_run(struct http_connection *connection);
 /* Schedules the processing of new input. */
-void http_connection_look(struct http_connection *connection);
+void http_connection_on_input(struct http_connection *connection);
 /* Handle EOF and a broken connection. Either may free it. */
 void http_connection_end(struct http_connection *connection);
 void http_connection_break(struct http_connection *connection);
@@ -201,7 +201,7 @@ void http_connection_answer(struct http_connection *connection, const struct iov
 size_t http_connection_unsent(const struct http_connection *connection);
 /* Detaches the socket, after copying unsent output to the front of ret_stream->first. Ends the
  * current request. May free the connection. */
-void http_connection_leave(struct http_connection *connection, struct http_stream *ret_stream);
+void http_connection_detach(struct http_connection *connection, struct http_stream *ret_stream);
 void http_connection_move(struct http_connection *connection, enum http_state next);
 /* Closes the connection without a response. A request that the handler holds outlives it. */
 void http_connection_abandon(struct http_connection *connection);
@@ -227,7 +227,7 @@ void http_inside_answer(const struct http_connection *connection, const struct i
 /* Creates the stream and read event of a plain connection. Returns NULL if out of memory. */
 struct bufferevent *http_socket_stream(struct http_connection *connection);
 /* Enables or disables reading. */
-bool http_socket_listen(const struct http_connection *connection, bool on);
+bool http_socket_set_reading(const struct http_connection *connection, bool on);
 /* Call before closing the stream and the socket. */
 void http_socket_close(struct http_connection *connection);
 

@@ -25,7 +25,7 @@ bool http_request_origin_listed(const struct http_request *request)
            is_listed(&request->connection->server->settings, origin);
 }
 
-void http_server_share(struct http_server *server, http_origins_fn *shares, void *context)
+void http_server_set_cors_fn(struct http_server *server, http_origins_fn *shares, void *context)
 {
     server->shares = shares;
     server->shares_context = context;

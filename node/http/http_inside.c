@@ -68,7 +68,7 @@ enum status http_server_take_inside(struct http_server *server, const char *text
         http_connection_free(connection);
         return STATUS_INVALID;
     }
-    http_server_tick(server);
+    http_server_update_time(server);
     connection->inside = answered;
     connection->inside_context = context;
     connection->begun = true;

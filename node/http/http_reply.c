@@ -230,7 +230,7 @@ bool http_reply_stream(struct http_request *request, const struct http_answer *a
     *ret_stream = (struct http_stream){
         .chunked = !request->head.version_1_0, .first = first, .first_bytes = unsent + head.used};
     connection->server->counters.replies[answer->status / 100]++;
-    http_connection_leave(connection, ret_stream);
+    http_connection_detach(connection, ret_stream);
     return true;
 }
 

@@ -67,7 +67,7 @@ bool http_request_is_type(const struct http_request *request, const char *type)
            strchr("; \t", value[bytes]) != NULL;
 }
 
-bool http_request_is_last(const struct http_request *request)
+bool http_request_is_half_closed(const struct http_request *request)
 {
     const struct http_connection *connection = request->connection;
     return connection->ended || (connection->stream == NULL && connection->inside == NULL);
@@ -233,7 +233,7 @@ void http_request_handle_again(struct http_request *request)
     struct http_server *server = request->connection->server;
     CHECK(request->connection->state == HTTP_HANDLING_STATE);
     CHECK(request->release == NULL);
-    http_server_tick(server);
+    http_server_update_time(server);
     request->again_us = server->now_us;
     server->handle(request, server->context);
 }
@@ -246,7 +246,7 @@ void http_request_hold(struct http_request *request, void *state, void (*release
     request->release = release;
 }
 
-void http_request_take_back(struct http_request *request)
+void http_request_detach(struct http_request *request)
 {
     CHECK(request->connection->state == HTTP_HANDLING_STATE);
     request->state = NULL;

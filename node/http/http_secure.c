@@ -22,7 +22,7 @@ void http_secure_refuse(struct http_server *server, const struct http_arrival *a
 static void on_arrival(void *context, const struct http_arrival *arrival)
 {
     struct http_server *server = context;
-    http_server_tick(server);
+    http_server_update_time(server);
     if (arrival->fd < 0) {
         server->counters.handshakes_failed++;
         http_server_leave(server, arrival->surplus);

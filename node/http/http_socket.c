@@ -26,7 +26,7 @@ static void on_readable(evutil_socket_t fd, short what, void *context)
     if (got < 0 || !http_received_add(&connection->received, data, (size_t)got))
         http_connection_break(connection);
     else
-        http_connection_look(connection);
+        http_connection_on_input(connection);
 }
 
 struct bufferevent *http_socket_stream(struct http_connection *connection)
@@ -45,7 +45,7 @@ struct bufferevent *http_socket_stream(struct http_connection *connection)
     return NULL;
 }
 
-bool http_socket_listen(const struct http_connection *connection, bool on)
+bool http_socket_set_reading(const struct http_connection *connection, bool on)
 {
     return (on ? event_add(connection->readable, NULL) : event_del(connection->readable)) == 0;
 }

@@ -101,7 +101,7 @@ void proxy_tick(struct proxy *proxy, uint64_t now_ms)
     }
 }
 
-bool proxy_was_passed(const struct http_request *request)
+bool proxy_was_forwarded(const struct http_request *request)
 {
     return http_request_header(request, FORWARDED_HEADER) != NULL;
 }

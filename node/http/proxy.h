@@ -30,6 +30,6 @@ void proxy_forward(struct proxy *proxy, struct http_request *request, const char
 void proxy_tick(struct proxy *proxy, uint64_t now_ms);
 
 /* Returns true if another node forwarded the request. */
-bool proxy_was_passed(const struct http_request *request);
+bool proxy_was_forwarded(const struct http_request *request);
 
 #endif

@@ -131,7 +131,7 @@ static void choose(const struct range_set *from, const struct events_answer *ans
 {
     for (uint32_t range = 0; range < RANGES_MAX && *count < EVENT_CURSOR_RANGES; range++) {
         if (!range_set_has(from, range) || range_set_has(chosen, range) ||
-            answer->told->through[range] <= answer->complete)
+            answer->cursor->through[range] <= answer->complete)
             continue;
         range_set_add(chosen, range);
         (*count)++;
@@ -155,7 +155,7 @@ void event_cursor_advance(struct event_cursor *cursor, const struct events_answe
         if (!range_set_has(&chosen, range))
             continue;
         cursor->beyond[cursor->count].range = range;
-        cursor->beyond[cursor->count++].through = answer->told->through[range];
+        cursor->beyond[cursor->count++].through = answer->cursor->through[range];
     }
 }
 

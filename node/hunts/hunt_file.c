@@ -231,8 +231,8 @@ static void read_decay(const struct section *outer, struct treasure *treasure, b
                                        {"points", {1, POINTS_MAX}, &treasure->decay_points}});
     (void)section_get_number(&section, "floor", (struct limits){0, POINTS_MAX},
                              &treasure->decay_floor);
-    (void)section_get_span(&section, "delay_ms", (struct limits){0, MOMENT_MS_MAX},
-                           &treasure->decay_delay_ms);
+    (void)section_get_int64(&section, "delay_ms", (struct limits){0, MOMENT_MS_MAX},
+                            &treasure->decay_delay_ms);
     if (points_known && !whole && treasure->decay_floor > treasure->points)
         section_fault(&section, tree_member(section.map, "floor")->line, "floor",
                       "must not be above points");
@@ -506,7 +506,7 @@ void hunt_file_note(const struct hunt_file *file, const struct definition *defin
     struct tree *tree = tree_new();
     struct tree_fault fault;
     if (tree != NULL && read_tree(file, tree, &fault) == STATUS_OK) {
-        hunt_note_remarks(tree, notes);
+        hunt_note_comments(tree, notes);
         hunt_note_places(tree, definition, notes);
         hunt_note_codes(tree, definition, notes);
     }

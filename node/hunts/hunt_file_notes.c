@@ -18,7 +18,7 @@ static void note_remark(const struct tree_node *map, const char *key, const char
                "ends at the #, which starts a comment: quote the text if the # is part of it");
 }
 
-void hunt_note_remarks(const struct tree *tree, struct hunt_faults *notes)
+void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes)
 {
     const struct tree_node *treasures = tree_member(tree->root, "treasures");
     unsigned at = 0;

@@ -10,7 +10,7 @@
 #include "node/hunts/hunt_file_fault.h"
 
 /* Warns about an unquoted title or hint that ends at a comment: `title: Hunt #1` means "Hunt". */
-void hunt_note_remarks(const struct tree *tree, struct hunt_faults *notes);
+void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes);
 
 /* Marks the treasures that are far from the others, but would be among them with latitude and
  * longitude swapped. */

@@ -157,8 +157,8 @@ static bool has_decimal_comma(const char *text)
            is_digits(text + whole + 1, strlen(text + whole + 1));
 }
 
-enum got section_get_span(const struct section *section, const char *key, struct limits limits,
-                          int64_t *ret_value)
+enum got section_get_int64(const struct section *section, const char *key, struct limits limits,
+                           int64_t *ret_value)
 {
     const struct tree_node *node = find(section, key);
     if (node == NULL)
@@ -177,7 +177,7 @@ enum got section_get_number(const struct section *section, const char *key, stru
                             uint32_t *ret_value)
 {
     int64_t value = 0;
-    const enum got got = section_get_span(section, key, limits, &value);
+    const enum got got = section_get_int64(section, key, limits, &value);
     if (got == GOT_VALUE)
         *ret_value = (uint32_t)value;
     return got;
@@ -188,7 +188,7 @@ enum got section_get_coordinate(const struct section *section, const char *key, 
     int64_t value = 0;
     section_require(section, key);
     const enum got got =
-        section_get_span(section, key, (struct limits){-COORDINATE_MAX, COORDINATE_MAX}, &value);
+        section_get_int64(section, key, (struct limits){-COORDINATE_MAX, COORDINATE_MAX}, &value);
     if (got == GOT_VALUE)
         *ret_value = (int32_t)value;
     return got;
@@ -235,7 +235,7 @@ void section_get_flag(const struct section *section, const char *key, bool *ret_
     const struct tree_node *node = find(section, key);
     if (node == NULL)
         return;
-    if (node->kind != TREE_SCALAR || !word_truth(node->word, ret_flag))
+    if (node->kind != TREE_SCALAR || !word_parse_bool(node->word, ret_flag))
         (void)reject_value(section, node, key, "must be true or false");
 }
 

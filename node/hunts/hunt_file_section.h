@@ -65,8 +65,8 @@ const char *section_word(const struct section *section, const struct tree_node *
 enum got section_get_number(const struct section *section, const char *key, struct limits limits,
                             uint32_t *ret_value);
 /* Like section_get_number, for 64-bit values. */
-enum got section_get_span(const struct section *section, const char *key, struct limits limits,
-                          int64_t *ret_value);
+enum got section_get_int64(const struct section *section, const char *key, struct limits limits,
+                           int64_t *ret_value);
 enum got section_get_time(const struct section *section, const char *key, int64_t *ret_time_ms);
 
 /* Reads one of two words, as 0 or 1. */

@@ -166,7 +166,7 @@ struct bulk_conn *bulk_dial(struct bulk *bulk, const char *endpoint)
 void bulk_hang_up(struct bulk_conn *conn)
 {
     if (conn != NULL)
-        closer_take(conn->bulk->closer, conn);
+        closer_enqueue(conn->bulk->closer, conn);
 }
 
 /* --- Lifecycle -------------------------------------------------------------------------------- */

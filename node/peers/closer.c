@@ -103,7 +103,7 @@ static void look_after(struct closer *closer)
     CHECK(started == STATUS_OK);
 }
 
-void closer_take(struct closer *closer, void *thing)
+void closer_enqueue(struct closer *closer, void *thing)
 {
     (void)pthread_mutex_lock(&closer->mutex);
     look_after(closer);

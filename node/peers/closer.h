@@ -18,7 +18,7 @@ struct closer *closer_new(void (*close)(void *thing));
 bool closer_free(struct closer *closer);
 
 /* Queues an item to be closed. The queue must not be full. */
-void closer_take(struct closer *closer, void *thing);
+void closer_enqueue(struct closer *closer, void *thing);
 
 /* Returns the length of the queue. */
 uint32_t closer_waiting(struct closer *closer);

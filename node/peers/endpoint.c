@@ -37,8 +37,8 @@ int endpoint_socket(const struct sockaddr_storage *address)
         {IPPROTO_TCP, TCP_NODELAY, 1},
         {SOL_SOCKET, SO_KEEPALIVE, 1},
         {IPPROTO_TCP, TCP_KEEPIDLE, KEEP_ALIVE_IDLE_S},
-        {IPPROTO_TCP, TCP_KEEPINTVL, KEEP_ALIVE_AGAIN_S},
-        {IPPROTO_TCP, TCP_KEEPCNT, KEEP_ALIVE_TIMES},
+        {IPPROTO_TCP, TCP_KEEPINTVL, KEEP_ALIVE_INTERVAL_S},
+        {IPPROTO_TCP, TCP_KEEPCNT, KEEP_ALIVE_PROBES},
     };
     const int fd = socket(address->ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     for (size_t i = 0; fd >= 0 && i < sizeof options / sizeof options[0]; i++)

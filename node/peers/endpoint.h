@@ -7,9 +7,9 @@
 
 /* TCP keepalive, to detect a peer that vanished, as after a power cut: idle time, probe interval
  * and probe count. */
-#define KEEP_ALIVE_IDLE_S  15
-#define KEEP_ALIVE_AGAIN_S 5
-#define KEEP_ALIVE_TIMES   4
+#define KEEP_ALIVE_IDLE_S     15
+#define KEEP_ALIVE_INTERVAL_S 5
+#define KEEP_ALIVE_PROBES     4
 
 /* Parses "tcp://127.0.0.1:7901". Blocks to resolve a host name. Returns the size of the address, or
  * 0 on failure. */

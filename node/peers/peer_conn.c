@@ -95,7 +95,7 @@ void peer_conn_send(struct peer_conn *conn, size_t bytes)
 {
     CHECK(peer_conn_idle(conn));
     CHECK(conn->capacity >= SP_LENGTH_BYTES + bytes);
-    sp_measure(conn->buffer, bytes);
+    sp_write_length(conn->buffer, bytes);
     conn->bytes = SP_LENGTH_BYTES + bytes;
     write_on(conn);
     if (conn->state == PEER_CONN_ENDED)
@@ -160,7 +160,7 @@ static void greet(struct peer_conn *conn)
         end(conn, ENOMEM);
         return;
     }
-    sp_greet(greeting, SP_PUSH);
+    sp_write_greeting(greeting, SP_PUSH);
     /* Eight bytes always fit into a new connection's send buffer. */
     if (send(conn->fd, greeting, sizeof greeting, MSG_NOSIGNAL) == (ssize_t)sizeof greeting)
         conn->state = PEER_CONN_GREETING;

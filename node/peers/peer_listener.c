@@ -286,7 +286,7 @@ static struct inbound *find_slot(struct peer_listener *listener)
 static void put_notice(struct writer *writer, const uint8_t magic[MAGIC_BYTES], uint64_t value)
 {
     uint8_t length[SP_LENGTH_BYTES];
-    sp_measure(length, PEER_LISTENER_NOTICE_BYTES);
+    sp_write_length(length, PEER_LISTENER_NOTICE_BYTES);
     put_bytes(writer, length, sizeof length);
     put_bytes(writer, magic, MAGIC_BYTES);
     put_u64(writer, value);
@@ -297,7 +297,7 @@ static bool greet(const struct peer_listener *listener, int fd)
 {
     uint8_t bytes[SP_GREETING_BYTES + 2 * (SP_LENGTH_BYTES + PEER_LISTENER_NOTICE_BYTES)];
     struct writer notices;
-    sp_greet(bytes, SP_PULL);
+    sp_write_greeting(bytes, SP_PULL);
     writer_init(&notices, bytes + SP_GREETING_BYTES, sizeof bytes - SP_GREETING_BYTES);
     put_notice(&notices, node_magic, listener->settings.node);
     put_notice(&notices, boot_magic, listener->settings.boot);

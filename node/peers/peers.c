@@ -304,7 +304,7 @@ static void on_timer(void *context)
         peers->reported_stuck = true;
         peers->settings.stuck(peers->settings.context);
     }
-    loop_timer_beat(peers->timer, TICK_US);
+    loop_timer_aligned(peers->timer, TICK_US);
 }
 
 /* Runs on nng's threads. */
@@ -491,7 +491,7 @@ static enum status begin(struct peers *peers)
         .dropped = on_connection_dropped,
         .context = peers,
     };
-    peers->buffer = malloc(ENVELOPE_OVERHEAD_BYTES);
+    peers->buffer = malloc(ENVELOPE_SCRATCH_BYTES);
     peers->wake = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     if (peers->buffer == NULL || peers->wake < 0)
         return STATUS_NO_MEMORY;
@@ -504,7 +504,7 @@ static enum status begin(struct peers *peers)
     if (status == STATUS_OK)
         status = peer_listener_open(&peers->listener, &settings, peers->base);
     if (status == STATUS_OK)
-        loop_timer_beat(peers->timer, TICK_US);
+        loop_timer_aligned(peers->timer, TICK_US);
     return status;
 }
 

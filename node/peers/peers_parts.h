@@ -109,7 +109,7 @@ struct peers {
     struct loop_event *soon; /* bulk waits to be sent */
     uint64_t number;         /* of the newest message sent */
     uint64_t stamp;          /* of the newest flush */
-    uint8_t *buffer;         /* ENVELOPE_OVERHEAD_BYTES, for decoding bodies */
+    uint8_t *buffer;         /* ENVELOPE_SCRATCH_BYTES, for decoding bodies */
     struct link links[PEERS_MAX];
     uint32_t links_end; /* past the last link in use */
     struct sender senders[PEERS_MAX];
@@ -139,7 +139,7 @@ void peers_send_once(struct peers *peers, struct link *link);
 MUST_USE enum status where_begin(struct peer_location *where, const char *address);
 void where_end(struct peer_location *where);
 /* Returns the endpoint to try, or NULL while the name is being resolved. */
-const char *where_present(struct peer_location *where);
+const char *where_current(struct peer_location *where);
 /* Record a successful attempt, or a failure and its errno. where_missed returns true if the next
  * endpoint should be tried at once, and false if all have failed; a name is then resolved again. */
 void where_found(struct peer_location *where);

@@ -67,7 +67,7 @@ static void on_changed(void *context)
 
 static void dial(struct peers *peers, struct link *link, uint64_t now_ms)
 {
-    const char *endpoint = where_present(&link->where);
+    const char *endpoint = where_current(&link->where);
     if (endpoint == NULL)
         return; /* retried at the next tick */
     (void)snprintf(link->dialled, sizeof link->dialled, "%s", endpoint);

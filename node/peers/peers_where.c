@@ -64,7 +64,7 @@ static void look_up(struct peer_location *where)
     where->lookup = lookup_begin(&where->address);
 }
 
-const char *where_present(struct peer_location *where)
+const char *where_current(struct peer_location *where)
 {
     take_answer(where);
     if (where->count > 0)

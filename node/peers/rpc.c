@@ -47,7 +47,7 @@ void rpc_release(struct rpc *rpc, size_t bytes)
     rpc->held_bytes -= bytes;
 }
 
-void *rpc_take(struct rpc *rpc, size_t bytes)
+void *rpc_alloc(struct rpc *rpc, size_t bytes)
 {
     if (!rpc_hold(rpc, bytes))
         return NULL;
@@ -57,7 +57,7 @@ void *rpc_take(struct rpc *rpc, size_t bytes)
     return memory;
 }
 
-void rpc_give(struct rpc *rpc, void *memory, size_t bytes)
+void rpc_dealloc(struct rpc *rpc, void *memory, size_t bytes)
 {
     rpc_release(rpc, bytes);
     free(memory);
@@ -97,7 +97,7 @@ static void restart(struct rpc *rpc, struct rpc_node *node, uint64_t boot)
     node->answers = false;
     node->heard_us = false;
     node->begun_last = 0;
-    for (uint32_t i = 0; i < BEGUN_MAX / 64; i++)
+    for (uint32_t i = 0; i < RPC_DEDUP_WINDOW / 64; i++)
         node->begun[i] = 0;
     rpc_server_abandon(node);
     rpc_client_expire(rpc, node, true);

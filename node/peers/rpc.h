@@ -60,7 +60,7 @@ enum rpc_frame {
 #define RPC_HELD_BYTES_MAX ((size_t)64 << 20)
 
 /* Timeout for receiving a whole request, and for sending a response. */
-#define RPC_MOVE_MS 5000
+#define RPC_TRANSFER_MS 5000
 
 struct rpc;
 struct rpc_request; /* an incoming request that needs a response */

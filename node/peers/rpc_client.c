@@ -18,7 +18,7 @@ static void drop(struct rpc *rpc, struct rpc_node *node, struct rpc_pending *pen
     TAILQ_REMOVE(&node->calls, pending, entry);
     node->call_count--;
     incoming_fini(rpc, &pending->answer);
-    rpc_give(rpc, pending, sizeof *pending);
+    rpc_dealloc(rpc, pending, sizeof *pending);
 }
 
 /* Unlinks the call before its callback, which may start and cancel others. */
@@ -46,7 +46,7 @@ uint64_t rpc_start(struct rpc *rpc, const struct rpc_call *call)
     CHECK(call->ended != NULL);
     if (node->call_count == RPC_WAITING_MAX)
         return 0;
-    struct rpc_pending *pending = rpc_take(rpc, sizeof *pending);
+    struct rpc_pending *pending = rpc_alloc(rpc, sizeof *pending);
     if (pending == NULL)
         return 0;
     const uint64_t number = ++rpc->number;
@@ -107,7 +107,7 @@ void rpc_client_on_ack(struct rpc *rpc, struct rpc_node *node, uint64_t number, 
         rpc->passed_by++;
         return;
     }
-    outgoing_taken(&pending->call, frames);
+    outgoing_on_ack(&pending->call, frames);
     (void)rpc_send_payload(rpc, node->node, RPC_FRAME_REQUEST, number, &pending->call);
 }
 

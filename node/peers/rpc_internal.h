@@ -18,7 +18,7 @@
 #define PAYLOAD_HEAD_BYTES 16
 
 /* Size of the per-node deduplication window. Older call numbers are treated as duplicates. */
-#define BEGUN_MAX 4096
+#define RPC_DEDUP_WINDOW 4096
 
 /* --- Payloads --------------------------------------------------------------------------------- */
 
@@ -53,7 +53,7 @@ bool payload_frame_read(struct payload_frame *ret_frame, const struct peer_frame
 void outgoing_init(struct rpc_outgoing *outgoing, const struct rpc_payload *text);
 bool outgoing_is_sent(const struct rpc_outgoing *outgoing);
 /* Records an acknowledgement of `frames` frames. */
-void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t frames);
+void outgoing_on_ack(struct rpc_outgoing *outgoing, uint32_t frames);
 
 enum incoming_step {
     INCOMING_IGNORED, /* mismatched or duplicate */
@@ -117,8 +117,8 @@ struct rpc_node {
     struct rpc_pending_list calls;
     struct rpc_request_list requests;
     uint32_t call_count, request_count;
-    uint64_t begun_last;            /* highest call number seen from it */
-    uint64_t begun[BEGUN_MAX / 64]; /* ring bitmap of the call numbers seen */
+    uint64_t begun_last;                   /* highest call number seen from it */
+    uint64_t begun[RPC_DEDUP_WINDOW / 64]; /* ring bitmap of the call numbers seen */
 };
 
 struct rpc {
@@ -143,8 +143,8 @@ struct rpc_node *rpc_find(const struct rpc *rpc, uint64_t node);
 bool rpc_hold(struct rpc *rpc, size_t bytes);
 void rpc_release(struct rpc *rpc, size_t bytes);
 /* Accounts for and allocates zeroed memory. Returns NULL on failure. */
-void *rpc_take(struct rpc *rpc, size_t bytes);
-void rpc_give(struct rpc *rpc, void *memory, size_t bytes); /* frees what rpc_take returned */
+void *rpc_alloc(struct rpc *rpc, size_t bytes);
+void rpc_dealloc(struct rpc *rpc, void *memory, size_t bytes); /* frees what rpc_alloc returned */
 
 /* Sends as many frames as the window allows; the rest follow an acknowledgement or a tick. Returns
  * false if the link's queue is full, which blocks other calls too. */

@@ -50,7 +50,7 @@ bool outgoing_is_sent(const struct rpc_outgoing *outgoing)
     return outgoing->sent == outgoing->frames;
 }
 
-void outgoing_taken(struct rpc_outgoing *outgoing, uint32_t frames)
+void outgoing_on_ack(struct rpc_outgoing *outgoing, uint32_t frames)
 {
     if (frames > outgoing->taken && frames <= outgoing->sent)
         outgoing->taken = frames;

@@ -23,8 +23,8 @@ static void drop(struct rpc_request *request)
     TAILQ_REMOVE(&request->node->requests, request, entry);
     request->node->request_count--;
     incoming_fini(rpc, &request->call);
-    rpc_give(rpc, request->answer_data, request->answer_bytes);
-    rpc_give(rpc, request, sizeof *request);
+    rpc_dealloc(rpc, request->answer_data, request->answer_bytes);
+    rpc_dealloc(rpc, request, sizeof *request);
 }
 
 /* Ensures at-most-once execution. Returns false for a number already seen, or too old to tell. */
@@ -32,15 +32,15 @@ static bool note_begun(struct rpc_node *node, uint64_t number)
 {
     if (number > node->begun_last) {
         const uint64_t ahead = number - node->begun_last;
-        for (uint64_t back = 0; back < ahead && back < BEGUN_MAX; back++) {
+        for (uint64_t back = 0; back < ahead && back < RPC_DEDUP_WINDOW; back++) {
             const uint64_t other = number - back;
-            node->begun[other / 64 % (BEGUN_MAX / 64)] &= ~(UINT64_C(1) << other % 64);
+            node->begun[other / 64 % (RPC_DEDUP_WINDOW / 64)] &= ~(UINT64_C(1) << other % 64);
         }
         node->begun_last = number;
-    } else if (node->begun_last - number >= BEGUN_MAX) {
+    } else if (node->begun_last - number >= RPC_DEDUP_WINDOW) {
         return false;
     }
-    uint64_t *word = &node->begun[number / 64 % (BEGUN_MAX / 64)];
+    uint64_t *word = &node->begun[number / 64 % (RPC_DEDUP_WINDOW / 64)];
     const uint64_t bit = UINT64_C(1) << number % 64;
     const bool fresh = (*word & bit) == 0;
     *word |= bit;
@@ -52,14 +52,14 @@ static struct rpc_request *begin(struct rpc *rpc, struct rpc_node *node, uint64_
 {
     if (node->request_count == RPC_WAITING_MAX)
         return NULL;
-    struct rpc_request *request = rpc_take(rpc, sizeof *request);
+    struct rpc_request *request = rpc_alloc(rpc, sizeof *request);
     if (request == NULL)
         return NULL;
     request->rpc = rpc;
     request->node = node;
     request->number = number;
     request->state = RPC_REQUEST_RECEIVING;
-    request->until_ms = rpc->now_ms + RPC_MOVE_MS;
+    request->until_ms = rpc->now_ms + RPC_TRANSFER_MS;
     TAILQ_INSERT_TAIL(&node->requests, request, entry);
     node->request_count++;
     return request;
@@ -135,7 +135,7 @@ void rpc_server_on_ack(struct rpc_node *node, uint64_t number, uint32_t frames)
     struct rpc_request *request = find(node, number);
     if (request == NULL || request->state != RPC_REQUEST_RESPONDING)
         return; /* the last acknowledgements are not awaited */
-    outgoing_taken(&request->answer, frames);
+    outgoing_on_ack(&request->answer, frames);
     (void)send_answer(request);
 }
 
@@ -146,7 +146,7 @@ static bool keep_answer(struct rpc_request *request, const struct rpc_payload *a
     const size_t bytes = answer->head_bytes + answer->body_bytes;
     if (bytes > RPC_BYTES_MAX)
         return false;
-    request->answer_data = rpc_take(rpc, bytes);
+    request->answer_data = rpc_alloc(rpc, bytes);
     if (request->answer_data == NULL)
         return false;
     request->answer_bytes = bytes;
@@ -169,7 +169,7 @@ void rpc_respond(struct rpc_request *request, const struct rpc_payload *answer)
     }
     incoming_fini(request->rpc, &request->call);
     request->state = RPC_REQUEST_RESPONDING;
-    request->until_ms = request->rpc->now_ms + RPC_MOVE_MS;
+    request->until_ms = request->rpc->now_ms + RPC_TRANSFER_MS;
     (void)send_answer(request);
 }
 

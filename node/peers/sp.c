@@ -8,13 +8,13 @@
 /* Initial buffer size for a partial message. */
 #define BEGUN_BYTES 256
 
-void sp_greet(uint8_t greeting[SP_GREETING_BYTES], uint8_t socket)
+void sp_write_greeting(uint8_t greeting[SP_GREETING_BYTES], uint8_t socket)
 {
     const uint8_t bytes[SP_GREETING_BYTES] = {0, 'S', 'P', 0, 0, socket, 0, 0};
     memcpy(greeting, bytes, sizeof bytes);
 }
 
-void sp_measure(uint8_t length[SP_LENGTH_BYTES], uint64_t bytes)
+void sp_write_length(uint8_t length[SP_LENGTH_BYTES], uint64_t bytes)
 {
     for (size_t i = 0; i < SP_LENGTH_BYTES; i++)
         length[i] = (uint8_t)(bytes >> (8 * (SP_LENGTH_BYTES - 1 - i)));
@@ -49,7 +49,7 @@ static bool see_length(const struct sp_stream *stream, const struct sp_bytes *be
 {
     if (!stream->greeted) {
         uint8_t greeting[SP_GREETING_BYTES];
-        sp_greet(greeting, stream->socket);
+        sp_write_greeting(greeting, stream->socket);
         *ret_bytes = SP_GREETING_BYTES;
         const size_t seen = begins->bytes < SP_GREETING_BYTES ? begins->bytes : SP_GREETING_BYTES;
         return memcmp(greeting, begins->data, seen) == 0;

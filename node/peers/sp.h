@@ -21,8 +21,8 @@
 #define SP_LENGTH_BYTES   8
 
 /* Encode the greeting, and a message's size prefix. */
-void sp_greet(uint8_t greeting[SP_GREETING_BYTES], uint8_t socket);
-void sp_measure(uint8_t length[SP_LENGTH_BYTES], uint64_t bytes);
+void sp_write_greeting(uint8_t greeting[SP_GREETING_BYTES], uint8_t socket);
+void sp_write_length(uint8_t length[SP_LENGTH_BYTES], uint64_t bytes);
 
 /* Parser state for one direction of a connection. */
 struct sp_stream {

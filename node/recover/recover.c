@@ -254,7 +254,7 @@ static void report_conflict(const struct recovery_conflict *conflict)
 static int build(struct recover_work *work)
 {
     const enum status status = recovery_finish(work->recovery, work->choice.above);
-    const uint32_t unreadable = recovery_unreadable(work->recovery);
+    const uint32_t unreadable = recovery_invalid_group(work->recovery);
     if (unreadable != RECOVERY_PLACES) {
         log_write(LOG_LEVEL_ERROR,
                   "a node could not start with the recovered state; nothing was changed. Try "
@@ -265,7 +265,7 @@ static int build(struct recover_work *work)
     }
     if (status != STATUS_OK)
         return fail("cannot build a new cluster from the surviving data", status);
-    if (recovery_contradicts(work->recovery))
+    if (recovery_ledgers_disagreed(work->recovery))
         log_write(
             LOG_LEVEL_WARNING,
             "the ranges disagree about limited treasures: claims that were pending have not won",

@@ -8,7 +8,7 @@
 
 #define PATH_BYTES 4096
 
-uint32_t survivor_place(uint32_t group)
+uint32_t survivor_group_index(uint32_t group)
 {
     if (group == GROUP_SYSTEM)
         return RECOVERY_SYSTEM;
@@ -36,7 +36,7 @@ static enum status scan_entry(void *context, uint64_t index, const struct store_
 static enum status scan_group(void *context, const struct store_group *group)
 {
     struct survivor_scan *scan = context;
-    const uint32_t place = survivor_place(group->group);
+    const uint32_t place = survivor_group_index(group->group);
     if (place == RECOVERY_PLACES)
         return STATUS_CORRUPT;
     scan->log = &scan->survivor->summary.logs[place];
@@ -182,7 +182,7 @@ static enum status read_group(void *context, const struct store_group *group)
     const enum survivor_part part = group->group == GROUP_SYSTEM ? SURVIVOR_SYSTEM
                                     : snapshot                   ? SURVIVOR_SNAPSHOT
                                                                  : SURVIVOR_LOG;
-    reading->place = survivor_place(group->group);
+    reading->place = survivor_group_index(group->group);
     if (part != reading->part || reading->choice->newest[reading->place] != reading->directory)
         return STATUS_OK;
     const enum status status =

@@ -45,6 +45,6 @@ MUST_USE enum status survivor_read(struct survivor *survivor, enum survivor_part
                                    struct recovery *recovery);
 
 /* Returns a group's index in the recovery's arrays, or RECOVERY_PLACES if its id is invalid. */
-uint32_t survivor_place(uint32_t group);
+uint32_t survivor_group_index(uint32_t group);
 
 #endif

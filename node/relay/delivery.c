@@ -15,7 +15,7 @@ void deliveries_begin(struct deliveries *deliveries, const struct relay_position
     memcpy(deliveries->over, place->last, sizeof deliveries->over);
 }
 
-void deliveries_turn(struct deliveries *deliveries)
+void deliveries_next_batch(struct deliveries *deliveries)
 {
     memset(deliveries->begun, 0, sizeof deliveries->begun);
     deliveries->first = 0;
@@ -137,7 +137,7 @@ void delivery_send(struct deliveries *deliveries, struct delivery *delivery, uin
 
 /* --- Results ---------------------------------------------------------------------------------- */
 
-void delivery_over(struct deliveries *deliveries, struct delivery *delivery)
+void delivery_close(struct deliveries *deliveries, struct delivery *delivery)
 {
     CHECK(delivery->open);
     if (delivery->range != EVENT_RANGE_NONE && delivery->hlc > deliveries->over[delivery->range])
@@ -145,12 +145,12 @@ void delivery_over(struct deliveries *deliveries, struct delivery *delivery)
     *delivery = (struct delivery){.open = false};
 }
 
-void delivery_taken(struct deliveries *deliveries, struct delivery *delivery)
+void delivery_mark_accepted(struct deliveries *deliveries, struct delivery *delivery)
 {
     deliveries->taken++;
     if (delivery->number > deliveries->newest)
         deliveries->newest = delivery->number;
-    delivery_over(deliveries, delivery);
+    delivery_close(deliveries, delivery);
 }
 
 /* Returns true if the window is full of failed deliveries. A first attempt does not count, as it
@@ -209,7 +209,7 @@ bool deliveries_want_more(const struct deliveries *deliveries, const struct rela
     return has_begun_all(deliveries, batch);
 }
 
-bool deliveries_all_over(const struct deliveries *deliveries)
+bool deliveries_all_closed(const struct deliveries *deliveries)
 {
     for (uint32_t i = 0; i < DELIVERIES_MAX; i++) {
         if (deliveries->list[i].open)
@@ -218,8 +218,8 @@ bool deliveries_all_over(const struct deliveries *deliveries)
     return true;
 }
 
-void deliveries_place(const struct deliveries *deliveries, const struct relay_batch *batch,
-                      struct relay_position *place)
+void deliveries_update_position(const struct deliveries *deliveries,
+                                const struct relay_batch *batch, struct relay_position *place)
 {
     uint64_t before = UINT64_MAX; /* just below the earliest open stamp */
     if (find_before(deliveries, EVENT_RANGE_NONE, UINT64_MAX) != NULL)
@@ -237,7 +237,7 @@ void deliveries_place(const struct deliveries *deliveries, const struct relay_ba
     if (!has_begun_all(deliveries, batch))
         return;
     if (before == UINT64_MAX)
-        place_move(place, batch->cursor);
+        place_set_cursor(place, batch->cursor);
     else
         cursor_cut(place->cursor, batch->cursor, before);
 }

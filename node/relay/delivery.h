@@ -67,7 +67,7 @@ struct deliveries {
 void deliveries_begin(struct deliveries *deliveries, const struct relay_position *place);
 
 /* Starts the next batch; unrelated to the event loop's turn. Open deliveries stay open. */
-void deliveries_turn(struct deliveries *deliveries);
+void deliveries_next_batch(struct deliveries *deliveries);
 
 /* Opens the next event that may be sent, or returns NULL. *ret_at is its index in the batch. */
 struct delivery *deliveries_open(struct deliveries *deliveries, const struct relay_batch *batch,
@@ -80,22 +80,22 @@ uint64_t delivery_due_ms(const struct deliveries *deliveries, const struct deliv
 /* Record that an attempt has started, and that the receiver has accepted the event. */
 void delivery_send(struct deliveries *deliveries, struct delivery *delivery, uint64_t now_ms);
 
-void delivery_taken(struct deliveries *deliveries, struct delivery *delivery);
+void delivery_mark_accepted(struct deliveries *deliveries, struct delivery *delivery);
 /* Records a failed attempt; `refused` means that the receiver rejected this event. Returns true if
- * the caller must dead-letter it and then call delivery_over. */
+ * the caller must dead-letter it and then call delivery_close. */
 bool delivery_failed(struct deliveries *deliveries, struct delivery *delivery, uint64_t now_ms,
                      bool refused);
-void delivery_over(struct deliveries *deliveries, struct delivery *delivery);
+void delivery_close(struct deliveries *deliveries, struct delivery *delivery);
 
 /* Returns true if more events should be fetched: the whole batch has begun, and every open delivery
  * has failed or is slow. */
 bool deliveries_want_more(const struct deliveries *deliveries, const struct relay_batch *batch,
                           uint64_t now_ms);
-bool deliveries_all_over(const struct deliveries *deliveries); /* true if none is open */
+bool deliveries_all_closed(const struct deliveries *deliveries); /* true if none is open */
 
 /* Updates the feed position to resume from after a crash, which redelivers the open events. Leaves
  * it unchanged while a `restored` event (sink.h) is undelivered. */
-void deliveries_place(const struct deliveries *deliveries, const struct relay_batch *batch,
-                      struct relay_position *place);
+void deliveries_update_position(const struct deliveries *deliveries,
+                                const struct relay_batch *batch, struct relay_position *place);
 
 #endif

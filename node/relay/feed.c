@@ -186,7 +186,7 @@ static bool take_event(const struct relay_feed *feed, struct sse_bytes data,
     if (feed->sse.id[0] != '\0' && !cursor_is_valid(feed->sse.id))
         return false;
     if (feed->sse.id[0] != '\0')
-        place_move(place, feed->sse.id);
+        place_set_cursor(place, feed->sse.id);
     return true;
 }
 

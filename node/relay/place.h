@@ -29,7 +29,7 @@ void cursor_cut(char ret_cursor[CURSOR_BYTES], const char *cursor, uint64_t stam
 void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batch);
 
 /* Sets the cursor, which must be valid or "". */
-void place_move(struct relay_position *place, const char *cursor);
+void place_set_cursor(struct relay_position *place, const char *cursor);
 
 /* Records an event. Returns false if it is a duplicate. */
 bool place_take(struct relay_position *place, const struct relay_event *event);

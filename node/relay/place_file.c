@@ -51,7 +51,7 @@ static bool read_place(const json_t *value, const char *hunt, struct relay_posit
     if (whose == NULL || strcmp(whose, hunt) != 0 || cursor == NULL ||
         (cursor[0] != '\0' && !cursor_is_valid(cursor)))
         return false;
-    place_move(place, cursor);
+    place_set_cursor(place, cursor);
     json_object_foreach(last, range, stamp)
     {
         const unsigned long number = strtoul(range, NULL, 10);

@@ -160,7 +160,7 @@ int relay_run(const struct relay_settings *settings, struct sink *sink)
         if (status == STATUS_OK) {
             stall_log_recovered(&relay.stall_log, "the sink is available again");
             if (relay.place.cursor[0] == '\0')
-                place_move(&relay.place, relay.begin);
+                place_set_cursor(&relay.place, relay.begin);
             log_status(&relay, "relaying");
             status = pass_on(&relay, &fault);
         }

@@ -96,7 +96,7 @@ static enum status put_aside(struct webhook *webhook, struct delivery *delivery,
               LOG_FIELDS(log_text("event", delivery->id), log_text("why", why),
                          log_text("file", webhook->file.dead_path)));
     webhook->sink.put_aside++;
-    delivery_over(&webhook->deliveries, delivery);
+    delivery_close(&webhook->deliveries, delivery);
     return STATUS_OK;
 }
 
@@ -143,8 +143,8 @@ static enum status judge(struct webhook *webhook, struct delivery *delivery, CUR
     (void)curl_easy_getinfo(call->handle, CURLINFO_RETRY_AFTER, &after_s);
     call_describe(call, code, answer, why);
     end_call(webhook, call);
-    if (call_is_taken(code, answer)) {
-        delivery_taken(&webhook->deliveries, delivery);
+    if (call_succeeded(code, answer)) {
+        delivery_mark_accepted(&webhook->deliveries, delivery);
         stall_log_recovered(&webhook->stall_log, "the receiver is accepting events again");
         return STATUS_OK;
     }
@@ -208,7 +208,7 @@ static enum status keep_place(struct webhook *webhook, const struct relay_batch 
                               struct sink_fault *fault)
 {
     struct relay_position place = webhook->place;
-    deliveries_place(&webhook->deliveries, batch, &place);
+    deliveries_update_position(&webhook->deliveries, batch, &place);
     if (memcmp(&place, &webhook->place, sizeof place) == 0)
         return STATUS_OK;
     const enum status status = place_file_write(&webhook->file, &place);
@@ -265,7 +265,7 @@ static enum status put_webhook(struct sink *sink, struct relay_batch *batch,
         end_calls(webhook);
         deliveries_begin(&webhook->deliveries, &(struct relay_position){.cursor = ""});
     }
-    deliveries_turn(&webhook->deliveries);
+    deliveries_next_batch(&webhook->deliveries);
     enum status status = deliver(webhook, batch, fault);
     if (status == STATUS_OK && restored)
         status = seal(webhook, batch->events[0].id, fault);
@@ -289,7 +289,7 @@ static enum place_file_taken send_again(void *context, const char *id, char *bod
     (void)curl_easy_getinfo(call.handle, CURLINFO_RESPONSE_CODE, &answer);
     call_describe(&call, code, answer, why);
     call_end(&call);
-    const bool taken = call_is_taken(code, answer);
+    const bool taken = call_succeeded(code, answer);
     log_write(taken ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR,
               taken ? "redelivered a dead-lettered event"
                     : "redelivery failed: the event stays in the dead-letter file",
@@ -306,7 +306,7 @@ static enum place_file_taken send_again(void *context, const char *id, char *bod
 static const char *waits_webhook(const struct sink *sink)
 {
     const struct webhook *webhook = (const struct webhook *)sink;
-    return deliveries_all_over(&webhook->deliveries) ? NULL : webhook->place.cursor;
+    return deliveries_all_closed(&webhook->deliveries) ? NULL : webhook->place.cursor;
 }
 
 static enum status open_webhook(struct sink *sink, struct relay_position *ret_place,

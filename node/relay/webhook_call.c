@@ -70,7 +70,7 @@ void call_end(struct webhook_call *call)
     call->fields = NULL;
 }
 
-bool call_is_taken(CURLcode code, long answer)
+bool call_succeeded(CURLcode code, long answer)
 {
     return code == CURLE_OK && answer >= 200 && answer < 300;
 }

@@ -28,7 +28,7 @@ void call_begin(struct webhook_call *call, const struct caller *caller, const ch
 /* Frees the curl handle and the headers. Idempotent. */
 void call_end(struct webhook_call *call);
 
-bool call_is_taken(CURLcode code, long answer); /* true for a 2xx response */
+bool call_succeeded(CURLcode code, long answer); /* true for a 2xx response */
 
 /* Describes the result, for logs. */
 void call_describe(const struct webhook_call *call, CURLcode code, long answer,

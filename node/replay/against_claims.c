@@ -217,7 +217,7 @@ static bool is_asked(const struct against_claims *claims, const struct against_c
         return false;
     return result->definition_version != 0 && !result->replayed && result->why == WHY_NONE &&
            result->outcome != OUTCOME_STALE && result->outcome != OUTCOME_CONFLICT &&
-           !against_deleted_takes(claims->deleted, lane->action.hunt, result->epoch);
+           !against_deleted_omit_claim(claims->deleted, lane->action.hunt, result->epoch);
 }
 
 /* Returns STATUS_NOT_FOUND at the end of the log. */

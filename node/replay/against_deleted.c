@@ -64,7 +64,7 @@ void against_deleted_fini(struct against_deleted *deleted)
     *deleted = (struct against_deleted){0};
 }
 
-bool against_deleted_takes(struct against_deleted *deleted, uint16_t hunt, uint64_t epoch)
+bool against_deleted_omit_claim(struct against_deleted *deleted, uint16_t hunt, uint64_t epoch)
 {
     for (uint32_t i = 0; i < deleted->count; i++) {
         struct against_deleted_hunt *one = &deleted->list[i];

@@ -33,6 +33,6 @@ MUST_USE enum status against_deleted_read(struct against_deleted *deleted,
 void against_deleted_fini(struct against_deleted *deleted);
 
 /* Returns true, and counts the claim, if a claim of this hunt number and epoch must be omitted. */
-bool against_deleted_takes(struct against_deleted *deleted, uint16_t hunt, uint64_t epoch);
+bool against_deleted_omit_claim(struct against_deleted *deleted, uint16_t hunt, uint64_t epoch);
 
 #endif

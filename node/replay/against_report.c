@@ -125,7 +125,7 @@ static void write_down(struct against_report *report, uint64_t number,
     csv_number(csv, claim->seq);
     write_opinion(report, &claim->cairn);
     write_opinion(report, &claim->other);
-    csv_end_line(csv);
+    csv_end_row(csv);
 }
 
 void against_report_add(struct against_report *report, uint64_t number,

@@ -164,7 +164,7 @@ static enum status look_into_backup(struct joined *joined, struct joined_error *
     const struct backup_head *head = &joined->file.head;
     const char *fault = NULL;
     for (size_t i = 0; i < joined->bases_count; i++) {
-        const enum status status = joined_base_look(joined, &joined->bases[i], &fault);
+        const enum status status = joined_base_read_info(joined, &joined->bases[i], &fault);
         if (status != STATUS_OK)
             return refuse(joined, status, fault, error);
         joined->settings = joined->bases[i].info.head.settings;
@@ -194,7 +194,7 @@ static enum status add_base(struct joined *joined, const struct archive_item *it
 {
     struct joined_base base = {.path = item->path};
     const char *fault = NULL;
-    const enum status status = joined_base_look(joined, &base, &fault);
+    const enum status status = joined_base_read_info(joined, &base, &fault);
     if (status == STATUS_NO_MEMORY)
         return status;
     if (status != STATUS_OK)

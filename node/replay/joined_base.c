@@ -85,8 +85,8 @@ static enum status read_base(const struct joined *joined, const struct joined_ba
     return status;
 }
 
-enum status joined_base_look(const struct joined *joined, struct joined_base *base,
-                             const char **ret_fault)
+enum status joined_base_read_info(const struct joined *joined, struct joined_base *base,
+                                  const char **ret_fault)
 {
     struct taking taking = {.info = &base->info};
     if (base->bytes == 0) {

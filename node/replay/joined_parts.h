@@ -69,8 +69,8 @@ void joined_name(char text[JOINED_NAME_BYTES], uint32_t group);
 
 /* Reads a snapshot's metadata and, if it has its own file, its id. Fails like
  * snapshot_file_reader_init, with the reason in *ret_fault. */
-MUST_USE enum status joined_base_look(const struct joined *joined, struct joined_base *base,
-                                      const char **ret_fault);
+MUST_USE enum status joined_base_read_info(const struct joined *joined, struct joined_base *base,
+                                           const char **ret_fault);
 MUST_USE enum status joined_base_state(const struct joined *joined, const struct joined_base *base,
                                        struct read_state *ret_state, const char **ret_fault);
 

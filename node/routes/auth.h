@@ -24,10 +24,11 @@ enum route_access {
     /* Any kind of token, or none if no back-end token is configured. routes_admit_actions() then
      * verifies a player token and matches it against each action. */
     ACCESS_ACTIONS,
-    /* ACCESS_BACKEND, or a player token, which routes_take_own() must match to the path. */
+    /* ACCESS_BACKEND, or a player token, which routes_verify_player_token() must match to the path.
+     */
     ACCESS_SELF_OR_BACKEND,
-    /* Public, but a player token must be valid (routes_take_own()). In a hunt with `join`, only the
-     * player and trusted callers see more than the board shows. */
+    /* Public, but a player token must be valid (routes_verify_player_token()). In a hunt with
+     * `join`, only the player and trusted callers see more than the board shows. */
     ACCESS_PLAYER_PAGE,
     /* Like ACCESS_PLAYER_PAGE, but in a hunt with `join` other callers get 401. */
     ACCESS_RECEIPT,
@@ -57,8 +58,8 @@ const struct player_keys *routes_player_keys(const struct call *call);
 bool routes_is_player(const struct call *call);
 /* Verifies the player token, if there is one. Sets *ret_generation to its generation (which changes
  * when a token is replaced) if it is this player's, else to 0. The range's leader checks it. */
-bool routes_take_own(const struct call *call, const struct hunt *hunt,
-                     const struct player_id *player, uint16_t *ret_generation);
+bool routes_verify_player_token(const struct call *call, const struct hunt *hunt,
+                                const struct player_id *player, uint16_t *ret_generation);
 /* Checks that the caller may submit all the actions, and sets their token generation. */
 bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
                           const struct request_actions *actions);

@@ -110,7 +110,7 @@ static void ask_for_voids(struct proof_gather *gather)
         .limit = QUERY_LIMIT_MAX,
         .before = epoch_start(gather->reach.next_epoch, epoch_ms),
         .types = UINT32_C(1) << HUNT_EVENT_VOIDED,
-        .told = &gather->reach.events,
+        .cursor = &gather->reach.events,
     };
     loop_timer_now(gather->next);
 }
@@ -133,7 +133,7 @@ static void take_events(struct proof_gather *gather, const struct events_answer 
             return;
         }
     }
-    gather->reach.events = *events->told;
+    gather->reach.events = *events->cursor;
     if (events->more)
         loop_timer_now(gather->next);
     else if (!range_set_empty(&events->silent))

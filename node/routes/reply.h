@@ -27,7 +27,7 @@ void routes_refuse_memory(struct http_request *request);
 void routes_refuse_level(const struct call *call, const char *field, const char *what,
                          uint32_t needed);
 /* Replies with the reason why a proposal to the system group failed. */
-void routes_refuse_defined(struct http_request *request, const struct effect *defined);
+void routes_refuse_failed_proposal(struct http_request *request, const struct effect *defined);
 
 /* --- Bodies ----------------------------------------------------------------------------------- */
 

@@ -209,7 +209,7 @@ static void free_large(struct reading *reading)
 /* Hands the body to the worker thread. Takes ownership of `wire`. */
 static void post_large(const struct call *call, struct wire_request *wire)
 {
-    if (!routes_wire_move(call, wire))
+    if (!routes_wire_detach(call, wire))
         return;
     struct actions_reading *large = calloc(1, sizeof *large);
     if (large == NULL) {
@@ -316,7 +316,7 @@ static void get_receipt(const struct call *call, bool is_signed)
         return;
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || !routes_admit_level(call) ||
-        !routes_take_own(call, hunt, &query.player, &query.generation))
+        !routes_verify_player_token(call, hunt, &query.player, &query.generation))
         return;
     if (query.generation == 0 && hunt_entrance(hunt) != NULL && !routes_sees_all(call)) {
         routes_challenge(call->request, "this receipt requires the player's own token");
@@ -341,7 +341,7 @@ void routes_get_receipt(const struct call *call)
     get_receipt(call, false);
 }
 
-void routes_get_signed(const struct call *call)
+void routes_get_signed_receipt(const struct call *call)
 {
     get_receipt(call, true);
 }

@@ -54,7 +54,7 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
 
 static void reply_done(const struct waiting *waiting, const struct query_reply *reply)
 {
-    const struct done_answer *answer = &reply->by_hand;
+    const struct audit_answer *answer = &reply->by_hand;
     const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
     const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
     struct json_text text = {0};
@@ -89,9 +89,9 @@ static void done_read(void *context, const struct query_reply *reply)
     free(waiting);
 }
 
-void routes_get_done(const struct call *call)
+void routes_get_corrections(const struct call *call)
 {
-    struct query query = {.kind = QUERY_DONE};
+    struct query query = {.kind = QUERY_AUDIT};
     if (!routes_path_player(call, 4, &query.player) ||
         !routes_flag_parameter(call, "consistent", &query.consistent))
         return;

@@ -16,7 +16,7 @@
 
 /* --- Access */
 
-bool routes_tells_finds(const struct routes *routes, const struct hunt *hunt)
+bool routes_finds_are_public(const struct routes *routes, const struct hunt *hunt)
 {
     const struct settings *settings = cluster_settings(node_cluster(routes->node));
     const struct hunt_version *version =
@@ -37,7 +37,7 @@ uint64_t routes_frozen_from(const struct routes *routes, const struct hunt *hunt
 bool routes_admit_events(const struct call *call, const struct hunt *hunt,
                          struct events_access *ret_access)
 {
-    if (!routes_sees_all(call) && routes_tells_finds(call->routes, hunt)) {
+    if (!routes_sees_all(call) && routes_finds_are_public(call->routes, hunt)) {
         *ret_access = (struct events_access){.view = EVENT_VIEW_FINDS,
                                              .before = routes_frozen_from(call->routes, hunt)};
         return true;
@@ -160,7 +160,7 @@ static struct query routes_events_query(const struct events_request *wanted,
         .before = wanted->access.before,
         .types = wanted->types,
         .newest = wanted->newest,
-        .told = positions,
+        .cursor = positions,
     };
 }
 
@@ -271,7 +271,7 @@ static void on_released(void *context)
     reading->request = NULL;
     if (reading->waiter == NULL)
         return;
-    feeds_forget(reading->routes->feeds, reading->waiter);
+    feeds_cancel_wait(reading->routes->feeds, reading->waiter);
     free_reading(reading);
 }
 
@@ -297,7 +297,7 @@ static void on_news(void *context)
 static bool has_left(void *context)
 {
     const struct reading_events *reading = context;
-    return http_request_is_last(reading->request);
+    return http_request_is_half_closed(reading->request);
 }
 
 static bool await_news(struct reading_events *reading, const struct events_answer *answer)
@@ -306,7 +306,7 @@ static bool await_news(struct reading_events *reading, const struct events_answe
         reading->resume = malloc(sizeof *reading->resume);
     if (reading->resume == NULL)
         return false;
-    *reading->resume = *answer->told;
+    *reading->resume = *answer->cursor;
     const struct feed_subscription wanted = {.hunt = reading->wanted.hunt,
                                              .view = reading->wanted.access.view,
                                              .types = reading->wanted.types,
@@ -372,7 +372,7 @@ static void ask(struct reading_events *reading)
     struct event_positions positions;
     struct query query = routes_events_query(&reading->wanted, &positions);
     if (reading->resume != NULL)
-        query.told = reading->resume;
+        query.cursor = reading->resume;
     query.newest = query.newest && reading->resume == NULL;
     node_query(reading->routes->node, &query, answered, reading);
 }
@@ -394,7 +394,7 @@ void routes_get_events(const struct call *call)
     struct events_request wanted;
     uint64_t until_us;
     const bool streams = routes_wants_stream(call);
-    if ((streams && !routes_knows_streamed(call)) || !routes_events_request(call, &wanted) ||
+    if ((streams && !routes_admit_stream(call)) || !routes_events_request(call, &wanted) ||
         !take_wait(call, &until_us))
         return;
     if (streams) {

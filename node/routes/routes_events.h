@@ -30,7 +30,7 @@ bool routes_admit_events(const struct call *call, const struct hunt *hunt,
                          struct events_access *ret_access);
 
 /* Returns true if the hunt makes its finds public. */
-bool routes_tells_finds(const struct routes *routes, const struct hunt *hunt);
+bool routes_finds_are_public(const struct routes *routes, const struct hunt *hunt);
 
 /* Returns the first stamp that a current or scheduled freeze hides, or 0 if there is none. Public
  * boards end there, and so do public streams and long polls that are already open. */
@@ -48,7 +48,7 @@ void routes_write_hunt_state(struct json_text *text, const struct routes *routes
 /* Returns true if the client prefers a stream to a page. */
 bool routes_wants_stream(const struct call *call);
 /* Replies 503 and returns false if this node cannot serve the stream; it is never forwarded. */
-bool routes_knows_streamed(const struct call *call);
+bool routes_admit_stream(const struct call *call);
 /* Replies with a stream. */
 void routes_stream_events(const struct call *call, const struct events_request *wanted);
 /* Replies 503: limits.readers is reached. */

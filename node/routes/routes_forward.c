@@ -96,7 +96,7 @@ static uint64_t whole_node(const struct call *call)
 {
     const struct forwarder *forwarder = call->routes->forwarder;
     const uint64_t but = forwarder->again == call->request ? forwarder->lost_by : 0;
-    return unless_own(call, cluster_whole_node(core_of(call), but));
+    return unless_own(call, cluster_scatter_node(core_of(call), but));
 }
 
 /* --- Forwarding by RPC */
@@ -160,7 +160,7 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
         loop_timer_now(forwarder->work);
         return;
     }
-    http_request_take_back(request);
+    http_request_detach(request);
     free_forwarded(forwarded);
     if (end != RPC_ANSWERED || !rpc_reply(request, answer, bytes))
         refuse_failed(request, end);
@@ -232,7 +232,7 @@ static bool forward_over_http(const struct call *call, uint64_t node)
 static bool may_forward(const struct call *call, uint64_t node)
 {
     if (!http_request_is_inside(call->request))
-        return !proxy_was_passed(call->request);
+        return !proxy_was_forwarded(call->request);
     return node == routes_system_node(call) && cluster_voters(core_of(call), GROUP_SYSTEM) > 0 &&
            http_request_header(call->request, RPC_SECOND_HOP) == NULL &&
            rpc_supported(call->routes->forwarder->rpc, node);
@@ -271,7 +271,7 @@ bool routes_forward_to_owner(const struct call *call)
 void routes_refuse_unknown_hunt(const struct call *call)
 {
     const uint64_t node = routes_system_node(call);
-    if (node == 0 && cluster_system_read(node_cluster(call->routes->node)))
+    if (node == 0 && cluster_system_caught_up(node_cluster(call->routes->node)))
         routes_refuse(call->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
     else if (node == 0 || !routes_forward(call, node))
         routes_refuse_leaderless(call->request);
@@ -311,7 +311,7 @@ static bool retry_next(struct forwarder *forwarder)
     struct http_request *request = forwarded->request;
     const uint64_t lost_by = forwarded->node;
     TAILQ_REMOVE(&forwarder->lost, forwarded, entry);
-    http_request_take_back(request);
+    http_request_detach(request);
     free_forwarded(forwarded);
     forwarder->again = request;
     forwarder->lost_by = lost_by;
@@ -378,7 +378,7 @@ static void on_tick(void *context)
     const uint64_t now_ms = node_monotonic_us(forwarder->routes->node) / 1000;
     rpc_tick(forwarder->rpc, now_ms);
     proxy_tick(forwarder->routes->proxy, now_ms);
-    loop_timer_beat(forwarder->tick, RPC_TICK_MS * 1000);
+    loop_timer_aligned(forwarder->tick, RPC_TICK_MS * 1000);
 }
 
 struct forwarder *routes_forwarder_new(struct routes *routes)
@@ -415,7 +415,7 @@ void routes_serve_nodes(struct routes *routes, struct http_server *server)
     struct forwarder *forwarder = routes->forwarder;
     forwarder->server = server;
     for (unsigned kind = RPC_FRAME_HELLO; kind <= RPC_FRAME_LAST; kind++)
-        node_take_frames(routes->node, (uint8_t)kind, on_frame, forwarder);
+        node_set_frame_handler(routes->node, (uint8_t)kind, on_frame, forwarder);
     loop_timer_after(forwarder->tick, 0);
     routes_share_with_nodes(routes, server);
 }

@@ -103,7 +103,7 @@ static void refuse_missing(struct http_request *request, const struct effect *de
                          defined->defined.missing_count);
 }
 
-void routes_refuse_defined(struct http_request *request, const struct effect *defined)
+void routes_refuse_failed_proposal(struct http_request *request, const struct effect *defined)
 {
     switch (defined->defined.status) {
     case STATUS_CONFLICT:
@@ -202,7 +202,7 @@ static void decided(void *context, const struct effect *defined)
     if (waiting->request != NULL && defined->defined.status == STATUS_OK)
         reply_new_version(waiting, defined);
     else if (waiting->request != NULL)
-        routes_refuse_defined(waiting->request, defined);
+        routes_refuse_failed_proposal(waiting->request, defined);
     free(waiting);
 }
 

@@ -131,7 +131,8 @@ void routes_put_name(const struct call *call)
     if (!routes_path_player(call, 4, &command.player) || !take_name(call, &name))
         return;
     const struct hunt *hunt = find_hunt(call, &command.player);
-    if (hunt == NULL || !routes_take_own(call, hunt, &command.player, &command.generation))
+    if (hunt == NULL ||
+        !routes_verify_player_token(call, hunt, &command.player, &command.generation))
         return;
     if (routes_is_player(call) && command.generation == 0) {
         routes_refuse(call->request, 403, "other_player", "player",

@@ -186,7 +186,7 @@ void routes_drain_node(const struct call *call)
         command(call, MEMBER_STATE_DRAINING, forced);
 }
 
-void routes_keep_node(const struct call *call)
+void routes_undrain_node(const struct call *call)
 {
     command(call, MEMBER_STATE_FULL, false);
 }

@@ -121,7 +121,7 @@ static void paused(void *context, const struct effect *defined)
     if (waiting->request != NULL && defined->defined.status == STATUS_OK)
         reply_paused(waiting, defined);
     else if (waiting->request != NULL)
-        routes_refuse_defined(waiting->request, defined);
+        routes_refuse_failed_proposal(waiting->request, defined);
     free(waiting);
 }
 
@@ -134,7 +134,7 @@ static void resumed(void *context, const struct effect *defined)
     if (waiting->request != NULL && (status == STATUS_OK || status == STATUS_INVALID))
         reply_resumed(&call, routes_waiting_hunt(waiting));
     else if (waiting->request != NULL)
-        routes_refuse_defined(waiting->request, defined);
+        routes_refuse_failed_proposal(waiting->request, defined);
     free(waiting);
 }
 
@@ -150,7 +150,7 @@ static const struct hunt *take_hunt(const struct call *call)
     if (hunt_newest_active(hunt) != NULL)
         return routes_admit_growth(call) ? hunt : NULL;
     /* A node that has just started may not have replayed that far. */
-    if (cluster_system_read(node_cluster(call->routes->node)))
+    if (cluster_system_caught_up(node_cluster(call->routes->node)))
         routes_refuse(call->request, 409, "conflict", NULL,
                       "the hunt's first version is still being published; retry shortly");
     else
@@ -204,7 +204,7 @@ void routes_resume_hunt(const struct call *call)
     if (hunt == NULL)
         return;
     const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
-    if (!paused && !cluster_system_read(node_cluster(call->routes->node)))
+    if (!paused && !cluster_system_caught_up(node_cluster(call->routes->node)))
         routes_refuse_leaderless(call->request);
     else if (!paused)
         reply_resumed(call, hunt);
@@ -231,7 +231,7 @@ static void message_set(void *context, const struct effect *defined)
     if (waiting->request != NULL && defined->defined.status == STATUS_OK)
         reply_message(waiting);
     else if (waiting->request != NULL)
-        routes_refuse_defined(waiting->request, defined);
+        routes_refuse_failed_proposal(waiting->request, defined);
     free(waiting);
 }
 
@@ -295,7 +295,7 @@ static void deleted(void *context, const struct effect *defined)
         json_text_object_end(&text);
         routes_reply(waiting->request, &text);
     } else if (waiting->request != NULL) {
-        routes_refuse_defined(waiting->request, defined);
+        routes_refuse_failed_proposal(waiting->request, defined);
     }
     free(waiting);
 }

@@ -133,7 +133,7 @@ void routes_get_player(const struct call *call)
         !routes_flag_parameter(call, "consistent", &query.consistent))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !routes_take_own(call, hunt, &query.player, &query.generation) ||
+    if (hunt == NULL || !routes_verify_player_token(call, hunt, &query.player, &query.generation) ||
         routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_wait(call);

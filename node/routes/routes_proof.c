@@ -134,7 +134,7 @@ bool routes_reply_signed(const struct waiting *waiting, const struct result *res
     struct player_id tag = result->player;
     entry.open = !cluster_player_tag(cluster, hunt->number, &result->player, &tag);
     memcpy(entry.line.tag, tag.bytes, sizeof entry.line.tag);
-    http_request_take_back(waiting->request);
+    http_request_detach(waiting->request);
     proofs_certify(waiting->routes->proofs, &name, &entry, waiting->request);
     return true;
 }

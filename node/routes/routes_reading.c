@@ -23,7 +23,7 @@ static void done(void *context)
 {
     struct reading *reading = context;
     struct http_path path;
-    http_request_take_back(reading->request);
+    http_request_detach(reading->request);
     const struct call call = {
         .routes = reading->routes, .request = reading->request, .path = &path};
     /* The dispatcher has already parsed this path. */

@@ -171,7 +171,7 @@ static bool is_of_node(void *context, const char *origin)
 
 void routes_share_with_nodes(struct routes *routes, struct http_server *server)
 {
-    http_server_share(server, is_of_node, routes);
+    http_server_set_cors_fn(server, is_of_node, routes);
 }
 
 /* --- Handler */

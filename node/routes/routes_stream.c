@@ -39,7 +39,7 @@ static bool look(void *context, uint16_t number, struct feed_hunt *ret_hunt)
     *ret_hunt = (struct feed_hunt){.cluster = settings->cluster_id,
                                    .ranges = settings->ranges,
                                    .names = &hunt->names,
-                                   .public_finds = routes_tells_finds(routes, hunt),
+                                   .public_finds = routes_finds_are_public(routes, hunt),
                                    .before = routes_frozen_from(routes, hunt)};
     look_at_ranges(cluster, ret_hunt);
     return true;
@@ -103,7 +103,7 @@ void routes_refuse_reader(struct http_request *request)
 
 /* A hunt that was just created through another node is not known here yet. Requests for pages are
  * forwarded in that case, but streams cannot be. */
-bool routes_knows_streamed(const struct call *call)
+bool routes_admit_stream(const struct call *call)
 {
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
     const bool elsewhere = system_state_find_hunt(system, call->path->segments[2]) == NULL &&

@@ -44,7 +44,7 @@ void routes_refuse_token(struct http_request *request)
 static void refuse_other_number(const struct call *call)
 {
     const uint64_t node = routes_system_node(call);
-    if (node == 0 && cluster_system_read(node_cluster(call->routes->node)))
+    if (node == 0 && cluster_system_caught_up(node_cluster(call->routes->node)))
         routes_refuse_token(call->request);
     else if (!routes_forward(call, node))
         routes_refuse_leaderless(call->request);
@@ -70,8 +70,8 @@ static bool take_token(const struct call *call, const struct hunt *hunt,
     return false;
 }
 
-bool routes_take_own(const struct call *call, const struct hunt *hunt,
-                     const struct player_id *player, uint16_t *ret_generation)
+bool routes_verify_player_token(const struct call *call, const struct hunt *hunt,
+                                const struct player_id *player, uint16_t *ret_generation)
 {
     struct player_token token;
     *ret_generation = 0;

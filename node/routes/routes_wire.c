@@ -180,7 +180,7 @@ bool routes_wire_open(const struct call *call, bool names_hunt, struct wire_requ
     return true;
 }
 
-bool routes_wire_move(const struct call *call, struct wire_request *wire)
+bool routes_wire_detach(const struct call *call, struct wire_request *wire)
 {
     CHECK(!wire->owns_scratch);
     CHECK(wire->body.data != wire->scratch->decoded); /* bodies decompressed in place are small */

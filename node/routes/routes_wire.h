@@ -35,7 +35,7 @@ struct wire_request {
     bool is_protobuf;
     bool names_hunt; /* the body names the hunt; otherwise the path does */
     bool coded;      /* the body is still compressed */
-    bool large;      /* call routes_wire_move() before parsing */
+    bool large;      /* call routes_wire_detach() before parsing */
     struct actions_bytes body;
     struct name hunt; /* set if names_hunt */
     struct json_request json;
@@ -52,7 +52,7 @@ void routes_wire_close(struct wire_request *wire);
 
 /* Gives the request its own scratch buffers, so that another thread can parse and close it. Closes
  * it on failure. */
-bool routes_wire_move(const struct call *call, struct wire_request *wire);
+bool routes_wire_detach(const struct call *call, struct wire_request *wire);
 
 /* Decompresses the body if necessary, and parses it as far as the hunt's name. Errors as for
  * json_request_read(). */

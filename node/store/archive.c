@@ -117,7 +117,7 @@ static bool write_pending(void *context)
 static void remove_expired(struct archive *archive)
 {
     uint32_t removed = 0;
-    const struct archive_inspect look = {
+    const struct archive_retention look = {
         .directory = archive->directory,
         .node = archive->node,
         .keep_days = archive->keep_days,
@@ -288,7 +288,7 @@ void archive_close(struct archive *archive)
     const bool over = archive->over;
     worker_unlock(&archive->worker);
     if (!over) {
-        worker_leave(&archive->worker);
+        worker_abandon(&archive->worker);
         return;
     }
     worker_stop(&archive->worker);

@@ -83,7 +83,7 @@ struct archive_measures {
 void archive_measure(struct archive *archive, struct archive_measures *ret_measures);
 
 /* Arguments of archive_remove_old(). */
-struct archive_inspect {
+struct archive_retention {
     const char *directory;
     uint64_t node;                /* `keep_days` applies to this node's folders only */
     uint32_t keep_days;           /* the current setting */
@@ -94,6 +94,7 @@ struct archive_inspect {
 
 /* Deletes expired files of all nodes, and abandoned partial files; *ret_removed is their number.
  * STATUS_IO (see errno): the directory is unreadable, or a file could not be deleted. */
-MUST_USE enum status archive_remove_old(const struct archive_inspect *look, uint32_t *ret_removed);
+MUST_USE enum status archive_remove_old(const struct archive_retention *look,
+                                        uint32_t *ret_removed);
 
 #endif

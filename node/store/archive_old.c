@@ -14,7 +14,7 @@
 #define PARTIAL_ENDING ".partial"
 
 struct scan {
-    const struct archive_inspect *look;
+    const struct archive_retention *look;
     bool ours; /* the current folder is this node's */
     bool ended;
     uint32_t removed;
@@ -80,7 +80,7 @@ static size_t run_length(const struct archive_item *items, size_t count)
 
 static void scan_runs(struct scan *scan, const struct archive_list *list)
 {
-    const struct archive_inspect *look = scan->look;
+    const struct archive_retention *look = scan->look;
     size_t length = 0;
     for (size_t i = 0; i < list->count; i += length) {
         scan->ended = look->go_on != NULL && !look->go_on(look->context);
@@ -132,7 +132,7 @@ static void scan_folder(struct scan *scan, const char *path)
     archive_list_free(&list);
 }
 
-enum status archive_remove_old(const struct archive_inspect *look, uint32_t *ret_removed)
+enum status archive_remove_old(const struct archive_retention *look, uint32_t *ret_removed)
 {
     struct scan scan = {.look = look};
     DIR *folders = opendir(look->directory);

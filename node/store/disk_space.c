@@ -15,7 +15,7 @@ struct disk_space {
 
     struct worker worker; /* its mutex guards the fields below */
     uint64_t free_bytes;  /* at the last poll */
-    uint64_t taken;       /* store_taken() just before that poll */
+    uint64_t taken;       /* store_submitted_bytes() just before that poll */
 };
 
 bool disk_space_is_full(bool full, uint64_t free_bytes, uint64_t reserve_bytes)
@@ -28,7 +28,7 @@ bool disk_space_is_full(bool full, uint64_t free_bytes, uint64_t reserve_bytes)
 static bool poll_disk(struct disk_space *space)
 {
     struct statvfs reported;
-    const uint64_t taken = store_taken(space->store);
+    const uint64_t taken = store_submitted_bytes(space->store);
     if (statvfs(space->path, &reported) != 0)
         return false;
     const bool limited = reported.f_blocks > 0;
@@ -86,7 +86,7 @@ void disk_space_stop(struct disk_space *space)
 
 uint64_t disk_space_left(struct disk_space *space)
 {
-    const uint64_t taken = store_taken(space->store);
+    const uint64_t taken = store_submitted_bytes(space->store);
     worker_lock(&space->worker);
     const uint64_t reported = space->free_bytes;
     const uint64_t since = taken - space->taken;

@@ -14,9 +14,9 @@
  * store_open() rejects a database with a damaged write-ahead log: see store_recovery.c.
  *
  * Threads: building, submitting and closing are for the event-loop thread. Reads, store_backlog(),
- * store_taken(), store_durable_write(), store_level() and store_measure() are thread-safe. Read
- * callbacks run on the caller's thread. `completed` runs on the log thread; it should only pass the
- * result on, and must not call this interface. */
+ * store_submitted_bytes(), store_durable_write(), store_level() and store_measure() are
+ * thread-safe. Read callbacks run on the caller's thread. `completed` runs on the log thread; it
+ * should only pass the result on, and must not call this interface. */
 #ifndef CAIRN_NODE_STORE_STORE_H
 #define CAIRN_NODE_STORE_STORE_H
 
@@ -33,7 +33,7 @@ struct store;
 #define STORE_LEVEL_MAX      255
 #define STORE_META_NAME_MAX  32 /* characters */
 #define STORE_META_BYTES_MAX 1024
-#define STORE_START_NAME     "boot" /* metadata key of the boot number (turn/identity.h) */
+#define STORE_BOOT_NAME      "boot" /* metadata key of the boot number (turn/identity.h) */
 
 struct store_settings {
     const char *path;         /* directory, created if missing (but not its parent); copied */
@@ -115,7 +115,7 @@ MUST_USE enum status store_submit(struct store *store, uint64_t ticket);
 size_t store_backlog(struct store *store);
 
 /* Returns the total bytes submitted since store_open(). Thread-safe. */
-uint64_t store_taken(struct store *store);
+uint64_t store_submitted_bytes(struct store *store);
 
 /* Blocks until every submitted turn is durable and reported. For startup and shutdown only.
  * STATUS_IO: the store is dead. */

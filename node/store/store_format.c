@@ -46,9 +46,9 @@ struct store_key store_key_meta(const char *name)
     return key;
 }
 
-bool store_key_is_start(const struct store_key *key)
+bool store_key_is_boot(const struct store_key *key)
 {
-    static const char name[] = STORE_START_NAME;
+    static const char name[] = STORE_BOOT_NAME;
     return key->size == sizeof name && key->bytes[0] == STORE_KEY_META &&
            memcmp(key->bytes + 1, name, sizeof name - 1) == 0;
 }
@@ -130,8 +130,8 @@ static uint64_t small_checksum(const struct store_key *key, const void *value, s
 
 static bool version_fits(const struct store_key *key, uint8_t version)
 {
-    return store_key_is_start(key) ? version >= STORE_FORMAT_VERSION
-                                   : version == STORE_FORMAT_VERSION;
+    return store_key_is_boot(key) ? version >= STORE_FORMAT_VERSION
+                                  : version == STORE_FORMAT_VERSION;
 }
 
 size_t store_small_write(uint8_t value[STORE_SMALL_BYTES_MAX], const struct store_key *key,

@@ -7,7 +7,7 @@
  *     'm' name          version  bytes  checksum
  *     'w'               version  number u64  checksum  "CairnEnd"
  *
- * `version` is 1, except in the node's boot number ('m' STORE_START_NAME), where it holds the
+ * `version` is 1, except in the node's boot number ('m' STORE_BOOT_NAME), where it holds the
  * directory's level (store.h) and does not affect the rest of the value. Every program reads that
  * value at startup, and those that predate levels reject any version but 1.
  *
@@ -52,7 +52,7 @@ struct store_key store_key_group(char kind, uint32_t group);
 struct store_key store_key_entry(uint32_t group, uint64_t index);
 struct store_key store_key_meta(const char *name);
 struct store_key store_key_marker(void);
-bool store_key_is_start(const struct store_key *key); /* the boot number's key */
+bool store_key_is_boot(const struct store_key *key); /* the boot number's key */
 
 /* Both return false for a key of another kind. */
 bool store_key_group_read(const void *key, size_t size, char kind, uint32_t *ret_group);

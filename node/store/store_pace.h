@@ -9,9 +9,9 @@
 
 #include <stdint.h>
 
-/* Under load, writes start STORE_PACE_TIMES x the last write's duration apart, so that writing
+/* Under load, writes start STORE_PACE_FACTOR x the last write's duration apart, so that writing
  * takes an eighth of the time. STORE_PACE_MAX_US caps that interval. */
-#define STORE_PACE_TIMES  8 /* a multiplier */
+#define STORE_PACE_FACTOR 8 /* a multiplier */
 #define STORE_PACE_MAX_US UINT64_C(2000)
 
 /* The last write. */

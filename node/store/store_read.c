@@ -57,7 +57,7 @@ enum status store_get_meta(struct store *store, const char *name, void *value, s
 
 enum status store_read_level(struct store *store, uint32_t known, struct store_error *error)
 {
-    const struct store_key key = store_key_meta(STORE_START_NAME);
+    const struct store_key key = store_key_meta(STORE_BOOT_NAME);
     struct small_value stored;
     uint8_t level = STORE_FORMAT_VERSION;
     enum status status = small_get(store, &key, &stored, error);

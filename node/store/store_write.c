@@ -46,7 +46,7 @@ static void put_small(struct store *store, const struct store_key *key, const vo
 {
     uint8_t value[STORE_SMALL_BYTES_MAX];
     const struct store_small small = {
-        .version = store_key_is_start(key) ? store->next_level : STORE_FORMAT_VERSION,
+        .version = store_key_is_boot(key) ? store->next_level : STORE_FORMAT_VERSION,
         .payload = payload,
         .bytes = bytes,
     };
@@ -160,12 +160,12 @@ enum status store_put_level(struct store *store, uint32_t level)
     CHECK(level <= STORE_LEVEL_MAX);
     if (level <= store->next_level)
         return STATUS_OK;
-    const enum status status = store_get_meta(store, STORE_START_NAME, start, sizeof start, &bytes);
+    const enum status status = store_get_meta(store, STORE_BOOT_NAME, start, sizeof start, &bytes);
     if (status != STATUS_OK)
         return status;
     store->next_level = (uint8_t)level;
     store->building.level = (uint8_t)level;
-    store_put_meta(store, STORE_START_NAME, start, bytes);
+    store_put_meta(store, STORE_BOOT_NAME, start, bytes);
     return STATUS_OK;
 }
 
@@ -236,7 +236,7 @@ size_t store_backlog(struct store *store)
     return bytes;
 }
 
-uint64_t store_taken(struct store *store)
+uint64_t store_submitted_bytes(struct store *store)
 {
     worker_lock(&store->worker);
     const uint64_t bytes = store->taken;

@@ -105,7 +105,7 @@ struct node_frame {
 
 /* Registers the handler for frames of this kind. It may send frames, but not submit requests. */
 typedef void node_frame_fn(void *context, const struct node_frame *frame);
-void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *context);
+void node_set_frame_handler(struct node *node, uint8_t kind, node_frame_fn *fn, void *context);
 
 /* Sends a frame of at most NODE_FRAME_BYTES as bulk traffic (peers.h), without a delivery
  * guarantee. Returns false if it was dropped because there is no link or the queue is full. */

@@ -184,7 +184,7 @@ static enum status make_core(struct node *node, const struct node_settings *sett
 /* --- Starting --------------------------------------------------------------------------------- */
 
 /* Founding takes one turn, and so one atomic write. */
-void node_found(struct node *node)
+void node_bootstrap(struct node *node)
 {
     const struct config *config = node->config;
     const struct now now = node_now(node);
@@ -243,7 +243,7 @@ static void start_without_replicas(struct node *node)
                            "cluster, or cluster.join to join one",
                   NULL);
     if (node->found_due)
-        node_found(node);
+        node_bootstrap(node);
 }
 
 static bool clock_is_plausible(const struct node *node, bool allow_jump)

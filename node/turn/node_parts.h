@@ -95,7 +95,7 @@ struct node {
     struct inbox inbox;
     struct clock clock;
     struct identity identity;
-    uint64_t anonymous_id; /* random sender id, used while cluster_acts() is false */
+    uint64_t anonymous_id; /* random sender id, used while cluster_may_use_id() is false */
     struct member self;
     struct cluster *cluster;
     struct effects *effects;
@@ -145,7 +145,7 @@ struct node {
 MUST_USE enum status node_open(struct node *node, const struct node_settings *settings,
                                int *ret_exit_code);
 /* Handles EFFECT_FOUND: bootstraps a new cluster. */
-void node_found(struct node *node);
+void node_bootstrap(struct node *node);
 /* Handles EFFECT_REFUSE: exits instead of founding a second cluster. */
 _Noreturn void node_refuse(const struct node *node, uint64_t cluster);
 

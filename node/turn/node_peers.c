@@ -174,7 +174,7 @@ static void step_message(struct node *node, const struct peer_delivery *from,
     turn_step(node, &event);
 }
 
-void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *context)
+void node_set_frame_handler(struct node *node, uint8_t kind, node_frame_fn *fn, void *context)
 {
     CHECK(kind >= PEER_FRAME_NODE);
     CHECK(kind - PEER_FRAME_NODE < FRAME_KINDS);
@@ -479,7 +479,7 @@ static bool is_hidden(const struct node *node)
 void node_peers_follow(struct node *node)
 {
     peers_speak_as(node->peers,
-                   cluster_acts(node->cluster) ? node->identity.node : node->anonymous_id);
+                   cluster_may_use_id(node->cluster) ? node->identity.node : node->anonymous_id);
     peers_overhear(node->peers, cluster_listens(node->cluster));
 }
 

@@ -387,7 +387,7 @@ static bool step_due(struct node *node)
 {
     struct cluster_event event = {.kind = EVENT_TICK};
     if (node->found_due) {
-        node_found(node);
+        node_bootstrap(node);
         return true;
     }
     if (step_flush(node) || (node->tick_due && node_peers_seek(node)))

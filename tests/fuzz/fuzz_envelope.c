@@ -10,7 +10,7 @@
 #define BOOT     3
 #define BODY_MAX 2048
 
-static uint8_t body[ENVELOPE_OVERHEAD_BYTES];
+static uint8_t body[ENVELOPE_SCRATCH_BYTES];
 
 static struct envelope_keys ring_of(bool encrypted)
 {

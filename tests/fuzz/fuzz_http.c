@@ -225,7 +225,7 @@ static void run(const uint8_t *data, size_t bytes, size_t chunk, bool forgets)
     char *answers = play.answers;
     CHECK(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, ends) == 0);
     play = (struct play){.client = ends[0], .answers = answers, .forgets = forgets};
-    http_server_tick(server);
+    http_server_update_time(server);
     http_server_admit(server, ends[1], true);
     for (size_t at = 0; at < bytes; at += chunk)
         send_chunk(data + at, chunk < bytes - at ? chunk : bytes - at);

@@ -58,7 +58,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     uint8_t *said = malloc(SP_GREETING_BYTES + bytes);
     CHECK(said != NULL);
     const size_t head = greets ? SP_GREETING_BYTES : 0;
-    sp_greet(said, SP_PUSH);
+    sp_write_greeting(said, SP_PUSH);
     if (bytes > 0)
         memcpy(said + head, rest, bytes);
     const struct came whole = read_all(said, head + bytes, head + bytes + 1);

@@ -107,7 +107,7 @@ static void check_placement(const struct placement *placement)
         for (uint32_t i = 0; i < placed->count; i++) {
             uint64_t number;
             CHECK(i == 0 || placed->list[i].number > placed->list[i - 1].number);
-            CHECK(placement_was_given(placement, placed->list[i].number));
+            CHECK(placement_was_allocated(placement, placed->list[i].number));
             CHECK(placement_find(placement, place, placed->list[i].node, &number));
             CHECK(number == placed->list[i].number);
         }

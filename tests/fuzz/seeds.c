@@ -466,8 +466,12 @@ static void write_peer_queries(void)
     };
     begin();
     for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_EVENTS; kind++) {
-        const struct query_message ask = {
-            .number = 1, .kind = kind, .ranges = {{1}}, .limit = 1, .until = 1, .told = &positions};
+        const struct query_message ask = {.number = 1,
+                                          .kind = kind,
+                                          .ranges = {{1}},
+                                          .limit = 1,
+                                          .until = 1,
+                                          .cursor = &positions};
         struct query_reply_message answer = told;
         answer.kind = kind;
         peer_message_write(&(struct message){.kind = MESSAGE_QUERY, .query = &ask}, &out);

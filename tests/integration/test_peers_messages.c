@@ -418,7 +418,7 @@ static struct letter *await_letter(struct side *side)
 /* Runs our loop until the other node receives a message that is more than an acknowledgement. */
 static struct came take_next(struct side *side)
 {
-    static uint8_t body[ENVELOPE_OVERHEAD_BYTES];
+    static uint8_t body[ENVELOPE_SCRATCH_BYTES];
     const struct envelope_keys no_keys = {0};
     const struct envelope_reader reader = {
         .cluster = CLUSTER, .node = THEM, .boot = 2, .ring = &no_keys};

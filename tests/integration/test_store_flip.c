@@ -324,7 +324,7 @@ static void mark_level(const char *live)
 {
     const uint64_t start = 1;
     struct store *store = open_well(live);
-    store_put_meta(store, STORE_START_NAME, &start, sizeof start);
+    store_put_meta(store, STORE_BOOT_NAME, &start, sizeof start);
     EXPECT(store_submit(store, 1) == STATUS_OK);
     EXPECT(store_drain(store) == STATUS_OK);
     EXPECT(store_put_level(store, LEVEL_WAL_PREALLOCATION) == STATUS_OK);

@@ -203,7 +203,7 @@ struct host {
 static void say_much(int fd)
 {
     static uint8_t message[SP_LENGTH_BYTES + 60000];
-    sp_measure(message, sizeof message - SP_LENGTH_BYTES);
+    sp_write_length(message, sizeof message - SP_LENGTH_BYTES);
     message[SP_LENGTH_BYTES] = 'g';
     assert_int_equal(sizeof message, send(fd, message, sizeof message, MSG_NOSIGNAL));
 }
@@ -292,7 +292,7 @@ static int knock_and_greet(const struct host *host)
 {
     uint8_t greeting[SP_GREETING_BYTES];
     const int fd = knock(host);
-    sp_greet(greeting, SP_PUSH);
+    sp_write_greeting(greeting, SP_PUSH);
     say(fd, greeting, sizeof greeting);
     return fd;
 }
@@ -300,7 +300,7 @@ static int knock_and_greet(const struct host *host)
 static void say_message(int fd, const char *text)
 {
     uint8_t length[SP_LENGTH_BYTES];
-    sp_measure(length, strlen(text));
+    sp_write_length(length, strlen(text));
     say(fd, length, sizeof length);
     say(fd, text, strlen(text));
 }
@@ -330,7 +330,7 @@ static void another_protocol_is_disconnected(void **state)
     say(fd, "G", 1); /* of GET */
     run_until_over(host, fd);
     fd = knock_and_greet(host);
-    sp_measure(length, (1 << 20) + 1);
+    sp_write_length(length, (1 << 20) + 1);
     say(fd, length, sizeof length);
     run_until_over(host, fd);
     assert_int_equal(0, host->count);
@@ -407,7 +407,7 @@ static bool begin_long_message(struct host *host, int fd, size_t bytes)
 {
     static const uint8_t zeros[(size_t)16 << 10];
     uint8_t length[SP_LENGTH_BYTES];
-    sp_measure(length, 1 << 20);
+    sp_write_length(length, 1 << 20);
     say(fd, length, sizeof length);
     while (bytes > 0) {
         const ssize_t said = send(fd, zeros, bytes < sizeof zeros ? bytes : sizeof zeros,
@@ -451,7 +451,7 @@ static void a_flood_does_not_starve_requests(void **state)
     static uint8_t message[SP_LENGTH_BYTES + 8000];
     const int fd = knock_and_greet(host);
     run_host(host);
-    sp_measure(message, sizeof message - SP_LENGTH_BYTES);
+    sp_write_length(message, sizeof message - SP_LENGTH_BYTES);
     for (uint32_t i = 0; i < FLOOD; i++)
         say(fd, message, sizeof message);
     loop_timer_now(host->timer); /* simulates an incoming request */

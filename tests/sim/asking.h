@@ -19,7 +19,7 @@ struct asking {
     struct list_line lines[ASKING_LINES_MAX];
     uint16_t named[ASKING_LINES_MAX][PLAY_TREASURES]; /* the treasures of each row */
     struct hunt_event events[QUERY_LIMIT_MAX];
-    struct event_positions told; /* positions that came with the events */
+    struct event_positions cursor; /* positions that came with the events */
     uint32_t missing[PLAY_RANGES_MAX];
     uint32_t count; /* replies received */
     enum query_kind kind;
@@ -63,7 +63,7 @@ static inline void asking_hear(const struct query_reply *reply)
             memcpy(heard.entries, reply->around.entries,
                    reply->around.count * sizeof heard.entries[0]);
     } else if (reply->status == STATUS_OK && heard.kind == QUERY_EVENTS) {
-        heard.told = *reply->events.told;
+        heard.cursor = *reply->events.cursor;
         if (reply->events.count > 0)
             memcpy(heard.events, reply->events.list, reply->events.count * sizeof heard.events[0]);
     } else if (reply->status == STATUS_OK) {

@@ -457,7 +457,7 @@ void group_world_found(struct group_world *world, uint32_t voters)
     for (uint32_t i = 0; i < voters; i++) {
         struct group_world_node *node = begin_life(world, i + 1);
         struct group_turn turn = turn_of(world, node);
-        group_found(node->group, &turn, replicas, voters, NULL);
+        group_bootstrap(node->group, &turn, replicas, voters, NULL);
         carry_out(world, node);
         end_turn(world, node);
     }

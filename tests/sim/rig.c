@@ -132,7 +132,7 @@ static void put_letter(struct rig *rig, uint32_t from, uint32_t to, const struct
         .to_boot = address_of(rig, from, effect) == NULL ? rig->nodes[from].heard[to] : 0,
         .from = from,
         .to = to,
-        .nameless = !cluster_acts(rig->nodes[from].core),
+        .nameless = !cluster_may_use_id(rig->nodes[from].core),
     };
     mail_init(&letter->mail, effect->send.message);
     if (fate == RIG_DAMAGED) {

@@ -210,7 +210,7 @@ static void a_query_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
 /* All pages of one query. */
 static struct listing {
     struct query query; /* for the next page */
-    struct event_positions told;
+    struct event_positions cursor;
     bool more;
     uint32_t first_page; /* its length */
     uint32_t pages, count, treasures;
@@ -242,8 +242,8 @@ static void take_events(const struct events_answer *page)
 {
     for (uint32_t i = 0; i < page->count; i++)
         list_player(&page->list[i].player);
-    listing.told = *page->told;
-    listing.query.told = &listing.told;
+    listing.cursor = *page->cursor;
+    listing.query.cursor = &listing.cursor;
     listing.more = page->more;
 }
 
@@ -348,7 +348,7 @@ static void the_newest_events_reach_back_only_as_far_as_the_scan_budget(void **s
     list_all((struct query){
         .kind = QUERY_EVENTS, .hunt = SPARSE_HUNT, .types = HUNT_EVENTS_ALL, .newest = true});
     assert_sparse_listing(SPARSE_PAGE);
-    assert_true(listing.told.through[0] ==
+    assert_true(listing.cursor.through[0] ==
                 range_state_last_hlc(cluster_range_state(play.rig.nodes[0].core, 0)));
 }
 

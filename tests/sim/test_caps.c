@@ -30,13 +30,13 @@ static void a_command_beyond_the_cap_is_rejected_and_can_be_retried(void **state
     play_init(&play, 3, 1, EPOCH_MS, 2);
     const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
     const uint32_t before = play.rig.defined_count;
-    for (uint32_t i = 0; i <= DEFINING_MAX; i++)
+    for (uint32_t i = 0; i <= SYSTEM_REQUESTS_MAX; i++)
         set_hunt_message(leader);
     assert_int_equal(play.rig.defined_count, before + 1);
     assert_int_equal(play.rig.defined.token, play.token);
     assert_int_equal(play.rig.defined.status, STATUS_NOT_LEADER);
     rig_run(&play.rig, 100);
-    assert_int_equal(play.rig.defined_count, before + DEFINING_MAX + 1);
+    assert_int_equal(play.rig.defined_count, before + SYSTEM_REQUESTS_MAX + 1);
     set_hunt_message(leader);
     rig_run(&play.rig, 100);
     assert_int_equal(play.rig.defined.token, play.token);

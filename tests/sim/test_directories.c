@@ -83,7 +83,7 @@ static void a_rolled_back_directory_does_not_participate(void **state)
     go_back_in_time(1);
     rig_run(&play.rig, 1000);
     assert_says(1, "this directory is older than what the cluster has heard of this node (write ");
-    assert_false(cluster_acts(core(1)));
+    assert_false(cluster_may_use_id(core(1)));
     assert_int_equal(1, play.rig.error_count);
     play_claim_everywhere(&play, 6, 2, PLAY_OWN);
     rig_run(&play.rig, 100);
@@ -158,7 +158,7 @@ static void an_old_directory_is_kept_while_it_may_be_needed(void **state)
     rig_off(&play.rig, 0);
     rig_restart(&play.rig, 1);
     rig_run(&play.rig, 3000);
-    assert_false(cluster_acts(core(1)));
+    assert_false(cluster_may_use_id(core(1)));
     assert_false(cluster_rejoins(core(1)));
     rig_restart(&play.rig, 0);
     rig_run(&play.rig, 3000);
@@ -197,7 +197,7 @@ static void a_detected_rollback_is_remembered_without_peers(void **state)
     rig_restart(&play.rig, 1);
     rig_run(&play.rig, 3000);
     assert_says(1, "this directory was found to be older");
-    assert_false(cluster_acts(core(1)));
+    assert_false(cluster_may_use_id(core(1)));
     play_fini(&play);
 }
 
@@ -236,7 +236,7 @@ static bool lacks_writes(uint64_t count)
     bool old = false;
     for (uint32_t i = 0; i < 200; i++) {
         rig_run(&play.rig, 10);
-        assert_true(!old || !cluster_acts(core(1)));
+        assert_true(!old || !cluster_may_use_id(core(1)));
         old = cluster_stays_out(core(1));
     }
     play_fini(&play);
@@ -286,7 +286,7 @@ static void a_restarted_node_needs_only_a_reply_to_start(void **state)
     for (uint32_t i = 0; i < 6; i++) {
         rig_restart(&play.rig, i % 3);
         rig_run(&play.rig, 10);
-        assert_true(cluster_acts(core(i % 3)));
+        assert_true(cluster_may_use_id(core(i % 3)));
         play_claim_everywhere(&play, 3 + i, 1, PLAY_OWN);
         rig_run(&play.rig, 2000);
         assert_string_equal("ready", why_not_ready(i % 3));
@@ -305,7 +305,7 @@ static void all_nodes_can_restart_at_once(void **state)
         rig_restart(&play.rig, i);
     rig_run(&play.rig, 10);
     for (uint32_t i = 0; i < 3; i++)
-        assert_true(cluster_acts(core(i)));
+        assert_true(cluster_may_use_id(core(i)));
     rig_settle(&play.rig);
     assert_int_equal(0, play.rig.error_count);
     play_fini(&play);
@@ -319,7 +319,7 @@ static void a_lone_restarted_node_waits_and_reports_why(void **state)
         rig_off(&play.rig, i);
     rig_restart(&play.rig, 2);
     rig_run(&play.rig, 5000);
-    assert_false(cluster_acts(core(2)));
+    assert_false(cluster_may_use_id(core(2)));
     assert_says(2, "waiting for a peer to confirm that the data directory is current");
     rig_restart(&play.rig, 0);
     rig_run(&play.rig, 2000);
@@ -338,7 +338,7 @@ static void restart_unanswered(void)
     play.rig.fate = without_watermark;
     rig_restart(&play.rig, 1);
     for (uint32_t ms = 0; ms < START_MUTE_MS + 200; ms += 100) {
-        assert_true(ms >= START_MUTE_MS || !cluster_acts(core(1)));
+        assert_true(ms >= START_MUTE_MS || !cluster_may_use_id(core(1)));
         const struct cluster_event event = {
             .kind = EVENT_OVERHEARD,
             .overheard = {.node = play.rig.members[0].id, .cluster = 1},
@@ -366,7 +366,7 @@ static void silence_is_no_answer_once_the_level_has_risen(void **state)
     (void)state;
     begin();
     restart_unanswered();
-    assert_false(cluster_acts(core(1)));
+    assert_false(cluster_may_use_id(core(1)));
     play_fini(&play);
 }
 
@@ -392,7 +392,7 @@ static void of_two_processes_with_one_directory_the_running_one_stays(void **sta
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
     for (uint32_t i = 0; i < 30; i++) {
         rig_run(&play.rig, 100);
-        assert_false(cluster_acts(core(3)));
+        assert_false(cluster_may_use_id(core(3)));
         assert_false(cluster_rejoins(core(3)));
     }
     assert_string_equal("ready", why_not_ready(2));
@@ -407,10 +407,10 @@ static void an_up_to_date_copy_takes_over_when_the_original_stops(void **state)
     rig_run(&play.rig, 2 * WATERMARK_MS); /* until nothing is written any more */
     start_copy();
     rig_run(&play.rig, 300);
-    assert_false(cluster_acts(core(3)));
+    assert_false(cluster_may_use_id(core(3)));
     rig_off(&play.rig, 2);
     rig_run(&play.rig, 2 * START_SILENT_MS + 500);
-    assert_true(cluster_acts(core(3)));
+    assert_true(cluster_may_use_id(core(3)));
     play_fini(&play);
 }
 

@@ -54,7 +54,7 @@ static void new_group(void)
 static void found(void)
 {
     new_group();
-    group_found(group, &turn, founders, 3, NULL);
+    group_bootstrap(group, &turn, founders, 3, NULL);
     end_turn();
     persist(turn.ticket - 1);
     end_turn();

@@ -120,18 +120,18 @@ static void queries_go_to_a_live_node_that_holds_every_range(void **state)
     (void)state;
     begin(rig_init_alone_old);
     for (uint32_t round = 0; round < STRANGER; round++) {
-        const uint64_t asked = cluster_whole_node(stranger(), 0);
+        const uint64_t asked = cluster_scatter_node(stranger(), 0);
         uint32_t node = 0;
         while (node < STRANGER && id_of(node) != asked)
             node++;
         assert_true(node < STRANGER);
         /* A node that has just failed to answer a query is tried last. */
-        const uint64_t another = cluster_whole_node(stranger(), asked);
+        const uint64_t another = cluster_scatter_node(stranger(), asked);
         assert_int_not_equal(another, 0);
         assert_int_not_equal(another, asked);
         rig_off(&play.rig, node);
         rig_run(&play.rig, HEARD_MS);
-        const uint64_t next = cluster_whole_node(stranger(), 0);
+        const uint64_t next = cluster_scatter_node(stranger(), 0);
         assert_int_not_equal(next, 0);
         assert_int_not_equal(next, asked);
         assert_int_not_equal(next, id_of(STRANGER));

@@ -278,29 +278,29 @@ static void paging_skips_and_repeats_no_player_while_others_join(void **state)
 /* ---- Events. */
 
 /* Reads the events after the given positions, and returns their number. */
-static uint32_t ask_events(uint32_t node, const struct event_positions *told)
+static uint32_t ask_events(uint32_t node, const struct event_positions *cursor)
 {
     const struct query query = {.kind = QUERY_EVENTS,
                                 .hunt = PLAY_HUNT,
                                 .limit = QUERY_LIMIT_MAX,
                                 .types = HUNT_EVENTS_ALL,
-                                .told = told};
+                                .cursor = cursor};
     const uint32_t ms = asking_ask(&play.rig, node, &query);
     assert_true(ms < 400);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_false(heard.reply.events.more);
     for (uint32_t i = 0; i < heard.reply.events.count; i++)
-        assert_true(heard.events[i].hlc > told->through[heard.events[i].range]);
+        assert_true(heard.events[i].hlc > cursor->through[heard.events[i].range]);
     return heard.reply.events.count;
 }
 
 static void events_wait_for_no_range(void **state)
 {
     (void)state;
-    static struct event_positions told;
+    static struct event_positions cursor;
     bool holds[NODES];
     play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
-    const uint32_t all = ask_events(0, &told);
+    const uint32_t all = ask_events(0, &cursor);
     assert_true(range_set_empty(&heard.reply.events.silent));
     assert_true(all > 2 * 7 * RANGES);
     for (uint32_t node = 0; node < NODES; node++)
@@ -312,18 +312,18 @@ static void events_wait_for_no_range(void **state)
         else
             asked = node;
     }
-    const uint32_t some = ask_events(asked, &told);
+    const uint32_t some = ask_events(asked, &cursor);
     assert_true(range_set_has(&heard.reply.events.silent, 0));
     assert_true(heard.reply.events.complete == 0);
     assert_in_range(some, 1, all - 1);
-    told = heard.told;
+    cursor = heard.cursor;
     for (uint32_t node = 0; node < NODES; node++) {
         if (holds[node])
             rig_restart(&play.rig, node);
     }
     rig_settle(&play.rig);
     play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
-    assert_int_equal(ask_events(asked, &told), all - some);
+    assert_int_equal(ask_events(asked, &cursor), all - some);
     assert_true(heard.reply.events.complete > 0);
 }
 

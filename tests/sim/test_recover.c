@@ -427,7 +427,7 @@ static void old_nodes_are_notified_and_stay_out(void **state)
     for (uint32_t node = 0; node < 3; node++)
         rig_restart(&play.rig, node);
     rig_run(&play.rig, 3000);
-    assert_true(cluster_acts(core(0)));
+    assert_true(cluster_may_use_id(core(0)));
     play.rig.nodes[FIRST].off = false;
     play.rig.nodes[FIRST].deaf = true; /* their messages belong to another cluster */
     struct cluster_event again = speaks;
@@ -445,7 +445,7 @@ static void old_nodes_are_notified_and_stay_out(void **state)
     assert_true(play.rig.answer_token == waits.token);
     assert_int_equal(STATUS_NOT_LEADER, play.rig.answer.status);
     const char *reason;
-    assert_false(cluster_acts(core(0)));
+    assert_false(cluster_may_use_id(core(0)));
     assert_false(cluster_ready(core(0), &reason));
     assert_non_null(strstr(reason, "was recovered from it without this node"));
     /* Its state is permanently out of date. */
@@ -454,7 +454,7 @@ static void old_nodes_are_notified_and_stay_out(void **state)
     assert_int_equal(STATUS_NOT_LEADER, ask(0, QUERY_AWARDS)->status);
     rig_restart(&play.rig, 0);
     rig_run(&play.rig, 1000);
-    assert_false(cluster_acts(core(0)));
+    assert_false(cluster_may_use_id(core(0)));
     play_fini(&play);
 }
 

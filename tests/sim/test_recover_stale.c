@@ -384,7 +384,7 @@ static void a_state_that_a_node_could_not_read_is_rejected(void **state)
     assert_non_null(recovery);
     assert_int_equal(recovery_stored_settings(recovery, &play.rig.settings), STATUS_OK);
     assert_int_equal(recovery_finish(recovery, above), STATUS_CORRUPT);
-    assert_int_equal(recovery_unreadable(recovery), RECOVERY_SYSTEM);
+    assert_int_equal(recovery_invalid_group(recovery), RECOVERY_SYSTEM);
     recovery_free(recovery);
 }
 

@@ -41,7 +41,7 @@ static void exchange(struct disk *disk, const struct disk *from)
 
 static bool acts(const struct world *world, const struct node *node)
 {
-    return node->core != NULL && !faults_paused(world, node) && cluster_acts(node->core);
+    return node->core != NULL && !faults_paused(world, node) && cluster_may_use_id(node->core);
 }
 
 /* An irreplaceable disk is used even if it was rolled back, and its missing writes are lost. */
@@ -112,7 +112,7 @@ static void put_back(struct world *world, struct node *node)
 static void judge(struct world *world, const struct node *node)
 {
     world->directories.phase = DIRECTORIES_JUDGED;
-    if (node->core == NULL || cluster_acts(node->core))
+    if (node->core == NULL || cluster_may_use_id(node->core))
         world_fail(world, "P1: node %u participates with a rolled-back disk", node->number);
 }
 

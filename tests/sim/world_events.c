@@ -73,7 +73,7 @@ static void ask(struct world *world)
                   .hunt = world->hunts[events->hunt].number,
                   .limit = limit,
                   .types = HUNT_EVENTS_ALL,
-                  .told = &events->readers[events->hunt].positions}};
+                  .cursor = &events->readers[events->hunt].positions}};
     events->waits = true;
     node_look(world, node, &event);
 }
@@ -172,7 +172,7 @@ static void check_order(struct world *world, const struct reader_of_events *read
         const struct hunt_event *event = &answer->list[i],
                                 *before = &answer->list[i > 0 ? i - 1 : 0];
         if (event->hlc <= reader->positions.through[event->range] ||
-            event->hlc > answer->told->through[event->range])
+            event->hlc > answer->cursor->through[event->range])
             world_fail(world, "event %u-%" PRIu64 " is outside the page's positions", event->range,
                        event->hlc);
         if (i > 0 && (event->hlc < before->hlc ||
@@ -187,12 +187,12 @@ static void go_on(struct world *world, const struct events_answer *answer)
     struct reader_of_events *reader = &events->readers[events->hunt];
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         struct seen_events *seen = &events->seen[events->hunt * WORLD_RANGES_MAX + range];
-        const uint64_t through = answer->told->through[range];
+        const uint64_t through = answer->cursor->through[range];
         if (through < reader->positions.through[range] || answer->complete > through)
             world_fail(world, "a reader's position in range %u went backwards", range);
         seen->through = through > seen->through ? through : seen->through;
     }
-    reader->positions = *answer->told;
+    reader->positions = *answer->cursor;
     reader->complete = answer->complete;
     reader->done = answer->complete >= events->until;
     /* Simulate a consumer that has lost everything but the stamp. */

@@ -201,7 +201,7 @@ static void look_at(struct world *world, struct node *node, struct link *link)
     const uint64_t boot = other != NULL && other->core != NULL ? other->boot : 0;
     link->boot = boot;
     link->due_us = boot != 0 ? UINT64_MAX : world->now_us + rng_between(&world->rng, 50000, 150000);
-    if (boot != 0 && boot != before && cluster_acts(node->core))
+    if (boot != 0 && boot != before && cluster_may_use_id(node->core))
         other->links.heard[node->number] = (struct heard_start){node->id, node->boot};
     if (before != 0 && before != boot)
         report_link(world, node, peer, MEMBERS_LINK_DOWN);

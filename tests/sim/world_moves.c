@@ -260,7 +260,7 @@ static void remove_departed(struct world *world)
 {
     struct world_moves *moves = &world->moves;
     const struct node *leader = system_leader(world);
-    if (moves->departed_count == 0 || leader == NULL || !cluster_system_read(leader->core))
+    if (moves->departed_count == 0 || leader == NULL || !cluster_system_caught_up(leader->core))
         return;
     const uint64_t id = moves->departed[moves->departed_count - 1];
     if (system_state_find_member(cluster_system(leader->core), id) == NULL)

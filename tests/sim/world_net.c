@@ -85,7 +85,7 @@ static bool address_to(const struct world *world, const struct node *from,
 void net_send(struct world *world, const struct node *from, const struct effect *effect)
 {
     struct envelope envelope = {
-        .from = cluster_acts(from->core) ? from->id : STRANGER_IDS + from->id,
+        .from = cluster_may_use_id(from->core) ? from->id : STRANGER_IDS + from->id,
         .boot = from->boot,
         .in_cluster = from->links.in_cluster,
         .sender = from->number,

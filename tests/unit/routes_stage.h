@@ -384,7 +384,7 @@ bool node_admits(struct node *node, uint64_t received_us)
 }
 
 /* The routes use one handler for all frame kinds. */
-void node_take_frames(struct node *node, uint8_t kind, node_frame_fn *fn, void *context)
+void node_set_frame_handler(struct node *node, uint8_t kind, node_frame_fn *fn, void *context)
 {
     (void)kind;
     node->takes = fn;

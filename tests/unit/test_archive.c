@@ -555,10 +555,10 @@ static void a_late_segment_keeps_its_base(void **state)
 static uint32_t remove_by(const struct fixture *fixture, uint64_t now_us)
 {
     uint32_t removed = 0;
-    const struct archive_inspect look = {.directory = fixture->directory,
-                                         .node = NODE,
-                                         .keep_days = fixture->settings.keep_days,
-                                         .now_us = now_us};
+    const struct archive_retention look = {.directory = fixture->directory,
+                                           .node = NODE,
+                                           .keep_days = fixture->settings.keep_days,
+                                           .now_us = now_us};
     assert_int_equal(archive_remove_old(&look, &removed), STATUS_OK);
     return removed;
 }

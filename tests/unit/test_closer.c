@@ -34,7 +34,7 @@ static void all_that_was_given_up_is_closed_before_the_end(void **state)
     struct closer *closer = closer_new(close_thing);
     assert_non_null(closer);
     for (unsigned i = 0; i < THINGS; i++)
-        closer_take(closer, &thing);
+        closer_enqueue(closer, &thing);
     assert_true(closer_free(closer));
     assert_int_equal(THINGS, atomic_load(&closed));
 }
@@ -51,10 +51,10 @@ static void a_closing_that_blocks_is_left_to_its_thread(void **state)
     assert_int_equal(0, sem_init(&never, 0, 0));
     closer = closer_new(close_thing);
     assert_non_null(closer);
-    closer_take(closer, &blocking);
+    closer_enqueue(closer, &blocking);
     while (closer_waiting(closer) > 0) {
     }
-    closer_take(closer, &other);
+    closer_enqueue(closer, &other);
     while (closer_stuck(closer) == 0)
         assert_int_equal(0, atomic_load(&closed));
     assert_false(closer_free(closer));

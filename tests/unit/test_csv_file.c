@@ -21,7 +21,7 @@ static void assert_written(const char *text, const char *expected)
     csv_begin(&csv, stream, ';', (const char *const[]){"name", "n", NULL});
     csv_text(&csv, text);
     csv_number(&csv, -7);
-    csv_end_line(&csv);
+    csv_end_row(&csv);
     assert_int_equal(fclose(stream), 0);
     char line[200];
     (void)snprintf(line, sizeof line, MARK "\"name\";\"n\"\r\n%s;-7\r\n", expected);

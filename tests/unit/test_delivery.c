@@ -42,7 +42,7 @@ static void begin(const char *refused, const char *silent)
 static void happen(const char *ranges)
 {
     batch_clear(&play.batch);
-    deliveries_turn(&play.deliveries);
+    deliveries_next_batch(&play.deliveries);
     for (; *ranges != '\0'; ranges++)
         batch_add(&play.batch, &(struct relay_event){.range = (uint32_t)(*ranges - '0'),
                                                      .hlc = ++play.newest,
@@ -70,10 +70,10 @@ static void answer(struct delivery *delivery)
     play.failures += refused && delivery->hlc == 1;
     if (!refused && strchr(play.silent, letter) == NULL) {
         note(play.taken, letter);
-        delivery_taken(&play.deliveries, delivery);
+        delivery_mark_accepted(&play.deliveries, delivery);
     } else if (delivery_failed(&play.deliveries, delivery, play.now_ms, refused)) {
         note(play.aside, letter);
-        delivery_over(&play.deliveries, delivery);
+        delivery_close(&play.deliveries, delivery);
     } else {
         delivery->wait_ms = play.now_ms + 1;
     }
@@ -136,7 +136,7 @@ static void ranges_are_delivered_in_parallel_and_each_in_order(void **state)
     begin("", "");
     happen("112132");
     assert_string_equal(go(1), "acebfd");
-    assert_true(deliveries_all_over(&play.deliveries));
+    assert_true(deliveries_all_closed(&play.deliveries));
 }
 
 static void later_events_overtake_a_rejected_event(void **state)
@@ -166,7 +166,7 @@ static void an_event_is_dead_lettered_only_while_others_succeed(void **state)
         (void)go(1);
     }
     assert_string_equal(play.aside, "a");
-    assert_true(deliveries_all_over(&play.deliveries));
+    assert_true(deliveries_all_closed(&play.deliveries));
 }
 
 static void an_unanswered_event_gets_more_attempts_than_a_rejected_one(void **state)
@@ -313,14 +313,14 @@ static void the_saved_position_stays_before_undelivered_events(void **state)
     begin("b", "");
     happen("12121");
     (void)go(9);
-    deliveries_place(&play.deliveries, &play.batch, &place);
+    deliveries_update_position(&play.deliveries, &play.batch, &place);
     assert_string_equal(play.taken, "aced");
     assert_string_equal(place.cursor, "c.1");
     assert_int_equal(place.last[1], 5);
     assert_int_equal(place.last[2], 1);
     play.refused = "";
     (void)go(1);
-    deliveries_place(&play.deliveries, &play.batch, &place);
+    deliveries_update_position(&play.deliveries, &play.batch, &place);
     assert_string_equal(place.cursor, "c.5.more");
     assert_int_equal(place.last[2], 4);
 }
@@ -336,11 +336,11 @@ static void no_event_overtakes_a_restore_event(void **state)
     (void)go(ATTEMPTS);
     assert_string_equal(play.aside, "");
     assert_false(wants_more());
-    deliveries_place(&play.deliveries, &play.batch, &place);
+    deliveries_update_position(&play.deliveries, &play.batch, &place);
     assert_string_equal(place.cursor, "b.7");
     (void)go(1000);
     assert_string_equal(play.aside, "a");
-    deliveries_place(&play.deliveries, &play.batch, &place);
+    deliveries_update_position(&play.deliveries, &play.batch, &place);
     assert_string_equal(place.cursor, "c.0.more");
 }
 

@@ -15,7 +15,7 @@
 
 static uint8_t message[ENVELOPE_MESSAGE_MAX];
 static uint8_t plain[ENVELOPE_BODY_MAX];
-static uint8_t capacity[ENVELOPE_OVERHEAD_BYTES];
+static uint8_t capacity[ENVELOPE_SCRATCH_BYTES];
 
 static const struct envelope_keys no_keys;
 

@@ -101,7 +101,7 @@ struct world {
     uint64_t last[RANGES_MAX]; /* each range's latest stamp */
     struct hunt_event list[EVENTS];
     uint32_t count;
-    uint32_t told[EVENTS]; /* deliveries of each event */
+    uint32_t delivered[EVENTS]; /* deliveries of each event */
     struct rng rng;
 };
 
@@ -122,34 +122,34 @@ static void happen(struct world *world, uint64_t now)
 
 /* Returns all events after the cursor, as the ranges would. */
 static void answer(const struct world *world, const struct event_cursor *cursor,
-                   struct events_answer *answer, struct event_positions *told,
+                   struct events_answer *answer, struct event_positions *positions,
                    struct hunt_event *list)
 {
-    event_cursor_positions(cursor, told);
-    *answer = (struct events_answer){.list = list, .told = told, .complete = UINT64_MAX};
+    event_cursor_positions(cursor, positions);
+    *answer = (struct events_answer){.list = list, .cursor = positions, .complete = UINT64_MAX};
     for (uint32_t i = 0; i < world->count; i++) {
-        if (world->list[i].hlc > told->through[world->list[i].range])
+        if (world->list[i].hlc > positions->through[world->list[i].range])
             list[answer->count++] = world->list[i];
     }
     for (uint32_t range = 0; range < world->ranges; range++) {
-        if (world->last[range] > told->through[range])
-            told->through[range] = world->last[range];
-        if (told->through[range] < answer->complete)
-            answer->complete = told->through[range];
+        if (world->last[range] > positions->through[range])
+            positions->through[range] = world->last[range];
+        if (positions->through[range] < answer->complete)
+            answer->complete = positions->through[range];
     }
 }
 
 static void read_page(struct world *world, struct event_cursor *cursor)
 {
     static struct hunt_event list[EVENTS];
-    struct event_positions told;
+    struct event_positions positions;
     struct events_answer page;
     char text[EVENT_CURSOR_BYTES];
-    answer(world, cursor, &page, &told, list);
+    answer(world, cursor, &page, &positions, list);
     event_cursor_advance(cursor, &page);
     for (uint32_t i = 0; i < page.count; i++) {
         for (uint32_t at = 0; at < world->count && event_cursor_covers(cursor, &list[i]); at++)
-            world->told[at] +=
+            world->delivered[at] +=
                 world->list[at].hlc == list[i].hlc && world->list[at].range == list[i].range;
     }
     event_cursor_format(text, cursor);
@@ -175,7 +175,7 @@ static void each_event_is_delivered_once_for_any_number_of_ranges(void **state)
         read_page(world, &cursor);
         assert_true(cursor.complete == UINT64_C(1) << 40);
         for (uint32_t at = 0; at < EVENTS; at++)
-            assert_int_equal(world->told[at], 1);
+            assert_int_equal(world->delivered[at], 1);
         free(world);
     }
 }

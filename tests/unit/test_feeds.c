@@ -161,10 +161,10 @@ static void ask(void *context, const struct query *query, node_answer_fn *fn, vo
     answer->reply.status = scene->not_ready ? STATUS_NOT_LEADER : STATUS_OK;
     answer->list = calloc(query->limit, sizeof *answer->list);
     assert_non_null(answer->list);
-    if (query->told != NULL)
-        answer->positions = *query->told;
+    if (query->cursor != NULL)
+        answer->positions = *query->cursor;
     answer->reply.events.list = answer->list;
-    answer->reply.events.told = &answer->positions;
+    answer->reply.events.cursor = &answer->positions;
     read_events(scene, query, answer);
     scene->answers[scene->answer_count++] = answer;
     scene->asked++;
@@ -845,7 +845,7 @@ static void a_waiter_wakes_on_events_or_timeout(void **state)
     WAIT_UNTIL(scene, scene->woken == 2);
     struct feed_waiter *waiter = await(scene, scene->clock, PATIENCE_MS);
     assert_int_equal(feeds_measure(scene->feeds).waiters, 1);
-    feeds_forget(scene->feeds, waiter);
+    feeds_cancel_wait(scene->feeds, waiter);
     assert_int_equal(feeds_measure(scene->feeds).waiters, 0);
 }
 

@@ -127,7 +127,7 @@ static const struct query_message asks[] = {
      .types = HUNT_EVENTS_ALL,
      .newest = true,
      .until = UINT64_MAX,
-     .told = &positions},
+     .cursor = &positions},
 };
 
 static const struct treasure_report treasures[] = {

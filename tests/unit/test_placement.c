@@ -36,7 +36,7 @@ static uint32_t held_by(uint64_t node)
 static void a_founding_numbers_the_replicas_of_a_group_next_to_each_other(void **state)
 {
     (void)state;
-    placement_found(&placement, 2, nodes, 3);
+    placement_bootstrap(&placement, 2, nodes, 3);
     assert_int_equal(3, placement.group_count);
     for (uint32_t place = 0; place < 3; place++) {
         assert_int_equal(3, placement.groups[place].count);
@@ -62,7 +62,7 @@ static void voters_are_odd_and_never_more_than_nodes_or_wanted(void **state)
 static void two_nodes_that_join_get_a_replica_of_everything(void **state)
 {
     (void)state;
-    placement_found(&placement, 16, nodes, 1);
+    placement_bootstrap(&placement, 16, nodes, 1);
     assert_int_equal(0, fill(3, 1));
     assert_int_equal(2 * 17, fill(3, 3));
     for (uint32_t i = 0; i < 3; i++)
@@ -73,7 +73,7 @@ static void two_nodes_that_join_get_a_replica_of_everything(void **state)
 static void the_system_group_comes_first(void **state)
 {
     (void)state;
-    placement_found(&placement, 16, nodes, 1);
+    placement_bootstrap(&placement, 16, nodes, 1);
     struct placement_step step;
     assert_true(placement_next(&placement, nodes, 3, 3, &step));
     assert_int_equal(16, step.place);
@@ -82,7 +82,7 @@ static void the_system_group_comes_first(void **state)
 static void replicas_spread_evenly_over_nodes(void **state)
 {
     (void)state;
-    placement_found(&placement, 15, nodes, 1);
+    placement_bootstrap(&placement, 15, nodes, 1);
     (void)fill(5, 3);
     for (uint32_t i = 1; i < 5; i++)
         assert_in_range(held_by(nodes[i]), 8, 8); /* 32 of them on four nodes */
@@ -91,7 +91,7 @@ static void replicas_spread_evenly_over_nodes(void **state)
 static void numbers_are_never_used_again(void **state)
 {
     (void)state;
-    placement_found(&placement, 4, nodes, 1);
+    placement_bootstrap(&placement, 4, nodes, 1);
     (void)fill(5, 5);
     uint8_t seen[64] = {0};
     for (uint32_t place = 0; place < placement.group_count; place++) {
@@ -106,7 +106,7 @@ static void numbers_are_never_used_again(void **state)
 static void what_cannot_be_added_is_refused(void **state)
 {
     (void)state;
-    placement_found(&placement, 1, nodes, 1);
+    placement_bootstrap(&placement, 1, nodes, 1);
     uint64_t number = 77;
     assert_int_equal(STATUS_INVALID, placement_add(&placement, 2, 200, &number));
     assert_int_equal(STATUS_INVALID, placement_add(&placement, 0, 100, &number));

@@ -26,7 +26,7 @@ static void begin(uint32_t count, uint32_t founders)
         nodes.list[i].id = i + 1;
     for (uint32_t i = 0; i < founders; i++)
         ids[i] = i + 1;
-    placement_found(&placement, RANGES, ids, founders);
+    placement_bootstrap(&placement, RANGES, ids, founders);
 }
 
 static void lose(uint64_t node, bool lost)
@@ -40,13 +40,14 @@ static void carry_out_one(const struct plan_step *step)
     switch (step->kind) {
     case PLAN_PLACE:
         assert_int_equal(STATUS_OK, placement_put(&placement, step->place, step->what, &number));
-        assert_true(step->leaves == 0 || placement_leave(&placement, step->place, step->leaves));
+        assert_true(step->leaves == 0 ||
+                    placement_mark_leaving(&placement, step->place, step->leaves));
         return;
     case PLAN_LEAVE:
-        assert_true(placement_leave(&placement, step->place, step->what));
+        assert_true(placement_mark_leaving(&placement, step->place, step->what));
         return;
     case PLAN_LEAD:
-        assert_true(placement_lead(&placement, step->place, step->what));
+        assert_true(placement_set_leader(&placement, step->place, step->what));
         return;
     }
     fail();
@@ -72,7 +73,7 @@ static void let_go(void)
         const struct placed *placed = &placement.groups[place];
         for (uint32_t i = placed->count; i-- > 0;) {
             if (placed->list[i].leaving)
-                assert_true(placement_gone(&placement, place, placed->list[i].number));
+                assert_true(placement_remove(&placement, place, placed->list[i].number));
         }
     }
 }
@@ -324,7 +325,7 @@ static void let_led_go(void)
         const struct placed *placed = &placement.groups[place];
         for (uint32_t i = placed->count; i-- > 0 && !nodes.leaderless[place];) {
             if (placed->list[i].leaving)
-                assert_true(placement_gone(&placement, place, placed->list[i].number));
+                assert_true(placement_remove(&placement, place, placed->list[i].number));
         }
     }
 }

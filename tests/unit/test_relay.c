@@ -281,7 +281,7 @@ static void the_position_survives_a_restart(void **state)
     assert_int_equal(place_file_open(&file, path, "park"), STATUS_OK);
     assert_int_equal(place_file_open(&second, path, "park"), STATUS_CONFLICT);
     assert_int_equal(place_file_read(&file, &read), STATUS_NOT_FOUND);
-    place_move(&place, "c.7");
+    place_set_cursor(&place, "c.7");
     place.last[3] = UINT64_MAX;
     assert_int_equal(place_file_write(&file, &place), STATUS_OK);
     assert_int_equal(place_file_read(&file, &read), STATUS_OK);

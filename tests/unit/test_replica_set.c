@@ -93,9 +93,9 @@ static void the_highest_number_is_remembered_when_it_is_out(void **state)
     uint8_t data[REPLICA_SET_BYTES_MAX] = {0};
     const uint32_t plain = replica_set_encode(&set, data);
     assert_int_equal(300, replica_set_last(&set));
-    replica_set_follow(&set, 299);
+    replica_set_note_used(&set, 299);
     assert_int_equal(plain, replica_set_encode(&set, data));
-    replica_set_follow(&set, 301);
+    replica_set_note_used(&set, 301);
     assert_int_equal(301, replica_set_last(&set));
     const uint32_t bytes = replica_set_encode(&set, data);
     assert_int_equal(plain + 8, bytes);

@@ -96,7 +96,7 @@ static void a_lagging_replica_is_awaited(void **state)
     wait_for_query(stage, QUERY_EVENTS);
     const uint64_t before = stage->node.kept.before;
     answer(stage, &(struct query_reply){.status = STATUS_OK,
-                                        .events = {.told = &nothing, .complete = before - 2}});
+                                        .events = {.cursor = &nothing, .complete = before - 2}});
     wait_for_query(stage, QUERY_EVENTS);
     stage->node.deaf = false;
     let_core_answer(stage);
@@ -259,7 +259,7 @@ static void a_replica_that_stays_behind_is_not_awaited_for_ever(void **state)
     reply_winners(stage, 1);
     for (uint32_t i = 0; i <= 60; i++) {
         wait_for_query(stage, QUERY_EVENTS);
-        answer(stage, &(struct query_reply){.status = STATUS_OK, .events = {.told = &nothing}});
+        answer(stage, &(struct query_reply){.status = STATUS_OK, .events = {.cursor = &nothing}});
     }
     end(stage, fd);
     assert_problem(503, "not_ready", "");

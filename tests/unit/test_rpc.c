@@ -389,7 +389,7 @@ static void assert_lost_in_time(struct world *world, const struct ending *ending
     pass(world, 1);
     assert_true(ending->over);
     assert_int_equal(ending->end, RPC_LOST);
-    pass(world, RPC_MOVE_MS);
+    pass(world, RPC_TRANSFER_MS);
     deliver_all(world);
     assert_nothing_is_held(world);
 }
@@ -582,7 +582,7 @@ static void incomplete_requests_are_bounded(void **state)
     assert_true(ask(&world->one, 10, &world->endings[501]) != 0);
     deliver_all(world);
     assert_int_equal(world->endings[501].end, RPC_REJECTED);
-    pass(world, RPC_MOVE_MS);
+    pass(world, RPC_TRANSFER_MS);
     assert_nothing_is_held(world);
     assert_true(ask(&world->one, 10, &world->endings[502]) != 0);
     deliver_all(world);
@@ -615,7 +615,7 @@ static void a_cancelled_call_has_no_callback(void **state)
     deliver_all(world);
     answer(&world->two, 10, 5 * FRAME);
     deliver_all(world);
-    pass(world, RPC_MOVE_MS);
+    pass(world, RPC_TRANSFER_MS);
     assert_false(world->endings[0].over);
     assert_nothing_is_held(world);
 }

@@ -89,11 +89,11 @@ static void one_part_of_one_is_whole_at_once(void **state)
     (void)state;
     struct settling settling;
     settling_init(&settling);
-    assert_false(settling_whole(&settling));
+    assert_false(settling_complete(&settling));
     struct settle_part header = RUN;
     header.parts = 1;
     assert_true(take(&settling, &header, TERM));
-    assert_true(settling_whole(&settling));
+    assert_true(settling_complete(&settling));
     settling_fini(&settling);
 }
 
@@ -106,7 +106,7 @@ static void parts_in_their_order_are_whole_with_the_last(void **state)
     header.parts = 20;
     for (header.part = 1; header.part <= 20; header.part++) {
         assert_true(take(&settling, &header, TERM));
-        assert_int_equal(settling_whole(&settling), header.part == 20);
+        assert_int_equal(settling_complete(&settling), header.part == 20);
     }
     settling_fini(&settling);
 }
@@ -122,7 +122,7 @@ static void the_first_part_begins_where_the_range_has_settled_to(void **state)
         header.parts = 1;
         header.from = wrong[i];
         assert_false(take(&settling, &header, TERM));
-        assert_false(settling_whole(&settling));
+        assert_false(settling_complete(&settling));
     }
     settling_fini(&settling);
 }
@@ -139,7 +139,7 @@ static void a_part_without_those_before_it_is_ignored(void **state)
     assert_true(take_number(&settling, 2));
     assert_false(take_number(&settling, 2));
     assert_true(take_number(&settling, 3));
-    assert_true(settling_whole(&settling));
+    assert_true(settling_complete(&settling));
     settling_fini(&settling);
 }
 
@@ -178,7 +178,7 @@ static void a_part_of_another_run_is_ignored(void **state)
         assert_false(take(&settling, &others[i], TERM));
     assert_true(take_number(&settling, 2));
     assert_true(take_number(&settling, 3));
-    assert_true(settling_whole(&settling));
+    assert_true(settling_complete(&settling));
     settling_fini(&settling);
 }
 
@@ -197,10 +197,10 @@ static void a_first_part_drops_an_unfinished_run_if_it_counts(void **state)
     assert_true(take(&settling, &header, TERM + 1));
     assert_false(take_number(&settling, 3)); /* of the run that was dropped */
     for (header.part = 2; header.part <= 3; header.part++) {
-        assert_false(settling_whole(&settling));
+        assert_false(settling_complete(&settling));
         assert_true(take(&settling, &header, TERM + 1));
     }
-    assert_true(settling_whole(&settling));
+    assert_true(settling_complete(&settling));
     assert_int_equal(settling.count, 3);
     settling_fini(&settling);
 }
@@ -213,7 +213,7 @@ static void what_is_finished_is_forgotten(void **state)
     for (uint32_t number = 1; number <= 3; number++)
         assert_true(take_number(&settling, number));
     finish(&settling);
-    assert_false(settling_whole(&settling));
+    assert_false(settling_complete(&settling));
     assert_false(take_number(&settling, 2));
     assert_false(take_number(&settling, 3));
 
@@ -229,7 +229,7 @@ static void what_is_finished_is_forgotten(void **state)
     assert_int_equal(settling_take(&settling, part_of(&header, 0), TERM, NEXT + 4, &ignored),
                      STATUS_OK);
     assert_false(ignored);
-    assert_true(settling_whole(&settling));
+    assert_true(settling_complete(&settling));
     settling_fini(&settling);
 }
 

@@ -394,11 +394,12 @@ static void a_dropped_group_can_be_recreated(void **state)
 static void what_is_submitted_counts_as_taken(void **state)
 {
     struct fixture *fixture = *state;
-    const uint64_t before = store_taken(fixture->store);
+    const uint64_t before = store_submitted_bytes(fixture->store);
     append_text(fixture->store, 1, 1, 1, "some text");
-    assert_int_equal(store_taken(fixture->store), before);
+    assert_int_equal(store_submitted_bytes(fixture->store), before);
     submit_and_wait(fixture, 1);
-    assert_in_range(store_taken(fixture->store), before + strlen("some text"), before + 100);
+    assert_in_range(store_submitted_bytes(fixture->store), before + strlen("some text"),
+                    before + 100);
 }
 
 /* Only compacted entries are reclaimed. */

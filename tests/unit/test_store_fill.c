@@ -130,7 +130,7 @@ static void put_turns(struct scratch *scratch, size_t turns)
 static void mark_level(struct scratch *scratch, uint32_t level)
 {
     const uint64_t start = 1;
-    store_put_meta(scratch->store, STORE_START_NAME, &start, sizeof start);
+    store_put_meta(scratch->store, STORE_BOOT_NAME, &start, sizeof start);
     scratch_submit(scratch);
     assert_int_equal(store_put_level(scratch->store, level), STATUS_OK);
     scratch_submit(scratch);

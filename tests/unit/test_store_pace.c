@@ -26,10 +26,10 @@ static void turns_that_come_one_by_one_never_wait(void **state)
 static void behind_several_the_next_write_waits_in_proportion(void **state)
 {
     (void)state;
-    assert_int_equal(100 * STORE_PACE_TIMES - 100, wait_us(2, 100, 100));
-    assert_int_equal(100 * STORE_PACE_TIMES - 100, wait_us(1000, 100, 100));
-    assert_int_equal(1, wait_us(2, 100, 100 * STORE_PACE_TIMES - 1));
-    assert_int_equal(0, wait_us(2, 100, 100 * STORE_PACE_TIMES));
+    assert_int_equal(100 * STORE_PACE_FACTOR - 100, wait_us(2, 100, 100));
+    assert_int_equal(100 * STORE_PACE_FACTOR - 100, wait_us(1000, 100, 100));
+    assert_int_equal(1, wait_us(2, 100, 100 * STORE_PACE_FACTOR - 1));
+    assert_int_equal(0, wait_us(2, 100, 100 * STORE_PACE_FACTOR));
     assert_int_equal(0, wait_us(2, 100, UINT32_MAX));
 }
 

@@ -794,7 +794,7 @@ static void a_replica_leaves_and_is_gone(void **state)
         assert_int_equal(apply_move(both[i], RECORD_GONE, 0, first), STATUS_OK);
         assert_int_equal(apply_move(both[i], RECORD_GONE, 0, first), STATUS_INVALID);
         assert_null(placement_replica(placement, 0, first));
-        assert_true(placement_was_given(placement, first));
+        assert_true(placement_was_allocated(placement, first));
         assert_true(placement->next_number == next + 1);
     }
     assert_true(system_state_digest(system) == system_state_digest(again));
@@ -816,7 +816,7 @@ static void a_removed_member_can_begin_a_new_cluster(void **state)
         .kind = RECORD_MEMBER_STATE, .rules = 3, .body = body, .body_bytes = writer.used};
     assert_int_equal(apply(system, &record).status, STATUS_OK);
     assert_true(system_state_left_out(system, member.id));
-    system_recover_found(system, &settings, &member, 0);
+    system_recover_bootstrap(system, &settings, &member, 0);
     assert_false(system_state_left_out(system, member.id));
     system_state_free(system);
 }

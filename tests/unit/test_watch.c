@@ -104,9 +104,9 @@ static void only_lines_that_differ_are_written(void **state)
     assert_row(&terminal, 1, "");
     assert_row(&terminal, 2, "");
 
-    screen_forget(&terminal.screen);
+    screen_invalidate(&terminal.screen);
     assert_int_equal(show(&terminal, "one\n"), 3);
-    screen_forget(&terminal.screen);
+    screen_invalidate(&terminal.screen);
 }
 
 static void what_the_terminal_has_no_room_for_is_left_out(void **state)
@@ -118,7 +118,7 @@ static void what_the_terminal_has_no_room_for_is_left_out(void **state)
     assert_row(&terminal, 1, "is too long");
     assert_row(&terminal, ROWS - 2, "5");
     assert_row(&terminal, ROWS - 1, "");
-    screen_forget(&terminal.screen);
+    screen_invalidate(&terminal.screen);
 }
 
 /* A two-byte character takes one column. */
@@ -134,7 +134,7 @@ static void rows_end_between_characters(void **state)
     assert_int_equal(fclose(file), 0);
     assert_non_null(strstr(bytes, "\033[K\u00e4\u00f6\033[2;1H\033[K\u00fc\033["));
     free(bytes);
-    screen_forget(&screen);
+    screen_invalidate(&screen);
 }
 
 /* The screen always shows the newest text, whatever came before. */
@@ -158,7 +158,7 @@ static void any_text_may_follow_any_other(void **state)
         for (size_t row = 0; row < ROWS; row++)
             assert_row(&terminal, row, row < count && row < ROWS - 1 ? shown[row] : "");
     }
-    screen_forget(&terminal.screen);
+    screen_invalidate(&terminal.screen);
 }
 
 /* --- Traffic ---------------------------------------------------------------------------------- */

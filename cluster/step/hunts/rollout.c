@@ -12,42 +12,43 @@
 #define DECIDE_MS 5000
 #define REPORT_MS 100
 
-static void reply_defined(struct cluster *cluster, struct defining *defining,
+static void reply_defined(struct cluster *cluster, struct system_request *system_request,
                           const struct effect *what)
 {
     struct effect *effect = effects_add(cluster->effects, EFFECT_DEFINED);
     effect->defined = what->defined;
-    effect->defined.token = defining->token;
-    effect->defined.version = defining->version;
-    defining->in_use = false;
+    effect->defined.token = system_request->token;
+    effect->defined.version = system_request->version;
+    system_request->in_use = false;
 }
 
-static void reply_status(struct cluster *cluster, struct defining *defining, enum status status)
+static void reply_status(struct cluster *cluster, struct system_request *system_request,
+                         enum status status)
 {
     struct effect what = {0};
     what.defined.status = status;
-    reply_defined(cluster, defining, &what);
+    reply_defined(cluster, system_request, &what);
 }
 
 void rollout_refuse(struct cluster *cluster, uint64_t token, enum status status)
 {
-    struct defining defining = {.token = token};
-    reply_status(cluster, &defining, status);
+    struct system_request system_request = {.token = token};
+    reply_status(cluster, &system_request, status);
 }
 
-static struct defining *free_defining(struct cluster *cluster)
+static struct system_request *free_defining(struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
-        if (!cluster->rollout.defining[i].in_use)
-            return &cluster->rollout.defining[i];
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
+        if (!cluster->rollout.system_request[i].in_use)
+            return &cluster->rollout.system_request[i];
     }
     return NULL;
 }
 
 bool rollout_has_capacity(const struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
-        if (!cluster->rollout.defining[i].in_use)
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
+        if (!cluster->rollout.system_request[i].in_use)
             return true;
     }
     return false;
@@ -70,9 +71,9 @@ static const uint8_t *encode_definition(struct cluster *cluster,
 
 uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record)
 {
-    struct defining *defining = free_defining(cluster);
+    struct system_request *system_request = free_defining(cluster);
     if (cluster->stopping || !system_leads(cluster) || cluster_settings(cluster) == NULL ||
-        defining == NULL) {
+        system_request == NULL) {
         rollout_refuse(cluster, token, STATUS_NOT_LEADER);
         return 0;
     }
@@ -83,7 +84,7 @@ uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct r
         rollout_refuse(cluster, token, status == STATUS_TOO_LARGE ? status : STATUS_NOT_LEADER);
         return 0;
     }
-    *defining = (struct defining){
+    *system_request = (struct system_request){
         .in_use = true,
         .token = token,
         .index = index,
@@ -109,32 +110,33 @@ void rollout_define(struct cluster *cluster, const struct cluster_event *event)
 void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
                                 const struct definition *definition)
 {
-    struct defining *defining = free_defining(cluster); /* the slot that the proposal will use */
+    struct system_request *system_request =
+        free_defining(cluster); /* the slot that the proposal will use */
     if (propose_definition(cluster, token, definition) != 0)
-        defining->deletes = true;
+        system_request->deletes = true;
 }
 
 static void propose_deletions(struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < DEFINING_MAX && cluster_has_capacity(cluster); i++) {
-        struct defining *defining = &cluster->rollout.defining[i];
-        if (!defining->in_use || !defining->delete_due)
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX && cluster_has_capacity(cluster); i++) {
+        struct system_request *system_request = &cluster->rollout.system_request[i];
+        if (!system_request->in_use || !system_request->delete_due)
             continue;
-        defining->in_use = false;
-        const struct record record = {.kind = RECORD_DELETE, .hunt = defining->hunt};
-        (void)rollout_propose(cluster, defining->token, &record);
+        system_request->in_use = false;
+        const struct record record = {.kind = RECORD_DELETE, .hunt = system_request->hunt};
+        (void)rollout_propose(cluster, system_request->token, &record);
     }
 }
 
 /* Lists the ranges that have not promised. */
-static void list_missing(struct cluster *cluster, const struct learning *learning,
+static void list_missing(struct cluster *cluster, const struct rollout_promises *rollout_promises,
                          struct effect *what)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     uint32_t *missing = arena_take(&cluster->arena, ranges * sizeof *missing);
     uint32_t count = 0;
     for (uint32_t i = 0; i < ranges; i++) {
-        if (!learning->reported[i])
+        if (!rollout_promises->reported[i])
             missing[count++] = i;
     }
     what->defined.missing = missing;
@@ -150,18 +152,19 @@ static void reply_decided(struct cluster *cluster, const struct system_change *c
         what.defined.active_from_epoch = version->active_from_epoch;
     } else {
         what.defined.status = STATUS_NOT_FOUND;
-        if (cluster->rollout.learning[change->hunt] != NULL)
-            list_missing(cluster, cluster->rollout.learning[change->hunt], &what);
+        if (cluster->rollout.rollout_promises[change->hunt] != NULL)
+            list_missing(cluster, cluster->rollout.rollout_promises[change->hunt], &what);
     }
-    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
-        struct defining *defining = &cluster->rollout.defining[i];
-        if (!defining->in_use || !defining->applied || defining->kind == RECORD_PAUSE ||
-            defining->hunt != change->hunt || defining->version != change->version)
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
+        struct system_request *system_request = &cluster->rollout.system_request[i];
+        if (!system_request->in_use || !system_request->applied ||
+            system_request->kind == RECORD_PAUSE || system_request->hunt != change->hunt ||
+            system_request->version != change->version)
             continue;
-        if (defining->deletes && version->state == VERSION_ACTIVE)
-            defining->delete_due = true;
+        if (system_request->deletes && version->state == VERSION_ACTIVE)
+            system_request->delete_due = true;
         else
-            reply_defined(cluster, defining, &what);
+            reply_defined(cluster, system_request, &what);
     }
 }
 
@@ -173,7 +176,8 @@ static bool is_under_way(enum record_kind kind)
 }
 
 /* Returns true for a retry of a RESUME in progress. It waits for the same version. */
-static bool is_being_resumed(const struct cluster *cluster, const struct defining *defining,
+static bool is_being_resumed(const struct cluster *cluster,
+                             const struct system_request *system_request,
                              const struct system_change *change)
 {
     if (change->kind != RECORD_RESUME || change->status != STATUS_CONFLICT)
@@ -181,7 +185,7 @@ static bool is_being_resumed(const struct cluster *cluster, const struct definin
     const struct hunt *hunt = system_state_hunt(cluster->system, change->hunt);
     const struct hunt_version *undecided = hunt_undecided(hunt);
     return undecided != NULL && undecided->definition->resumes == hunt->pause.number &&
-           (undecided->definition->paused_at_ms != 0) == defining->extends;
+           (undecided->definition->paused_at_ms != 0) == system_request->extends;
 }
 
 /* Replies to the request for an applied record, unless it must also wait for a rollout or for the
@@ -189,21 +193,22 @@ static bool is_being_resumed(const struct cluster *cluster, const struct definin
 static void answer_applied(struct cluster *cluster, uint64_t index, uint64_t term,
                            const struct system_change *change)
 {
-    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
-        struct defining *defining = &cluster->rollout.defining[i];
-        if (!defining->in_use || defining->applied || defining->index != index)
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
+        struct system_request *system_request = &cluster->rollout.system_request[i];
+        if (!system_request->in_use || system_request->applied || system_request->index != index)
             continue;
-        if (defining->term != term) {
-            reply_status(cluster, defining, STATUS_NOT_LEADER);
+        if (system_request->term != term) {
+            reply_status(cluster, system_request, STATUS_NOT_LEADER);
         } else if (!is_under_way(change->kind) ||
-                   (change->status != STATUS_OK && !is_being_resumed(cluster, defining, change))) {
-            reply_status(cluster, defining, change->status);
+                   (change->status != STATUS_OK &&
+                    !is_being_resumed(cluster, system_request, change))) {
+            reply_status(cluster, system_request, change->status);
         } else {
-            defining->applied = true;
-            defining->kind = change->kind;
-            defining->since_ms = cluster_now_ms(cluster);
-            defining->hunt = change->hunt;
-            defining->version = change->version;
+            system_request->applied = true;
+            system_request->kind = change->kind;
+            system_request->since_ms = cluster_now_ms(cluster);
+            system_request->hunt = change->hunt;
+            system_request->version = change->version;
         }
     }
 }
@@ -335,19 +340,20 @@ void rollout_tick_range(struct cluster *cluster, struct range_replica *local)
 }
 
 /* Returns the promises for a hunt's undecided version, allocating on first use. */
-static struct learning *learning_of(struct cluster *cluster, const struct hunt *hunt)
+static struct rollout_promises *learning_of(struct cluster *cluster, const struct hunt *hunt)
 {
-    struct learning *learning = cluster->rollout.learning[hunt->number];
-    if (learning == NULL) {
-        learning = calloc(1, sizeof *learning);
-        if (learning == NULL)
+    struct rollout_promises *rollout_promises = cluster->rollout.rollout_promises[hunt->number];
+    if (rollout_promises == NULL) {
+        rollout_promises = calloc(1, sizeof *rollout_promises);
+        if (rollout_promises == NULL)
             return NULL;
-        cluster->rollout.learning[hunt->number] = learning;
+        cluster->rollout.rollout_promises[hunt->number] = rollout_promises;
     }
-    if (learning->version != hunt->newest) {
-        *learning = (struct learning){.version = hunt->newest, .since_ms = cluster_now_ms(cluster)};
+    if (rollout_promises->version != hunt->newest) {
+        *rollout_promises =
+            (struct rollout_promises){.version = hunt->newest, .since_ms = cluster_now_ms(cluster)};
     }
-    return learning;
+    return rollout_promises;
 }
 
 void rollout_received(struct cluster *cluster, const struct learned_message *message)
@@ -359,43 +365,43 @@ void rollout_received(struct cluster *cluster, const struct learned_message *mes
     const struct hunt_version *undecided = hunt != NULL ? hunt_undecided(hunt) : NULL;
     if (undecided == NULL || undecided->version != message->version)
         return;
-    struct learning *learning = learning_of(cluster, hunt);
-    if (learning == NULL)
+    struct rollout_promises *rollout_promises = learning_of(cluster, hunt);
+    if (rollout_promises == NULL)
         return;
     /* A new range leader may have relearned the version later, so the largest promise counts. */
-    if (message->promise > learning->promise)
-        learning->promise = message->promise;
-    if (!learning->reported[message->range]) {
-        learning->reported[message->range] = true;
-        learning->reported_count++;
+    if (message->promise > rollout_promises->promise)
+        rollout_promises->promise = message->promise;
+    if (!rollout_promises->reported[message->range]) {
+        rollout_promises->reported[message->range] = true;
+        rollout_promises->reported_count++;
     }
 }
 
-static void decide(struct cluster *cluster, const struct hunt *hunt, struct learning *learning,
-                   enum record_kind kind)
+static void decide(struct cluster *cluster, const struct hunt *hunt,
+                   struct rollout_promises *rollout_promises, enum record_kind kind)
 {
     const struct record record = {
         .kind = kind,
         .hunt = hunt->number,
-        .version = learning->version,
-        .epoch = kind == RECORD_ACTIVATE ? hlc_add(learning->promise, 1) : 0,
+        .version = rollout_promises->version,
+        .epoch = kind == RECORD_ACTIVATE ? hlc_add(rollout_promises->promise, 1) : 0,
     };
     uint64_t index;
     if (replicas_propose(cluster, cluster->system_replica->group, &record, &index) == STATUS_OK)
-        learning->decided = true;
+        rollout_promises->decided = true;
 }
 
 static void tick_hunt(struct cluster *cluster, const struct hunt *hunt)
 {
     if (hunt_undecided(hunt) == NULL)
         return;
-    struct learning *learning = learning_of(cluster, hunt);
-    if (learning == NULL || learning->decided)
+    struct rollout_promises *rollout_promises = learning_of(cluster, hunt);
+    if (rollout_promises == NULL || rollout_promises->decided)
         return;
-    if (learning->reported_count == cluster_settings(cluster)->ranges)
-        decide(cluster, hunt, learning, RECORD_ACTIVATE);
-    else if (cluster_now_ms(cluster) - learning->since_ms >= DECIDE_MS)
-        decide(cluster, hunt, learning, RECORD_CANCEL);
+    if (rollout_promises->reported_count == cluster_settings(cluster)->ranges)
+        decide(cluster, hunt, rollout_promises, RECORD_ACTIVATE);
+    else if (cluster_now_ms(cluster) - rollout_promises->since_ms >= DECIDE_MS)
+        decide(cluster, hunt, rollout_promises, RECORD_CANCEL);
 }
 
 /* Leadership lost: pending DEFINEs have an unknown outcome. Compare the role too, not only the
@@ -404,29 +410,30 @@ static void drop_defining(struct cluster *cluster)
 {
     const bool leads = group_role(cluster->system_replica->group) == GROUP_LEADER;
     const uint64_t term = group_term(cluster->system_replica->group);
-    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
-        struct defining *defining = &cluster->rollout.defining[i];
-        if (defining->in_use && (!leads || defining->term != term))
-            reply_status(cluster, defining, STATUS_NOT_LEADER);
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
+        struct system_request *system_request = &cluster->rollout.system_request[i];
+        if (system_request->in_use && (!leads || system_request->term != term))
+            reply_status(cluster, system_request, STATUS_NOT_LEADER);
     }
 }
 
 /* Replies to the pause requests whose ranges have reported or timed out. */
 static void reply_paused(struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
-        struct defining *defining = &cluster->rollout.defining[i];
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
+        struct system_request *system_request = &cluster->rollout.system_request[i];
         struct effect what = {0};
-        if (defining->in_use && defining->applied && defining->kind == RECORD_PAUSE &&
-            pausing_done(cluster, defining->hunt, defining->since_ms, &what))
-            reply_defined(cluster, defining, &what);
+        if (system_request->in_use && system_request->applied &&
+            system_request->kind == RECORD_PAUSE &&
+            pausing_done(cluster, system_request->hunt, system_request->since_ms, &what))
+            reply_defined(cluster, system_request, &what);
     }
 }
 
 bool rollout_finished(const struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < DEFINING_MAX; i++) {
-        if (cluster->rollout.defining[i].in_use)
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
+        if (cluster->rollout.system_request[i].in_use)
             return false;
     }
     return true;
@@ -438,7 +445,7 @@ void rollout_applied_range(struct range_replica *local, uint64_t index)
         local->logged.rollout.learn_index = 0;
 }
 
-void rollout_adopted_range(struct range_replica *local)
+void rollout_range_snapshot_installed(struct range_replica *local)
 {
     local->logged.rollout.learn_index = 0;
 }
@@ -449,8 +456,8 @@ void rollout_tick(struct cluster *cluster)
     if (cluster->rollout.term != term) {
         cluster->rollout.term = term;
         for (uint32_t i = 0; i < HUNTS_MAX; i++) {
-            free(cluster->rollout.learning[i]);
-            cluster->rollout.learning[i] = NULL;
+            free(cluster->rollout.rollout_promises[i]);
+            cluster->rollout.rollout_promises[i] = NULL;
         }
     }
     drop_defining(cluster);
@@ -469,5 +476,5 @@ void rollout_tick(struct cluster *cluster)
 void rollout_free(struct cluster *cluster)
 {
     for (uint32_t i = 0; i < HUNTS_MAX; i++)
-        free(cluster->rollout.learning[i]);
+        free(cluster->rollout.rollout_promises[i]);
 }

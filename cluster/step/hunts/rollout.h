@@ -28,7 +28,7 @@ struct cluster_event;
 struct range_replica;
 
 /* A request that waits for its system record to apply, and then for any rollout or pause. */
-struct defining {
+struct system_request {
     bool in_use, applied;
     uint64_t token;
     uint64_t index, term;  /* of the record */
@@ -43,10 +43,10 @@ struct defining {
 
 /* The limit on pending requests. Further ones get STATUS_NOT_LEADER, as does every transient
  * failure here, because that is the status which clients retry. */
-#define DEFINING_MAX 64
+#define SYSTEM_REQUESTS_MAX 64
 
 /* The promises that the system group's leader has collected for an undecided version. */
-struct learning {
+struct rollout_promises {
     uint32_t version; /* 0: none */
     uint64_t since_ms;
     uint64_t promise; /* the largest so far */
@@ -56,9 +56,9 @@ struct learning {
 };
 
 struct rollout {
-    struct defining defining[DEFINING_MAX];
+    struct system_request system_request[SYSTEM_REQUESTS_MAX];
     uint64_t term; /* the term that `learning` belongs to */
-    struct learning *learning[HUNTS_MAX];
+    struct rollout_promises *rollout_promises[HUNTS_MAX];
     uint64_t free_index; /* of the last FREE proposed, which releases a deleted hunt's number */
 };
 
@@ -92,7 +92,7 @@ void rollout_received(struct cluster *cluster, const struct learned_message *mes
 
 void rollout_applied_range(struct range_replica *local, uint64_t index);
 /* Called when a range has installed a snapshot. Stops waiting for a LEARN that it superseded. */
-void rollout_adopted_range(struct range_replica *local);
+void rollout_range_snapshot_installed(struct range_replica *local);
 void rollout_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* Returns the last epoch that this range may open, or PROMISE_NONE if there is no limit. */

@@ -44,7 +44,7 @@ static uint32_t write_member(const struct cluster *cluster, const struct member 
 
 static void send_member(struct cluster *cluster, uint64_t node, const struct member *member)
 {
-    level_say_of(cluster, node, member);
+    level_advertise_member(cluster, node, member);
     uint8_t *body = arena_take(&cluster->arena, BODY_BYTES_MAX);
     const uint32_t bytes = write_member(cluster, member, body);
     const struct message message = {
@@ -160,13 +160,13 @@ static bool holders_gone(const struct cluster *cluster)
 
 static void pull(struct cluster *cluster)
 {
-    const bool lost = moves_lost(cluster);
+    const bool lost = moves_system_replica_isolated(cluster);
     if (system_is_ours(cluster) && !lost)
         return; /* the local replica is current */
     if (system_copy_ask_giver(cluster) || cluster_settings(cluster) == NULL)
         return;
-    const uint64_t node =
-        lost || holders_gone(cluster) ? moves_whom_to_ask(cluster) : cluster_system_leader(cluster);
+    const uint64_t node = lost || holders_gone(cluster) ? moves_state_source(cluster)
+                                                        : cluster_system_leader(cluster);
     if (node != 0 && node != cluster->config.node)
         system_copy_ask(cluster, node);
 }
@@ -206,7 +206,7 @@ enum status join_begin(struct cluster *cluster, const struct cluster_event *even
     for (uint32_t i = 0; i < event->join.count; i++)
         joining->contacts[joining->contact_count++] = event->join.contacts[i];
     joining->informed = 0;
-    return starts_empty(cluster, event);
+    return starts_set_contacts(cluster, event);
 }
 
 void join_tick(struct cluster *cluster)
@@ -278,7 +278,7 @@ static bool replaces_dead(struct cluster *cluster, const struct member *member)
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct member *known = system_state_member(cluster->system, i);
         if (!name_equal(&known->name, &member->name) || cluster_level(cluster) < LEVEL_MOVES ||
-            !is_dead(cluster, known, member) || member_states_waited_for(cluster, known->id))
+            !is_dead(cluster, known, member) || member_states_needed_for_quorum(cluster, known->id))
             continue;
         if (cluster->joining.index <= applied)
             (void)member_states_log(cluster, known->id, MEMBER_STATE_REMOVED,

@@ -87,7 +87,7 @@ void last_addresses_note(struct cluster *cluster, uint64_t index, const struct r
         note_member(&cluster->last_addresses, &members[i]);
 }
 
-void last_addresses_found(struct cluster *cluster, const struct member *members, uint32_t count)
+void last_addresses_bootstrap(struct cluster *cluster, const struct member *members, uint32_t count)
 {
     CHECK(count <= NODES_MAX);
     for (uint32_t i = 0; i < count; i++)

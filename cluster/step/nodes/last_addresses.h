@@ -34,7 +34,8 @@ struct last_addresses {
 void last_addresses_snapshot(struct cluster *cluster, uint64_t index);
 /* Called for each restored record of the system group. */
 void last_addresses_note(struct cluster *cluster, uint64_t index, const struct record *record);
-void last_addresses_found(struct cluster *cluster, const struct member *members, uint32_t count);
+void last_addresses_bootstrap(struct cluster *cluster, const struct member *members,
+                              uint32_t count);
 /* Called when everything is restored. */
 void last_addresses_begin(struct cluster *cluster);
 void last_addresses_dial(struct cluster *cluster);

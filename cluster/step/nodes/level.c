@@ -157,7 +157,7 @@ void level_link(struct cluster *cluster, const struct cluster_event *event)
         advertise(cluster, event->link.node);
 }
 
-void level_say_of(struct cluster *cluster, uint64_t to, const struct member *member)
+void level_advertise_member(struct cluster *cluster, uint64_t to, const struct member *member)
 {
     if (known_here(cluster) == RULES_FIRST)
         return;
@@ -262,7 +262,7 @@ static bool is_heard(const struct cluster *cluster, uint64_t node)
            !system_state_left_out(cluster->system, node);
 }
 
-bool level_takes(struct cluster *cluster, const struct cluster_event *event)
+bool level_accepts_message(struct cluster *cluster, const struct cluster_event *event)
 {
     const enum message_kind kind = event->received.message->kind;
     struct level_peer *peer = note_active(cluster, event->received.node, event->received.boot);

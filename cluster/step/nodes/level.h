@@ -68,7 +68,7 @@ struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t 
 /* Returns the highest level that this program and the node's current boot are known to support. */
 uint32_t level_shared(const struct cluster *cluster, uint64_t node);
 /* Returns false if the message must be ignored because of its sender's level. */
-bool level_takes(struct cluster *cluster, const struct cluster_event *event);
+bool level_accepts_message(struct cluster *cluster, const struct cluster_event *event);
 /* Removes this step's appends and snapshots for peers that are being ignored. */
 void level_hold_back(struct cluster *cluster);
 
@@ -76,7 +76,7 @@ void level_hold_back(struct cluster *cluster);
  * level yet, or the status to send in REFUSED. */
 MUST_USE enum status level_admits(struct cluster *cluster, const struct member *member);
 /* Advertises a member's level, ahead of its JOIN. */
-void level_say_of(struct cluster *cluster, uint64_t to, const struct member *member);
+void level_advertise_member(struct cluster *cluster, uint64_t to, const struct member *member);
 
 /* Marks the data directory with a level, unless it already is. */
 void level_mark(struct cluster *cluster, uint32_t level);

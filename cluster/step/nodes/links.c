@@ -68,7 +68,7 @@ void links_dial(struct cluster *cluster, uint64_t node, const char *address)
 static bool knows_members(const struct cluster *cluster)
 {
     return cluster_settings(cluster) != NULL &&
-           (!system_is_ours(cluster) || cluster_system_read(cluster));
+           (!system_is_ours(cluster) || cluster_system_caught_up(cluster));
 }
 
 void links_tick(struct cluster *cluster)

@@ -69,7 +69,7 @@ static bool holds_nothing(const struct cluster *cluster, uint64_t node)
     return true;
 }
 
-bool member_states_waited_for(const struct cluster *cluster, uint64_t node)
+bool member_states_needed_for_quorum(const struct cluster *cluster, uint64_t node)
 {
     struct cluster_health health;
     cluster_health(cluster, &health);
@@ -97,7 +97,7 @@ static enum status judge(const struct cluster *cluster, const struct member_comm
     if (command->member_state == MEMBER_STATE_REMOVED && !membership_gone(cluster, command->node))
         return STATUS_CONFLICT;
     if (command->member_state == MEMBER_STATE_REMOVED &&
-        member_states_waited_for(cluster, command->node))
+        member_states_needed_for_quorum(cluster, command->node))
         return STATUS_FULL;
     if (command->member_state != MEMBER_STATE_DRAINING ||
         member_state_of(cluster, member) == MEMBER_STATE_DRAINING)

@@ -33,7 +33,7 @@ struct member_commands {
 void member_states_command(struct cluster *cluster, const struct cluster_event *event);
 
 /* Returns true if some range has no quorum without this member, whose data may be the only copy. */
-bool member_states_waited_for(const struct cluster *cluster, uint64_t node);
+bool member_states_needed_for_quorum(const struct cluster *cluster, uint64_t node);
 
 /* Proposes a member state. Returns false if Raft does not accept it. */
 bool member_states_log(struct cluster *cluster, uint64_t node, enum member_state member_state,

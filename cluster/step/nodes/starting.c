@@ -34,7 +34,7 @@
 #define LOG_AFTER_MS 1000
 #define LOG_AGAIN_MS 60000
 
-bool cluster_acts(const struct cluster *cluster)
+bool cluster_may_use_id(const struct cluster *cluster)
 {
     return cluster->started;
 }
@@ -245,7 +245,7 @@ static bool may_start(const struct cluster *cluster, const struct start_view *vi
         return false;
     bool outdated = false;
     for (uint32_t i = 0; i < state.replica_count; i++)
-        outdated |= placement_was_given(placement, state.replicas[i].number) &&
+        outdated |= placement_was_allocated(placement, state.replicas[i].number) &&
                     placement_replica(placement, place, state.replicas[i].number) == NULL;
     const struct placed *placed = &placement->groups[place];
     struct replica voters[PLACED_MAX];
@@ -587,7 +587,7 @@ enum status starts_restored(struct cluster *cluster)
     return cluster_settings(cluster) != NULL ? system_settings_known(cluster) : STATUS_OK;
 }
 
-enum status starts_empty(struct cluster *cluster, const struct cluster_event *event)
+enum status starts_set_contacts(struct cluster *cluster, const struct cluster_event *event)
 {
     struct starting *starting = &cluster->starting;
     begin(cluster);

@@ -1,6 +1,6 @@
 /* cluster/step/nodes/starting.h -- The start-up sequence, which acts on start.h's decisions. A node
  * with a used directory links to the members in its log and sends only probes (inquiry.h), without
- * its id (cluster_acts), until one responds. Each group then starts once enough peers have
+ * its id (cluster_may_use_id), until one responds. Each group then starts once enough peers have
  * responded. Silent peers are still probed afterwards, as a late response may reveal a rollback. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_STARTING_H
 #define CAIRN_CLUSTER_STEP_NODES_STARTING_H
@@ -41,7 +41,8 @@ void starts_founded(struct cluster *cluster);
 /* Called when everything is restored. Starts the groups, or begins probing. */
 MUST_USE enum status starts_restored(struct cluster *cluster);
 /* Handles EVENT_JOIN, replacing the addresses to probe. */
-MUST_USE enum status starts_empty(struct cluster *cluster, const struct cluster_event *event);
+MUST_USE enum status starts_set_contacts(struct cluster *cluster,
+                                         const struct cluster_event *event);
 MUST_USE enum status starts_tick(struct cluster *cluster);
 /* Handles another node's probe. Returns false if it must not be answered yet. */
 bool starts_asked(struct cluster *cluster, const struct watermark_message *probe);

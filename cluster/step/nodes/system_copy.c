@@ -98,7 +98,8 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
     struct system_copy *copy = &cluster->system_copy;
     /* Only a node whose own replica is authoritative serves copies. */
     if (!system_is_ours(cluster) || cluster_settings(cluster) == NULL ||
-        snapshots_cuts(cluster, GROUP_SYSTEM) || snapshot_send_cuts(cluster, GROUP_SYSTEM))
+        snapshots_is_reading(cluster, GROUP_SYSTEM) ||
+        snapshot_send_is_reading(cluster, GROUP_SYSTEM))
         return;
     const uint64_t present = group_applied(cluster->system_replica->group);
     if (wanted->have >= present)
@@ -199,8 +200,8 @@ bool system_copy_coming(const struct cluster *cluster)
 /* Returns true if the local replica may have been removed and no snapshot is reading its state. */
 static bool can_do_without_ours(const struct cluster *cluster)
 {
-    return moves_lost(cluster) && !snapshots_cuts(cluster, GROUP_SYSTEM) &&
-           !snapshot_send_cuts(cluster, GROUP_SYSTEM);
+    return moves_system_replica_isolated(cluster) && !snapshots_is_reading(cluster, GROUP_SYSTEM) &&
+           !snapshot_send_is_reading(cluster, GROUP_SYSTEM);
 }
 
 enum status system_copy_received(struct cluster *cluster, uint64_t node,
@@ -216,7 +217,7 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
         note_stalled(cluster);
         begin_reading(copy, node, message->index);
     }
-    if (!state_reader_reads(&copy->reader) || message->index != copy->reading_index)
+    if (!state_reader_active(&copy->reader) || message->index != copy->reading_index)
         return STATUS_OK;
     /* After a gap, pull again from the first missing chunk. */
     if (message->chunk != copy->reader.snapshot.chunks) {

@@ -17,7 +17,7 @@ bool gather_init(struct scatter *scatter)
     if (scatter->query.kind == QUERY_EVENTS) {
         scatter->events = events_new(&scatter->query);
         if (scatter->events != NULL)
-            scatter->ask.told = events_from(scatter->events);
+            scatter->ask.cursor = events_from(scatter->events);
         return scatter->events != NULL;
     }
     if (is_list(&scatter->query)) {

@@ -223,7 +223,7 @@ static void answer_now(struct cluster *cluster, const struct range_replica *loca
         query_answer_before(cluster, local, query);
     else if (query->kind == QUERY_PLAYER)
         answer_player(cluster, local, query);
-    else if (query->kind == QUERY_DONE)
+    else if (query->kind == QUERY_AUDIT)
         answer_done(cluster, local, query);
     else
         answer_receipt(cluster, local, query);

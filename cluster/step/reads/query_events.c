@@ -89,7 +89,7 @@ static uint32_t count_ranges(const struct range_set *ranges)
 static uint64_t reached(const struct cluster *cluster, const struct query_message *ask,
                         uint32_t range, uint64_t through)
 {
-    const uint64_t from = ask->told->through[range];
+    const uint64_t from = ask->cursor->through[range];
     const uint64_t last = range_state_last_hlc(cluster->range_replicas[range]->state);
     uint64_t end = through < last ? through : last;
     end = end < ask->until ? end : ask->until - 1;
@@ -99,7 +99,7 @@ static uint64_t reached(const struct cluster *cluster, const struct query_messag
 static void mark_range(struct cluster *cluster, const struct query_message *ask, uint32_t range,
                        struct engine_events *own, struct mark *scratch)
 {
-    own->after = ask->newest ? 0 : ask->told->through[range];
+    own->after = ask->newest ? 0 : ask->cursor->through[range];
     own->before = ask->until;
     if (ask->newest)
         engine_last_events(engine_of(cluster, range), own);
@@ -169,7 +169,7 @@ void query_events_read(struct cluster *cluster, const struct query_message *ask,
     response->more = true;
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (range_set_has(&response->ranges, range))
-            end_at_last(&marks, ask->told, range, &positions->through[range]);
+            end_at_last(&marks, ask->cursor, range, &positions->through[range]);
     }
 }
 
@@ -196,8 +196,8 @@ struct events *events_new(const struct query *query)
         return NULL;
     events->limit = query->limit;
     events->newest = query->newest;
-    if (query->told != NULL && !query->newest)
-        events->from = *query->told;
+    if (query->cursor != NULL && !query->newest)
+        events->from = *query->cursor;
     events->reached = events->from;
     return events;
 }
@@ -289,7 +289,7 @@ void events_answer(struct cluster *cluster, const struct events *events,
     *ret_answer = (struct events_answer){
         .list = list,
         .count = marks.count,
-        .told = cursor,
+        .cursor = cursor,
         .complete = UINT64_MAX,
         .more = !events->newest && (events->more || marks.cut),
         .silent = *silent,

@@ -8,7 +8,7 @@
 #include "cluster/step/reads/query_merge.h"
 #include "cluster/step/state.h"
 
-bool query_reads(const struct cluster *cluster, uint32_t range)
+bool query_may_serve(const struct cluster *cluster, uint32_t range)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
     if (local == NULL || local->state == NULL)
@@ -278,7 +278,7 @@ static bool can_serve(const struct cluster *cluster, const struct query_message 
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
     const bool reads = ask->kind == ASK_EVENTS ? local != NULL && local->state != NULL
-                                               : query_reads(cluster, range);
+                                               : query_may_serve(cluster, range);
     return reads && !is_of_ended_hunt(local, ask) && is_caught_up(cluster, ask, range);
 }
 

@@ -11,7 +11,7 @@ struct cluster;
 
 /* Returns true if this node may serve reads of the range. Below LEVEL_SCATTER peers cannot be
  * queried, so followers serve too. */
-bool query_reads(const struct cluster *cluster, uint32_t range);
+bool query_may_serve(const struct cluster *cluster, uint32_t range);
 
 /* Reads those requested ranges that this node may serve, into the turn's arena. */
 void query_read(struct cluster *cluster, const struct query_message *ask,

@@ -43,7 +43,7 @@ static bool reads_all(const struct cluster *cluster)
 {
     const struct settings *settings = cluster_settings(cluster);
     for (uint32_t range = 0; settings != NULL && range < settings->ranges; range++) {
-        if (!query_reads(cluster, range))
+        if (!query_may_serve(cluster, range))
             return false;
     }
     return settings != NULL;
@@ -59,7 +59,7 @@ static bool is_placed_whole(const struct placement *placement, uint64_t node)
     return true;
 }
 
-uint64_t cluster_whole_node(const struct cluster *cluster, uint64_t but)
+uint64_t cluster_scatter_node(const struct cluster *cluster, uint64_t but)
 {
     if (cluster_settings(cluster) == NULL)
         return 0;

@@ -45,7 +45,7 @@ static bool follows_system(const struct cluster *cluster)
         (now_ms < stale_reads->quorum_due_ms && !system_leads(cluster)))
         return false;
     if (system_is_ours(cluster))
-        return cluster_system_read(cluster);
+        return cluster_system_caught_up(cluster);
     return stale_reads->system_ms == 0 || !system_copy_coming(cluster);
 }
 

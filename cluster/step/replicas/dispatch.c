@@ -96,7 +96,7 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
     grow_tick_group(cluster, &local->replica);
     /* A stopping node finishes accepted actions before it transfers leadership. */
     if (clocks_skewed(cluster) || (cluster->stopping && actions_finished(&local->actions)))
-        grow_hand_over(cluster, local->replica.group);
+        grow_transfer_leadership(cluster, local->replica.group);
 }
 
 /* Ticks the system group and the node-wide modules, once per sweep. */
@@ -114,7 +114,7 @@ static void tick_node(struct cluster *cluster)
         secret_tick(cluster);
         grow_tick_group(cluster, cluster->system_replica);
         if (cluster->stopping || clocks_skewed(cluster))
-            grow_hand_over(cluster, cluster->system_replica->group);
+            grow_transfer_leadership(cluster, cluster->system_replica->group);
     }
     moves_tick(cluster);
     join_tick(cluster);

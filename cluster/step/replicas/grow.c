@@ -114,7 +114,8 @@ static void look_at(const struct cluster *cluster, const struct group *group,
         ret_reshape->list[i] = (struct reshape_replica){
             .number = number,
             .role = replica->role,
-            .stays = placed != NULL ? !placed->leaving : !placement_was_given(placement, number),
+            .stays =
+                placed != NULL ? !placed->leaving : !placement_was_allocated(placement, number),
             .current = leads || (is_heard(cluster, group, number) &&
                                  group_match(group, number) >= view->commit_index),
             .dead = membership_gone(cluster, replica->node),
@@ -308,7 +309,7 @@ static const struct replica *successor(const struct cluster *cluster, const stru
     return NULL;
 }
 
-void grow_hand_over(struct cluster *cluster, struct group *group)
+void grow_transfer_leadership(struct cluster *cluster, struct group *group)
 {
     struct group_view view;
     group_view(group, &view);

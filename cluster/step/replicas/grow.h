@@ -34,7 +34,7 @@ void grow_tick_group(struct cluster *cluster, const struct local_replica *replic
 void grow_lead(struct cluster *cluster, struct range_replica *local);
 
 /* If this node leads the group, transfers the leadership to a successor, if there is one. */
-void grow_hand_over(struct cluster *cluster, struct group *group);
+void grow_transfer_leadership(struct cluster *cluster, struct group *group);
 /* Returns true while a stopping node leads a group that has a possible successor. */
 bool grow_handing_over(const struct cluster *cluster);
 

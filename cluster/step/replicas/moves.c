@@ -120,13 +120,13 @@ static bool let_go(struct cluster *cluster, const struct local_replica *replica)
                : !actions_finished(&local->actions) || proposals_waiting(local, WAITER_READ) > 0)
         return false;
     /* The result of a pending log read would be delivered to the next replica. */
-    if (group_reads(replica->group))
+    if (group_log_read_pending(replica->group))
         return false;
     const bool written = file->phase != SNAPSHOT_IDLE && file->group == replica->number;
     if (written && file->phase == SNAPSHOT_STORING)
         return false;
     if (written)
-        snapshot_file_give_up(cluster, "the replica was removed");
+        snapshot_file_abort(cluster, "the replica was removed");
     snapshot_send_end_group(cluster, replica->number);
     return true;
 }
@@ -170,7 +170,7 @@ static bool is_gone(const struct cluster *cluster, const struct local_replica *r
 {
     const struct placement *placement = system_state_placement(cluster->system);
     const uint64_t number = group_replica(replica->group);
-    return placement_was_given(placement, number) &&
+    return placement_was_allocated(placement, number) &&
            placement_replica(placement, replicas_placement_index(cluster, replica->number),
                              number) == NULL;
 }
@@ -206,7 +206,7 @@ void moves_begin(struct cluster *cluster)
 
 /* The level may be unknown after a start, so the directory's mark is used. At any level, a replica
  * that was empty at the start hears its leader but has no address to reply to. */
-bool moves_lost(const struct cluster *cluster)
+bool moves_system_replica_isolated(const struct cluster *cluster)
 {
     const struct moves *moves = &cluster->moves;
     return cluster->system_replica != NULL &&
@@ -214,7 +214,7 @@ bool moves_lost(const struct cluster *cluster)
            moves->led_ms != 0 && cluster_now_ms(cluster) - moves->led_ms >= LOST_MS;
 }
 
-uint64_t moves_whom_to_ask(const struct cluster *cluster)
+uint64_t moves_state_source(const struct cluster *cluster)
 {
     const uint32_t members = system_state_members(cluster->system);
     const uint32_t turn = (uint32_t)(cluster_now_ms(cluster) / JOIN_ASK_MS);

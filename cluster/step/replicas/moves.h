@@ -56,8 +56,8 @@ void moves_turn_end(struct cluster *cluster);
 
 /* Returns true if the local system replica has long been without a leader or the settings. A
  * removed replica is not notified, so the node must then fetch the state from a peer. */
-bool moves_lost(const struct cluster *cluster);
+bool moves_system_replica_isolated(const struct cluster *cluster);
 /* Returns the peer to fetch it from, or 0. */
-uint64_t moves_whom_to_ask(const struct cluster *cluster);
+uint64_t moves_state_source(const struct cluster *cluster);
 
 #endif

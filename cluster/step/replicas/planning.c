@@ -150,11 +150,11 @@ static void note_step(struct placement *planned, const struct plan_step *step)
     bool noted = false;
     if (step->kind == PLAN_PLACE)
         noted = placement_put(planned, step->place, step->what, &number) == STATUS_OK &&
-                (step->leaves == 0 || placement_leave(planned, step->place, step->leaves));
+                (step->leaves == 0 || placement_mark_leaving(planned, step->place, step->leaves));
     else if (step->kind == PLAN_LEAVE)
-        noted = placement_leave(planned, step->place, step->what);
+        noted = placement_mark_leaving(planned, step->place, step->what);
     else
-        noted = placement_lead(planned, step->place, step->what);
+        noted = placement_set_leader(planned, step->place, step->what);
     CHECK(noted);
 }
 

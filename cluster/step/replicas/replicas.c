@@ -205,11 +205,11 @@ static enum status found_group(struct cluster *cluster, const struct cluster_eve
     if (added != STATUS_OK)
         return added;
     const struct group_turn turn = cluster_group_turn(cluster);
-    group_found(replicas_group(cluster, number), &turn, replicas, count, first_command);
+    group_bootstrap(replicas_group(cluster, number), &turn, replicas, count, first_command);
     return STATUS_OK;
 }
 
-enum status replicas_found(struct cluster *cluster, const struct cluster_event *event)
+enum status replicas_bootstrap(struct cluster *cluster, const struct cluster_event *event)
 {
     CHECK(cluster_settings(cluster) == NULL);
     CHECK(cluster->system_replica == NULL);
@@ -224,7 +224,7 @@ enum status replicas_found(struct cluster *cluster, const struct cluster_event *
         CHECK(effects_have_space(cluster->effects, 2));
         status = found_group(cluster, event, i, NULL);
     }
-    last_addresses_found(cluster, event->found.members, event->found.count);
+    last_addresses_bootstrap(cluster, event->found.members, event->found.count);
     level_mark(cluster, founding_level(event));
     join_forget_contacts(cluster);
     starts_founded(cluster);

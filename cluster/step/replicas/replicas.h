@@ -67,7 +67,7 @@ void replicas_free_range(struct range_replica *local);
 void replicas_free_system(struct local_replica *replica);
 MUST_USE enum status replicas_add(struct cluster *cluster, uint32_t number, uint64_t replica);
 /* Handles EVENT_FOUND: bootstraps every group of a new cluster. */
-MUST_USE enum status replicas_found(struct cluster *cluster, const struct cluster_event *event);
+MUST_USE enum status replicas_bootstrap(struct cluster *cluster, const struct cluster_event *event);
 /* Starts a restored group. */
 MUST_USE enum status replicas_start_one(struct cluster *cluster,
                                         const struct local_replica *replica);

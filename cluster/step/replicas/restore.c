@@ -77,7 +77,8 @@ enum status restore_snapshot(struct cluster *cluster, const struct restored_chun
     if (!number_ok(chunk->group))
         return STATUS_CORRUPT;
     if (chunk->chunk == 0) {
-        if (state_reader_reads(&restoring->reader) || replicas_group(cluster, chunk->group) != NULL)
+        if (state_reader_active(&restoring->reader) ||
+            replicas_group(cluster, chunk->group) != NULL)
             return STATUS_CORRUPT;
         restoring->group = chunk->group;
         restoring->bytes = 0;
@@ -86,7 +87,7 @@ enum status restore_snapshot(struct cluster *cluster, const struct restored_chun
         if (status != STATUS_OK)
             return status;
     }
-    if (!state_reader_reads(&restoring->reader) || restoring->group != chunk->group ||
+    if (!state_reader_active(&restoring->reader) || restoring->group != chunk->group ||
         restoring->reader.snapshot.chunks != chunk->chunk)
         return STATUS_CORRUPT;
     restoring->bytes += chunk->bytes;
@@ -105,7 +106,7 @@ enum status restore_snapshot(struct cluster *cluster, const struct restored_chun
 enum status restore_group(struct cluster *cluster, const struct restored_group *restored)
 {
     CHECK(!cluster->started);
-    if (state_reader_reads(&cluster->restoring.reader))
+    if (state_reader_active(&cluster->restoring.reader))
         return STATUS_CORRUPT;
     enum status status = find_or_add(cluster, restored->group, &restored->hard_state);
     if (status != STATUS_OK)

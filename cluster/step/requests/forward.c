@@ -337,7 +337,8 @@ static bool refuse_one(struct cluster *cluster, uint64_t node,
     }
     const struct settings *settings = cluster_settings(cluster);
     if (settings != NULL)
-        leaders_tell(cluster, hash_range(hash_player(&action->player), settings->ranges), answer);
+        leaders_fill_hint(cluster, hash_range(hash_player(&action->player), settings->ranges),
+                          answer);
     return true;
 }
 

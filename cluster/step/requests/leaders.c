@@ -70,7 +70,8 @@ uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range)
     return leader != 0 ? leader : membership_hint(cluster, range);
 }
 
-void leaders_tell(const struct cluster *cluster, uint32_t range, struct forwarded_result *answer)
+void leaders_fill_hint(const struct cluster *cluster, uint32_t range,
+                       struct forwarded_result *answer)
 {
     answer->leader.node = cluster_range_leader(cluster, range);
     answer->leader.term = router_term(&cluster->router, range);

@@ -18,6 +18,7 @@ struct cluster;
 uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range);
 
 /* Fills in the leader hint of a response. */
-void leaders_tell(const struct cluster *cluster, uint32_t range, struct forwarded_result *answer);
+void leaders_fill_hint(const struct cluster *cluster, uint32_t range,
+                       struct forwarded_result *answer);
 
 #endif

@@ -63,7 +63,7 @@ static void respond(struct cluster *cluster, uint64_t node,
 static void redirect(struct cluster *cluster, uint64_t node, uint64_t number, uint32_t range)
 {
     struct forwarded_result hint = {.judged = false};
-    leaders_tell(cluster, range, &hint);
+    leaders_fill_hint(cluster, range, &hint);
     respond(cluster, node,
             &(struct player_command_result_message){
                 .number = number, .leader = hint.leader.node, .leader_term = hint.leader.term});

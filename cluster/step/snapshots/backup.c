@@ -38,7 +38,7 @@ void backup_taken(struct cluster *cluster, const struct cluster_event *event)
                         &(struct record){.kind = RECORD_BACKUP, .epoch = event->backed_up.epoch});
 }
 
-bool backup_holds(const struct cluster *cluster, uint64_t bytes, uint64_t least)
+bool backup_defers_snapshot(const struct cluster *cluster, uint64_t bytes, uint64_t least)
 {
     const uint64_t due = least > SNAPSHOT_LOG_BYTES ? least : SNAPSHOT_LOG_BYTES;
     return cluster->now.monotonic_us < cluster->backup.until_us && bytes / LOG_FACTOR < due;
@@ -48,7 +48,7 @@ bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoc
                     struct cluster_backup *ret_backup)
 {
     const struct local_replica *replica = replicas_find(cluster, group);
-    if (replica == NULL || !group_started(replica->group) || snapshots_store(cluster, group))
+    if (replica == NULL || !group_started(replica->group) || snapshots_is_storing(cluster, group))
         return false;
     struct cluster_backup backup = {
         .through = group_applied(replica->group),

@@ -23,6 +23,6 @@ void backup_taken(struct cluster *cluster, const struct cluster_event *event);
 
 /* Returns true if a due snapshot must wait. `bytes` is the log since the last one, and `least` the
  * size that makes one due. */
-bool backup_holds(const struct cluster *cluster, uint64_t bytes, uint64_t least);
+bool backup_defers_snapshot(const struct cluster *cluster, uint64_t bytes, uint64_t least);
 
 #endif

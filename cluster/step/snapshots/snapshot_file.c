@@ -18,13 +18,13 @@ static struct effect *add_effect(struct cluster *cluster, enum effect_kind kind)
     return effect;
 }
 
-bool snapshot_file_free(const struct cluster *cluster)
+bool snapshot_file_can_begin(const struct cluster *cluster)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     return file->phase == SNAPSHOT_IDLE && cluster_now_ms(cluster) >= file->retry_ms;
 }
 
-bool snapshot_file_takes(const struct cluster *cluster, enum snapshot_source source)
+bool snapshot_file_accepts_chunks(const struct cluster *cluster, enum snapshot_source source)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     return file->phase == SNAPSHOT_WRITING && file->source == source;
@@ -83,12 +83,12 @@ static void end(struct cluster *cluster)
     *file = (struct snapshot_file){.retry_ms = file->retry_ms};
 }
 
-void snapshot_file_rest(struct cluster *cluster)
+void snapshot_file_back_off(struct cluster *cluster)
 {
     cluster->snapshot_file.retry_ms = cluster_now_ms(cluster) + RETRY_MS;
 }
 
-void snapshot_file_give_up(struct cluster *cluster, const char *why)
+void snapshot_file_abort(struct cluster *cluster, const char *why)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;
     (void)add_effect(cluster, EFFECT_SNAPSHOT_ABORT);
@@ -97,14 +97,14 @@ void snapshot_file_give_up(struct cluster *cluster, const char *why)
                  why);
     /* A leader may retry at once. */
     if (file->source == SNAPSHOT_OF_OURS)
-        snapshot_file_rest(cluster);
+        snapshot_file_back_off(cluster);
     end(cluster);
 }
 
 void snapshot_file_stop(struct cluster *cluster)
 {
     if (cluster->snapshot_file.phase == SNAPSHOT_WRITING)
-        snapshot_file_give_up(cluster, "stopping");
+        snapshot_file_abort(cluster, "stopping");
 }
 
 /* Returns false for an event about an earlier snapshot. */
@@ -121,7 +121,7 @@ void snapshot_file_written(struct cluster *cluster, const struct cluster_event *
         event->snapshot.chunks > file->chunks)
         return;
     file->written = event->snapshot.chunks;
-    if (snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER))
+    if (snapshot_file_accepts_chunks(cluster, SNAPSHOT_OF_LEADER))
         snapshot_recv_written(cluster);
 }
 
@@ -135,7 +135,7 @@ enum status snapshot_file_stored(struct cluster *cluster, const struct cluster_e
         cluster_note(cluster, NOTE_WARNING, "cannot store the snapshot of %s at %llu: %s",
                      cluster_group_name(cluster, file->group), (unsigned long long)file->base.index,
                      status_name(event->snapshot.status));
-        snapshot_file_rest(cluster);
+        snapshot_file_back_off(cluster);
     } else if (file->phase != SNAPSHOT_STORING) {
         return STATUS_OK;
     } else if (file->source == SNAPSHOT_OF_OURS) {

@@ -41,9 +41,9 @@ struct snapshot_file {
 };
 
 /* Returns true if a snapshot may begin: none is in progress and the backoff has passed. */
-bool snapshot_file_free(const struct cluster *cluster);
+bool snapshot_file_can_begin(const struct cluster *cluster);
 /* Returns true if a snapshot from this source is accepting chunks. */
-bool snapshot_file_takes(const struct cluster *cluster, enum snapshot_source source);
+bool snapshot_file_accepts_chunks(const struct cluster *cluster, enum snapshot_source source);
 
 void snapshot_file_begin(struct cluster *cluster, enum snapshot_source source, uint32_t group,
                          const struct group_base *base);
@@ -54,9 +54,9 @@ void snapshot_file_chunk(struct cluster *cluster, const uint8_t *data, uint32_t 
 void snapshot_file_commit(struct cluster *cluster);
 
 /* Aborts the snapshot and logs the reason. */
-void snapshot_file_give_up(struct cluster *cluster, const char *why);
+void snapshot_file_abort(struct cluster *cluster, const char *why);
 /* Starts the backoff. */
-void snapshot_file_rest(struct cluster *cluster);
+void snapshot_file_back_off(struct cluster *cluster);
 void snapshot_file_stop(struct cluster *cluster);
 
 void snapshot_file_written(struct cluster *cluster, const struct cluster_event *event);

@@ -54,13 +54,13 @@ static bool is_of_this(const struct cluster *cluster, uint64_t node,
 /* A new snapshot of the same group replaces an unfinished one. */
 static bool begin(struct cluster *cluster, uint64_t node, const struct snapshot_message *message)
 {
-    if (snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER) &&
+    if (snapshot_file_accepts_chunks(cluster, SNAPSHOT_OF_LEADER) &&
         cluster->snapshot_file.group == message->group)
-        snapshot_file_give_up(cluster, "superseded by another snapshot");
+        snapshot_file_abort(cluster, "superseded by another snapshot");
     /* A range's snapshot needs the settings. A restarted node gets them from the system group's
      * first commit, or from that group's snapshot. */
     const bool settings = message->group == GROUP_SYSTEM || cluster_settings(cluster) != NULL;
-    if (!snapshot_file_free(cluster) || !settings)
+    if (!snapshot_file_can_begin(cluster) || !settings)
         return false;
     struct snapshot_recv *recv = &cluster->snapshot_recv;
     if (state_reader_begin(&recv->reader, message->group, cluster->config.index_secret) !=
@@ -101,8 +101,8 @@ static void take(struct cluster *cluster, const struct snapshot_message *message
 {
     const enum status status = read_chunk(cluster, message);
     if (status != STATUS_OK) {
-        snapshot_file_give_up(cluster,
-                              status == STATUS_CORRUPT ? "corrupted in transit" : "out of memory");
+        snapshot_file_abort(cluster,
+                            status == STATUS_CORRUPT ? "corrupted in transit" : "out of memory");
         return;
     }
     cluster->snapshot_recv.heard_ms = cluster_now_ms(cluster);
@@ -136,24 +136,24 @@ void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
     /* A duplicate suggests that an acknowledgement was lost. */
     if (message->chunk < file->chunks && file->written > 0)
         acknowledge(cluster, message, node, file->written);
-    if (snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER) && message->chunk == file->chunks &&
-        snapshot_file_has_capacity(cluster))
+    if (snapshot_file_accepts_chunks(cluster, SNAPSHOT_OF_LEADER) &&
+        message->chunk == file->chunks && snapshot_file_has_capacity(cluster))
         take(cluster, message);
 }
 
 void snapshot_recv_tick(struct cluster *cluster)
 {
-    if (!snapshot_file_takes(cluster, SNAPSHOT_OF_LEADER))
+    if (!snapshot_file_accepts_chunks(cluster, SNAPSHOT_OF_LEADER))
         return;
     const struct snapshot_recv *recv = &cluster->snapshot_recv;
     const struct snapshot_file *file = &cluster->snapshot_file;
     const struct group *group = replicas_group(cluster, file->group);
     if (!group_needs_snapshot(group, &file->base))
-        snapshot_file_give_up(cluster, "the log has caught up");
+        snapshot_file_abort(cluster, "the log has caught up");
     else if (group_term(group) != recv->raft_term)
-        snapshot_file_give_up(cluster, "the sender's term has ended");
+        snapshot_file_abort(cluster, "the sender's term has ended");
     else if (cluster_now_ms(cluster) - recv->heard_ms >= PATIENCE_MS)
-        snapshot_file_give_up(cluster, "the sender timed out");
+        snapshot_file_abort(cluster, "the sender timed out");
 }
 
 /* --- Installing ------------------------------------------------------------------------------- */
@@ -163,7 +163,7 @@ static enum status adopt_range(struct cluster *cluster, struct range_replica *lo
     range_state_free(local->state);
     local->state = cluster->snapshot_recv.state.range;
     cluster->snapshot_recv.state.range = NULL;
-    rollout_adopted_range(local);
+    rollout_range_snapshot_installed(local);
     hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
     return epochs_adopted(cluster, local);
 }

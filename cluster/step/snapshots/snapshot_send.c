@@ -56,12 +56,13 @@ static void give_up(struct cluster *cluster, const char *why)
     end(cluster);
 }
 
-bool snapshot_send_cuts(const struct cluster *cluster, uint32_t group)
+bool snapshot_send_is_reading(const struct cluster *cluster, uint32_t group)
 {
     return cluster->snapshot_send.writer != NULL && cluster->snapshot_send.group == group;
 }
 
-bool snapshot_send_holds(struct cluster *cluster, uint32_t group, uint64_t bytes, uint64_t least)
+bool snapshot_send_defers_snapshot(struct cluster *cluster, uint32_t group, uint64_t bytes,
+                                   uint64_t least)
 {
     if (!cluster->snapshot_send.active || cluster->snapshot_send.group != group)
         return false;
@@ -92,7 +93,7 @@ static const struct replica *next_receiver(const struct cluster *cluster,
 {
     const struct group *group = ours->group;
     /* A leader that cannot commit yet sends too: the receiver may be the voter that it lacks. */
-    if (group_role(group) != GROUP_LEADER || snapshots_cuts(cluster, ours->number) ||
+    if (group_role(group) != GROUP_LEADER || snapshots_is_reading(cluster, ours->number) ||
         !state_writer_possible(cluster, ours))
         return NULL;
     group_view(group, view);

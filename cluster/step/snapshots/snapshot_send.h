@@ -57,10 +57,11 @@ void snapshot_send_work(struct cluster *cluster);
 void snapshot_send_acked(struct cluster *cluster, uint64_t node,
                          const struct snapshot_taken_message *message);
 /* Returns true if a transfer is reading the group's state, which allows only one reader. */
-bool snapshot_send_cuts(const struct cluster *cluster, uint32_t group);
+bool snapshot_send_is_reading(const struct cluster *cluster, uint32_t group);
 /* Returns true if compaction must wait for a transfer. `bytes` is the log since the last snapshot,
  * and `least` the size that makes one due. Aborts the transfer if the log has grown too much. */
-bool snapshot_send_holds(struct cluster *cluster, uint32_t group, uint64_t bytes, uint64_t least);
+bool snapshot_send_defers_snapshot(struct cluster *cluster, uint32_t group, uint64_t bytes,
+                                   uint64_t least);
 void snapshot_send_end_group(struct cluster *cluster, uint32_t group);
 void snapshot_send_turn_end(struct cluster *cluster);
 void snapshot_send_free(struct cluster *cluster);

@@ -50,8 +50,8 @@ static bool is_due(struct cluster *cluster, const struct local_replica *replica)
     const uint64_t bytes = bytes_behind(replica);
     return (bytes >= least || is_old(cluster, replica)) &&
            group_applied(group) > group_base_index(group) && !group_broken(group) &&
-           !snapshot_send_holds(cluster, replica->number, bytes, least) &&
-           !backup_holds(cluster, bytes, least);
+           !snapshot_send_defers_snapshot(cluster, replica->number, bytes, least) &&
+           !backup_defers_snapshot(cluster, bytes, least);
 }
 
 /* --- Taking a snapshot ------------------------------------------------------------------------ */
@@ -65,7 +65,7 @@ static void begin(struct cluster *cluster, const struct local_replica *replica)
         snapshots->writer = NULL;
         cluster_note(cluster, NOTE_WARNING, "cannot take a snapshot of %s: out of memory",
                      cluster_group_name(cluster, replica->number));
-        snapshot_file_rest(cluster);
+        snapshot_file_back_off(cluster);
         return;
     }
     snapshots->log_mark = group_applied_bytes(replica->group);
@@ -78,8 +78,8 @@ static void begin(struct cluster *cluster, const struct local_replica *replica)
 void snapshots_tick(struct cluster *cluster)
 {
     struct snapshot_schedule *snapshots = &cluster->snapshots;
-    if (!snapshot_file_free(cluster) || cluster->config.snapshot_bytes == 0 || cluster->stopping ||
-        !effects_have_space(cluster->effects, 4))
+    if (!snapshot_file_can_begin(cluster) || cluster->config.snapshot_bytes == 0 ||
+        cluster->stopping || !effects_have_space(cluster->effects, 4))
         return;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const uint32_t place = (snapshots->place + i) % (cluster->range_end + 1);
@@ -93,12 +93,12 @@ void snapshots_tick(struct cluster *cluster)
     }
 }
 
-bool snapshots_cuts(const struct cluster *cluster, uint32_t group)
+bool snapshots_is_reading(const struct cluster *cluster, uint32_t group)
 {
     return cluster->snapshots.writer != NULL && cluster->snapshot_file.group == group;
 }
 
-bool snapshots_store(const struct cluster *cluster, uint32_t group)
+bool snapshots_is_storing(const struct cluster *cluster, uint32_t group)
 {
     return cluster->snapshot_file.phase != SNAPSHOT_IDLE && cluster->snapshot_file.group == group;
 }
@@ -121,7 +121,7 @@ static void write_chunk(struct cluster *cluster)
     uint8_t *chunk = arena_take(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
     const uint32_t bytes = snapshot_next(snapshots->writer, chunk);
     if (snapshot_failed(snapshots->writer)) {
-        snapshot_file_give_up(cluster, "out of memory");
+        snapshot_file_abort(cluster, "out of memory");
     } else if (bytes == 0) {
         end_cut(cluster);
     } else {
@@ -136,7 +136,7 @@ static void commit(struct cluster *cluster)
     const struct snapshot_file *file = &cluster->snapshot_file;
     const struct group *group = replicas_group(cluster, file->group);
     if (group_broken(group))
-        snapshot_file_give_up(cluster, "the replica has failed");
+        snapshot_file_abort(cluster, "the replica has failed");
     else if (group_durable(group) >= file->base.index)
         snapshot_file_commit(cluster);
 }
@@ -144,12 +144,13 @@ static void commit(struct cluster *cluster)
 void snapshots_work(struct cluster *cluster)
 {
     /* Memory that a player page points to must not be freed in this turn. */
-    if (!snapshot_file_takes(cluster, SNAPSHOT_OF_OURS) || cluster->page_answered ||
+    if (!snapshot_file_accepts_chunks(cluster, SNAPSHOT_OF_OURS) || cluster->page_answered ||
         !cluster_has_capacity(cluster))
         return;
     if (cluster->snapshots.writer != NULL)
         write_chunk(cluster);
-    if (cluster->snapshots.writer == NULL && snapshot_file_takes(cluster, SNAPSHOT_OF_OURS))
+    if (cluster->snapshots.writer == NULL &&
+        snapshot_file_accepts_chunks(cluster, SNAPSHOT_OF_OURS))
         commit(cluster);
 }
 
@@ -198,7 +199,8 @@ bool cluster_snapshot(const struct cluster *cluster, uint32_t group,
         .bytes = replica->snapshot.bytes,
         .stored_us = replica->snapshot.stored_us,
         .log_bytes = bytes_behind(replica),
-        .under_way = snapshots_store(cluster, group) || snapshot_send_cuts(cluster, group),
+        .under_way =
+            snapshots_is_storing(cluster, group) || snapshot_send_is_reading(cluster, group),
     };
     return true;
 }

@@ -37,10 +37,10 @@ void snapshots_work(struct cluster *cluster);
 void snapshots_turn_end(struct cluster *cluster);
 
 /* Returns true if a snapshot of the group is being written to disk. */
-bool snapshots_store(const struct cluster *cluster, uint32_t group);
+bool snapshots_is_storing(const struct cluster *cluster, uint32_t group);
 
 /* Returns true if a local snapshot is reading the group's state, which allows only one reader. */
-bool snapshots_cuts(const struct cluster *cluster, uint32_t group);
+bool snapshots_is_reading(const struct cluster *cluster, uint32_t group);
 
 /* Callbacks of snapshot_file: stored, so the log is compacted; ended, stored or not. */
 void snapshots_stored(struct cluster *cluster, uint64_t bytes);

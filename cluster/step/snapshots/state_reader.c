@@ -10,7 +10,7 @@ enum status state_reader_begin(struct state_reader *reader, uint32_t group, uint
         reader->system = system_restore_new(group);
     else
         reader->range = range_restore_new(group, index_secret);
-    return state_reader_reads(reader) ? STATUS_OK : STATUS_NO_MEMORY;
+    return state_reader_active(reader) ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
 void state_reader_end(struct state_reader *reader)
@@ -21,7 +21,7 @@ void state_reader_end(struct state_reader *reader)
     *reader = (struct state_reader){0};
 }
 
-bool state_reader_reads(const struct state_reader *reader)
+bool state_reader_active(const struct state_reader *reader)
 {
     return reader->range != NULL || reader->system != NULL;
 }

@@ -32,7 +32,7 @@ struct read_state {
 MUST_USE enum status state_reader_begin(struct state_reader *reader, uint32_t group,
                                         uint64_t index_secret);
 void state_reader_end(struct state_reader *reader);
-bool state_reader_reads(const struct state_reader *reader);
+bool state_reader_active(const struct state_reader *reader);
 
 /* Decodes the next chunk, which may be untrusted, and sets *ret_ended after the last. Returns
  * STATUS_CORRUPT if it is not a snapshot of this group, or STATUS_NO_MEMORY. */
