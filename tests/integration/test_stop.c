@@ -147,10 +147,10 @@ static void sigterm_under_load_finishes_what_was_accepted(void **state)
 }
 
 /* Formats a body with one claim of the first player, and returns the claim's index. */
-static uint32_t make_body(struct test *test, char *body, size_t capacity)
+static uint32_t make_body(struct test *test, uint32_t number, char *body, size_t capacity)
 {
-    const uint32_t claim = players_make_claim(&test->players, 0);
-    const struct player *player = &test->players.list[0];
+    const uint32_t claim = players_make_claim(&test->players, number);
+    const struct player *player = &test->players.list[number];
     size_t used = (size_t)snprintf(body, capacity, "{\"hunt\":\"field\",\"claims\":[");
     used += players_write_claim(player, &player->claims[claim], body + used, capacity - used);
     (void)snprintf(body + used, capacity - used, "]}");
@@ -177,7 +177,7 @@ static void a_request_half_sent_at_sigterm_is_answered_with_503(void **state)
     link_init(&idle);
     process_start(&test->process);
     load_put_hunt(&test->process);
-    const uint32_t claim = make_body(test, body, sizeof body);
+    const uint32_t claim = make_body(test, 0, body, sizeof body);
     const size_t bytes = http_write(text, sizeof text, "POST", "/hunt", body);
 
     assert_true(link_open(&half, test->process.port));
@@ -208,14 +208,14 @@ static void a_request_half_sent_at_sigterm_is_answered_with_503(void **state)
 }
 
 /* Sends a claim in a body that is slow to parse. */
-static uint32_t send_large(struct test *test, struct link *link)
+static uint32_t send_large(struct test *test, uint32_t player, struct link *link)
 {
     const size_t capacity = LARGE_BYTES + 512;
     char *text = malloc(capacity);
     char *body = malloc(LARGE_BYTES + 1);
     assert_non_null(text);
     assert_non_null(body);
-    const uint32_t claim = make_body(test, body, LARGE_BYTES);
+    const uint32_t claim = make_body(test, player, body, LARGE_BYTES);
     const size_t used = strlen(body);
     memset(body + used, ' ', LARGE_BYTES - used);
     body[LARGE_BYTES] = '\0';
@@ -259,18 +259,19 @@ static void large_bodies_that_wait_at_sigterm_are_read_and_judged(void **state)
     process_start(&test->process);
     load_put_hunt(&test->process);
     const uint64_t before = requests_total(test, &other);
-    for (size_t i = 0; i < LARGE_LINKS; i++) {
+    /* Requests on different connections are judged in any order, so each has its own player. */
+    for (uint32_t i = 0; i < LARGE_LINKS; i++) {
         link_init(&links[i]);
-        claims[i] = send_large(test, &links[i]);
+        claims[i] = send_large(test, i, &links[i]);
     }
     wait_for_requests(test, &other, before + LARGE_LINKS);
     process_signal(&test->process, SIGTERM);
-    for (size_t i = 0; i < LARGE_LINKS; i++) {
+    for (uint32_t i = 0; i < LARGE_LINKS; i++) {
         const struct answer answer = link_await(&links[i], "a large body");
         assert_int_equal(answer.status, 200);
         json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
         const json_t *result = json_array_get(json_object_get(json, "results"), 0);
-        assert_true(players_take(&test->players, 0, claims[i], result));
+        assert_true(players_take(&test->players, i, claims[i], result));
         json_decref(json);
         link_fini(&links[i]);
     }
