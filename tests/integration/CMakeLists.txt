@@ -61,6 +61,17 @@ foreach(name IN ITEMS bad_clients engine_bench tls tool_limits tools)
     add_dependencies(integration_${name} ${all_programs})
 endforeach()
 
+# cairn_fewer_rounds(NAME VARIABLE=ROUNDS): the gate runs fewer rounds of a test, and ./dev soak all, as NAME_long.
+function(cairn_fewer_rounds name setting)
+    set_property(TEST integration_${name} APPEND PROPERTY ENVIRONMENT ${setting})
+    if(NOT CAIRN_SANITIZE)
+        cairn_test(integration_${name}_long integration 240 COMMAND integration_${name} NEEDS integration_${name})
+    endif()
+endfunction()
+cairn_fewer_rounds(cluster_kill CAIRN_KILLS=8)
+cairn_fewer_rounds(kill CAIRN_KILLS=25)
+cairn_fewer_rounds(power CAIRN_CUTS=6)
+
 # It opens the store a hundred thousand times: a minute on a quiet machine, many on a busy one.
 set_tests_properties(integration_store_flip PROPERTIES TIMEOUT 2400)
 
