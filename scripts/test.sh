@@ -52,14 +52,14 @@ run_ctest() { # preset arguments...
 LINT_TESTS=(-L '^lint$' -L '^gate$')
 
 lint() {
-    build dev cairn_schema
+    build dev build_lint_tidy
     run_ctest dev "${LINT_TESTS[@]}"
 }
 
 # The linters at the lowest priority, in a process group of their own: they use the CPU time that
 # integration tests leave while they wait.
 start_lint() {
-    build dev cairn_schema
+    build dev build_lint_tidy
     set -m
     nice -n 19 ctest --preset dev -j "$CORES" "${LINT_TESTS[@]}" >build/dev.ctest 2>&1 </dev/null &
     LINT_PID=$!

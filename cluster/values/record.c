@@ -45,6 +45,12 @@ static unsigned record_parts(unsigned kind, uint32_t rules)
     case RECORD_LEAD:
     case RECORD_MEMBER_STATE:
         return rules >= LEVEL_MOVES ? HAS_BODY : 0;
+    case RECORD_BAN:
+    case RECORD_ADJUST:
+    case RECORD_VOID:
+        return rules >= LEVEL_CORRECTIONS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
+    case RECORD_BACKUP:
+        return rules >= LEVEL_BACKUP_TIME ? HAS_EPOCH : 0;
     case RECORD_PAUSED:
     case RECORD_PAUSE:
     case RECORD_RESUME:
@@ -56,12 +62,6 @@ static unsigned record_parts(unsigned kind, uint32_t rules)
     case RECORD_NAME:
     case RECORD_ERASE:
         return rules >= LEVEL_PLAYER_COMMANDS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
-    case RECORD_BAN:
-    case RECORD_ADJUST:
-    case RECORD_VOID:
-        return rules >= LEVEL_CORRECTIONS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
-    case RECORD_BACKUP:
-        return rules >= LEVEL_BACKUP_TIME ? HAS_EPOCH : 0;
     case RECORD_ENTER:
     case RECORD_RENEW:
         return rules >= LEVEL_TOKENS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;

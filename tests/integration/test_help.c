@@ -20,7 +20,7 @@
 #include "tests/lib/folder.h"
 
 #define EACH_COMMAND(command)                                                                      \
-    for (const struct ctl_command_info *command = ctl_commands; (command)->name != NULL;           \
+    for (const struct ctl_command_info *(command) = ctl_commands; (command)->name != NULL;         \
          (command)++)
 
 static char output[32768];

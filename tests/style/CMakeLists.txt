@@ -20,9 +20,9 @@ cairn_test(lint_chaos_types lint 240
 cairn_test(lint_checks lint 60 COMMAND "${here}/test_checks" "${CMAKE_C_COMPILER}" "${CMAKE_NM}" "${CMAKE_AR}")
 
 # The static analyzer takes most of clang-tidy's time, so lint_tidy runs it on changed files only.
-cairn_test(lint_tidy lint 2400 COMMAND "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema)
+cairn_test(lint_tidy lint 2400 COMMAND "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
 cairn_test(lint_analyzer lint 2400
-    COMMAND env CAIRN_ANALYZE=all "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema)
+    COMMAND env CAIRN_ANALYZE=all "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
 cairn_slow_tests(lint_tidy 100)
 
 # Checks of what was built.

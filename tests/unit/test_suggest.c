@@ -15,8 +15,8 @@
 /* `expected` is NULL if there must be no suggestion. */
 static void assert_suggests(const char *unknown, const char *expected)
 {
-    static const char *const known[] = {"x",      "taps",  "tabs",        "point",
-                                        "points", LONGEST, LONGEST "6789"};
+    static const char *const known[] = {"x",      "taps",  "tabs",          "point",
+                                        "points", LONGEST, (LONGEST "6789")};
     struct suggestion nearest = {.unknown = unknown};
     char text[100] = "";
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
