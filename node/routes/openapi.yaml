@@ -7,13 +7,13 @@ info:
   description: |
     Every node serves this OpenAPI description at `/v1/openapi.yaml`.
 
-    **Numbers.** In responses, `seq`, `last_seq`, `score`, `hlc`, `log_index`, `epoch` and every member ending in
+    **Numbers.** In responses, `seq`, `last_seq`, `score`, `hlc`, `log_index`, `epoch` and every field ending in
     `_epoch` are decimal strings, because they can exceed the integers that a JSON parser represents exactly. All other
     numeric values are JSON numbers. Times are milliseconds since 1970 UTC, except in hunt definitions, which use RFC
-    3339. Members that do not apply are omitted; empty lists are included.
+    3339. Fields that do not apply are omitted; empty lists are included.
 
     **Closed schemas.** The schemas describe exactly what this version returns, so that tests can validate responses
-    against them. Later versions may add members, and clients must ignore those they do not know. An unknown member in a
+    against them. Later versions may add fields, and clients must ignore those they do not know. An unknown field in a
     *request* is rejected with 400 and named in `field`; unknown protobuf fields are ignored.
 
     **Errors** are always `application/problem+json` (RFC 9457). `code` is a stable identifier for programs, `detail` is
@@ -36,8 +36,8 @@ info:
     request that submits actions may be an LZ4 frame (`Content-Encoding: lz4`); its response is one if the request has
     `Accept-Encoding: lz4`.
 
-    **Pagination.** Use `limit` (1 to 1000) and `cursor`, the opaque `next_cursor` of the previous page. All pages
-    reached through a cursor belong to one epoch; once that epoch is no longer retained, they return 410.
+    **Pagination.** Use `limit` (1 to 1000) and `cursor`, the opaque `next_cursor` of the previous page. A leaderboard's
+    pages all belong to one epoch, and return 410 once it is no longer retained. For other lists, see their routes.
 servers:
   - { url: / }
 tags:
@@ -55,7 +55,7 @@ paths:
       summary: Submit claims and reactions for one or more players
       description: |
         Returns one result per action: claims first, then reactions, each in request order. Actions are judged in that
-        order too. A malformed member rejects the whole request, and none of its actions is judged. If every result
+        order too. A malformed field rejects the whole request, and none of its actions is judged. If every result
         would be `unavailable`, the response is 503. In `geo` hunts, JSON claims take `lat` and `lon` in degrees instead
         of `x` and `y`.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
@@ -109,7 +109,7 @@ paths:
       summary: Submit claims and reactions, with the hunt in the path
       description: |
         Returns one result per action: claims first, then reactions, each in request order. Actions are judged in that
-        order too. A malformed member rejects the whole request, and none of its actions is judged. If every result
+        order too. A malformed field rejects the whole request, and none of its actions is judged. If every result
         would be `unavailable`, the response is 503. In `geo` hunts, JSON claims take `lat` and `lon` in degrees instead
         of `x` and `y`.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
@@ -129,8 +129,7 @@ paths:
           application/x-protobuf: { schema: { $ref: "#/components/schemas/ProtobufRequest" } }
       responses:
         "200":
-          description: |
-            Each action was judged, or its result is unknown (`unavailable`). The content type matches the request.
+          description: Each action was judged, or its result is unknown (`unavailable`). The content type matches the request.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary" }
@@ -162,7 +161,7 @@ paths:
       tags: [players]
       summary: Get a player's score, finds and open treasures
       description: |
-        An unknown player gets an empty state with score 0; nothing is created. A client that has lost its state resumes
+        An unknown player gets an empty state with score 0; nothing is created. A client that has lost its `seq` resumes
         from `last_seq` + 1. The `ETag` changes whenever the response would. If the player joined through the hunt's
         `join`, other callers see only what the leaderboard shows: name, score and rank.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
@@ -228,8 +227,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: |
-            The player has a claim on a limited treasure that is pending until its epoch is settled (`conflict`).
+          description: The player has a claim on a limited treasure that is pending until its epoch is settled (`conflict`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -399,7 +397,7 @@ paths:
         For hunts that have `join`. The client generates a random `key` once and stores it. Joining is idempotent: the
         same key returns the same player and token, even if an earlier response was lost. The token
         (`Authorization: Bearer p1....`) lets the player submit claims and read their own state and receipts. A client
-        that has lost its queue resumes from `last_seq` + 1. A player who already has a name keeps it.
+        that has lost track of its `seq` continues with `last_seq` + 1. A player who already has a name keeps it.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       requestBody:
@@ -519,8 +517,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: |
-            The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
+          description: The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -559,8 +556,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: |
-            The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
+          description: The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -638,8 +634,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: |
-            The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
+          description: The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -687,8 +682,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: |
-            The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
+          description: The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -847,7 +841,7 @@ paths:
       tags: [boards]
       summary: List the winners of limited treasures, with the deciding timestamps
       description: |
-        Covers the epochs that all ranges have settled, so places have no gaps. With `epoch`, returns the awards as they
+        Covers the epochs that all ranges have settled, so no `place` is skipped. With `epoch`, returns the awards as they
         were when that epoch was settled. `limit` counts winners.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -871,8 +865,7 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "403": { $ref: "#/components/responses/Frozen" }
         "404":
-          description: |
-            The hunt does not exist (`unknown_hunt`), or the epoch has not begun or never existed (`unknown_epoch`).
+          description: The hunt does not exist (`unknown_hunt`), or the epoch has not begun or never existed (`unknown_epoch`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -970,8 +963,8 @@ paths:
       summary: List all players with their scores and finds
       description: |
         Returns players as the latest leaderboard counts them, in order of arrival, so paging during play neither skips
-        nor repeats anyone. Later pages use the same epoch while its leaderboard is retained, and the latest one after
-        that. A page may hold fewer than `limit` players: continue while there is a `next_cursor`.
+        nor repeats anyone. Later pages use the first page's epoch while its leaderboard is retained, then switch to the
+        latest epoch (no 410). A page may hold fewer than `limit` players: continue while there is a `next_cursor`.
       security: [{ backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1046,8 +1039,7 @@ paths:
         "401": { $ref: "#/components/responses/ReaderNeeded" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
-          description: |
-            The hunt does not exist (`unknown_hunt`), or none of its versions has this treasure (`unknown_treasure`).
+          description: The hunt does not exist (`unknown_hunt`), or none of its versions has this treasure (`unknown_treasure`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1215,7 +1207,7 @@ paths:
       summary: Create a hunt, or publish a new version of it
       description: |
         The version becomes active on all nodes at once, in the epoch that the response names, at most two epochs later.
-        It may change anything except the plane and whether a treasure is limited. If some ranges cannot accept it, it
+        It may change anything except `plane` and whether a treasure is limited. If some ranges cannot accept it, it
         is cancelled, and a 503 `ranges_unavailable` names them. A definition identical to the latest version creates no
         new one and returns that version. To avoid overwriting a concurrent change, send the `ETag` of a GET in
         `If-Match`.
@@ -1238,8 +1230,7 @@ paths:
           application/json: { schema: { $ref: "#/components/schemas/HuntFile" } }
       responses:
         "200":
-          description: |
-            The version and the epoch in which it becomes active, or the result of a dry run that found no errors.
+          description: The version and the epoch in which it becomes active, or the result of a dry run that found no errors.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1289,7 +1280,7 @@ paths:
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504":
           description: |
-            The request was forwarded to the node that manages hunts, which did not respond, so the new version may or
+            The request was forwarded to the system group's leader, which did not respond, so the new version may or
             may not exist (`unknown`). Check before you retry.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
@@ -1416,8 +1407,8 @@ paths:
       description: |
         Further actions return `not_open` with `why: paused` and do not consume a `seq`. Earlier results stand, and
         epochs, leaderboards and awards continue. Ranges in `missing_ranges` have no leader and apply the pause once
-        they have one. Pausing a paused hunt keeps the original start of the pause. The body is optional and is recorded
-        in the log.
+        they have one. Pausing a paused hunt keeps the original start of the pause. The optional body is recorded in
+        the Raft log.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1470,8 +1461,8 @@ paths:
         - name: extend
           in: query
           description: |
-            Postpone all of the hunt's times by the length of the pause: `opens_at`, `closes_at`, `frozen_at`, windows
-            and the start of `decay`. Publishing the old file again reverts this.
+            Postpone all of the hunt's times by the length of the pause: `opens_at`, `closes_at`, `frozen_at`, treasures'
+            windows, and the time at which their points start to decay. Publishing the old file again reverts this.
           schema: { type: boolean, default: false }
       responses:
         "200":
@@ -1735,8 +1726,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: |
-            It is the only node (`only_node`), or too few other nodes remain to take its replicas (`too_few_nodes`).
+          description: It is the only node (`only_node`), or too few other nodes remain to take its replicas (`too_few_nodes`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1844,12 +1834,12 @@ paths:
       summary: List the snapshots and logs available for a backup
       description: |
         Used by `cairnctl backup`. Lists each Raft group with its latest snapshot and the log after it, as stored on the
-        node's disk. Both are pinned for `stays_ms` after the most recent such request. With `epoch`, lists only the
-        groups that hold all data of that epoch.
+        node's disk. The node does not delete them for `stays_ms` milliseconds after the most recent such request. With
+        `epoch`, lists only the groups that hold all data of that epoch.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/node" }
-        - { name: epoch, in: query, description: "An epoch that has ended, or has yet to end.", schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: epoch, in: query, description: The last epoch that the backup is to include. It need not have ended yet., schema: { $ref: "#/components/schemas/Quoted" } }
       responses:
         "200":
           description: The groups that the node holds.
@@ -1923,7 +1913,7 @@ paths:
         - { name: group, in: path, required: true, description: "A range number, or `system`.", schema: { type: string, pattern: "^(system|0|[1-9][0-9]{0,3})$" } }
         - { $ref: "#/components/parameters/node" }
         - { name: snapshot, in: query, description: The snapshot's `log_index`., schema: { $ref: "#/components/schemas/Quoted" } }
-        - { name: at, in: query, schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: at, in: query, description: The byte offset or log index to start at., schema: { $ref: "#/components/schemas/Quoted" } }
         - { name: through, in: query, description: The last entry to return. Defaults to the end of the log., schema: { $ref: "#/components/schemas/Quoted" } }
       responses:
         "200":
@@ -2052,8 +2042,7 @@ components:
     admin:
       type: http
       scheme: bearer
-      description: |
-        The token in the node's `http.admin_token_file`. If none is configured, only loopback clients are trusted.
+      description: The token in the node's `http.admin_token_file`. If none is configured, only loopback clients are trusted.
     backend:
       type: http
       scheme: bearer
@@ -2113,8 +2102,7 @@ components:
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     ReaderNeeded:
-      description: |
-        The node has an admin token, and the request carries neither it nor the back-end token (`unauthorized`).
+      description: The node has an admin token, and the request carries neither it nor the back-end token (`unauthorized`).
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -2165,8 +2153,7 @@ components:
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     UnsupportedMediaType:
-      description: |
-        The content type (`unsupported_type`) or the content encoding (`unsupported_coding`) is not supported.
+      description: The content type (`unsupported_type`) or the content encoding (`unsupported_coding`) is not supported.
       headers: { Accept-Encoding: { $ref: "#/components/headers/codings" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -2176,8 +2163,7 @@ components:
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Unprocessable:
-      description: |
-        The request is well-formed but invalid (`out_of_range`, `no_actions`, `too_many_actions`, `wrong_plane`).
+      description: The request is well-formed but invalid (`out_of_range`, `no_actions`, `too_many_actions`, `wrong_plane`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -2189,29 +2175,30 @@ components:
     Unavailable:
       description: |
         Temporarily unavailable: `overloaded`, `too_many_connections`, `unavailable` (the actions may or may not have
-        been judged), `no_leader`, `no_board` (no leaderboard is published yet), `not_settled`, `not_ready`,
-        `no_memory`, `disk_full` (writes are rejected until space is freed), `too_many_readers` (events only).
+        been judged), `no_leader`, `no_board` (no leaderboard is published yet), `not_settled` (the winners of the
+        requested epoch are not decided in all ranges yet), `not_ready`, `no_memory`, `disk_full` (writes are rejected
+        until space is freed), `too_many_readers` (events only).
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
     NotReady:
       description: |
-        The node is not ready (`not_ready`): `detail` says why, and `warnings` lists other known problems. The general
-        causes of 503 also apply.
+        The node is not ready (`not_ready`): `detail` says why, and `warnings` lists other known problems. The codes
+        of `Unavailable` can also occur.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/NotReadyProblem" } }
     RangesSilent:
       description: |
-        The ranges in `missing_ranges` have had no responding leader for three seconds (`no_leader`). The general causes
-        of 503 also apply.
+        Some ranges did not respond: those in `missing_ranges` have had no reachable leader for three seconds
+        (`no_leader`). The codes of `Unavailable` can also occur.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RangesProblem" } }
     RangesUnavailable:
       description: |
         The ranges in `missing_ranges` could not accept the new version, so it was cancelled (`ranges_unavailable`). The
-        general causes of 503 also apply.
+        codes of `Unavailable` can also occur.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RangesProblem" } }
@@ -2238,23 +2225,23 @@ components:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
   schemas:
     # Scalars.
-    Id: { type: string, pattern: "^[a-z0-9-]{1,63}$" }
+    Id: { type: string, pattern: "^[a-z0-9-]{1,63}$", description: "An identifier, such as that of a hunt, a treasure or a node." }
     PlayerId:
       type: string
       description: A UUID. Requests may use upper case; responses use lower case.
       pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"
-    Player16: { type: string, pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$" }
+    Player16: { type: string, pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$", description: "A player's ID in a response: a UUID (16 bytes) in lower case." }
     PlayerName: { type: string, description: The player's display name. Absent if the player has none., minLength: 1, maxLength: 40 }
-    Quoted: { type: string, description: "An unsigned 64-bit integer, as a decimal string.", pattern: "^(0|[1-9][0-9]{0,19})$" }
+    Quoted: { type: string, description: "An unsigned 64-bit integer as a quoted decimal string, such as `\"42\"`.", pattern: "^(0|[1-9][0-9]{0,19})$" }
     Score: { type: string, description: "A signed 64-bit integer, as a decimal string.", pattern: "^(0|-?[1-9][0-9]{0,18})$" }
-    Digest: { type: string, pattern: "^[0-9a-f]{16}$" }
-    Count: { type: integer, minimum: 0 }
-    Moment: { type: string, format: date-time, pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,3})?(Z|[+-][0-9]{2}:[0-9]{2})$" }
+    Digest: { type: string, pattern: "^[0-9a-f]{16}$", description: "A 64-bit hash or ID, as 16 hexadecimal digits." }
+    Count: { type: integer, minimum: 0, description: A non-negative integer. }
+    Moment: { type: string, format: date-time, pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,3})?(Z|[+-][0-9]{2}:[0-9]{2})$", description: "A date and time in RFC 3339 format, with a time zone." }
     Emoji: { type: string, description: 1 to 32 bytes of UTF-8., minLength: 1, maxLength: 32 }
-    X: { type: integer, minimum: -2147483647, maximum: 2147483647 }
+    X: { type: integer, minimum: -2147483647, maximum: 2147483647, description: "A coordinate, `x` or `y`, in the units of a `flat` hunt." }
     Latitude: { type: number, minimum: -90, maximum: 90 }
     Longitude: { type: number, minimum: -180, maximum: 180 }
-    MissingRanges: { type: array, items: { $ref: "#/components/schemas/Count" } }
+    MissingRanges: { type: array, items: { $ref: "#/components/schemas/Count" }, description: The numbers of the ranges that have not responded or reported. }
 
     # Errors.
     Code:
@@ -2335,6 +2322,7 @@ components:
         - wrong_plane
         - wrong_type
     ProblemMembers:
+      description: The fields that every error response has.
       type: object
       required: [type, title, status, code, detail]
       properties:
@@ -2394,8 +2382,7 @@ components:
 
     # Actions.
     Seq:
-      description: |
-        The player's own sequence number for the action. Numbers may arrive in any order; a retry reuses the number.
+      description: The player's own sequence number for the action. Numbers may arrive in any order; a retry reuses the number.
       oneOf:
         - { type: integer, minimum: 1, maximum: 4294967295 }
         - { type: string, pattern: "^[1-9][0-9]{0,9}$" }
@@ -2427,9 +2414,9 @@ components:
       properties:
         player: { $ref: "#/components/schemas/PlayerId" }
         seq: { $ref: "#/components/schemas/Seq" }
-        to: { $ref: "#/components/schemas/PlayerId" }
+        to: { $ref: "#/components/schemas/PlayerId", description: The player who receives the reaction. }
         emoji: { $ref: "#/components/schemas/Emoji" }
-        time_ms: { type: integer }
+        time_ms: { type: integer, description: The time on the client's clock. }
     HuntRequest:
       type: object
       additionalProperties: false
@@ -2463,7 +2450,7 @@ components:
         - `found`: the player found a treasure.
         - `pending`: a claim on a limited treasure, settled when the epoch is complete.
         - `won`, `lost`: the result of a pending claim.
-        - `tap`: the position is right, but the tap pattern is not complete.
+        - `tap`: the position is right, but the treasure's `taps` requires more claims.
         - `nothing`: no treasure that is open to the player is here.
         - `already`: the player already has the treasure.
         - `sold_out`: the treasure's supply is exhausted.
@@ -2473,14 +2460,16 @@ components:
         - `clock_skew`, `expired`: the client's time is too far ahead, or too old.
         - `reacted`: the reaction was accepted.
         - `invalid`: a reaction to oneself, or with an unknown emoji.
-        - `stale`: the `seq` is below the player's window and its receipt is not retained, or it is among the highest
-          2^20 and more than 65536 above the player's last one. Resume from `last_seq` + 1.
+        - `stale`: the `seq` is too old to check for a duplicate: it is below the player's 16 highest and has no
+          receipt. Or it jumps more than 65536 ahead into the last 2^20 possible numbers, which are reserved so that a
+          faulty client cannot use up the player's numbers. Resume from `last_seq` + 1.
         - `conflict`: the `seq` was already used with different content.
         - `full`: the player is new and the cluster has reached its player limit.
         - `unavailable`: the action may or may not have been judged. Retry it.
       enum: [found, pending, won, lost, tap, nothing, already, sold_out, closed, not_open, ended, too_fast, rate_limited,
              clock_skew, expired, reacted, invalid, stale, conflict, full, unavailable]
     Result:
+      description: The result of one action; also its receipt.
       type: object
       additionalProperties: false
       required: [player, seq, outcome, points, state, replayed]
@@ -2495,25 +2484,25 @@ components:
             `paused` (with `not_open`): the hunt is paused, and the same `seq` can be retried once it resumes. `banned`
             (with `ended`): the player is banned.
         treasure: { $ref: "#/components/schemas/Id" }
-        points: { type: integer, minimum: 0, maximum: 1000000 }
-        score: { $ref: "#/components/schemas/Score" }
-        state: { enum: [final, pending] }
+        points: { type: integer, minimum: 0, maximum: 1000000, description: "The points earned; with `pending`, those that a win would earn." }
+        score: { $ref: "#/components/schemas/Score", description: The player's score after this action. }
+        state: { enum: [final, pending], description: "`pending` until a claim on a limited treasure is settled, or a reaction is delivered." }
         epoch: { $ref: "#/components/schemas/Quoted" }
-        hlc: { $ref: "#/components/schemas/Quoted" }
-        range: { $ref: "#/components/schemas/Count" }
-        log_index: { $ref: "#/components/schemas/Quoted" }
-        definition_version: { type: integer, minimum: 1 }
-        replayed: { type: boolean }
+        hlc: { $ref: "#/components/schemas/Quoted", description: The action's hybrid logical clock timestamp. }
+        range: { $ref: "#/components/schemas/Count", description: The player's range. }
+        log_index: { $ref: "#/components/schemas/Quoted", description: The index of its entry in the range's Raft log. }
+        definition_version: { type: integer, minimum: 1, description: The version of the hunt that judged the action. }
+        replayed: { type: boolean, description: "The request was a retry, and this is the stored result." }
         voided: { const: true, description: "With `found` and `won`: an organiser has voided the claim, so it earns no points." }
         final_epoch: { $ref: "#/components/schemas/Quoted", description: "With `won` and `lost`: the first epoch whose leaderboard includes the result." }
         last_seq:
           $ref: "#/components/schemas/Quoted"
           description: |
             With `stale` and `conflict`: use this plus 1 for the next action. It is the player's highest `seq` so far,
-            or 0 if there is none. From level 2 on, if fewer than 65536 numbers remain above that, it is 4293918719: the
-            highest 2^20 numbers are reused, and one that still has a receipt returns `conflict`. Absent if a node of an
-            earlier version judged the action.
-        first: { $ref: "#/components/schemas/Stored" }
+            or 0 if there is none. Absent if a node of an earlier version judged the action. From level 2 on, a player
+            cannot run out of numbers: within 65536 of the maximum, this falls back to 4293918719 (the maximum minus
+            2^20), and the numbers above it are reused. One that still has a receipt returns `conflict`.
+        first: { $ref: "#/components/schemas/Stored", description: "With `conflict`: the earlier action that used this `seq`." }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
       allOf:
         - if: { properties: { outcome: { enum: [found, pending, won, lost, tap, already, sold_out, closed] } } }
@@ -2577,6 +2566,7 @@ components:
             letters are accepted where they have a visible effect.
           maxLength: 40
     Named:
+      description: A player's name, after it was set.
       type: object
       additionalProperties: false
       required: [player, name]
@@ -2600,8 +2590,8 @@ components:
         player: { $ref: "#/components/schemas/Player16" }
         name: { $ref: "#/components/schemas/PlayerName" }
         token: { $ref: "#/components/schemas/PlayerToken" }
-        last_seq: { $ref: "#/components/schemas/Quoted" }
-    PlayerToken: { type: string, pattern: "^p1\\.[A-Za-z0-9_-]{48}$" }
+        last_seq: { $ref: "#/components/schemas/Quoted", description: The player's highest `seq` so far; see `Result`. }
+    PlayerToken: { type: string, pattern: "^p1\\.[A-Za-z0-9_-]{48}$", description: The bearer token of a player who has joined a hunt. }
     Token:
       type: object
       additionalProperties: false
@@ -2637,17 +2627,18 @@ components:
         pending: { $ref: "#/components/schemas/Treasures" }
         won: { $ref: "#/components/schemas/Treasures" }
         lost: { $ref: "#/components/schemas/Treasures", description: Excludes treasures that the player has claimed again and that are pending or won. }
-        open: { type: array, description: "Includes treasures that lack only reactions, so that players know that reactions would unlock them.", items: { $ref: "#/components/schemas/OpenTreasure" } }
-        last_seq: { $ref: "#/components/schemas/Quoted" }
+        open: { type: array, description: "The treasures that the player can claim next, including those that are locked only until the player receives more reactions.", items: { $ref: "#/components/schemas/OpenTreasure" } }
+        last_seq: { $ref: "#/components/schemas/Quoted", description: The player's highest `seq` so far; see `Result`. }
         reactions:
           type: object
           description: How many times the player has received each emoji.
           propertyNames: { minLength: 1, maxLength: 32 }
           additionalProperties: { type: integer, minimum: 1 }
         epoch: { $ref: "#/components/schemas/Quoted" }
-        settled_through_epoch: { $ref: "#/components/schemas/Quoted" }
+        settled_through_epoch: { $ref: "#/components/schemas/Quoted", description: Winners are decided up to and including this epoch. }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
     Reason:
+      description: The reason for a correction, and its author.
       type: object
       additionalProperties: false
       properties:
@@ -2719,18 +2710,18 @@ components:
       description: |
         Marks a stale read, served while a range has no quorum. The response reflects this node's state and may lack
         writes acknowledged since this time, in milliseconds since 1970. A receipt may lack a result decided since then.
-    Treasures: { type: array, items: { $ref: "#/components/schemas/Id" } }
+    Treasures: { type: array, items: { $ref: "#/components/schemas/Id" }, description: A list of treasure IDs. }
     OpenTreasure:
       type: object
       description: |
-        A treasure that is open to the player. Its position is included only if the hunt shows it and no reactions are
-        missing.
+        A treasure that is open to the player. Its position is included only if it is `shown` and needs no more
+        reactions to unlock.
       additionalProperties: false
       required: [id, points]
       dependentRequired: { x: [y, radius], y: [x], lat: [lon, radius], lon: [lat] }
       dependentSchemas:
         radius: { oneOf: [{ required: [x] }, { required: [lat] }] }
-        reactions_missing: { properties: { radius: false } }
+        reactions_missing: { properties: { radius: false }, description: How many more reactions the player must receive to unlock it. }
       properties:
         id: { $ref: "#/components/schemas/Id" }
         hint: { type: string, minLength: 1 }
@@ -2744,6 +2735,7 @@ components:
         lon: { $ref: "#/components/schemas/Longitude" }
         radius: { type: integer, minimum: 1 }
     Entry:
+      description: One row of a leaderboard.
       type: object
       additionalProperties: false
       required: [player, score]
@@ -2762,7 +2754,7 @@ components:
         epoch: { $ref: "#/components/schemas/Quoted" }
         state: { enum: [complete, partial] }
         missing_ranges: { $ref: "#/components/schemas/MissingRanges" }
-        players: { $ref: "#/components/schemas/Count" }
+        players: { $ref: "#/components/schemas/Count", description: The number of players in the hunt. }
         digest: { $ref: "#/components/schemas/Digest", description: Identical on all nodes for a complete epoch. Absent until someone has played. }
         entries:
           type: array
@@ -2777,6 +2769,7 @@ components:
         - if: { properties: { players: { minimum: 1 } } }
           then: { required: [digest] }
     Around:
+      description: The part of a leaderboard around one player.
       type: object
       additionalProperties: false
       required: [hunt, player, players, epoch, entries]
@@ -2784,7 +2777,7 @@ components:
         hunt: { $ref: "#/components/schemas/Id" }
         player: { $ref: "#/components/schemas/Player16" }
         rank: { type: integer, minimum: 1 }
-        players: { $ref: "#/components/schemas/Count" }
+        players: { $ref: "#/components/schemas/Count", description: The number of players in the hunt. }
         epoch: { $ref: "#/components/schemas/Quoted" }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         entries: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Entry" } }
@@ -2794,7 +2787,7 @@ components:
       required: [hunt, awards]
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
-        settled_through_epoch: { $ref: "#/components/schemas/Quoted" }
+        settled_through_epoch: { $ref: "#/components/schemas/Quoted", description: Winners are decided up to and including this epoch. }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         awards:
           type: array
@@ -2814,12 +2807,12 @@ components:
       additionalProperties: false
       required: [place, player, hlc, range, log_index, uncertainty_us, epoch]
       properties:
-        place: { type: integer, minimum: 1 }
+        place: { type: integer, minimum: 1, description: The position among the treasure's winners. }
         player: { $ref: "#/components/schemas/Player16" }
         name: { $ref: "#/components/schemas/PlayerName" }
-        hlc: { $ref: "#/components/schemas/Quoted" }
-        range: { $ref: "#/components/schemas/Count" }
-        log_index: { $ref: "#/components/schemas/Quoted" }
+        hlc: { $ref: "#/components/schemas/Quoted", description: The claim's hybrid logical clock timestamp. }
+        range: { $ref: "#/components/schemas/Count", description: The player's range. }
+        log_index: { $ref: "#/components/schemas/Quoted", description: The index of its entry in the range's Raft log. }
         uncertainty_us: { $ref: "#/components/schemas/Count", description: The uncertainty of the clock that timestamped the claim. }
         epoch: { $ref: "#/components/schemas/Quoted" }
         voided: { const: true, description: "An organiser has voided the win. Another claim has won since, or can win, with a new `place`." }
@@ -2850,6 +2843,7 @@ components:
               banned: { const: true, description: "The player was banned after this leaderboard, and is on no later one." }
         next_cursor: { type: string, minLength: 1 }
     Finders:
+      description: A page of the claims on one treasure.
       type: object
       additionalProperties: false
       required: [finders]
@@ -2874,7 +2868,7 @@ components:
               range: { $ref: "#/components/schemas/Count" }
               log_index: { $ref: "#/components/schemas/Quoted" }
         next_cursor: { type: string, minLength: 1 }
-    EventCursor: { type: string, pattern: "^[0-9a-f]{16}\\.(0|[1-9][0-9]{0,19})(\\.[0-9A-Za-z_-]+)?$" }
+    EventCursor: { type: string, pattern: "^[0-9a-f]{16}\\.(0|[1-9][0-9]{0,19})(\\.[0-9A-Za-z_-]+)?$", description: A position in a hunt's event feed. }
     Events:
       type: object
       additionalProperties: false
@@ -2935,7 +2929,7 @@ components:
         key: { $ref: "#/components/schemas/Id", description: The adjustment's key. }
         points: { type: integer, description: "The points added, or deducted if negative.", minimum: -1000000, maximum: 1000000 }
         definition_version: { type: integer, minimum: 1 }
-        place: { type: integer, minimum: 1 }
+        place: { type: integer, minimum: 1, description: "With `won`: the position among the treasure's winners." }
         claim_hlc: { $ref: "#/components/schemas/Quoted", description: The timestamp of the winning claim. }
         uncertainty_us: { $ref: "#/components/schemas/Count" }
         reason: { type: string, minLength: 1, maxLength: 200 }
@@ -2961,6 +2955,7 @@ components:
 
     # Hunts.
     HuntMembers:
+      description: The fields of a hunt definition.
       type: object
       required: [hunt, plane, treasures]
       properties:
@@ -2970,7 +2965,7 @@ components:
         opens_at: { $ref: "#/components/schemas/Moment" }
         closes_at: { $ref: "#/components/schemas/Moment" }
         frozen_at: { $ref: "#/components/schemas/Moment", description: "From this time on, only organisers see new leaderboards." }
-        ties: { enum: [first, shared], default: first }
+        ties: { enum: [first, shared], default: first, description: "How equal scores rank in the top 1000. `first`: whoever reached the score first ranks higher. `shared`: they share a rank." }
         claim_ttl_ms: { type: integer, description: A claim older than this is `expired`. 0 disables the check., minimum: 0, maximum: 86400000, default: 0 }
         clock_tolerance_ms: { type: integer, description: A client time further ahead than this is `clock_skew`. 0 disables the check., minimum: 0, maximum: 86400000, default: 0 }
         max_speed: { type: integer, description: In units or metres per second. 0 disables the check., minimum: 0, maximum: 1000000, default: 0 }
@@ -3000,7 +2995,7 @@ components:
             code: { type: string, description: "The join code to give to participants: letters and digits.", pattern: "^[A-Z0-9]{1,24}$" }
             max: { type: integer, description: The maximum number of players who can join., minimum: 1, maximum: 100000000 }
         public: { type: array, description: What is public in addition to leaderboards and awards. Requires level 4., items: { enum: [finds] } }
-        reactions: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" } }
+        reactions: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
         treasures: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
       if: { properties: { plane: { const: flat } } }
       then: { properties: { treasures: { items: { properties: { at: { required: [x, y] } } } } } }
@@ -3008,14 +3003,14 @@ components:
     HuntFile:
       description: |
         Parsing is more lenient than this schema. It also accepts quoted numbers and booleans, 12.0 for 12, times with a
-        space instead of the T or with an offset such as +0200, and null for an omitted member. The file may be UTF-8,
+        space instead of the T or with an offset such as +0200, and null for an omitted field. The file may be UTF-8,
         or UTF-16 with a byte order mark. The response of a GET is valid input: its `version`, `active_from_epoch`,
         `play`, `paused_since_ms` and `message` are ignored.
       allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
       properties: { version: true, active_from_epoch: true, play: true, paused_since_ms: true, message: true }
       unevaluatedProperties: false
     Hunt:
-      description: A stored hunt, with defaults filled in for members that the file omitted.
+      description: A stored hunt, with defaults filled in for fields that the file omitted.
       allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
       required: [ties, claim_ttl_ms, clock_tolerance_ms, max_speed, timing, reactions, version, active_from_epoch, play]
       properties:
@@ -3060,7 +3055,7 @@ components:
           properties: { from: { $ref: "#/components/schemas/Moment" }, to: { $ref: "#/components/schemas/Moment" } }
         taps:
           type: object
-          description: Requires `count` taps within `within_ms`.
+          description: The player must claim the treasure `count` times within `within_ms`.
           additionalProperties: false
           required: [count, within_ms]
           properties:
@@ -3074,7 +3069,7 @@ components:
           properties: { reactions: { type: integer, minimum: 1, maximum: 1000000 } }
         decay:
           type: object
-          description: Reduces the value by `points` for each full `per_ms`, down to `floor`.
+          description: "Reduces the treasure's value by `points` for each full `per_ms`, down to `floor`. Time counts from `window.from`, or else `opens_at`, or else when the treasure first became active."
           additionalProperties: false
           required: [per_ms, points, floor]
           properties:
@@ -3084,15 +3079,16 @@ components:
             delay_ms: { type: integer, description: Delays the start of the decay. Pauses add to it., minimum: 0, maximum: 253402300799999 }
     Play:
       enum: [open, paused]
-      description: |
-        `paused` if an organiser has paused the hunt. Whether it has started or ended follows from its times.
-    Text: { type: string, description: At most 200 bytes., minLength: 1, maxLength: 200 }
+      description: "Whether an organiser has paused the hunt. `open` only means not paused: see `opens_at` and `closes_at` too."
+    Text: { type: string, description: The text of an announcement. At most 200 bytes., minLength: 1, maxLength: 200 }
     Message:
+      description: An announcement to all players of a hunt.
       type: object
       additionalProperties: false
       required: [text]
       properties: { text: { $ref: "#/components/schemas/Text" } }
     Told:
+      description: The hunt's announcement, after it was set or removed.
       type: object
       additionalProperties: false
       required: [hunt]
@@ -3106,6 +3102,7 @@ components:
         deleted: { const: true }
         ends_ms: { type: integer, description: When the hunt ends. Claims before this time were judged., minimum: 0 }
     Why:
+      description: The reason for pausing a hunt, and who pauses it.
       type: object
       additionalProperties: false
       properties:
@@ -3131,6 +3128,7 @@ components:
         active_from_epoch: { $ref: "#/components/schemas/Quoted" }
         version: { type: integer, minimum: 1 }
     Defined:
+      description: The result of publishing a version of a hunt.
       type: object
       additionalProperties: false
       required: [hunt, version, active_from_epoch, active_from_ms, active_in_s, added, changed, removed]
@@ -3150,8 +3148,7 @@ components:
       items: { $ref: "#/components/schemas/Id" }
     Checked:
       type: object
-      description: |
-        The result of a dry run: what was parsed, for the author to review, and what publishing it would change.
+      description: "The result of a dry run: what was parsed, for the author to review, and what publishing it would change."
       additionalProperties: false
       required: [hunt, dry_run, treasures, added, changed, removed, notes]
       properties:
@@ -3189,8 +3186,8 @@ components:
         notes:
           type: array
           description: |
-            Warnings about valid but unlikely values, such as a title cut short by a comment, or swapped latitude and
-            longitude.
+            Warnings about valid but unlikely values, such as swapped latitude and longitude, or an unquoted title that
+            loses its end because `#` starts a YAML comment.
           items:
             type: object
             additionalProperties: false
@@ -3239,10 +3236,10 @@ components:
       properties:
         epoch: { $ref: "#/components/schemas/Quoted" }
         state: { enum: [open, partial, complete] }
-        ranges_in: { $ref: "#/components/schemas/Count" }
+        ranges_in: { $ref: "#/components/schemas/Count", description: The number of ranges whose summary of the epoch has arrived. }
         ranges: { type: integer, minimum: 1, maximum: 1024 }
         missing_ranges: { $ref: "#/components/schemas/MissingRanges" }
-        settled_through_epoch: { $ref: "#/components/schemas/Quoted" }
+        settled_through_epoch: { $ref: "#/components/schemas/Quoted", description: Winners are decided up to and including this epoch. }
         hunts:
           type: array
           items:
@@ -3275,8 +3272,7 @@ components:
         map_version:
           type: integer
           minimum: 1
-          description: |
-            Increases with each replica placement. Equal on all nodes that have seen the same number of placements.
+          description: The version of the map of replicas to nodes. Increases with each replica placement.
         ranges_moving: { $ref: "#/components/schemas/Count", description: The number of ranges with `joining` or `leaving`. }
         level: { $ref: "#/components/schemas/Level" }
         last_backup_ms: { $ref: "#/components/schemas/LastBackup" }
@@ -3284,6 +3280,7 @@ components:
         members: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Member" } }
         ranges: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Range" } }
     Level:
+      description: The cluster's feature level, and its progress to the next one.
       type: object
       additionalProperties: false
       required: [level, known, held]
@@ -3295,16 +3292,17 @@ components:
           enum: [nodes, operator, rest, marks]
           description: |
             The first obstacle to the next level. `nodes`: some nodes do not support it. `operator`: an operator holds
-            it. `rest`: the period without restarts has not elapsed. `marks`: data directories have yet to be marked so
-            that older versions refuse to start on them.
+            it. `rest`: a node restarted less than ten minutes ago. `marks`: some nodes have yet to record the next
+            level in their data directory, which stops older versions from starting on it.
         nodes:
           type: array
           minItems: 1
           items: { $ref: "#/components/schemas/Id" }
           description: The nodes that are being waited for.
         held: { type: boolean, description: Whether an operator holds the level. }
-        until_ms: { type: integer, minimum: 0, description: "When the hold, or the period without restarts, ends, in milliseconds since 1970." }
+        until_ms: { type: integer, minimum: 0, description: "When the hold or the ten-minute wait ends, in milliseconds since 1970." }
     Backup:
+      description: The snapshots and logs that a node offers for a backup.
       type: object
       additionalProperties: false
       required: [node, id, cluster_id, level, ranges, epoch_ms, epoch, stays_ms, groups]
@@ -3316,7 +3314,7 @@ components:
         ranges: { type: integer, minimum: 1, maximum: 1024 }
         epoch_ms: { type: integer, minimum: 100, maximum: 600000 }
         epoch: { $ref: "#/components/schemas/Quoted", description: The node holds no data of a later epoch yet. 0 if it holds no range. }
-        stays_ms: { type: integer, minimum: 0, description: How long the listed snapshots and logs stay pinned. }
+        stays_ms: { type: integer, minimum: 0, description: "How long the node keeps the listed snapshots and logs for download, in milliseconds. Each request restarts this period." }
         groups:
           type: array
           items:
@@ -3325,7 +3323,7 @@ components:
             required: [group, leads, log_index]
             properties:
               group: { type: string, pattern: "^(system|0|[1-9][0-9]{0,3})$" }
-              leads: { type: boolean }
+              leads: { type: boolean, description: Whether the node leads this group. }
               snapshot:
                 type: object
                 additionalProperties: false
@@ -3337,6 +3335,7 @@ components:
               log_index: { $ref: "#/components/schemas/Quoted", description: The last log entry. }
               boards: { $ref: "#/components/schemas/Digest", description: The digest of the range's leaderboards at the end of `epoch`. }
     BackupNoted:
+      description: The confirmation that a backup was recorded.
       type: object
       additionalProperties: false
       required: [last_backup_ms]
@@ -3349,6 +3348,7 @@ components:
         The time up to which the latest full backup is complete, in milliseconds since 1970. Absent if no backup is
         recorded.
     Member:
+      description: A node of the cluster.
       type: object
       additionalProperties: false
       required: [id, name, state, draining, http, peer, leads, replicas]
@@ -3359,11 +3359,11 @@ components:
         draining: { type: boolean, description: Whether an operator is draining the node. }
         drained: { type: boolean, description: "For a draining node: nothing is left to move, so it can be stopped." }
         zone: { $ref: "#/components/schemas/Id", description: The node's `node.zone`. Absent if not set. }
-        http: { type: string }
+        http: { type: string, description: The HTTP address. }
         public: { type: string, description: "The address for browsers, from the node's `http.public`. Absent if not set." }
-        peer: { type: string }
-        leads: { $ref: "#/components/schemas/Count" }
-        replicas: { $ref: "#/components/schemas/Count" }
+        peer: { type: string, description: The address for traffic between nodes. }
+        leads: { $ref: "#/components/schemas/Count", description: The number of ranges that it leads. }
+        replicas: { $ref: "#/components/schemas/Count", description: The number of ranges of which it holds a replica. }
         version: { type: string, minLength: 1 }
         clock_offset_us:
           type: integer
@@ -3371,13 +3371,14 @@ components:
             The offset of the member's clock from the responding node's, measured by pings. For the responding node
             itself, the offset from most other members. Absent until measured, and in a single-node cluster.
     Standing:
+      description: A node's drain status.
       type: object
       additionalProperties: false
       required: [node, draining]
       properties:
         node: { $ref: "#/components/schemas/Id" }
         draining: { type: boolean }
-        copies_stay: { const: true, description: "Only leaderships are moved, as `force` allowed; the replicas stay." }
+        copies_stay: { const: true, description: "Because of `force`, only leaderships are moved; the replicas stay on the node." }
     Removed:
       type: object
       additionalProperties: false
@@ -3406,8 +3407,7 @@ components:
         leaving:
           type: array
           items: { $ref: "#/components/schemas/Id" }
-          description: |
-            Nodes whose replica is about to be removed. A node removed from the cluster has no name and is not listed.
+          description: Nodes whose replica is about to be removed. A node removed from the cluster has no name and is not listed.
         term: { $ref: "#/components/schemas/Count", description: Absent while unknown. }
         applied: { $ref: "#/components/schemas/Count", description: The applied index of the responding node's replica. Absent if it has none. }
     Health:

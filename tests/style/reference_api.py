@@ -145,7 +145,7 @@ def member_rows(schema: Node, prefix: str = "", required_label: str = "yes") -> 
         yield from member_rows(member, f"{prefix}{name}.")
         yield from member_rows(member.get("items", {}), f"{prefix}{name}[].")
         for number, choice in enumerate(member.get("oneOf", []), 1):
-            yield from member_rows(choice, f"{prefix}{name}.", f"in form {number}")
+            yield from member_rows(choice, f"{prefix}{name}.", f"in alternative {number}")
 
 
 def schema_blocks(name: str, schema: Node) -> Iterator[str]:
@@ -155,12 +155,12 @@ def schema_blocks(name: str, schema: Node) -> Iterator[str]:
     if bases:
         inherited = [code(key) for key in schema.get("required", []) if key not in schema.get("properties", {})]
         always = f" Always includes {', '.join(inherited)}." if inherited else ""
-        yield from prose(f"Has all members of {', '.join(bases)}.{always}")
+        yield from prose(f"Has all fields of {', '.join(bases)}.{always}")
     elif name == "Code":
         yield f"One of the {link('Error codes', 'error codes')}."
     elif "properties" not in schema:
         yield from prose(f"{'Values' if 'enum' in schema else 'Type'}: {type_of(schema)}.")
-    yield from table(["Member", "Type", "Required", "Description"], member_rows(schema))
+    yield from table(["Field", "Type", "Required", "Description"], member_rows(schema))
 
 
 # Operations.
@@ -262,8 +262,9 @@ def page_blocks(api: Node) -> Iterator[str]:
     yield "## Error codes"
     yield from table(["Code", "Status", "Described in"], error_code_rows(api))
     yield "## Schemas"
-    yield from prose("Bodies are JSON unless a route names another media type. Rules that span several members, such "
-                     f"as which members each outcome has, are in [the OpenAPI description](../{SOURCE}).")
+    yield from prose("Bodies are JSON unless a route names another media type. Rules that span several fields, such "
+                     f"as which fields each outcome has, are in [the OpenAPI description](../{SOURCE}). An object "
+                     "with alternatives has the fields of exactly one of them.")
     for name, schema in sorted(components["schemas"].items()):
         yield from schema_blocks(name, schema)
 
