@@ -15,27 +15,28 @@
 /* The source of one line. */
 struct proof_entry {
     uint16_t treasure; /* its number in the hunt */
-    bool open;         /* line.tag still holds the player's id */
+    bool open;         /* not pseudonymised yet: line.tag holds the player's real id */
     /* For a void: the stamp of the claim. Its other details come from the award, which
      * proof_find_awards looks up. */
     uint64_t claim_hlc;
     struct proof_line line;
 };
 
-/* Replaces player ids with tags, the pseudonyms of proof_tag(). */
+/* Replaces the player id in each `open` entry with its tag (proof_tag): the proof names nobody.
+ * Here and below, `name` identifies the proof: its cluster, hunt and first epoch. */
 void proof_hide_players(struct proof_entry *entries, size_t count, const struct proof_keys *keys,
                         const struct proof_name *name);
 
-/* Completes voids from their awards, found in `won` (already tagged) or in the list's existing
- * lines. Drops voids of unlimited treasures, which have no award, and returns how many remain. */
+/* Completes the voids in `taken_back` from their awards, found in `won` (already tagged) or in
+ * `lines`. Drops voids of unlimited treasures, which have no award, and returns how many remain. */
 size_t proof_find_awards(struct proof_entry *taken_back, size_t count,
                          const struct proof_entry *won, size_t won_count, const char *lines,
                          size_t lines_bytes);
 
 void proof_sort_entries(struct proof_entry *entries, size_t count);
 
-/* Writes the next lines into `text`, which must be large enough, and adds them to the tree. Returns
- * their length. */
+/* Writes one line per entry into `text`, which needs `count` * PROOF_LINE_BYTES bytes, and adds
+ * them to the Merkle tree. Returns their length. */
 size_t proof_lines_write(char *text, struct proof_tree *tree, const struct proof_entry *entries,
                          size_t count);
 

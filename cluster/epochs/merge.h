@@ -1,13 +1,13 @@
 /* cluster/epochs/merge.h -- Summary merge: collects the ranges' summaries on a node and builds the
- * global boards.
+ * global boards. One summary covers an epoch and any idle epochs that were closed with it.
  *
  * Summaries may be lost, reordered, duplicated or delayed. The newest BOARDS_KEPT of each range are
  * kept. An epoch is complete when every range has a summary that covers it; the caller pulls the
  * missing ones. Boards are cumulative, so an epoch can be complete even if an older one never will
  * be: a range that was unreachable for an hour blocks only that hour's boards.
  *
- * The caller must check against its clock that a summary's epoch can have ended. Otherwise a peer
- * whose clock is ahead would evict summaries that are still needed.
+ * The caller must reject a summary whose last epoch, by the local clock, is not over yet. Otherwise
+ * a peer whose clock is ahead would evict summaries that are still needed.
  *
  * Boards are built on first use, and the newest BOARDS_KEPT are cached. Request a board as soon as
  * it is complete, before its summaries are evicted. Epochs covered by the same summaries share one
@@ -32,8 +32,8 @@ void merge_free(struct merge *merge);
 /* Adds a summary, taking a reference if it is kept. Duplicates and summaries that are too old are
  * ignored, with STATUS_OK. Errors:
  * - STATUS_INVALID: the range does not exist, or has more than its share of the player limit.
- * - STATUS_CONFLICT: a summary with different content or bounds is stored for one of the epochs,
- *   and is kept. Replicas have diverged: raise an alarm that names the range. */
+ * - STATUS_CONFLICT: a stored summary overlaps this one, but differs in content or in its first or
+ *   last epoch. It is kept. Replicas have diverged: raise an alarm that names the range. */
 MUST_USE enum status merge_add(struct merge *merge, struct summary *summary);
 
 /* Gets the newest complete epoch, which never decreases. Returns false if there is none yet. */
@@ -43,7 +43,7 @@ bool merge_complete(const struct merge *merge, uint64_t *ret_epoch);
 bool merge_newest(const struct merge *merge, uint64_t *ret_epoch);
 
 /* Lists, in ascending order, the ranges whose summary of the epoch is still expected, and returns
- * their count. None is expected for dropped epochs or those before the first. */
+ * their count. None is expected if it was already evicted, or before `first_epoch`. */
 uint32_t merge_missing(const struct merge *merge, uint64_t epoch, uint32_t missing[RANGES_MAX]);
 
 /* Returns the range's summary that covers the epoch, or NULL. Used to answer pulls. No reference is
@@ -55,11 +55,12 @@ struct summary *merge_summary(const struct merge *merge, uint64_t epoch, uint32_
  * - STATUS_NOT_FOUND: the epoch's summaries have not arrived or were evicted, or the epoch is older
  *   than the newest BOARDS_KEPT complete ones.
  * - STATUS_CORRUPT: ranges disagree on a hunt's tie rule. Versions become active in the same epoch
- *   everywhere, so an unknown range has diverged: raise an alarm.
+ *   everywhere, so a range has diverged, though it is not known which: raise an alarm.
  * - STATUS_NO_MEMORY. */
 MUST_USE enum status merge_board(struct merge *merge, uint64_t epoch,
                                  struct global_board **ret_board);
 
+/* Returns the memory in use, including the summaries and cached boards. */
 uint64_t merge_bytes(const struct merge *merge);
 
 #endif

@@ -150,7 +150,7 @@ void definition_fault(struct definition_faults *faults, const char *field, const
 
 /* Reports every fault within the definition: limits, characters, the order of times, duplicate ids,
  * and `requires` entries that are unknown, self-referential, repeated or cyclic. A definition
- * without faults may be logged. Only the first TREASURES_MAX treasures are examined. */
+ * without faults may be proposed. Only the first TREASURES_MAX treasures are examined. */
 void definition_check(const struct definition *definition, struct definition_faults *faults);
 
 /* Every treasure id that a hunt's versions have used; names[i] has number i. An id from a version

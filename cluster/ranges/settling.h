@@ -1,8 +1,8 @@
 /* cluster/ranges/settling.h -- Reassembly of a settlement from the SETTLE records in a range's log.
  *
- * A settlement is logged in parts, and takes effect atomically with the last. Part 1 must start at
- * the range's first unsettled epoch, and discards any unfinished run. Any other part must be the
- * next of that run, in the same term. Everything else is ignored: two leaders may log the same
+ * A settlement is proposed in parts, and takes effect atomically with the last. Part 1 must start
+ * at the range's first unsettled epoch, and discards any unfinished run. Any other part must be the
+ * next of that run, in the same term. Everything else is ignored: two leaders may write the same
  * settlement, and a deposed leader may leave one incomplete. */
 #ifndef CAIRN_CLUSTER_RANGES_SETTLING_H
 #define CAIRN_CLUSTER_RANGES_SETTLING_H

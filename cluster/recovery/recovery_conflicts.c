@@ -1,7 +1,7 @@
 /* Detection of limited treasures with too many winners because a void was lost.
  *
- * A void is logged only in the winner's range; the others just count the award as returned. If the
- * winner's range survives only in a replica from before the void, the award is valid again,
+ * A void is recorded only in the winner's range; the others just count the award as returned. If
+ * the winner's range survives only in a replica from before the void, the award is valid again,
  * although another player may have won in its stead. There is no way to identify the award, so all
  * are reported.
  *

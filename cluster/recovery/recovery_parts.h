@@ -42,7 +42,7 @@ struct recovery {
     uint32_t unreadable; /* index of a group whose new snapshot is invalid; RECOVERY_PLACES: none */
 };
 
-/* Applies a record to a range as if its leader had logged it. */
+/* Applies a record to a range as if its leader had proposed it. */
 MUST_USE enum status recovery_apply(struct recovery *recovery, uint32_t range,
                                     struct record *record);
 

@@ -1,6 +1,6 @@
 /* An organiser's commands on a whole hunt.
  *
- * PAUSE starts and numbers a pause, which each range's leader then logs (step/hunts/pausing.c).
+ * PAUSE starts and numbers a pause, which each range's leader then proposes (step/hunts/pausing.c).
  * RESUME adds a copy of the newest version, which ends the pause on becoming active:
  *
  *   open --PAUSE--> paused --RESUME--> resuming --ACTIVATE--> paused until its epoch --> open

@@ -36,7 +36,7 @@ struct action {
     enum action_kind kind;
     uint16_t hunt;       /* the hunt's number in this cluster */
     uint16_t generation; /* of the player token (proto/player_token.h), which the range's leader
-                            checks; not logged. 0: the sender may act for any player */
+                            checks; not stored. 0: the sender may act for any player */
     uint32_t seq;        /* the player's sequence number, from 1 */
     struct player_id player;
     int64_t time_ms; /* the client's clock, ms since 1970 UTC */

@@ -1,5 +1,5 @@
 /* cluster/values/player_command.h -- Player commands: writes to one player other than actions and
- * corrections. Each is idempotent, and is logged as a record (record.h) in the player's range.
+ * corrections. Each is idempotent, and is proposed as a record (record.h) in the player's range.
  *
  * The kinds, with their little-endian bodies and the hunt/engine.h function that lists the errors:
  *    NAME   sets the display name, which is the body (engine_name_player)
@@ -26,7 +26,7 @@ struct player_command {
     enum record_kind kind; /* satisfies is_player_command */
     uint16_t hunt;
     struct player_id player;
-    uint16_t generation; /* of the caller's player token, which the leader checks; not logged. 0:
+    uint16_t generation; /* of the caller's player token, which the leader checks; not stored. 0:
                             the caller may act for any player */
     uint32_t bytes;
     uint8_t body[PLAYER_COMMAND_BYTES_MAX]; /* of the record */

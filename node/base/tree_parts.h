@@ -1,4 +1,4 @@
-/* node/base/tree_parts.h -- Internals of the tree parsers.
+/* node/base/tree_parts.h -- Internals of tree.h, which parses YAML and JSON into a tree of values.
  *
  *    tree.c        the tree and its public functions
  *    tree_text.c   conversion to UTF-8; invisible characters
@@ -9,7 +9,7 @@
 
 #include "node/base/tree.h"
 
-/* A text in UTF-8, without a byte order mark and without zeros. */
+/* The input converted to UTF-8. It contains no byte order mark and no NUL bytes. */
 struct tree_text {
     const char *text;
     size_t size;
@@ -24,7 +24,7 @@ void tree_text_close(struct tree_text *text);
 /* Returns the line of an offset, from 1. Lines end with LF, CR LF or CR. */
 uint32_t text_line(const char *text, size_t at);
 
-/* Returns the name and size of an invisible character at the start of `text`, or NULL. */
+/* If `text` starts with an invisible character, returns its name ("a soft hyphen"), else NULL. */
 const char *invisible_at(const char *text, size_t left, size_t *ret_bytes);
 
 /* Trims ASCII and invisible spaces from both ends. */

@@ -1,4 +1,4 @@
-/* node/hunts/hunt_file_fault.h -- Validation errors of a hunt file, with their line numbers. */
+/* node/hunts/hunt_file_fault.h -- Validation errors ("faults") of a hunt file, by line number. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_FAULT_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_FAULT_H
 
@@ -18,13 +18,14 @@ struct hunt_fault {
 /* Sorted by line, then in the order found. A zeroed struct is empty. */
 struct hunt_faults {
     struct hunt_fault *list; /* freed by hunt_faults_fini */
-    uint32_t listed;
+    uint32_t listed;         /* entries in `list` */
     uint32_t capacity;
-    uint32_t count; /* the total; approximate if above `listed` */
+    uint32_t count; /* the total; may be too high, as unlisted faults are not deduplicated */
 };
 
 void hunt_faults_fini(struct hunt_faults *faults);
 
+/* Adds a fault; `detail` is a printf format. If it cannot be stored, it is only counted. */
 PRINTF_LIKE(4, 5)
 void hunt_fault(struct hunt_faults *faults, uint32_t line, const char *field, const char *detail,
                 ...);

@@ -6,8 +6,8 @@
 
 #include "cluster/base/status.h"
 
-/* Parses a whole decimal number; "12.0" is accepted. Returns STATUS_INVALID, or STATUS_TOO_LARGE
- * for more than 18 digits. */
+/* Parses a decimal integer with an optional sign; "12.0" is accepted. Returns STATUS_INVALID, or
+ * STATUS_TOO_LARGE for more than 18 digits. */
 MUST_USE enum status scalar_whole(const char *text, int64_t *ret_value);
 
 /* Parses degrees into units of 1e-7. Returns STATUS_INVALID, or STATUS_TOO_LARGE if the magnitude

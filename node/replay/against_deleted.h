@@ -1,7 +1,7 @@
 /* node/replay/against_deleted.h -- Filter for deleted hunts in `cairn-replay --against`, which
- * compares Cairn's results with those of an external rules program. Logs identify a hunt by its
- * number, but the program sees only its id ("park"). If a hunt, such as a rehearsal, is deleted and
- * its id reused, its finds would turn later claims into `already`, so it is omitted. */
+ * compares Cairn's results with an external rules program's. That program sees only a hunt's id
+ * ("park"), not its number. If a deleted hunt's id was reused, as after a rehearsal, its claims are
+ * omitted: the program would count its finds, and give later claims the outcome `already`. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_DELETED_H
 #define CAIRN_NODE_REPLAY_AGAINST_DELETED_H
 

@@ -3,8 +3,8 @@
  *
  * The user's command runs under /bin/sh on the same terminal, so ^C stops it too and it can prompt
  * for a password. It shares our stderr. Its stdin and stdout are polled together, so it may buffer
- * as much as it likes. While it is open, SIGPIPE is ignored and this process is a subreaper; it
- * must have no other children. Not thread-safe. */
+ * as much as it likes. While it is open, SIGPIPE is ignored and this process is a subreaper. The
+ * caller must have no other child processes: closing may terminate them all. Not thread-safe. */
 #ifndef CAIRN_NODE_REPLAY_AGAINST_PROGRAM_H
 #define CAIRN_NODE_REPLAY_AGAINST_PROGRAM_H
 
@@ -22,16 +22,17 @@ struct against_program {
     pid_t pid;         /* 0: none */
     int input, output; /* our ends of its stdin and stdout; -1: closed */
     bool last;         /* no more input will follow */
+    /* Bytes queued in `to`; offset and length of the unread bytes in `from`. */
     size_t to_used, from_first, from_used;
     struct sigaction sigpipe;                              /* the previous handler */
     char to[PROGRAM_CAPACITY], from[PROGRAM_CAPACITY + 1]; /* buffers to and from the program */
 };
 
-/* Returns STATUS_IO with errno set. */
+/* Starts the command. Returns STATUS_IO, with errno set, if creating the pipes or fork fails. */
 MUST_USE enum status against_program_open(struct against_program *program, const char *command);
 
-/* Waits briefly for the program to exit after closing its stdout, then terminates it and its
- * descendants. Returns its waitpid(2) status, or 0 if it was terminated here. */
+/* If the program's output has ended, gives it 5 s to exit and returns its waitpid(2) status.
+ * Otherwise, or on timeout, terminates it and its descendants and returns 0. */
 int against_program_close(struct against_program *program);
 
 /* Returns true if a line of `bytes` fits in the input buffer. */
@@ -49,9 +50,10 @@ void against_program_finish(struct against_program *program);
 /* Waits up to `wait_ms` (-1: no limit) for the program to read or write; false if it did not. */
 bool against_program_wait(struct against_program *program, int wait_ms);
 
+/* The result of against_program_read, which never blocks. */
 enum program_news {
     PROGRAM_LINE,  /* the next line, without the line feed; valid until the next call */
-    PROGRAM_QUIET, /* no complete line yet */
+    PROGRAM_QUIET, /* no complete line yet: call against_program_wait */
     PROGRAM_ENDED, /* end of output */
     PROGRAM_LONG,  /* the line is too long; *ret_line is its beginning */
 };

@@ -1,4 +1,4 @@
-/* cluster/step/hunts/epochs.h -- Epochs: each range's leader logs CLOSE when an epoch ends, and
+/* cluster/step/hunts/epochs.h -- Epochs: each range's leader proposes CLOSE when an epoch ends, and
  * every node merges the resulting summaries into the cluster-wide boards and publishes them. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H

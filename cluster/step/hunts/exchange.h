@@ -20,17 +20,21 @@ struct exchange {
     uint64_t pull_ms; /* when to pull missing summaries next */
 };
 
+/* On the range's leader, sends the summaries in `applied` to all other members. */
 void exchange_push(struct cluster *cluster, const struct range_replica *local,
                    const struct range_applied *applied);
+/* Handlers for a peer's pull request, and for an incoming summary, whether pushed or pulled. */
 void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_message *pull);
 MUST_USE enum status exchange_received(struct cluster *cluster,
                                        const struct summary_message *message);
+/* The same for one part of a large summary. `place` names the summary and a byte offset in it. */
 void exchange_part_pulled(struct cluster *cluster, uint64_t node,
                           const struct summary_place *place);
 MUST_USE enum status exchange_part_received(struct cluster *cluster, uint64_t node,
                                             const struct summary_part_message *part);
-/* Requests the range's summary that covers the epoch. Returns false if no request was sent. */
+/* Sends a pull request for the range's summary of the epoch. Returns false if none was sent. */
 bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch);
+/* Periodically pulls the summaries that boards and settlement still lack. */
 void exchange_tick(struct cluster *cluster);
 
 #endif

@@ -1,5 +1,5 @@
 /* cluster/step/hunts/hunt_commands.h -- An organiser's commands to pause, resume, message or delete
- * a hunt. The system group's leader logs them and replies with EFFECT_DEFINED. */
+ * a hunt. The system group's leader proposes them and replies with EFFECT_DEFINED. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_HUNT_COMMANDS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_HUNT_COMMANDS_H
 
@@ -7,7 +7,7 @@ struct cluster;
 struct hunt_command;
 
 void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command);
-/* On the system group's leader, logs FREE so that a deleted hunt's number can be reused. */
+/* On the system group's leader, proposes FREE so that a deleted hunt's number can be reused. */
 void hunt_commands_tick(struct cluster *cluster);
 
 #endif

@@ -1,9 +1,9 @@
 /* cluster/step/hunts/pausing.h -- Propagation of a hunt's pause to every range's log. After PAUSE
- * in the system log, each range's leader logs PAUSED, which takes effect from that record. For
+ * in the system log, each range's leader proposes PAUSED, which takes effect from that record. For
  * YOUNG_US it also reports this to the system group's leader.
  *
- * A leaderless range does not block the pause: the reply lists it, and its next leader logs PAUSED.
- * A new version ends the pause (rollout.h). */
+ * A leaderless range does not block the pause: the reply lists it, and its next leader proposes
+ * PAUSED. A new version ends the pause (rollout.h). */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_PAUSING_H
 #define CAIRN_CLUSTER_STEP_HUNTS_PAUSING_H
 

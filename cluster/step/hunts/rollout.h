@@ -2,11 +2,11 @@
  * from the same epoch. It resembles a two-phase commit, coordinated by the system group's leader:
  *
  *   1. DEFINE in the system log numbers the version v, which is undecided.
- *   2. Each range's leader logs LEARN(v, definition) and reports a promise p: the range will
- *      start no epoch after p until it has logged RESOLVE.
- *   3. With every range's promise, the coordinator logs ACTIVATE(v, max p + 1), an epoch that no
- *      range has started. After DECIDE_MS without them, it logs CANCEL.
- *   4. Each range's leader logs RESOLVE(v, that epoch or none), which ends its promise.
+ *   2. Each range's leader proposes LEARN(v, definition) and reports a promise p: the range will
+ *      start no epoch after p until RESOLVE is in its log.
+ *   3. With every range's promise, the coordinator proposes ACTIVATE(v, max p + 1), an epoch that
+ *      no range has started. After DECIDE_MS without them, it proposes CANCEL.
+ *   4. Each range's leader proposes RESOLVE(v, that epoch or none), which ends its promise.
  *
  * A range's replicas act only on their own log. LEARN and RESOLVE are retried once per term, and
  * promises every REPORT_MS until the decision.

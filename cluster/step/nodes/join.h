@@ -1,6 +1,6 @@
 /* cluster/step/nodes/join.h -- Joining a cluster, and keeping a member's entry up to date. A new
  * node repeatedly sends JOIN to its contacts, which forward it to the system group's leader to be
- * logged. Once the node is listed, its next JOIN is answered with the first chunks of the system
+ * proposed. Once the node is listed, its next JOIN is answered with the first chunks of the system
  * state, and SYSTEM_PULL fetches the rest (system_copy.h). It then serves and forwards claims, and
  * creates the replicas that are placed on it.
  *

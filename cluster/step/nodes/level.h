@@ -8,7 +8,7 @@
  *   2. When all members support the next level, none has restarted recently and no operator
  *      holds it, the system group's leader has every data directory marked. Older programs
  *      refuse a marked directory; until then a node can be rolled back.
- *   3. When all marks are confirmed, the leader logs LEVEL with the excluded members.
+ *   3. When all marks are confirmed, the leader proposes LEVEL with the excluded members.
  *   4. Once LEVEL is applied, the leaders of all groups write records of that level.
  *
  * From level 2 on, a peer is ignored and sent no entries until its current boot has advertised the

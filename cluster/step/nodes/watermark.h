@@ -5,7 +5,7 @@
  * The watermark accompanies each vote and acknowledgement, since the receiver relies on them, and
  * goes to all members once a second in case that receiver is lost. Received watermarks are
  * persisted once a second. That forces a write only at shutdown and shortly after this node has
- * logged something, as its fellow voters then have too. Otherwise it waits up to FLUSH_MS for
+ * written to a Raft log, as its fellow voters then have too. Otherwise it waits up to FLUSH_MS for
  * another write, or idle nodes would trigger each other's writes for ever. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_WATERMARK_H
 #define CAIRN_CLUSTER_STEP_NODES_WATERMARK_H

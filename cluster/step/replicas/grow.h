@@ -2,9 +2,9 @@
  * (the system group's record of where they belong), and leadership transfer at shutdown. How a new
  * node gets replicas:
  *
- *   JOIN    any node forwards the request; the system group's leader logs it (join.h)
+ *   JOIN    any node forwards the request; the system group's leader proposes it (join.h)
  *   PLACE, LEAVE, LEAD
- *           that leader logs the placement and the preferred leaders (planning.h), and each
+ *           that leader proposes the placement and the preferred leaders (planning.h), and each
  *           node creates empty replicas for its share
  *   CHANGE  each group's leader changes its configuration to match, one step at a time
  *           (system/reshape.h); moves.h deletes the removed replicas */

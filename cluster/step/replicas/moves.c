@@ -6,7 +6,7 @@
 #include "cluster/step/nodes/system.h"
 #include "cluster/system/reshape.h"
 
-/* The interval at which LEFT is repeated until it is logged. */
+/* The interval at which LEFT is repeated until it is in the Raft log. */
 #define REPORT_MS 200
 
 /* Longer than several elections. */

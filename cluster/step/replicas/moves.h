@@ -3,7 +3,7 @@
  * (grow.h):
  *
  *   LEFT   that leader reports the removal to the system group's leader
- *   GONE   the system group's leader logs it
+ *   GONE   the system group's leader proposes it
  *   DROP   the replica's node learns of it and deletes the replica in one write
  *
  * A replica that has voted must never return empty under the same number. The deleting write

@@ -205,7 +205,7 @@ static uint64_t count_changes(const struct placement *placement)
     return changes;
 }
 
-/* Called when there is no step to log. Reports stalled moves. */
+/* Called when there is no step to propose. Reports stalled moves. */
 static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
 {
     struct planning *planning = &cluster->planning;

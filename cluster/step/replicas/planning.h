@@ -1,5 +1,5 @@
-/* cluster/step/replicas/planning.h -- The rebalancer, run by the system group's leader. It logs the
- * steps that system/plan.h chooses, until replicas and leaders are balanced over the live members:
+/* cluster/step/replicas/planning.h -- The rebalancer, run by the system group's leader. It proposes
+ * the steps that system/plan.h picks until replicas and leaders are balanced over the live members:
  *
  *   PLACE  add a replica on a node
  *   LEAVE  remove a replica (from level 3)

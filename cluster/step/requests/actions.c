@@ -156,7 +156,7 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
 {
     if (cluster_settings(cluster) == NULL)
         return TAKEN_ELSEWHERE;
-    /* Below that level a code may be neither logged nor forwarded. */
+    /* Below that level a code may be neither proposed nor forwarded. */
     if (code_given(&action->code) && cluster_level(cluster) < LEVEL_CODES) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;
