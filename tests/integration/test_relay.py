@@ -140,6 +140,7 @@ def nothing_is_left_out_behind_the_latest(feed: Feed, ways: Ways) -> None:
                    max(list(ways.receiver.failures.values()), default=0) > 3)
         assert ways.dead.read_text() == ""
     feed.happen(100)
+    ways.receiver.drain()  # or the killed relay's last probe could be accepted ahead of earlier events
     ways.receiver.broken = False
     with ways.stream.running("--cursor", "latest"), ways.webhooks.running("--cursor", "latest"):
         arrives("messages", feed, ways.in_stream)

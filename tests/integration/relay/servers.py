@@ -204,8 +204,24 @@ class Receiver:
             def log_message(self, *_: object) -> None:
                 pass
 
-        self.server = Listener(("127.0.0.1", 0), Handler)
+        class Server(Listener):
+            def process_request(self, request: Any, client_address: Any) -> None:
+                receiver.clients[request] = client_address
+                super().process_request(request, client_address)
+
+            def shutdown_request(self, request: Any) -> None:
+                receiver.clients.pop(request, None)
+                super().shutdown_request(request)
+
+        self.clients: dict[Any, Any] = {}  # the address of each open connection
+        self.server = Server(("127.0.0.1", 0), Handler)
         self.url = "http://127.0.0.1:%d/cairn" % self.server.server_port
+
+    def drain(self) -> None:
+        """Waits until the requests of relays that have exited are handled. Connections are accepted in order."""
+        with socket.create_connection(("127.0.0.1", self.server.server_port)) as last:
+            wait_until("the receiver to accept", lambda: last.getsockname() in list(self.clients.values()))
+        wait_until("the receiver's connections to close", lambda: not self.clients)
 
     def __enter__(self) -> "Receiver":
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
