@@ -96,6 +96,10 @@ static bool has_code(const struct definition *definition)
 
 uint32_t definition_rules(const struct definition *definition)
 {
+    if (definition->join.reuse || definition->join.closed)
+        return LEVEL_JOIN_CONTROL;
+    if (definition->max_speed_misses)
+        return LEVEL_FAIR_PLAY;
     if (code_given(&definition->join.code))
         return LEVEL_TOKENS;
     if (definition->public_finds)
@@ -113,6 +117,12 @@ uint32_t definition_rules(const struct definition *definition)
 
 struct definition_feature definition_feature(const struct definition *definition)
 {
+    if (definition->join.reuse)
+        return (struct definition_feature){"join.reuse", "`join.reuse`"};
+    if (definition->join.closed)
+        return (struct definition_feature){"join.closed", "`join.closed`"};
+    if (definition->max_speed_misses)
+        return (struct definition_feature){"max_speed_misses", "`max_speed_misses`"};
     if (code_given(&definition->join.code))
         return (struct definition_feature){"join", "`join`"};
     if (definition->public_finds)

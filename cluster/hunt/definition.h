@@ -68,6 +68,8 @@ struct treasure {
 struct entrance {
     struct code code; /* none: players cannot join, and claims come from a trusted back end */
     uint32_t max;     /* maximum number of players; 0: unlimited */
+    bool reuse;       /* banned and erased players do not count towards `max` */
+    bool closed;      /* no new player may join */
 };
 
 struct definition {
@@ -82,6 +84,7 @@ struct definition {
     uint32_t claim_ttl_ms;       /* 0: off */
     uint32_t clock_tolerance_ms; /* 0: off */
     uint32_t max_speed;          /* units or metres a second; 0: off */
+    bool max_speed_misses;       /* speed is measured from claims that found nothing too */
     bool player_timing;   /* speed and rate use the player's own time, at most claim_ttl_ms old;
                            * requires LEVEL_PLAYER_TIMING */
     uint32_t rate_claims; /* 0: off */

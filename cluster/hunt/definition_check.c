@@ -158,7 +158,7 @@ static void check_join(const struct definition_position *place, const struct ent
     struct code same;
     const char *text = join->code.text;
     const char *end = memchr(text, 0, sizeof join->code.text);
-    if (!code_given(&join->code) && join->max != 0)
+    if (!code_given(&join->code) && (join->max != 0 || join->reuse || join->closed))
         fault_at(place, "join.code", "is missing");
     if (code_given(&join->code) &&
         (end == NULL || code_set(&same, text, (size_t)(end - text)) != STATUS_OK ||
@@ -199,6 +199,8 @@ static void check_head(const struct definition *definition, struct definition_fa
     check_range(&place, "clock_tolerance_ms", definition->clock_tolerance_ms,
                 (const int64_t[]){0, CLOCK_TOLERANCE_MS_MAX});
     check_range(&place, "max_speed", definition->max_speed, (const int64_t[]){0, SPEED_MAX});
+    if (definition->max_speed_misses && definition->max_speed == 0)
+        fault_at(&place, "max_speed_misses", "needs `max_speed`");
     if (definition->rate_claims > 0 || definition->rate_per_ms > 0) {
         check_range(&place, "rate.claims", definition->rate_claims,
                     (const int64_t[]){1, RATE_CLAIMS_MAX});

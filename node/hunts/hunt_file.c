@@ -60,7 +60,7 @@ static void read_emoji(const struct section *section)
 
 static void read_join(const struct section *top)
 {
-    static const char *const known[] = {"code", "max", NULL};
+    static const char *const known[] = {"code", "max", "reuse", "closed", NULL};
     struct entrance *join = &top->definition->join;
     struct section section;
     if (!section_enter(top, "join", &section))
@@ -71,11 +71,13 @@ static void read_join(const struct section *top)
     if (code == NULL || tree_is_null(code))
         return;
     const char *text = section_word(&section, code);
-    if (text != NULL && code_set(&join->code, text, strlen(text)) == STATUS_OK)
-        (void)section_get_number(&section, "max", (struct limits){1, PLAYERS_MAX_LIMIT},
-                                 &join->max);
-    else
+    if (text == NULL || code_set(&join->code, text, strlen(text)) != STATUS_OK) {
         section_fault(&section, code->line, "code", "must be 1 to 24 letters A-Z and digits");
+        return;
+    }
+    (void)section_get_number(&section, "max", (struct limits){1, PLAYERS_MAX_LIMIT}, &join->max);
+    section_get_flag(&section, "reuse", &join->reuse);
+    section_get_flag(&section, "closed", &join->closed);
 }
 
 /* Reads what is public in addition to boards and awards. */
@@ -115,13 +117,28 @@ static void read_plane_and_ties(const struct section *section, bool *ret_plane_k
  * epoch, are accepted and ignored. */
 static enum status read_head(const struct section *section)
 {
-    static const char *const known[] = {"hunt",      "title",           "plane",
-                                        "opens_at",  "closes_at",       "frozen_at",
-                                        "ties",      "claim_ttl_ms",    "clock_tolerance_ms",
-                                        "max_speed", "timing",          "rate",
-                                        "join",      "public",          "reactions",
-                                        "treasures", "version",         "active_from_epoch",
-                                        "play",      "paused_since_ms", "message",
+    static const char *const known[] = {"hunt",
+                                        "title",
+                                        "plane",
+                                        "opens_at",
+                                        "closes_at",
+                                        "frozen_at",
+                                        "ties",
+                                        "claim_ttl_ms",
+                                        "clock_tolerance_ms",
+                                        "max_speed",
+                                        "max_speed_misses",
+                                        "timing",
+                                        "rate",
+                                        "join",
+                                        "public",
+                                        "reactions",
+                                        "treasures",
+                                        "version",
+                                        "active_from_epoch",
+                                        "play",
+                                        "paused_since_ms",
+                                        "message",
                                         NULL};
     struct definition *definition = section->definition;
     section_keys(section, known);
@@ -139,6 +156,7 @@ static enum status read_head(const struct section *section)
                              &definition->clock_tolerance_ms);
     (void)section_get_number(section, "max_speed", (struct limits){0, SPEED_MAX},
                              &definition->max_speed);
+    section_get_flag(section, "max_speed_misses", &definition->max_speed_misses);
     read_rate(section);
     read_join(section);
     read_public(section);

@@ -125,8 +125,13 @@ static json_t *treasures_json(const struct definition *definition)
 
 static json_t *join_json(const struct entrance *join)
 {
-    return join->max > 0 ? json_pack("{s:s, s:i}", "code", join->code.text, "max", (int)join->max)
-                         : json_pack("{s:s}", "code", join->code.text);
+    json_t *object = json_pack("{s:s}", "code", join->code.text);
+    if (object != NULL && (join->max == 0 || set(object, "max", json_integer(join->max))) &&
+        (!join->reuse || set(object, "reuse", json_true())) &&
+        (!join->closed || set(object, "closed", json_true())))
+        return object;
+    json_decref(object);
+    return NULL;
 }
 
 static bool set_head(json_t *object, const struct definition *definition)
@@ -146,6 +151,8 @@ static bool set_head(json_t *object, const struct definition *definition)
     ok = ok && set(object, "claim_ttl_ms", json_integer(definition->claim_ttl_ms));
     ok = ok && set(object, "clock_tolerance_ms", json_integer(definition->clock_tolerance_ms));
     ok = ok && set(object, "max_speed", json_integer(definition->max_speed));
+    if (definition->max_speed_misses)
+        ok = ok && set(object, "max_speed_misses", json_true());
     ok = ok && set(object, "timing", json_string(definition->player_timing ? "player" : "server"));
     if (definition->rate_claims > 0)
         ok = ok && set(object, "rate",

@@ -540,6 +540,8 @@ static void write_hunt(struct json_text *text, const struct call *call, const st
     json_text_add_quoted(text, "active_from_epoch", version->active_from_epoch);
     json_text_add_number(text, "treasures", version->definition->treasure_count);
     routes_write_flag(text, "join", hunt_entrance(hunt) != NULL);
+    routes_write_flag(text, "join_closed",
+                      hunt_entrance(hunt) != NULL && hunt_entrance(hunt)->closed);
     routes_write_play(text, call, hunt);
     routes_write_message(text, hunt);
     json_text_object_end(text);

@@ -48,6 +48,7 @@ cairn_unit_test(hlc cairn_cluster)
 cairn_unit_test(http cairn_certificates cairn_node)
 cairn_unit_test(http_client cairn_node)
 cairn_unit_test(http_last cairn_node)
+cairn_unit_test(http_limits cairn_certificates cairn_node)
 cairn_unit_test(http_received cairn_node)
 cairn_unit_test(hunt_file cairn_node)
 cairn_unit_test(hunt_forms cairn_node)
@@ -106,6 +107,7 @@ cairn_unit_test(routes_forward cairn_node)
 cairn_unit_test(routes_frozen cairn_node)
 cairn_unit_test(routes_join cairn_node)
 cairn_unit_test(routes_large cairn_node m)
+cairn_unit_test(routes_limits cairn_node)
 cairn_unit_test(routes_metrics cairn_node m)
 cairn_unit_test(routes_pages cairn_node)
 cairn_unit_test(routes_pause cairn_node)
@@ -143,6 +145,7 @@ cairn_unit_test(what_if cairn_cluster)
 
 # The same tests over TLS.
 cairn_test(unit_feeds_secure unit 40 COMMAND unit_feeds secure NEEDS unit_feeds)
+cairn_test(unit_http_limits_secure unit 40 COMMAND unit_http_limits secure NEEDS unit_http_limits)
 cairn_test(unit_http_secure unit 40 COMMAND unit_http secure NEEDS unit_http)
 
 # The same with another allocator, which sanitizers do not tolerate.

@@ -1,0 +1,5 @@
+/* Per-client limits of the HTTP server. */
+int main(void)
+{
+    return 77;
+}

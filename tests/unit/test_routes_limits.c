@@ -1,0 +1,5 @@
+/* Per-client limits of the routes. */
+int main(void)
+{
+    return 77;
+}
