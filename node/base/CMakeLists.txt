@@ -5,8 +5,10 @@ cairn_sources(cairn_node
     clock.c
     directory.c
     histogram.c
+    ip.c
     json_text.c
     log.c
+    log_limit.c
     loop.c
     metrics_text.c
     suggest.c

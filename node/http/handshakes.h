@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 #include "node/base/certificate.h"
+#include "node/base/ip.h"
 
 struct event_base;
 struct handshakes;
@@ -22,7 +23,7 @@ struct ssl_st; /* OpenSSL's SSL */
 struct http_arrival {
     int fd;
     struct ssl_st *ssl; /* NULL without TLS */
-    bool loopback;
+    struct ip_address address;
     bool surplus;   /* over connections_max: gets a 503 */
     bool misplaced; /* plain HTTP on a TLS port: gets a 400 */
 };

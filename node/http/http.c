@@ -10,6 +10,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <sodium.h>
+
 #include "cluster/base/check.h"
 #include "node/base/address.h"
 #include "node/base/clock.h"
@@ -23,9 +25,7 @@
 #define ACCEPTS_PER_TURN 64
 /* Without descriptors the socket stays readable, so accepting would spin. */
 #define ACCEPT_PAUSE_US 100000
-/* Connections over the limit that get a 503. Any more are closed at once. */
-#define SURPLUS_MAX 256
-#define LINGER_US   UINT64_C(2000000)
+#define LINGER_US       UINT64_C(2000000)
 
 void http_settings_init(struct http_settings *settings)
 {
@@ -36,11 +36,16 @@ void http_settings_init(struct http_settings *settings)
         .request_ms = 10000,
         .idle_ms = 60000,
         .write_ms = 30000,
-        .connections_max = 10000,
+        .connections_max = 50000,
+        .reserve_max = 256,
+        .grace_ms = 1000,
+        .buffer_bytes_max = (size_t)64 << 20,
         .requests_per_connection_max = 0,
         .priority = -1,
         .reuse_port = false,
     };
+    CHECK(sodium_init() >= 0);
+    randombytes_buf(&settings->slot_key, sizeof settings->slot_key);
 }
 
 void http_server_update_time(struct http_server *server)
@@ -171,23 +176,13 @@ union socket_address {
     struct sockaddr_in6 v6;
 };
 
-static bool is_loopback(const union socket_address *peer)
-{
-    if (peer->any.sa_family == AF_INET)
-        return ntohl(peer->v4.sin_addr.s_addr) >> 24 == 127;
-    const struct in6_addr *v6 = &peer->v6.sin6_addr;
-    if (IN6_IS_ADDR_V4MAPPED(v6))
-        return v6->s6_addr[12] == 127;
-    return IN6_IS_ADDR_LOOPBACK(v6);
-}
-
 void http_server_leave(struct http_server *server, bool surplus)
 {
     server->counters.connections_open--;
     server->surplus -= surplus ? 1 : 0;
 }
 
-void http_server_admit(struct http_server *server, int fd, bool loopback)
+void http_server_admit(struct http_server *server, int fd, const struct ip_address *address)
 {
     struct http_counters *counters = &server->counters;
     const uint64_t regular = counters->connections_open - server->surplus;
@@ -195,13 +190,13 @@ void http_server_admit(struct http_server *server, int fd, bool loopback)
     counters->connections_total++;
     if (surplus)
         counters->connections_refused++;
-    if (surplus && server->surplus == SURPLUS_MAX) {
+    if (surplus && server->surplus == server->settings.reserve_max) {
         (void)close(fd);
         return;
     }
     counters->connections_open++;
     server->surplus += surplus ? 1 : 0;
-    const struct http_arrival arrival = {.fd = fd, .loopback = loopback, .surplus = surplus};
+    const struct http_arrival arrival = {.fd = fd, .address = *address, .surplus = surplus};
     if (server->handshakes != NULL)
         http_secure_admit(server, &arrival);
     else if (http_connection_open(server, &arrival) != STATUS_OK)
@@ -226,7 +221,8 @@ static void on_accept(evutil_socket_t fd, short what, void *context)
         socklen_t bytes = sizeof peer;
         const int accepted = accept4(fd, &peer.any, &bytes, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (accepted >= 0) {
-            http_server_admit(server, accepted, is_loopback(&peer));
+            const struct ip_address address = ip_from_socket(&peer.any);
+            http_server_admit(server, accepted, &address);
             continue;
         }
         if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM)
@@ -324,7 +320,8 @@ static bool settings_are_sound(const struct http_settings *settings)
     return settings->header_bytes_max > 0 &&
            settings->header_bytes_max <= HTTP_HEADER_BYTES_LIMIT &&
            settings->body_bytes_max <= SIZE_MAX / 4 && settings->request_ms > 0 &&
-           settings->idle_ms > 0 && settings->write_ms > 0 && settings->connections_max > 0;
+           settings->idle_ms > 0 && settings->write_ms > 0 && settings->connections_max > 0 &&
+           settings->reserve_max > 0 && settings->buffer_bytes_max <= SIZE_MAX / 4;
 }
 
 static bool make_events(struct http_server *server)
@@ -356,6 +353,7 @@ static struct http_server *server_new(const struct http_settings *settings, stru
     server->fd = -1;
     server->timer_due_us = UINT64_MAX;
     server->date_s = -1;
+    server->counters.connections_limit = settings->connections_max;
     TAILQ_INIT(&server->connections);
     TAILQ_INIT(&server->resuming);
     for (int wait = 0; wait < HTTP_WAIT_COUNT; wait++)
@@ -404,9 +402,26 @@ static void free_event(struct event **event)
     *event = NULL;
 }
 
+void http_server_set_head_fn(struct http_server *server, http_head_fn *screen, void *context)
+{
+    server->screen = screen;
+    server->screen_context = context;
+}
+
+void http_server_drain(struct http_server *server)
+{
+    server->draining = true;
+}
+
+bool http_server_is_draining(const struct http_server *server)
+{
+    return server->draining;
+}
+
 void http_server_stop(struct http_server *server)
 {
     CHECK(server != NULL);
+    server->draining = true;
     server->stopping = true;
     free_event(&server->accepting);
     free_event(&server->accept_pause);

@@ -17,6 +17,11 @@
  * discarded for a while, because closing with unread bytes resets the connection and may destroy
  * the response.
  *
+ * Thousands of players may share an address, so there are no quotas. When connections or buffer
+ * memory run out, the client that holds most (http_caller.h) loses its oldest connection. A new
+ * connection for which none can be closed enters a small reserve, where only essential requests are
+ * served. Clients take turns at the CPU.
+ *
  * To prevent request smuggling, framing is stricter than the RFC requires. These are all 400: bare
  * LF or CR, folded lines, white space before a colon, two lengths, a length with a transfer coding,
  * any coding but "chunked", and a missing or repeated Host. */
@@ -29,6 +34,7 @@
 
 #include "cluster/base/status.h"
 #include "node/base/histogram.h"
+#include "node/http/http_caller.h"
 
 struct certificate;
 struct event_base;
@@ -48,17 +54,24 @@ struct http_settings {
     uint32_t request_ms;      /* from accept or first byte to last byte; 408 beyond */
     uint32_t idle_ms;         /* keep-alive timeout between requests */
     uint32_t write_ms;        /* for the client to read a response, or each MiB of it */
-    uint32_t connections_max; /* 503 beyond */
+    uint32_t connections_max; /* beyond it, connections are evicted */
+    uint32_t reserve_max;     /* further connections, for one essential request each; at least 1 */
+    uint32_t grace_ms; /* a client's own or a privileged connection waits this long to be evicted */
+    size_t buffer_bytes_max; /* of all large input and output buffers, besides two whole bodies */
     uint32_t requests_per_connection_max; /* 0: no limit */
     int priority;                         /* of our events in the base; -1: the base's default */
     bool reuse_port;         /* SO_REUSEPORT; without it a second server fails to start */
     const char *const *cors; /* allowed origins ("https://play.example", or "*"); borrowed */
     size_t cors_count;
     const struct certificate *certificate; /* NULL: plain HTTP */
+    const struct ip_block *proxies;        /* whose X-Forwarded-For is believed; borrowed */
+    size_t proxies_count;
+    struct http_slot_key slot_key; /* servers with the same key agree on each client's slot */
 };
 
-/* Sets the defaults: 127.0.0.1:7801, 1 MiB bodies, 8192-byte heads, 10 000 connections, timeouts of
- * 10 s (request), 60 s (idle) and 30 s (write), default priority, and everything else off. */
+/* Sets the defaults: 127.0.0.1:7801, 1 MiB bodies, 8192-byte heads, 50 000 connections and a
+ * reserve of 256, 64 MiB of buffers, timeouts of 10 s (request), 60 s (idle), 30 s (write) and 1 s
+ * (grace), default priority, a random slot key, and everything else off. */
 void http_settings_init(struct http_settings *settings);
 
 /* Server. */
@@ -73,6 +86,25 @@ MUST_USE enum status http_server_start(struct http_server **ret_server,
                                        const struct http_settings *settings,
                                        struct event_base *base, http_handler *handle,
                                        void *context);
+
+/* The conditions on which a request is served. */
+struct http_terms {
+    size_t body_bytes_max; /* 413 beyond; preset to that of the settings, and may only be lowered */
+    bool privileged;       /* its connection is evicted last and gets more turns; preset to false */
+    bool essential;        /* it is served in the reserve too, instead of a 503; preset to false */
+};
+
+/* Called once for each valid head from a socket, before the body is read or 100 Continue is sent.
+ * It either adjusts *terms, or rejects the request by replying at once: then the body is not read,
+ * the handler is not called, and the connection closes. It must not hold the request. */
+typedef void http_head_fn(struct http_request *request, struct http_terms *terms, void *context);
+/* Sets that callback; NULL removes it. */
+void http_server_set_head_fn(struct http_server *server, http_head_fn *screen, void *context);
+
+/* Announces a shutdown: the server keeps serving, but closes each connection after its response. */
+void http_server_drain(struct http_server *server);
+/* Returns true after http_server_drain or http_server_stop. */
+bool http_server_is_draining(const struct http_server *server);
 
 /* Starts a graceful shutdown: stops accepting, closes idle connections, and closes the others after
  * their current request. Idempotent, and may be called from a handler. */
@@ -103,7 +135,11 @@ const char *http_server_address(const struct http_server *server);
 struct http_counters {
     uint64_t connections_open;
     uint64_t connections_total;
-    uint64_t connections_refused; /* over connections_max */
+    uint64_t connections_limit;   /* connections_max */
+    uint64_t connections_refused; /* entered the reserve */
+    uint64_t evicted_connections; /* closed to make room for a new one */
+    uint64_t evicted_buffers;     /* connections closed to free memory */
+    uint64_t buffer_bytes;        /* now counted against the budget */
     uint64_t accept_failures;     /* out of descriptors or memory */
     uint64_t handshakes;          /* successful TLS handshakes */
     uint64_t handshakes_failed;
@@ -154,6 +190,17 @@ bool http_request_prefers_coding(const struct http_request *request, const char 
 /* Contiguous, followed by a zero that is not counted; never NULL. */
 const void *http_request_body(const struct http_request *request);
 size_t http_request_body_bytes(const struct http_request *request);
+/* Returns the length that the head announces, or UINT64_MAX for a chunked body. */
+uint64_t http_request_announced_bytes(const struct http_request *request);
+/* Returns the limit of its terms, which the handler applies to a body that it decompresses. */
+size_t http_request_body_bytes_max(const struct http_request *request);
+
+/* Returns the client: the socket's address or, if that is a trusted proxy, the rightmost entry of
+ * X-Forwarded-For that is not. If that entry is missing or malformed, it is the socket's address.
+ * All zero for an internal request. */
+struct http_caller http_request_caller(const struct http_request *request);
+/* Returns true if its terms say so, or it is internal. Limits per client do not apply to it. */
+bool http_request_is_privileged(const struct http_request *request);
 
 /* Returns true if the client has shut down its sending side, which usually means it has gone. */
 bool http_request_is_half_closed(const struct http_request *request);
@@ -167,7 +214,7 @@ bool http_request_prefers_type(const struct http_request *request, const char *t
                                const char *other);
 
 bool http_request_is_loopback(const struct http_request *request);
-/* Returns true if a header shows that a proxy forwarded the request. */
+/* Returns true if the request came from a trusted proxy, or a header shows that it passed one. */
 bool http_request_is_forwarded(const struct http_request *request);
 /* Returns true if Host is localhost, a loopback address or absent (HTTP/1.0). Guards against DNS
  * rebinding. */

@@ -253,7 +253,7 @@ bool http_connection_will_close(struct http_connection *connection)
 {
     const struct http_server *server = connection->server;
     const uint32_t served_max = server->settings.requests_per_connection_max;
-    if (!connection->request.head.keeps_alive || server->stopping ||
+    if (!connection->request.head.keeps_alive || server->draining ||
         (served_max > 0 && connection->served >= served_max))
         connection->closing = true;
     return connection->closing;
@@ -579,7 +579,9 @@ enum status http_connection_open(struct http_server *server, const struct http_a
     connection->fd = arrival->fd;
     connection->ssl = arrival->ssl;
     connection->queues = arrival->ssl != NULL;
-    connection->loopback = arrival->loopback;
+    connection->peer = http_caller_of(&arrival->address, &server->settings.slot_key);
+    connection->proxied = ip_blocks_contain(server->settings.proxies,
+                                            server->settings.proxies_count, &arrival->address);
     connection->surplus = arrival->surplus;
     connection->misplaced = arrival->misplaced;
     connection->request.connection = connection;

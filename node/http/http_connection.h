@@ -64,6 +64,7 @@ enum http_state {
 struct http_request {
     struct http_connection *connection;
     struct http_head head;
+    struct http_terms terms;
     uint64_t received_us; /* 0: not dispatched yet */
     uint64_t again_us;    /* when it was redispatched, or 0 */
     void *state;
@@ -85,20 +86,22 @@ struct http_connection {
     uint64_t deadline_us;
     uint64_t acked_bytes; /* by the client, at the last write deadline */
 
-    bool loopback;
-    bool begun;             /* part of the current request has arrived */
-    bool reading;           /* as opposed to leaving input in the kernel */
-    bool ended;             /* the client has sent EOF */
-    bool closing;           /* after this response */
-    bool endless;           /* a streaming response, which takes the socket */
-    bool queues;            /* the stream may have bytes to send */
-    bool running;           /* in http_connection_run, which frees it if CLOSED */
-    bool resuming;          /* will be run from the event loop */
-    bool surplus;           /* over connections_max: gets a 503 */
-    bool misplaced;         /* plain HTTP on a TLS port: gets a 400 */
-    uint32_t served;        /* requests */
-    uint64_t arrived_us;    /* when the pending input was read */
-    uint64_t dropped_bytes; /* input discarded while LINGERING */
+    struct http_caller peer; /* the socket's */
+    bool proxied;            /* the peer is a trusted proxy */
+    bool screening;          /* in the head callback */
+    bool begun;              /* part of the current request has arrived */
+    bool reading;            /* as opposed to leaving input in the kernel */
+    bool ended;              /* the client has sent EOF */
+    bool closing;            /* after this response */
+    bool endless;            /* a streaming response, which takes the socket */
+    bool queues;             /* the stream may have bytes to send */
+    bool running;            /* in http_connection_run, which frees it if CLOSED */
+    bool resuming;           /* will be run from the event loop */
+    bool surplus;            /* over connections_max: gets a 503 */
+    bool misplaced;          /* plain HTTP on a TLS port: gets a 400 */
+    uint32_t served;         /* requests */
+    uint64_t arrived_us;     /* when the pending input was read */
+    uint64_t dropped_bytes;  /* input discarded while LINGERING */
 
     struct http_request request;
     struct http_scan scan;
@@ -133,6 +136,8 @@ struct http_server {
     void *context;
     http_origins_fn *shares; /* may be NULL */
     void *shares_context;
+    http_head_fn *screen; /* may be NULL */
+    void *screen_context;
 
     int fd; /* listening; -1 after the stop */
     struct event *accepting;
@@ -140,6 +145,7 @@ struct http_server {
     struct event *timer;
     uint64_t timer_due_us; /* UINT64_MAX: not set */
     struct event *resume;
+    bool draining;
     bool stopping;
     struct handshakes *handshakes; /* NULL: plain HTTP */
     struct certificate certificate;
@@ -166,7 +172,7 @@ void http_server_resume(struct http_connection *connection);
 void http_server_forget_resume(struct http_connection *connection);
 const char *http_server_date(struct http_server *server);
 /* Takes over a connection that was just accepted, and counts it. */
-void http_server_admit(struct http_server *server, int fd, bool loopback);
+void http_server_admit(struct http_server *server, int fd, const struct ip_address *address);
 /* Accounts for the close of an admitted connection. */
 void http_server_leave(struct http_server *server, bool surplus);
 
@@ -219,6 +225,8 @@ enum http_step http_input_drop(struct http_connection *connection);
  * free the connection, unless it is running. */
 enum http_step http_input_refuse(struct http_connection *connection,
                                  const struct http_fault *fault);
+/* Prepares the connection for a response to a request that is not read to its end. */
+void http_input_give_up(struct http_connection *connection);
 /* http_inside.c: passes the response to the request's callback. */
 void http_inside_answer(const struct http_connection *connection, const struct iovec *parts,
                         size_t parts_count);

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/check.h"
+
 /* Enough for most requests. A larger buffer is freed after the response, so that ten thousand idle
  * connections stay small. */
 #define MESSAGE_BYTES      1024
@@ -83,13 +85,19 @@ void http_input_clear(struct http_connection *connection)
     }
 }
 
+void http_input_give_up(struct http_connection *connection)
+{
+    connection->screening = false;
+    connection->closing = true;
+    http_connection_move(connection, HTTP_HANDLING_STATE);
+}
+
 enum http_step http_input_refuse(struct http_connection *connection, const struct http_fault *fault)
 {
     connection->server->counters.malformed++;
     if (fault->status == 408)
         connection->server->counters.timeouts++;
-    connection->closing = true;
-    http_connection_move(connection, HTTP_HANDLING_STATE);
+    http_input_give_up(connection);
     http_reply_problem(&connection->request, &(struct http_problem){
                                                  .status = fault->status,
                                                  .code = fault->code,
@@ -117,14 +125,34 @@ static enum http_step hand_over(struct http_connection *connection)
     return HTTP_STEP_MORE;
 }
 
+/* Sets the request's terms. Returns false if the callback has replied instead. */
+static bool screen(struct http_connection *connection)
+{
+    const struct http_server *server = connection->server;
+    struct http_terms *terms = &connection->request.terms;
+    *terms = (struct http_terms){.body_bytes_max = server->settings.body_bytes_max};
+    if (server->screen == NULL)
+        return true;
+    connection->screening = true;
+    server->screen(&connection->request, terms, server->screen_context);
+    connection->screening = false;
+    CHECK(terms->body_bytes_max <= server->settings.body_bytes_max);
+    return connection->state == HTTP_HEAD_STATE;
+}
+
 /* Called after a valid head. Sends 100 Continue if the client expects it. */
 static enum http_step start_body(struct http_connection *connection)
 {
     static const char go_on[] = "HTTP/1.1 100 Continue\r\n\r\n";
     const struct http_head *head = &connection->request.head;
+    if (!screen(connection))
+        return HTTP_STEP_MORE;
+    if (connection->surplus && !connection->request.terms.essential)
+        return http_input_refuse(connection, &too_many_connections);
+    connection->closing = connection->surplus;
     if (!head->chunked && head->content_length == 0)
         return hand_over(connection);
-    if (head->content_length > connection->server->settings.body_bytes_max)
+    if (head->content_length > connection->request.terms.body_bytes_max)
         return http_input_refuse(connection, &long_body);
     if (head->expects_continue && http_input_bytes(connection) == 0) {
         struct iovec part = {(char *)(uintptr_t)go_on, sizeof go_on - 1};
@@ -165,9 +193,8 @@ enum http_step http_input_head(struct http_connection *connection)
     if (available == 0)
         return HTTP_STEP_WAIT;
     begin(connection);
-    if (connection->surplus || connection->misplaced)
-        return http_input_refuse(connection,
-                                 connection->misplaced ? &misplaced : &too_many_connections);
+    if (connection->misplaced)
+        return http_input_refuse(connection, &misplaced);
     available = available < bytes_max ? available : bytes_max;
     size_t head_bytes;
     const enum status status =
@@ -219,7 +246,7 @@ enum http_step http_input_chunks(struct http_connection *connection)
     if (!append_chunk(connection, &body))
         return run_out_of_memory(connection);
     input_drop(connection, available - span.bytes);
-    const size_t capacity = connection->server->settings.body_bytes_max;
+    const size_t capacity = connection->request.terms.body_bytes_max;
     if (connection->body_bytes + connection->chunks.left > capacity)
         return http_input_refuse(connection, &long_body);
     return status == STATUS_OK ? hand_over(connection) : HTTP_STEP_MORE;

@@ -72,6 +72,8 @@ enum status http_server_take_inside(struct http_server *server, const char *text
     connection->inside = answered;
     connection->inside_context = context;
     connection->begun = true;
+    connection->request.terms =
+        (struct http_terms){.body_bytes_max = server->settings.body_bytes_max, .privileged = true};
     connection->request.received_us = server->now_us;
     server->counters.requests++;
     http_connection_move(connection, HTTP_HANDLING_STATE);

@@ -178,6 +178,8 @@ static void write_head(struct http_reply_head *head, struct http_connection *con
 void http_reply(struct http_request *request, const struct http_answer *answer)
 {
     struct http_connection *connection = request->connection;
+    if (connection->screening)
+        http_input_give_up(connection);
     CHECK(connection->state == HTTP_HANDLING_STATE);
     CHECK(answer->status >= 200);
     CHECK(answer->status <= 599);

@@ -178,15 +178,51 @@ size_t http_request_body_bytes(const struct http_request *request)
     return request->connection->body_bytes;
 }
 
+uint64_t http_request_announced_bytes(const struct http_request *request)
+{
+    return request->head.chunked ? UINT64_MAX : request->head.content_length;
+}
+
+size_t http_request_body_bytes_max(const struct http_request *request)
+{
+    return request->terms.body_bytes_max;
+}
+
+/* Repeated headers form one list (RFC 9110 5.3), so a later one takes precedence. `Forwarded` is
+ * ignored, because proxies that do not set it pass on a forged one. */
+struct http_caller http_request_caller(const struct http_request *request)
+{
+    const struct http_connection *connection = request->connection;
+    const struct http_settings *settings = &connection->server->settings;
+    if (!connection->proxied)
+        return connection->peer;
+    struct ip_address address = connection->peer.address;
+    size_t at = 0;
+    const char *value;
+    while ((value = next_field(request, "x-forwarded-for", &at)) != NULL) {
+        if (http_forwarded_for(&address, value, settings->proxies, settings->proxies_count) ==
+            STATUS_INVALID)
+            address = connection->peer.address;
+    }
+    return http_caller_of(&address, &settings->slot_key);
+}
+
+bool http_request_is_privileged(const struct http_request *request)
+{
+    return request->terms.privileged;
+}
+
 bool http_request_is_loopback(const struct http_request *request)
 {
-    return request->connection->loopback;
+    return ip_is_loopback(&request->connection->peer.address);
 }
 
 bool http_request_is_forwarded(const struct http_request *request)
 {
     static const char prefix[] = "x-forwarded-";
     const struct http_head *head = &request->head;
+    if (request->connection->proxied)
+        return true;
     for (size_t i = 0; i < head->fields_count; i++) {
         const char *name = request->connection->message + head->fields[i].name_at;
         if (head->fields[i].name_bytes >= sizeof prefix - 1 &&

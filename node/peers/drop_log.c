@@ -22,12 +22,9 @@ static const struct {
 void drop_log_note(struct drop_log *log, enum drop_reason reason, struct log_field peer,
                    uint64_t count, uint64_t now_ms)
 {
-    log->unlogged[reason] += count;
-    if (count == 0 || now_ms < log->due_ms[reason])
-        return;
-    log_write(reasons[reason].level, "peer messages were dropped",
-              LOG_FIELDS(log_text("why", reasons[reason].why), peer,
-                         log_number("count", log->unlogged[reason])));
-    log->due_ms[reason] = now_ms + DROP_LOG_AGAIN_MS;
-    log->unlogged[reason] = 0;
+    const uint64_t total = log_limit_note(&log->limits[reason], count, DROP_LOG_AGAIN_MS, now_ms);
+    if (total > 0)
+        log_write(
+            reasons[reason].level, "peer messages were dropped",
+            LOG_FIELDS(log_text("why", reasons[reason].why), peer, log_number("count", total)));
 }

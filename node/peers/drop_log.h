@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include "node/base/log.h"
+#include "node/base/log_limit.h"
 
 #define DROP_LOG_AGAIN_MS 60000
 
@@ -29,8 +30,7 @@ enum drop_reason {
 
 /* All zeros: nothing was logged yet. */
 struct drop_log {
-    uint64_t due_ms[DROP_REASONS];   /* no line is written before */
-    uint64_t unlogged[DROP_REASONS]; /* drops since the last line */
+    struct log_limit limits[DROP_REASONS];
 };
 
 /* Records `count` drops, and logs them if a line is due. `peer` names the sender or receiver. */
