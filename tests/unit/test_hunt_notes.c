@@ -1,0 +1,5 @@
+/* The notes of a dry run. */
+int main(void)
+{
+    return 77;
+}

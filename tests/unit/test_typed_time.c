@@ -1,0 +1,5 @@
+/* Times as users type them. */
+int main(void)
+{
+    return 77;
+}
