@@ -96,7 +96,8 @@ struct http_terms {
 
 /* Called once for each valid head from a socket, before the body is read or 100 Continue is sent.
  * It either adjusts *terms, or rejects the request by replying at once: then the body is not read,
- * the handler is not called, and the connection closes. It must not hold the request. */
+ * the handler is not called, and the connection closes. It must not hold the request, or reply to
+ * another. */
 typedef void http_head_fn(struct http_request *request, struct http_terms *terms, void *context);
 /* Sets that callback; NULL removes it. */
 void http_server_set_head_fn(struct http_server *server, http_head_fn *screen, void *context);
@@ -199,6 +200,8 @@ size_t http_request_body_bytes_max(const struct http_request *request);
  * X-Forwarded-For that is not. If that entry is missing or malformed, it is the socket's address.
  * All zero for an internal request. */
 struct http_caller http_request_caller(const struct http_request *request);
+/* Returns true if it arrived in the reserve, so that only `essential` terms get it served. */
+bool http_request_is_in_reserve(const struct http_request *request);
 /* Returns true if its terms say so, or it is internal. Limits per client do not apply to it. */
 bool http_request_is_privileged(const struct http_request *request);
 
@@ -236,6 +239,12 @@ void http_request_handle_again(struct http_request *request);
 void http_request_hold(struct http_request *request, void *state, void (*release)(void *state));
 /* Detaches the state without releasing it. The request may be held again. */
 void http_request_detach(struct http_request *request);
+
+/* Like http_request_hold, but for the dispatcher: it is unaffected by hold, detach and
+ * handle_again. `ended` is called once, after any `release`. At most once per request. */
+void http_request_watch(struct http_request *request, void *state, void (*ended)(void *state));
+/* Returns that state, or NULL. */
+void *http_request_watcher(const struct http_request *request);
 
 /* Internal ("inside") requests: client requests that another node has authorised and forwarded. */
 

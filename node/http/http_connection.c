@@ -78,10 +78,14 @@ static void request_release(struct http_request *request)
 {
     void (*release)(void *state) = request->release;
     void *state = request->state;
-    request->release = NULL;
-    request->state = NULL;
+    void (*ended)(void *watcher) = request->ended;
+    void *watcher = request->watcher;
+    request->release = request->ended = NULL;
+    request->state = request->watcher = NULL;
     if (release != NULL)
         release(state);
+    if (ended != NULL)
+        ended(watcher);
 }
 
 void http_connection_free(struct http_connection *connection)

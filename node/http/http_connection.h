@@ -69,6 +69,8 @@ struct http_request {
     uint64_t again_us;    /* when it was redispatched, or 0 */
     void *state;
     void (*release)(void *state);
+    void *watcher;
+    void (*ended)(void *watcher);
 };
 
 struct http_connection {

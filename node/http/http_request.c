@@ -207,6 +207,11 @@ struct http_caller http_request_caller(const struct http_request *request)
     return http_caller_of(&address, &settings->slot_key);
 }
 
+bool http_request_is_in_reserve(const struct http_request *request)
+{
+    return request->connection->surplus;
+}
+
 bool http_request_is_privileged(const struct http_request *request)
 {
     return request->terms.privileged;
@@ -287,4 +292,17 @@ void http_request_detach(struct http_request *request)
     CHECK(request->connection->state == HTTP_HANDLING_STATE);
     request->state = NULL;
     request->release = NULL;
+}
+
+void http_request_watch(struct http_request *request, void *state, void (*ended)(void *state))
+{
+    CHECK(request->connection->state == HTTP_HANDLING_STATE);
+    CHECK(request->ended == NULL);
+    request->watcher = state;
+    request->ended = ended;
+}
+
+void *http_request_watcher(const struct http_request *request)
+{
+    return request->watcher;
 }
