@@ -155,6 +155,8 @@ bool node_backup(const struct node *node, uint32_t group, uint64_t epoch,
 
 /* Pins that snapshot and log for a while. Returns false if the node is busy. */
 MUST_USE bool node_hold_backup(struct node *node);
+/* The same, for a backup that is waiting for the removals through `epoch` to be purged. */
+MUST_USE bool node_await_purge(struct node *node, uint64_t epoch);
 
 /* The stores to read a backup from; reads are thread-safe. */
 const struct snapshots *node_snapshot_files(const struct node *node);
