@@ -20,6 +20,8 @@ enum status {
     STATUS_IO,         /* a system call failed */
     STATUS_NO_MEMORY,
     STATUS_UNSUPPORTED,
+    STATUS_FORBIDDEN, /* the caller may not do this */
+    STATUS_LOCKED,    /* an organiser has locked the value */
 };
 
 /* Returns a lower-case name for logs: "ok", "invalid", ... */

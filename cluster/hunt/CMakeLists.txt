@@ -15,6 +15,7 @@ cairn_sources(cairn_cluster
     engine_correct.c
     engine_delete_hunt.c
     engine_events.c
+    engine_frozen.c
     engine_names.c
     engine_past.c
     engine_rank.c

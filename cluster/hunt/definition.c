@@ -100,6 +100,8 @@ uint32_t definition_rules(const struct definition *definition)
         return LEVEL_JOIN_CONTROL;
     if (definition->max_speed_misses)
         return LEVEL_FAIR_PLAY;
+    if (definition->keeps_freeze)
+        return LEVEL_FROZEN_FIXED;
     if (code_given(&definition->join.code))
         return LEVEL_TOKENS;
     if (definition->public_finds)

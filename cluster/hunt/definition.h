@@ -100,6 +100,7 @@ struct definition {
     uint32_t resumes;     /* the number of the pause that this version ends; 0: none */
     int64_t paused_at_ms; /* with `resumes`: the start of the pause by which the times must still be
                            * shifted; 0: no shift */
+    bool keeps_freeze;    /* with `paused_at_ms`: a `frozen_at` that had passed by then stays */
     bool ends;            /* this version deletes the hunt */
 
     struct definition_texts *texts; /* storage of title and hints */
@@ -122,7 +123,8 @@ bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, u
 struct definition *definition_copy(const struct definition *definition);
 
 /* Returns a copy for activation at `start_ms`, with any pending shift by the pause applied. All
- * times shift equally, and none beyond MOMENT_MS_MAX. Returns NULL if out of memory. */
+ * times shift equally, except as `keeps_freeze` says, and none beyond MOMENT_MS_MAX. Returns NULL
+ * if out of memory. */
 struct definition *definition_resumed(const struct definition *definition, uint64_t start_ms);
 
 /* Returns a zeroed definition with `treasures` zeroed treasures, or NULL if out of memory. */

@@ -4,7 +4,7 @@
  *   u8 flags: 1 opens_at, 2 closes_at; from level 2: 4 player_timing; from level 3: 8 frozen_at,
  *             16 resumes, 32 paused_at, 64 ends; from level 4: 128 more flags follow
  *   u8 more flags, only with flag 128 and never 0: 1 join, 2 finds are public; from level 7:
- *             4 join.reuse, 8 join.closed, 16 max_speed_misses
+ *             4 join.reuse, 8 join.closed, 16 max_speed_misses, 32 keeps_freeze
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
  *   code join (code_encode)   u32 max           each only with its flag
@@ -43,6 +43,7 @@
 #define FLAG_REUSE     4u
 #define FLAG_CLOSED    8u
 #define FLAG_MISSES    16u
+#define FLAG_KEEPS     32u
 #define FLAG_SHOWN     1u
 #define FLAG_WINDOW    2u
 #define FLAG_DELAY     4u
@@ -72,7 +73,8 @@ static uint8_t more_flags(const struct definition *definition)
                      (definition->public_finds ? FLAG_FINDS : 0u) |
                      (definition->join.reuse ? FLAG_REUSE : 0u) |
                      (definition->join.closed ? FLAG_CLOSED : 0u) |
-                     (definition->max_speed_misses ? FLAG_MISSES : 0u));
+                     (definition->max_speed_misses ? FLAG_MISSES : 0u) |
+                     (definition->keeps_freeze ? FLAG_KEEPS : 0u));
 }
 
 size_t definition_bytes(const struct definition *definition)
@@ -315,13 +317,14 @@ static uint8_t take_more(struct reader *reader, struct definition *definition, u
 {
     if ((flags & FLAG_MORE) == 0)
         return 0;
-    const uint8_t more =
-        take_flags(reader, FLAG_JOIN | FLAG_FINDS | FLAG_REUSE | FLAG_CLOSED | FLAG_MISSES);
+    const uint8_t more = take_flags(reader, FLAG_JOIN | FLAG_FINDS | FLAG_REUSE | FLAG_CLOSED |
+                                                FLAG_MISSES | FLAG_KEEPS);
     reader->failed |= more == 0;
     definition->public_finds = (more & FLAG_FINDS) != 0;
     definition->join.reuse = (more & FLAG_REUSE) != 0;
     definition->join.closed = (more & FLAG_CLOSED) != 0;
     definition->max_speed_misses = (more & FLAG_MISSES) != 0;
+    definition->keeps_freeze = (more & FLAG_KEEPS) != 0;
     return more;
 }
 

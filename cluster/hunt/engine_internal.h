@@ -83,6 +83,10 @@ struct engine_total {
 };
 struct engine_total engine_add_up(const struct engine *engine, const struct player *player);
 
+/* The same, as the boards counted it before `before`, the first stamp of an epoch. */
+struct engine_total engine_total_before(const struct engine *engine, const struct player *player,
+                                        uint64_t before);
+
 /* Adds each treasure number to the page's list for its outcome: found, pending, won or lost. */
 void engine_page_outcomes(struct player_page *page, const uint8_t outcomes[TREASURE_NUMBERS_MAX]);
 

@@ -1,0 +1,1 @@
+#include "cluster/hunt/engine_internal.h"
