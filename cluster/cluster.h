@@ -41,6 +41,7 @@ struct cluster_directory {
     uint64_t write; /* the last durable write at opening, or at the last start that peers verified
                        if none has been verified since; 0: a new directory */
     bool old;       /* it was found to be rolled back */
+    bool purging;   /* a purge may be unfinished; stored by the caller (purge.h) */
     uint64_t replaced_by;                /* the cluster recovered without this node; 0: none */
     uint64_t dropped_index;              /* the system log index of the last replica deletion */
     struct heard_write heard[NODES_MAX]; /* the peers' watermarks */
@@ -192,6 +193,8 @@ struct cluster_event {
         struct level_command level_command; /* without its stamp */
         struct member_command member_state;
         struct hunt_command hunt_command;
+        uint64_t purge_epoch; /* BACKUP: it is waiting for the removals through this epoch to be
+                                 purged; 0: it is not */
         struct {
             uint64_t token;
             uint64_t epoch; /* the last epoch in the backup */
@@ -326,14 +329,21 @@ void cluster_level_view(const struct cluster *cluster, struct cluster_level_view
 struct global_board *cluster_newest_board(const struct cluster *cluster);
 struct global_board *cluster_board(const struct cluster *cluster, uint64_t epoch);
 
-/* Returns true if the version active at `epoch` freezes the hunt, and the last epoch whose board is
- * public. */
+/* Returns true if the hunt has a `frozen_at` in `epoch`, the current one, and gets the last epoch
+ * whose board is public. It errs towards hiding (step/hunts/frozen.h). */
 bool cluster_frozen(const struct cluster *cluster, const struct hunt *hunt, uint64_t epoch,
                     uint64_t *ret_last);
-/* Returns a new reference to that board, which is retained while the hunt is frozen; NULL if it is
- * not available yet. */
+/* Returns the first stamp that is hidden from the public, or 0 until a freeze has begun. */
+uint64_t cluster_frozen_since(const struct cluster *cluster, const struct hunt *hunt,
+                              uint64_t now_us);
+/* Returns false while this node may have missed a freeze but can query other nodes' ranges. */
+bool cluster_freezes_known(const struct cluster *cluster);
+/* Return a new reference to a board, or NULL if it is not available yet: the frozen board of a hunt
+ * whose last public epoch is `last`, or the newest board that the public may see in `epoch`. */
 struct global_board *cluster_frozen_board(const struct cluster *cluster, uint16_t hunt,
                                           uint64_t last);
+struct global_board *cluster_public_board(const struct cluster *cluster, const struct hunt *hunt,
+                                          uint64_t epoch, uint64_t *ret_epoch);
 
 /* The first epoch in which a version of the hunt was active. It is the same on every node, and
  * names the hunt's proofs. Returns false if there is none yet, or below level 4. */
@@ -479,7 +489,8 @@ struct cluster_backup {
     uint64_t through; /* the last entry that is applied and locally durable */
     bool leads;
     bool boards_known;
-    uint64_t boards; /* their digest at the epoch's end (ranges/range_backup.h) */
+    uint64_t boards;      /* their digest at the epoch's end (ranges/range_backup.h) */
+    uint64_t purge_epoch; /* of the oldest erasure or deletion whose data it may hold; 0: none */
 };
 /* Returns false if the group is absent or not yet durable, the range has not closed `epoch`, or its
  * snapshot is from a later one. Epoch 0 means any. */
