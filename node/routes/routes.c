@@ -128,7 +128,7 @@ static const struct http_route table[] = {
                 .level = NEEDS_MOVES}},
     {"/v1/backup",
      .get = {routes_get_backup, .access = ACCESS_ADMIN, .needs_cluster = true,
-             .parameters = {"node", "epoch"}},
+             .parameters = {"node", "epoch", "purge"}},
      .post = {routes_note_backup, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
               .level = {LEVEL_BACKUP_TIME, "recording a backup", .deferred = true},
               .needs_cluster = true, .parameters = {"epoch"}}},

@@ -291,6 +291,12 @@ bool node_hold_backup(struct node *node)
     return true;
 }
 
+bool node_await_purge(struct node *node, uint64_t epoch)
+{
+    (void)epoch;
+    return node_hold_backup(node);
+}
+
 bool node_backup(const struct node *node, uint32_t group, uint64_t epoch,
                  struct node_backup *ret_backup)
 {
