@@ -4,6 +4,7 @@ cairn_sources(cairn_node
     certificate.c
     clock.c
     directory.c
+    escape.c
     histogram.c
     ip.c
     json_text.c

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "cluster/base/check.h"
+#include "node/base/escape.h"
 
 static struct {
     pthread_mutex_t mutex;
@@ -104,48 +105,23 @@ static void put_text(struct line *line, const char *text)
     put(line, text, strlen(text));
 }
 
-/* Returns the length of the UTF-8 sequence at `at`, or 0 if invalid (RFC 3629: no overlong forms or
- * surrogates). */
-static size_t utf8_sequence(const unsigned char *at)
+/* Writes the next character, and advances past it. */
+static void put_escaped(struct line *line, const char **text)
 {
-    if (at[0] < 0x80)
-        return 1;
-    if (at[0] < 0xc2 || at[0] > 0xf4)
-        return 0;
-    const size_t bytes = at[0] < 0xe0 ? 2 : at[0] < 0xf0 ? 3 : 4;
-    const unsigned char low = at[0] == 0xe0 ? 0xa0 : at[0] == 0xf0 ? 0x90 : 0x80;
-    const unsigned char high = at[0] == 0xed ? 0x9f : at[0] == 0xf4 ? 0x8f : 0xbf;
-    if (at[1] < low || at[1] > high)
-        return 0;
-    for (size_t i = 2; i < bytes; i++) {
-        if ((at[i] & 0xc0) != 0x80)
-            return 0;
-    }
-    return bytes;
+    const struct escaped_character next = escape_next(text);
+    put_text(line, next.text);
 }
 
-/* Writes a JSON string, replacing invalid UTF-8 with U+FFFD. It is truncated to a quarter of the
- * line, to leave space for other fields. */
+/* Writes a JSON string, truncated to a quarter of the line to leave space for other fields. */
 static void put_quoted(struct line *line, const char *text)
 {
     const size_t end = line->used + LOG_LINE_BYTES / 4;
     put(line, "\"", 1);
     while (*text != '\0' && line->used < end) {
-        const unsigned char first = (unsigned char)*text;
-        const size_t bytes = utf8_sequence((const unsigned char *)text);
-        char escape[8];
-        if (first < 0x20 || first == 0x7f) {
-            const int length = snprintf(escape, sizeof escape, "\\u%04x", first);
-            put(line, escape, (size_t)length);
-        } else if (first == '"' || first == '\\') {
-            put(line, "\\", 1);
-            put(line, text, 1);
-        } else if (bytes == 0) {
-            put_text(line, "\\ufffd");
-        } else {
-            put(line, text, bytes);
-        }
-        text += bytes > 0 ? bytes : 1;
+        if (*text == '"' || *text == '\\')
+            put_text(line, *text++ == '"' ? "\\\"" : "\\\\");
+        else
+            put_escaped(line, &text);
     }
     put(line, "\"", 1);
 }
@@ -216,9 +192,13 @@ static void put_value(struct line *line, const struct log_field *field, enum log
 /* A message that quotes a library may contain control characters. */
 static void put_message(struct line *line, const char *message)
 {
-    for (; *message != '\0'; message++) {
-        const char c = (unsigned char)*message < 0x20 ? ' ' : *message;
-        put(line, &c, 1);
+    while (*message != '\0') {
+        if (*message == '\n' || *message == '\t') {
+            put(line, " ", 1);
+            message++;
+        } else {
+            put_escaped(line, &message);
+        }
     }
 }
 

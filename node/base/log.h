@@ -48,7 +48,7 @@ struct log_field {
     const char *key; /* snake_case */
     enum log_field_kind kind;
     union {
-        const char *text; /* any bytes */
+        const char *text; /* any bytes; see escape.h */
         uint64_t number;
     };
 };

@@ -6,6 +6,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/bounds.h"
+#include "node/base/escape.h"
 #include "node/hunts/hunt_json.h"
 
 const char *print_text(const json_t *object, const char *key)
@@ -24,20 +25,11 @@ double print_number(const json_t *object, const char *key)
     return json_number_value(json_object_get(object, key));
 }
 
-static bool is_control(const char *text)
-{
-    const unsigned char first = (unsigned char)text[0];
-    /* U+0080 to U+009F are control characters too, and take two bytes. */
-    return first < 0x20 || first == 0x7f ||
-           (first == 0xc2 && (unsigned char)text[1] >= 0x80 && (unsigned char)text[1] < 0xa0);
-}
-
 void print_clean(FILE *file, const char *text)
 {
     while (*text != '\0') {
-        const bool control = is_control(text);
-        (void)fputc(control ? '?' : *text, file);
-        text += control && (unsigned char)*text == 0xc2 ? 2 : 1;
+        const struct escaped_character next = escape_next(&text);
+        (void)fputs(next.text, file);
     }
 }
 
@@ -90,26 +82,38 @@ void print_list(FILE *file, const json_t *list)
         (void)fputc('-', file);
 }
 
-void print_json(const json_t *object)
+/* Writes the value and a newline to the file, or with NULL only measures them. Returns the number
+ * of bytes. jansson escapes only the C0 controls, so a raw line feed is part of its layout. */
+static size_t dump(FILE *file, const json_t *value, size_t layout)
 {
-    (void)json_dumpf(object, stdout, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
-    (void)fputc('\n', stdout);
-    (void)fflush(stdout);
+    char *text = json_dumps(value, layout | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
+    size_t bytes = 1;
+    if (text == NULL && value != NULL)
+        (void)fprintf(stderr, "%s: out of memory\n", program_invocation_short_name);
+    for (const char *at = text; at != NULL && *at != '\0';) {
+        const bool layout_break = *at == '\n';
+        const struct escaped_character next = escape_next(&at);
+        const char *written = layout_break ? "\n" : next.text;
+        bytes += strlen(written);
+        if (file != NULL)
+            (void)fputs(written, file);
+    }
+    if (file != NULL)
+        (void)fputc('\n', file);
+    free(text);
+    return bytes;
 }
 
-/* Including the final newline. */
-static bool fits_hunt_file(const json_t *hunt, size_t flags)
+void print_json(const json_t *object)
 {
-    return json_dumpb(hunt, NULL, 0, flags) < HUNT_FILE_BYTES_MAX;
+    (void)dump(stdout, object, JSON_COMPACT);
+    (void)fflush(stdout);
 }
 
 void print_hunt_file(const json_t *hunt)
 {
-    const size_t indented = JSON_INDENT(2) | JSON_REAL_PRECISION(HUNT_JSON_DIGITS);
-    const size_t compact = JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS);
-    (void)json_dumpf(hunt, stdout, fits_hunt_file(hunt, indented) ? indented : compact);
-    (void)fputc('\n', stdout);
-    if (!fits_hunt_file(hunt, compact))
+    const bool indents = dump(NULL, hunt, JSON_INDENT(2)) <= HUNT_FILE_BYTES_MAX;
+    if (dump(stdout, hunt, indents ? JSON_INDENT(2) : JSON_COMPACT) > HUNT_FILE_BYTES_MAX)
         (void)fputs("warning: as JSON this hunt exceeds 1 MiB, the limit of `hunts put`: edit the "
                     "file that it was uploaded from, or shorten it\n",
                     stderr);
@@ -155,12 +159,14 @@ void sheet_member(struct sheet *sheet, const json_t *object, const char *key)
     append(sheet, show(json_object_get(object, key)));
 }
 
-/* Counts code points, assuming one column for each. */
+/* Returns the columns that print_clean takes, assuming one for each code point. */
 static size_t width_of(const char *text)
 {
     size_t width = 0;
-    for (; *text != '\0'; text++)
-        width += ((unsigned char)*text & 0xc0) != 0x80;
+    while (*text != '\0') {
+        const struct escaped_character next = escape_next(&text);
+        width += next.escaped ? strlen(next.text) : 1;
+    }
     return width;
 }
 

@@ -1,5 +1,5 @@
-/* node/ctl/print.h -- Human-readable output of a server's JSON: aligned tables, and text without
- * terminal control characters. Single-threaded. */
+/* node/ctl/print.h -- Human-readable output of a server's JSON: aligned tables, and text. All
+ * output, JSON included, is escaped as escape.h describes. Single-threaded. */
 #ifndef CAIRN_NODE_CTL_PRINT_H
 #define CAIRN_NODE_CTL_PRINT_H
 
@@ -16,7 +16,7 @@ const char *print_text(const json_t *object, const char *key);
 long long print_integer(const json_t *object, const char *key);
 double print_number(const json_t *object, const char *key);
 
-/* Prints the text with '?' in place of each control character. */
+/* Prints the text, escaped. */
 void print_clean(FILE *file, const char *text);
 
 /* Prints strings and numbers as "1, 2, 5", or "-" for an empty list. */

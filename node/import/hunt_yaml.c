@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "node/base/escape.h"
 
 /* Characters that YAML parsers reject, or treat as line breaks or delimiters. */
 static const struct {
@@ -32,6 +33,13 @@ static size_t find_escape(const char *text)
     return i;
 }
 
+/* Writes the next character, and advances past it. The file is often printed on a terminal. */
+static void write_escaped(FILE *file, const char **text)
+{
+    const struct escaped_character next = escape_next(text);
+    (void)fputs(next.text, file);
+}
+
 static void write_quoted(FILE *file, const char *text)
 {
     (void)fputc('"', file);
@@ -41,7 +49,7 @@ static void write_quoted(FILE *file, const char *text)
             (void)fputs(escapes[i].escape, file);
             text += strlen(escapes[i].character);
         } else {
-            (void)fputc(*text++, file);
+            write_escaped(file, &text);
         }
     }
     (void)fputc('"', file);
@@ -57,8 +65,12 @@ static void write_remark(FILE *file, const char *indent, const char *text)
         const size_t i = find_escape(text);
         const bool plain =
             i == ESCAPES || escapes[i].character[0] == '"' || escapes[i].character[0] == '\\';
-        (void)fputc(plain ? *text : ' ', file);
-        text += plain ? 1 : strlen(escapes[i].character);
+        if (plain) {
+            write_escaped(file, &text);
+        } else {
+            (void)fputc(' ', file);
+            text += strlen(escapes[i].character);
+        }
     }
     (void)fputc('\n', file);
 }

@@ -91,7 +91,7 @@ def what_it_says_stays_text(backup: str, folder: str) -> None:
     """And a run that fails leaves no file, in which others could read, and which the next one would refuse."""
     code, _, complaint = run("cairn-replay", backup, "--against", r"printf '\033[2J\n'",
                              "--differences", folder + "/differences")
-    assert code == 1 and "The line is: ?[2J" in complaint and "\x1b" not in complaint, complaint
+    assert code == 1 and r"The line is: \u001b[2J" in complaint and "\x1b" not in complaint, complaint
     assert not os.path.exists(folder + "/differences")
 
 

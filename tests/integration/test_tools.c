@@ -1230,7 +1230,7 @@ static void players_and_awards_are_shown_whole(void **state)
 static void nothing_of_a_server_reaches_the_terminal_raw(void **state)
 {
     struct fake *fake = *state;
-    ctl_says(fake, WORDS("hunts"), "H?x");
+    ctl_says(fake, WORDS("hunts"), "H\\u001bx");
 }
 
 static void options_and_words_reach_the_server(void **state)

@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include <pthread.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -61,6 +62,38 @@ static void no_value_can_start_another_line(void **state)
     assert_string_equal(
         line(LOG_FORMAT_TEXT, "a\nb", LOG_FIELDS(log_text("x", "c\n2026 \"d\" \\ \x7f"))),
         "2026-12-01T18:00:00.123Z info a b x=\"c\\u000a2026 \\\"d\\\" \\\\ \\u007f\"\n");
+}
+
+static void controls_are_escaped_in_messages_and_values(void **state)
+{
+    (void)state;
+    static const unsigned controls[] = {0x1b,   0x7f,   0x80,   0x85,   0x9b,   0x9f,
+                                        0x2028, 0x2029, 0x202a, 0x202b, 0x202c, 0x202d,
+                                        0x202e, 0x2066, 0x2067, 0x2068, 0x2069};
+    for (size_t i = 0; i < sizeof controls / sizeof controls[0]; i++) {
+        char json[16], expected[128];
+        (void)snprintf(json, sizeof json, "\"a\\u%04xz\"", controls[i]);
+        json_t *string = json_loads(json, JSON_DECODE_ANY, NULL);
+        const char *raw = json_string_value(string);
+        (void)snprintf(expected, sizeof expected, "2026-12-01T18:00:00.123Z info a\\u%04xz x=%s\n",
+                       controls[i], json);
+        assert_string_equal(line(LOG_FORMAT_TEXT, raw, LOG_FIELDS(log_text("x", raw))), expected);
+        (void)snprintf(expected, sizeof expected, "\"message\":%s,\"x\":%s}\n", json, json);
+        assert_non_null(
+            strstr(line(LOG_FORMAT_JSON, raw, LOG_FIELDS(log_text("x", raw))), expected));
+        json_decref(string);
+    }
+}
+
+static void right_to_left_text_and_emoji_stay_readable(void **state)
+{
+    (void)state;
+    /* Hebrew with a direction mark, Persian with a non-joiner, an emoji sequence, and the
+     * neighbours of the escaped ranges. */
+    static const char readable[] = "\u05e1\u05e2\u05e8\u05d4!\u200f \u0645\u06cc\u200c\u0631\u0648 "
+                                   "\U0001f3f4\u200d\u2620\ufe0f ~\u00a0\u2027\u202f\u2070";
+    assert_non_null(
+        strstr(line(LOG_FORMAT_TEXT, "m", LOG_FIELDS(log_text("x", readable))), readable));
 }
 
 static void bytes_that_are_not_utf8_become_replacement_characters(void **state)
@@ -193,6 +226,8 @@ int main(void)
         cmocka_unit_test(a_text_line_has_time_level_message_and_fields),
         cmocka_unit_test(a_json_line_is_one_object),
         cmocka_unit_test(no_value_can_start_another_line),
+        cmocka_unit_test(controls_are_escaped_in_messages_and_values),
+        cmocka_unit_test(right_to_left_text_and_emoji_stay_readable),
         cmocka_unit_test(bytes_that_are_not_utf8_become_replacement_characters),
         cmocka_unit_test(long_lines_are_truncated_and_stay_well_formed),
         cmocka_unit_test(times_before_1970_and_far_ahead_are_written),
