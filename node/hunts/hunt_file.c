@@ -527,6 +527,7 @@ void hunt_file_note(const struct hunt_file *file, const struct definition *defin
         hunt_note_comments(tree, notes);
         hunt_note_places(tree, definition, notes);
         hunt_note_codes(tree, definition, notes);
+        hunt_note_join(tree, definition, notes);
     }
     tree_free(tree);
 }

@@ -134,3 +134,114 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
         hunt_fault(notes, tree_line(tree, "rate"), "rate",
                    "is missing, so players can guess codes without limit");
 }
+
+/* --- Ids -------------------------------------------------------------------------------------- */
+
+#define LETTERS "abcdefghijklmnopqrstuvwxyz"
+
+/* Random letters rarely make a run of three with a vowel. */
+static bool is_telling_word(const char *word, const char *hint)
+{
+    static const char *const generic[] = {"card",  "clue", "code", "item",    "place",
+                                          "point", "spot", "stop", "treasure"};
+    for (size_t i = 0; i < sizeof generic / sizeof generic[0]; i++) {
+        if (strcmp(word, generic[i]) == 0)
+            return false;
+    }
+    return strlen(word) >= 3 && strpbrk(word, "aeiouy") != NULL &&
+           (hint == NULL || strcasestr(hint, word) == NULL);
+}
+
+static bool has_telling_id(const struct treasure *treasure)
+{
+    for (const char *at = treasure->id.text; *at != '\0'; at += strcspn(at, LETTERS)) {
+        struct name word = {0};
+        const size_t length = strspn(at, LETTERS);
+        memcpy(word.text, at, length);
+        if (is_telling_word(word.text, treasure->hint))
+            return true;
+        at += length;
+    }
+    return false;
+}
+
+uint16_t hunt_count_telling_ids(const struct definition *definition, uint16_t *ret_first)
+{
+    uint16_t count = 0;
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        if (!treasure->shown && has_telling_id(treasure) && count++ == 0)
+            *ret_first = i;
+    }
+    return count;
+}
+
+/* One note covers all ids, so that it does not bury the others. */
+static void note_ids(const struct tree *tree, const struct definition *definition,
+                     struct hunt_faults *notes)
+{
+    char field[32], others[48] = "";
+    uint16_t first = 0;
+    const uint16_t count = hunt_count_telling_ids(definition, &first);
+    if (count == 0)
+        return;
+    if (count > 1)
+        (void)snprintf(others, sizeof others, " (as may %u more)", count - 1u);
+    (void)snprintf(field, sizeof field, "treasures[%u].id", (unsigned)first);
+    hunt_fault(notes, tree_line(tree, field), field,
+               "is visible to players, and `%s` may give the place away%s: use ids such as place-1",
+               definition->treasures[first].id.text, others);
+}
+
+/* --- Joining ---------------------------------------------------------------------------------- */
+
+/* Returns true if enough claims would find a treasure without its clue. */
+static bool has_guessable(const struct definition *definition)
+{
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        if (code_given(&treasure->code) ? is_short(&treasure->code) : !treasure->shown)
+            return true;
+    }
+    return false;
+}
+
+void hunt_note_join(const struct tree *tree, const struct definition *definition,
+                    struct hunt_faults *notes)
+{
+    const struct entrance *join = &definition->join;
+    /* Without `join`, the organiser's own app decides whether players see the ids. */
+    if (!code_given(&join->code))
+        return;
+    note_ids(tree, definition, notes);
+    if (join->closed)
+        return;
+    if (strlen(join->code.text) < JOIN_CODE_SAFE_LENGTH)
+        hunt_fault(notes, tree_line(tree, "join.code"), "join.code",
+                   "can be guessed, and one guesser can block joining for their whole network: use "
+                   "%d or more letters and digits",
+                   JOIN_CODE_SAFE_LENGTH);
+    if (join->max == 0)
+        hunt_fault(notes, tree_line(tree, "join"), "join.max",
+                   "is missing, so anyone with the code can fill the cluster, which then takes no "
+                   "new players in any hunt");
+    if (definition->rate_claims > 0 && has_guessable(definition))
+        hunt_fault(notes, tree_line(tree, "rate"), "rate",
+                   "applies to each player, and one person can join many times: it does not stop "
+                   "them from guessing short codes or hidden places");
+}
+
+void hunt_note_change(const struct definition *before, const struct definition *after,
+                      struct hunt_faults *notes)
+{
+    if (before == NULL || !code_given(&before->join.code))
+        return;
+    if (!code_given(&after->join.code))
+        hunt_fault(notes, 0, "join",
+                   "is removed, so players' tokens no longer protect their pages and claims: to "
+                   "stop new players, keep it and set join.closed");
+    else if (before->join.closed && !after->join.closed)
+        hunt_fault(notes, 0, "join.closed",
+                   "is no longer set, so new players can join again: add `closed: true` to `join` "
+                   "to keep joining closed");
+}

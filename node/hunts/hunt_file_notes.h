@@ -25,4 +25,21 @@ void hunt_note_places(const struct tree *tree, const struct definition *definiti
 void hunt_note_codes(const struct tree *tree, const struct definition *definition,
                      struct hunt_faults *notes);
 
+/* A join code of this length cannot be guessed, so wrong guesses of it are not rate-limited. */
+#define JOIN_CODE_SAFE_LENGTH 12
+
+/* Warns about what strangers can do in a hunt with `join`: guess its code, fill the cluster, evade
+ * `rate` by joining again, and read hidden places from their ids. */
+void hunt_note_join(const struct tree *tree, const struct definition *definition,
+                    struct hunt_faults *notes);
+
+/* Counts the treasures that are not shown, but whose id has a word that their hint lacks, such as
+ * old-mill. Sets *ret_first to the index of the first, if there is one. */
+uint16_t hunt_count_telling_ids(const struct definition *definition, uint16_t *ret_first);
+
+/* Warns if `after` removes `join`, or reopens joining. `before` is NULL for a new hunt. These notes
+ * have no line. */
+void hunt_note_change(const struct definition *before, const struct definition *after,
+                      struct hunt_faults *notes);
+
 #endif

@@ -1,11 +1,13 @@
 #include "node/hunts/hunt_summary.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition_index.h"
 #include "node/hunts/hunt_file_scalar.h"
+#include "node/hunts/hunt_json.h"
 
 /* Along a great circle, at the earth's mean radius. Precise enough for a summary. */
 #define METRES_PER_DEGREE 111195.0
@@ -86,6 +88,18 @@ static void write_extent(struct json_text *text, const struct definition *defini
     json_text_object_end(text);
 }
 
+static void write_join(struct json_text *text, const struct entrance *join)
+{
+    json_text_add_object(text, "join");
+    if (join->max > 0)
+        json_text_add_number(text, "max", join->max);
+    if (join->reuse)
+        json_text_add_bool(text, "reuse", true);
+    if (join->closed)
+        json_text_add_bool(text, "closed", true);
+    json_text_object_end(text);
+}
+
 void hunt_summary_write(struct json_text *text, const struct definition *definition)
 {
     if (definition->title != NULL)
@@ -96,6 +110,10 @@ void hunt_summary_write(struct json_text *text, const struct definition *definit
         write_time(text, "closes_at", definition->closes_at_ms);
     if (definition->has_frozen_at)
         write_time(text, "frozen_at", definition->frozen_at_ms);
+    if (code_given(&definition->join.code))
+        write_join(text, &definition->join);
+    if (definition->max_speed_misses)
+        json_text_add_bool(text, "max_speed_misses", true);
     json_text_add_number(text, "treasures", definition->treasure_count);
     write_extent(text, definition);
 }
@@ -176,6 +194,57 @@ static void write_changed(struct json_text *text, const struct definition *befor
     json_text_array_end(text);
 }
 
+/* Returns the keys outside `treasures` and their values, with those of a map as "join.max". Using
+ * the hunt's JSON means that no key can be forgotten here. Returns NULL if out of memory. */
+static json_t *flat_keys(const struct definition *definition)
+{
+    struct definition head = *definition;
+    head.treasure_count = 0;
+    json_t *hunt = hunt_json(&head);
+    json_t *flat = hunt != NULL ? json_object() : NULL;
+    bool ok = flat != NULL;
+    const char *key, *inner_key;
+    json_t *value, *inner;
+    json_object_foreach(hunt, key, value)
+    {
+        ok = ok && (json_is_object(value) || json_object_set(flat, key, value) == 0);
+        json_object_foreach(value, inner_key, inner)
+        {
+            char path[64];
+            (void)snprintf(path, sizeof path, "%s.%s", key, inner_key);
+            ok = ok && json_object_set(flat, path, inner) == 0;
+        }
+    }
+    json_decref(hunt);
+    if (ok)
+        return flat;
+    json_decref(flat);
+    return NULL;
+}
+
+static void write_changed_keys(struct json_text *text, const struct definition *before,
+                               const struct definition *after)
+{
+    json_t *old = flat_keys(before), *new = flat_keys(after);
+    json_t *all = json_copy(new);
+    const char *key;
+    json_t *value;
+    if (json_object_update_missing(all, old) != 0) {
+        text->failed = true;
+    } else if (!json_equal(old, new)) {
+        json_text_add_array(text, "changed_keys");
+        json_object_foreach(all, key, value)
+        {
+            if (!json_equal(json_object_get(old, key), json_object_get(new, key)))
+                json_text_string(text, key);
+        }
+        json_text_array_end(text);
+    }
+    json_decref(all);
+    json_decref(old);
+    json_decref(new);
+}
+
 void hunt_summary_write_change(struct json_text *text, const struct definition *before,
                                const struct definition *after)
 {
@@ -185,6 +254,8 @@ void hunt_summary_write_change(struct json_text *text, const struct definition *
     write_changed(text, before, &ids, after);
     index_ids(&ids, after);
     write_missing(text, "removed", before, &ids);
+    if (before != NULL)
+        write_changed_keys(text, before, after);
 }
 
 /* --- Notes ------------------------------------------------------------------------------------ */

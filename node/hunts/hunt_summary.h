@@ -15,16 +15,18 @@ struct hunt_size {
 };
 struct hunt_size hunt_size(const struct definition *definition);
 
-/* Writes the title and times if they are set, `treasures` (a count), and `extent` (the bounding
- * box) if any treasure has a place. The definition must pass definition_check. */
+/* Writes the title, the times, `join` (without its code) and `max_speed_misses` if they are set,
+ * `treasures` (a count), and `extent` (the bounding box) if any treasure has a place. The
+ * definition must pass definition_check. */
 void hunt_summary_write(struct json_text *text, const struct definition *definition);
 
 /* Writes `added`, `changed` and `removed`: treasure ids, in the order of the definition that has
- * them. `before` is the previous version, or NULL if all are new. */
+ * them. `before` is the previous version, or NULL if all are new. If keys outside `treasures`
+ * differ from it, also lists them as `changed_keys`. */
 void hunt_summary_write_change(struct json_text *text, const struct definition *before,
                                const struct definition *after);
 
-/* Writes `notes`: the warnings of hunt_file_note, in the same format as errors. */
+/* Writes `notes`: the warnings of hunt_file_notes.h, in the same format as errors. */
 void hunt_summary_write_notes(struct json_text *text, const struct hunt_faults *notes);
 
 #endif

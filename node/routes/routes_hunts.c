@@ -8,6 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/hunts/hunt_file.h"
+#include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
 #include "node/hunts/hunt_summary.h"
 #include "node/routes/forward.h"
@@ -165,6 +166,17 @@ struct outcome_of_put {
     const struct definition *before, *after; /* `after` is NULL if it was discarded */
 };
 
+/* A risky change is reported even to those who skip the dry run. */
+static void write_change(struct json_text *text, const struct outcome_of_put *put)
+{
+    struct hunt_faults notes = {0};
+    hunt_summary_write_change(text, put->before, put->after);
+    hunt_note_change(put->before, put->after, &notes);
+    if (notes.listed > 0)
+        hunt_summary_write_notes(text, &notes);
+    hunt_faults_fini(&notes);
+}
+
 static void reply_defined(struct http_request *request, const struct node *node,
                           const struct outcome_of_put *put)
 {
@@ -174,7 +186,7 @@ static void reply_defined(struct http_request *request, const struct node *node,
     json_text_add_number(&text, "version", put->version);
     write_start(&text, node, put->active_from_epoch);
     if (put->after != NULL)
-        hunt_summary_write_change(&text, put->before, put->after);
+        write_change(&text, put);
     json_text_object_end(&text);
     routes_reply(request, &text);
 }
@@ -337,18 +349,19 @@ static void write_understood(struct json_text *text, const struct definition *de
 }
 
 /* Answers a dry run with a summary that the organiser can check against their intent. */
-static void reply_checked(const struct call *call, const struct hunt_reading *reading)
+static void reply_checked(const struct call *call, struct hunt_reading *reading)
 {
     const struct definition *definition = reading->definition;
     const struct hunt *hunt = system_state_find_hunt(
         cluster_system(node_cluster(call->routes->node)), definition->hunt.text);
+    const struct definition *before = hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL;
     struct json_text text = {0};
+    hunt_note_change(before, definition, &reading->notes);
     json_text_object(&text);
     json_text_add_string(&text, "hunt", definition->hunt.text);
     json_text_add_bool(&text, "dry_run", true);
     hunt_summary_write(&text, definition);
-    hunt_summary_write_change(&text, hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL,
-                              definition);
+    hunt_summary_write_change(&text, before, definition);
     hunt_summary_write_notes(&text, &reading->notes);
     if (reading->wants_all)
         write_understood(&text, definition);
@@ -357,7 +370,7 @@ static void reply_checked(const struct call *call, const struct hunt_reading *re
 }
 
 /* Handles a valid file. Nothing else runs between these checks and the DEFINE proposal. */
-static void take_definition(const struct call *call, const struct hunt_reading *reading)
+static void take_definition(const struct call *call, struct hunt_reading *reading)
 {
     const struct hunt *hunt = system_state_find_hunt(
         cluster_system(node_cluster(call->routes->node)), reading->name.text);

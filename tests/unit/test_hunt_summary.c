@@ -150,6 +150,33 @@ static void each_member_of_a_treasure_counts_as_a_change(void **state)
 #undef OTHER
 }
 
+#define ONE "- {id: a, code: K7QXM2PLRA, points: 1}\n"
+
+static void the_summary_has_the_rules_for_joining_but_not_the_code(void **state)
+{
+    (void)state;
+    assert_summary("join: {code: HAFEN}\n" FLAT ONE, "{\"join\":{},\"treasures\":1}");
+    assert_summary("join: {code: HAFEN, max: 5, reuse: true, closed: true}\n"
+                   "max_speed: 3\nmax_speed_misses: true\n" FLAT ONE,
+                   "{\"join\":{\"max\":5,\"reuse\":true,\"closed\":true},"
+                   "\"max_speed_misses\":true,\"treasures\":1}");
+}
+
+static void changed_keys_of_the_hunt_are_listed(void **state)
+{
+    (void)state;
+#define KEYS(list) "{\"added\":[],\"changed\":[],\"removed\":[],\"changed_keys\":[" list "]}"
+    assert_change("join: {code: A, max: 5}\n" FLAT ONE,
+                  "join: {code: B, max: 5, reuse: true, closed: true}\n" FLAT ONE,
+                  KEYS("\"join.code\",\"join.reuse\",\"join.closed\""));
+    assert_change("join: {code: A, max: 5}\n" FLAT ONE, FLAT ONE,
+                  KEYS("\"join.code\",\"join.max\""));
+    assert_change("max_speed: 3\nfrozen_at: 2030-01-01T00:00:00Z\n" FLAT ONE,
+                  "max_speed: 3\nmax_speed_misses: true\n" FLAT ONE,
+                  KEYS("\"max_speed_misses\",\"frozen_at\""));
+#undef KEYS
+}
+
 static void notes_have_the_format_of_errors(void **state)
 {
     (void)state;
@@ -172,6 +199,8 @@ int main(void)
         cmocka_unit_test(a_first_version_adds_everything),
         cmocka_unit_test(a_file_that_was_cut_short_shows_what_it_removes),
         cmocka_unit_test(each_member_of_a_treasure_counts_as_a_change),
+        cmocka_unit_test(the_summary_has_the_rules_for_joining_but_not_the_code),
+        cmocka_unit_test(changed_keys_of_the_hunt_are_listed),
         cmocka_unit_test(notes_have_the_format_of_errors),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
