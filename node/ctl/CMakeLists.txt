@@ -16,6 +16,7 @@ cairn_library(cairn_ctl SYSTEM
         hunt_commands.c
         import_command.c
         input.c
+        joining_commands.c
         level_command.c
         node_commands.c
         pages.c
@@ -26,6 +27,7 @@ cairn_library(cairn_ctl SYSTEM
         stamp_text.c
         status_command.c
         traffic.c
+        typed_time.c
         verify_command.c
         watch_command.c)
 

@@ -48,12 +48,16 @@ struct ctl_answer ctl_problem(const char *detail)
 static void put(struct ctl *ctl, const struct ctl_request *request,
                 struct http_response *ret_response)
 {
+    char condition[HTTP_FIELD_BYTES + 16] = "";
+    if (request->if_match != NULL)
+        (void)snprintf(condition, sizeof condition, "If-Match: %s\r\n", request->if_match);
     http_client_wait(ctl->client,
                      &(struct http_call){
                          .method = request->method,
                          .target = request->target,
                          .token = ctl->token,
                          .content_type = request->content_type,
+                         .headers = condition,
                          .body = request->body,
                          .body_bytes = request->body_bytes,
                      },
@@ -77,6 +81,7 @@ static struct ctl_answer read_answer(const struct ctl *ctl, const struct http_re
         return answer;
     }
     answer.ok = response->status / 100 == 2;
+    (void)snprintf(answer.etag, sizeof answer.etag, "%s", response->etag);
     return answer;
 }
 
@@ -122,8 +127,10 @@ static void print_fault(const json_t *fault, const char *file)
 {
     const json_t *line = json_object_get(fault, "line");
     const char *field = print_text(fault, "field");
-    if (file != NULL)
-        (void)fprintf(stderr, "%s:", file);
+    if (file != NULL) {
+        print_clean(stderr, file);
+        (void)fputc(':', stderr);
+    }
     if (json_is_integer(line))
         (void)fprintf(stderr, "%lld:", (long long)json_integer_value(line));
     (void)fputs(file != NULL || json_is_integer(line) ? " " : "", stderr);

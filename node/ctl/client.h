@@ -35,6 +35,7 @@ struct ctl_request {
     const char *content_type; /* NULL if there is no body */
     const void *body;
     size_t body_bytes;
+    const char *if_match; /* an ETag; optional */
 };
 
 /* The result of a request. The caller releases `json`, which is the response or error object. If
@@ -43,6 +44,7 @@ struct ctl_answer {
     bool ok;    /* 2xx with a JSON object */
     int status; /* 0 if there was no response */
     json_t *json;
+    char etag[HTTP_FIELD_BYTES]; /* "" if there is none */
 };
 
 struct ctl_answer ctl_send(struct ctl *ctl, const struct ctl_request *request);

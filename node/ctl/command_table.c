@@ -14,16 +14,19 @@ const struct argp_option ctl_options[] = {
     SHORT(JSON, 'j', "json", NULL, "Print one JSON object instead of text"),
     /* This and -? override argp's own, which --usage lists. */
     [CTL_HELP] = {"help", 'h', NULL, OPTION_HIDDEN, "Show this help, or that of COMMAND", 0},
-    LONG(DRY_RUN, "dry-run", NULL, "Validate the file without publishing it"),
+    LONG(DRY_RUN, "dry-run", NULL, "Check and show what would change, but change nothing"),
     LONG(HUNT, "hunt", "ID", "The hunt's id (default: the file's name)"),
     LONG(RADIUS, "radius", "M", "Radius in metres for places without one (default: 30)"),
     LONG(POINTS, "points", "N", "Points for places without any (default: 10)"),
+    LONG(NEUTRAL_IDS, "neutral-ids", NULL,
+         "Number the places instead of deriving their ids, which players see, from their names"),
     LONG(NEW, "new", NULL, "Print the hunt as JSON, with new codes for treasures that have none"),
     LONG(URL, "url", "URL",
          "Print QR code cards as HTML, linking to the players' address of the cluster, such as "
          "https://play.example.org"),
     LONG(EXTEND, "extend", NULL, "Shift the hunt's times by the length of the pause"),
     SHORT(LIMIT, 'l', "limit", "N", "Show at most N entries (1 to 1000)"),
+    LONG(WRONG_CODES, "wrong-codes", NULL, "Sort by wrong codes instead of misses"),
     LONG(FOLLOW, "follow", NULL, "Keep printing new events until Ctrl-C"),
     LONG(OUT, "out", "DIR", "The directory to write to (required)"),
     LONG(SEPARATOR, "separator", "CHAR",
@@ -38,6 +41,9 @@ const struct argp_option ctl_options[] = {
          "If too few nodes remain to take its replicas, move only its leaderships"),
     LONG(RATE, "rate", "MB", "Copy at most MB megabytes a second (default: 32)"),
     LONG(VERIFY, "verify", NULL, "Instead, check FILE offline, as cairnd --restore would read it"),
+    LONG(NOW, "now", NULL,
+         "Do not wait until erased players and deleted hunts are purged; the backup may contain "
+         "them"),
     LONG(WITHOUT, "without", "NODE[,NODE]",
          "Exclude these dead nodes. They can rejoin only as new members"),
     LONG(COUNT, "count", "N", "Stop after N updates (default: run until Ctrl-C)"),
@@ -63,7 +69,7 @@ const struct ctl_command_info ctl_commands[] = {
      .summary = "Cancel a drain, and rebalance onto the node"},
     {"remove", "NODE", ctl_remove, 1, 1, .summary = "Remove a dead node permanently"},
     {"backup", "FILE", ctl_backup, 1, 1, "Back up the running cluster to a new file",
-     .options = TAKES(RATE) | TAKES(VERIFY)},
+     .options = TAKES(RATE) | TAKES(VERIFY) | TAKES(NOW)},
     {"level", "", ctl_level, 0, 0, "Show the feature level and what delays the next",
      .details = "The level determines which record types nodes may write."},
     {"level raise", "", ctl_raise_level, 0, 0, "Raise the level without waiting",
@@ -78,8 +84,10 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "FILE is read as JSON if its name ends in .json, and as YAML otherwise. If FILE "
                 "is -, standard input is read, in either format."},
     {"hunts import", "FILE", ctl_import_hunt, 1, 1, "Convert a list of places to a hunt file",
-     TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS),
-     .details = "Reads CSV, GPX, KML or GeoJSON, and prints the hunt for review. Works offline."},
+     TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS) | TAKES(NEUTRAL_IDS),
+     .details = "Reads CSV, GPX, KML or GeoJSON, and prints the hunt for review. Works offline. "
+                "Neutral ids follow the order of the file, with each place's name in a comment. "
+                "To keep them when you import again, add new places at the end and delete none."},
     {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",
      .options = TAKES(YES)},
     {"codes", "HUNT [TREASURE,...]", ctl_codes, 1, 2, "List, generate or print treasure codes",
@@ -90,6 +98,10 @@ const struct ctl_command_info ctl_commands[] = {
      .summary = "Show players a message; without TEXT, clear it"},
     {"pause", "HUNT", ctl_pause, 1, 1, "Pause a hunt", .options = LOGGED},
     {"resume", "HUNT", ctl_resume, 1, 1, "Resume a paused hunt", .options = TAKES(EXTEND)},
+    {"close-joining", "HUNT", ctl_close_joining, 1, 1, "Stop new players from joining",
+     .details = "Publishes the current version with join.closed set. Those who have joined play "
+                "on. Add the key to your own hunt file too, or publishing it reopens joining."},
+    {"reopen-joining", "HUNT", ctl_reopen_joining, 1, 1, .summary = "Let new players join again"},
 
     {"board", "HUNT [PLAYER]", ctl_board, 1, 2, "Show the leaderboard, or the part around PLAYER",
      TAKES(LIMIT), "The default limit is 50, or 10 around a player.", .heading = "Result"},
@@ -111,6 +123,10 @@ const struct ctl_command_info ctl_commands[] = {
 
     {"player", "HUNT PLAYER", ctl_player, 2, 2, "Show a player's score, finds and open treasures",
      .heading = "Player"},
+    {"misses", "HUNT", ctl_misses, 1, 1, "List the players who most often found nothing",
+     TAKES(LIMIT) | TAKES(WRONG_CODES),
+     .details = "A claim that finds nothing is a wrong code if it has a code, and a miss "
+                "otherwise. The default limit is 20 players."},
     {"name", "HUNT PLAYER NAME", ctl_name, 3, 3, .summary = "Set a player's name; \"\" removes it"},
     {"token", "HUNT PLAYER", ctl_token, 2, 2,
      .summary = "Issue a new token, and revoke the old one"},
@@ -118,6 +134,13 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "Other players keep their ranks and awards."},
     {"ban", "HUNT PLAYER", ctl_ban, 2, 2, "Ban a player from a hunt",
      .options = LOGGED | TAKES(YES)},
+    {"ban-joined", "HUNT FROM [TO]", ctl_ban_joined, 2, 3, "Ban everyone who joined in a period",
+     LOGGED | TAKES(YES) | TAKES(DRY_RUN),
+     .details = "The period includes FROM and excludes TO, which defaults to now. Each is a time "
+                "ago (90s, 10m, 1h30m), a time today (14:05), or a date and time "
+                "(2026-06-01T14:05). Times are in this computer's zone unless they end in UTC, Z "
+                "or an offset such "
+                "as +02:00. Shows the number of players before asking for confirmation."},
     {"unban", "HUNT PLAYER", ctl_unban, 2, 2, "Lift a ban", .options = LOGGED},
     {"adjust", "HUNT PLAYER KEY=POINTS", ctl_adjust, 3, 3, "Add or deduct points", LOGGED,
      .details = "KEY names the adjustment, such as found-the-dog=20. POINTS may be negative."},

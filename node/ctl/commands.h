@@ -17,15 +17,17 @@ struct ctl_arguments {
     bool wait, force;    /* drain */
     const char *without; /* level raise: comma-separated nodes, or NULL */
     uint32_t limit;      /* 0 for the default */
+    bool wrong_codes;    /* misses */
     bool follow;         /* events */
     uint32_t count;      /* watch; 0 runs until interrupted */
     uint32_t rate;       /* backup: megabytes a second; 0 for the default */
-    bool verify;         /* backup */
+    bool verify, now;    /* backup */
     const char *key;     /* verify: the organiser's public key */
 
     /* hunts import: the hunt's id (NULL to use the file's name), and the defaults for places. */
     const struct name *hunt;
     uint32_t radius, points;
+    bool neutral_ids;
     const char *out; /* export: the folder */
     char separator;  /* export */
 
@@ -45,13 +47,15 @@ ctl_command ctl_drain, ctl_undrain, ctl_remove;
 ctl_command ctl_level, ctl_raise_level, ctl_hold_level, ctl_release_level;
 ctl_command ctl_hunts, ctl_put_hunt, ctl_get_hunt, ctl_import_hunt;
 ctl_command ctl_pause, ctl_resume, ctl_message, ctl_delete_hunt;
+ctl_command ctl_close_joining, ctl_reopen_joining;
 ctl_command ctl_codes;
 ctl_command ctl_backup;
-ctl_command ctl_board, ctl_awards, ctl_player, ctl_events;
+ctl_command ctl_board, ctl_awards, ctl_player, ctl_misses, ctl_events;
 ctl_command ctl_export, ctl_first, ctl_proof, ctl_verify;
 ctl_command ctl_name, ctl_token, ctl_erase;
 
-ctl_command ctl_ban, ctl_unban, ctl_adjust, ctl_withdraw, ctl_void, ctl_corrections;
+ctl_command ctl_ban, ctl_ban_joined, ctl_unban;
+ctl_command ctl_adjust, ctl_withdraw, ctl_void, ctl_corrections;
 
 /* The two halves of `status`, which `watch` shares. */
 struct ctl_answer ctl_get_status(struct ctl *ctl);

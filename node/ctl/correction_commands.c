@@ -1,13 +1,16 @@
-/* Correction commands: ban, unban, adjust, withdraw, void and their history. Bans and voids first
- * show the player and ask for confirmation, so that a typo does not cost a prize. */
+/* Correction commands: ban, ban-joined, unban, adjust, withdraw, void and their history. Bans and
+ * voids first show whom they affect and ask for confirmation, so that a typo costs no prize. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "node/base/clock.h"
 #include "node/ctl/commands.h"
+#include "node/ctl/input.h"
 #include "node/ctl/print.h"
 #include "node/ctl/stamp_text.h"
+#include "node/ctl/typed_time.h"
 
 /* --- Confirmation ----------------------------------------------------------------------------- */
 
@@ -49,14 +52,6 @@ static void print_claim(const json_t *receipt)
     (void)fprintf(stderr, ", %lld points\n", print_integer(receipt, "points"));
 }
 
-static bool is_yes(void)
-{
-    char line[16];
-    if (fgets(line, sizeof line, stdin) == NULL)
-        return false;
-    return strcmp(line, "y\n") == 0 || strcmp(line, "yes\n") == 0;
-}
-
 /* Returns true if the command may proceed. Otherwise *ret_code is the exit code. */
 static bool confirm(struct ctl *ctl, const struct ctl_arguments *arguments, const char *what,
                     bool claim, int *ret_code)
@@ -81,7 +76,7 @@ static bool confirm(struct ctl *ctl, const struct ctl_arguments *arguments, cons
     json_decref(receipt.json);
     if (known && !isatty(STDIN_FILENO))
         (void)fputs("\ncairnctl: standard input is not a terminal; use --yes to confirm\n", stderr);
-    else if (known && is_yes())
+    else if (known && input_agrees())
         return true;
     return false;
 }
@@ -140,7 +135,13 @@ int ctl_unban(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     struct ctl_answer answer = command(ctl, "DELETE", "/v1/hunts/{}/players/{}/ban",
                                        arguments->words, new_body(arguments));
-    return ctl_finish(ctl, &answer, show_ban);
+    const bool full = answer.status == 422 && strcmp(print_text(answer.json, "code"), "full") == 0;
+    const int code = ctl_finish(ctl, &answer, show_ban);
+    if (full)
+        (void)fputs("The player stays banned: with join.reuse, the ban gave their place away. "
+                    "Raise join.max, then repeat this command.\n",
+                    stderr);
+    return code;
 }
 
 static void show_adjusted(const json_t *answer)
@@ -195,6 +196,95 @@ int ctl_void(struct ctl *ctl, const struct ctl_arguments *arguments)
     struct ctl_answer answer = command(ctl, "PUT", "/v1/hunts/{}/players/{}/actions/{}/void",
                                        arguments->words, new_body(arguments));
     return ctl_finish(ctl, &answer, show_void);
+}
+
+/* --- Banning by join time --------------------------------------------------------------------- */
+
+struct join_period {
+    int64_t from_ms, to_ms;
+};
+
+/* On failure, returns false and writes the reason to `why`. */
+static bool read_period(struct join_period *ret_period, const char *const *words, char *why,
+                        size_t why_bytes)
+{
+    const int64_t now_ms = (int64_t)(clock_system_us(CLOCK_REALTIME) / 1000);
+    char from[TYPED_TIME_BYTES], to[TYPED_TIME_BYTES];
+    const char *field = "FROM";
+    const char *fault = typed_time_read(&ret_period->from_ms, words[0], now_ms);
+    if (fault == NULL) {
+        field = "TO";
+        fault = typed_time_read(&ret_period->to_ms, words[1] != NULL ? words[1] : "now", now_ms);
+    }
+    if (fault != NULL) {
+        (void)snprintf(why, why_bytes, "%s: %s", field, fault);
+        return false;
+    }
+    typed_time_write(from, ret_period->from_ms);
+    typed_time_write(to, ret_period->to_ms);
+    (void)snprintf(why, why_bytes, "FROM (%s) must be before TO (%s)", from, to);
+    return ret_period->from_ms < ret_period->to_ms;
+}
+
+/* The result includes the period, which the user may have given in relative terms. */
+static struct ctl_answer ban_period(struct ctl *ctl, const struct ctl_arguments *arguments,
+                                    const struct join_period *period, bool dry_run)
+{
+    json_t *times = json_pack("{s:I, s:I}", "joined_from_ms", (json_int_t)period->from_ms,
+                              "joined_to_ms", (json_int_t)period->to_ms);
+    json_t *body = new_body(arguments);
+    (void)json_object_update(body, times);
+    struct ctl_answer answer =
+        command(ctl, "POST", dry_run ? "/v1/hunts/{}/bans?dry_run=true" : "/v1/hunts/{}/bans",
+                (const char *const[]){arguments->words[0], NULL}, body);
+    if (answer.ok)
+        (void)json_object_update(answer.json, times);
+    json_decref(times);
+    return answer;
+}
+
+/* "312 players who joined from 2026-06-01 14:05:00 +0200 to 2026-06-01 14:15:00 +0200" */
+static void print_joiners(FILE *file, const json_t *answer)
+{
+    char from[TYPED_TIME_BYTES], to[TYPED_TIME_BYTES];
+    const long long count = print_integer(answer, "banned");
+    typed_time_write(from, print_integer(answer, "joined_from_ms"));
+    typed_time_write(to, print_integer(answer, "joined_to_ms"));
+    (void)fprintf(file, "%lld player%s who joined from %s to %s", count, count == 1 ? "" : "s",
+                  from, to);
+}
+
+static void show_joiners(const json_t *answer)
+{
+    (void)fputs(json_is_true(json_object_get(answer, "dry_run")) ? "would ban " : "banned ",
+                stdout);
+    print_joiners(stdout, answer);
+    (void)fputc('\n', stdout);
+}
+
+static bool confirm_joiners(const json_t *counted)
+{
+    (void)fputs("This bans ", stderr);
+    print_joiners(stderr, counted);
+    (void)fputs(".\nBans are lifted one player at a time. Continue? [y/N] ", stderr);
+    return input_agrees();
+}
+
+int ctl_ban_joined(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    char why[256];
+    struct join_period period;
+    const bool asks = !arguments->yes && !arguments->dry_run;
+    struct ctl_answer answer = read_period(&period, &arguments->words[1], why, sizeof why)
+                                   ? ban_period(ctl, arguments, &period, asks || arguments->dry_run)
+                                   : ctl_problem(why);
+    if (answer.ok && asks && print_integer(answer.json, "banned") > 0) {
+        const bool agreed = confirm_joiners(answer.json);
+        json_decref(answer.json);
+        answer =
+            agreed ? ban_period(ctl, arguments, &period, false) : ctl_problem("nobody was banned");
+    }
+    return ctl_finish(ctl, &answer, show_joiners);
 }
 
 /* --- History ---------------------------------------------------------------------------------- */

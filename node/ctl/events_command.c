@@ -2,6 +2,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
 #include "node/ctl/commands.h"
@@ -29,6 +30,8 @@ static void show_event(const json_t *event)
     const char *reason = print_text(event, "reason");
     stamp_text(time, strtoull(print_text(event, "hlc"), NULL, 10));
     (void)printf("%s  %-8s  ", time, print_text(event, "type"));
+    if (strcmp(print_text(event, "type"), "erased") == 0)
+        (void)fputs("replacement id", stdout);
     print_clean(stdout, treasure[0] != '\0' ? treasure : print_text(event, "key"));
     if (points != NULL)
         (void)printf(" %+lld", (long long)json_integer_value(points));

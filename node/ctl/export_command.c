@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cluster/base/hlc.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/csv_file.h"
 #include "node/ctl/pages.h"
@@ -24,7 +25,8 @@ enum export_table { PLAYERS, FINDS, AWARDS, TABLES };
 static const char *const names[TABLES] = {"players.csv", "finds.csv", "awards.csv"};
 
 static const char *const heads[TABLES][12] = {
-    {"rank", "player", "name", "score", "found", "won", NULL},
+    {"rank", "player", "name", "score", "found", "won", "joined (UTC)", "misses", "wrong codes",
+     NULL},
     {"treasure", "player", "name", "outcome", "voided", "points", "time (UTC)", "seq", "range",
      "log index", "stamp", NULL},
     {"treasure", "place", "player", "name", "time (UTC)", "clock +- us", "voided", "banned",
@@ -63,6 +65,25 @@ static void put_number(struct csv_file *csv, const json_t *object, const char *k
     csv_number(csv, json_integer_value(json_object_get(object, key)));
 }
 
+/* The next two leave the cell empty if the node does not report the value. */
+
+static void put_count(struct csv_file *csv, const json_t *object, const char *key)
+{
+    if (json_object_get(object, key) != NULL)
+        put_number(csv, object, key);
+    else
+        csv_text(csv, "");
+}
+
+static void put_joined(struct csv_file *csv, const json_t *player)
+{
+    char text[STAMP_TEXT_BYTES] = "";
+    const long long joined_ms = print_integer(player, "joined_ms");
+    if (joined_ms > 0)
+        stamp_text(text, hlc_from_us((uint64_t)joined_ms * 1000));
+    csv_text(csv, text);
+}
+
 /* Writes a cell such as "gate, chest", and adds each treasure to the set. */
 static void put_treasures(struct tables *tables, const json_t *list)
 {
@@ -93,6 +114,9 @@ static bool take_players(void *context, const json_t *page)
         csv_number(csv, strtoll(print_text(player, "score"), NULL, 10));
         put_treasures(tables, json_object_get(player, "found"));
         put_treasures(tables, json_object_get(player, "won"));
+        put_joined(csv, player);
+        put_count(csv, player, "misses");
+        put_count(csv, player, "wrong_codes");
         csv_end_row(csv);
         tables->lines[PLAYERS]++;
     }

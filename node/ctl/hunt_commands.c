@@ -15,16 +15,35 @@
 
 /* List. */
 
+/* Adds `state` to the hunt if it is in any unusual one. Returns true if it is. */
+static bool add_state(json_t *hunt)
+{
+    json_t *state = json_array();
+    if (strcmp(print_text(hunt, "play"), "paused") == 0)
+        (void)json_array_append_new(state, json_string("paused"));
+    if (json_object_get(hunt, "frozen_epoch") != NULL)
+        (void)json_array_append_new(state, json_string("board frozen"));
+    if (json_is_true(json_object_get(hunt, "join_closed")))
+        (void)json_array_append_new(state, json_string("joining closed"));
+    const bool unusual = json_array_size(state) > 0;
+    (void)json_object_set_new(hunt, "state", state);
+    return unusual;
+}
+
 static void show_hunts(const json_t *object)
 {
-    static const char *const heads[] = {"HUNT",       ">VERSION", ">ACTIVE FROM EPOCH",
-                                        ">TREASURES", "TITLE",    NULL};
-    static const char *const keys[] = {"hunt", "version", "active_from_epoch", "treasures",
-                                       "title"};
+    const char *heads[] = {"HUNT", ">VERSION", ">ACTIVE FROM EPOCH", ">TREASURES", "TITLE",
+                           NULL,   NULL};
+    static const char *const keys[] = {"hunt",      "version", "active_from_epoch",
+                                       "treasures", "title",   "state"};
     const json_t *hunts = json_object_get(object, "hunts");
     if (json_array_size(hunts) == 0) {
         (void)puts("no hunts; to add one, run: cairnctl hunts put FILE");
         return;
+    }
+    for (size_t i = 0; i < json_array_size(hunts); i++) {
+        if (add_state(json_array_get(hunts, i)))
+            heads[sizeof keys / sizeof keys[0] - 1] = "STATE";
     }
     print_table(hunts, heads, keys);
 }
@@ -154,6 +173,29 @@ static void show_extent(const json_t *object)
                      print_number(extent, "width_m") / 1000);
 }
 
+/* "join      open, at most 500 players; bans and erasures free places" */
+static void show_join(const json_t *object)
+{
+    const json_t *join = json_object_get(object, "join");
+    if (join == NULL)
+        return;
+    (void)printf("join      %s", json_is_true(json_object_get(join, "closed")) ? "closed" : "open");
+    if (json_object_get(join, "max") != NULL)
+        (void)printf(", at most %lld players", print_integer(join, "max"));
+    (void)puts(json_is_true(json_object_get(join, "reuse")) ? "; bans and erasures free places"
+                                                            : "");
+}
+
+static void show_changed_keys(const json_t *object)
+{
+    const json_t *keys = json_object_get(object, "changed_keys");
+    if (keys == NULL)
+        return;
+    (void)fputs("settings  changed: ", stdout);
+    print_list(stdout, keys);
+    (void)fputc('\n', stdout);
+}
+
 /* Omits members that the response lacks, since the node may be older. */
 static void show_put(const json_t *object, bool dry_run)
 {
@@ -172,10 +214,14 @@ static void show_put(const json_t *object, bool dry_run)
     show_member(object, "opens_at", "opens");
     show_member(object, "closes_at", "closes");
     show_member(object, "frozen_at", "freezes");
+    show_join(object);
+    if (json_is_true(json_object_get(object, "max_speed_misses")))
+        (void)puts("speed     misses count for max_speed");
     show_extent(object);
     show_ids(object, "added");
     show_ids(object, "changed");
     show_ids(object, "removed");
+    show_changed_keys(object);
 }
 
 static struct ctl_answer put(struct ctl *ctl, const struct file *file, bool dry_run)
@@ -213,6 +259,7 @@ int ctl_put_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
     const int code = answer.ok ? 0 : 1;
     if (answer.ok && !ctl->json) {
         show_put(answer.json, arguments->dry_run);
+        (void)fflush(stdout);
         ctl_print_faults(json_object_get(answer.json, "notes"), name);
     } else if (answer.ok) {
         print_json(answer.json);

@@ -35,6 +35,13 @@ static struct name name_hunt(const char *path)
 
 /* --- Messages --------------------------------------------------------------------------------- */
 
+/* Starts a message about the file. */
+static void print_file(const char *file)
+{
+    print_clean(stderr, file);
+    (void)fputs(": ", stderr);
+}
+
 static void print_distance(uint64_t metres, const char *where)
 {
     if (metres < 100)
@@ -73,9 +80,10 @@ static void print_faults(const struct hunt_faults *faults, const char *file)
     json_t *list = ctl_list_faults(faults);
     ctl_print_faults(list, file);
     json_decref(list);
-    if (faults->count > faults->listed)
-        (void)fprintf(stderr, "%s: and %u more\n", file,
-                      (unsigned)(faults->count - faults->listed));
+    if (faults->count > faults->listed) {
+        print_file(file);
+        (void)fprintf(stderr, "and %u more\n", (unsigned)(faults->count - faults->listed));
+    }
 }
 
 /* Swapped coordinates show only in comparison with all other places. */
@@ -94,20 +102,48 @@ static void note_swapped(struct import_places *places, const struct definition *
     }
 }
 
+static void print_id_hint(const struct definition *definition, const char *file)
+{
+    uint16_t first = 0;
+    if (hunt_count_telling_ids(definition, &first) == 0)
+        return;
+    print_file(file);
+    (void)fprintf(stderr,
+                  "players see ids such as `%s`: if the places are secret, add --neutral-ids\n",
+                  definition->treasures[first].id.text);
+}
+
 static void print_report(struct import_places *places, const struct definition *definition,
                          const char *file)
 {
-    (void)fprintf(stderr, "%s: %u place%s (%s)", file, (unsigned)places->count,
-                  places->count == 1 ? "" : "s", places->form);
+    print_file(file);
+    (void)fprintf(stderr, "%u place%s (%s)", (unsigned)places->count, places->count == 1 ? "" : "s",
+                  places->form);
     print_size(definition);
     if (places->left_out[0] != '\0') {
-        (void)fprintf(stderr, "%s: ignored: ", file);
+        print_file(file);
+        (void)fputs("ignored: ", stderr);
         print_clean(stderr, places->left_out);
         (void)fputc('\n', stderr);
     }
     note_swapped(places, definition);
     print_faults(&places->faults, file);
     print_faults(&places->notes, file);
+    print_id_hint(definition, file);
+}
+
+/* JSON has no comments that could say which place has which id. */
+static void print_names(const struct import_places *places, const char *file)
+{
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct import_place *place = &places->list[i];
+        if (place->name[0] == '\0')
+            continue;
+        print_file(file);
+        (void)fprintf(stderr, "%s is ", place->id.text);
+        print_clean(stderr, place->name);
+        (void)fputc('\n', stderr);
+    }
 }
 
 /* --- Output ----------------------------------------------------------------------------------- */
@@ -151,6 +187,8 @@ static int write_hunt(const struct ctl *ctl, struct import_places *places, const
                    "the places do not form a valid hunt: are their texts too long?");
     } else {
         print_report(places, definition, file);
+        if (ctl->json && places->neutral_ids)
+            print_names(places, file);
         show(ctl, definition, yaml);
     }
     const int code = definition != NULL && places->faults.count == 0 ? 0 : 1;
@@ -177,7 +215,9 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     const char *path = arguments->words[0];
     const char *file = input_name(path);
-    struct import_places places = {.radius = arguments->radius, .points = arguments->points};
+    struct import_places places = {.radius = arguments->radius,
+                                   .points = arguments->points,
+                                   .neutral_ids = arguments->neutral_ids};
     struct name hunt = arguments->hunt != NULL ? *arguments->hunt : name_hunt(path);
     char *bytes;
     size_t size;

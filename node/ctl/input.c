@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 bool input_is_standard(const char *path)
 {
@@ -34,4 +35,13 @@ bool input_read(const char *path, size_t bytes_max, char **ret_text, size_t *ret
     *ret_text = text;
     *ret_bytes = bytes;
     return true;
+}
+
+bool input_agrees(void)
+{
+    char line[16];
+    if (fgets(line, sizeof line, stdin) == NULL)
+        return false;
+    line[strcspn(line, " \r\n")] = '\0';
+    return strcasecmp(line, "y") == 0 || strcasecmp(line, "yes") == 0;
 }

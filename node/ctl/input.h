@@ -13,4 +13,7 @@ bool input_is_standard(const char *path);
  * frees the text. On failure, returns false and sets errno. */
 bool input_read(const char *path, size_t bytes_max, char **ret_text, size_t *ret_bytes);
 
+/* Reads the answer to a [y/N] question. The end of the input means no. */
+bool input_agrees(void);
+
 #endif

@@ -110,11 +110,18 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
     struct options *options = state->input;
     struct ctl_arguments *arguments = &options->arguments;
     bool *const flags[CTL_OPTIONS] = {
-        [CTL_JSON] = &options->json,       [CTL_DRY_RUN] = &arguments->dry_run,
-        [CTL_NEW] = &arguments->new_codes, [CTL_EXTEND] = &arguments->extend,
-        [CTL_FOLLOW] = &arguments->follow, [CTL_YES] = &arguments->yes,
-        [CTL_WAIT] = &arguments->wait,     [CTL_FORCE] = &arguments->force,
+        [CTL_JSON] = &options->json,
+        [CTL_DRY_RUN] = &arguments->dry_run,
+        [CTL_NEW] = &arguments->new_codes,
+        [CTL_EXTEND] = &arguments->extend,
+        [CTL_FOLLOW] = &arguments->follow,
+        [CTL_YES] = &arguments->yes,
+        [CTL_WAIT] = &arguments->wait,
+        [CTL_FORCE] = &arguments->force,
         [CTL_VERIFY] = &arguments->verify,
+        [CTL_NOW] = &arguments->now,
+        [CTL_NEUTRAL_IDS] = &arguments->neutral_ids,
+        [CTL_WRONG_CODES] = &arguments->wrong_codes,
     };
     const char **const texts[CTL_OPTIONS] = {
         [CTL_NODE] = &options->node,         [CTL_TOKEN_FILE] = &options->token_file,
@@ -227,6 +234,14 @@ static int prepare(struct ctl *ctl, char token[TOKEN_BYTES], const struct option
     return ctl_open(ctl) == STATUS_OK ? 0 : 1;
 }
 
+/* An offline command must work without a network, whatever the node and the token are set to. */
+static bool is_offline(const struct options *options)
+{
+    ctl_command *const run = options->command->run;
+    return run == ctl_import_hunt || run == ctl_verify ||
+           (run == ctl_backup && options->arguments.verify);
+}
+
 int main(int argc, char **argv)
 {
     static const struct argp argp = {
@@ -239,8 +254,7 @@ int main(int argc, char **argv)
     /* In order, so that --help sees the command before it. */
     option_parse_with(&argp, ARGP_IN_ORDER, argc, argv, &options);
     ctl.json = options.json;
-    /* Importing needs no node, and must work without a network. */
-    int code = options.command->run != ctl_import_hunt ? prepare(&ctl, token, &options) : 0;
+    int code = is_offline(&options) ? 0 : prepare(&ctl, token, &options);
     if (code != 0)
         return code;
     code = options.command->run(&ctl, &options.arguments);

@@ -1,11 +1,13 @@
-/* The `board`, `awards`, `player`, `name`, `token` and `erase` commands. */
+/* The `board`, `awards`, `player`, `misses`, `name`, `token` and `erase` commands. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
 #include "node/ctl/commands.h"
+#include "node/ctl/input.h"
 #include "node/ctl/print.h"
+#include "node/ctl/typed_time.h"
 
 /* Prints "NAME TEXT" in two columns if the member exists. */
 static void show_text(const char *name, const json_t *object, const char *key)
@@ -25,6 +27,17 @@ static bool any_has(const json_t *list, const char *key)
             return true;
     }
     return false;
+}
+
+/* Ends the heading of a board or of the awards, and says if the public cannot see newer ones. */
+static void end_heading(const json_t *object)
+{
+    (void)fputc('\n', stdout);
+    if (json_object_get(object, "frozen_epoch") == NULL)
+        return;
+    (void)fputs("the public board is frozen at epoch ", stdout);
+    print_clean(stdout, print_text(object, "frozen_epoch"));
+    (void)fputs("; players see no later results\n", stdout);
 }
 
 /* Board. */
@@ -51,7 +64,8 @@ static void show_board(const json_t *board)
         (void)fputs(", missing ranges ", stdout);
         print_list(stdout, missing);
     }
-    (void)fputs("\n\n", stdout);
+    end_heading(board);
+    (void)fputc('\n', stdout);
     show_entries(board);
 }
 
@@ -68,7 +82,8 @@ static void show_around(const json_t *around)
         (void)printf(", who is not among the %lld players of epoch ",
                      print_integer(around, "players"));
     print_clean(stdout, print_text(around, "epoch"));
-    (void)fputs("\n\n", stdout);
+    end_heading(around);
+    (void)fputc('\n', stdout);
     show_entries(around);
 }
 
@@ -143,12 +158,12 @@ static void show_awards(const json_t *object)
     const json_t *awards = json_object_get(object, "awards");
     print_clean(stdout, print_text(object, "hunt"));
     if (json_object_get(object, "settled_through_epoch") == NULL) {
-        (void)fputs(", no epoch is settled yet\n", stdout);
+        (void)fputs(", no epoch is settled yet", stdout);
     } else {
         (void)fputs(", settled through epoch ", stdout);
         print_clean(stdout, print_text(object, "settled_through_epoch"));
-        (void)fputc('\n', stdout);
     }
+    end_heading(object);
     if (json_array_size(awards) == 0) {
         (void)puts("no treasure is limited");
         return;
@@ -230,6 +245,46 @@ int ctl_player(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     struct ctl_answer answer = ctl_get_at(ctl, "/v1/hunts/{}/players/{}", arguments->words);
     return ctl_finish(ctl, &answer, show_player);
+}
+
+/* Misses. */
+
+#define MISSES_SHOWN 20
+
+static void show_misses(const json_t *object)
+{
+    static const char *const heads[] = {">MISSES", ">WRONG CODES", ">SCORE", "PLAYER",
+                                        "JOINED",  "NAME",         NULL};
+    static const char *const keys[] = {"misses", "wrong_codes", "score", "player"};
+    const json_t *players = json_object_get(object, "players");
+    struct sheet sheet;
+    if (json_array_size(players) == 0) {
+        (void)puts("no player has any");
+        return;
+    }
+    sheet_init(&sheet, heads);
+    for (size_t i = 0; i < json_array_size(players); i++) {
+        const json_t *player = json_array_get(players, i);
+        char joined[TYPED_TIME_BYTES] = "-";
+        for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
+            sheet_member(&sheet, player, keys[k]);
+        if (print_integer(player, "joined_ms") > 0)
+            typed_time_write(joined, print_integer(player, "joined_ms"));
+        sheet_text(&sheet, joined);
+        sheet_member(&sheet, player, "name");
+    }
+    sheet_print(&sheet);
+}
+
+int ctl_misses(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    char limit[16];
+    (void)snprintf(limit, sizeof limit, "%u",
+                   arguments->limit > 0 ? arguments->limit : MISSES_SHOWN);
+    const char *const words[] = {arguments->words[0],
+                                 arguments->wrong_codes ? "wrong_codes" : "misses", limit, NULL};
+    struct ctl_answer answer = ctl_get_at(ctl, "/v1/hunts/{}/players?order={}&limit={}", words);
+    return ctl_finish(ctl, &answer, show_misses);
 }
 
 /* Name. */
@@ -320,7 +375,6 @@ static bool is_unknown(const json_t *page)
 /* Shows the player on stderr, and asks for confirmation. */
 static bool confirm_erasure(const json_t *page)
 {
-    char answer[16] = "";
     const char *name = print_text(page, "name");
     print_clean(stderr, print_text(page, "player"));
     (void)fputs(name[0] != '\0' ? ", named " : "", stderr);
@@ -329,7 +383,7 @@ static bool confirm_erasure(const json_t *page)
     print_clean(stderr, print_text(page, "score"));
     (void)fprintf(stderr, " points and %zu awards. Erase this player permanently? [y/N] ",
                   json_array_size(json_object_get(page, "won")));
-    return fgets(answer, sizeof answer, stdin) != NULL && (answer[0] == 'y' || answer[0] == 'Y');
+    return input_agrees();
 }
 
 static struct ctl_answer erase(struct ctl *ctl, const char *const *words)

@@ -77,7 +77,32 @@ static void add_board(json_t *status, const json_t *epoch)
     set(status, "boards", list);
 }
 
-/* Merges three responses. Members that are not available yet are omitted. */
+static void add_frozen(json_t *status, const json_t *list)
+{
+    const json_t *hunts = json_object_get(list, "hunts");
+    json_t *frozen = json_array();
+    for (size_t i = 0; i < json_array_size(hunts); i++) {
+        const json_t *hunt = json_array_get(hunts, i);
+        if (json_object_get(hunt, "frozen_epoch") == NULL)
+            continue;
+        json_t *entry = json_object();
+        copy(entry, "hunt", hunt);
+        copy(entry, "frozen_epoch", hunt);
+        CHECK(json_array_append_new(frozen, entry) == 0);
+    }
+    set(status, "frozen", frozen);
+}
+
+/* Records why a request failed, unless the node has no cluster or no complete epoch yet. Overload
+ * and lost connections say nothing about either. */
+static void note_unavailable(json_t *status, const struct ctl_answer *answer)
+{
+    if (!answer->ok && answer->status != 404 &&
+        strcmp(print_text(answer->json, "code"), "not_ready") != 0)
+        set(status, "unavailable", json_string(print_text(answer->json, "detail")));
+}
+
+/* Merges four responses. Members that are not available yet are omitted. */
 struct ctl_answer ctl_get_status(struct ctl *ctl)
 {
     struct ctl_answer ready = ctl_get(ctl, "/readyz");
@@ -85,6 +110,7 @@ struct ctl_answer ctl_get_status(struct ctl *ctl)
         return ready;
     struct ctl_answer cluster = ctl_get(ctl, "/v1/cluster");
     struct ctl_answer epoch = ctl_get(ctl, "/v1/epochs/latest");
+    struct ctl_answer hunts = ctl_get(ctl, "/v1/hunts");
     json_t *status = json_object();
     set(status, "url", json_string(ctl->url.text));
     if (cluster.ok)
@@ -97,6 +123,12 @@ struct ctl_answer ctl_get_status(struct ctl *ctl)
         add_cluster(status, cluster.json);
     if (epoch.ok && json_object_get(epoch.json, "epoch") != NULL)
         add_board(status, epoch.json);
+    if (hunts.ok)
+        add_frozen(status, hunts.json);
+    note_unavailable(status, &hunts);
+    note_unavailable(status, &epoch);
+    note_unavailable(status, &cluster);
+    json_decref(hunts.json);
     json_decref(ready.json);
     json_decref(cluster.json);
     json_decref(epoch.json);
@@ -141,7 +173,8 @@ static void show_boards(const json_t *status)
 static void show_complete(const json_t *status)
 {
     if (json_object_get(status, "boards") == NULL) {
-        (void)puts("board    no epoch is complete yet");
+        if (json_object_get(status, "unavailable") == NULL)
+            (void)puts("board    no epoch is complete yet");
         return;
     }
     show_line("board", "epoch ", print_text(status, "complete_epoch"));
@@ -153,6 +186,17 @@ static void show_complete(const json_t *status)
         show_lag(status, "settled_through_epoch");
     }
     (void)fputc('\n', stdout);
+}
+
+static void show_frozen(const json_t *status)
+{
+    const json_t *frozen = json_object_get(status, "frozen");
+    for (size_t i = 0; i < json_array_size(frozen); i++) {
+        const json_t *hunt = json_array_get(frozen, i);
+        show_line("frozen", print_text(hunt, "hunt"), ": the public board stays at epoch ");
+        print_clean(stdout, print_text(hunt, "frozen_epoch"));
+        (void)fputc('\n', stdout);
+    }
 }
 
 static void show_status_members(const json_t *status)
@@ -229,11 +273,17 @@ static void show_node(const json_t *status)
 {
     const bool ready = json_is_true(json_object_get(status, "ready"));
     const char *name = print_text(status, "node");
-    show_line("node", name[0] != '\0' ? name : "(not in a cluster)", " at ");
+    const bool partial = json_object_get(status, "unavailable") != NULL;
+    const char *unnamed = partial ? "(name unknown)" : "(not in a cluster)";
+    show_line("node", name[0] != '\0' ? name : unnamed, " at ");
     print_clean(stdout, print_text(status, "url"));
     (void)fputs(ready ? ", ready\n" : ", not ready: ", stdout);
     if (!ready) {
         print_clean(stdout, print_text(status, "reason"));
+        (void)fputc('\n', stdout);
+    }
+    if (partial) {
+        show_line("warning", "this status is incomplete: ", print_text(status, "unavailable"));
         (void)fputc('\n', stdout);
     }
 }
@@ -303,6 +353,7 @@ void ctl_show_status(const json_t *status)
         show_backup(status);
     }
     show_complete(status);
+    show_frozen(status);
     if (in_cluster) {
         show_status_members(status);
         show_status_ranges(status);

@@ -401,15 +401,16 @@ int ctl_verify(struct ctl *ctl, const struct ctl_arguments *arguments)
 /* Prints the list on stdout, to be redirected to a file, and the key on stderr. */
 int ctl_proof(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    char target[CTL_TARGET_BYTES];
+    char target[CTL_TARGET_BYTES], key_target[CTL_TARGET_BYTES];
     const char *text = "";
     size_t bytes = 0;
-    if (!ctl_target(target, "/v1/hunts/{}/proof", arguments->words))
-        return EXIT_FAILURE;
-    struct ctl_answer answer = ctl_get_bytes(ctl, target, &text, &bytes);
+    const bool fits = ctl_target(target, "/v1/hunts/{}/proof", arguments->words) &&
+                      ctl_target(key_target, "/v1/hunts/{}/proof/key", arguments->words);
+    struct ctl_answer answer =
+        fits ? ctl_get_bytes(ctl, target, &text, &bytes) : ctl_problem("the hunt's id is too long");
     const bool written = answer.ok && fwrite(text, 1, bytes, stdout) == bytes;
-    if (answer.ok && ctl_target(target, "/v1/hunts/{}/proof/key", arguments->words))
-        answer = ctl_get_bytes(ctl, target, &text, &bytes);
+    if (answer.ok)
+        answer = ctl_get_bytes(ctl, key_target, &text, &bytes);
     if (!answer.ok) {
         ctl_print_error(ctl, &answer, NULL);
         json_decref(answer.json);

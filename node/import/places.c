@@ -267,7 +267,10 @@ enum status places_take(struct import_places *places, const struct place_fields 
     struct places_reading reading = {
         .places = places,
         .fields = fields,
-        .place = {.line = fields->line, .radius = places->radius, .points = places->points},
+        .place = {.line = fields->line,
+                  .number = ++places->seen,
+                  .radius = places->radius,
+                  .points = places->points},
     };
     struct import_place *place = &reading.place;
     copy_clean(place->name, sizeof place->name, fields->texts[PLACE_FIELD_NAME], "");
@@ -318,8 +321,11 @@ void places_give_ids(struct import_places *places)
     uint32_t numbers[TREASURES_MAX];
     for (uint32_t i = 0; i < listed; i++) {
         struct import_place *place = &places->list[i];
-        if (slug_write(&names[i], place->name) == 0)
-            (void)snprintf(names[i].text, sizeof names[i].text, "place-%u", (unsigned)i + 1);
+        if (places->neutral_ids || slug_write(&names[i], place->name) == 0) {
+            names[i] = (struct name){0};
+            (void)snprintf(names[i].text, sizeof names[i].text, "place-%u",
+                           (unsigned)(places->neutral_ids ? place->number : i + 1));
+        }
         numbers[i] = 1;
         for (uint32_t j = i; j-- > 0 && numbers[i] == 1;)
             numbers[i] = name_equal(&names[i], &names[j]) ? numbers[j] + 1 : 1;

@@ -38,7 +38,8 @@ void place_set(struct place_fields *fields, enum place_field kind, const char *t
 
 struct import_place {
     uint32_t line;
-    struct name id;              /* derived from the name by places_give_ids */
+    uint32_t number;             /* its position in the file, from 1, counting invalid places */
+    struct name id;              /* set by places_give_ids */
     int32_t latitude, longitude; /* 1e-7 degrees */
     uint32_t radius, points;
     uint32_t supply;             /* 0 for unlimited */
@@ -49,9 +50,11 @@ struct import_place {
     char hint[HINT_BYTES_MAX + 1];
 };
 
-/* Initialise with zeros, except for radius and points. */
+/* Initialise with zeros, except for radius, points and neutral_ids. */
 struct import_places {
     uint32_t radius, points;   /* defaults */
+    bool neutral_ids;          /* see places_give_ids */
+    uint32_t seen;             /* places, valid or not */
     struct import_place *list; /* owned; the first TREASURES_MAX */
     uint32_t count;            /* valid places; may exceed TREASURES_MAX */
     uint32_t capacity;
@@ -67,7 +70,9 @@ void places_fini(struct import_places *places);
 /* Converts the fields and adds the place, or records errors. May return STATUS_NO_MEMORY. */
 MUST_USE enum status places_take(struct import_places *places, const struct place_fields *fields);
 
-/* Assigns ids after the last place. Duplicate names become hauptbuehne and hauptbuehne-2. */
+/* Assigns ids after the last place. Duplicate names become hauptbuehne and hauptbuehne-2. Neutral
+ * ids are place-1, place-2 and so on, by `number`, so correcting a place changes no id. A hash of
+ * the name or position would let players test their guesses against the id. */
 void places_give_ids(struct import_places *places);
 
 /* Appends to the list of ignored content, such as "2 tracks". */

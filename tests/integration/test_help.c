@@ -113,7 +113,15 @@ static bool is_accepted(const struct ctl_command_info *command, const struct arg
         assert_int_equal(code, 2);
         return false;
     }
-    assert_printed(command->run == ctl_import_hunt ? "the file is empty" : "invalid URL");
+    /* An offline command does not look at the node. */
+    if (command->run == ctl_import_hunt)
+        assert_printed("the file is empty");
+    else if (command->run == ctl_verify)
+        assert_printed("invalid or incomplete key");
+    else if (option == &ctl_options[CTL_VERIFY])
+        assert_printed("-: No such file");
+    else
+        assert_printed("invalid URL");
     return true;
 }
 

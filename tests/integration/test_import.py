@@ -40,7 +40,8 @@ def what_can_be_read_is_written_and_the_rest_is_named() -> None:
     expect("messages", err.splitlines(), [
         "orte.csv: 2 places (semicolons, decimal commas, Windows-1252), 0.5 km north to south, 0.2 km west to east, "
         "around 52.5187 N 13.3788 E",
-        'orte.csv:4: "Alte Schmiede": the longitude is missing'])
+        'orte.csv:4: "Alte Schmiede": the longitude is missing',
+        "orte.csv: players see ids such as `hauptbuehne`: if the places are secret, add --neutral-ids"])
     expect("names", "# Hauptbühne" in out, True)
 
 
@@ -57,7 +58,32 @@ def exchanged_coordinates_are_noted() -> None:
     code, out, err = run("-", text=f"Name;Lat;Lon\n{rows}Falsch;13.35;52.51\n".encode())
     expect("exit code", code, 0)
     expect("note", err.splitlines()[1:], [
-        'standard input:7: "Falsch": is far from the other places: are latitude and longitude swapped?'])
+        'standard input:7: "Falsch": is far from the other places: are latitude and longitude swapped?',
+        "standard input: players see ids such as `falsch`: if the places are secret, add --neutral-ids"])
+
+
+def neutral_ids_say_nothing_and_survive_corrections() -> None:
+    _, out, err = run("orte.csv", "--neutral-ids")
+    expect("ids", [one["id"] for one in yaml.safe_load(out)["treasures"]], ["place-1", "place-3"])
+    expect("names in comments", "  # Am Brunnen\n  - { id: place-3," in out, True)
+    expect("hint", "--neutral-ids" in err, False)
+    corrected = TABLE.replace("52,5170;", "52,5170;13,3790").replace("Am Brunnen;52,5210", "Brunnen;52,5211")
+    code, out, err = run("-", "--neutral-ids", "--json", text=corrected.encode())
+    expect("exit code", code, 0)
+    expect("ids", [one["id"] for one in json.loads(out)["treasures"]], ["place-1", "place-2", "place-3"])
+    expect("names", err.splitlines()[1:], ["standard input: place-1 is Hauptbühne",
+                                           "standard input: place-2 is Alte Schmiede",
+                                           "standard input: place-3 is Brunnen"])
+
+
+def controls_are_escaped_and_keep_their_meaning() -> None:
+    with open("a\x1b\u202e.csv", "w", encoding="utf-8") as file:
+        file.write("Name;Lat;Lon;Hint\nMill\u202e;52.5;13.4;\u2067שלום\u2069\nBarn\u202e;52.5;;\n")
+    for options, load in (((), yaml.safe_load), (("--json", "--neutral-ids"), json.loads)):
+        _, out, err = run(file.name, *options)
+        expect("raw controls", set(out + err) & set("\x1b\u202e\u2067\u2069"), set())
+        expect("hint", load(out)["treasures"][0]["hint"], "\u2067שלום\u2069")
+        expect("error", r'a\u001b\u202e.csv:3: "Barn\u202e": the longitude is missing' in err, True)
 
 
 def what_gives_no_hunt_writes_none() -> None:
@@ -81,5 +107,7 @@ with tempfile.TemporaryDirectory() as folder:
     what_can_be_read_is_written_and_the_rest_is_named()
     standard_input_and_json_work_too()
     exchanged_coordinates_are_noted()
+    neutral_ids_say_nothing_and_survive_corrections()
+    controls_are_escaped_and_keep_their_meaning()
     what_gives_no_hunt_writes_none()
     os.chdir("/")

@@ -50,17 +50,18 @@ static int open_closed(uint16_t port, char *ret_url, size_t size)
 
 /* Faults that the fake node applies to claim requests. */
 struct mood {
-    uint32_t busy;        /* number of requests to answer with 503 */
-    uint32_t unavailable; /* number of first claims to judge but report as such */
-    uint32_t silent;      /* number of requests to judge and never answer */
-    int hangs_ms;         /* stalls this long before the next request, once */
-    int halts_ms;         /* suspends the tool this long, once */
-    bool stops;           /* stops listening after the first request */
-    bool forbids;         /* the hunt's page is for administrators */
-    bool refuses;         /* 422, always */
-    bool mixes_up;        /* returns another player's result */
-    const char *cluster;  /* its /v1/cluster body; NULL: the default */
-    const char *later;    /* replaces it after 50 claim requests; may be NULL */
+    uint32_t busy;          /* number of requests to answer with 503 */
+    uint32_t unavailable;   /* number of first claims to judge but report as such */
+    uint32_t silent;        /* number of requests to judge and never answer */
+    int hangs_ms;           /* stalls this long before the next request, once */
+    int halts_ms;           /* suspends the tool this long, once */
+    bool stops;             /* stops listening after the first request */
+    bool forbids;           /* the hunt's page is for administrators */
+    bool refuses;           /* 422, always */
+    const char *turns_away; /* the code of a 503 to every GET; may be NULL */
+    bool mixes_up;          /* returns another player's result */
+    const char *cluster;    /* its /v1/cluster body; NULL: the default */
+    const char *later;      /* replaces it after 50 claim requests; may be NULL */
 };
 
 struct fake {
@@ -471,7 +472,11 @@ static void handle_get(struct fake *fake, struct http_request *request)
     static const char players[] = "/v1/hunts/harbour/players/";
     static const char json[] = "application/json";
     const char *path = http_request_path(request);
-    if (is_path(request, "/v1/hunts/harbour") && fake->mood.forbids)
+    if (fake->mood.turns_away != NULL)
+        http_reply_problem(request, &(struct http_problem){.status = 503,
+                                                           .code = fake->mood.turns_away,
+                                                           .detail = "not now"});
+    else if (is_path(request, "/v1/hunts/harbour") && fake->mood.forbids)
         reply_problem(request, 403, "for administrators");
     else if (is_path(request, "/v1/hunts/harbour"))
         reply_text(request, 200, json, hunt_page);
@@ -1172,6 +1177,23 @@ static void the_status_says_why_a_node_is_not_ready(void **state)
     status_says(fake, "backup   as of 1970-01-01 00:16 UTC, 0 hours ago\n");
 }
 
+static void the_status_tells_overload_from_having_no_cluster(void **state)
+{
+    struct fake *fake = *state;
+    char expected[256];
+    fake->mood.turns_away = "too_many_connections";
+    struct run *result = ctl(fake, WORDS("status"));
+    (void)snprintf(expected, sizeof expected,
+                   "node     (name unknown) at %s, not ready: not now\n"
+                   "warning  this status is incomplete: not now\n",
+                   fake->url);
+    assert_string_equal(result->out.text, expected);
+    free(result);
+    fake->mood.turns_away = "not_ready";
+    status_says(fake, "node     (not in a cluster) at ");
+    status_says(fake, "not ready: not now\nboard    no epoch is complete yet\n");
+}
+
 /* Ranges with the same leader and replicas share a row; unknown values are dashes. */
 static void the_status_shows_members_and_ranges(void **state)
 {
@@ -1508,6 +1530,7 @@ int main(void)
         TEST(a_run_that_cannot_take_place_exits_with_1),
         TEST(wrong_usage_exits_with_2),
         TEST(the_status_says_why_a_node_is_not_ready),
+        TEST(the_status_tells_overload_from_having_no_cluster),
         TEST(the_status_shows_members_and_ranges),
         TEST(tables_are_aligned),
         TEST(players_and_awards_are_shown_whole),
