@@ -41,6 +41,7 @@ struct single {
 
 struct requests {
     uint32_t capacity, count, actions;
+    uint32_t used; /* slots beyond it were never touched, and so take no memory */
     struct request *slots;
     struct single *singles; /* one per slot; larger requests allocate */
     struct request *free;
@@ -76,12 +77,6 @@ struct requests *requests_new(uint32_t capacity)
     requests->capacity = capacity;
     requests->answered_end = &requests->answered;
     requests->unknown.status = STATUS_NOT_LEADER;
-    for (uint32_t i = capacity; i > 0; i--) {
-        struct request *slot = &requests->slots[i - 1];
-        slot->token = i - 1;
-        slot->next = requests->free;
-        requests->free = slot;
-    }
     return requests;
 }
 
@@ -95,7 +90,7 @@ void requests_free(struct requests *requests)
 {
     if (requests == NULL)
         return;
-    for (uint32_t i = 0; i < requests->capacity; i++)
+    for (uint32_t i = 0; i < requests->used; i++)
         free_results(&requests->slots[i]);
     free(requests->slots);
     free(requests->singles);
@@ -104,6 +99,10 @@ void requests_free(struct requests *requests)
 
 uint64_t requests_add(struct requests *requests, uint64_t now_us)
 {
+    if (requests->free == NULL && requests->used < requests->capacity) {
+        requests->free = &requests->slots[requests->used];
+        requests->free->token = requests->used++;
+    }
     struct request *request = requests->free;
     if (request == NULL)
         return 0;
@@ -127,7 +126,7 @@ uint64_t requests_add(struct requests *requests, uint64_t now_us)
 static struct request *find(struct requests *requests, uint64_t token)
 {
     const uint64_t place = token & INDEX_MASK;
-    if (place >= requests->capacity)
+    if (place >= requests->used)
         return NULL;
     struct request *request = &requests->slots[place];
     if (request->token != token || request->kind == REQUEST_FREE || request->answered)
