@@ -287,6 +287,9 @@ static int choose_protocol(SSL *ssl, const unsigned char **ret_name, unsigned ch
     return SSL_TLSEXT_ERR_OK;
 }
 
+/* For TLS 1.2: only forward secrecy and AEAD (RFC 9325 4.2), as TLS 1.3 always has. */
+#define CIPHERS "ECDHE+AESGCM:ECDHE+CHACHA20"
+
 /* To save memory, sessions live in client tickets and idle connections release their buffers. A
  * missing close_notify is harmless, because requests state their length. */
 static bool set_up(SSL_CTX *context)
@@ -298,6 +301,7 @@ static bool set_up(SSL_CTX *context)
                                            SSL_OP_PRIORITIZE_CHACHA);
     SSL_CTX_set_alpn_select_cb(context, choose_protocol, NULL);
     return SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION) == 1 &&
+           SSL_CTX_set_cipher_list(context, CIPHERS) == 1 &&
            SSL_CTX_set_num_tickets(context, TICKETS) == 1;
 }
 
