@@ -56,7 +56,7 @@ static const struct bad_heads_shape lengths[] = {
     {"a length with a space", POST "Content-Length: 2 2\r\n\r\n{}", LENGTH},
     {"an empty length", POST "Content-Length: \r\n\r\n{}", LENGTH},
     {"a length beyond 64 bits", POST "Content-Length: 18446744073709551618\r\n\r\n{}", LENGTH},
-    {"no length", POST "\r\n{}", {411, "length_required", NULL}},
+    {"no length in 1.0", "POST /hunt HTTP/1.0\r\n" HOST "\r\n{}", {411, "length_required", NULL}},
 };
 
 /* --- Lines ------------------------------------------------------------------------------------ */

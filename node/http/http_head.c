@@ -23,8 +23,8 @@ static const struct http_fault repeated = {400, "repeated_header",
 static const struct http_fault tunnelling = {400, "upgrade_refused", "CONNECT is not supported"};
 static const struct http_fault unexpected = {417, "expectation_failed",
                                              "only Expect: 100-continue is supported"};
-static const struct http_fault lengthless = {
-    411, "length_required", "a Content-Length or the chunked transfer coding is required"};
+static const struct http_fault lengthless = {411, "length_required",
+                                             "HTTP/1.0 requires a Content-Length with this method"};
 static const struct http_fault too_many_headers = {431, "headers_too_large",
                                                    "there are too many headers"};
 
@@ -264,14 +264,14 @@ static const struct http_fault *apply_framing(struct http_head *head, const char
         if (!head->chunked || length != NULL || head->version_1_0)
             return &bad_framing;
     }
-    if (length != NULL) {
-        head->has_length = true;
-        if (!read_length(&head->content_length, block + length->value_at, length->value_bytes))
-            return &bad_framing;
-    }
+    if (length != NULL &&
+        !read_length(&head->content_length, block + length->value_at, length->value_bytes))
+        return &bad_framing;
     const bool sends = head->verb == HTTP_VERB_POST || head->verb == HTTP_VERB_PUT ||
                        head->verb == HTTP_VERB_PATCH;
-    return sends && !head->chunked && !head->has_length ? &lengthless : NULL;
+    /* Without a length the body is empty (RFC 9112 6.3). But an HTTP/1.0 client may mean it to end
+     * with the connection, and must state a length (RFC 1945 7.2.2). */
+    return sends && head->version_1_0 && length == NULL ? &lengthless : NULL;
 }
 
 static bool host_is_sound(const struct http_field *host, const char *block)
@@ -290,7 +290,6 @@ static const struct http_fault *repetition_of(enum known known)
 static void apply_last(struct http_head *head, const char *block)
 {
     head->chunked = head->lines.chunked;
-    head->has_length = head->lines.has_length;
     head->expects_continue = head->lines.expects_continue;
     head->type_at = head->lines.type_at;
     head->content_length = http_last_length(&head->last, block);
@@ -384,7 +383,6 @@ void http_head_init(struct http_head *head)
     head->version_1_0 = false;
     head->keeps_alive = false;
     head->chunked = false;
-    head->has_length = false;
     head->expects_continue = false;
     head->type_at = 0;
     head->fields_count = 0;
@@ -447,7 +445,6 @@ const struct http_fault *http_head_parse(struct http_head *ret_head, char *block
     if (fault != NULL)
         http_last_forget(&ret_head->last);
     lines->chunked = ret_head->chunked;
-    lines->has_length = ret_head->has_length;
     lines->expects_continue = ret_head->expects_continue;
     lines->type_at = ret_head->type_at;
     return fault;

@@ -55,7 +55,6 @@ struct http_lines {
     bool keeps_alive;
     uint16_t fields_count;
     bool chunked;
-    bool has_length;
     bool expects_continue;
     uint16_t type_at; /* the value of Content-Type; 0: there is none */
 };
@@ -70,7 +69,6 @@ struct http_head {
     bool version_1_0;
     bool keeps_alive;
     bool chunked;
-    bool has_length;
     bool expects_continue;
     uint16_t type_at; /* 0: there is no Content-Type */
     uint16_t fields_count;

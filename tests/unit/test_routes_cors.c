@@ -126,9 +126,6 @@ static void problems_may_be_read_too(void **state)
     ask(stage, "POST", "/hunt", FROM(PLAY) "Content-Length: 2000000\r\n");
     assert_problem(413, "body_too_large", "");
     assert_true(allows(PLAY));
-    ask(stage, "POST", "/hunt", FROM(PLAY));
-    assert_problem(411, "length_required", "");
-    assert_true(allows(PLAY));
     ask(stage, "GET", "/healthz", FROM(PLAY) "Host: twice\r\n");
     assert_problem(400, "malformed_host", "");
     assert_true(allows(PLAY));

@@ -80,7 +80,7 @@ static void what_is_no_page_is_not_found(void **state)
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
         assert_get_refused(*state, paths[i], 404, "unknown_path", "");
     call(*state, "POST", "/play/harbour");
-    assert_status(411);
+    assert_status(405);
     call(*state, "DELETE", "/play/harbour");
     assert_problem(405, "method_not_allowed", "");
     assert_true(has("\r\nAllow: GET, HEAD, OPTIONS"));
