@@ -11,11 +11,13 @@ cairn_sources(cairn_node
     http_input.c
     http_inside.c
     http_last.c
+    http_limits.c
     http_option.c
     http_received.c
     http_reply.c
     http_request.c
     http_secure.c
+    http_slots.c
     http_socket.c
     http_stream.c
     http_target.c

@@ -24,13 +24,22 @@
 /* Time slice for delivering finished handshakes, as for requests. */
 #define PORTION_US 1000
 
+enum handshake_stage {
+    HANDSHAKE_DUE,
+    HANDSHAKE_RUNNING, /* only the thread may touch its socket */
+    HANDSHAKE_FINISHED,
+};
+
 struct handshake {
-    TAILQ_ENTRY(handshake) entry; /* in one of the lists */
+    TAILQ_ENTRY(handshake) entry; /* in the list of its stage */
     struct handshakes *all;
     struct certificate certificate;
     struct http_arrival arrival;
     struct event ready;
-    uint64_t deadline_us;
+    /* Guarded by the mutex. */
+    enum handshake_stage stage;
+    void *owner;                   /* NULL: cancelled */
+    TAILQ_ENTRY(handshake) cancel; /* in `cancelled`, if that happened while it was running */
 };
 
 TAILQ_HEAD(handshake_list, handshake);
@@ -38,7 +47,8 @@ TAILQ_HEAD(handshake_list, handshake);
 struct handshakes {
     struct handshakes_settings settings;
     struct worker worker; /* its mutex guards what follows */
-    struct handshake_list due, done;
+    struct handshake_list due, done, cancelled;
+    size_t cancelled_count;
     bool ending;
     /* Owned by the thread while it runs. */
     struct event_base *base;
@@ -68,9 +78,27 @@ static void finish(struct handshake *handshake)
     certificate_fini(&handshake->certificate);
     TAILQ_REMOVE(&all->running, handshake, entry);
     worker_lock(&all->worker);
-    TAILQ_INSERT_TAIL(&all->done, handshake, entry);
+    const bool cancelled = handshake->owner == NULL;
+    if (cancelled) {
+        hang_up(&handshake->arrival);
+        TAILQ_REMOVE(&all->cancelled, handshake, cancel);
+        all->cancelled_count--;
+    } else {
+        handshake->stage = HANDSHAKE_FINISHED;
+        TAILQ_INSERT_TAIL(&all->done, handshake, entry);
+    }
     worker_unlock(&all->worker);
-    (void)eventfd_write(all->news, 1);
+    if (cancelled)
+        free(handshake);
+    else
+        (void)eventfd_write(all->news, 1);
+}
+
+static void abort_running(struct handshake *handshake)
+{
+    (void)event_del(&handshake->ready);
+    hang_up(&handshake->arrival);
+    finish(handshake);
 }
 
 static void fail(struct handshake *handshake, const char *why)
@@ -84,12 +112,9 @@ static void on_ready(evutil_socket_t fd, short what, void *context);
 
 static void await(struct handshake *handshake, short what)
 {
-    const uint64_t now_us = clock_monotonic_us();
-    const struct timeval left =
-        loop_timeval(handshake->deadline_us > now_us ? handshake->deadline_us - now_us : 0);
     if (event_assign(&handshake->ready, handshake->all->base, handshake->arrival.fd, what, on_ready,
                      handshake) != 0 ||
-        event_add(&handshake->ready, &left) != 0)
+        event_add(&handshake->ready, NULL) != 0)
         fail(handshake, "out of memory");
 }
 
@@ -148,12 +173,19 @@ static void on_ready(evutil_socket_t fd, short what, void *context)
 {
     struct handshake *handshake = context;
     (void)fd;
-    if ((what & EV_TIMEOUT) != 0)
-        fail(handshake, "timed out");
-    else if (handshake->arrival.ssl == NULL)
+    (void)what;
+    if (handshake->arrival.ssl == NULL)
         begin(handshake);
     else
         go_on(handshake);
+}
+
+static struct handshake *first_cancelled(struct handshakes *all)
+{
+    worker_lock(&all->worker);
+    struct handshake *first = TAILQ_FIRST(&all->cancelled);
+    worker_unlock(&all->worker);
+    return first;
 }
 
 static void on_call(evutil_socket_t fd, short what, void *context)
@@ -165,6 +197,11 @@ static void on_call(evutil_socket_t fd, short what, void *context)
     worker_lock(&all->worker);
     struct handshake_list due = TAILQ_HEAD_INITIALIZER(due);
     TAILQ_CONCAT(&due, &all->due, entry);
+    struct handshake *handshake;
+    TAILQ_FOREACH(handshake, &due, entry)
+    {
+        handshake->stage = HANDSHAKE_RUNNING;
+    }
     const bool ending = all->ending;
     worker_unlock(&all->worker);
     while (!TAILQ_EMPTY(&due)) {
@@ -173,6 +210,8 @@ static void on_call(evutil_socket_t fd, short what, void *context)
         TAILQ_INSERT_TAIL(&all->running, first, entry);
         await(first, EV_READ);
     }
+    while ((handshake = first_cancelled(all)) != NULL)
+        abort_running(handshake);
     if (ending)
         (void)event_base_loopbreak(all->base);
 }
@@ -183,12 +222,8 @@ static void run(void *context)
     worker_lower_priority();
     const int result = event_base_dispatch(all->base);
     CHECK(result >= 0);
-    while (!TAILQ_EMPTY(&all->running)) {
-        struct handshake *first = TAILQ_FIRST(&all->running);
-        (void)event_del(&first->ready);
-        hang_up(&first->arrival);
-        finish(first);
-    }
+    while (!TAILQ_EMPTY(&all->running))
+        abort_running(TAILQ_FIRST(&all->running));
 }
 
 /* --- Event loop ------------------------------------------------------------------------------- */
@@ -206,11 +241,19 @@ static void on_news(evutil_socket_t fd, short what, void *context)
     while (!TAILQ_EMPTY(&all->taken) && clock_monotonic_us() < until_us) {
         struct handshake *first = TAILQ_FIRST(&all->taken);
         TAILQ_REMOVE(&all->taken, first, entry);
-        all->settings.done(all->settings.context, &first->arrival);
+        if (first->owner != NULL)
+            all->settings.done(first->owner, &first->arrival);
         free(first);
     }
     if (!TAILQ_EMPTY(&all->taken))
         event_active(all->reports, EV_READ, 0);
+}
+
+static void discard(struct handshake *handshake)
+{
+    hang_up(&handshake->arrival);
+    certificate_fini(&handshake->certificate);
+    free(handshake);
 }
 
 static void drop(struct handshake_list *list)
@@ -218,9 +261,7 @@ static void drop(struct handshake_list *list)
     while (!TAILQ_EMPTY(list)) {
         struct handshake *first = TAILQ_FIRST(list);
         TAILQ_REMOVE(list, first, entry);
-        hang_up(&first->arrival);
-        certificate_fini(&first->certificate);
-        free(first);
+        discard(first);
     }
 }
 
@@ -249,15 +290,17 @@ static void dismantle(struct handshakes *all)
     free(all);
 }
 
+/* Calls are urgent, so that a backlog of handshakes does not keep cancelled sockets open. */
 static bool make_events(struct handshakes *all)
 {
     const int priority = all->settings.priority;
-    all->base = event_base_new();
+    all->base = loop_new();
     if (all->base == NULL || all->called < 0 || all->news < 0)
         return false;
     all->calls = event_new(all->base, all->called, EV_READ | EV_PERSIST, on_call, all);
     all->reports = event_new(all->settings.base, all->news, EV_READ | EV_PERSIST, on_news, all);
     return all->calls != NULL && all->reports != NULL &&
+           event_priority_set(all->calls, LOOP_URGENT) == 0 &&
            (priority < 0 || event_priority_set(all->reports, priority) == 0) &&
            event_add(all->calls, NULL) == 0 && event_add(all->reports, NULL) == 0;
 }
@@ -271,6 +314,7 @@ struct handshakes *handshakes_new(const struct handshakes_settings *settings)
     worker_init(&all->worker);
     TAILQ_INIT(&all->due);
     TAILQ_INIT(&all->done);
+    TAILQ_INIT(&all->cancelled);
     TAILQ_INIT(&all->running);
     TAILQ_INIT(&all->taken);
     all->called = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
@@ -293,22 +337,51 @@ void handshakes_free(struct handshakes *handshakes)
     dismantle(handshakes);
 }
 
-enum status handshakes_begin(struct handshakes *handshakes, const struct certificate *certificate,
-                             const struct http_arrival *arrival)
+struct handshake *handshakes_begin(struct handshakes *handshakes,
+                                   const struct certificate *certificate, int fd, void *owner)
 {
+    CHECK(owner != NULL);
     struct handshake *handshake = calloc(1, sizeof *handshake);
     if (handshake == NULL) {
-        (void)close(arrival->fd);
-        return STATUS_NO_MEMORY;
+        (void)close(fd);
+        return NULL;
     }
     handshake->all = handshakes;
     handshake->certificate = certificate_share(certificate);
-    handshake->arrival = *arrival;
-    handshake->deadline_us =
-        clock_monotonic_us() + (uint64_t)handshakes->settings.wait_ms * UINT64_C(1000);
+    handshake->arrival.fd = fd;
+    handshake->owner = owner;
     worker_lock(&handshakes->worker);
     TAILQ_INSERT_TAIL(&handshakes->due, handshake, entry);
     worker_unlock(&handshakes->worker);
     call(handshakes);
-    return STATUS_OK;
+    return handshake;
+}
+
+void handshakes_cancel(struct handshake *handshake)
+{
+    struct handshakes *all = handshake->all;
+    worker_lock(&all->worker);
+    const enum handshake_stage stage = handshake->stage;
+    handshake->owner = NULL;
+    if (stage == HANDSHAKE_DUE)
+        TAILQ_REMOVE(&all->due, handshake, entry);
+    if (stage == HANDSHAKE_RUNNING) {
+        TAILQ_INSERT_TAIL(&all->cancelled, handshake, cancel);
+        all->cancelled_count++;
+    }
+    worker_unlock(&all->worker);
+    if (stage == HANDSHAKE_DUE)
+        discard(handshake);
+    else if (stage == HANDSHAKE_RUNNING)
+        call(all);
+    else
+        hang_up(&handshake->arrival); /* on_news frees it */
+}
+
+size_t handshakes_closing(struct handshakes *handshakes)
+{
+    worker_lock(&handshakes->worker);
+    const size_t count = handshakes->cancelled_count;
+    worker_unlock(&handshakes->worker);
+    return count;
 }

@@ -4,39 +4,34 @@
  *    handshakes_begin -> (thread) first bytes -> handshake -> (event loop) done
  *
  * A plain HTTP client is recognised by its first byte, and handed back to get an error response.
- * All functions are for the event-loop thread. */
+ * There is no timeout: the caller cancels. All functions are for the event-loop thread. */
 #ifndef CAIRN_NODE_HTTP_HANDSHAKES_H
 #define CAIRN_NODE_HTTP_HANDSHAKES_H
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
 
 #include "node/base/certificate.h"
-#include "node/base/ip.h"
 
 struct event_base;
+struct handshake;
 struct handshakes;
 struct ssl_st; /* OpenSSL's SSL */
 
-/* A connection before its first request. */
+/* A socket before its first request. */
 struct http_arrival {
     int fd;
     struct ssl_st *ssl; /* NULL without TLS */
-    struct ip_address address;
-    bool surplus;   /* over connections_max: gets a 503 */
-    bool misplaced; /* plain HTTP on a TLS port: gets a 400 */
+    bool misplaced;     /* plain HTTP on a TLS port: gets a 400 */
 };
 
-/* Takes ownership of the connection. An fd of -1 means that it failed and is closed. */
-typedef void handshakes_fn(void *context, const struct http_arrival *arrival);
+/* Takes ownership of the socket. An fd of -1 means that it failed and is closed. */
+typedef void handshakes_fn(void *owner, const struct http_arrival *arrival);
 
 struct handshakes_settings {
     struct event_base *base; /* must outlive the handshakes */
     int priority;            /* of `done` callbacks; -1: the default */
-    uint32_t wait_ms;        /* timeout for a whole handshake */
     handshakes_fn *done;
-    void *context;
 };
 
 /* Returns NULL if out of memory, descriptors or threads. */
@@ -45,9 +40,14 @@ struct handshakes *handshakes_new(const struct handshakes_settings *settings);
 /* Stops the thread and closes unfinished connections. Accepts NULL. */
 void handshakes_free(struct handshakes *handshakes);
 
-/* Takes over the socket and calls `done` once, later; on STATUS_NO_MEMORY, just closes it. */
-MUST_USE enum status handshakes_begin(struct handshakes *handshakes,
-                                      const struct certificate *certificate,
-                                      const struct http_arrival *arrival);
+/* Takes over the socket and calls `done` with `owner` once, later. The result is valid until then.
+ * If out of memory, closes the socket and returns NULL. */
+struct handshake *handshakes_begin(struct handshakes *handshakes,
+                                   const struct certificate *certificate, int fd, void *owner);
+
+/* Ends a handshake without calling `done`. Its socket is closed now, or soon by the thread. */
+void handshakes_cancel(struct handshake *handshake);
+/* Returns the number of cancelled handshakes whose socket is still open. */
+size_t handshakes_closing(struct handshakes *handshakes);
 
 #endif

@@ -25,7 +25,9 @@
 #define ACCEPTS_PER_TURN 64
 /* Without descriptors the socket stays readable, so accepting would spin. */
 #define ACCEPT_PAUSE_US 100000
-#define LINGER_US       UINT64_C(2000000)
+/* For the handshake thread to close the sockets of evicted connections. */
+#define CLOSING_PAUSE_US 1000
+#define LINGER_US        UINT64_C(2000000)
 
 void http_settings_init(struct http_settings *settings)
 {
@@ -88,6 +90,7 @@ void http_server_await(struct http_connection *connection, enum http_wait wait)
     if (connection->wait != HTTP_WAIT_NOTHING)
         TAILQ_REMOVE(&server->waits[connection->wait].list, connection, waiting);
     connection->wait = wait;
+    http_slots_touch(&server->slots, &connection->seat, wait == HTTP_WAIT_NOTHING, server->now_us);
     if (wait == HTTP_WAIT_NOTHING)
         return;
     connection->deadline_us = server->now_us + server->waits[wait].after_us;
@@ -126,45 +129,29 @@ static void on_timer(evutil_socket_t fd, short what, void *context)
 void http_server_resume(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
-    if (connection->resuming)
-        return;
-    /* If the list is not empty, the event is already active or will be reactivated. */
-    if (TAILQ_EMPTY(&server->resuming))
+    /* If others are queued, the event is already active or will be reactivated. */
+    if (server->slots.ready == 0)
         event_active(server->resume, EV_TIMEOUT, 0);
-    connection->resuming = true;
-    TAILQ_INSERT_TAIL(&server->resuming, connection, resumed);
-    server->resuming_count++;
+    http_slots_queue(&server->slots, &connection->seat);
 }
 
-void http_server_forget_resume(struct http_connection *connection)
-{
-    struct http_server *server = connection->server;
-    if (!connection->resuming)
-        return;
-    connection->resuming = false;
-    TAILQ_REMOVE(&server->resuming, connection, resumed);
-    server->resuming_count--;
-}
-
-/* Runs the connections that were queued at the start, within the time slice. One that requeues
- * itself waits for the next loop iteration. */
+/* Gives as many turns as connections were queued at the start, within the time slice, so that one
+ * that requeues itself lets the loop go on. */
 static void on_resume(evutil_socket_t fd, short what, void *context)
 {
     (void)fd;
     (void)what;
     struct http_server *server = context;
-    size_t turns = server->resuming_count;
+    size_t turns = server->slots.ready;
     server->reads = false;
     http_server_update_time(server);
     const uint64_t until_us = server->now_us + HTTP_PORTION_US;
-    while (turns > 0 && !TAILQ_EMPTY(&server->resuming) && server->now_us < until_us) {
-        struct http_connection *first = TAILQ_FIRST(&server->resuming);
-        http_server_forget_resume(first);
-        http_connection_run(first);
+    while (turns > 0 && server->slots.ready > 0 && server->now_us < until_us) {
+        http_connection_run(http_connection_of(http_slots_next(&server->slots)));
         http_server_update_time(server);
         turns--;
     }
-    if (!TAILQ_EMPTY(&server->resuming))
+    if (server->slots.ready > 0)
         event_active(server->resume, EV_TIMEOUT, 0);
 }
 
@@ -176,47 +163,31 @@ union socket_address {
     struct sockaddr_in6 v6;
 };
 
-void http_server_leave(struct http_server *server, bool surplus)
+static void pause_accepting(struct http_server *server, uint64_t pause_us)
 {
-    server->counters.connections_open--;
-    server->surplus -= surplus ? 1 : 0;
-}
-
-void http_server_admit(struct http_server *server, int fd, const struct ip_address *address)
-{
-    struct http_counters *counters = &server->counters;
-    const uint64_t regular = counters->connections_open - server->surplus;
-    const bool surplus = regular >= server->settings.connections_max;
-    counters->connections_total++;
-    if (surplus)
-        counters->connections_refused++;
-    if (surplus && server->surplus == server->settings.reserve_max) {
-        (void)close(fd);
-        return;
-    }
-    counters->connections_open++;
-    server->surplus += surplus ? 1 : 0;
-    const struct http_arrival arrival = {.fd = fd, .address = *address, .surplus = surplus};
-    if (server->handshakes != NULL)
-        http_secure_admit(server, &arrival);
-    else if (http_connection_open(server, &arrival) != STATUS_OK)
-        counters->accept_failures++;
-}
-
-static void pause_accepting(struct http_server *server)
-{
-    const struct timeval pause = {.tv_sec = 0, .tv_usec = ACCEPT_PAUSE_US};
-    server->counters.accept_failures++;
+    const struct timeval pause = loop_timeval(pause_us);
     if (event_add(server->accept_pause, &pause) == 0)
         (void)event_del(server->accepting);
+}
+
+/* A connection in the reserve must get a few loop iterations before newer ones push it out. */
+static bool reserve_turns_over(const struct http_server *server, uint64_t refused_before)
+{
+    return server->counters.connections_refused - refused_before > server->settings.reserve_max / 8;
 }
 
 static void on_accept(evutil_socket_t fd, short what, void *context)
 {
     (void)what;
     struct http_server *server = context;
+    const uint64_t refused = server->counters.connections_refused;
     http_server_update_time(server);
-    for (int i = 0; i < ACCEPTS_PER_TURN; i++) {
+    for (int i = 0; i < ACCEPTS_PER_TURN && !reserve_turns_over(server, refused); i++) {
+        if (server->handshakes != NULL &&
+            handshakes_closing(server->handshakes) >= HTTP_CLOSING_MAX) {
+            pause_accepting(server, CLOSING_PAUSE_US);
+            return;
+        }
         union socket_address peer = {0};
         socklen_t bytes = sizeof peer;
         const int accepted = accept4(fd, &peer.any, &bytes, SOCK_NONBLOCK | SOCK_CLOEXEC);
@@ -225,8 +196,11 @@ static void on_accept(evutil_socket_t fd, short what, void *context)
             http_server_admit(server, accepted, &address);
             continue;
         }
-        if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM)
-            pause_accepting(server);
+        if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM) {
+            server->counters.accept_failures++;
+            pause_accepting(server, ACCEPT_PAUSE_US);
+            return;
+        }
         /* Anything else is EAGAIN or affects one client, and must not stop the others. */
         if (errno != ECONNABORTED && errno != EINTR)
             return;
@@ -355,7 +329,7 @@ static struct http_server *server_new(const struct http_settings *settings, stru
     server->date_s = -1;
     server->counters.connections_limit = settings->connections_max;
     TAILQ_INIT(&server->connections);
-    TAILQ_INIT(&server->resuming);
+    http_slots_init(&server->slots);
     for (int wait = 0; wait < HTTP_WAIT_COUNT; wait++)
         TAILQ_INIT(&server->waits[wait].list);
     server->waits[HTTP_WAIT_REQUEST].after_us = (uint64_t)settings->request_ms * 1000;

@@ -45,7 +45,8 @@ struct http_request;
 /* Settings. */
 
 #define HTTP_HEADER_BYTES_LIMIT 65000 /* upper limit of `header_bytes_max` */
-#define HTTP_ADDRESS_BYTES      64    /* fits "[IPv6]:port" and a zero */
+#define HTTP_CLOSING_MAX        32 /* descriptors of evicted TLS handshakes that may still be open */
+#define HTTP_ADDRESS_BYTES      64 /* fits "[IPv6]:port" and a zero */
 
 struct http_settings {
     const char *listen;       /* "127.0.0.1:7801" or "[::1]:7801"; numeric; port 0: any free one */

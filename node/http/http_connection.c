@@ -10,6 +10,7 @@
 
 #include <event2/buffer.h>
 #include <event2/bufferevent.h>
+#include <event2/bufferevent_struct.h>
 
 #include "cluster/base/check.h"
 #include "node/http/http_stream.h"
@@ -56,22 +57,45 @@ void http_connection_move(struct http_connection *connection, enum http_state ne
         http_server_await(connection, HTTP_WAIT_REQUEST);
     else if (next != HTTP_BODY_STATE && next != HTTP_CHUNKS_STATE)
         http_server_await(connection, waits[next]);
+    http_limits_count(connection);
 }
 
 /* Closing. */
 
+/* libevent frees a stream later, and keeps watching its socket while a callback is pending. But the
+ * descriptor may be reused at once, and the memory of an evicted connection is needed now. */
+static void stream_free(struct http_connection *connection)
+{
+    struct bufferevent *stream = connection->stream;
+    http_socket_close(connection);
+    if (stream == NULL)
+        return;
+    struct evbuffer *output = bufferevent_get_output(stream);
+    connection->stream = NULL;
+    (void)evbuffer_unfreeze(output, 1); /* otherwise only libevent may drain it */
+    (void)evbuffer_drain(output, evbuffer_get_length(output));
+    (void)event_del(&stream->ev_read);
+    (void)event_del(&stream->ev_write);
+    bufferevent_free(stream);
+}
+
+/* Releases all but the request. Idempotent. */
 static void stream_close(struct http_connection *connection)
 {
-    http_socket_close(connection);
-    if (connection->stream != NULL)
-        bufferevent_free(connection->stream);
-    connection->stream = NULL;
+    struct http_server *server = connection->server;
+    stream_free(connection);
     http_secure_close(connection);
-    if (connection->fd >= 0) {
+    if (connection->fd >= 0)
         (void)close(connection->fd);
-        http_server_leave(connection->server, connection->surplus);
-    }
     connection->fd = -1;
+    if (connection->seat.list != NULL)
+        server->counters.connections_open--;
+    http_slots_leave(&server->slots, &connection->seat);
+    http_received_fini(&connection->received);
+    connection->copied_bytes = 0;
+    if (connection->state != HTTP_HANDLING_STATE)
+        http_input_clear(connection);
+    http_limits_count(connection);
 }
 
 static void request_release(struct http_request *request)
@@ -93,10 +117,11 @@ void http_connection_free(struct http_connection *connection)
     struct http_server *server = connection->server;
     stream_close(connection);
     http_server_await(connection, HTTP_WAIT_NOTHING);
-    http_server_forget_resume(connection);
+    http_slots_unqueue(&server->slots, &connection->seat);
     TAILQ_REMOVE(&server->connections, connection, all);
     request_release(&connection->request);
-    http_received_fini(&connection->received);
+    http_input_clear(connection);
+    http_limits_count(connection);
     free(connection->message);
     free(connection);
 }
@@ -120,6 +145,12 @@ void http_connection_abandon(struct http_connection *connection)
         stream_close(connection);
     else
         close_now(connection);
+}
+
+void http_connection_close(struct http_connection *connection)
+{
+    http_connection_abandon(connection);
+    reap(connection);
 }
 
 /* Output. */
@@ -190,8 +221,10 @@ static bool send_later(struct http_connection *connection, const struct iovec *p
     if (part->iov_len == 0)
         return true;
     connection->queues = true;
-    if (shared == NULL)
+    if (shared == NULL) {
+        connection->copied_bytes += part->iov_len;
         return bufferevent_write(connection->stream, part->iov_base, part->iov_len) == 0;
+    }
     shared->share(shared->context);
     if (evbuffer_add_reference(bufferevent_get_output(connection->stream), part->iov_base,
                                part->iov_len, shared->release, shared->context) == 0)
@@ -212,7 +245,10 @@ bool http_connection_send(struct http_connection *connection, const struct iovec
         rest[i] = parts[i];
         connection->server->counters.bytes_out += parts[i].iov_len;
     }
-    const bool at_once = unsent_bytes(connection) == 0 && http_input_bytes(connection) == 0;
+    const size_t unsent = unsent_bytes(connection);
+    if (connection->copied_bytes > unsent)
+        connection->copied_bytes = unsent;
+    const bool at_once = unsent == 0 && http_input_bytes(connection) == 0;
     if (at_once && !(connection->ssl != NULL ? send_record(connection, rest, parts_count)
                                              : send_direct(connection, rest, parts_count)))
         return false;
@@ -247,6 +283,7 @@ static void request_end(struct http_connection *connection)
     http_head_init(&connection->request.head);
     connection->request.received_us = 0;
     connection->request.again_us = 0;
+    connection->request.terms = (struct http_terms){0};
     connection->scan = (struct http_scan){0};
     connection->chunks = (struct http_chunks){0};
     connection->begun = false;
@@ -266,7 +303,8 @@ bool http_connection_will_close(struct http_connection *connection)
 /* Chooses the connection's next state after a response. */
 static void settle(struct http_connection *connection, bool sent)
 {
-    if (!sent) {
+    /* It may have been evicted by a reply in the request's release function. */
+    if (!sent || connection->stream == NULL) {
         close_now(connection);
         return;
     }
@@ -295,7 +333,8 @@ void http_connection_answer(struct http_connection *connection, const struct iov
 {
     CHECK(connection->state == HTTP_HANDLING_STATE);
     CHECK(parts_count > 0);
-    http_server_update_time(connection->server);
+    struct http_server *server = connection->server;
+    http_server_update_time(server);
     if (connection->inside != NULL)
         http_inside_answer(connection, parts, parts_count);
     const bool sent =
@@ -309,6 +348,7 @@ void http_connection_answer(struct http_connection *connection, const struct iov
         reap(connection);
     else if (http_input_bytes(connection) > 0 || connection->ended)
         http_server_resume(connection);
+    http_limits_enforce(server);
 }
 
 void http_connection_detach(struct http_connection *connection, struct http_stream *ret_stream)
@@ -323,14 +363,12 @@ void http_connection_detach(struct http_connection *connection, struct http_stre
     CHECK(taken == (int)unsent);
     http_server_update_time(server);
     count_answer(connection);
-    http_socket_close(connection);
-    bufferevent_free(connection->stream);
+    stream_free(connection);
     ret_stream->fd = connection->fd;
     ret_stream->ssl = connection->ssl;
-    connection->stream = NULL;
     connection->ssl = NULL;
     connection->fd = -1;
-    http_server_leave(server, connection->surplus);
+    stream_close(connection);
     request_end(connection);
     http_connection_move(connection, HTTP_CLOSED_STATE);
     reap(connection);
@@ -423,12 +461,12 @@ void http_connection_run(struct http_connection *connection)
     CHECK(!connection->running);
     if (connection->stream == NULL)
         return;
+    struct http_server *server = connection->server;
     const uint32_t served_max = connection->served + REQUESTS_PER_TURN;
-    const uint64_t until_us = connection->server->now_us + HTTP_PORTION_US;
+    const uint64_t until_us = server->now_us + HTTP_PORTION_US;
     connection->running = true;
     enum http_step step = HTTP_STEP_MORE;
-    while (step == HTTP_STEP_MORE && connection->served < served_max &&
-           connection->server->now_us < until_us)
+    while (step == HTTP_STEP_MORE && connection->served < served_max && server->now_us < until_us)
         step = take_step(connection);
     if (step == HTTP_STEP_MORE)
         http_server_resume(connection);
@@ -436,7 +474,9 @@ void http_connection_run(struct http_connection *connection)
         pause_run(connection);
     regulate_input(connection);
     connection->running = false;
+    http_limits_count(connection);
     reap(connection);
+    http_limits_enforce(server);
 }
 
 /* Events of the socket or the stream. */
@@ -447,15 +487,23 @@ void http_connection_run(struct http_connection *connection)
 void http_connection_on_input(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
-    if (connection->resuming) {
-        regulate_input(connection);
-        return;
-    }
     if (!server->reads)
         http_server_update_time(server);
-    server->reads = true;
-    connection->arrived_us = server->now_us;
-    http_server_resume(connection);
+    if (connection->state == HTTP_LINGERING_STATE) {
+        /* Input that is not buffered cannot get the connection evicted before the client has read
+         * its response. */
+        http_connection_run(connection);
+        return;
+    }
+    if (connection->seat.ready) {
+        regulate_input(connection);
+    } else {
+        server->reads = true;
+        connection->arrived_us = server->now_us;
+        http_server_resume(connection);
+    }
+    http_limits_count(connection);
+    http_limits_enforce(server);
 }
 
 void http_connection_end(struct http_connection *connection)
@@ -468,8 +516,7 @@ void http_connection_end(struct http_connection *connection)
 void http_connection_break(struct http_connection *connection)
 {
     http_server_update_time(connection->server);
-    http_connection_abandon(connection);
-    reap(connection);
+    http_connection_close(connection);
 }
 
 /* With TLS. */
@@ -498,6 +545,7 @@ static void on_output(struct bufferevent *stream, void *context)
     /* With TLS this callback is deferred, and more output may have been added since. */
     if (unsent_bytes(connection) > 0)
         return;
+    connection->copied_bytes = 0;
     if (connection->state == HTTP_FLUSHING_STATE)
         answered(connection);
     if (connection->state == HTTP_CLOSED_STATE)
@@ -530,7 +578,7 @@ static bool made_progress(struct http_connection *connection)
 void http_connection_expire(struct http_connection *connection)
 {
     /* Input has arrived and is waiting to be parsed. */
-    if (connection->resuming && connection->wait == HTTP_WAIT_IDLE) {
+    if (connection->seat.ready && connection->wait == HTTP_WAIT_IDLE) {
         http_server_await(connection, HTTP_WAIT_IDLE);
         return;
     }
@@ -538,21 +586,24 @@ void http_connection_expire(struct http_connection *connection)
         http_server_await(connection, HTTP_WAIT_WRITE);
         return;
     }
-    const bool receiving = connection->state == HTTP_BODY_STATE ||
-                           connection->state == HTTP_CHUNKS_STATE ||
-                           connection->state == HTTP_HEAD_STATE;
-    if (receiving && connection->begun) {
+    if (connection->begun && http_connection_is_receiving(connection)) {
         (void)http_input_refuse(connection, &late);
         return;
     }
-    http_connection_abandon(connection);
-    reap(connection);
+    http_connection_close(connection);
 }
 
 bool http_connection_is_idle(const struct http_connection *connection)
 {
     return connection->state == HTTP_HEAD_STATE && !connection->begun && !connection->running &&
-           !connection->resuming;
+           !connection->seat.ready;
+}
+
+bool http_connection_is_receiving(const struct http_connection *connection)
+{
+    if (connection->state == HTTP_HEAD_STATE)
+        return connection->begun || http_input_bytes(connection) > 0;
+    return connection->state == HTTP_BODY_STATE || connection->state == HTTP_CHUNKS_STATE;
 }
 
 static bool stream_open(struct http_connection *connection)
@@ -571,30 +622,29 @@ static bool stream_open(struct http_connection *connection)
     return connection->reading;
 }
 
-enum status http_connection_open(struct http_server *server, const struct http_arrival *arrival)
+struct http_connection *http_connection_new(struct http_server *server)
 {
-    CHECK(arrival->fd >= 0);
     struct http_connection *connection = calloc(1, sizeof *connection);
-    if (connection == NULL) {
-        http_secure_refuse(server, arrival);
-        return STATUS_NO_MEMORY;
-    }
+    if (connection == NULL)
+        return NULL;
     connection->server = server;
-    connection->fd = arrival->fd;
-    connection->ssl = arrival->ssl;
-    connection->queues = arrival->ssl != NULL;
-    connection->peer = http_caller_of(&arrival->address, &server->settings.slot_key);
-    connection->proxied = ip_blocks_contain(server->settings.proxies,
-                                            server->settings.proxies_count, &arrival->address);
-    connection->surplus = arrival->surplus;
-    connection->misplaced = arrival->misplaced;
+    connection->fd = -1;
     connection->request.connection = connection;
     http_head_init(&connection->request.head);
     TAILQ_INSERT_TAIL(&server->connections, connection, all);
-    http_server_await(connection, arrival->surplus ? HTTP_WAIT_LINGER : HTTP_WAIT_REQUEST);
-    if (!stream_open(connection)) {
-        http_connection_free(connection);
-        return STATUS_NO_MEMORY;
-    }
-    return STATUS_OK;
+    return connection;
+}
+
+void http_connection_open(struct http_connection *connection, const struct http_arrival *arrival)
+{
+    CHECK(arrival->fd >= 0);
+    connection->fd = arrival->fd;
+    connection->ssl = arrival->ssl;
+    connection->queues = arrival->ssl != NULL;
+    connection->misplaced = arrival->misplaced;
+    http_server_await(connection, HTTP_WAIT_REQUEST);
+    if (stream_open(connection))
+        return;
+    connection->server->counters.accept_failures++;
+    http_connection_free(connection);
 }

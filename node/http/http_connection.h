@@ -3,6 +3,7 @@
  *    http.c             the listening socket, the list of connections and their deadlines
  *    http_connection.c  one connection: states, output and closing
  *    http_input.c       parses input into requests, or rejects it
+ *    http_limits.c      admits connections, and evicts them with the accounts of http_slots.c
  *    http_request.c     request accessors
  *    http_reply.c       writes responses, with the headers of http_cors.c
  *    http_stream.c      closes connections that were detached for a streaming response
@@ -24,6 +25,7 @@
 #include "node/http/http_chunks.h"
 #include "node/http/http_head.h"
 #include "node/http/http_received.h"
+#include "node/http/http_slots.h"
 #include "node/http/handshakes.h"
 
 struct bufferevent;
@@ -31,6 +33,9 @@ struct http_stream;
 
 /* Time slice for requests, or one connection's pipeline, between urgent events (loop.h). */
 #define HTTP_PORTION_US 1000
+
+/* This much of each buffer does not count against the budget. */
+#define HTTP_BUFFER_BYTES_FREE 4096
 
 /* Kinds of timeout. LINGER: discarding input before a close (http.h). */
 enum http_wait {
@@ -49,8 +54,9 @@ enum http_wait {
  *             |                               |   unsent)                |
  *             ^------ response sent ----------+--- sent, to be closed ---+
  *
- * A rejected request passes briefly through HANDLING. CLOSED can follow any state. A connection
- * that breaks while HANDLING is not freed until the reply. */
+ * During a TLS handshake a connection is in HEAD, without a socket. A rejected request passes
+ * briefly through HANDLING. CLOSED can follow any state. A connection that breaks while HANDLING is
+ * not freed until the reply. */
 enum http_state {
     HTTP_HEAD_STATE,
     HTTP_BODY_STATE,
@@ -74,14 +80,15 @@ struct http_request {
 };
 
 struct http_connection {
-    TAILQ_ENTRY(http_connection) all;
+    struct http_seat seat;                /* first, for http_connection_of */
     TAILQ_ENTRY(http_connection) waiting; /* in a queue of deadlines, unless HTTP_WAIT_NOTHING */
-    TAILQ_ENTRY(http_connection) resumed; /* in the server's list, if `resuming` */
+    TAILQ_ENTRY(http_connection) all;
     struct http_server *server;
-    struct bufferevent *stream; /* NULL once it broke */
-    struct ssl_st *ssl;         /* shared with the stream; NULL without TLS */
-    int fd;                     /* the stream's; -1 once closed */
-    struct event *readable;     /* plain connections only; a TLS stream reads by itself */
+    struct handshake *handshake; /* has the socket; or NULL */
+    struct bufferevent *stream;  /* NULL once it broke */
+    struct ssl_st *ssl;          /* shared with the stream; NULL without TLS */
+    int fd;                      /* the stream's; -1 once closed */
+    struct event *readable;      /* plain connections only; a TLS stream reads by itself */
 
     enum http_state state;
     enum http_wait wait;
@@ -98,8 +105,7 @@ struct http_connection {
     bool endless;            /* a streaming response, which takes the socket */
     bool queues;             /* the stream may have bytes to send */
     bool running;            /* in http_connection_run, which frees it if CLOSED */
-    bool resuming;           /* will be run from the event loop */
-    bool surplus;            /* over connections_max: gets a 503 */
+    bool evicted;            /* for its buffers */
     bool misplaced;          /* plain HTTP on a TLS port: gets a 400 */
     uint32_t served;         /* requests */
     uint64_t arrived_us;     /* when the pending input was read */
@@ -110,6 +116,7 @@ struct http_connection {
     struct http_chunks chunks;
 
     struct http_received received;
+    size_t copied_bytes; /* memory held by unsent output, without shared bodies */
 
     const struct http_shared *shared; /* the current response's shared body, or NULL */
 
@@ -124,6 +131,11 @@ struct http_connection {
 };
 
 TAILQ_HEAD(http_connections, http_connection);
+
+static inline struct http_connection *http_connection_of(struct http_seat *seat)
+{
+    return (struct http_connection *)seat;
+}
 
 /* Connections with the same kind of timeout, in order of expiry. */
 struct http_waits {
@@ -154,15 +166,16 @@ struct http_server {
     char address[HTTP_ADDRESS_BYTES];
 
     struct http_connections connections;
-    struct http_connections resuming;
-    size_t resuming_count;
     struct http_waits waits[HTTP_WAIT_COUNT];
-    size_t surplus;  /* open connections over connections_max */
     uint64_t now_us; /* updated on each entry from the event loop or a reply */
     bool reads;      /* now_us is already set for this loop iteration's socket reads */
     int64_t date_s;
     char date[40]; /* "Sun, 06 Nov 1994 08:49:37 GMT" of date_s */
     struct http_counters counters;
+
+    bool enforcing; /* in http_limits_enforce */
+    struct log_limit connections_warning, reserve_warning, buffers_warning;
+    struct http_slots slots;
 };
 
 /* http.c */
@@ -171,12 +184,16 @@ void http_server_update_time(struct http_server *server); /* updates now_us */
 void http_server_await(struct http_connection *connection, enum http_wait wait);
 /* Schedules http_connection_run on the event loop. */
 void http_server_resume(struct http_connection *connection);
-void http_server_forget_resume(struct http_connection *connection);
 const char *http_server_date(struct http_server *server);
-/* Takes over a connection that was just accepted, and counts it. */
+
+/* http_limits.c */
+/* Takes over a socket that was just accepted. At the limit, closes another connection. */
 void http_server_admit(struct http_server *server, int fd, const struct ip_address *address);
-/* Accounts for the close of an admitted connection. */
-void http_server_leave(struct http_server *server, bool surplus);
+/* Updates the accounts after a change of the connection's buffers or state. */
+void http_limits_count(struct http_connection *connection);
+/* Evicts connections while the buffers exceed the budget. May free any connection that is neither
+ * running nor being handled, including the caller's. */
+void http_limits_enforce(struct http_server *server);
 
 enum http_step {
     HTTP_STEP_WAIT, /* for input, the handler, or the client to read */
@@ -184,22 +201,28 @@ enum http_step {
 };
 
 /* http_connection.c */
-/* Takes over the socket, which is closed on failure. */
-MUST_USE enum status http_connection_open(struct http_server *server,
-                                          const struct http_arrival *arrival);
+/* Returns a connection without a socket, or NULL if out of memory. */
+struct http_connection *http_connection_new(struct http_server *server);
+/* Gives it the socket, and waits for a request. Frees both if out of memory. */
+void http_connection_open(struct http_connection *connection, const struct http_arrival *arrival);
 /* Frees the connection in any state, and releases a pending request. */
 void http_connection_free(struct http_connection *connection);
 /* Processes buffered input, and frees the connection if that ends it. */
 void http_connection_run(struct http_connection *connection);
-/* Schedules the processing of new input. */
+/* Schedules the processing of new input. May free the connection. */
 void http_connection_on_input(struct http_connection *connection);
 /* Handle EOF and a broken connection. Either may free it. */
 void http_connection_end(struct http_connection *connection);
 void http_connection_break(struct http_connection *connection);
+/* Closes it without a response, and frees it unless it is running or the handler has its request.
+ */
+void http_connection_close(struct http_connection *connection);
 /* Handles a timeout. May free the connection. */
 void http_connection_expire(struct http_connection *connection);
 /* Returns true if no request has begun, so that a stop may close it. */
 bool http_connection_is_idle(const struct http_connection *connection);
+/* Returns true if a request has arrived in part, or has not been parsed yet. */
+bool http_connection_is_receiving(const struct http_connection *connection);
 /* Decides, and returns, whether the connection closes after the current response. */
 bool http_connection_will_close(struct http_connection *connection);
 /* Sends the response and moves on to the next request. May free the connection. */
@@ -221,6 +244,8 @@ bool http_connection_send(struct http_connection *connection, const struct iovec
 enum http_step http_input_head(struct http_connection *connection);
 enum http_step http_input_body(struct http_connection *connection);
 enum http_step http_input_chunks(struct http_connection *connection);
+/* Discards all unconsumed input. */
+void http_input_discard(struct http_connection *connection);
 /* Discards a bounded amount of input after the last response. */
 enum http_step http_input_drop(struct http_connection *connection);
 /* Sends an error response and then closes, since further input is untrustworthy or too large. May
@@ -244,10 +269,8 @@ void http_socket_close(struct http_connection *connection);
 /* http_secure.c */
 /* For a server whose settings have a certificate. */
 MUST_USE enum status http_secure_start(struct http_server *server);
-/* Takes over the socket of a client that was admitted. */
-void http_secure_admit(struct http_server *server, const struct http_arrival *arrival);
-/* Closes an admitted connection, with or without TLS. */
-void http_secure_refuse(struct http_server *server, const struct http_arrival *arrival);
+/* Starts the handshake, which leads to http_connection_open. May free the connection. */
+void http_secure_admit(struct http_connection *connection, int fd);
 /* Undoes http_secure_start. Does nothing for a server without TLS. */
 void http_secure_end(struct http_server *server);
 /* Creates the stream of a TLS connection. Returns NULL if out of memory. */
@@ -258,7 +281,7 @@ struct bufferevent *http_secure_stream(const struct http_connection *connection)
 bool http_secure_send(struct http_connection *connection, const struct iovec *parts,
                       size_t parts_count);
 void http_secure_close_notify(struct http_connection *connection);
-/* Call after freeing the stream. */
+/* Ends the session or the handshake. Call after freeing the stream. */
 void http_secure_close(struct http_connection *connection);
 
 /* http_cors.c: the CORS headers for a response to this request. */

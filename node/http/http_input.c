@@ -9,7 +9,7 @@
 /* Enough for most requests. A larger buffer is freed after the response, so that ten thousand idle
  * connections stay small. */
 #define MESSAGE_BYTES      1024
-#define MESSAGE_BYTES_KEPT 4096
+#define MESSAGE_BYTES_KEPT HTTP_BUFFER_BYTES_FREE
 /* Limit on input discarded after a rejection. */
 #define DROPPED_BYTES_MAX (UINT64_C(8) << 20)
 
@@ -34,6 +34,14 @@ size_t http_input_bytes(const struct http_connection *connection)
 
 /* The message: contiguous head and body, with space for a terminating zero. */
 
+/* Returns the size that the message can reach, once its head is parsed. */
+static size_t message_bytes_max(const struct http_connection *connection)
+{
+    const struct http_request *request = &connection->request;
+    return connection->head_bytes + (request->head.chunked ? request->terms.body_bytes_max
+                                                           : (size_t)request->head.content_length);
+}
+
 static bool message_reserve(struct http_connection *connection, size_t bytes)
 {
     size_t capacity = connection->message_capacity;
@@ -42,6 +50,11 @@ static bool message_reserve(struct http_connection *connection, size_t bytes)
     capacity = capacity > 0 ? capacity : MESSAGE_BYTES;
     while (capacity < bytes + 1)
         capacity *= 2;
+    /* The buffer budget counts capacity, so a large buffer is no larger than it can need to be. */
+    const size_t bytes_max = message_bytes_max(connection);
+    if (capacity > MESSAGE_BYTES_KEPT && connection->head_bytes > 0 && bytes <= bytes_max &&
+        capacity > bytes_max)
+        capacity = bytes_max + 1;
     char *grown = realloc(connection->message, capacity);
     if (grown == NULL)
         return false;
@@ -59,6 +72,11 @@ static void input_drop(struct http_connection *connection, size_t bytes)
 {
     http_received_drop(&connection->received, bytes);
     connection->server->counters.bytes_in += bytes;
+}
+
+void http_input_discard(struct http_connection *connection)
+{
+    input_drop(connection, http_input_bytes(connection));
 }
 
 /* Moves bytes from the front of the input to the end of the body. */
@@ -128,7 +146,7 @@ static enum http_step hand_over(struct http_connection *connection)
 /* Sets the request's terms. Returns false if the callback has replied instead. */
 static bool screen(struct http_connection *connection)
 {
-    const struct http_server *server = connection->server;
+    struct http_server *server = connection->server;
     struct http_terms *terms = &connection->request.terms;
     *terms = (struct http_terms){.body_bytes_max = server->settings.body_bytes_max};
     if (server->screen == NULL)
@@ -137,7 +155,11 @@ static bool screen(struct http_connection *connection)
     server->screen(&connection->request, terms, server->screen_context);
     connection->screening = false;
     CHECK(terms->body_bytes_max <= server->settings.body_bytes_max);
-    return connection->state == HTTP_HEAD_STATE;
+    if (connection->state != HTTP_HEAD_STATE)
+        return false;
+    if (terms->privileged)
+        http_slots_promote(&server->slots, &connection->seat, server->now_us);
+    return true;
 }
 
 /* Called after a valid head. Sends 100 Continue if the client expects it. */
@@ -147,9 +169,9 @@ static enum http_step start_body(struct http_connection *connection)
     const struct http_head *head = &connection->request.head;
     if (!screen(connection))
         return HTTP_STEP_MORE;
-    if (connection->surplus && !connection->request.terms.essential)
+    if (connection->seat.reserve && !connection->request.terms.essential)
         return http_input_refuse(connection, &too_many_connections);
-    connection->closing = connection->surplus;
+    connection->closing = connection->seat.reserve;
     if (!head->chunked && head->content_length == 0)
         return hand_over(connection);
     if (head->content_length > connection->request.terms.body_bytes_max)
@@ -170,7 +192,7 @@ static void begin(struct http_connection *connection)
         return;
     connection->begun = true;
     /* On a new connection it has been running since the accept. */
-    if (connection->wait != HTTP_WAIT_REQUEST && !connection->surplus)
+    if (connection->wait != HTTP_WAIT_REQUEST)
         http_server_await(connection, HTTP_WAIT_REQUEST);
 }
 
@@ -258,7 +280,7 @@ enum http_step http_input_drop(struct http_connection *connection)
     if (bytes == 0)
         return HTTP_STEP_WAIT;
     connection->dropped_bytes += bytes;
-    input_drop(connection, bytes);
+    http_input_discard(connection);
     /* A client that has sent EOF may still be reading the response. */
     const bool over = connection->ended && connection->state == HTTP_LINGERING_STATE;
     if (connection->dropped_bytes > DROPPED_BYTES_MAX || over)

@@ -38,22 +38,16 @@ static bool read_message(struct http_connection *connection, size_t bytes)
 static struct http_connection *new_connection(struct http_server *server, const char *text,
                                               size_t bytes)
 {
-    struct http_connection *connection = calloc(1, sizeof *connection);
     char *message = malloc(bytes + 1);
-    if (connection == NULL || message == NULL) {
-        free(connection);
+    struct http_connection *connection = message != NULL ? http_connection_new(server) : NULL;
+    if (connection == NULL) {
         free(message);
         return NULL;
     }
     memcpy(message, text, bytes);
     message[bytes] = '\0';
-    connection->server = server;
-    connection->fd = -1;
     connection->message = message;
     connection->message_capacity = bytes + 1;
-    connection->request.connection = connection;
-    http_head_init(&connection->request.head);
-    TAILQ_INSERT_TAIL(&server->connections, connection, all);
     return connection;
 }
 

@@ -209,7 +209,7 @@ struct http_caller http_request_caller(const struct http_request *request)
 
 bool http_request_is_in_reserve(const struct http_request *request)
 {
-    return request->connection->surplus;
+    return request->connection->seat.reserve;
 }
 
 bool http_request_is_privileged(const struct http_request *request)

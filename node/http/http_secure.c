@@ -1,8 +1,6 @@
 /* TLS on server connections. After the handshake (handshakes.h), libevent reads and writes the
  * records; only small responses bypass it. */
 #include <string.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
 #include <event2/bufferevent.h>
 #include <event2/bufferevent_ssl.h>
@@ -12,27 +10,19 @@
 #include "cluster/base/check.h"
 #include "node/http/http_connection.h"
 
-void http_secure_refuse(struct http_server *server, const struct http_arrival *arrival)
+static void on_arrival(void *owner, const struct http_arrival *arrival)
 {
-    SSL_free(arrival->ssl);
-    (void)close(arrival->fd);
-    http_server_leave(server, arrival->surplus);
-}
-
-static void on_arrival(void *context, const struct http_arrival *arrival)
-{
-    struct http_server *server = context;
+    struct http_connection *connection = owner;
+    struct http_server *server = connection->server;
     http_server_update_time(server);
+    connection->handshake = NULL;
     if (arrival->fd < 0) {
         server->counters.handshakes_failed++;
-        http_server_leave(server, arrival->surplus);
+        http_connection_free(connection);
         return;
     }
     server->counters.handshakes += arrival->ssl != NULL;
-    if (server->stopping)
-        http_secure_refuse(server, arrival);
-    else if (http_connection_open(server, arrival) != STATUS_OK)
-        server->counters.accept_failures++;
+    http_connection_open(connection, arrival);
 }
 
 enum status http_secure_start(struct http_server *server)
@@ -40,9 +30,7 @@ enum status http_secure_start(struct http_server *server)
     const struct handshakes_settings settings = {
         .base = server->base,
         .priority = server->settings.priority,
-        .wait_ms = server->settings.request_ms,
         .done = on_arrival,
-        .context = server,
     };
     server->certificate = certificate_share(server->settings.certificate);
     server->settings.certificate = NULL; /* not owned */
@@ -50,12 +38,16 @@ enum status http_secure_start(struct http_server *server)
     return server->handshakes != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-void http_secure_admit(struct http_server *server, const struct http_arrival *arrival)
+void http_secure_admit(struct http_connection *connection, int fd)
 {
-    if (handshakes_begin(server->handshakes, &server->certificate, arrival) == STATUS_OK)
+    struct http_server *server = connection->server;
+    http_server_await(connection, HTTP_WAIT_REQUEST);
+    connection->handshake =
+        handshakes_begin(server->handshakes, &server->certificate, fd, connection);
+    if (connection->handshake != NULL)
         return;
     server->counters.accept_failures++;
-    http_server_leave(server, arrival->surplus);
+    http_connection_free(connection);
 }
 
 void http_secure_end(struct http_server *server)
@@ -105,6 +97,7 @@ bool http_secure_send(struct http_connection *connection, const struct iovec *pa
         return true;
     const int error = SSL_get_error(connection->ssl, sent);
     ERR_clear_error();
+    connection->copied_bytes += bytes;
     return (error == SSL_ERROR_WANT_WRITE || error == SSL_ERROR_WANT_READ) &&
            bufferevent_write(connection->stream, record, bytes) == 0;
 }
@@ -118,6 +111,11 @@ void http_secure_close_notify(struct http_connection *connection)
 
 void http_secure_close(struct http_connection *connection)
 {
+    if (connection->handshake != NULL) {
+        connection->server->counters.handshakes_failed++;
+        handshakes_cancel(connection->handshake);
+        connection->handshake = NULL;
+    }
     if (connection->ssl != NULL)
         http_secure_close_notify(connection);
     SSL_free(connection->ssl);

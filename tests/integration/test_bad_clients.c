@@ -213,35 +213,6 @@ static void a_client_that_vanished_is_let_go(void **state)
     wait_metric(test, CONNECTIONS, 1, 1);
 }
 
-/* --- Too many --------------------------------------------------------------------------------- */
-
-static void connections_beyond_the_limit_get_an_error(void **state)
-{
-    struct test *test = *state;
-    start(test, "limits.connections=8");
-    ask(test);
-    for (size_t i = 0; i < 7; i++) {
-        const struct answer answer =
-            http_ask(&test->links[i], test->process.port, "GET", "/healthz", "");
-        assert_int_equal(answer.status, 200);
-        assert_false(answer.last);
-    }
-    for (size_t i = 7; i < 10; i++) {
-        const struct answer answer =
-            http_ask(&test->links[i], test->process.port, "GET", "/healthz", "");
-        expect_problem(&answer, 503, "too_many_connections");
-        assert_true(answer.retry_after_s >= 1);
-    }
-    ask(test);
-
-    link_close(&test->links[0]);
-    wait_metric(test, CONNECTIONS, 1, 7);
-    const struct answer answer =
-        http_ask(&test->links[0], test->process.port, "GET", "/healthz", "");
-    assert_int_equal(answer.status, 200);
-    assert_false(answer.last);
-}
-
 /* --- No descriptors --------------------------------------------------------------------------- */
 
 static unsigned descriptors_of(const struct process *process)
@@ -354,7 +325,6 @@ int main(void)
         ON_NODE(a_request_that_is_sent_byte_by_byte_is_408),
         ON_NODE(a_client_that_says_nothing_is_let_go),
         ON_NODE(a_client_that_vanished_is_let_go),
-        ON_NODE(connections_beyond_the_limit_get_an_error),
         ON_NODE(without_descriptors_old_clients_go_on_and_new_ones_wait),
         ON_NODE(an_attack_is_refused_altogether),
     };

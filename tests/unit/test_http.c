@@ -1,99 +1,16 @@
-/* tests/unit/test_http.c -- The HTTP server, over loopback sockets. Server and clients share one
- * thread: a waiting client runs the server's event loop. With the argument "secure", all tests use
- * TLS. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
-#include <arpa/inet.h>
-#include <errno.h>
-#include <fcntl.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <signal.h>
+/* tests/unit/test_http.c -- The HTTP server's protocol, timeouts and lifecycle (http_world.h). */
 #include <stdatomic.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
-#include <event2/event.h>
-#include <jansson.h>
-#include <openssl/ssl.h>
+#include <openssl/err.h>
 
-#include "node/base/clock.h"
-#include "node/base/loop.h"
-#include "node/http/http_connection.h"
-#include "node/http/http_stream.h"
-#include "node/http/http_trust.h"
-#include "tests/lib/certificates.h"
-#include "tests/lib/folder.h"
+#include "tests/unit/http_world.h"
 
-#define PATIENCE_MS 10000
-#define BIG_BYTES   ((size_t)16 << 20)
-#define HELD_MAX    8
-#define BURST       40
-#define SLOW_US     500
-#define BEAT_US     2000
-
-/* With "secure": the server's certificate, and clients that trust it. */
-static struct certificate certificate;
-static struct http_trust *trust;
-
-struct client {
-    struct world *world;
-    int fd;                 /* -1: none */
-    struct ssl_st *session; /* NULL: plain HTTP */
-    bool ended;             /* the server sends no more, or reset the connection */
-    char *data;             /* received and not yet read as a reply */
-    size_t used;
-    size_t capacity;
-};
-
-struct world {
-    struct client client; /* most tests have one only */
-    struct event_base *base;
-    struct http_settings settings;
-    struct http_server *server;
-    unsigned handled;
-    struct http_request *held[HELD_MAX];
-    size_t held_count;
-    unsigned released;
-    char *big;
-    unsigned sharing; /* references to the shared body */
-    struct loop_event *beat;
-    unsigned handled_at_beat;
-    struct http_stream stream;
-};
-
-struct reply {
-    int status;
-    char head[4096];
-    char body[8192];
-    size_t body_bytes; /* of which `body` has the first */
-};
+#define BURST   40
+#define SLOW_US 500
+#define BEAT_US 2000
 
 /* The handler. */
-
-static void count_release(void *state)
-{
-    struct world *world = state;
-    world->released++;
-}
-
-static void reply_text(struct http_request *request, const char *text)
-{
-    http_reply(request, &(struct http_answer){
-                            .status = 200,
-                            .content_type = "text/plain",
-                            .body = text,
-                            .body_bytes = strlen(text),
-                        });
-}
 
 /* Its connection broke, but it still needs a reply. */
 static bool is_gone(const struct http_request *request)
@@ -146,13 +63,6 @@ static void reply_slowly(struct http_request *request, struct world *world)
     reply_text(request, "done");
 }
 
-static void hold(struct http_request *request, struct world *world)
-{
-    assert_true(world->held_count < HELD_MAX);
-    http_request_hold(request, world, count_release);
-    world->held[world->held_count++] = request;
-}
-
 /* The test owns the connection from then on. */
 static void reply_endlessly(struct http_request *request, struct world *world)
 {
@@ -164,28 +74,6 @@ static void reply_endlessly(struct http_request *request, struct world *world)
     };
     http_request_hold(request, world, count_release);
     assert_true(http_reply_stream(request, &answer, &world->stream));
-}
-
-static void share_big(void *context)
-{
-    struct world *world = context;
-    world->sharing++;
-}
-
-static void release_big(const void *body, size_t bytes, void *context)
-{
-    struct world *world = context;
-    (void)body;
-    (void)bytes;
-    world->sharing--;
-}
-
-static void reply_shared(struct http_request *request, struct world *world)
-{
-    const struct http_shared shared = {share_big, release_big, world};
-    http_reply(request,
-               &(struct http_answer){
-                   .status = 200, .body = world->big, .body_bytes = BIG_BYTES, .shared = &shared});
 }
 
 static void handle(struct http_request *request, void *context)
@@ -227,293 +115,6 @@ static void handle(struct http_request *request, void *context)
         reply_echo(request);
     } else
         reply_echo(request);
-}
-
-/* The fixture. */
-
-static int set_up(void **state)
-{
-    struct world *world = calloc(1, sizeof *world);
-    assert_non_null(world);
-    world->base = event_base_new();
-    assert_non_null(world->base);
-    assert_int_equal(event_base_priority_init(world->base, 2), 0);
-    http_settings_init(&world->settings);
-    world->settings.listen = "127.0.0.1:0";
-    world->settings.priority = 1;
-    world->settings.certificate = trust != NULL ? &certificate : NULL;
-    world->client.fd = -1;
-    world->stream.fd = -1;
-    *state = world;
-    return 0;
-}
-
-/* The handshake shares this timeout, and must not be what exceeds it. */
-static uint32_t with_handshake(uint32_t ms)
-{
-    return trust != NULL ? ms + 400 : ms;
-}
-
-static void start(struct world *world)
-{
-    assert_int_equal(
-        http_server_start(&world->server, &world->settings, world->base, handle, world), STATUS_OK);
-}
-
-static const struct http_counters *counters(const struct world *world)
-{
-    return http_server_counters(world->server);
-}
-
-static uint64_t now_ms(void)
-{
-    return clock_monotonic_us() / 1000;
-}
-
-/* One turn of the loop; waits at most a moment when nothing happens. */
-static void turn(struct world *world)
-{
-    const struct timeval moment = {.tv_sec = 0, .tv_usec = 1000};
-    assert_int_equal(event_base_loopexit(world->base, &moment), 0);
-    assert_true(event_base_loop(world->base, EVLOOP_ONCE) >= 0);
-}
-
-#define WAIT_UNTIL(world, condition)                                                               \
-    for (uint64_t until_ms = now_ms() + PATIENCE_MS; !(condition);) {                              \
-        assert_true(now_ms() < until_ms);                                                          \
-        turn(world);                                                                               \
-    }
-
-/* Clients. */
-
-static void client_open(struct client *client, struct world *world)
-{
-    *client = (struct client){.world = world};
-    const char *address = http_server_address(world->server);
-    const char *colon = strrchr(address, ':');
-    assert_non_null(colon);
-    struct sockaddr_in to = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-    to.sin_port = htons((uint16_t)strtoul(colon + 1, NULL, 10));
-    client->fd = socket(AF_INET, SOCK_STREAM, 0);
-    assert_true(client->fd >= 0);
-    const int on = 1;
-    assert_int_equal(setsockopt(client->fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on), 0);
-    assert_int_equal(connect(client->fd, (struct sockaddr *)&to, sizeof to), 0);
-    if (trust == NULL)
-        return;
-    assert_int_equal(fcntl(client->fd, F_SETFL, O_NONBLOCK), 0);
-    client->session = http_session_new(trust, "127.0.0.1", client->fd);
-    WAIT_UNTIL(world, SSL_do_handshake(client->session) == 1);
-}
-
-static ssize_t send_some(const struct client *client, const char *data, size_t bytes)
-{
-    return client->session != NULL ? http_session_send(client->session, data, bytes)
-                                   : send(client->fd, data, bytes, MSG_DONTWAIT | MSG_NOSIGNAL);
-}
-
-/* The client sends no more. */
-static void client_end(const struct client *client)
-{
-    if (client->session != NULL)
-        assert_true(SSL_shutdown(client->session) >= 0);
-    assert_int_equal(shutdown(client->fd, SHUT_WR), 0);
-}
-
-static void client_close(struct client *client)
-{
-    http_session_free(client->session);
-    client->session = NULL;
-    if (client->fd >= 0)
-        assert_int_equal(close(client->fd), 0);
-    client->fd = -1;
-    free(client->data);
-    client->data = NULL;
-}
-
-/* The common setup. The client is closed at teardown. */
-static struct client *start_and_connect(struct world *world)
-{
-    start(world);
-    client_open(&world->client, world);
-    return &world->client;
-}
-
-static int tear_down(void **state)
-{
-    struct world *world = *state;
-    client_close(&world->client);
-    http_stream_close(&world->stream);
-    http_server_close(world->server);
-    event_base_free(world->base);
-    free(world->big);
-    free(world);
-    return 0;
-}
-
-/* Receives what is available. Returns false if there is nothing. */
-static bool client_receive(struct client *client)
-{
-    if (client->used == client->capacity) {
-        client->capacity = client->capacity > 0 ? client->capacity * 2 : 65536;
-        client->data = realloc(client->data, client->capacity);
-        assert_non_null(client->data);
-    }
-    const size_t capacity = client->capacity - client->used;
-    const ssize_t got =
-        client->session != NULL
-            ? http_session_receive(client->session, client->data + client->used, capacity)
-            : recv(client->fd, client->data + client->used, capacity, MSG_DONTWAIT);
-    if (got < 0 && errno == EAGAIN)
-        return false;
-    client->ended = client->ended || got <= 0;
-    client->used += got > 0 ? (size_t)got : 0;
-    return got > 0;
-}
-
-/* Keeps receiving while it sends, as a client must if it overfills the buffers. Stops when the
- * server closes. */
-static void client_send_bytes(struct client *client, const char *data, size_t bytes)
-{
-    const uint64_t until_ms = now_ms() + PATIENCE_MS;
-    while (bytes > 0 && !client->ended) {
-        const ssize_t sent = send_some(client, data, bytes);
-        assert_true(now_ms() < until_ms);
-        if (sent > 0) {
-            data += sent;
-            bytes -= (size_t)sent;
-            continue;
-        }
-        if (errno == EPIPE || errno == ECONNRESET)
-            return;
-        assert_int_equal(errno, EAGAIN);
-        turn(client->world);
-    }
-}
-
-static void client_send(struct client *client, const char *text)
-{
-    client_send_bytes(client, text, strlen(text));
-}
-
-static size_t head_length(const struct client *client)
-{
-    const char *end = client->used > 0 ? memmem(client->data, client->used, "\r\n\r\n", 4) : NULL;
-    return end != NULL ? (size_t)(end - client->data) + 4 : 0;
-}
-
-static void client_consume(struct client *client, size_t bytes)
-{
-    assert_true(bytes <= client->used);
-    memmove(client->data, client->data + bytes, client->used - bytes);
-    client->used -= bytes;
-}
-
-static size_t content_length(const char *head)
-{
-    const char *field = strstr(head, "\r\nContent-Length: ");
-    return field != NULL ? strtoul(field + strlen("\r\nContent-Length: "), NULL, 10) : 0;
-}
-
-static void client_await(struct client *client, size_t bytes)
-{
-    WAIT_UNTIL(client->world, client_receive(client) || client->used >= bytes || client->ended);
-    while (client->used < bytes) {
-        assert_false(client->ended);
-        WAIT_UNTIL(client->world, client_receive(client) || client->ended);
-    }
-}
-
-static void read_head(struct client *client, struct reply *reply)
-{
-    memset(reply, 0, sizeof *reply);
-    while (head_length(client) == 0) {
-        assert_false(client->ended);
-        client_await(client, client->used + 1);
-    }
-    const size_t bytes = head_length(client);
-    assert_true(bytes < sizeof reply->head);
-    memcpy(reply->head, client->data, bytes);
-    assert_memory_equal(reply->head, "HTTP/1.1 ", 9);
-    reply->status = (int)strtol(reply->head + 9, NULL, 10);
-    client_consume(client, bytes);
-}
-
-static void read_reply(struct client *client, struct reply *reply)
-{
-    read_head(client, reply);
-    reply->body_bytes = content_length(reply->head);
-    if (reply->body_bytes == 0)
-        return;
-    client_await(client, reply->body_bytes);
-    const size_t kept =
-        reply->body_bytes < sizeof reply->body ? reply->body_bytes : sizeof reply->body - 1;
-    memcpy(reply->body, client->data, kept);
-    client_consume(client, reply->body_bytes);
-}
-
-static void expect_end(struct client *client)
-{
-    WAIT_UNTIL(client->world, !client_receive(client) && client->ended);
-    assert_int_equal(client->used, 0);
-}
-
-static void expect_body(struct client *client, const char *body)
-{
-    struct reply reply;
-    read_reply(client, &reply);
-    assert_int_equal(reply.status, 200);
-    assert_string_equal(reply.body, body);
-}
-
-static bool has_line(const struct reply *reply, const char *line)
-{
-    char text[256];
-    (void)snprintf(text, sizeof text, "\r\n%s\r\n", line);
-    return strstr(reply->head, text) != NULL;
-}
-
-/* Expects a well-formed problem with that status, and then a close. */
-static void expect_refusal(struct client *client, int status)
-{
-    struct reply reply;
-    read_reply(client, &reply);
-    assert_int_equal(reply.status, status);
-    assert_true(has_line(&reply, "Content-Type: application/problem+json"));
-    assert_true(has_line(&reply, "Connection: close"));
-    json_t *problem = json_loads(reply.body, JSON_REJECT_DUPLICATES, NULL);
-    assert_non_null(problem);
-    assert_string_equal(json_string_value(json_object_get(problem, "type")), "about:blank");
-    assert_true(json_string_length(json_object_get(problem, "title")) > 0);
-    assert_int_equal(json_integer_value(json_object_get(problem, "status")), status);
-    assert_true(json_string_length(json_object_get(problem, "code")) > 0);
-    json_decref(problem);
-    expect_end(client);
-}
-
-static void expect_refused(struct world *world, const char *request, int status)
-{
-    struct client client;
-    const unsigned handled = world->handled;
-    client_open(&client, world);
-    client_send(&client, request);
-    WAIT_UNTIL(world, client_receive(&client));
-    if (world->handled != handled)
-        print_message("taken: %s\n", request);
-    assert_int_equal(world->handled, handled);
-    expect_refusal(&client, status);
-    client_close(&client);
-}
-
-/* "a" to "z" over and over. */
-static char *letters(size_t bytes)
-{
-    char *text = malloc(bytes + 1);
-    assert_non_null(text);
-    for (size_t i = 0; i < bytes; i++)
-        text[i] = (char)('a' + (int)(i % 26));
-    text[bytes] = '\0';
-    return text;
 }
 
 /* Requests and replies. */
@@ -932,12 +533,13 @@ static void a_413_needs_no_body_to_be_sent(void **state)
         world, "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nFFFFFFFF\r\n", 413);
 }
 
-static void a_body_without_a_length_is_411(void **state)
+static void a_body_without_a_length_is_empty_except_in_http_1_0(void **state)
 {
     struct world *world = *state;
-    start(world);
-    expect_refused(world, "POST / HTTP/1.1\r\nHost: x\r\n\r\n", 411);
-    expect_refused(world, "PUT / HTTP/1.1\r\nHost: x\r\n\r\n", 411);
+    struct client *client = start_and_connect(world);
+    client_send(client, "POST /1 HTTP/1.1\r\nHost: x\r\n\r\nPUT /2 HTTP/1.1\r\nHost: x\r\n\r\n");
+    expect_body(client, "POST /1  []");
+    expect_body(client, "PUT /2  []");
     expect_refused(world, "POST / HTTP/1.0\r\n\r\n", 411);
 }
 
@@ -1367,23 +969,6 @@ static void a_refused_body_is_not_read_without_end(void **state)
     assert_int_equal(world->handled, 0);
 }
 
-static void a_flood_of_connections_over_the_limit_is_closed_and_counted(void **state)
-{
-    static struct client clients[1 + 256 + 1];
-    const size_t count = sizeof clients / sizeof clients[0];
-    struct world *world = *state;
-    if (trust != NULL)
-        skip(); /* the last one gets no handshake */
-    world->settings.connections_max = 1;
-    start(world);
-    for (size_t i = 0; i < count; i++)
-        client_open(&clients[i], world);
-    WAIT_UNTIL(world, counters(world)->connections_refused == count - 1);
-    expect_end(&clients[count - 1]);
-    for (size_t i = 0; i < count; i++)
-        client_close(&clients[i]);
-}
-
 static void a_big_answer_arrives_whole_and_the_next_follows(void **state)
 {
     struct world *world = *state;
@@ -1422,39 +1007,6 @@ static void a_shared_answer_is_let_go_when_it_was_taken(void **state)
     WAIT_UNTIL(world, world->sharing == 1);
     client_close(client);
     WAIT_UNTIL(world, world->sharing == 0);
-}
-
-static void one_connection_too_many_is_503(void **state)
-{
-    struct world *world = *state;
-    struct client first;
-    struct client second;
-    struct client third;
-    struct reply reply;
-    world->settings.connections_max = 2;
-    start(world);
-    client_open(&first, world);
-    client_open(&second, world);
-    WAIT_UNTIL(world, counters(world)->connections_open == 2);
-    client_open(&third, world);
-    client_send(&third, "GET /3 HTTP/1.1\r\nHost: x\r\n\r\n");
-    read_reply(&third, &reply);
-    assert_int_equal(reply.status, 503);
-    assert_true(has_line(&reply, "Retry-After: 1"));
-    assert_true(has_line(&reply, "Content-Type: application/problem+json"));
-    expect_end(&third);
-    client_close(&third);
-    assert_int_equal(counters(world)->connections_refused, 1);
-
-    client_send(&first, "GET /1 HTTP/1.1\r\nHost: x\r\n\r\n");
-    expect_body(&first, "GET /1  []");
-    client_close(&second);
-    WAIT_UNTIL(world, counters(world)->connections_open == 1);
-    client_open(&third, world);
-    client_send(&third, "GET /3 HTTP/1.1\r\nHost: x\r\n\r\n");
-    expect_body(&third, "GET /3  []");
-    client_close(&first);
-    client_close(&third);
 }
 
 static void on_beat(void *context)
@@ -1871,15 +1423,12 @@ static void note_handshake(const SSL *session, int where, int value)
 static void a_client_that_has_left_costs_no_handshake(void **state)
 {
     struct world *world = *state;
-    struct http_trust *const trusted = trust;
     struct client client;
-    if (trusted == NULL)
+    if (trust == NULL)
         skip();
     SSL_CTX_set_info_callback(certificate.context, note_handshake);
     start(world);
-    trust = NULL;
-    client_open(&client, world);
-    trust = trusted;
+    client_connect(&client, world, 1);
     /* Its data is sent together with its FIN. */
     assert_int_equal(send(client.fd, "\x16\x03\x01", 3, MSG_MORE), 3);
     client_close(&client);
@@ -1891,21 +1440,39 @@ static void a_client_that_has_left_costs_no_handshake(void **state)
     SSL_CTX_set_info_callback(certificate.context, NULL);
 }
 
-#define ON_SOCKETS(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-static void be_secure(void)
+/* Returns true if a TLS 1.2 client that offers only these ciphers gets a session. */
+static bool agrees_on(struct world *world, const char *ciphers)
 {
-    char folder[FOLDER_BYTES], path[FOLDER_BYTES + 8], key[FOLDER_BYTES + 8];
-    struct certificate_fault fault;
-    folder_make(folder, "http");
-    certificates_make(&(struct certificate_order){.folder = folder, .name = "n1"});
-    (void)snprintf(path, sizeof path, "%s/n1.pem", folder);
-    (void)snprintf(key, sizeof key, "%s/n1.key", folder);
-    const bool made = certificate_read(&certificate, path, key, &fault) == STATUS_OK &&
-                      http_trust_new(&trust, path, &fault) == STATUS_OK;
-    (void)folder_remove(folder);
-    if (!made)
-        abort();
+    struct client client;
+    const struct http_counters before = *counters(world);
+    client_connect(&client, world, 1);
+    assert_int_equal(fcntl(client.fd, F_SETFL, O_NONBLOCK), 0);
+    client.session = http_session_new(trust, "127.0.0.1", client.fd);
+    SSL_set_verify(client.session, SSL_VERIFY_NONE, NULL);
+    assert_int_equal(SSL_set_max_proto_version(client.session, TLS1_2_VERSION), 1);
+    assert_int_equal(SSL_set_cipher_list(client.session, ciphers), 1);
+    WAIT_UNTIL(world, SSL_do_handshake(client.session) == 1 ||
+                          counters(world)->handshakes_failed > before.handshakes_failed);
+    const bool agreed = SSL_is_init_finished(client.session) == 1;
+    client_close(&client);
+    ERR_clear_error();
+    return agreed;
+}
+
+static void tls_1_2_requires_forward_secrecy_and_aead(void **state)
+{
+    struct world *world = *state;
+    struct certificate rsa;
+    if (trust == NULL)
+        skip();
+    make_certificate(&rsa, NULL, 2048);
+    world->settings.certificate = &rsa;
+    start(world);
+    certificate_fini(&rsa);
+    assert_false(agrees_on(world, "AES128-SHA:AES128-GCM-SHA256"));
+    assert_false(agrees_on(world, "ECDHE-RSA-AES128-SHA"));
+    assert_true(agrees_on(world, "ECDHE-RSA-AES128-GCM-SHA256"));
+    assert_true(agrees_on(world, "ECDHE-RSA-CHACHA20-POLY1305"));
 }
 
 int main(int argc, char **argv)
@@ -1934,7 +1501,7 @@ int main(int argc, char **argv)
         ON_SOCKETS(a_longer_body_is_413_and_the_client_sees_it),
         ON_SOCKETS(dropping_the_rest_ends_after_8_mib),
         ON_SOCKETS(a_413_needs_no_body_to_be_sent),
-        ON_SOCKETS(a_body_without_a_length_is_411),
+        ON_SOCKETS(a_body_without_a_length_is_empty_except_in_http_1_0),
         ON_SOCKETS(expect_100_is_answered_before_the_body),
         ON_SOCKETS(ambiguous_framing_is_400),
         ON_SOCKETS(a_zero_byte_in_the_head_is_400),
@@ -1953,8 +1520,6 @@ int main(int argc, char **argv)
         ON_SOCKETS(a_client_that_does_not_take_its_answer_is_cut_off),
         ON_SOCKETS(a_big_answer_arrives_whole_and_the_next_follows),
         ON_SOCKETS(a_shared_answer_is_let_go_when_it_was_taken),
-        ON_SOCKETS(one_connection_too_many_is_503),
-        ON_SOCKETS(a_flood_of_connections_over_the_limit_is_closed_and_counted),
         ON_SOCKETS(a_client_has_more_time_as_long_as_it_takes_a_big_answer),
         ON_SOCKETS(a_refused_body_is_not_read_without_end),
         ON_SOCKETS(a_burst_of_requests_does_not_delay_urgent_events),
@@ -1972,18 +1537,15 @@ int main(int argc, char **argv)
         ON_SOCKETS(it_listens_on_ipv6),
         ON_SOCKETS(accepted_sockets_inherit_their_options),
         ON_SOCKETS(a_client_that_has_left_costs_no_handshake),
+        ON_SOCKETS(tls_1_2_requires_forward_secrecy_and_aead),
         cmocka_unit_test(a_path_is_split_and_decoded),
         cmocka_unit_test(a_malformed_path_is_invalid),
         cmocka_unit_test(a_long_path_is_too_large),
         cmocka_unit_test(a_query_is_walked_and_decoded),
         cmocka_unit_test(a_parameter_is_found_once_or_refused),
     };
-    if (signal(SIGPIPE, SIG_IGN) == SIG_ERR)
-        return 1;
-    if (argc > 1 && strcmp(argv[1], "secure") == 0)
-        be_secure();
+    worlds_init(argc, argv);
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    http_trust_free(trust);
-    certificate_fini(&certificate);
+    worlds_fini();
     return failed;
 }

@@ -3,7 +3,7 @@
 import socket
 
 from asking import GZIP, HUNT, ORIGIN, YAML, expect, player
-from node import head_of, receive, send, wait_until
+from node import receive, send, wait_until
 
 
 def target_of(operation):
@@ -14,6 +14,14 @@ def target_of(operation):
 
 def has_body(operation):
     return operation.method in ("post", "put")
+
+
+def http_1_0_needs_a_length(contract, method, target):
+    with contract.node.connect() as connection:
+        connection.sendall(("%s %s HTTP/1.0\r\n\r\n" % (method, target)).encode())
+        answer = receive(connection, method)
+    contract.description.check(method, target, answer)
+    expect((answer.status, answer.value["code"]), (411, "length_required"))
 
 
 def broken_requests_are_refused_on_every_path(contract):
@@ -30,7 +38,7 @@ def broken_requests_are_refused_on_every_path(contract):
                                       [*length, ORIGIN])
             expect(answer.header("Access-Control-Allow-Origin"), ORIGIN[1])
         if has_body(operation):
-            contract.refused(method, target, 411, "length_required")
+            http_1_0_needs_a_length(contract, method, target)
 
 
 def malformed(contract, code, data, half_close=False):
@@ -84,15 +92,17 @@ def a_crowded_node_says_so_on_every_path(contract):
     contract.refused("GET", "/v1/epochs/latest", 404, "unknown_epoch", node=node)
     held = []
 
-    def full():
+    def turned_away(method, target):
+        """An idle connection may be evicted, so each attempt that is served fills the node again."""
         held.append(node.connect())
-        held[-1].sendall(head_of("GET", "/healthz", []))
-        return receive(held[-1], "GET").status == 503
+        answer = send(node, method, target, [("Via", "not an administrator")], connection=held[-1])
+        contract.description.check(method, target, answer)
+        return answer.status == 503 and answer.value["code"] == "too_many_connections"
 
-    wait_until("the node to be full", full)
     for operation in contract.description.operations:
-        contract.refused(operation.method.upper(), target_of(operation), 503, "too_many_connections",
-                         [("Content-Length", "0")], node=node)
+        method, target = operation.method.upper(), target_of(operation)
+        if target not in ("/healthz", "/readyz", "/metrics"):
+            wait_until("the node to be full", lambda: turned_away(method, target))
     for connection in held:
         connection.close()
 

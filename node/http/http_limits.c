@@ -1,0 +1,153 @@
+/* Enforcement of the limits on connections and buffer memory, by eviction.
+ *
+ * An eviction may happen inside any reply, and so inside other connections' callbacks. That is safe
+ * because a connection is never freed while it is running or the handler has its request: it only
+ * loses its socket, as if the client had reset it. */
+#include <unistd.h>
+
+#include "node/http/http_connection.h"
+
+#define PASSED_MAX 16 /* each costs a scan of the slots */
+
+static const struct http_fault overloaded = {
+    503, "overloaded", "the node is short of memory for requests in progress; retry it"};
+
+static void warn(const struct http_connection *victim, struct log_limit *limit,
+                 const char *resource)
+{
+    http_caller_warn(limit, HTTP_EVICTING_TEXT, log_text("resource", resource), &victim->peer,
+                     victim->server->now_us / 1000);
+}
+
+/* --- Connections ------------------------------------------------------------------------------ */
+
+/* A connection whose next request has arrived is not idle, although it has not run yet. A few of
+ * those are passed over. */
+static struct http_connection *find_victim(struct http_server *server, uint16_t slot)
+{
+    const uint64_t grace_us = (uint64_t)server->settings.grace_ms * 1000;
+    const uint64_t idle_since_us = server->now_us > grace_us ? server->now_us - grace_us : 0;
+    for (unsigned passed = 0;; passed++) {
+        struct http_seat *seat = http_slots_connection_victim(&server->slots, slot, idle_since_us);
+        if (seat == NULL)
+            return NULL;
+        struct http_connection *victim = http_connection_of(seat);
+        if (!seat->ready || victim->wait != HTTP_WAIT_IDLE || passed == PASSED_MAX)
+            return victim;
+        http_server_await(victim, HTTP_WAIT_IDLE);
+    }
+}
+
+/* The oldest, but a flood must not cut off an administrator's request. */
+static struct http_connection *find_reserve_victim(const struct http_server *server)
+{
+    struct http_seat *seat;
+    TAILQ_FOREACH(seat, &server->slots.reserve, by_age)
+    {
+        struct http_connection *connection = http_connection_of(seat);
+        if (connection->state != HTTP_HANDLING_STATE && !connection->request.terms.privileged)
+            return connection;
+    }
+    return http_connection_of(TAILQ_FIRST(&server->slots.reserve));
+}
+
+/* Returns false if the newcomer must enter the reserve, where there is room then. */
+static bool make_room(struct http_server *server, uint16_t slot)
+{
+    if (server->slots.connections < server->settings.connections_max)
+        return true;
+    struct http_connection *victim = find_victim(server, slot);
+    if (victim != NULL) {
+        server->counters.evicted_connections++;
+        warn(victim, &server->connections_warning, "connections");
+        http_connection_close(victim);
+        return true;
+    }
+    server->counters.connections_refused++;
+    if (server->slots.reserved == server->settings.reserve_max)
+        http_connection_close(find_reserve_victim(server));
+    return false;
+}
+
+void http_server_admit(struct http_server *server, int fd, const struct ip_address *address)
+{
+    const struct http_settings *settings = &server->settings;
+    server->counters.connections_total++;
+    struct http_connection *connection = http_connection_new(server);
+    if (connection == NULL) {
+        server->counters.accept_failures++;
+        (void)close(fd);
+        return;
+    }
+    connection->peer = http_caller_of(address, &settings->slot_key);
+    connection->proxied = ip_blocks_contain(settings->proxies, settings->proxies_count, address);
+    connection->seat.slot = connection->proxied ? HTTP_SLOT_PRIVILEGED : connection->peer.slot;
+    connection->seat.reserve = !make_room(server, connection->seat.slot);
+    if (connection->seat.reserve)
+        http_caller_warn(&server->reserve_warning, "limit reached, rejecting new connections",
+                         log_text("resource", "connections"), &connection->peer,
+                         server->now_us / 1000);
+    http_slots_enter(&server->slots, &connection->seat, server->now_us);
+    server->counters.connections_open++;
+    if (server->handshakes != NULL)
+        http_secure_admit(connection, fd);
+    else
+        http_connection_open(connection, &(struct http_arrival){.fd = fd});
+}
+
+/* --- Buffers ---------------------------------------------------------------------------------- */
+
+static size_t counted(size_t bytes)
+{
+    return bytes > HTTP_BUFFER_BYTES_FREE ? bytes - HTTP_BUFFER_BYTES_FREE : 0;
+}
+
+void http_limits_count(struct http_connection *connection)
+{
+    struct http_server *server = connection->server;
+    const size_t message = counted(connection->message_capacity);
+    const size_t others =
+        counted(connection->received.capacity) + counted(connection->copied_bytes);
+    if ((message + others == 0 && connection->seat.bytes == 0) || connection->inside != NULL)
+        return;
+    /* The handler keeps a request's message until it replies. */
+    const bool freeable = connection->stream != NULL &&
+                          (others > 0 || (message > 0 && connection->state != HTTP_HANDLING_STATE));
+    http_slots_set_bytes(&server->slots, &connection->seat, message + others, freeable);
+    server->counters.buffer_bytes = server->slots.bytes;
+}
+
+/* A request that is still arriving gets a response. If that leaves output unsent, the connection
+ * may be chosen again, and is then closed. */
+static void evict_buffers(struct http_connection *victim)
+{
+    struct http_server *server = victim->server;
+    if (!victim->evicted) {
+        victim->evicted = true;
+        server->counters.evicted_buffers++;
+        warn(victim, &server->buffers_warning, "buffers");
+    }
+    if (!http_connection_is_receiving(victim)) {
+        http_connection_close(victim);
+        return;
+    }
+    http_input_discard(victim);
+    http_server_resume(victim); /* it may have stopped reading, and must read to linger */
+    (void)http_input_refuse(victim, &overloaded);
+}
+
+void http_limits_enforce(struct http_server *server)
+{
+    const size_t budget = server->settings.buffer_bytes_max + 2 * server->settings.body_bytes_max;
+    if (server->slots.bytes <= budget || server->enforcing)
+        return;
+    server->enforcing = true;
+    http_server_update_time(server);
+    while (server->slots.bytes > budget) {
+        struct http_seat *seat = http_slots_buffer_victim(&server->slots);
+        if (seat == NULL)
+            break;
+        evict_buffers(http_connection_of(seat));
+    }
+    server->enforcing = false;
+}
