@@ -7,11 +7,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "cluster/base/bounds.h"
+#include "cluster/base/check.h"
 #include "node/backup/restore.h"
 #include "node/base/certificate.h"
 #include "node/base/exit_code.h"
@@ -20,6 +20,7 @@
 #include "node/base/option.h"
 #include "node/base/supervisor.h"
 #include "node/config/config.h"
+#include "node/config/descriptors.h"
 #include "node/http/http.h"
 #include "node/recover/recover.h"
 #include "node/routes/routes.h"
@@ -34,9 +35,6 @@
 /* How long a graceful stop waits for responses to be sent. */
 #define STOP_MS       10000
 #define STOP_CHECK_MS 10
-
-/* File descriptors besides connections: the store's files, listeners and the event loop's own. */
-#define DESCRIPTORS_SPARE 1024
 
 /* Larger blocks are mapped separately, so their pages use memory only once touched. */
 #define MMAP_THRESHOLD_BYTES (128 << 10)
@@ -53,12 +51,15 @@ struct program {
     const char *restore; /* the backup file */
 
     struct config config;
+    struct http_settings http_settings;
+    struct ip_block proxies[CONFIG_LIST_MAX];
     struct event_base *base;
     struct http_server *http;
     struct routes *routes;
     struct node *node;
-    struct loop_event *terminate, *interrupt, *hangup, *stop_timer;
+    struct loop_event *terminate, *interrupt, *hangup, *delay_timer, *stop_timer;
     uint32_t stop_waited_ms;
+    bool delaying; /* the stop is announced, and waits for http.shutdown_delay_ms */
     bool stopping, node_stopping, node_stopped;
     bool rejoin;           /* restart with an empty data directory */
     struct contacts known; /* the other members' addresses, for rejoining */
@@ -167,7 +168,8 @@ static void parse_arguments(struct program *program, int count, char **arguments
         .parser = on_option,
         .children = option_children,
         .doc = "Run a node of a Cairn cluster.\vPrints one line that begins with \"ready\" once it "
-               "is serving. SIGTERM stops it gracefully, and a second one immediately. SIGHUP "
+               "is serving. SIGTERM stops it gracefully. A second one skips http.shutdown_delay_ms "
+               "or, if that has passed, stops it immediately. SIGHUP "
                "reloads http.tls, log.level and log.format.\nExit codes: 0 stopped, 1 failure, 2 "
                "usage error, 74 disk error, 75 restart required, 78 configuration error.",
     };
@@ -273,18 +275,40 @@ static void begin_to_stop(struct program *program)
     loop_timer_after(program->stop_timer, 0);
 }
 
+static void end_delay(void *context)
+{
+    struct program *program = context;
+    if (!program->stopping)
+        begin_to_stop(program);
+}
+
+/* The delay lets load balancers see /readyz fail, and move their clients, before the port closes.
+ */
 static void on_terminate(void *context)
 {
     struct program *program = context;
+    const uint32_t delay_ms = program->config.http.shutdown_delay_ms;
     if (program->stopping) {
         log_write(LOG_LEVEL_WARNING, "stopping immediately", NULL);
         program->exit_code = EXIT_FAILURE;
         loop_stop(program->base);
         return;
     }
-    log_write(LOG_LEVEL_INFO, "stopping", NULL);
+    if (program->delaying) {
+        log_write(LOG_LEVEL_INFO, "skipping the rest of http.shutdown_delay_ms", NULL);
+        begin_to_stop(program);
+        return;
+    }
+    log_write(LOG_LEVEL_INFO, "stopping",
+              delay_ms > 0 ? LOG_FIELDS(log_number("delay_ms", delay_ms)) : NULL);
     supervisor_notify("STOPPING=1\nSTATUS=stopping");
-    begin_to_stop(program);
+    if (delay_ms == 0) {
+        begin_to_stop(program);
+        return;
+    }
+    program->delaying = true;
+    http_server_drain(program->http);
+    loop_timer_after(program->delay_timer, (uint64_t)delay_ms * 1000);
 }
 
 /* Stops gracefully, in order to restart with an empty data directory. The supervisor is not
@@ -292,7 +316,7 @@ static void on_terminate(void *context)
 static void on_rejoin(void *context)
 {
     struct program *program = context;
-    if (program->stopping)
+    if (program->stopping || program->delaying)
         return;
     program->known = *node_contacts(program->node);
     program->rejoin = true;
@@ -381,21 +405,47 @@ static enum status start_secure_server(struct program *program, struct http_sett
     return status;
 }
 
+static void trust_proxies(struct program *program)
+{
+    const struct config *config = &program->config;
+    const struct config_list *proxies = &config->http.trusted_proxies;
+    for (uint32_t i = 0; i < proxies->count; i++) {
+        const enum status status = ip_block_parse(&program->proxies[i], proxies->items[i]);
+        CHECK(status == STATUS_OK); /* checked when the configuration was loaded */
+    }
+    program->http_settings.proxies = program->proxies;
+    program->http_settings.proxies_count = proxies->count;
+    if (proxies->count > 0 && config->http.admin_token_file[0] == '\0')
+        log_write(LOG_LEVEL_WARNING,
+                  "http.trusted_proxies is set without an admin token; administrative requests "
+                  "from those addresses are rejected: set http.admin_token_file",
+                  NULL);
+}
+
+/* Also lowers the configuration's limits to what the file descriptor limit allows. */
+static void configure_http(struct program *program)
+{
+    struct config *config = &program->config;
+    struct http_settings *settings = &program->http_settings;
+    http_settings_init(settings);
+    descriptors_fit(config, &settings->reserve_max);
+    settings->listen = config->http.listen;
+    settings->body_bytes_max = config->limits.body_bytes;
+    settings->header_bytes_max = config->limits.header_bytes;
+    settings->request_ms = config->limits.request_ms;
+    settings->idle_ms = IDLE_MS;
+    settings->write_ms = WRITE_MS;
+    settings->connections_max = config->limits.connections;
+    settings->priority = LOOP_REQUESTS;
+    settings->cors = (const char *const *)config->http.cors.items;
+    settings->cors_count = config->http.cors.count;
+    trust_proxies(program);
+}
+
 static bool start_http(struct program *program)
 {
     const struct config *config = &program->config;
-    struct http_settings settings;
-    http_settings_init(&settings);
-    settings.listen = config->http.listen;
-    settings.body_bytes_max = config->limits.body_bytes;
-    settings.header_bytes_max = config->limits.header_bytes;
-    settings.request_ms = config->limits.request_ms;
-    settings.idle_ms = IDLE_MS;
-    settings.write_ms = WRITE_MS;
-    settings.connections_max = config->limits.connections;
-    settings.priority = LOOP_REQUESTS;
-    settings.cors = (const char *const *)config->http.cors.items;
-    settings.cors_count = config->http.cors.count;
+    struct http_settings settings = program->http_settings;
     const enum status status = config->http.tls.cert[0] != '\0'
                                    ? start_secure_server(program, &settings)
                                    : start_server(program, &settings);
@@ -440,31 +490,15 @@ static bool watch_signals(struct program *program)
     program->terminate = loop_signal_new(base, SIGTERM, on_terminate, program);
     program->interrupt = loop_signal_new(base, SIGINT, on_terminate, program);
     program->hangup = loop_signal_new(base, SIGHUP, on_hangup, program);
+    program->delay_timer = loop_timer_new(base, LOOP_URGENT, end_delay, program);
     program->stop_timer = loop_timer_new(base, LOOP_URGENT, on_stop_check, program);
     return program->terminate != NULL && program->interrupt != NULL && program->hangup != NULL &&
-           program->stop_timer != NULL;
-}
-
-/* Raises RLIMIT_NOFILE. Otherwise connections beyond it would fail one by one. */
-static void raise_descriptors(const struct config *config)
-{
-    const rlim_t wanted =
-        (rlim_t)config->limits.connections + config->limits.readers + DESCRIPTORS_SPARE;
-    struct rlimit limit;
-    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= wanted)
-        return;
-    limit.rlim_cur = limit.rlim_max < wanted ? limit.rlim_max : wanted;
-    if (setrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur < wanted)
-        log_write(
-            LOG_LEVEL_WARNING,
-            "the file descriptor limit is too low for limits.connections and limits.readers",
-            LOG_FIELDS(log_number("descriptors", limit.rlim_cur), log_number("wanted", wanted)));
+           program->delay_timer != NULL && program->stop_timer != NULL;
 }
 
 static void run(struct program *program)
 {
     program->exit_code = EXIT_FAILURE;
-    raise_descriptors(&program->config);
     program->base = loop_new();
     if (program->base == NULL)
         log_write(LOG_LEVEL_ERROR, "cannot create the event loop", NULL);
@@ -481,12 +515,14 @@ static void run(struct program *program)
     loop_event_free(program->terminate);
     loop_event_free(program->interrupt);
     loop_event_free(program->hangup);
+    loop_event_free(program->delay_timer);
     loop_event_free(program->stop_timer);
     loop_free(program->base);
     program->http = NULL;
     program->node = NULL;
     program->routes = NULL;
-    program->terminate = program->interrupt = program->hangup = program->stop_timer = NULL;
+    program->terminate = program->interrupt = program->hangup = NULL;
+    program->delay_timer = program->stop_timer = NULL;
 }
 
 /* Returns true if the node must run again, as a new member. */
@@ -508,6 +544,14 @@ static bool rejoin_cluster(struct program *program)
     program->rejoin = program->stopping = program->node_stopping = program->node_stopped = false;
     program->stop_waited_ms = 0;
     return true;
+}
+
+static void serve(struct program *program)
+{
+    configure_http(program);
+    do
+        run(program);
+    while (rejoin_cluster(program));
 }
 
 static void recover(struct program *program)
@@ -564,9 +608,7 @@ int main(int argument_count, char **arguments)
     else if (program.restore != NULL)
         program.exit_code = restore_run(&program.config, program.restore);
     else
-        do
-            run(&program);
-        while (rejoin_cluster(&program));
+        serve(&program);
     config_fini(&program.config);
     free(program.settings);
     free(program.others);

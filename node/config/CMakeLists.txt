@@ -1,4 +1,5 @@
 cairn_sources(cairn_node
     config.c
     config_check.c
-    config_values.c)
+    config_values.c
+    descriptors.c)

@@ -34,6 +34,8 @@ struct config {
         char *admin_token_file;
         char *backend_token_file;
         struct config_list cors;
+        struct config_list trusted_proxies; /* CIDR blocks */
+        uint32_t shutdown_delay_ms;
     } http;
     struct {
         char *listen; /* "tcp://127.0.0.1:7901", numeric */

@@ -7,6 +7,7 @@
 #include "cluster/base/ids.h"
 #include "node/base/address.h"
 #include "node/base/certificate.h"
+#include "node/base/ip.h"
 #include "node/base/token_file.h"
 #include "node/config/config_parts.h"
 #include "node/peers/key_ring.h"
@@ -110,6 +111,19 @@ static void check_origins(struct config_loader *loader)
     }
 }
 
+static void check_proxies(struct config_loader *loader)
+{
+    const struct config_list *proxies = &loader->config->http.trusted_proxies;
+    for (uint32_t i = 0; i < proxies->count; i++) {
+        struct ip_block block;
+        if (ip_block_parse(&block, proxies->items[i]) != STATUS_OK)
+            config_fail(loader, FIELD(http, trusted_proxies), (long)i,
+                        "must list addresses or CIDR blocks such as 10.0.0.0/8 or fd00::/8, with "
+                        "no bits set after the prefix, got '%.80s'",
+                        proxies->items[i]);
+    }
+}
+
 /* This URL ends up in the origins that browsers are told to trust. */
 static void check_public(struct config_loader *loader)
 {
@@ -135,6 +149,7 @@ static void check_http(struct config_loader *loader)
                     "must be 0: dedicated HTTP threads are not supported");
     check_public(loader);
     check_origins(loader);
+    check_proxies(loader);
     check_certificate(loader);
     check_tokens(loader);
 }

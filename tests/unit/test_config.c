@@ -13,6 +13,7 @@
 
 #include "cluster/values/record.h"
 #include "node/config/config.h"
+#include "node/config/descriptors.h"
 #include "proto/envelope.h"
 
 #define MINIMAL "node: {name: n1, data: run/n1}\n"
@@ -92,6 +93,8 @@ static void omitted_keys_have_their_defaults(void **state)
     assert_int_equal(config.http.threads, 0);
     assert_string_equal(config.http.admin_token_file, "");
     assert_int_equal(config.http.cors.count, 0);
+    assert_int_equal(config.http.trusted_proxies.count, 0);
+    assert_int_equal(config.http.shutdown_delay_ms, 0);
     assert_string_equal(config.peer.listen, "tcp://127.0.0.1:7901");
     assert_string_equal(config.peer.advertise, "");
     assert_int_equal(config.peer.keys.count, 0);
@@ -106,7 +109,7 @@ static void omitted_keys_have_their_defaults(void **state)
     assert_int_equal(config.limits.body_bytes, 1048576);
     assert_int_equal(config.limits.header_bytes, 8192);
     assert_int_equal(config.limits.request_ms, 10000);
-    assert_int_equal(config.limits.connections, 10000);
+    assert_int_equal(config.limits.connections, 50000);
     assert_int_equal(config.limits.waiting_actions, 50000);
     assert_int_equal(config.disk.snapshot_bytes, 16777216);
     assert_int_equal(config.disk.reserve_bytes, 671088640);
@@ -125,7 +128,8 @@ static void every_key_can_be_given(void **state)
         &config,
         "node: { name: a-1, data: /var/x, zone: east }\n"
         "http: { listen: '[::1]:0', threads: 0, admin_token_file: '', cors: ['https://a.b', "
-        "'http://[::1]:3000'] }\n"
+        "'http://[::1]:3000'],\n"
+        "  trusted_proxies: [10.0.0.0/8, '::1'], shutdown_delay_ms: 600000 }\n"
         "peer: { listen: 'tcp://127.0.0.2:1', advertise: 'tcp://host.example:9' }\n"
         "cluster: { join: ['tcp://10.0.0.1:7901', 'tcp://b:1'], found: true, ranges: 1024,\n"
         "  replicas: 7, epoch_ms: 100, replace_after_ms: 1000, players_max: 100000000, level: 1 }\n"
@@ -138,6 +142,8 @@ static void every_key_can_be_given(void **state)
     assert_string_equal(config.http.listen, "[::1]:0");
     assert_int_equal(config.http.cors.count, 2);
     assert_string_equal(config.http.cors.items[1], "http://[::1]:3000");
+    assert_int_equal(config.http.trusted_proxies.count, 2);
+    assert_int_equal(config.http.shutdown_delay_ms, 600000);
     assert_string_equal(config.peer.advertise, "tcp://host.example:9");
     assert_int_equal(config.cluster.join.count, 2);
     assert_string_equal(config.cluster.join.items[1], "tcp://b:1");
@@ -328,6 +334,39 @@ static void origins_are_as_browsers_write_them(void **state)
         assert_non_null(strstr(faults.list[0].text, ": must list origins such as"));
         assert_non_null(strstr(faults.list[0].text, wrong[i]));
     }
+}
+
+static void trusted_proxies_are_addresses_or_blocks(void **state)
+{
+    (void)state;
+    assert_fault(MINIMAL "http: {trusted_proxies: [10.0.0.0/8, 10.0.0.1/8]}\n",
+                 "n1.yaml:2:38: http.trusted_proxies: must list addresses or CIDR blocks such as "
+                 "10.0.0.0/8 or fd00::/8, with no bits set after the prefix, got '10.0.0.1/8'");
+}
+
+static void assert_shares(struct descriptor_shares wanted, uint64_t limit,
+                          struct descriptor_shares expected)
+{
+    const struct descriptor_shares shares = descriptors_divide(wanted, limit);
+    assert_int_equal(shares.connections, expected.connections);
+    assert_int_equal(shares.readers, expected.readers);
+    assert_int_equal(shares.reserve, expected.reserve);
+}
+
+static void clients_get_only_the_descriptors_that_the_node_can_spare(void **state)
+{
+    (void)state;
+    const struct descriptor_shares defaults = {50000, 2000, 256};
+    assert_shares(defaults, UINT64_MAX, defaults);
+    assert_shares(defaults, 53280, defaults);
+    assert_shares(defaults, 53279, (struct descriptor_shares){49999, 2000, 256});
+    assert_shares(defaults, 4096, (struct descriptor_shares){2112, 768, 192});
+    assert_shares(defaults, 1024, (struct descriptor_shares){352, 128, 32});
+    assert_shares(defaults, 0, (struct descriptor_shares){1, 0, 1});
+    assert_shares((struct descriptor_shares){8, 2000, 256}, 1024,
+                  (struct descriptor_shares){8, 128, 32});
+    assert_shares((struct descriptor_shares){50000, 0, 256}, 1024,
+                  (struct descriptor_shares){480, 0, 32});
 }
 
 static void faults_of_syntax_have_their_place(void **state)
@@ -640,6 +679,8 @@ int main(void)
         cmocka_unit_test(every_key_can_be_given),
         cmocka_unit_test(a_fault_names_file_line_column_and_field),
         cmocka_unit_test(origins_are_as_browsers_write_them),
+        cmocka_unit_test(trusted_proxies_are_addresses_or_blocks),
+        cmocka_unit_test(clients_get_only_the_descriptors_that_the_node_can_spare),
         cmocka_unit_test(faults_of_syntax_have_their_place),
         cmocka_unit_test(name_and_data_must_be_given),
         cmocka_unit_test(numbers_are_refused_just_outside_their_range),
