@@ -32,6 +32,9 @@ STATUSES_NOT_PROVOKED = {(name, status, *media)
 STATUSES_NOT_PROVOKED |= {(name, "504", *media) for name in ("pauseHunt", "resumeHunt", "putMessage",
                                                         "deleteMessage", "deleteHunt")
                           for media in ((), ("application/problem+json",))}
+# These are served even by a crowded node: tests/unit/test_http_limits.c has `overloaded`.
+STATUSES_NOT_PROVOKED |= {(name, "503", *media) for name in ("getHealth", "getReady", "getMetrics")
+                          for media in ((), ("application/problem+json",))}
 # Of `list_too_long`.
 STATUSES_NOT_PROVOKED |= {("getProof", "422"), ("getProof", "422", "application/problem+json")}
 
