@@ -191,6 +191,9 @@ const char *http_server_date(struct http_server *server);
 void http_server_admit(struct http_server *server, int fd, const struct ip_address *address);
 /* Updates the accounts after a change of the connection's buffers or state. */
 void http_limits_count(struct http_connection *connection);
+/* Returns true if the complete request of a running connection may go to the handler. Otherwise it
+ * has been rejected. */
+bool http_limits_admit_body(struct http_connection *connection);
 /* Evicts connections while the buffers exceed the budget. May free any connection that is neither
  * running nor being handled, including the caller's. */
 void http_limits_enforce(struct http_server *server);

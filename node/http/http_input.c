@@ -134,6 +134,8 @@ static enum http_step run_out_of_memory(struct http_connection *connection)
 static enum http_step hand_over(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
+    if (!http_limits_admit_body(connection))
+        return HTTP_STEP_MORE;
     connection->message[message_bytes(connection)] = '\0';
     connection->request.received_us = connection->arrived_us;
     connection->served++;

@@ -102,6 +102,11 @@ static size_t counted(size_t bytes)
     return bytes > HTTP_BUFFER_BYTES_FREE ? bytes - HTTP_BUFFER_BYTES_FREE : 0;
 }
 
+static size_t budget_of(const struct http_server *server)
+{
+    return server->settings.buffer_bytes_max + 2 * server->settings.body_bytes_max;
+}
+
 void http_limits_count(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
@@ -111,9 +116,8 @@ void http_limits_count(struct http_connection *connection)
     if ((message + others == 0 && connection->seat.bytes == 0) || connection->inside != NULL)
         return;
     /* The handler keeps a request's message until it replies. */
-    const bool freeable = connection->stream != NULL &&
-                          (others > 0 || (message > 0 && connection->state != HTTP_HANDLING_STATE));
-    http_slots_set_bytes(&server->slots, &connection->seat, message + others, freeable);
+    const size_t pinned = connection->state == HTTP_HANDLING_STATE ? message : 0;
+    http_slots_set_bytes(&server->slots, &connection->seat, message + others, pinned);
     server->counters.buffer_bytes = server->slots.bytes;
 }
 
@@ -136,9 +140,25 @@ static void evict_buffers(struct http_connection *victim)
     (void)http_input_refuse(victim, &overloaded);
 }
 
+/* Bodies that wait for the handler cannot be evicted, so they must not fill the budget. In its last
+ * quarter, a client may have only one body's worth of them. */
+bool http_limits_admit_body(struct http_connection *connection)
+{
+    const struct http_server *server = connection->server;
+    const size_t bytes = counted(connection->message_capacity);
+    if (bytes == 0 || connection->request.terms.privileged)
+        return true;
+    const size_t own = server->slots.pinned_of[connection->seat.slot];
+    if (server->slots.pinned + bytes <= budget_of(server) / 4 * 3 || own == 0 ||
+        own + bytes <= server->settings.body_bytes_max)
+        return true;
+    evict_buffers(connection);
+    return false;
+}
+
 void http_limits_enforce(struct http_server *server)
 {
-    const size_t budget = server->settings.buffer_bytes_max + 2 * server->settings.body_bytes_max;
+    const size_t budget = budget_of(server);
     if (server->slots.bytes <= budget || server->enforcing)
         return;
     server->enforcing = true;

@@ -69,11 +69,11 @@ void http_slots_promote(struct http_slots *slots, struct http_seat *seat, uint64
         return;
     const struct http_seat before = *seat;
     http_slots_unqueue(slots, seat);
-    http_slots_set_bytes(slots, seat, 0, false);
+    http_slots_set_bytes(slots, seat, 0, 0);
     http_slots_leave(slots, seat);
     seat->slot = HTTP_SLOT_PRIVILEGED;
     http_slots_enter(slots, seat, now_us);
-    http_slots_set_bytes(slots, seat, before.bytes, before.freeable);
+    http_slots_set_bytes(slots, seat, before.bytes, before.pinned);
     if (before.ready)
         http_slots_queue(slots, seat);
 }
@@ -126,17 +126,20 @@ struct http_seat *http_slots_connection_victim(const struct http_slots *slots, u
 /* --- Buffers ---------------------------------------------------------------------------------- */
 
 void http_slots_set_bytes(struct http_slots *slots, struct http_seat *seat, size_t bytes,
-                          bool freeable)
+                          size_t pinned)
 {
+    CHECK(pinned <= bytes);
+    struct http_seats *freeable = &slots->slots[seat->slot].freeable;
+    if (bytes > pinned && seat->bytes == seat->pinned)
+        TAILQ_INSERT_TAIL(freeable, seat, by_buffer);
+    else if (bytes == pinned && seat->bytes > seat->pinned)
+        TAILQ_REMOVE(freeable, seat, by_buffer);
     slots->bytes = slots->bytes - seat->bytes + bytes;
     slots->bytes_of[seat->slot] = slots->bytes_of[seat->slot] - seat->bytes + bytes;
+    slots->pinned = slots->pinned - seat->pinned + pinned;
+    slots->pinned_of[seat->slot] = slots->pinned_of[seat->slot] - seat->pinned + pinned;
     seat->bytes = bytes;
-    struct http_seats *list = &slots->slots[seat->slot].freeable;
-    if (freeable && !seat->freeable)
-        TAILQ_INSERT_TAIL(list, seat, by_buffer);
-    else if (!freeable && seat->freeable)
-        TAILQ_REMOVE(list, seat, by_buffer);
-    seat->freeable = freeable;
+    seat->pinned = pinned;
 }
 
 struct http_seat *http_slots_buffer_victim(const struct http_slots *slots)

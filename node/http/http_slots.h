@@ -26,8 +26,8 @@ struct http_seat {
     uint16_t slot;
     bool reserve;  /* it is in the reserve, not among its slot's connections */
     bool ready;    /* it waits for its turn */
-    bool freeable; /* closing it would free some of `bytes` */
     size_t bytes;  /* counted against the buffer budget */
+    size_t pinned; /* the part of them that closing it would not free */
     TAILQ_ENTRY(http_seat) by_turn;
     TAILQ_ENTRY(http_seat) by_buffer;
 };
@@ -36,14 +36,14 @@ struct http_slot {
     struct http_seats waiting; /* for their client */
     struct http_seats handled; /* for the handler */
     struct http_seats ready;
-    struct http_seats freeable;
+    struct http_seats freeable;     /* with bytes that are not pinned */
     TAILQ_ENTRY(http_slot) by_turn; /* while `ready` is not empty; except the privileged slot */
 };
 
 struct http_slots {
     size_t connections; /* outside the reserve */
     size_t reserved;
-    size_t bytes;
+    size_t bytes, pinned;
     size_t ready;
     bool privileged_next;
     struct http_seats reserve;
@@ -51,6 +51,7 @@ struct http_slots {
     /* Per slot. The amounts are apart from the lists, so that a scan reads little memory. */
     uint32_t connections_of[HTTP_SLOTS + 1];
     size_t bytes_of[HTTP_SLOTS + 1];
+    size_t pinned_of[HTTP_SLOTS + 1];
     struct http_slot slots[HTTP_SLOTS + 1];
 };
 
@@ -81,7 +82,7 @@ struct http_seat *http_slots_connection_victim(const struct http_slots *slots, u
 
 /* Sets the bytes that a connection holds. They count until they are set to 0. */
 void http_slots_set_bytes(struct http_slots *slots, struct http_seat *seat, size_t bytes,
-                          bool freeable);
+                          size_t pinned);
 /* Returns the oldest freeable connection of the slot with the most bytes that has one, or NULL. The
  * privileged slot comes last. */
 struct http_seat *http_slots_buffer_victim(const struct http_slots *slots);

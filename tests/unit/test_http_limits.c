@@ -681,7 +681,7 @@ static void bodies_being_handled_count_but_are_not_evicted(void **state)
     struct world *world = *state;
     (void)serve_with_buffers(world, READ_BYTES);
     struct client *first = send_and_hold(post_unfinished(arrive(world, X), "/later"), "a");
-    struct client *second = send_and_hold(post_unfinished(arrive(world, X), "/later"), "a");
+    struct client *second = send_and_hold(post_unfinished(arrive(world, Z), "/later"), "a");
     expect_last(post(arrive(world, Y), "/", BODY_BYTES, BODY_BYTES), 503, "overloaded");
     ask(arrive(world, Y));
     reply_text(world->held[0], "one");
@@ -689,6 +689,18 @@ static void bodies_being_handled_count_but_are_not_evicted(void **state)
     expect_body(first, "one");
     expect_body(second, "two");
     assert_int_equal(counters(world)->buffer_bytes, 0);
+}
+
+static void one_client_cannot_fill_the_budget_with_bodies_being_handled(void **state)
+{
+    struct world *world = *state;
+    (void)serve_with_buffers(world, 6 * BODY_BYTES);
+    for (int i = 0; i < 6; i++)
+        send_and_hold(post_unfinished(arrive(world, X), "/later"), "a");
+    expect_last(post(arrive(world, X), "/later", BODY_BYTES, BODY_BYTES), 503, "overloaded");
+    assert_int_equal(counters(world)->evicted_buffers, 1);
+    ask(arrive(world, X));
+    expect_body(post(arrive(world, Y), "/", BODY_BYTES, BODY_BYTES), "ok");
 }
 
 /* Otherwise long polls could occupy the budget for as long as they wait. */
@@ -906,6 +918,7 @@ int main(int argc, char **argv)
         ON_LIMITS(unfinished_bodies_of_the_largest_client_give_way_oldest_first),
         ON_LIMITS(a_privileged_body_gives_way_last),
         ON_LIMITS(bodies_being_handled_count_but_are_not_evicted),
+        ON_LIMITS(one_client_cannot_fill_the_budget_with_bodies_being_handled),
         ON_LIMITS(input_behind_a_request_being_handled_gives_way),
         ON_LIMITS(unread_responses_of_the_largest_client_give_way),
         ON_LIMITS(shared_bodies_do_not_count),
