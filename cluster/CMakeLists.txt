@@ -1,5 +1,5 @@
 # The core: pure C17, without I/O, clocks or threads.
-cairn_library(cairn_cluster LINKS raft)
+cairn_library(cairn_cluster LINKS raft PkgConfig::SODIUM)
 
 add_subdirectory(base)
 add_subdirectory(values)

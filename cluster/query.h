@@ -33,6 +33,14 @@ enum query_kind {
 
 #define QUERY_LIMIT_MAX 1000
 
+/* The order of a list of players. The values are sent between nodes. */
+enum players_order {
+    PLAYERS_PLAIN = 0, /* as JOINED, but without the counts, for clusters below LEVEL_FAIR_PLAY */
+    PLAYERS_JOINED = 1,
+    PLAYERS_MISSES = 2, /* this and the next: the highest count first; one page only */
+    PLAYERS_WRONG_CODES = 3,
+};
+
 /* A position in a cross-range list ordered by (stamp, range). */
 struct list_place {
     uint64_t hlc;
@@ -69,7 +77,8 @@ struct query {
     /* PLAYERS, FINDERS: continue after this position; {0, 0} is the start. A pinned PLAYERS query
      * uses the board of `epoch` while it is retained, and otherwise the newest. */
     struct list_place beyond;
-    uint16_t treasure; /* FINDERS */
+    uint16_t treasure;        /* FINDERS */
+    enum players_order order; /* PLAYERS */
 
     /* PLAYER, RECEIPT: read a frozen hunt as of this stamp, the start of an epoch; 0 reads the
      * current state. EVENTS: return only earlier events. */
@@ -165,6 +174,9 @@ struct list_line {
     bool banned;               /* since the board was made */
     uint16_t found, won;       /* numbers of treasures */
     const uint16_t *treasures; /* those found, then those won */
+    bool counted;              /* the order is not PLAYERS_PLAIN, and these three are set: */
+    uint64_t joined;           /* the stamp of the first action */
+    uint32_t misses, wrong_codes;
     /* FINDERS. */
     uint32_t seq;
     uint32_t points; /* awarded or potential */

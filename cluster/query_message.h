@@ -45,6 +45,7 @@ struct query_message {
     uint64_t before;          /* the first stamp not included in the sender's board */
     struct list_place beyond; /* PLAYERS, FINDERS: continue after this position */
     uint16_t treasure;        /* FINDERS */
+    enum players_order order; /* PLAYERS */
     /* EVENTS: as in struct query. */
     uint32_t types;
     bool newest;

@@ -11,6 +11,9 @@
 #define EVENT_BYTES_MIN 53
 #define HEAD_BYTES      (160 + 5 + RANGES_MAX * 8)
 
+/* Added to an event's type. Only a query with HUNT_EVENTS_MARK_BANNED gets it. */
+#define TYPE_BANNED 128
+
 _Static_assert(HEAD_BYTES + QUERY_LIMIT_MAX * EVENT_BYTES + HUNT_EVENT_TEXTS_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "an events reply must fit into one frame");
@@ -76,7 +79,7 @@ static bool names_claim(enum hunt_event_type type)
 
 static void write_event(const struct hunt_event *event, struct writer *writer)
 {
-    put_u8(writer, (uint8_t)event->type);
+    put_u8(writer, (uint8_t)(event->type | (event->banned ? TYPE_BANNED : 0)));
     put_u32(writer, event->range);
     put_u64(writer, event->hlc);
     put_u64(writer, event->log_index);
@@ -114,8 +117,9 @@ static bool read_texts(struct hunt_event *event, struct arena *arena, struct rea
 
 static bool read_event(struct hunt_event *event, struct arena *arena, struct reader *reader)
 {
-    const uint8_t type = take_u8(reader);
-    *event = (struct hunt_event){.type = (enum hunt_event_type)type};
+    const uint8_t first = take_u8(reader);
+    const uint8_t type = first & (TYPE_BANNED - 1);
+    *event = (struct hunt_event){.type = (enum hunt_event_type)type, .banned = first != type};
     event->range = take_u32(reader);
     event->hlc = take_u64(reader);
     event->log_index = take_u64(reader);

@@ -95,6 +95,16 @@ static void write_forward(const struct forward_message *forward, bool tokens, st
     }
 }
 
+static bool read_quota_request(struct quota_request_message *request, struct reader *reader)
+{
+    request->range = take_u32(reader);
+    request->hunt = take_u16(reader);
+    request->entered = take_u32(reader);
+    const bool reports = reader_left(reader) > 0;
+    request->released = reports ? take_u32(reader) : 0;
+    return !reports || request->released != 0;
+}
+
 static bool read_forward(struct forward_message *forward, bool tokens, struct arena *arena,
                          struct reader *reader)
 {
@@ -353,6 +363,8 @@ static void write_content(const struct message *message, struct writer *writer)
         put_u32(writer, message->quota_request.range);
         put_u16(writer, message->quota_request.hunt);
         put_u32(writer, message->quota_request.entered);
+        if (message->quota_request.released != 0) /* from LEVEL_JOIN_CONTROL */
+            put_u32(writer, message->quota_request.released);
         return;
     case MESSAGE_RESULTS:
         peer_results_write(&message->results, writer);
@@ -471,10 +483,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
         return read_forward(&message->forward, message->kind == MESSAGE_FORWARD_TOKENS, arena,
                             reader);
     case MESSAGE_QUOTA_REQUEST:
-        message->quota_request.range = take_u32(reader);
-        message->quota_request.hunt = take_u16(reader);
-        message->quota_request.entered = take_u32(reader);
-        return true;
+        return read_quota_request(&message->quota_request, reader);
     case MESSAGE_RESULTS:
         return peer_results_read(&message->results, arena, reader);
     case MESSAGE_REMARKS:

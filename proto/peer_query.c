@@ -6,20 +6,24 @@
  *    AWARDS: u16 treasure, u32 place, u64 first excluded epoch
  *    PLACE:  16 bytes player, the cutoff
  *    AROUND: the place, the cutoff
- *    PLAYERS, FINDERS: u64 stamp and u32 range to resume after, the cutoff, u16 treasure
+ *    PLAYERS, FINDERS: u64 stamp and u32 range to resume after, the cutoff, u16 treasure;
+ *            PLAYERS, from LEVEL_FAIR_PLAY: optionally u8 order, never 0
  *    EVENTS: the cutoff, then see peer_events.h
  *
  *  Reply: u64 number, u8 kind, the ranges that it covers, u64 behind since, then
  *    SETTLED: u64 first unsettled epoch
  *    AWARDS:  u32 treasures, each: u16 number, u32 supply, u32 awarded
- *             u32 winners, each: u16 treasure, u32 place, 16 bytes player, u32 seq, u32
- * uncertainty, u64 hlc, u64 log index, u64 epoch, u32 range, u8 flags (1 voided, 2 banned, 4, from
- * LEVEL_PROOFS on: a tag), u8 length and text of the name, 16 bytes tag, if any PLACE:   u8 known,
- * the player as a neighbour AROUND:  u32 before, u32 after, the neighbours PLAYERS, FINDERS: u64
- * stamp and u32 range up to which the list is complete, u8 final, u32 rows, each: u64 stamp, u32
- * range, 16 bytes player, u8 length and text of the name, then PLAYERS: i64 score, u8 banned, u16
- * found, u16 won, u16 for each of those treasures FINDERS: u32 seq, u32 points, u8 outcome, u8
- * voided, u64 log index EVENTS:  see peer_events.h */
+ *             u32 winners, each: u16 treasure, u32 place, 16 bytes player, u32 seq,
+ *             u32 uncertainty, u64 hlc, u64 log index, u64 epoch, u32 range, u8 flags (1 voided,
+ *             2 banned, 4 from LEVEL_PROOFS: a tag), u8 length and name, 16 bytes tag, if any
+ *    PLACE:   u8 known, the player as a neighbour
+ *    AROUND:  u32 before, u32 after, the neighbours
+ *    PLAYERS, FINDERS: u64 stamp and u32 range up to which the list is complete, u8 final,
+ *             u32 rows, each: u64 stamp, u32 range, 16 bytes player, u8 length and name, then
+ *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order), u16 found, u16 won,
+ *               u16 for each of those; with flag 2: u64 joined, u32 misses, u32 wrong codes
+ *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided, u64 log index
+ *    EVENTS:  see peer_events.h */
 #include "proto/peer_query.h"
 
 #include <string.h>
@@ -35,7 +39,7 @@
 #define WINNER_BYTES       76 /* at most, without the name */
 #define WINNER_BYTES_MIN   60
 #define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9)
-#define LINE_BYTES         47 /* at most, without treasures and the name */
+#define LINE_BYTES         58 /* at most, without treasures and the name */
 #define LINE_BYTES_MIN     42
 
 _Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
@@ -163,6 +167,8 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
         write_list_place(&query->beyond, writer);
         put_u64(writer, query->before);
         put_u16(writer, query->treasure);
+        if (query->kind == ASK_PLAYERS && query->order != PLAYERS_PLAIN)
+            put_u8(writer, (uint8_t)query->order);
     } else if (query->kind == ASK_EVENTS) {
         put_u64(writer, query->before);
         peer_events_query_write(query, writer);
@@ -191,6 +197,11 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
         read_list_place(&query->beyond, reader);
         query->before = take_u64(reader);
         query->treasure = take_u16(reader);
+        if (kind == ASK_PLAYERS && reader_left(reader) > 0) {
+            const uint8_t order = take_u8(reader);
+            reader->failed |= order == PLAYERS_PLAIN || order > PLAYERS_WRONG_CODES;
+            query->order = (enum players_order)order;
+        }
     } else if (kind == ASK_EVENTS) {
         query->before = take_u64(reader);
         if (!peer_events_query_read(query, arena, reader))
@@ -346,11 +357,16 @@ static bool read_self(struct query_reply_message *reply, struct reader *reader)
 static void write_player_line(const struct list_line *line, struct writer *writer)
 {
     put_i64(writer, line->score);
-    put_u8(writer, line->banned);
+    put_u8(writer, (uint8_t)(line->banned | line->counted << 1));
     put_u16(writer, line->found);
     put_u16(writer, line->won);
     for (uint32_t i = 0; i < treasures_of(line); i++)
         put_u16(writer, line->treasures[i]);
+    if (!line->counted)
+        return;
+    put_u64(writer, line->joined);
+    put_u32(writer, line->misses);
+    put_u32(writer, line->wrong_codes);
 }
 
 /* Appends to `treasures` and advances *used. */
@@ -358,12 +374,13 @@ static bool read_player_line(struct list_line *line, uint16_t *treasures, uint32
                              struct reader *reader)
 {
     line->score = take_i64(reader);
-    const uint8_t banned = take_u8(reader);
-    line->banned = banned == 1;
+    const uint8_t flags = take_u8(reader);
+    line->banned = (flags & 1) != 0;
+    line->counted = (flags & 2) != 0;
     line->found = take_u16(reader);
     line->won = take_u16(reader);
     line->treasures = treasures + *used;
-    if (banned > 1 || treasures_of(line) > TREASURE_NUMBERS_MAX ||
+    if (flags > 3 || treasures_of(line) > TREASURE_NUMBERS_MAX ||
         treasures_of(line) > LIST_TREASURES_MAX - *used)
         return false;
     for (uint32_t i = 0; i < treasures_of(line); i++) {
@@ -371,6 +388,11 @@ static bool read_player_line(struct list_line *line, uint16_t *treasures, uint32
         if (treasure >= TREASURE_NUMBERS_MAX)
             return false;
         treasures[(*used)++] = treasure;
+    }
+    if (line->counted) {
+        line->joined = take_u64(reader);
+        line->misses = take_u32(reader);
+        line->wrong_codes = take_u32(reader);
     }
     return true;
 }

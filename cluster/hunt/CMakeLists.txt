@@ -14,6 +14,7 @@ cairn_sources(cairn_cluster
     engine_audit.c
     engine_correct.c
     engine_delete_hunt.c
+    engine_erase.c
     engine_events.c
     engine_frozen.c
     engine_names.c

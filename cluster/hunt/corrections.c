@@ -5,6 +5,7 @@
 
 #include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
+#include "cluster/base/hash.h"
 
 _Static_assert(sizeof(struct corrected) == 32, "a correction is small and has no hidden padding");
 
@@ -15,20 +16,27 @@ _Static_assert(sizeof(struct corrected) == 32, "a correction is small and has no
 #define TEXT_EACH       64 /* bytes on average; most texts are short */
 #define TEXTS_MAX       (UINT32_C(1) << 30)
 
+#define ERASURE_TEXT_BYTES (3 + ERASURE_KEY_LENGTH)
+#define RESERVED_MAX       (TEXTS_MAX / ERASURE_TEXT_BYTES)
+
 enum status corrections_init(struct corrections *corrections, uint32_t players)
 {
     const uint64_t wanted = (uint64_t)players * FOR_EACH_PLAYER + AT_LEAST;
     const uint32_t capacity = wanted < CORRECTIONS_MAX ? (uint32_t)wanted : CORRECTIONS_MAX;
     const uint64_t texts = (uint64_t)capacity * TEXT_EACH;
+    const uint32_t reserved = players < RESERVED_MAX ? players : RESERVED_MAX;
     *corrections = (struct corrections){
-        .capacity = capacity,
-        .text_capacity = texts < TEXTS_MAX ? (uint32_t)texts : TEXTS_MAX,
+        .capacity = capacity + reserved,
+        .text_capacity =
+            (texts < TEXTS_MAX ? (uint32_t)texts : TEXTS_MAX) + reserved * ERASURE_TEXT_BYTES,
+        .reserved = reserved,
     };
-    corrections->list = calloc(capacity, sizeof corrections->list[0]);
+    corrections->list = calloc(corrections->capacity, sizeof corrections->list[0]);
     corrections->texts = calloc(corrections->text_capacity, 1);
-    if (corrections->list == NULL || corrections->texts == NULL)
+    if (corrections->list == NULL || corrections->texts == NULL ||
+        table_init(&corrections->erasures, corrections->capacity) != STATUS_OK)
         return STATUS_NO_MEMORY;
-    return table_init(&corrections->index, capacity);
+    return table_init(&corrections->index, corrections->capacity);
 }
 
 void corrections_fini(struct corrections *corrections)
@@ -36,6 +44,7 @@ void corrections_fini(struct corrections *corrections)
     cut_end(&corrections->cut);
     cut_end(&corrections->text_cut);
     table_fini(&corrections->index);
+    table_fini(&corrections->erasures);
     free(corrections->texts);
     free(corrections->list);
     *corrections = (struct corrections){0};
@@ -47,16 +56,36 @@ static size_t text_bytes(const struct correction *correction)
            correction->reason.by_bytes;
 }
 
+static uint32_t reserve_left(const struct corrections *corrections)
+{
+    const uint32_t erasures = corrections->erasures.count;
+    return erasures < corrections->reserved ? corrections->reserved - erasures : 0;
+}
+
+/* Returns true if one more entry fits, and leaves space for `erasures` erasures. */
+static bool has_space(const struct corrections *corrections, size_t bytes, uint32_t erasures)
+{
+    return corrections->count + erasures < corrections->capacity &&
+           corrections->text_bytes + bytes + (size_t)erasures * ERASURE_TEXT_BYTES <=
+               corrections->text_capacity;
+}
+
 bool corrections_fit(const struct corrections *corrections, const struct correction *correction)
 {
-    return corrections->count < corrections->capacity &&
-           text_bytes(correction) <= corrections->text_capacity - corrections->text_bytes;
+    return has_space(corrections, text_bytes(correction), reserve_left(corrections));
+}
+
+bool corrections_fit_erasure(const struct corrections *corrections)
+{
+    return has_space(corrections, ERASURE_TEXT_BYTES, 0);
 }
 
 bool corrections_nearly_full(const struct corrections *corrections)
 {
-    return corrections->count >= corrections->capacity / 4 * 3 ||
-           corrections->text_bytes >= corrections->text_capacity / 4 * 3;
+    const uint32_t reserved = corrections->reserved, used = reserved - reserve_left(corrections);
+    return corrections->count - used >= (corrections->capacity - reserved) / 4 * 3 ||
+           corrections->text_bytes - used * ERASURE_TEXT_BYTES >=
+               (corrections->text_capacity - reserved * ERASURE_TEXT_BYTES) / 4 * 3;
 }
 
 /* Fibonacci hashing spreads consecutive slots over the index. */
@@ -65,10 +94,28 @@ static uint64_t index_hash(uint32_t player)
     return (player + UINT64_C(1)) * UINT64_C(0x9e3779b97f4a7c15) >> 32;
 }
 
+static uint64_t key_hash(const struct name *key)
+{
+    return hash_bytes(key->text, strlen(key->text));
+}
+
+static void add_to_indexes(struct corrections *corrections, uint32_t at, const struct name *key)
+{
+    table_insert(&corrections->index, index_hash(corrections->list[at].player), at);
+    if (corrections->list[at].kind == CORRECTED_ERASURE)
+        table_insert(&corrections->erasures, key_hash(key), at);
+}
+
+struct table_probe corrections_probe_erasures(const struct corrections *corrections,
+                                              const struct name *key)
+{
+    return table_probe(&corrections->erasures, key_hash(key));
+}
+
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
                          const struct correction *request)
 {
-    CHECK(corrections_fit(corrections, request));
+    CHECK(has_space(corrections, text_bytes(request), 0));
     struct corrected *added = &corrections->list[corrections->count];
     *added = *corrected;
     added->text = corrections->text_bytes;
@@ -79,7 +126,7 @@ uint32_t corrections_add(struct corrections *corrections, const struct corrected
     put_counted(&writer, request->reason.by, request->reason.by_bytes);
     CHECK(writer_ok(&writer));
     corrections->text_bytes += (uint32_t)writer.used;
-    table_insert(&corrections->index, index_hash(added->player), corrections->count);
+    add_to_indexes(corrections, corrections->count, &request->key);
     return ++corrections->count;
 }
 
@@ -156,8 +203,9 @@ enum status corrections_restore(struct corrections *corrections, uint32_t refere
     CHECK(corrected != NULL);
     const uint32_t begin =
         reference > 1 ? text_end(corrections, &corrections->list[reference - 2]) : 0;
-    if (corrected->text != begin || !take_texts(corrections, corrected, &key, &reason))
+    if (corrected->text != begin || !take_texts(corrections, corrected, &key, &reason) ||
+        (corrected->kind == CORRECTED_ERASURE && strlen(key.text) != ERASURE_KEY_LENGTH))
         return STATUS_CORRUPT;
-    table_insert(&corrections->index, index_hash(corrected->player), reference - 1);
+    add_to_indexes(corrections, reference - 1, &key);
     return STATUS_OK;
 }

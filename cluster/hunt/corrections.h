@@ -1,7 +1,10 @@
 /* cluster/hunt/corrections.h -- The permanent history of corrections to a range's players.
  *
  * A fixed-capacity array in log order, a buffer for their texts, and an index by player. Few
- * players have corrections, so their record holds only a flag. A reference is an index plus 1. */
+ * players have corrections, so their record holds only a flag. A reference is an index plus 1.
+ *
+ * From LEVEL_ERASURE_EVENTS, erasures are stored here too. One for each player is reserved, so they
+ * neither depend on nor reduce the capacity for corrections. */
 #ifndef CAIRN_CLUSTER_HUNT_CORRECTIONS_H
 #define CAIRN_CLUSTER_HUNT_CORRECTIONS_H
 
@@ -13,6 +16,11 @@
 #include "cluster/base/table.h"
 #include "cluster/values/correction.h"
 
+/* The kind of an erasure, beside those of enum correction_kind. Its key is the hash of the old id.
+ */
+#define CORRECTED_ERASURE  128
+#define ERASURE_KEY_LENGTH 32
+
 struct corrected {
     uint64_t hlc;
     uint32_t player; /* slot in the player array */
@@ -20,7 +28,7 @@ struct corrected {
     int32_t points;  /* ADJUST */
     uint32_t undone; /* ADJUST: reference to the WITHDRAW; 0: in effect */
     uint32_t text;   /* offset of its texts */
-    uint8_t kind;    /* enum correction_kind */
+    uint8_t kind;    /* enum correction_kind, or CORRECTED_ERASURE */
     uint8_t zero[3];
 };
 
@@ -29,7 +37,9 @@ struct corrections {
     uint32_t count, capacity;
     uint8_t *texts; /* per correction: key, reason and author, each with a u8 length */
     uint32_t text_bytes, text_capacity;
-    struct table index;
+    uint32_t reserved;        /* erasures that are included in both capacities */
+    struct table index;       /* by player */
+    struct table erasures;    /* by key */
     struct cut cut, text_cut; /* while a snapshot is being taken */
 };
 
@@ -39,6 +49,9 @@ void corrections_fini(struct corrections *corrections);
 
 /* Returns true if the correction and its texts fit. */
 bool corrections_fit(const struct corrections *corrections, const struct correction *correction);
+
+/* Returns true if an erasure fits into the reserve or, failing that, as a correction. */
+bool corrections_fit_erasure(const struct corrections *corrections);
 
 /* Returns true if the remaining space is reserved for bans, voids and withdrawals, since each
  * player can have many adjustments. */
@@ -65,6 +78,10 @@ struct corrections_walk {
 };
 struct corrections_walk corrections_of(const struct corrections *corrections, uint32_t player);
 const struct corrected *corrections_next(struct corrections_walk *walk);
+
+/* An iterator over the erasures that may have this key. The caller compares their keys. */
+struct table_probe corrections_probe_erasures(const struct corrections *corrections,
+                                              const struct name *key);
 
 /* Returns the key, the reason and the author, as they were given. */
 void corrections_texts(const struct corrections *corrections, const struct corrected *corrected,

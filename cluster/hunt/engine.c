@@ -295,8 +295,6 @@ static uint32_t add_receipt(struct engine *engine, struct player *player,
 /* Records the player's position, for the speed check of the next claim. */
 static void move_player(struct player *player, const struct judgement *judgement)
 {
-    if (judgement->action->placeless)
-        return;
     player->has_place = true;
     player->place_x = judgement->action->x;
     player->place_y = judgement->action->y;
@@ -310,7 +308,6 @@ static void accept_claim(struct engine *engine, struct player *player,
     const struct verdict *verdict = &judgement->verdict;
     const uint16_t treasure = verdict->treasure->number;
     const uint32_t receipt = add_receipt(engine, player, judgement);
-    move_player(player, judgement);
     players_forget_taps(&engine->players, player, treasure);
     if (verdict->outcome == OUTCOME_PENDING) {
         const struct pending_claim claim = {
@@ -338,6 +335,8 @@ static void record_action(struct engine *engine, struct player *player,
         player->has_bucket = true;
         player->bucket = verdict->bucket;
     }
+    if (verdict->moves)
+        move_player(player, judgement);
     if (outcome_accepted(verdict->outcome)) {
         accept_claim(engine, player, judgement);
     } else if (verdict->outcome == OUTCOME_TAP) {
@@ -345,6 +344,8 @@ static void record_action(struct engine *engine, struct player *player,
                       hlc_us(judgement->moment->hlc));
     } else if (verdict->outcome == OUTCOME_REACTED) {
         given_add(&engine->given, judgement->action);
+    } else if (verdict->outcome == OUTCOME_NOTHING && judgement->moment->rules >= LEVEL_FAIR_PLAY) {
+        players_miss(&engine->players, player, code_given(&judgement->action->code));
     }
     const struct window_judged judged = {
         .seq = judgement->action->seq,

@@ -111,8 +111,8 @@ struct engine_corrected {
     /* OK: the correction is in effect, possibly from an earlier request. NOT_FOUND: the player is
      * unknown in the hunt, or never used the seq. TRUNCATED: the action was not accepted, and its
      * result has been evicted. CONFLICT: the key has different points, or the claim gained nothing
-     * that could be voided. FULL: the range is full, or the player has ADJUSTMENTS_MAX. Nothing
-     * changes on failure. */
+     * that could be voided. FULL: the range is full, or the player has ADJUSTMENTS_MAX. TOO_LARGE:
+     * an unban needs a place, and the quota is used up. Nothing changes on failure. */
     enum status status;
     bool known;            /* the player exists */
     bool range_full;       /* FULL: the range's limit, rather than the player's */
@@ -124,6 +124,16 @@ struct engine_corrected {
 /* Applies a correction logged at `moment`. */
 void engine_correct(struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected);
+
+/* Bans up to BAN_JOINED_BATCH players, with consecutive stamps from the moment's. It visits a
+ * bounded number of records, so the caller repeats it from `next`. */
+struct engine_banned {
+    enum status status; /* NOT_FOUND: no such hunt. FULL: it stopped, as no correction fits */
+    uint32_t count;     /* players who were not banned before */
+    uint64_t next;      /* `from` of the next batch; 0: done */
+};
+struct engine_banned engine_ban_joined(struct engine *engine, uint16_t hunt,
+                                       const struct ban_joined *ban, const struct moment *moment);
 
 /* engine_returned counts the awards voided in the open epoch `epoch`, per treasure, sorted by
  * (hunt, treasure), and returns the number of treasures. If `capacity` is less than the number of
@@ -260,10 +270,18 @@ const struct engine_tally *engine_tally(const struct engine *engine);
 
 /* Sets a player's name at the stamp `hlc`; "" removes it. Naming an unknown player creates them
  * with score 0. STATUS_NOT_FOUND: no such hunt. STATUS_FULL: no capacity for another player.
- * STATUS_INVALID: the player was erased and has a tag. */
+ * STATUS_INVALID: the player was erased. From LEVEL_FAIR_PLAY, removing a name locks it against
+ * engine_name_self, and setting one unlocks it. */
 MUST_USE enum status engine_name_player(struct engine *engine, uint16_t hunt,
                                         const struct player_id *player,
                                         const struct player_name *name, uint64_t hlc);
+
+/* A player sets their own name (LEVEL_FAIR_PLAY). STATUS_CONFLICT: there is no such player any
+ * more. STATUS_FORBIDDEN: they are banned. STATUS_LOCKED: the name is locked. STATUS_INVALID: as
+ * above. */
+MUST_USE enum status engine_name_self(struct engine *engine, uint16_t hunt,
+                                      const struct player_id *player,
+                                      const struct player_name *name);
 
 /* Returns false, and sets *ret_name to "", if the player has no name. */
 bool engine_name(const struct engine *engine, uint16_t hunt, const struct player_id *player,
@@ -277,13 +295,14 @@ bool engine_name_at(const struct engine *engine, uint32_t slot, struct player_na
  * key from their phone, and gets a token of generation 1. Replacing it also invalidates the key. */
 
 struct engine_entry {
-    struct player_name name; /* used if the player has none yet; "": none */
-    uint32_t places;         /* the range's join quota for the hunt */
+    struct player_name name; /* used if the player has none, and may set one; "": none */
+    uint32_t places;         /* the limit on `entered` or, from LEVEL_JOIN_CONTROL, on `taken` */
     uint64_t hlc;
 };
 
-/* Idempotent. STATUS_CONFLICT: the key has been invalidated. STATUS_TOO_LARGE: the quota is used
- * up. STATUS_FULL: no capacity for another player. STATUS_NOT_FOUND: no such hunt. */
+/* Idempotent. STATUS_CONFLICT: the key has been invalidated, by a new token or an erasure.
+ * STATUS_TOO_LARGE: the quota is used up. STATUS_FULL: no capacity for another player.
+ * STATUS_NOT_FOUND: no such hunt. */
 MUST_USE enum status engine_enter_player(struct engine *engine, uint16_t hunt,
                                          const struct player_id *player,
                                          const struct engine_entry *entry);
@@ -296,8 +315,14 @@ MUST_USE enum status engine_renew_token(struct engine *engine, uint16_t hunt,
 uint16_t engine_generation(const struct engine *engine, uint16_t hunt,
                            const struct player_id *player);
 
-/* Returns the number of players who have joined the hunt in this range. */
-uint32_t engine_entered(const struct engine *engine, uint16_t hunt);
+/* This range's use of a hunt's `join.max`. All three counts only grow, and `taken` - `released` is
+ * the number of players who have a token and are neither banned nor erased. */
+struct engine_join_counts {
+    uint32_t entered; /* players who have, or had, a token */
+    uint32_t taken;   /* those, plus one for each unban */
+    uint32_t released;
+};
+struct engine_join_counts engine_join_counts(const struct engine *engine, uint16_t hunt);
 
 /* Returns the seq that the player's next action must exceed. */
 uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt,
@@ -308,10 +333,15 @@ uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt,
 /* Anonymises a player: replaces their id with `other` and removes their name. Their history stays,
  * so no other rank, receipt or award changes. The old id then counts as a new player. `other` is
  * random, so if it already exists, this is a retry and succeeds. STATUS_NOT_FOUND: no such player.
- * STATUS_CONFLICT: the player has a pending claim, which the ledgers list under the old id. */
+ * STATUS_CONFLICT: the player has a pending claim, which the ledgers list under the old id.
+ *
+ * From LEVEL_ERASURE_EVENTS it is recorded as an event, with the first 16 bytes of the SHA-256 of
+ * the old id's text, in hex. Those who know that id can then find their own copies, and the id
+ * cannot join again. STATUS_FULL: neither the erasures' reserve nor the corrections have space. */
 MUST_USE enum status engine_erase_player(struct engine *engine, uint16_t hunt,
                                          const struct player_id *player,
-                                         const struct player_id *other);
+                                         const struct player_id *other,
+                                         const struct moment *moment);
 
 /* Sets the pseudonym (tag) that an erased player keeps in the proof of winners, whose entries must
  * not change (LEVEL_TOKENS). A tag is permanent, and a tagged player cannot be named again. */
@@ -443,7 +473,11 @@ struct board *engine_board(struct engine *engine, uint16_t hunt);
 bool engine_has_capacity(const struct engine *engine, uint16_t hunt,
                          const struct player_id *player);
 
+/* Returns the stamp with which the player joined, or UINT64_MAX if they are unknown. */
+uint64_t engine_joined(const struct engine *engine, uint16_t hunt, const struct player_id *player);
+
 uint32_t engine_players(const struct engine *engine);
+uint32_t engine_players_left(const struct engine *engine);
 uint32_t engine_receipts(const struct engine *engine);
 
 /* The current average memory per player, and the memory per accepted claim. Boards, tap patterns,

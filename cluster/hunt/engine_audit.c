@@ -28,7 +28,9 @@ static uint32_t newest(const struct engine *engine, uint32_t slot, uint32_t list
     struct corrections_walk walk = corrections_of(&engine->corrections, slot);
     uint32_t count = 0;
     *ret_all = 0;
-    while (corrections_next(&walk) != NULL) {
+    for (const struct corrected *corrected; (corrected = corrections_next(&walk)) != NULL;) {
+        if (corrected->kind == CORRECTED_ERASURE)
+            continue;
         ++*ret_all;
         if (count == ENGINE_AUDIT_MAX && walk.reference < list[0])
             continue;

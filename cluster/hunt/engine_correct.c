@@ -108,26 +108,32 @@ struct engine_correct_work {
     struct player *player;
 };
 
-/* Records the correction and its decision. Returns the correction's reference. */
-static uint32_t record_correction(const struct engine_correct_work *work,
-                                  const struct corrected *corrected)
+uint32_t engine_add_correction(struct engine *engine, struct player *player,
+                               const struct corrected *corrected, const struct correction *texts,
+                               const struct moment *moment)
 {
-    struct engine *engine = work->engine;
     struct corrected entered = *corrected;
-    entered.hlc = work->moment->hlc;
-    entered.player = players_slot(&engine->players, work->player);
-    entered.kind = (uint8_t)work->request->kind;
-    const uint32_t reference = corrections_add(&engine->corrections, &entered, work->request);
+    entered.hlc = moment->hlc;
+    entered.player = players_slot(&engine->players, player);
+    const uint32_t reference = corrections_add(&engine->corrections, &entered, texts);
     const struct decision decision = {
-        .hlc = work->moment->hlc,
-        .log_index = work->moment->log_index,
+        .hlc = moment->hlc,
+        .log_index = moment->log_index,
         .of = reference,
         .kind = DECISION_CORRECTED,
     };
     decisions_add(&engine->decisions, &decision);
-    players_touch(&engine->players, work->player);
-    work->player->corrected = true;
+    players_touch(&engine->players, player);
+    player->corrected = true;
     return reference;
+}
+
+static uint32_t record_correction(const struct engine_correct_work *work,
+                                  struct corrected *corrected)
+{
+    corrected->kind = (uint8_t)work->request->kind;
+    return engine_add_correction(work->engine, work->player, corrected, work->request,
+                                 work->moment);
 }
 
 static uint64_t banned_since(const struct engine *engine, const struct player *player)
@@ -150,6 +156,7 @@ static enum status ban(const struct engine_correct_work *work)
     if (player->banned)
         return STATUS_OK;
     (void)record_correction(work, &(struct corrected){0});
+    engine_hunt(work->engine, player->hunt)->holders -= player_holds_place(player);
     player->banned = true;
     note_change(work->engine, player, work->moment->hlc);
     board_leave(engine_hunt(work->engine, player->hunt)->board, &change);
@@ -159,12 +166,18 @@ static enum status ban(const struct engine_correct_work *work)
 static enum status unban(const struct engine_correct_work *work)
 {
     struct player *player = work->player;
-    struct board *board = engine_hunt(work->engine, player->hunt)->board;
+    struct hunt_state *hunt = engine_hunt(work->engine, player->hunt);
+    struct board *board = hunt->board;
     struct board_change change = change_of(work->engine, player);
     if (!player->banned)
         return STATUS_OK;
+    if (work->request->limited && player->generation != 0 && !player->erased &&
+        engine_join_counts(work->engine, player->hunt).taken >= work->request->places)
+        return STATUS_TOO_LARGE;
     (void)record_correction(work, &(struct corrected){0});
     player->banned = false;
+    hunt->unbans++;
+    hunt->holders += player_holds_place(player);
     note_change(work->engine, player, work->moment->hlc);
     board_join(board);
     change.before = 0;
@@ -299,6 +312,39 @@ void engine_correct(struct engine *engine, const struct correction *correction,
         engine_receipt(engine, correction->hunt, &correction->player, correction->seq,
                        &ret_corrected->receipt) != STATUS_OK)
         ret_corrected->receipt = (struct result){0};
+}
+
+/* The records that one batch visits, which takes about a millisecond. */
+#define BAN_JOINED_LOOKS 16384
+
+struct engine_banned engine_ban_joined(struct engine *engine, uint16_t hunt,
+                                       const struct ban_joined *wanted, const struct moment *moment)
+{
+    if (engine_hunt(engine, hunt) == NULL)
+        return (struct engine_banned){.status = STATUS_NOT_FOUND};
+    const struct correction request = {.kind = CORRECTION_BAN, .reason = wanted->reason};
+    struct player *records = engine->players.records;
+    const uint32_t count = engine->players.count;
+    const uint32_t first = engine_seek(&records->joined, sizeof records[0], count, wanted->from);
+    struct engine_banned banned = {.status = STATUS_OK};
+    for (uint32_t at = first; at < count && records[at].joined < wanted->before; at++) {
+        if (at - first == BAN_JOINED_LOOKS ||
+            (banned.count == BAN_JOINED_BATCH && !wanted->dry_run)) {
+            banned.next = records[at].joined;
+            break;
+        }
+        if (records[at].hunt != hunt || records[at].banned)
+            continue;
+        struct moment own = *moment;
+        own.hlc += banned.count;
+        const struct engine_correct_work work = {
+            .engine = engine, .request = &request, .moment = &own, .player = &records[at]};
+        banned.status = wanted->dry_run ? STATUS_OK : apply_correction(&work);
+        if (banned.status != STATUS_OK)
+            break;
+        banned.count++;
+    }
+    return banned;
 }
 
 /* --- Returned awards -------------------------------------------------------------------------- */

@@ -40,6 +40,8 @@ static void take_players(struct engine *to, const struct engine *from, struct re
             continue;
         struct player *player = players_add(&to->players, old->hunt, &old->id);
         *player = *old;
+        if (from->players.misses[slot].places != 0 || from->players.misses[slot].codes != 0)
+            to->players.misses[to->players.count - 1] = from->players.misses[slot];
         if (old->taps != 0) {
             player->taps = tap_pool_take(&to->players.taps);
             *tap_pool_modify(&to->players.taps, player->taps) =

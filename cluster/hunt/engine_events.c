@@ -42,6 +42,8 @@ static enum hunt_event_type judged_type(const struct receipt *receipt)
 
 static enum hunt_event_type correction_type(const struct corrected *corrected)
 {
+    if (corrected->kind == CORRECTED_ERASURE)
+        return HUNT_EVENT_ERASED;
     switch ((enum correction_kind)corrected->kind) {
     case CORRECTION_BAN:
         return HUNT_EVENT_BANNED;
@@ -79,8 +81,9 @@ static void enter(struct engine_events_walk *walk, enum hunt_event_type type, ui
                   const struct engine_event_place *place)
 {
     struct engine_events *events = walk->events;
-    if ((events->types >> type & 1) != 0 &&
-        walk->engine->players.records[player].hunt == events->hunt)
+    const struct player *record = &walk->engine->players.records[player];
+    if ((events->types >> type & 1) != 0 && record->hunt == events->hunt &&
+        !(record->banned && (events->types & HUNT_EVENTS_SKIP_BANNED) != 0))
         events->places[events->count++] = *place;
 }
 
@@ -253,6 +256,7 @@ void engine_read_event(const struct engine *engine, const struct engine_event_pl
         fill_judged(&engine->receipts.list[place->at], &event);
     }
     event.player = engine->players.records[player].id;
+    event.banned = engine->players.records[player].banned;
     (void)engine_name_at(engine, player, &event.name);
     *ret_event = event;
 }

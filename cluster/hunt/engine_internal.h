@@ -90,6 +90,21 @@ struct engine_total engine_total_before(const struct engine *engine, const struc
 /* Adds each treasure number to the page's list for its outcome: found, pending, won or lost. */
 void engine_page_outcomes(struct player_page *page, const uint8_t outcomes[TREASURE_NUMBERS_MAX]);
 
+/* Records a correction of the player, or their erasure, and its decision. It must fit. Returns its
+ * reference. */
+uint32_t engine_add_correction(struct engine *engine, struct player *player,
+                               const struct corrected *corrected, const struct correction *texts,
+                               const struct moment *moment);
+
+/* Returns true if the player counts towards `join.max` in a hunt with `join.reuse`. */
+static inline bool player_holds_place(const struct player *player)
+{
+    return player->generation != 0 && !player->banned && !player->erased;
+}
+
+/* Returns true if a player with this id was erased from the hunt at LEVEL_ERASURE_EVENTS. */
+bool engine_was_erased(const struct engine *engine, uint16_t hunt, const struct player_id *player);
+
 /* Returns false if the player in this slot has no tag. */
 bool engine_tag(const struct engine *engine, uint32_t slot, struct player_id *ret_tag);
 

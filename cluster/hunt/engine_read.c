@@ -248,6 +248,17 @@ uint32_t engine_players(const struct engine *engine)
     return engine->players.count;
 }
 
+uint32_t engine_players_left(const struct engine *engine)
+{
+    return engine->players.capacity - engine->players.count;
+}
+
+uint64_t engine_joined(const struct engine *engine, uint16_t hunt, const struct player_id *player)
+{
+    const struct player *known = players_find(&engine->players, hunt, player);
+    return known != NULL ? known->joined : UINT64_MAX;
+}
+
 uint32_t engine_receipts(const struct engine *engine)
 {
     return engine->receipts.count;

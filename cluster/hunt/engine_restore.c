@@ -11,10 +11,12 @@
 
 #define FLAG_BUCKET 1
 #define FLAG_PLACE  2
-#define FLAG_AGAIN  4  /* from LEVEL_SEQ_RECOVERY */
-#define FLAG_NAME   8  /* from LEVEL_PLAYER_COMMANDS */
-#define FLAG_TOKEN  16 /* from LEVEL_TOKENS */
-#define FLAG_TAG    32 /* from LEVEL_TOKENS */
+#define FLAG_AGAIN  4   /* from LEVEL_SEQ_RECOVERY */
+#define FLAG_NAME   8   /* from LEVEL_PLAYER_COMMANDS */
+#define FLAG_TOKEN  16  /* from LEVEL_TOKENS */
+#define FLAG_TAG    32  /* from LEVEL_TOKENS */
+#define FLAG_LOCKED 64  /* from LEVEL_FAIR_PLAY */
+#define FLAG_MISSES 128 /* from LEVEL_FAIR_PLAY */
 
 enum status engine_restore_head(struct engine_restore *restore, struct reader *reader)
 {
@@ -195,6 +197,8 @@ static bool take_record(struct reader *reader, struct player *player, uint8_t fl
     player->has_bucket = (flags & FLAG_BUCKET) != 0;
     player->has_place = (flags & FLAG_PLACE) != 0;
     player->window.again = (flags & FLAG_AGAIN) != 0;
+    player->erased = (flags & FLAG_TAG) != 0;
+    player->name_locked = (flags & FLAG_LOCKED) != 0;
     player->joined = take_u64(reader);
     player->score = take_i64(reader);
     player->score_hlc = take_u64(reader);
@@ -234,7 +238,8 @@ static uint8_t known_flags(uint32_t rules)
 {
     return (uint8_t)(FLAG_BUCKET | FLAG_PLACE | (rules >= LEVEL_SEQ_RECOVERY ? FLAG_AGAIN : 0) |
                      (rules >= LEVEL_PLAYER_COMMANDS ? FLAG_NAME : 0) |
-                     (rules >= LEVEL_TOKENS ? FLAG_TOKEN | FLAG_TAG : 0));
+                     (rules >= LEVEL_TOKENS ? FLAG_TOKEN | FLAG_TAG : 0) |
+                     (rules >= LEVEL_FAIR_PLAY ? FLAG_LOCKED | FLAG_MISSES : 0));
 }
 
 static bool take_generation(struct reader *reader, struct hunt_state *hunt, struct player *player)
@@ -242,6 +247,13 @@ static bool take_generation(struct reader *reader, struct hunt_state *hunt, stru
     player->generation = take_u16(reader);
     hunt->entered++;
     return player->generation != 0;
+}
+
+static bool take_misses(struct reader *reader, struct misses *misses)
+{
+    misses->places = take_u32(reader);
+    misses->codes = take_u32(reader);
+    return misses->places != 0 || misses->codes != 0;
 }
 
 static bool take_player(struct engine_restore *restore, struct reader *reader)
@@ -258,13 +270,13 @@ static bool take_player(struct engine_restore *restore, struct reader *reader)
         players_find(players, hunt, &id) != NULL)
         return false;
     struct player *player = players_add(players, hunt, &id);
+    const uint32_t slot = players_slot(players, player);
     return take_record(reader, player, flags) && take_taps(reader, players, player) &&
-           ((flags & FLAG_NAME) == 0 ||
-            take_player_name(reader, &engine->names, players_slot(players, player))) &&
+           ((flags & FLAG_NAME) == 0 || take_player_name(reader, &engine->names, slot)) &&
            ((flags & FLAG_TOKEN) == 0 ||
             take_generation(reader, engine_hunt(engine, hunt), player)) &&
-           ((flags & FLAG_TAG) == 0 ||
-            take_tag(reader, &engine->tags, players_slot(players, player)));
+           ((flags & FLAG_TAG) == 0 || take_tag(reader, &engine->tags, slot)) &&
+           ((flags & FLAG_MISSES) == 0 || take_misses(reader, &players->misses[slot]));
 }
 
 static bool take_receipt(struct engine_restore *restore, struct reader *reader)
@@ -354,8 +366,9 @@ static bool take_decision(struct engine_restore *restore, struct reader *reader)
     return true;
 }
 
-static bool take_correction(struct corrections *corrections, struct reader *reader)
+static bool take_correction(struct engine *engine, struct reader *reader)
 {
+    struct corrections *corrections = &engine->corrections;
     if (corrections->count == corrections->capacity)
         return false;
     struct corrected *corrected = &corrections->list[corrections->count++];
@@ -366,6 +379,8 @@ static bool take_correction(struct corrections *corrections, struct reader *read
     corrected->undone = take_u32(reader);
     corrected->text = take_u32(reader);
     corrected->kind = take_u8(reader);
+    if (corrected->kind == CORRECTED_ERASURE)
+        return reader_ok(reader) && engine->rules >= LEVEL_ERASURE_EVENTS;
     return reader_ok(reader) && corrected->kind > 0 && corrected->kind < CORRECTION_KINDS;
 }
 
@@ -397,7 +412,7 @@ static bool take_element(struct engine_restore *restore, enum engine_list list,
     case ENGINE_DECISIONS:
         return take_decision(restore, reader);
     case ENGINE_CORRECTIONS:
-        return take_correction(&engine->corrections, reader);
+        return take_correction(engine, reader);
     case ENGINE_TEXTS:
         return take_text(&engine->corrections, reader);
     case ENGINE_LISTS:
@@ -428,6 +443,7 @@ enum status engine_restore_finish(struct engine_restore *restore)
         struct hunt_state *hunt = engine_hunt(engine, player->hunt);
         if (player->score_from > hunt->score_from)
             hunt->score_from = player->score_from;
+        hunt->holders += player_holds_place(player);
         if (player->banned)
             continue;
         board_join(hunt->board);

@@ -5,20 +5,25 @@
 
 /* --- Corrections ------------------------------------------------------------------------------ */
 
-/* Checks that the correction is valid after the earlier ones, and sets the ban and void flags,
- * which the snapshot does not store separately. */
+/* Checks that the correction is valid after the earlier ones, and sets the flags and counts that
+ * the snapshot does not store separately. */
 static bool takes_effect(struct engine *engine, const struct corrected *corrected,
                          uint32_t reference)
 {
     struct corrections *corrections = &engine->corrections;
     struct player *player = &engine->players.records[corrected->player];
     const bool bans = corrected->kind == CORRECTION_BAN;
+    if (corrected->kind == CORRECTED_ERASURE) {
+        player->erased = true;
+        return corrected->of == 0;
+    }
     switch ((enum correction_kind)corrected->kind) {
     case CORRECTION_BAN:
     case CORRECTION_UNBAN:
         if (player->banned == bans || corrected->of != 0)
             return false;
         player->banned = bans;
+        engine_hunt(engine, player->hunt)->unbans += !bans;
         return true;
     case CORRECTION_ADJUST:
         return corrected->of == 0 && corrected->points >= -ADJUSTMENT_MAX &&

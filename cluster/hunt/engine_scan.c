@@ -66,6 +66,38 @@ void engine_scan_players(const struct engine *engine, uint16_t hunt, struct engi
         scan->through = records[at - 1].joined;
 }
 
+/* Inserts in order, and drops the last entry of a full list. */
+static void insert(struct engine_scan *scan, uint64_t key, uint32_t at)
+{
+    struct engine_scan_entry *entries = scan->entries;
+    const uint32_t place = engine_seek(&entries->hlc, sizeof entries[0], scan->count, key);
+    scan->count += scan->count < scan->capacity;
+    memmove(entries + place + 1, entries + place, (scan->count - 1 - place) * sizeof entries[0]);
+    entries[place] = (struct engine_scan_entry){.hlc = key, .at = at};
+}
+
+void engine_scan_misses(const struct engine *engine, uint16_t hunt, bool with_code,
+                        struct engine_scan *scan)
+{
+    const struct players *players = &engine->players;
+    begin(scan);
+    for (uint32_t at = 0; at < players->count; at++) {
+        if ((players->hunts[at / PLAYERS_BLOCK] >> hunt & 1) == 0) {
+            at = next_block(at, PLAYERS_BLOCK) - 1;
+            continue;
+        }
+        const uint32_t count = with_code ? players->misses[at].codes : players->misses[at].places;
+        const uint64_t key = (uint64_t)(UINT32_MAX - count) << 32 | at;
+        if (count == 0 ||
+            (scan->count == scan->capacity && key > scan->entries[scan->count - 1].hlc))
+            continue;
+        const struct player *player = &players->records[at];
+        if (player->hunt == hunt && player->joined < scan->before &&
+            !engine_banned_before(engine, player, scan->before))
+            insert(scan, key, at);
+    }
+}
+
 void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t treasure,
                         struct engine_scan *scan)
 {
@@ -130,6 +162,9 @@ void engine_read_holder(const struct engine *engine, uint32_t at, uint64_t befor
     }
     ret_holder->player = player->id;
     ret_holder->banned = player->banned;
+    ret_holder->joined = player->joined;
+    ret_holder->misses = engine->players.misses[at].places;
+    ret_holder->wrong_codes = engine->players.misses[at].codes;
     ret_holder->name = (struct player_name){0};
     (void)engine_name_at(engine, at, &ret_holder->name);
     ret_holder->score = engine_score_before(engine, player->hunt, &player->id, before);

@@ -28,6 +28,10 @@ struct engine_scan {
 };
 
 void engine_scan_players(const struct engine *engine, uint16_t hunt, struct engine_scan *scan);
+/* The same players, but only those who have missed, most misses first. It visits all of the hunt's
+ * players, at a few nanoseconds each. An entry's `hlc` is a key that ascends in that order. */
+void engine_scan_misses(const struct engine *engine, uint16_t hunt, bool with_code,
+                        struct engine_scan *scan);
 /* Accepted claims: found, pending, won and lost ones. */
 void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t treasure,
                         struct engine_scan *scan);
@@ -38,8 +42,10 @@ struct engine_holder {
     struct player_id player;
     struct player_name name; /* the current name; "": none */
     int64_t score;
-    bool banned;         /* currently */
-    uint16_t found, won; /* counts */
+    uint64_t joined;              /* the stamp of the first action */
+    uint32_t misses, wrong_codes; /* the current counts */
+    bool banned;                  /* currently */
+    uint16_t found, won;          /* counts */
     uint16_t treasures[TREASURE_NUMBERS_MAX];
 };
 void engine_read_holder(const struct engine *engine, uint32_t at, uint64_t before,

@@ -7,7 +7,7 @@
 
 /* Elements per block: the largest power of two that fits even if all have the maximum size. */
 static const uint32_t block_elements[ENGINE_LISTS] = {
-    [ENGINE_PLAYERS] = 256,      /* of at most 870 bytes */
+    [ENGINE_PLAYERS] = 256,      /* of at most 878 bytes */
     [ENGINE_RECEIPTS] = 4096,    /* 43 */
     [ENGINE_CLAIMS] = 16384,     /* 12 */
     [ENGINE_AWARDS] = 8192,      /* 20 */
@@ -66,6 +66,8 @@ static enum status cut_lists(struct engine *engine)
     struct tap_pool *taps = &players->taps;
     if (cut_begin(&players->cut, players->records, sizeof players->records[0], 0, players->count) !=
             STATUS_OK ||
+        cut_begin(&players->misses_cut, players->misses, sizeof players->misses[0], 0,
+                  players->count) != STATUS_OK ||
         names_cut(&engine->names, players->count) != STATUS_OK ||
         names_cut(&engine->tags, players->count) != STATUS_OK ||
         cut_begin(&taps->cut, taps->sets, sizeof taps->sets[0], 0, taps->count) != STATUS_OK ||
@@ -108,14 +110,15 @@ void engine_cut_end(struct engine *engine)
     for (int list = 0; list < ENGINE_LISTS; list++)
         cut_end(open_cut(engine, (enum engine_list)list));
     cut_end(&engine->players.taps.cut);
+    cut_end(&engine->players.misses_cut);
     names_cut_end(&engine->names);
     names_cut_end(&engine->tags);
 }
 
 bool engine_cut_failed(const struct engine *engine)
 {
-    bool failed = engine->players.taps.cut.failed || names_cut_failed(&engine->names) ||
-                  names_cut_failed(&engine->tags);
+    bool failed = engine->players.taps.cut.failed || engine->players.misses_cut.failed ||
+                  names_cut_failed(&engine->names) || names_cut_failed(&engine->tags);
     for (int list = 0; list < ENGINE_LISTS; list++)
         failed = failed || cut_of(engine, (enum engine_list)list)->failed;
     return failed;
@@ -208,10 +211,13 @@ static void put_player(const struct engine *engine, struct writer *writer, uint3
     struct player_name name, tag;
     const bool named = names_get_cut(&engine->names, slot, &name);
     const bool tagged = names_get_cut(&engine->tags, slot, &tag);
+    const struct misses *misses = cut_at(&engine->players.misses_cut, slot);
+    const bool missed = misses->places != 0 || misses->codes != 0;
     put_u16(writer, player->hunt);
     put_u8(writer,
            (uint8_t)(player->has_bucket | player->has_place << 1 | player->window.again << 2 |
-                     named << 3 | (player->generation != 0) << 4 | tagged << 5));
+                     named << 3 | (player->generation != 0) << 4 | tagged << 5 |
+                     player->name_locked << 6 | missed << 7));
     put_bytes(writer, player->id.bytes, sizeof player->id.bytes);
     put_u64(writer, player->joined);
     put_i64(writer, player->score);
@@ -234,6 +240,10 @@ static void put_player(const struct engine *engine, struct writer *writer, uint3
         put_u16(writer, player->generation);
     if (tagged)
         put_string(writer, tag.text);
+    if (missed) {
+        put_u32(writer, misses->places);
+        put_u32(writer, misses->codes);
+    }
 }
 
 static void put_receipt(struct writer *writer, const void *element)

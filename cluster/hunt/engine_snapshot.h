@@ -22,6 +22,8 @@
  *               8   from level 3: a name: u8 length, text
  *               16  from level 4: a token: u16 generation
  *               32  from level 4: the tag of an erased player: u8 length, text
+ *               64  from level 7: the name is locked
+ *               128 from level 7: u32 misses without a code, u32 with one
  *   receipt   u64 hlc, u64 log index, u32 seq, u32 content, u32 points, u32 version, u32
  *             final_after, u32 next, u16 treasure, u8 outcome
  *   claim     u32 receipt, u32 player, u32 uncertainty

@@ -3,7 +3,7 @@
  *   0 --join--> 1 --renew--> 2 --renew--> 3 ...
  *
  * The first token is derived from the phone's random key, so anyone with the key can obtain it.
- * Once the token is renewed, the key is rejected. */
+ * Once the token is renewed or the player is erased, the key is rejected. */
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
@@ -12,21 +12,29 @@ static void set_generation(struct engine *engine, struct player *player, uint16_
     struct hunt_state *hunt = engine_hunt(engine, player->hunt);
     CHECK(generation > player->generation);
     hunt->entered += player->generation == 0;
+    hunt->holders -= player_holds_place(player);
     players_touch(&engine->players, player);
     player->generation = generation;
+    hunt->holders += player_holds_place(player);
+}
+
+static bool may_name_self(const struct engine *engine, const struct player *player)
+{
+    return engine->rules < LEVEL_FAIR_PLAY || (!player->banned && !player->name_locked);
 }
 
 enum status engine_enter_player(struct engine *engine, uint16_t hunt, const struct player_id *id,
                                 const struct engine_entry *entry)
 {
-    const struct hunt_state *entered = engine_hunt(engine, hunt);
-    if (entered == NULL)
+    if (engine_hunt(engine, hunt) == NULL)
         return STATUS_NOT_FOUND;
     struct player *player = players_find(&engine->players, hunt, id);
     const uint16_t generation = player != NULL ? player->generation : 0;
-    if (generation > 1)
+    if (generation > 1 || (generation == 0 && engine_was_erased(engine, hunt, id)))
         return STATUS_CONFLICT;
-    if (generation == 0 && entered->entered >= entry->places)
+    const struct engine_join_counts counts = engine_join_counts(engine, hunt);
+    const uint32_t used = engine->rules >= LEVEL_JOIN_CONTROL ? counts.taken : counts.entered;
+    if (generation == 0 && used >= entry->places)
         return STATUS_TOO_LARGE;
     if (player == NULL && players_full(&engine->players))
         return STATUS_FULL;
@@ -36,7 +44,8 @@ enum status engine_enter_player(struct engine *engine, uint16_t hunt, const stru
         set_generation(engine, player, 1);
     const uint32_t slot = players_slot(&engine->players, player);
     struct player_name name;
-    if (entry->name.text[0] != '\0' && !names_get(&engine->names, slot, &name))
+    if (entry->name.text[0] != '\0' && may_name_self(engine, player) &&
+        !names_get(&engine->names, slot, &name))
         names_set(&engine->names, slot, &entry->name);
     return STATUS_OK;
 }
@@ -58,10 +67,14 @@ uint16_t engine_generation(const struct engine *engine, uint16_t hunt, const str
     return player != NULL ? player->generation : 0;
 }
 
-uint32_t engine_entered(const struct engine *engine, uint16_t hunt)
+struct engine_join_counts engine_join_counts(const struct engine *engine, uint16_t hunt)
 {
     const struct hunt_state *known = engine_hunt(engine, hunt);
-    return known != NULL ? known->entered : 0;
+    if (known == NULL)
+        return (struct engine_join_counts){0};
+    const uint32_t taken = known->entered + known->unbans;
+    return (struct engine_join_counts){
+        .entered = known->entered, .taken = taken, .released = taken - known->holders};
 }
 
 uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt, const struct player_id *id)

@@ -21,6 +21,8 @@ struct hunt_state {
     struct board *board;
     uint64_t score_from; /* stamp after which boards count all of its players' points */
     uint32_t entered;    /* players who have, or had, a token */
+    uint32_t holders;    /* of these, the ones who are neither banned nor erased */
+    uint32_t unbans;     /* of any player */
 
     /* The active version; NULL and 0 when there is none yet. */
     const struct definition *definition; /* owned by the caller */

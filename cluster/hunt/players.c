@@ -27,7 +27,8 @@ enum status players_init(struct players *players, uint32_t capacity, uint64_t se
     /* calloc leaves large allocations untouched until used, but not aligned to a cache line. */
     players->storage = calloc((size_t)capacity + 1, sizeof(struct player));
     players->hunts = calloc(capacity / PLAYERS_BLOCK + 1, sizeof players->hunts[0]);
-    if (players->storage == NULL || players->hunts == NULL ||
+    players->misses = calloc(capacity, sizeof players->misses[0]);
+    if (players->storage == NULL || players->hunts == NULL || players->misses == NULL ||
         tap_pool_init(&players->taps, capacity) != STATUS_OK ||
         table_init(&players->index, capacity) != STATUS_OK) {
         players_fini(players);
@@ -42,10 +43,12 @@ enum status players_init(struct players *players, uint32_t capacity, uint64_t se
 void players_fini(struct players *players)
 {
     cut_end(&players->cut);
+    cut_end(&players->misses_cut);
     table_fini(&players->index);
     tap_pool_fini(&players->taps);
     free(players->storage);
     free(players->hunts);
+    free(players->misses);
     *players = (struct players){0};
 }
 
@@ -154,6 +157,14 @@ uint32_t players_slot(const struct players *players, const struct player *player
     CHECK(slot >= 0);
     CHECK(slot < (ptrdiff_t)players->count);
     return (uint32_t)slot;
+}
+
+void players_miss(struct players *players, const struct player *player, bool with_code)
+{
+    const uint32_t slot = players_slot(players, player);
+    cut_touch(&players->misses_cut, slot);
+    uint32_t *count = with_code ? &players->misses[slot].codes : &players->misses[slot].places;
+    *count += *count < UINT32_MAX;
 }
 
 const struct tap_set *players_taps(const struct players *players, const struct player *player)

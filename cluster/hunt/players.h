@@ -47,7 +47,9 @@ struct player {
     bool has_bucket;    /* false: no action was ever charged, so the bucket is full */
     bool has_place : 1; /* a claim with a position was accepted */
     bool banned : 1;
-    bool corrected : 1; /* has corrections (corrections.h) */
+    bool corrected : 1;   /* has corrections (corrections.h) */
+    bool erased : 1;      /* has a tag, or an erasure among the corrections */
+    bool name_locked : 1; /* an organiser has removed the name */
     struct window window;
     struct bucket bucket;
     uint64_t score_hlc;  /* of the last claim that scored; 0: none */
@@ -59,19 +61,26 @@ struct player {
     uint16_t generation; /* of the player token; 0: none */
 };
 
+/* A player's claims that found nothing, from LEVEL_FAIR_PLAY. The counts saturate. */
+struct misses {
+    uint32_t places; /* without a code */
+    uint32_t codes;  /* with one */
+};
+
 /* Each block of this many records has a mask of its hunts, so a scan of one hunt can skip it. */
 #define PLAYERS_BLOCK UINT32_C(64)
 
 struct players {
     struct player *records;
-    void *storage;   /* the allocation that contains the aligned `records` */
-    uint64_t *hunts; /* by block: bit mask of hunts */
+    void *storage;         /* the allocation that contains the aligned `records` */
+    uint64_t *hunts;       /* by block: bit mask of hunts */
+    struct misses *misses; /* by slot; apart from the records, so that a scan is fast */
     struct tap_pool taps;
     struct table index;
     uint64_t secret; /* the index's hash key */
     uint32_t count;
     uint32_t capacity;
-    struct cut cut; /* of the records, while a snapshot is being taken */
+    struct cut cut, misses_cut; /* while a snapshot is being taken */
 };
 
 /* May return STATUS_NO_MEMORY. */
@@ -116,6 +125,9 @@ static inline void players_touch(struct players *players, const struct player *p
     if (players->cut.left > 0)
         cut_touch(&players->cut, players_slot(players, player));
 }
+
+/* Counts a claim that found nothing. */
+void players_miss(struct players *players, const struct player *player, bool with_code);
 
 /* Returns the player's tap patterns; all zeros if there are none. */
 const struct tap_set *players_taps(const struct players *players, const struct player *player);

@@ -301,6 +301,7 @@ static void judge_claim(const struct trial *trial, struct verdict *verdict)
         verdict->outcome = OUTCOME_TOO_FAST;
         return;
     }
+    verdict->moves = here != NULL && definition->max_speed_misses;
     const struct rules_candidate best = best_candidate(trial, here);
     if (best.class == CLASS_NONE) {
         verdict->outcome = OUTCOME_NOTHING;
@@ -318,6 +319,7 @@ static void judge_claim(const struct trial *trial, struct verdict *verdict)
         verdict->outcome = OUTCOME_TAP;
     else {
         verdict->outcome = treasure->supply > 0 ? OUTCOME_PENDING : OUTCOME_FOUND;
+        verdict->moves = here != NULL;
         verdict->points = rules_points(trial->hunt, treasure, trial->epoch_ms, trial->t_us);
     }
 }

@@ -27,6 +27,7 @@ struct verdict {
     enum outcome outcome;
     const struct treasure *treasure; /* found, pending, tap, already, sold_out, closed; or NULL */
     uint32_t points;                 /* found: scored; pending: scored if it wins */
+    bool moves;                      /* the next speed check starts from this claim */
     bool took_token;                 /* a rate-limit token was taken */
     struct bucket bucket;            /* if `took_token`: the updated bucket */
     uint64_t pace_us;                /* the time used for the speed and rate checks */

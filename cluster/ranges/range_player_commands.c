@@ -11,12 +11,14 @@ static enum status name_player(struct engine *engine, const struct record *recor
     struct player_name name;
     if (player_name_set(&name, record->body, record->body_bytes) != STATUS_OK)
         return STATUS_INVALID;
+    if (record->kind == RECORD_OWN_NAME)
+        return engine_name_self(engine, record->hunt, &record->player, &name);
     return engine_name_player(engine, record->hunt, &record->player, &name, hlc);
 }
 
 /* The replacement id must hash to the same range, so that lookups find the player. */
-static enum status erase_player(struct engine *engine, const struct record *record, uint32_t rules,
-                                uint32_t ranges)
+static enum status erase_player(struct engine *engine, const struct record *record,
+                                const struct moment *moment, uint32_t ranges)
 {
     struct player_id other, tag;
     const bool has_tag = record->body_bytes == 2 * sizeof other.bytes;
@@ -25,8 +27,9 @@ static enum status erase_player(struct engine *engine, const struct record *reco
     memcpy(other.bytes, record->body, sizeof other.bytes);
     if (hash_range(hash_player(&other), ranges) != hash_range(hash_player(&record->player), ranges))
         return STATUS_INVALID;
-    const enum status status = engine_erase_player(engine, record->hunt, &record->player, &other);
-    if (status == STATUS_OK && has_tag && rules >= LEVEL_TOKENS) {
+    const enum status status =
+        engine_erase_player(engine, record->hunt, &record->player, &other, moment);
+    if (status == STATUS_OK && has_tag && moment->rules >= LEVEL_TOKENS) {
         memcpy(tag.bytes, record->body + sizeof other.bytes, sizeof tag.bytes);
         engine_tag_player(engine, record->hunt, &other, &tag);
     }
@@ -60,9 +63,10 @@ static enum status apply(struct engine *engine, const struct record *record,
 {
     switch (record->kind) {
     case RECORD_NAME:
+    case RECORD_OWN_NAME:
         return name_player(engine, record, moment->hlc);
     case RECORD_ERASE:
-        return erase_player(engine, record, moment->rules, ranges);
+        return erase_player(engine, record, moment, ranges);
     case RECORD_ENTER:
         return enter_player(engine, record, moment->hlc);
     case RECORD_RENEW:
@@ -72,18 +76,34 @@ static enum status apply(struct engine *engine, const struct record *record,
     }
 }
 
-void range_player_command(struct engine *engine, const struct record *record,
-                          const struct moment *moment, uint32_t ranges,
-                          struct player_command_result *ret_done)
+static uint32_t ban_joined(struct engine *engine, const struct record *record,
+                           const struct moment *moment, struct player_command_result *ret_done)
 {
+    struct ban_joined ban;
+    *ret_done = (struct player_command_result){.status = STATUS_INVALID};
+    if (!ban_joined_read(&ban, record->body, record->body_bytes))
+        return 1;
+    const struct engine_banned banned = engine_ban_joined(engine, record->hunt, &ban, moment);
+    *ret_done = (struct player_command_result){
+        .status = banned.status, .hlc = banned.next, .score = banned.count};
+    return ban.dry_run || banned.count == 0 ? 1 : banned.count;
+}
+
+uint32_t range_player_command(struct engine *engine, const struct record *record,
+                              const struct moment *moment, uint32_t ranges,
+                              struct player_command_result *ret_done)
+{
+    if (record->kind == RECORD_BAN_JOINED)
+        return ban_joined(engine, record, moment, ret_done);
     struct board_entry place = {.score = 0};
     *ret_done = (struct player_command_result){.status = apply(engine, record, moment, ranges),
                                                .hlc = moment->hlc};
     if (engine_place(engine, record->hunt, &record->player, &place))
         ret_done->score = place.score;
     if (player_command_level(record->kind) < LEVEL_TOKENS)
-        return;
+        return 1;
     ret_done->generation = engine_generation(engine, record->hunt, &record->player);
     ret_done->last_seq = engine_last_seq(engine, record->hunt, &record->player);
     (void)engine_name(engine, record->hunt, &record->player, &ret_done->name);
+    return 1;
 }

@@ -314,20 +314,22 @@ static enum status apply_actions(struct range_state *state, const struct range_p
     return status;
 }
 
-/* Like an action, a player command takes one stamp and shows on boards from its epoch on. */
+/* Like an action, a player command is stamped, and shows on boards from its epoch on. */
 static enum status apply_player_command(struct range_state *state,
                                         const struct range_position *position,
                                         const struct record *record, struct range_applied *applied)
 {
     struct moment moment;
-    applied->ignored = !find_moment(state, position, record, 1, &moment);
+    applied->ignored =
+        !find_moment(state, position, record, player_command_stamps(record->kind), &moment);
     if (applied->ignored)
         return STATUS_OK;
     const enum status status = open_epoch_of(state, &moment, position->arena, applied);
     if (status != STATUS_OK)
         return status;
-    range_player_command(state->engine, record, &moment, state->ranges, &applied->done);
-    state->last_hlc = moment.hlc;
+    const uint32_t stamps =
+        range_player_command(state->engine, record, &moment, state->ranges, &applied->done);
+    state->last_hlc = moment.hlc + stamps - 1;
     const uint64_t folded[3] = {moment.hlc, (uint64_t)applied->done.status,
                                 hash_bytes(record->body, record->body_bytes)};
     state->digest = hash_chain(state->digest, folded, sizeof folded);
@@ -505,7 +507,8 @@ static uint32_t decides(const struct range_state *state, const struct settle_par
 uint32_t range_state_stamps(const struct range_state *state, const struct record *record)
 {
     struct settle_part *part;
-    uint32_t stamps = record->kind == RECORD_ACTIONS ? record->count : 0;
+    uint32_t stamps =
+        record->kind == RECORD_ACTIONS ? record->count : player_command_stamps(record->kind);
     if (record->kind == RECORD_SETTLE &&
         settle_decode_part(&part, record->body, record->body_bytes) == STATUS_OK) {
         stamps = decides(state, part);
@@ -575,6 +578,8 @@ static enum status apply_record(struct range_state *state, const struct range_po
     case RECORD_ERASE:
     case RECORD_ENTER:
     case RECORD_RENEW:
+    case RECORD_OWN_NAME:
+    case RECORD_BAN_JOINED:
         return apply_player_command(state, position, record, applied);
     default:
         applied->ignored = true;

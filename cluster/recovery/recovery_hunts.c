@@ -85,8 +85,13 @@ static void merge_join_counts(struct recovery *recovery)
     const uint16_t hunts = (uint16_t)system_state_hunts(recovery->system);
     for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
         const struct engine *engine = range_state_engine(recovery->ranges[range]);
-        for (uint16_t hunt = 0; hunt < hunts; hunt++)
-            system_recover_entered(recovery->system, hunt, range, engine_entered(engine, hunt));
+        for (uint16_t hunt = 0; hunt < hunts; hunt++) {
+            const struct hunt *known = system_state_hunt(recovery->system, hunt);
+            const struct engine_join_counts counts = engine_join_counts(engine, hunt);
+            const bool reused = known != NULL && hunt_quota_reused(known);
+            system_recover_entered(recovery->system, hunt, range,
+                                   reused ? counts.taken : counts.entered, counts.released);
+        }
     }
 }
 

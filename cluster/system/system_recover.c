@@ -181,14 +181,17 @@ void system_recover_pause(struct system_state *state, uint16_t hunt, const struc
 }
 
 void system_recover_entered(struct system_state *state, uint16_t number, uint32_t range,
-                            uint32_t entered)
+                            uint32_t taken, uint32_t released)
 {
     CHECK(number < state->hunt_count);
     CHECK(range < state->settings.ranges);
     struct hunt *hunt = state->hunts[number];
     const struct entrance *entrance = hunt_entrance(hunt);
-    if (entrance != NULL && entrance->max != 0 && entered > hunt->places[range])
-        hunt->places[range] = entered;
+    if (entrance != NULL && entrance->max != 0 && taken > hunt->places[range])
+        hunt->places[range] = taken;
+    /* The range may have lost bans that it had reported. It reports further ones itself. */
+    if (released < hunt->released[range])
+        hunt->released[range] = released;
 }
 
 void system_recover_bootstrap(struct system_state *state, const struct settings *settings,

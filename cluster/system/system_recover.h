@@ -34,9 +34,9 @@ MUST_USE enum status system_recover_hunt(struct system_state *state,
 void system_recover_pause(struct system_state *state, uint16_t hunt,
                           const struct hunt_pause *pause);
 
-/* Records that this many players have joined the hunt in a range. They count against `join.max`. */
+/* Records how many places of `join.max` a range has taken and, with `join.reuse`, released. */
 void system_recover_entered(struct system_state *state, uint16_t hunt, uint32_t range,
-                            uint32_t entered);
+                            uint32_t taken, uint32_t released);
 
 /* Bootstraps a new cluster with this one member. `given`: the highest replica number seen. */
 void system_recover_bootstrap(struct system_state *state, const struct settings *settings,

@@ -18,7 +18,7 @@
 #define HUNT_BYTES_MAX                                                                             \
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
-     RANGES_MAX * 4)
+     2 * RANGES_MAX * 4)
 
 /* Member fields added by level 3. */
 static void put_member_states(const struct system_state *state, struct writer *writer)
@@ -94,7 +94,7 @@ static bool take_hunt_commands(struct reader *reader, struct hunt *hunt)
     return reader_ok(reader) && freed <= 1 && (freed == 0 || hunt->ended_from != 0);
 }
 
-/* Hunt fields added by level 4. */
+/* Hunt fields added by levels 4 and 7. A range that has released a place has a quota. */
 static void put_quotas(const struct system_state *state, struct writer *writer,
                        const struct hunt *hunt)
 {
@@ -105,6 +105,8 @@ static void put_quotas(const struct system_state *state, struct writer *writer,
     put_u16(writer, (uint16_t)count);
     for (uint32_t i = 0; i < count; i++)
         put_u32(writer, hunt->places[i]);
+    for (uint32_t i = 0; state->rules >= LEVEL_JOIN_CONTROL && i < count; i++)
+        put_u32(writer, hunt->released[i]);
 }
 
 static bool take_quotas(const struct system_state *state, struct reader *reader, struct hunt *hunt)
@@ -115,6 +117,10 @@ static bool take_quotas(const struct system_state *state, struct reader *reader,
         return false;
     for (uint32_t i = 0; i < count; i++)
         hunt->places[i] = take_u32(reader);
+    for (uint32_t i = 0; state->rules >= LEVEL_JOIN_CONTROL && i < count; i++) {
+        hunt->released[i] = take_u32(reader);
+        reader->failed |= hunt->released[i] > hunt->places[i];
+    }
     return reader_ok(reader);
 }
 

@@ -13,6 +13,7 @@
  *     from rules 3 on   the pause: u32 number, u64 since, u64 until epoch; u8 length and message,
  *                       u64 ended from, u8 freed
  *     from rules 4 on   u64 first epoch + 1, u16 join quotas (0, or one per range), each a u32
+ *     from rules 7 on   for each quota, u32 places released
  *   SECTION_DEFINITION  u16 hunt, u32 version, the definition's canonical form; of all versions, in
  *                       order
  *

@@ -570,6 +570,9 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     case RECORD_JOIN_QUOTA:
         ret_change->status = hunt_quota_apply(state, &record) ? STATUS_OK : STATUS_INVALID;
         break;
+    case RECORD_JOIN_COUNTS:
+        ret_change->status = hunt_quota_apply_counts(state, &record) ? STATUS_OK : STATUS_INVALID;
+        break;
     case RECORD_LEVEL:
         ret_change->status = apply_level(state, &record, rules_before) ? STATUS_OK : STATUS_INVALID;
         break;

@@ -49,6 +49,7 @@ void hunt_command_activated(struct system_state *state, struct hunt *hunt,
 
 /* Applies JOIN_QUOTA, which raises a range's quota. */
 bool hunt_quota_apply(struct system_state *state, const struct record *record);
+bool hunt_quota_apply_counts(struct system_state *state, const struct record *record);
 /* Distributes the initial quotas when a version becomes active. */
 void hunt_quota_begin(const struct system_state *state, struct hunt *hunt);
 

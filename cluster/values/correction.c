@@ -50,6 +50,8 @@ void correction_write(const struct correction *correction, uint8_t body[CORRECTI
         put_u32(&writer, correction->seq);
     put_counted(&writer, correction->reason.text, correction->reason.text_bytes);
     put_counted(&writer, correction->reason.by, correction->reason.by_bytes);
+    if (correction->limited)
+        put_u32(&writer, correction->places);
     CHECK(writer_ok(&writer));
     *ret_record = (struct record){
         .kind = record_kind_of(kind),
@@ -97,8 +99,41 @@ bool correction_read(struct correction *ret_correction, const struct record *rec
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     if (!take_change(&reader, record->kind, &correction) ||
-        !reason_decode(&correction.reason, &reader) || !reader_done(&reader))
+        !reason_decode(&correction.reason, &reader))
+        return false;
+    correction.limited = correction.kind == CORRECTION_UNBAN &&
+                         record->rules >= LEVEL_JOIN_CONTROL && reader_left(&reader) > 0;
+    if (correction.limited)
+        correction.places = take_u32(&reader);
+    if (!reader_done(&reader))
         return false;
     *ret_correction = correction;
+    return true;
+}
+
+uint32_t ban_joined_write(const struct ban_joined *ban, uint8_t body[BAN_JOINED_BYTES_MAX])
+{
+    struct writer writer;
+    writer_init(&writer, body, BAN_JOINED_BYTES_MAX);
+    put_u64(&writer, ban->from);
+    put_u64(&writer, ban->before);
+    put_u8(&writer, ban->dry_run);
+    put_counted(&writer, ban->reason.text, ban->reason.text_bytes);
+    put_counted(&writer, ban->reason.by, ban->reason.by_bytes);
+    CHECK(writer_ok(&writer));
+    return (uint32_t)writer.used;
+}
+
+bool ban_joined_read(struct ban_joined *ret_ban, const uint8_t *body, size_t bytes)
+{
+    struct reader reader;
+    reader_init(&reader, body, bytes);
+    struct ban_joined ban = {.from = take_u64(&reader)};
+    ban.before = take_u64(&reader);
+    const uint8_t dry_run = take_u8(&reader);
+    ban.dry_run = dry_run == 1;
+    if (dry_run > 1 || !reason_decode(&ban.reason, &reader) || !reader_done(&reader))
+        return false;
+    *ret_ban = ban;
     return true;
 }

@@ -7,7 +7,8 @@
  *   u8 undo flag, 0 or 1
  *   ADJUST: u8 length, key; then i32 points, unless the undo flag is set
  *   VOID: u32 seq
- *   u8 length, reason, u8 length, by */
+ *   u8 length, reason, u8 length, by
+ *   UNBAN, from LEVEL_JOIN_CONTROL and only in a hunt with `join.reuse`: u32 places */
 #ifndef CAIRN_CLUSTER_VALUES_CORRECTION_H
 #define CAIRN_CLUSTER_VALUES_CORRECTION_H
 
@@ -53,7 +54,26 @@ struct correction {
     int32_t points;  /* ADJUST: -ADJUSTMENT_MAX to ADJUSTMENT_MAX */
     struct name key; /* ADJUST, WITHDRAW */
     struct reason reason;
+    bool limited;    /* UNBAN: the player needs a place; set by the range's leader */
+    uint32_t places; /* with `limited`: the range's join quota */
 };
+
+/* A ban of all players who joined a hunt at a stamp in [from, before). Each range applies it in
+ * batches, as player commands (player_command.h). */
+struct ban_joined {
+    uint64_t from, before;
+    bool dry_run; /* only counts them */
+    struct reason reason;
+};
+
+/* The most bans of one batch. Each takes a stamp. */
+#define BAN_JOINED_BATCH 256
+
+/* Little-endian: u64 from, u64 before, u8 dry run, u8 length, reason, u8 length, by. Writing
+ * returns the size; reading returns false if the body is malformed. */
+#define BAN_JOINED_BYTES_MAX (8 + 8 + 1 + 1 + REASON_BYTES_MAX + 1 + REASON_BY_BYTES_MAX)
+uint32_t ban_joined_write(const struct ban_joined *ban, uint8_t body[BAN_JOINED_BYTES_MAX]);
+MUST_USE bool ban_joined_read(struct ban_joined *ret_ban, const uint8_t *body, size_t bytes);
 
 /* correction_write builds the record, whose body points into `body`. */
 #define CORRECTION_BODY_BYTES_MAX                                                                  \

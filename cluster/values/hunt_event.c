@@ -9,6 +9,7 @@ static const char *const names[HUNT_EVENT_TYPES] = {
     [HUNT_EVENT_WON] = "won",       [HUNT_EVENT_LOST] = "lost",
     [HUNT_EVENT_VOIDED] = "voided", [HUNT_EVENT_ADJUSTED] = "adjusted",
     [HUNT_EVENT_BANNED] = "banned", [HUNT_EVENT_UNBANNED] = "unbanned",
+    [HUNT_EVENT_ERASED] = "erased",
 };
 
 const char *hunt_event_name(enum hunt_event_type type)

@@ -23,11 +23,16 @@ enum hunt_event_type {
     HUNT_EVENT_ADJUSTED = 6,
     HUNT_EVENT_BANNED = 7,
     HUNT_EVENT_UNBANNED = 8,
+    HUNT_EVENT_ERASED = 9, /* from LEVEL_ERASURE_EVENTS */
     HUNT_EVENT_TYPES,
 };
 
 /* A set of types is a bit mask. */
 #define HUNT_EVENTS_ALL ((UINT32_C(1) << HUNT_EVENT_TYPES) - 2)
+
+/* Options of a query, in the same mask. Programs before level 7 ignore them. */
+#define HUNT_EVENTS_SKIP_BANNED (UINT32_C(1) << 30) /* omit players who are banned now */
+#define HUNT_EVENTS_MARK_BANNED (UINT32_C(1) << 31) /* fill in `banned` */
 
 /* Returns the type's public name, such as "found". */
 const char *hunt_event_name(enum hunt_event_type type);
@@ -36,7 +41,7 @@ bool hunt_event_find(const char *name, size_t length, enum hunt_event_type *ret_
 
 /* The texts of a correction. */
 struct hunt_event_texts {
-    struct name key; /* ADJUSTED; else "" */
+    struct name key; /* ADJUSTED; ERASED: the hash of the old id (engine_erase_player); else "" */
     struct reason reason;
 };
 
@@ -48,6 +53,7 @@ struct hunt_event {
     uint64_t epoch; /* the first epoch whose board includes it */
     struct player_id player;
     struct player_name name; /* the current name; "": none */
+    bool banned;             /* the player is banned now; only with HUNT_EVENTS_MARK_BANNED */
     int32_t points;          /* the change in score */
     /* FOUND, PENDING, WON, LOST, VOIDED: the claim. */
     uint32_t seq;
@@ -57,7 +63,7 @@ struct hunt_event {
     uint32_t place; /* from 1 */
     uint32_t uncertainty_us;
     uint64_t claim_hlc; /* of VOIDED too */
-    /* VOIDED, ADJUSTED, BANNED, UNBANNED; else NULL. */
+    /* VOIDED, ADJUSTED, BANNED, UNBANNED, ERASED; else NULL. */
     const struct hunt_event_texts *texts;
 };
 

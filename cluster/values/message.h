@@ -85,7 +85,8 @@ struct player_command_result_message {
 struct quota_request_message {
     uint32_t range;
     uint16_t hunt;
-    uint32_t entered; /* players who have joined in the range */
+    uint32_t entered;  /* places taken in the range */
+    uint32_t released; /* places released there; if not 0, this reports both and requests nothing */
 };
 
 /* From a group's leader to the system group's: this replica has left the configuration for good. */

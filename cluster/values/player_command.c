@@ -1,13 +1,19 @@
 #include "cluster/values/player_command.h"
 
+#include "cluster/values/correction.h"
+
+_Static_assert(BAN_JOINED_BYTES_MAX <= PLAYER_COMMAND_BYTES_MAX, "every body fits");
+
 bool is_player_command(unsigned kind)
 {
     return kind == RECORD_NAME || kind == RECORD_ERASE || kind == RECORD_ENTER ||
-           kind == RECORD_RENEW;
+           kind == RECORD_RENEW || kind == RECORD_BAN_JOINED;
 }
 
 uint32_t player_command_level(enum record_kind kind)
 {
+    if (kind == RECORD_BAN_JOINED)
+        return LEVEL_JOIN_CONTROL;
     return kind == RECORD_ENTER || kind == RECORD_RENEW ? LEVEL_TOKENS : LEVEL_PLAYER_COMMANDS;
 }
 
@@ -16,4 +22,9 @@ uint32_t player_command_body_level(const struct player_command *command)
     const bool tagged =
         command->kind == RECORD_ERASE && command->bytes > sizeof command->player.bytes;
     return tagged ? LEVEL_TOKENS : player_command_level(command->kind);
+}
+
+uint32_t player_command_stamps(enum record_kind kind)
+{
+    return kind == RECORD_BAN_JOINED ? BAN_JOINED_BATCH : 1;
 }

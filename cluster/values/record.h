@@ -53,6 +53,8 @@ enum record_kind {
     /* Starts pause number `version` of hunt `hunt` (LEVEL_HUNT_COMMANDS); body: u64 the pause's
      * stamp. A version that resumes the hunt ends the pause. */
     RECORD_PAUSED = 15,
+    RECORD_OWN_NAME = 36,   /* LEVEL_FAIR_PLAY; a NAME that the player requested */
+    RECORD_BAN_JOINED = 37, /* LEVEL_JOIN_CONTROL; body: values/player_command.h */
     /* In the system group's log. */
     RECORD_FOUND = 16,    /* body: the settings and first members (values/settings.h) */
     RECORD_DEFINE = 17,   /* body: a definition */
@@ -75,7 +77,9 @@ enum record_kind {
     RECORD_FREE = 32,    /* hunt: its data is gone, and its number may be reused */
     RECORD_BACKUP = 33,  /* LEVEL_BACKUP_TIME; a complete backup was taken at the end of `epoch` */
     RECORD_SECRET = 34,  /* LEVEL_TOKENS; body: the cluster's permanent secret, SECRET_BYTES */
-    RECORD_JOIN_QUOTA = 35, /* LEVEL_TOKENS; hunt; body: u32 range, u32 its join quota */
+    RECORD_JOIN_QUOTA = 35,  /* LEVEL_TOKENS; hunt; body: u32 range, u32 its join quota */
+    RECORD_JOIN_COUNTS = 38, /* LEVEL_JOIN_CONTROL; hunt; body: u32 range, u32 places taken, u32
+                              * places released there (system/hunt_quota.c) */
 };
 
 struct record {

@@ -24,8 +24,10 @@ bool feed_knows_treasures(const struct feed_hunt *hunt, const struct events_answ
 static bool is_visible(const struct feed_batch *batch, uint32_t types,
                        const struct hunt_event *event)
 {
-    const uint64_t before = batch->view == EVENT_VIEW_WHOLE ? 0 : batch->hunt->before;
-    return (types >> event->type & 1) != 0 && (before == 0 || event->hlc < before);
+    const uint64_t before = batch->hunt->before;
+    return (types >> event->type & 1) != 0 &&
+           (batch->view == EVENT_VIEW_WHOLE ||
+            (!event->banned && (before == 0 || event->hlc < before)));
 }
 
 void feed_write(struct feeds *feeds, const struct feed_batch *batch)
@@ -263,7 +265,7 @@ static void ask(struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us
     const struct query query = {.kind = QUERY_EVENTS,
                                 .hunt = feed->hunt,
                                 .limit = QUERY_LIMIT_MAX,
-                                .types = HUNT_EVENTS_ALL,
+                                .types = HUNT_EVENTS_ALL | HUNT_EVENTS_MARK_BANNED,
                                 .cursor = &feed->position->positions};
     feed->asking = true;
     feed->asked_us = now_us;

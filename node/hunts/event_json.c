@@ -9,9 +9,9 @@
 
 uint32_t event_view_types(enum event_view view)
 {
-    return view == EVENT_VIEW_WHOLE
-               ? HUNT_EVENTS_ALL
-               : UINT32_C(1) << HUNT_EVENT_FOUND | UINT32_C(1) << HUNT_EVENT_WON;
+    return view == EVENT_VIEW_WHOLE ? HUNT_EVENTS_ALL
+                                    : UINT32_C(1) << HUNT_EVENT_FOUND |
+                                          UINT32_C(1) << HUNT_EVENT_WON | HUNT_EVENTS_SKIP_BANNED;
 }
 
 static void write_text(struct json_text *text, const char *key, const char *value)
@@ -70,7 +70,8 @@ static void write_whole(struct json_text *text, const struct definition_names *n
         json_text_add_quoted(text, "seq", event->seq);
     write_treasure(text, names, event);
     if (event->texts != NULL)
-        write_text(text, "key", event->texts->key.text);
+        write_text(text, event->type == HUNT_EVENT_ERASED ? "was_hash" : "key",
+                   event->texts->key.text);
     write_points(text, event);
     if (event->type == HUNT_EVENT_FOUND || event->type == HUNT_EVENT_PENDING)
         json_text_add_number(text, "definition_version", event->version);

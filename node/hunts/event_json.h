@@ -16,7 +16,7 @@ enum event_view {
     EVENT_VIEW_FINDS, /* anyone: names, treasures and points, but no player ids or reasons */
 };
 
-/* Returns a bit for each event type that the view includes. */
+/* Returns a bit for each event type that the view includes, and its query options. */
 uint32_t event_view_types(enum event_view view);
 
 /* Returns false if this node does not know the event's treasure yet; delay delivery briefly. */

@@ -13,6 +13,7 @@ cairn_sources(cairn_node
     routes_audit.c
     routes_awards.c
     routes_backup.c
+    routes_bans.c
     routes_boards.c
     routes_cluster.c
     routes_common.c

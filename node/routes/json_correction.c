@@ -6,19 +6,25 @@
 #include <jansson.h>
 
 #include "cluster/base/bounds.h"
+#include "cluster/hunt/definition.h"
+#include "node/routes/names_text.h"
 
-/* Rejects unknown members. */
-static bool check_members(const struct request_reading *reading, json_t *root, bool points)
+/* Rejects unknown members. `names` ends with NULL. */
+static bool check_members(const struct request_reading *reading, json_t *root,
+                          const char *const *names)
 {
     const char *key;
     json_t *value;
     json_object_foreach(root, key, value)
     {
-        if (strcmp(key, "reason") != 0 && strcmp(key, "by") != 0 &&
-            !(points && strcmp(key, "points") == 0))
+        size_t at = 0;
+        while (names[at] != NULL && strcmp(key, names[at]) != 0)
+            at++;
+        char expected[ROUTES_NAMES_BYTES];
+        if (names[at] == NULL)
             return request_refuse(reading, 400, "unknown_field", key,
-                                  "unknown field; expected one of: %sreason, by",
-                                  points ? "points, " : "");
+                                  "unknown field; expected one of: %s",
+                                  routes_join_names(expected, names, at));
     }
     return true;
 }
@@ -58,34 +64,68 @@ static bool take_reason(const struct request_reading *reading, const json_t *roo
     return true;
 }
 
-static bool take_points(const struct request_reading *reading, const json_t *root,
-                        int32_t *ret_points)
+struct integer_member {
+    const char *name;
+    int64_t min, max;
+    const char *range; /* for the error */
+};
+
+static bool take_integer(const struct request_reading *reading, const json_t *root,
+                         const struct integer_member *member, int64_t *ret_value)
 {
-    const json_t *value = json_object_get(root, "points");
+    const json_t *value = json_object_get(root, member->name);
     if (value == NULL)
-        return request_refuse_missing(reading, "points");
-    const double points = json_number_value(value);
-    if (!json_is_number(value) || points != floor(points))
-        return request_refuse_type(reading, "points", "an integer");
-    if (points < -ADJUSTMENT_MAX || points > ADJUSTMENT_MAX)
-        return request_refuse_range(reading, "points", "-1000000 to 1000000");
-    *ret_points = (int32_t)points;
+        return request_refuse_missing(reading, member->name);
+    const double number = json_number_value(value);
+    if (!json_is_number(value) || number != floor(number))
+        return request_refuse_type(reading, member->name, "an integer");
+    if (number < (double)member->min || number > (double)member->max)
+        return request_refuse_range(reading, member->name, member->range);
+    *ret_value = (int64_t)number;
     return true;
 }
 
-static bool read_root(const struct request_reading *reading, json_t *root,
-                      struct correction *correction)
+static bool take_points(const struct request_reading *reading, const json_t *root,
+                        int32_t *ret_points)
 {
-    const bool points = correction->kind == CORRECTION_ADJUST;
-    if (!json_is_object(root))
-        return request_refuse_type(reading, "", "an object");
-    return check_members(reading, root, points) &&
-           take_reason(reading, root, &correction->reason) &&
-           (!points || take_points(reading, root, &correction->points));
+    const struct integer_member member = {"points", -ADJUSTMENT_MAX, ADJUSTMENT_MAX,
+                                          "-1000000 to 1000000"};
+    int64_t points = 0;
+    const bool taken = take_integer(reading, root, &member, &points);
+    *ret_points = (int32_t)points;
+    return taken;
 }
 
-enum status json_correction_read(struct correction *correction, const void *body, size_t bytes,
-                                 struct request_fault *ret_fault)
+static bool take_period(const struct request_reading *reading, const json_t *root,
+                        struct joined_period *ret_period)
+{
+    const struct integer_member from = {"joined_from_ms", 0, MOMENT_MS_MAX,
+                                        "a time in milliseconds since 1970"};
+    if (!take_integer(reading, root, &from, &ret_period->from_ms))
+        return false;
+    const struct integer_member to = {"joined_to_ms", ret_period->from_ms + 1, MOMENT_MS_MAX,
+                                      "a time in milliseconds since 1970, after joined_from_ms"};
+    return take_integer(reading, root, &to, &ret_period->to_ms);
+}
+
+static bool read_root(const struct request_reading *reading, json_t *root,
+                      struct correction *correction, struct joined_period *ret_period)
+{
+    static const char *const plain[] = {"reason", "by", NULL};
+    static const char *const adjustment[] = {"points", "reason", "by", NULL};
+    static const char *const period[] = {"joined_from_ms", "joined_to_ms", "reason", "by", NULL};
+    const bool points = correction->kind == CORRECTION_ADJUST;
+    const char *const *names = points ? adjustment : plain;
+    if (!json_is_object(root))
+        return request_refuse_type(reading, "", "an object");
+    return check_members(reading, root, ret_period != NULL ? period : names) &&
+           take_reason(reading, root, &correction->reason) &&
+           (!points || take_points(reading, root, &correction->points)) &&
+           (ret_period == NULL || take_period(reading, root, ret_period));
+}
+
+enum status json_correction_read(struct correction *correction, struct joined_period *ret_period,
+                                 const void *body, size_t bytes, struct request_fault *ret_fault)
 {
     const struct request_reading reading = {.fault = ret_fault};
     json_error_t error;
@@ -99,7 +139,7 @@ enum status json_correction_read(struct correction *correction, const void *body
                              error.column, error.text);
         return STATUS_INVALID;
     }
-    const bool read = read_root(&reading, root, correction);
+    const bool read = read_root(&reading, root, correction, ret_period);
     json_decref(root);
     return read ? STATUS_OK : STATUS_INVALID;
 }

@@ -344,6 +344,9 @@ paths:
         The name appears at once in the player's state, in receipts and among the winners, and on leaderboards from the
         current epoch on; leaderboards of closed epochs do not change. An empty name removes the name. Naming someone
         who has not played yet creates the player, with score 0. Names need not be unique.
+
+        From level 7, players cannot name themselves while they are banned, nor after a back end or the administrator
+        has removed their name, until one of those sets a new name.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -364,7 +367,14 @@ paths:
             application/json: { schema: { $ref: "#/components/schemas/Named" } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/ReaderNeeded" }
-        "403": { $ref: "#/components/responses/Forbidden" }
+        "403":
+          description: |
+            The token belongs to another player (`other_player`). Or it is the player's own, and they are banned
+            (`banned`) or their name was removed by someone else (`name_locked`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "404":
           description: The hunt does not exist (`unknown_hunt`).
           headers:
@@ -416,12 +426,12 @@ paths:
             application/json: { schema: { $ref: "#/components/schemas/Joined" } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401":
-          description: The organiser has issued the player a new token, which revoked this key (`unauthorized`).
+          description: The organiser has issued the player a new token or erased them, which revoked this key (`unauthorized`).
           headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "403":
-          description: The join code is wrong (`wrong_code`), or the hunt has no `join` (`no_join`).
+          description: The join code is wrong (`wrong_code`), the hunt has no `join` (`no_join`), or it takes no new players (`join_closed`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -535,7 +545,7 @@ paths:
       operationId: unbanPlayer
       tags: [players]
       summary: Unban a player
-      description: The player continues as if they had been idle during the ban.
+      description: The player continues as if they had been idle during the ban. In a hunt with `join.reuse`, they take a place again.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -557,6 +567,56 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "404":
           description: The hunt does not exist (`unknown_hunt`), or has judged no action of this player (`unknown_player`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: |
+            A text is too long (`out_of_range`), or the hunt has `join.reuse` and no free place (`full`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/bans:
+    post:
+      operationId: banJoined
+      tags: [players]
+      summary: Ban everyone who joined in a period
+      description: |
+        Bans each player whose `joined_ms` is at least `joined_from_ms` and less than `joined_to_ms`, with the effects
+        and the event of a single ban. Players who join later are not banned, so set `join.closed` first. Idempotent,
+        but not atomic: after a 503, some players may be banned, and a retry bans the rest.
+      security: [{ admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { name: dry_run, in: query, description: Only count the players., schema: { type: boolean, default: false } }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/BanPeriod" }
+            example: { joined_from_ms: 1790000000000, joined_to_ms: 1790000060000, reason: scripted joins }
+      responses:
+        "200":
+          description: Everyone who joined in the period is banned, unless this was a dry run.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Bans" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -970,6 +1030,7 @@ paths:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
+        - { name: order, in: query, description: "`misses` and `wrong_codes` return one page: the players with the highest count above 0. They require level 7.", schema: { enum: [joined, misses, wrong_codes], default: joined } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -999,11 +1060,11 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
-          description: The cluster's level is below 3 (`not_supported`). It rises once all nodes run this version.
+          description: The cluster's level is below 3, or below 7 for this `order` (`not_supported`). It rises once all nodes run this version.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+            application/problem+json: { schema: { anyOf: [{ $ref: "#/components/schemas/Problem" }, { $ref: "#/components/schemas/LevelProblem" }] } }
         "503": { $ref: "#/components/responses/RangesSilent" }
   /v1/hunts/{hunt}/treasures/{treasure}/finders:
     get:
@@ -1062,14 +1123,14 @@ paths:
       tags: [players]
       summary: Read or stream a hunt's events
       description: |
-        Returns every accepted claim, the result of each pending claim, and every manual correction, each as it was at
+        Returns every accepted claim, the result of each pending claim, and every correction and erasure, each as it was at
         the time, in ascending (`hlc`, `range`) order. Without `cursor`, the feed starts at the beginning of the hunt;
         with `cursor=latest`, at the newest `limit` events. Follow `next_cursor`, immediately while `more` is set.
         Delivery is then at least once, from any node and across failovers, restarts and range moves. A redelivered
         event has the same `id`; an event is new if its `hlc` is above the last one processed from its `range`. `latest`
         searches only a node's newest 65 536 records, divided among its ranges, so it can omit older events of a rare
         type or a quiet hunt. If the hunt's `public` includes `finds`, callers without a token get only `found` and
-        `won`, in the reduced form `Find`.
+        `won`, in the reduced form `Find`, and none of a player who is banned.
 
         **Scores.** Once `told_through_epoch` has reached an epoch, that epoch's leaderboard can be computed from the
         events up to it: sum the points of each player, clamp at 0, and leave out players whose last `banned` or
@@ -1840,6 +1901,7 @@ paths:
       parameters:
         - { $ref: "#/components/parameters/node" }
         - { name: epoch, in: query, description: The last epoch that the backup is to include. It need not have ended yet., schema: { $ref: "#/components/schemas/Quoted" } }
+        - { name: purge, in: query, description: "The backup is waiting for the erasures and deletions through this epoch to be purged, so the node does not defer the snapshots that do so.", schema: { $ref: "#/components/schemas/Quoted" } }
       responses:
         "200":
           description: The groups that the node holds.
@@ -2249,6 +2311,7 @@ components:
         - admin_only
         - ambiguous_length
         - backup_gone
+        - banned
         - body_too_large
         - conflict
         - cursor_gone
@@ -2263,6 +2326,7 @@ components:
         - invalid_hunt
         - invalid_key
         - invalid_name
+        - join_closed
         - length_required
         - list_too_long
         - loopback_only
@@ -2273,6 +2337,7 @@ components:
         - malformed_target
         - method_not_allowed
         - missing_field
+        - name_locked
         - newest_level
         - no_actions
         - no_board
@@ -2644,6 +2709,24 @@ components:
       properties:
         reason: { type: string, description: At most 200 bytes of UTF-8., maxLength: 200 }
         by: { type: string, description: Who makes the correction., maxLength: 40 }
+    BanPeriod:
+      description: The times of joining that a ban covers, and its reason and author.
+      type: object
+      additionalProperties: false
+      required: [joined_from_ms, joined_to_ms]
+      properties:
+        joined_from_ms: { type: integer, description: Inclusive., minimum: 0, maximum: 253402300799999 }
+        joined_to_ms: { type: integer, description: "Exclusive, and later than `joined_from_ms`.", minimum: 1, maximum: 253402300799999 }
+        reason: { type: string, description: At most 200 bytes of UTF-8., maxLength: 200 }
+        by: { type: string, description: Who makes the correction., maxLength: 40 }
+    Bans:
+      type: object
+      additionalProperties: false
+      required: [hunt, banned, dry_run]
+      properties:
+        hunt: { $ref: "#/components/schemas/Id" }
+        banned: { $ref: "#/components/schemas/Count", description: "The players whom this request banned, or would ban. It can be too low if a leader failed meanwhile." }
+        dry_run: { type: boolean }
     Adjustment:
       type: object
       additionalProperties: false
@@ -2832,7 +2915,7 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [player, score, rank, found, won]
+            required: [player, score, rank, found, won, joined_ms]
             properties:
               player: { $ref: "#/components/schemas/Player16" }
               name: { $ref: "#/components/schemas/PlayerName" }
@@ -2841,6 +2924,9 @@ components:
               found: { $ref: "#/components/schemas/Treasures" }
               won: { $ref: "#/components/schemas/Treasures" }
               banned: { const: true, description: "The player was banned after this leaderboard, and is on no later one." }
+              joined_ms: { $ref: "#/components/schemas/Count", description: "When the player joined, first acted or was first named." }
+              misses: { $ref: "#/components/schemas/Count", description: "Claims without a code whose outcome was `nothing`, until now. Counted from level 7." }
+              wrong_codes: { $ref: "#/components/schemas/Count", description: The same for claims with a code. }
         next_cursor: { type: string, minLength: 1 }
     Finders:
       description: A page of the claims on one treasure.
@@ -2911,12 +2997,12 @@ components:
       type: object
       description: |
         A claim (`found`, or `pending` followed by `won` or `lost`) or an organiser's correction (`voided`, `adjusted`,
-        `banned`, `unbanned`). The withdrawal of an adjustment has its `points` negated.
+        `banned`, `unbanned`), or an erasure (`erased`). The withdrawal of an adjustment has its `points` negated.
       additionalProperties: false
       required: [id, type, range, hlc, log_index, epoch, time_ms, player]
       properties:
         id: { type: string, description: "The range and the timestamp. Stable, and identical on every node.", pattern: "^(0|[1-9][0-9]{0,3})-[1-9][0-9]{0,19}$" }
-        type: { enum: [found, pending, won, lost, voided, adjusted, banned, unbanned] }
+        type: { enum: [found, pending, won, lost, voided, adjusted, banned, unbanned, erased] }
         range: { $ref: "#/components/schemas/Count" }
         hlc: { $ref: "#/components/schemas/Quoted" }
         log_index: { $ref: "#/components/schemas/Quoted" }
@@ -2927,6 +3013,7 @@ components:
         seq: { $ref: "#/components/schemas/Quoted", description: The claim's `seq`. }
         treasure: { $ref: "#/components/schemas/Id" }
         key: { $ref: "#/components/schemas/Id", description: The adjustment's key. }
+        was_hash: { type: string, description: "With `erased`: the first 16 bytes of the SHA-256 of the old ID's 36 lower-case characters.", pattern: "^[0-9a-f]{32}$" }
         points: { type: integer, description: "The points added, or deducted if negative.", minimum: -1000000, maximum: 1000000 }
         definition_version: { type: integer, minimum: 1 }
         place: { type: integer, minimum: 1, description: "With `won`: the position among the treasure's winners." }
@@ -2950,7 +3037,10 @@ components:
         - if: { properties: { type: { const: adjusted } } }
           then: { required: [key] }
           else: { properties: { key: false } }
-        - if: { properties: { type: { enum: [found, pending, won, lost] } } }
+        - if: { properties: { type: { const: erased } } }
+          then: { required: [was_hash], properties: { name: false } }
+          else: { properties: { was_hash: false } }
+        - if: { properties: { type: { enum: [found, pending, won, lost, erased] } } }
           then: { properties: { reason: false, by: false } }
 
     # Hunts.
@@ -2969,6 +3059,7 @@ components:
         claim_ttl_ms: { type: integer, description: A claim older than this is `expired`. 0 disables the check., minimum: 0, maximum: 86400000, default: 0 }
         clock_tolerance_ms: { type: integer, description: A client time further ahead than this is `clock_skew`. 0 disables the check., minimum: 0, maximum: 86400000, default: 0 }
         max_speed: { type: integer, description: In units or metres per second. 0 disables the check., minimum: 0, maximum: 1000000, default: 0 }
+        max_speed_misses: { type: boolean, description: "Measures the speed from every claim with a position, not only from accepted ones. Requires `max_speed` and level 7.", default: false }
         timing:
           enum: [server, player]
           default: server
@@ -2994,6 +3085,8 @@ components:
           properties:
             code: { type: string, description: "The join code to give to participants: letters and digits.", pattern: "^[A-Z0-9]{1,24}$" }
             max: { type: integer, description: The maximum number of players who can join., minimum: 1, maximum: 100000000 }
+            reuse: { type: boolean, description: Banned and erased players do not count towards `max`. Requires level 7., default: false }
+            closed: { type: boolean, description: No new player can join. Tokens stay valid and required. Requires level 7., default: false }
         public: { type: array, description: What is public in addition to leaderboards and awards. Requires level 4., items: { enum: [finds] } }
         reactions: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
         treasures: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
@@ -3141,11 +3234,28 @@ components:
         added: { $ref: "#/components/schemas/TreasureIds" }
         changed: { $ref: "#/components/schemas/TreasureIds" }
         removed: { $ref: "#/components/schemas/TreasureIds" }
+        changed_keys: { $ref: "#/components/schemas/ChangedKeys" }
+        notes: { $ref: "#/components/schemas/Notes", description: "Present if the version removes `join` or reopens joining." }
     TreasureIds:
       type: array
       description: The treasures that a version adds, changes or removes, compared with the previous version.
       maxItems: 1024
       items: { $ref: "#/components/schemas/Id" }
+    ChangedKeys:
+      description: "The keys outside `treasures` that differ from the previous version, such as `closes_at` or `join.closed`. Absent if there are none."
+      type: array
+      items: { type: string, minLength: 1 }
+    Notes:
+      description: Warnings about a hunt file.
+      type: array
+      items:
+        type: object
+        additionalProperties: false
+        required: [field, detail]
+        properties:
+          line: { type: integer, minimum: 1 }
+          field: { type: string, minLength: 1 }
+          detail: { type: string, minLength: 1 }
     Checked:
       type: object
       description: "The result of a dry run: what was parsed, for the author to review, and what publishing it would change."
@@ -3158,6 +3268,15 @@ components:
         opens_at: { $ref: "#/components/schemas/Moment" }
         closes_at: { $ref: "#/components/schemas/Moment" }
         frozen_at: { $ref: "#/components/schemas/Moment" }
+        join:
+          type: object
+          description: Present if the hunt has `join`. The code is omitted.
+          additionalProperties: false
+          properties:
+            max: { type: integer, minimum: 1 }
+            reuse: { const: true }
+            closed: { const: true }
+        max_speed_misses: { const: true }
         treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
         extent:
           description: The bounding box of all treasures that have a position. Absent if none has one.
@@ -3183,19 +3302,12 @@ components:
         added: { $ref: "#/components/schemas/TreasureIds" }
         changed: { $ref: "#/components/schemas/TreasureIds" }
         removed: { $ref: "#/components/schemas/TreasureIds" }
+        changed_keys: { $ref: "#/components/schemas/ChangedKeys" }
         notes:
-          type: array
+          $ref: "#/components/schemas/Notes"
           description: |
             Warnings about valid but unlikely values, such as swapped latitude and longitude, or an unquoted title that
             loses its end because `#` starts a YAML comment.
-          items:
-            type: object
-            additionalProperties: false
-            required: [line, field, detail]
-            properties:
-              line: { type: integer, minimum: 1 }
-              field: { type: string, minLength: 1 }
-              detail: { type: string, minLength: 1 }
         understood:
           description: The parsed hunt, if `understood` was requested.
           allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
@@ -3227,6 +3339,8 @@ components:
               active_from_epoch: { $ref: "#/components/schemas/Quoted" }
               treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
               join: { const: true, description: Players can join by themselves. }
+              join_closed: { const: true, description: No new player can join. }
+              frozen_epoch: { $ref: "#/components/schemas/Quoted", description: "The last public epoch, while the leaderboards are frozen." }
 
     # The cluster.
     Epoch:
@@ -3334,6 +3448,7 @@ components:
                   bytes: { type: integer, minimum: 1 }
               log_index: { $ref: "#/components/schemas/Quoted", description: The last log entry. }
               boards: { $ref: "#/components/schemas/Digest", description: The digest of the range's leaderboards at the end of `epoch`. }
+              purge_epoch: { $ref: "#/components/schemas/Quoted", description: The epoch of the oldest erasure or deletion whose data the listed snapshot and log may still contain; 0 if there is none. }
     BackupNoted:
       description: The confirmation that a backup was recorded.
       type: object

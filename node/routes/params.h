@@ -44,6 +44,10 @@ bool routes_body_is_empty(const struct call *call);
 bool routes_body_is_plain(const struct call *call);
 /* Parses the body as a JSON object, which the caller releases. */
 struct json_t *routes_take_object(const struct call *call);
+/* Parses a correction's body, as json_correction_read() does. */
+struct joined_period;
+bool routes_take_correction(const struct call *call, struct correction *correction,
+                            struct joined_period *ret_period);
 /* Validates a player's name as typed (422). "" means no name. */
 bool routes_take_name(const struct call *call, const char *text, struct player_name *ret_name);
 

@@ -13,10 +13,6 @@
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
-static const char range_full[] =
-    "the table of corrections of this player's range is full; its size depends on "
-    "cluster.players_max, and deleting a hunt frees space";
-
 /* A correction that awaits the core's reply. */
 struct pending_correction {
     struct http_request *request; /* NULL once the server has closed */
@@ -49,6 +45,9 @@ static void refuse(const struct pending_correction *pending,
                       "this player has no judged actions in the hunt");
     else if (corrected->status == STATUS_NOT_FOUND)
         routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
+    else if (corrected->status == STATUS_TOO_LARGE)
+        routes_refuse(request, 422, "full", NULL,
+                      "the player's place has been taken; raise join.max or ban another player");
     else if (voids && corrected->status != STATUS_FULL)
         refuse_void(request, &corrected->receipt);
     else if (corrected->status == STATUS_CONFLICT)
@@ -58,9 +57,9 @@ static void refuse(const struct pending_correction *pending,
     else if (!corrected->range_full)
         routes_refuse(request, 409, "full", "key", "a player can have at most 64 adjustments");
     else if (pending->correction.kind == CORRECTION_ADJUST)
-        routes_refuse(request, 409, "full", "key", range_full);
+        routes_refuse(request, 409, "full", "key", ROUTES_CORRECTIONS_FULL);
     else
-        routes_refuse(request, 503, "no_memory", NULL, range_full);
+        routes_refuse(request, 503, "no_memory", NULL, ROUTES_CORRECTIONS_FULL);
 }
 
 static void write_ban(struct json_text *text, const struct engine_corrected *corrected)
@@ -148,7 +147,8 @@ static void on_released(void *state)
     pending->request = NULL;
 }
 
-static bool take_body(const struct call *call, struct correction *correction)
+bool routes_take_correction(const struct call *call, struct correction *correction,
+                            struct joined_period *ret_period)
 {
     struct http_request *request = call->request;
     const size_t bytes = http_request_body_bytes(request);
@@ -161,7 +161,7 @@ static bool take_body(const struct call *call, struct correction *correction)
     if (!routes_body_is_plain(call))
         return false;
     const enum status status =
-        json_correction_read(correction, http_request_body(request), bytes, &fault);
+        json_correction_read(correction, ret_period, http_request_body(request), bytes, &fault);
     if (status == STATUS_NO_MEMORY)
         routes_refuse_memory(request);
     else if (status != STATUS_OK)
@@ -172,7 +172,8 @@ static bool take_body(const struct call *call, struct correction *correction)
 
 static void command(const struct call *call, struct correction *correction)
 {
-    if (!routes_path_player(call, 4, &correction->player) || !take_body(call, correction))
+    if (!routes_path_player(call, 4, &correction->player) ||
+        !routes_take_correction(call, correction, NULL))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || !routes_admit_level(call) || routes_forward_to_owner(call) ||

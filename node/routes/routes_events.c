@@ -66,7 +66,7 @@ static bool take_types(const struct call *call, uint32_t *types)
         if (!hunt_event_find(at, length, &type)) {
             routes_refuse(call->request, 400, "malformed", "types",
                           "must be a comma-separated list of found, pending, won, lost, voided, "
-                          "adjusted, banned or unbanned");
+                          "adjusted, banned, unbanned or erased");
             return false;
         }
         wanted |= UINT32_C(1) << type;
@@ -74,7 +74,7 @@ static bool take_types(const struct call *call, uint32_t *types)
         if (*at == '\0')
             break;
     }
-    *types &= wanted;
+    *types &= wanted | ~HUNT_EVENTS_ALL; /* keeps the options */
     return true;
 }
 

@@ -73,6 +73,7 @@ struct waiting {
     bool frozen;       /* hide voids and bans, because the board is frozen */
     bool brief;        /* show only the part of a player's page that the board shows */
     bool unranked;     /* omit the rank: the player's own page while the board is frozen */
+    bool one_page;     /* the list has no cursor */
     bool is_signed;    /* sign the receipt */
 };
 

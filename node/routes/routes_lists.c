@@ -23,6 +23,12 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
     routes_write_treasures(text, "found", hunt, line->treasures, line->found);
     routes_write_treasures(text, "won", hunt, line->treasures + line->found, line->won);
     routes_write_flag(text, "banned", line->banned);
+    json_text_add_number(text, "joined_ms",
+                         hlc_us(line->counted ? line->joined : line->place.hlc) / 1000);
+    if (line->counted) {
+        json_text_add_number(text, "misses", line->misses);
+        json_text_add_number(text, "wrong_codes", line->wrong_codes);
+    }
     json_text_object_end(text);
 }
 
@@ -46,7 +52,7 @@ static void write_next(struct json_text *text, const struct waiting *waiting,
                        const struct list_answer *list)
 {
     char next[LIST_CURSOR_BYTES];
-    if (!list->more)
+    if (!list->more || waiting->one_page)
         return;
     list_cursor_format(next, &(struct list_cursor){.hunt = waiting->hunt,
                                                    .treasure = waiting->treasure,
@@ -132,6 +138,7 @@ static void ask(const struct call *call, struct query *query, uint16_t treasure)
         return;
     waiting->hunt = query->hunt;
     waiting->treasure = treasure;
+    waiting->one_page = query->order >= PLAYERS_MISSES;
     node_query(call->routes->node, query, list_read, waiting);
 }
 
@@ -144,11 +151,32 @@ static const struct hunt *take_request(const struct call *call, struct query *qu
     return routes_path_hunt(call);
 }
 
+static bool take_order(const struct call *call, enum players_order *ret_order)
+{
+    char text[HTTP_PARAMETER_VALUE_BYTES];
+    const bool counts = cluster_level(node_cluster(call->routes->node)) >= LEVEL_FAIR_PLAY;
+    *ret_order = counts ? PLAYERS_JOINED : PLAYERS_PLAIN;
+    if (!routes_text_parameter(call, "order", text) || strcmp(text, "joined") == 0)
+        return true;
+    *ret_order = strcmp(text, "misses") == 0 ? PLAYERS_MISSES : PLAYERS_WRONG_CODES;
+    if (*ret_order != PLAYERS_MISSES && strcmp(text, "wrong_codes") != 0)
+        routes_refuse(call->request, 400, "malformed", "order",
+                      "must be joined, misses or wrong_codes");
+    else if (routes_text_parameter(call, "cursor", text))
+        routes_refuse(call->request, 400, "malformed", "cursor",
+                      "this order has only one page; raise `limit` instead");
+    else if (!counts)
+        routes_refuse_level(call, "order", "ordering players by misses", LEVEL_FAIR_PLAY);
+    else
+        return true;
+    return false;
+}
+
 void routes_get_players(const struct call *call)
 {
     struct query query = {.kind = QUERY_PLAYERS};
     const struct hunt *hunt = take_request(call, &query);
-    if (hunt == NULL)
+    if (hunt == NULL || !take_order(call, &query.order))
         return;
     query.hunt = hunt->number;
     ask(call, &query, LIST_CURSOR_PLAYERS);

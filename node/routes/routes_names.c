@@ -103,6 +103,11 @@ static void named(void *context, const struct query_reply *reply)
     else if (request != NULL && done == STATUS_FULL)
         routes_refuse(request, 422, "full", NULL,
                       "the cluster has reached its player limit (cluster.players_max)");
+    else if (request != NULL && done == STATUS_FORBIDDEN)
+        routes_refuse(request, 403, "banned", "player", "a banned player cannot change their name");
+    else if (request != NULL && done == STATUS_LOCKED)
+        routes_refuse(request, 403, "name_locked", "name",
+                      "the organiser removed this player's name; only they can set a new one");
     else if (request != NULL && done == STATUS_INVALID)
         routes_refuse(request, 404, "unknown_player", "player", "this player was erased");
     else if (request != NULL && done != STATUS_OK)
@@ -175,6 +180,8 @@ static void erased(void *context, const struct query_reply *reply)
     } else if (request != NULL && done == STATUS_CONFLICT) {
         routes_refuse(request, 409, "conflict", "player",
                       "the player has a pending claim; retry once its epoch is settled");
+    } else if (request != NULL && reply->status == STATUS_OK && done == STATUS_FULL) {
+        routes_refuse(request, 503, "no_memory", NULL, ROUTES_CORRECTIONS_FULL);
     } else if (request != NULL) {
         routes_refuse_player_command(request, done);
     }

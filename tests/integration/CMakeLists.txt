@@ -76,8 +76,8 @@ cairn_fewer_rounds(power CAIRN_CUTS=6)
 set_tests_properties(integration_store_flip PROPERTIES TIMEOUT 2400)
 
 cairn_python_test(integration_contract integration 240 integration/test_contract.py NEEDS ${node_programs})
-foreach(name IN ITEMS against backup backup_command clients codes description events_live import late monitoring proof
-                      results stored_data what_if)
+foreach(name IN ITEMS against backup backup_command clients codes description events_live import late monitoring organiser
+                      proof purge results stored_data what_if)
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS ${all_programs})
 endforeach()
 
@@ -88,6 +88,8 @@ endif()
 cairn_python_test(integration_replay integration 240 integration/test_replay.py ${with_cluster} NEEDS ${all_programs})
 if(TARGET cairn-relay)
     cairn_python_test(integration_relay integration 240 integration/test_relay.py ${with_cluster} NEEDS ${all_programs})
+    cairn_python_test(integration_relay_erasure integration 240 integration/test_relay_erasure.py ${with_cluster}
+        NEEDS cairnd cairn-relay)
 endif()
 
 # Tests in which threads and nodes interact, for ThreadSanitizer.
@@ -113,6 +115,15 @@ else()
     endfunction()
     cairn_earlier_release(first_release f6ad2cb)
     cairn_earlier_release(level_5_release bb513f9)
+    if(TARGET cairn-relay)
+        cairn_test(integration_level_5_relay integration 600 COMMAND
+            "${PROJECT_SOURCE_DIR}/tests/earlier/build" "${PROJECT_SOURCE_DIR}" bb513f9 "${earlier}/bb513f9" cairn-relay)
+        cairn_python_test(integration_relay_upgrade integration 240 integration/test_relay_erasure.py
+            upgrade "${earlier}/bb513f9/bin/cairn-relay" NEEDS cairnd cairn-relay)
+        set_tests_properties(integration_level_5_relay PROPERTIES
+            FIXTURES_REQUIRED level_5_release FIXTURES_SETUP level_5_relay)
+        set_tests_properties(integration_relay_upgrade PROPERTIES FIXTURES_REQUIRED level_5_relay)
+    endif()
 
     cairn_integration_test(upgrade cairn_process)
     cairn_integration_test(upgrade_five cairn_process)

@@ -82,6 +82,7 @@ endfunction()
 
 cairn_sim_test(backlog)
 cairn_sim_test(backup)
+cairn_sim_test(purge)
 cairn_sim_test(batches)
 cairn_sim_test(caps)
 cairn_sim_test(catch_up)

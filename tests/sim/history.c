@@ -249,7 +249,7 @@ static void join(struct history *history, const struct history_hunt *hunt, uint3
     AWAIT(history, history->rig.answer_token == history->token);
     uint32_t entered = 0;
     for (uint32_t i = 0; i < history->rig.settings.ranges; i++)
-        entered += engine_entered(history_engine(history, i), hunt->number);
+        entered += engine_join_counts(history_engine(history, i), hunt->number).entered;
     HISTORY_EXPECT(history, entered <= hunt->join_max);
 }
 

@@ -106,7 +106,7 @@ static void any_node_lets_a_player_into_any_range_once(void **state)
             assert_string_equal(done.name.text, "Anna");
         }
         assert_int_equal(engine_players(play_leading(&play, range)), 1);
-        assert_int_equal(engine_entered(play_leading(&play, range), PLAY_HUNT), 1);
+        assert_int_equal(engine_join_counts(play_leading(&play, range), PLAY_HUNT).entered, 1);
     }
     /* The player may have been renamed since, and resumes where they left off. */
     (void)claim(0, 1, 0, 1);
@@ -203,7 +203,7 @@ static uint32_t count_entered(void)
 {
     uint32_t entered = 0;
     for (uint32_t range = 0; range < RANGES; range++)
-        entered += engine_entered(play_leading(&play, range), PLAY_HUNT);
+        entered += engine_join_counts(play_leading(&play, range), PLAY_HUNT).entered;
     return entered;
 }
 

@@ -130,8 +130,8 @@ static void find(struct cluster *cluster, const struct query_message *ask,
 }
 
 /* Reads as many marked events as fit in a response, from the end if `newest`. */
-static void read_marked(struct cluster *cluster, struct marks *marks,
-                        struct query_reply_message *response)
+static void read_marked(struct cluster *cluster, const struct query_message *ask,
+                        struct marks *marks, struct query_reply_message *response)
 {
     struct arena *arena = &cluster->arena;
     struct hunt_event *list = arena_take(arena, (marks->count + 1U) * sizeof *list);
@@ -143,6 +143,7 @@ static void read_marked(struct cluster *cluster, struct marks *marks,
         if (texts == NULL)
             texts = arena_take(arena, sizeof *texts);
         engine_read_event(engine_of(cluster, mark->range), &mark->place, texts, &list[at]);
+        list[at].banned = list[at].banned && (ask->types & HUNT_EVENTS_MARK_BANNED) != 0;
         if (list[at].texts != NULL)
             texts = NULL;
         bytes += hunt_event_text_bytes(&list[at]);
@@ -163,7 +164,7 @@ void query_events_read(struct cluster *cluster, const struct query_message *ask,
     memset(positions, 0, sizeof *positions);
     response->reached = positions;
     find(cluster, ask, response, &marks, positions);
-    read_marked(cluster, &marks, response);
+    read_marked(cluster, ask, &marks, response);
     if (ask->newest || !marks.cut)
         return;
     response->more = true;

@@ -114,7 +114,9 @@ static void scan_range(const struct cluster *cluster, const struct query_message
     const struct engine *engine = engine_of(cluster, range);
     const struct list_place *beyond = &ask->beyond;
     scan->from = beyond->hlc + (range <= beyond->range && beyond->hlc < UINT64_MAX);
-    if (ask->kind == ASK_PLAYERS)
+    if (ask->kind == ASK_PLAYERS && ask->order >= PLAYERS_MISSES)
+        engine_scan_misses(engine, ask->hunt, ask->order == PLAYERS_WRONG_CODES, scan);
+    else if (ask->kind == ASK_PLAYERS)
         engine_scan_players(engine, ask->hunt, scan);
     else
         engine_scan_claims(engine, ask->hunt, ask->treasure, scan);
@@ -171,6 +173,10 @@ static void read_players(struct cluster *cluster, const struct query_message *as
             .found = holder->found,
             .won = holder->won,
             .treasures = holder->treasures,
+            .counted = ask->order != PLAYERS_PLAIN,
+            .joined = holder->joined,
+            .misses = holder->misses,
+            .wrong_codes = holder->wrong_codes,
         };
         if (copy_line(line, &read, lines->treasures, &used))
             continue;

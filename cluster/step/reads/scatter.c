@@ -328,6 +328,7 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
                                               .before = view.end,
                                               .beyond = query->beyond,
                                               .treasure = query->treasure,
+                                              .order = query->order,
                                               .types = query->types,
                                               .newest = query->newest,
                                               .until = query->before};

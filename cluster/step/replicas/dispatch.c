@@ -7,6 +7,7 @@
 #include "cluster/step/hunts/epochs.h"
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/requests/forward.h"
+#include "cluster/step/requests/join_quota.h"
 #include "cluster/step/hunts/frozen.h"
 #include "cluster/step/replicas/grow.h"
 #include "cluster/step/snapshots/snapshot_recv.h"
@@ -93,6 +94,7 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
     rollout_tick_range(cluster, local);
     pausing_tick_range(cluster, local);
     corrections_tick_range(cluster, local);
+    join_quota_tick_range(cluster, local);
     grow_tick_group(cluster, &local->replica);
     /* A stopping node finishes accepted actions before it transfers leadership. */
     if (clocks_skewed(cluster) || (cluster->stopping && actions_finished(&local->actions)))

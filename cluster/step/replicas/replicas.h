@@ -39,6 +39,7 @@ struct range_replica {
     uint64_t reports_due_ms;  /* when to resend rollout promises */
     uint64_t pauses_due_ms;   /* when to resend pause reports */
     uint64_t quota_due_ms;    /* when to request a join quota again */
+    uint64_t report_due_ms;   /* when to report released places of `join.max` */
     /* What this node has proposed in one term. Reset in each term, as the proposals may be lost. */
     struct range_term {
         uint64_t term;

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 
 #include "cluster/base/hash.h"
+#include "cluster/step/requests/join_quota.h"
+#include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query.h"
@@ -11,7 +13,27 @@
 struct waiting_correction {
     struct waiter waiter;
     struct correction correction;
+    uint64_t since_ms;
+    /* An unban first tries the range's present quota, as most need no more. */
+    bool lacks_place; /* that attempt failed */
+    bool exhausted;   /* the hunt has no place either */
 };
+
+static uint64_t waited_ms(const struct cluster *cluster, const struct waiting_correction *waiting)
+{
+    return cluster_now_ms(cluster) - waiting->since_ms;
+}
+
+static bool awaits_place(struct cluster *cluster, struct range_replica *local,
+                         struct waiting_correction *waiting)
+{
+    if (!waiting->lacks_place)
+        return false;
+    const enum join_quota quota =
+        join_quota_obtain(cluster, local, waiting->correction.hunt, waited_ms(cluster, waiting));
+    waiting->exhausted = quota == JOIN_QUOTA_EXHAUSTED;
+    return quota == JOIN_QUOTA_PENDING && waited_ms(cluster, waiting) < HOLD_MS;
+}
 
 /* Returns false if the correction cannot be proposed yet. */
 static bool propose(struct cluster *cluster, struct range_replica *local,
@@ -19,6 +41,8 @@ static bool propose(struct cluster *cluster, struct range_replica *local,
 {
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
+    if (waiting->correction.kind == CORRECTION_UNBAN)
+        join_quota_limit_unban(cluster, local, &waiting->correction);
     correction_write(&waiting->correction, body, &record);
     const uint64_t stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
     return !proposal_must_hold(cluster, local, stamp, 1) &&
@@ -29,8 +53,10 @@ void corrections_tick_range(struct cluster *cluster, struct range_replica *local
 {
     struct waiter *waiter = local->waiters;
     for (; waiter != NULL && cluster_has_capacity(cluster); waiter = waiter->next) {
-        if (waiter->kind == WAITER_CORRECTION && waiter->proposal.index == 0 &&
-            !propose(cluster, local, (struct waiting_correction *)waiter))
+        if (waiter->kind != WAITER_CORRECTION || waiter->proposal.index != 0)
+            continue;
+        struct waiting_correction *waiting = (struct waiting_correction *)waiter;
+        if (!awaits_place(cluster, local, waiting) && !propose(cluster, local, waiting))
             return;
     }
 }
@@ -63,16 +89,25 @@ void corrections_take(struct cluster *cluster, const struct cluster_event *event
     *waiting = (struct waiting_correction){
         .waiter = {.kind = WAITER_CORRECTION, .token = event->correct.token},
         .correction = *event->correct.correction,
+        .since_ms = cluster_now_ms(cluster),
     };
     proposals_wait(local, &waiting->waiter);
     corrections_tick_range(cluster, local);
 }
 
-bool corrections_applied(struct cluster *cluster, const struct waiter *waiter,
+bool corrections_applied(struct cluster *cluster, struct waiter *waiter,
                          const struct range_applied *applied)
 {
+    struct waiting_correction *waiting = (struct waiting_correction *)waiter;
     if (applied->corrected == NULL)
         return false;
+    if (applied->corrected->status == STATUS_TOO_LARGE && !waiting->exhausted) {
+        waiting->lacks_place = true;
+        if (waited_ms(cluster, waiting) < HOLD_MS)
+            return false;
+        query_reject(cluster, waiter->token, STATUS_NOT_LEADER); /* of the system group */
+        return true;
+    }
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
     reply->corrected = *applied->corrected;
     query_answer(cluster, waiter->token, reply);

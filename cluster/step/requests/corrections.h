@@ -20,9 +20,9 @@ void corrections_take(struct cluster *cluster, const struct cluster_event *event
 /* Proposes the corrections that had to wait. */
 void corrections_tick_range(struct cluster *cluster, struct range_replica *local);
 
-/* Replies to the correction. Returns false instead if the entry had no effect, because its epoch
- * could not be opened yet. */
-bool corrections_applied(struct cluster *cluster, const struct waiter *waiter,
+/* Replies to the correction. Returns false instead if it must be proposed again: its epoch could
+ * not be opened yet, or it is an unban for which the range may obtain a place. */
+bool corrections_applied(struct cluster *cluster, struct waiter *waiter,
                          const struct range_applied *applied);
 
 #endif

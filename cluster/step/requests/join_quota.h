@@ -1,9 +1,10 @@
-/* cluster/step/requests/join_quota.h -- Enforcement of a hunt's `join.max`. A range's leader admits
- * players up to its quota, and requests more from the system group's leader
- * (system/hunt_quota.c). */
+/* cluster/step/requests/join_quota.h -- Admission of players by a range's leader: `join.closed` and
+ * `join.max`. The leader admits players up to its quota, requests more from the system group's
+ * leader, and reports the places that bans and erasures release (system/hunt_quota.c). */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 
+#include "cluster/values/correction.h"
 #include "cluster/values/player_command.h"
 #include "cluster/values/message.h"
 
@@ -12,15 +13,29 @@ struct range_replica;
 
 enum join_quota {
     JOIN_QUOTA_GRANTED, /* may be proposed; the body carries the quota */
-    JOIN_QUOTA_PENDING, /* more quota has been requested */
+    JOIN_QUOTA_PENDING, /* more quota may come: check again */
     JOIN_QUOTA_EXHAUSTED,
+    JOIN_QUOTA_CLOSED,   /* `join.closed` */
+    JOIN_QUOTA_RESERVED, /* the range's remaining capacity is kept for other hunts */
 };
 
-/* `command` must be an ENTER (a player's join) for this range, which this node leads. */
+/* `command` must be an ENTER (a player's join) for this range, which this node leads. It has waited
+ * for `waited_ms`. */
 enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *local,
-                                 struct player_command *command);
+                                 struct player_command *command, uint64_t waited_ms);
 
-/* Handles a request on the system group's leader. */
+/* Writes the range's quota into an unban, if the hunt has `join.reuse`. */
+void join_quota_limit_unban(const struct cluster *cluster, const struct range_replica *local,
+                            struct correction *unban);
+
+/* Returns GRANTED if the range has a free place in the hunt. Otherwise it requests one. */
+enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica *local,
+                                  uint16_t hunt, uint64_t waited_ms);
+
+/* Reports released places, on the range's leader. */
+void join_quota_tick_range(struct cluster *cluster, struct range_replica *local);
+
+/* Handles a request or report on the system group's leader. */
 void join_quota_requested(struct cluster *cluster, const struct quota_request_message *message);
 
 #endif

@@ -114,6 +114,13 @@ static void give_up(struct cluster *cluster, struct waiting_player_command *wait
 
 /* --- Proposing -------------------------------------------------------------------------------- */
 
+/* The results of the joins that the leader rejects. */
+static const enum status rejections[] = {
+    [JOIN_QUOTA_EXHAUSTED] = STATUS_TOO_LARGE,
+    [JOIN_QUOTA_CLOSED] = STATUS_FORBIDDEN,
+    [JOIN_QUOTA_RESERVED] = STATUS_FULL,
+};
+
 /* Returns true if the command may be proposed. Otherwise it keeps waiting or has been finished. */
 static bool may_log(struct cluster *cluster, struct range_replica *local,
                     struct waiting_player_command *waiting)
@@ -127,12 +134,13 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
     }
     enum join_quota quota = JOIN_QUOTA_GRANTED;
     if (command->kind == RECORD_ENTER)
-        quota = join_quota_check(cluster, local, command);
+        quota = join_quota_check(cluster, local, command,
+                                 cluster_now_ms(cluster) + HOLD_MS - waiting->deadline_ms);
     if (command->generation != 0 &&
         command->generation != engine_generation(engine, command->hunt, &command->player))
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_CONFLICT});
-    else if (quota == JOIN_QUOTA_EXHAUSTED)
-        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_TOO_LARGE});
+    else if (rejections[quota] != STATUS_OK)
+        finish(cluster, waiting, &(struct player_command_result){.status = rejections[quota]});
     else
         return quota == JOIN_QUOTA_GRANTED &&
                cluster_level(cluster) >= player_command_body_level(command);
@@ -146,15 +154,19 @@ static void propose(struct cluster *cluster, struct waiting_player_command *wait
     const struct player_command *command = &waiting->command;
     if (!may_log(cluster, local, waiting))
         return;
+    /* Whether players may rename themselves is decided in log order, so that a rename in flight
+     * cannot undo the removal of a name. */
+    const bool own_name = command->kind == RECORD_NAME && command->generation != 0 &&
+                          cluster_level(cluster) >= LEVEL_FAIR_PLAY;
     const struct record record = {
-        .kind = command->kind,
+        .kind = own_name ? RECORD_OWN_NAME : command->kind,
         .stamp = hlc_now(&cluster->hlc, cluster->now.physical_us),
         .hunt = command->hunt,
         .player = command->player,
         .body = command->body,
         .body_bytes = command->bytes,
     };
-    if (!proposal_must_hold(cluster, local, record.stamp, 0))
+    if (!proposal_must_hold(cluster, local, record.stamp, player_command_stamps(record.kind) - 1))
         (void)proposal_submit(cluster, local, &record, &waiting->proposal);
 }
 

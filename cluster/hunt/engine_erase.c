@@ -1,0 +1,126 @@
+/* Erasure of players, and the tags that stand for them in proofs. */
+#include <string.h>
+
+#include <sodium.h>
+
+#include "cluster/base/check.h"
+#include "cluster/hunt/engine_internal.h"
+
+static struct name erasure_key(const struct player_id *player)
+{
+    char text[PLAYER_TEXT_LENGTH + 1];
+    uint8_t hash[crypto_hash_sha256_BYTES];
+    struct name key = {""};
+    player_id_format(text, player);
+    (void)crypto_hash_sha256(hash, (const uint8_t *)text, PLAYER_TEXT_LENGTH);
+    (void)sodium_bin2hex(key.text, sizeof key.text, hash, ERASURE_KEY_LENGTH / 2);
+    return key;
+}
+
+bool engine_was_erased(const struct engine *engine, uint16_t hunt, const struct player_id *player)
+{
+    const struct corrections *corrections = &engine->corrections;
+    if (corrections->erasures.count == 0)
+        return false;
+    const struct name wanted = erasure_key(player);
+    struct table_probe probe = corrections_probe_erasures(corrections, &wanted);
+    for (uint32_t at; (at = table_next(&corrections->erasures, &probe)) != TABLE_NONE;) {
+        struct name key;
+        struct reason reason;
+        corrections_texts(corrections, &corrections->list[at], &key, &reason);
+        if (engine->players.records[corrections->list[at].player].hunt == hunt &&
+            name_equal(&key, &wanted))
+            return true;
+    }
+    return false;
+}
+
+static void mark_erased(struct engine *engine, struct player *player)
+{
+    engine_hunt(engine, player->hunt)->holders -= player_holds_place(player);
+    players_touch(&engine->players, player);
+    player->erased = true;
+}
+
+static void record_erasure(struct engine *engine, struct player *player,
+                           const struct moment *moment)
+{
+    const struct correction texts = {.key = erasure_key(&player->id)};
+    (void)engine_add_correction(engine, player, &(struct corrected){.kind = CORRECTED_ERASURE},
+                                &texts, moment);
+    mark_erased(engine, player);
+}
+
+static bool is_pending(const struct engine *engine, const struct player *player)
+{
+    const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
+    while (receipt != NULL && receipt->outcome != OUTCOME_PENDING)
+        receipt = receipts_at(&engine->receipts, receipt->next);
+    return receipt != NULL;
+}
+
+/* The last position and the tap patterns are personal data too. */
+static void forget_places(struct players *players, struct player *player)
+{
+    while (player->taps != 0)
+        players_forget_taps(players, player, players_taps(players, player)->patterns[0].treasure);
+    player->has_place = false;
+    player->place_x = 0;
+    player->place_y = 0;
+    player->place_us = 0;
+}
+
+enum status engine_erase_player(struct engine *engine, uint16_t hunt,
+                                const struct player_id *player, const struct player_id *other,
+                                const struct moment *moment)
+{
+    struct players *players = &engine->players;
+    struct player *known = players_find(players, hunt, player);
+    const bool taken = players_find(players, hunt, other) != NULL;
+    if (taken)
+        return STATUS_OK; /* a retry; the old id may belong to a new player by now */
+    if (known == NULL)
+        return STATUS_NOT_FOUND;
+    if (is_pending(engine, known))
+        return STATUS_CONFLICT;
+    if (engine->rules >= LEVEL_ERASURE_EVENTS) {
+        if (!corrections_fit_erasure(&engine->corrections))
+            return STATUS_FULL;
+        record_erasure(engine, known, moment);
+    }
+    const uint32_t slot = players_slot(players, known);
+    players_change_id(players, known, other);
+    forget_places(players, known);
+    board_change_id(engine_hunt(engine, hunt)->board, slot, other);
+    engine_rank_moved(engine, known);
+    names_set(&engine->names, slot, &(struct player_name){""});
+    return STATUS_OK;
+}
+
+void engine_tag_player(struct engine *engine, uint16_t hunt, const struct player_id *player,
+                       const struct player_id *tag)
+{
+    struct player *known = players_find(&engine->players, hunt, player);
+    struct player_name text;
+    CHECK(known != NULL);
+    const uint32_t slot = players_slot(&engine->players, known);
+    if (names_get(&engine->tags, slot, &text))
+        return;
+    player_id_format(text.text, tag);
+    names_set(&engine->tags, slot, &text);
+    mark_erased(engine, known);
+}
+
+bool engine_tag(const struct engine *engine, uint32_t slot, struct player_id *ret_tag)
+{
+    struct player_name text;
+    return names_get(&engine->tags, slot, &text) &&
+           player_id_parse(ret_tag, text.text, strlen(text.text)) == STATUS_OK;
+}
+
+bool engine_player_tag(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                       struct player_id *ret_tag)
+{
+    const struct player *known = players_find(&engine->players, hunt, player);
+    return known != NULL && engine_tag(engine, players_slot(&engine->players, known), ret_tag);
+}

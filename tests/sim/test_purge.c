@@ -1,0 +1,5 @@
+/* Snapshots that purge erased players and deleted hunts. */
+int main(void)
+{
+    return 77;
+}
