@@ -186,6 +186,15 @@ groups:
           description: The log is not compacted, and grows, until a snapshot succeeds.
           runbook: docs/troubleshoot.md#a-disk-is-full
 
+      - alert: CairnPurgeStalled
+        expr: cairn_purge_pending == 1 and increase(cairn_purges_total[30m]) == 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has not purged erased data from its disk"
+          description: Its data directory may still hold an erased player or a deleted hunt.
+          runbook: docs/maintain.md#erase-a-player
+
       # --- Backups ---
       # The maximum over all nodes, because a lagging node may not know of the latest backup. 26 hours allows for a
       # nightly backup and the time that it takes.
@@ -259,6 +268,35 @@ groups:
           summary: "{{ $labels.instance }} is shedding {{ $value | humanize }} requests per second"
           description: The node is overloaded. Clients get 503 and are told to retry.
           runbook: docs/troubleshoot.md#claims-are-slow-or-rejected
+
+      # The largest client gives way, so other players are still served. Short bursts are normal.
+      - alert: CairnClientsEvicted
+        expr: rate(cairn_http_evicted_total[2m]) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has run out of {{ $labels.resource }} and is evicting clients"
+          description: Its log names the address that holds most. Block that address, or raise the limit if it is a crowd of players.
+          runbook: docs/troubleshoot.md#a-client-is-evicted-or-throttled
+
+      - alert: CairnClientThrottled
+        expr: rate(cairn_http_throttled_total[2m]) > 10
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is throttling {{ $value | humanize }} requests per second: {{ $labels.reason }}"
+          description: Its log names the address. If that is your own proxy, add it to http.trusted_proxies.
+          runbook: docs/troubleshoot.md#a-client-is-evicted-or-throttled
+
+      # A throttled guesser gets one try per second. Typing errors come in a burst when a hunt starts.
+      - alert: CairnJoinCodeGuessed
+        expr: rate(cairn_join_wrong_code_total[2m]) > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} keeps receiving wrong join codes"
+          description: Someone may be guessing a join code. Its log names the hunt and the address. A code of 12 or more characters cannot be guessed.
+          runbook: docs/troubleshoot.md#a-client-is-evicted-or-throttled
 
       # other_node is harmless: the message was meant for the node that had this address before.
       - alert: CairnPeersRefused

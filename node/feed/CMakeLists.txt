@@ -6,4 +6,5 @@ cairn_sources(cairn_node
     place.c
     reader.c
     readers.c
+    seats.c
     stream_text.c)

@@ -43,6 +43,13 @@ static void not_due(struct feed_follower *follower)
     TAILQ_REMOVE(&follower->channel->feed->feeds->due, follower, due);
 }
 
+static void free_waiter(struct feeds *feeds, struct feed_waiter *waiter)
+{
+    seats_release(&feeds->seats, &waiter->seat);
+    feeds->measures.waiters--;
+    free(waiter);
+}
+
 /* Calls the next woken waiter. Returns false if there is none. */
 static bool call_next(struct feeds *feeds)
 {
@@ -51,8 +58,7 @@ static bool call_next(struct feeds *feeds)
         return false;
     const struct feed_wait wait = waiter->wait;
     STAILQ_REMOVE_HEAD(&feeds->called, call);
-    feeds->measures.waiters--;
-    free(waiter);
+    free_waiter(feeds, waiter);
     wait.fn(wait.context);
     return true;
 }
@@ -175,6 +181,7 @@ static void free_follower(struct feed_follower *follower)
     TAILQ_REMOVE(&channel->followers, follower, entry);
     channel->live -= follower->live ? 1 : 0;
     channel->feed->feeds->measures.streams--;
+    seats_release(&channel->feed->feeds->seats, &follower->seat);
     place_release(follower->place);
     free(follower);
     if (TAILQ_EMPTY(&channel->followers))
@@ -193,6 +200,52 @@ static void on_reader(void *context, void *owner, enum reader_news news)
     feeds->measures.cut += news == READER_CUT ? 1 : 0;
     free_follower(follower);
 }
+
+/* --- Admission */
+
+static bool has_room(const struct feeds *feeds, enum event_view view)
+{
+    const uint32_t readers_max = feeds->settings.readers_max;
+    const uint32_t kept = view == EVENT_VIEW_WHOLE ? 0 : readers_max / 8;
+    return feeds->seats.taken < readers_max - kept;
+}
+
+bool feeds_admit(const struct feeds *feeds, enum event_view view, const struct http_caller *caller)
+{
+    return !feeds->stopping &&
+           (has_room(feeds, view) ||
+            seats_victim(&feeds->seats, caller, view == EVENT_VIEW_WHOLE) != NULL);
+}
+
+/* Evicts a reader if the newcomer needs its seat. This may free a channel. */
+static void make_room(struct feeds *feeds, const struct feed_subscription *newcomer)
+{
+    if (has_room(feeds, newcomer->view))
+        return;
+    struct seat *seat =
+        seats_victim(&feeds->seats, &newcomer->caller, newcomer->view == EVENT_VIEW_WHOLE);
+    CHECK(seat != NULL);
+    feeds->measures.evicted++;
+    http_caller_warn(&feeds->evicting, HTTP_EVICTING_TEXT, log_text("resource", "readers"),
+                     &seat->caller, clock_monotonic_ms());
+    seats_release(&feeds->seats, seat);
+    if (seat->follower != NULL) {
+        readers_abandon(feeds->readers, seat->follower->reader);
+        free_follower(seat->follower);
+    } else if (seat->waiter->feed != NULL) {
+        feeds_wake(seat->waiter);
+    }
+}
+
+static void take_seat(struct feeds *feeds, struct seat *seat,
+                      const struct feed_subscription *subscription)
+{
+    seat->caller = subscription->caller;
+    seat->privileged = subscription->view == EVENT_VIEW_WHOLE;
+    seats_take(&feeds->seats, seat);
+}
+
+/* --- New streams */
 
 /* Builds the start of a stream: the retry delay and the hunt's state. */
 static struct bundle *greet(struct feed_follower *follower)
@@ -222,14 +275,17 @@ static struct feed_follower *new_follower(struct channel *channel,
     follower->sent_us = clock_monotonic_us();
     TAILQ_INSERT_TAIL(&channel->followers, follower, entry);
     channel->feed->feeds->measures.streams++;
+    follower->seat.follower = follower;
+    take_seat(channel->feed->feeds, &follower->seat, subscription);
     return follower;
 }
 
 void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscription,
                   struct http_stream *stream)
 {
-    CHECK(feeds_admit(feeds, subscription->view));
+    CHECK(!feeds->stopping);
     CHECK(subscription->newest <= QUERY_LIMIT_MAX);
+    make_room(feeds, subscription);
     struct feed *feed = find_feed(feeds, subscription->hunt);
     struct channel *channel = feed != NULL ? find_channel(feed, subscription) : NULL;
     struct feed_follower *follower = channel != NULL ? new_follower(channel, subscription) : NULL;
@@ -276,6 +332,9 @@ struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_subscript
         free(waiter);
         return NULL;
     }
+    make_room(feeds, subscription);
+    waiter->seat.waiter = waiter;
+    take_seat(feeds, &waiter->seat, subscription);
     waiter->feed = feed;
     waiter->view = subscription->view;
     waiter->types = subscription->types & event_view_types(subscription->view);
@@ -293,19 +352,10 @@ void feeds_cancel_wait(struct feeds *feeds, struct feed_waiter *waiter)
         TAILQ_REMOVE(&waiter->feed->waiters, waiter, entry);
     else
         STAILQ_REMOVE(&feeds->called, waiter, feed_waiter, call);
-    feeds->measures.waiters--;
-    free(waiter);
+    free_waiter(feeds, waiter);
 }
 
 /* --- Lifecycle */
-
-bool feeds_admit(const struct feeds *feeds, enum event_view view)
-{
-    const uint32_t readers_max = feeds->settings.readers_max;
-    const uint32_t kept = view == EVENT_VIEW_WHOLE ? 0 : readers_max / 8;
-    return !feeds->stopping &&
-           feeds->measures.streams + feeds->measures.waiters < readers_max - kept;
-}
 
 void feeds_stop(struct feeds *feeds)
 {
@@ -365,11 +415,11 @@ static void free_followers(struct feed_follower *follower)
     }
 }
 
-static void free_waiters(struct feed_waiter *waiter)
+static void free_waiters(struct feeds *feeds, struct feed_waiter *waiter)
 {
     while (waiter != NULL) {
         struct feed_waiter *next = TAILQ_NEXT(waiter, entry);
-        free(waiter);
+        free_waiter(feeds, waiter);
         waiter = next;
     }
 }
@@ -384,7 +434,7 @@ static void free_feeds(struct feed *feed)
             free_followers(TAILQ_FIRST(&channel->followers));
             channel = next_channel;
         }
-        free_waiters(TAILQ_FIRST(&feed->waiters));
+        free_waiters(feed->feeds, TAILQ_FIRST(&feed->waiters));
         feed_free(feed);
         feed = next;
     }
@@ -399,7 +449,7 @@ void feeds_free(struct feeds *feeds)
     while (!STAILQ_EMPTY(&feeds->called)) {
         struct feed_waiter *waiter = STAILQ_FIRST(&feeds->called);
         STAILQ_REMOVE_HEAD(&feeds->called, call);
-        free(waiter);
+        free_waiter(feeds, waiter);
     }
     loop_event_free(feeds->beat);
     loop_event_free(feeds->work);

@@ -22,6 +22,7 @@
 
 #include "cluster/query.h"
 #include "node/base/json_text.h"
+#include "node/http/http_caller.h"
 #include "node/hunts/event_json.h"
 #include "node/turn/node.h"
 
@@ -70,10 +71,6 @@ void feeds_free(struct feeds *feeds);
 /* Ends all streams, wakes all waiters, and stops admitting readers. */
 void feeds_stop(struct feeds *feeds);
 
-/* Returns false during shutdown, or if streams and waiters together have reached `readers_max`. An
- * eighth of that limit is reserved for EVENT_VIEW_WHOLE. */
-bool feeds_admit(const struct feeds *feeds, enum event_view view);
-
 /* The events that a reader subscribes to. */
 struct feed_subscription {
     uint16_t hunt;
@@ -81,15 +78,23 @@ struct feed_subscription {
     uint32_t types;                      /* a bit per event type */
     uint32_t newest;                     /* start with this many of the newest events */
     const struct event_positions *after; /* or, if that is 0, after these; copied */
+    struct http_caller caller;
 };
+
+/* Returns true if feeds_follow() or feeds_await() may be called for this reader: never during
+ * shutdown. Streams and waiters together are limited to `readers_max`, of which an eighth is
+ * reserved for EVENT_VIEW_WHOLE. At the limit, those two functions evict the oldest reader of the
+ * client that has most (seats.h): its stream ends, or its wait. Readers of EVENT_VIEW_WHOLE are
+ * privileged, and never evicted. */
+bool feeds_admit(const struct feeds *feeds, enum event_view view, const struct http_caller *caller);
 
 /* Takes over the connection and streams the events to it. */
 void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscription,
                   struct http_stream *stream);
 
 /* Long polling. feeds_await() calls `fn` once: when there may be events after the subscription's
- * position, at the timeout, when the client seems to have left, or at shutdown. A subscription
- * without types does not wait for events. Returns NULL if out of memory. */
+ * position, at the timeout, when the client seems to have left, on eviction, or at shutdown. A
+ * subscription without types does not wait for events. Returns NULL if out of memory. */
 typedef void feed_news_fn(void *context);
 typedef bool feed_left_fn(void *context);
 struct feed_wait {
@@ -107,6 +112,7 @@ struct feeds_measures {
     uint32_t streams, waiters;
     uint64_t published;  /* events published to live readers, each counted once */
     uint64_t cut;        /* slow consumers that were disconnected */
+    uint64_t evicted;    /* readers that gave way to another client */
     uint64_t sent_bytes; /* on streams */
 };
 struct feeds_measures feeds_measure(const struct feeds *feeds);

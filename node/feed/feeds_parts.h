@@ -12,6 +12,7 @@
 #include "node/feed/feeds.h"
 #include "node/feed/place.h"
 #include "node/feed/readers.h"
+#include "node/feed/seats.h"
 #include "node/feed/stream_text.h"
 
 #define EVENT_VIEWS (EVENT_VIEW_FINDS + 1)
@@ -20,6 +21,7 @@
 struct feed_follower {
     TAILQ_ENTRY(feed_follower) entry; /* in its channel */
     TAILQ_ENTRY(feed_follower) due;   /* in feeds->due, if `is_due` */
+    struct seat seat;
     struct channel *channel;
     struct feed_reader *reader;
     struct feed_position *place; /* in the feed; NULL if live or starting with the newest */
@@ -67,6 +69,7 @@ struct feed_waiter {
     TAILQ_ENTRY(feed_waiter) entry; /* in its feed while it waits */
     STAILQ_ENTRY(feed_waiter) call; /* in feeds->called once it is woken */
     struct feed *feed;              /* NULL once it is woken */
+    struct seat seat;               /* released early if it is evicted */
     enum event_view view;
     uint32_t types;
     struct feed_wait wait;
@@ -105,6 +108,8 @@ struct feeds {
     struct called_list called;
     bool *channels; /* which channel numbers are in use; readers_max of them */
     bool stopping;
+    struct seats seats;
+    struct log_limit evicting;
     struct feeds_measures measures;
     /* Scratch buffers. */
     struct stream_text text;

@@ -26,7 +26,7 @@ struct feed_reader {
     TAILQ_ENTRY(feed_reader) entry;    /* in its channel; feed thread only */
     TAILQ_ENTRY(feed_reader) reported; /* in readers.c's queue, under its mutex */
     struct readers *readers;
-    void *owner;
+    void *owner; /* event loop only; NULL once abandoned */
     uint32_t channel;
     unsigned news; /* pending statuses as bits, while it is queued */
 

@@ -202,7 +202,7 @@ static void report(struct readers *readers, struct feed_reader *reader, unsigned
     const bool over = (news & (1U << READER_LEFT | 1U << READER_CUT)) != 0;
     if (over)
         (void)put(readers, &(struct reader_command){.kind = COMMAND_FORGET, .reader = reader});
-    for (enum reader_news which = READER_READY; which <= READER_CUT; which++) {
+    for (enum reader_news which = READER_READY; owner != NULL && which <= READER_CUT; which++) {
         if ((news & 1U << which) != 0 && (which != READER_READY || !over))
             readers->settings.report_status(readers->settings.context, owner, which);
     }
@@ -273,6 +273,12 @@ void readers_broadcast(struct readers *readers, uint32_t channel, struct bundle 
 void readers_end(struct readers *readers, struct feed_reader *reader)
 {
     (void)put(readers, &(struct reader_command){.kind = COMMAND_END, .reader = reader});
+}
+
+void readers_abandon(struct readers *readers, struct feed_reader *reader)
+{
+    reader->owner = NULL;
+    readers_end(readers, reader);
 }
 
 uint64_t readers_sent_bytes(const struct readers *readers)

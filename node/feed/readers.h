@@ -62,6 +62,9 @@ void readers_broadcast(struct readers *readers, uint32_t channel, struct bundle 
 /* Ends the stream and reports LEFT. A client with data still buffered sees a truncated body. */
 void readers_end(struct readers *readers, struct feed_reader *reader);
 
+/* Like readers_end(), but reports nothing more: the reader is invalid at once. */
+void readers_abandon(struct readers *readers, struct feed_reader *reader);
+
 /* Returns the total bytes sent to readers. */
 uint64_t readers_sent_bytes(const struct readers *readers);
 

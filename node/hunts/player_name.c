@@ -76,8 +76,7 @@ enum status player_name_read(struct player_name *ret_name, const char *text,
     utf8proc_uint8_t *composed = NULL;
     if (text[0] == '\0')
         return player_name_set(ret_name, NULL, 0);
-    /* No normalisation form needs this many bytes for 40 characters. */
-    if (strlen(text) > 10 * (size_t)PLAYER_NAME_BYTES_MAX) {
+    if (strlen(text) > PLAYER_NAME_INPUT_BYTES_MAX) {
         (void)snprintf(ret_fault->text, sizeof ret_fault->text, "has more than %d characters",
                        PLAYER_NAME_CHARACTERS_MAX);
         return STATUS_INVALID;

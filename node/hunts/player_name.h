@@ -10,6 +10,10 @@
 
 #define PLAYER_NAME_CHARACTERS_MAX 40
 
+/* Longer input is rejected without normalising it, which takes quadratic time for combining marks.
+ * No character decomposes into more than four code points of four bytes. */
+#define PLAYER_NAME_INPUT_BYTES_MAX ((size_t)16 * PLAYER_NAME_CHARACTERS_MAX)
+
 struct name_fault {
     char text[160]; /* completes "the name ..." */
 };

@@ -1,6 +1,7 @@
 cairn_sources(cairn_node
     auth.c
     body_reader.c
+    join_budget.c
     json_actions.c
     json_correction.c
     page_cache.c
@@ -39,6 +40,7 @@ cairn_sources(cairn_node
     routes_stream.c
     routes_tokens.c
     routes_wire.c
+    shares.c
     signer.c)
 
 # The API description and the web pages are embedded in the program.

@@ -21,8 +21,8 @@ const char *routes_bearer(const struct http_request *request)
 
 static bool has_token(const struct http_request *request, const struct token *token)
 {
-    const char *text = routes_bearer(request);
-    return text != NULL && token->text != NULL && strlen(text) == token->bytes &&
+    const char *text = token->text != NULL ? routes_bearer(request) : NULL;
+    return text != NULL && strlen(text) == token->bytes &&
            sodium_memcmp(text, token->text, token->bytes) == 0;
 }
 
@@ -57,13 +57,18 @@ static const char *refusal_of_loopback(const struct http_request *request)
 
 /* A local browser acts for any page that is open in it, so the Origin is checked too. "*" in
  * http.cors grants only read access. */
+static bool is_foreign_origin(const struct http_request *request)
+{
+    return http_request_header(request, "Origin") != NULL && !http_request_origin_listed(request) &&
+           !http_request_origin_is_own(request);
+}
+
 static bool admit_loopback(struct http_request *request)
 {
     const char *refusal = refusal_of_loopback(request);
     if (refusal != NULL)
         routes_refuse(request, 403, "loopback_only", NULL, refusal);
-    else if (http_request_header(request, "Origin") != NULL &&
-             !http_request_origin_listed(request) && !http_request_origin_is_own(request))
+    else if (is_foreign_origin(request))
         routes_refuse(request, 403, "foreign_origin", NULL,
                       "no admin token is configured, and http.cors does not list this origin");
     else
@@ -94,8 +99,7 @@ static bool admit_submitter(const struct call *call)
 {
     const struct routes *routes = call->routes;
     if (routes->backend.text == NULL || http_request_is_inside(call->request) ||
-        has_token(call->request, &routes->backend) || has_token(call->request, &routes->admin) ||
-        routes_is_player(call))
+        routes_has_token(call) || routes_is_player(call))
         return true;
     routes_challenge(call->request, "a back-end token is required");
     return false;
@@ -142,16 +146,25 @@ bool routes_authorize(const struct call *call, enum route_access access)
     UNREACHABLE();
 }
 
+bool routes_has_token(const struct call *call)
+{
+    const struct routes *routes = call->routes;
+    return has_token(call->request, &routes->backend) || has_token(call->request, &routes->admin);
+}
+
+bool routes_is_admin(const struct call *call)
+{
+    const struct http_request *request = call->request;
+    const struct routes *routes = call->routes;
+    if (routes->admin.text != NULL)
+        return has_token(request, &routes->admin);
+    return !has_token(request, &routes->backend) && !routes_is_player(call) &&
+           refusal_of_loopback(request) == NULL && !is_foreign_origin(request);
+}
+
 bool routes_sees_all(const struct call *call)
 {
-    struct http_request *request = call->request;
-    const struct routes *routes = call->routes;
-    if (http_request_is_inside(request))
-        return http_request_header(request, RPC_SEES_ALL) != NULL;
-    if (has_token(request, &routes->admin) || has_token(request, &routes->backend))
-        return true;
-    return routes->admin.text == NULL && !routes_is_player(call) &&
-           refusal_of_loopback(request) == NULL &&
-           (http_request_header(request, "Origin") == NULL || http_request_origin_listed(request) ||
-            http_request_origin_is_own(request));
+    if (http_request_is_inside(call->request))
+        return http_request_header(call->request, RPC_SEES_ALL) != NULL;
+    return routes_has_token(call) || routes_is_admin(call);
 }

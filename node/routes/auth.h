@@ -45,6 +45,10 @@ bool routes_authorize(const struct call *call, enum route_access access);
 /* Returns true if the caller is trusted: it has the admin or back-end token, or it is local and no
  * admin token is configured. Never replies. */
 bool routes_sees_all(const struct call *call);
+/* Returns true if the request has the admin or back-end token. Never replies. */
+bool routes_has_token(const struct call *call);
+/* Returns true if ACCESS_ADMIN admits this request from a socket. Never replies. */
+bool routes_is_admin(const struct call *call);
 /* Replies 401 with a WWW-Authenticate challenge. */
 void routes_challenge(struct http_request *request, const char *detail);
 /* Returns the request's bearer token, or NULL. */

@@ -13,7 +13,8 @@ enum route_owner {
 };
 
 /* Forwards the request to `node`. Returns false, and the caller keeps the request, if `node` is 0
- * or unreachable, or if the request may not be forwarded again. */
+ * or unreachable, or if the request may not be forwarded again. A request that has to wait for its
+ * client's share is dispatched again later. */
 bool routes_forward(const struct call *call, uint64_t node);
 /* Forwards to the owner that the route table (table.h) names. Returns false if it is this node. */
 bool routes_forward_to_owner(const struct call *call);

@@ -7,9 +7,13 @@
 
 /* --- Problems --------------------------------------------------------------------------------- */
 
-/* Replies with a problem. `field` and `detail` may be NULL. */
+/* Replies with a problem. `field` and `detail` may be NULL. See also routes_defer_stream(). */
 void routes_refuse(struct http_request *request, int status, const char *code, const char *field,
                    const char *detail);
+/* Any status but 200 ends a browser's EventSource for good (HTML 9.2.2). If the problem is a 503
+ * and the request may come from one, this replies with an empty stream, after which it reconnects,
+ * and returns true. */
+bool routes_defer_stream(struct http_request *request, const struct http_problem *problem);
 /* Replies with the problem, extended by `missing_ranges`. */
 void routes_refuse_ranges(struct http_request *request, const struct http_problem *problem,
                           const uint32_t *missing, uint32_t count);

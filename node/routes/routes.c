@@ -21,9 +21,11 @@
 /* Searched in order, so the busiest routes come first. */
 static const struct http_route table[] = {
     {"/hunt",
-     .post = {routes_post_hunt, .access = ACCESS_ACTIONS, .sheds = true}},
+     .post = {routes_post_hunt, .access = ACCESS_ACTIONS, .sheds = true,
+              .body_bytes_max = ROUTE_BODY_LARGE}},
     {"/v1/hunts/{hunt}/claims",
-     .post = {routes_post_claims, .access = ACCESS_ACTIONS, .sheds = true}},
+     .post = {routes_post_claims, .access = ACCESS_ACTIONS, .sheds = true,
+              .body_bytes_max = ROUTE_BODY_LARGE}},
     {"/v1/hunts/{hunt}/players/{player}",
      .get = {routes_get_player, .access = ACCESS_PLAYER_PAGE, .owner = OWNER_PLAYER, .sheds = true,
              .parameters = {"consistent"}},
@@ -34,12 +36,14 @@ static const struct http_route table[] = {
      .get = {routes_get_receipt, .access = ACCESS_RECEIPT, .owner = OWNER_PLAYER, .sheds = true}},
     {"/v1/hunts/{hunt}/players/{player}/actions/{seq}/proof",
      .get = {routes_get_signed_receipt, .access = ACCESS_RECEIPT, .owner = OWNER_PLAYER,
-             .level = NEEDS_PROOFS, .sheds = true}},
+             .level = NEEDS_PROOFS, .sheds = true, .share = SHARE_SIGNATURES}},
     {"/v1/hunts/{hunt}/players/{player}/name",
      .put = {routes_put_name, .access = ACCESS_SELF_OR_BACKEND,
-             .level = {LEVEL_PLAYER_COMMANDS, "naming a player", .deferred = true}, .sheds = true}},
+             .level = {LEVEL_PLAYER_COMMANDS, "naming a player", .deferred = true}, .sheds = true,
+             .share = SHARE_COMMANDS}},
     {"/v1/hunts/{hunt}/join",
-     .post = {routes_join_hunt, .access = ACCESS_JOIN_CODE, .sheds = true}},
+     .post = {routes_join_hunt, .access = ACCESS_JOIN_CODE, .sheds = true,
+              .share = SHARE_COMMANDS}},
     {"/v1/hunts/{hunt}/players/{player}/token",
      .put = {routes_renew_token, .access = ACCESS_ADMIN,
              .level = {LEVEL_TOKENS, "a player token", .deferred = true}, .sheds = true}},
@@ -65,19 +69,19 @@ static const struct http_route table[] = {
              .parameters = {"limit", "cursor", "epoch"}}},
     {"/v1/hunts/{hunt}/leaderboard/around/{player}",
      .get = {routes_get_around, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
-             .sheds = true, .parameters = {"limit"}}},
+             .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit"}}},
     {"/v1/hunts/{hunt}/awards",
      .get = {routes_get_awards, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
-             .sheds = true, .parameters = {"limit", "cursor", "epoch"}}},
+             .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit", "cursor", "epoch"}}},
     {"/v1/hunts/{hunt}/proof",
      .get = {routes_get_proof, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
              .level = NEEDS_PROOFS, .sheds = true}},
     {"/v1/hunts/{hunt}/proof/key",
      .get = {routes_get_proof_key, .access = ACCESS_PUBLIC, .level = NEEDS_PROOFS, .sheds = true}},
-    /* The handler sheds load itself, after it has checked that it can serve a stream. */
+    /* The handler takes SHARE_QUERIES itself, for each query of a page but not for a stream. */
     {"/v1/hunts/{hunt}/events",
      .get = {routes_get_events, .access = ACCESS_EVENTS, .owner = OWNER_ALL_RANGES,
-             .level = {LEVEL_EVENTS, "the event feed", .deferred = true},
+             .level = {LEVEL_EVENTS, "the event feed", .deferred = true}, .sheds = true,
              .parameters = {"types", "limit", "cursor", "wait_ms"}}},
     {"/v1/hunts/{hunt}/players",
      .get = {routes_get_players, .access = ACCESS_BACKEND, .owner = OWNER_ALL_RANGES,
@@ -92,7 +96,7 @@ static const struct http_route table[] = {
     {"/v1/hunts/{hunt}",
      .get = {routes_get_hunt, .access = ACCESS_ADMIN, .parameters = {"version"}},
      .put = {routes_put_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
-             .parameters = {"dry_run", "understood"}},
+             .parameters = {"dry_run", "understood"}, .body_bytes_max = ROUTE_BODY_LARGE},
      .remove = {routes_delete_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
                 .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true}},
     {"/v1/hunts/{hunt}/message",
@@ -143,13 +147,13 @@ static const struct http_route table[] = {
      .get = {routes_get_description, .access = ACCESS_PUBLIC}},
     {"/healthz",
      .get = {routes_get_health, .access = ACCESS_PUBLIC},
-     .any_query = true},
+     .any_query = true, .essential = true},
     {"/readyz",
      .get = {routes_get_ready, .access = ACCESS_PUBLIC},
-     .any_query = true},
+     .any_query = true, .essential = true},
     {"/metrics",
      .get = {routes_get_metrics, .access = ACCESS_PUBLIC},
-     .any_query = true},
+     .any_query = true, .essential = true},
 };
 /* clang-format on */
 
@@ -307,58 +311,102 @@ static bool is_too_late(const struct http_request *request)
     return (verb == HTTP_VERB_PUT || verb == HTTP_VERB_DELETE) && http_request_is_overdue(request);
 }
 
-/* Applies the row, in the order that table.h documents. Returns false once it has replied. */
+static bool check_early_flag(const struct call *call)
+{
+    const char *name = call->method->early_flag;
+    bool flag;
+    return name == NULL || routes_flag_parameter(call, name, &flag);
+}
+
+/* Applies the row, in the order that table.h documents. Returns false once it has replied, or if
+ * the request waits for its share. */
 static bool admit(const struct call *call)
 {
     const struct route_method *method = call->method;
     const bool access_first = method->access == ACCESS_ACTIONS;
-    bool flag;
-    return (method->early_flag == NULL || routes_flag_parameter(call, method->early_flag, &flag)) &&
-           (!access_first || routes_authorize(call, method->access)) &&
+    return check_early_flag(call) && (!access_first || routes_authorize(call, method->access)) &&
            (!method->sheds || routes_admit_load(call)) &&
            (access_first || routes_authorize(call, method->access)) &&
            (!method->needs_cluster || routes_settings(call) != NULL) &&
-           (method->level.deferred || routes_admit_level(call));
+           (method->level.deferred || routes_admit_level(call)) &&
+           (method->share == SHARE_NONE ||
+            routes_admit_share(call, &(struct share_need){.kind = method->share}));
+}
+
+/* Returns the row for the request's path, method and query. Otherwise it replies and returns NULL,
+ * as it does for OPTIONS. */
+static const struct route_method *match(struct http_request *request, struct http_path *ret_path)
+{
+    if (strcmp(http_request_path(request), "*") == 0) {
+        reply_options(request, ALLOW_ALL);
+        return NULL;
+    }
+    const enum status status = http_path_segments(ret_path, http_request_path(request));
+    if (status == STATUS_INVALID) {
+        routes_refuse(request, 400, "malformed", "path", "malformed path");
+        return NULL;
+    }
+    /* A path that is too long cannot match any route. */
+    const struct http_route *route = status == STATUS_OK ? find_route(ret_path) : NULL;
+    if (route == NULL && status == STATUS_OK && site_has(ret_path))
+        route = &site;
+    if (route == NULL) {
+        routes_refuse(request, 404, "unknown_path", NULL, "no such route");
+        return NULL;
+    }
+    if (http_request_verb(request) == HTTP_VERB_OPTIONS) {
+        char methods[sizeof ALLOW_ALL];
+        reply_options(request, list_methods(methods, route));
+        return NULL;
+    }
+    const struct route_method *method = routes_find_method(route, http_request_verb(request));
+    if (method == NULL)
+        refuse_method(request, route);
+    return method != NULL && (route->any_query || check_query(request, method)) ? method : NULL;
 }
 
 void routes_handle(struct http_request *request, void *context)
 {
     struct http_path path;
     CHECK(context != NULL);
-    if (strcmp(http_request_path(request), "*") == 0) {
-        reply_options(request, ALLOW_ALL);
+    const struct call call = {
+        .routes = context, .request = request, .path = &path, .method = match(request, &path)};
+    if (call.method == NULL)
         return;
-    }
-    const enum status status = http_path_segments(&path, http_request_path(request));
-    if (status == STATUS_INVALID) {
-        routes_refuse(request, 400, "malformed", "path", "malformed path");
-        return;
-    }
-    /* A path that is too long cannot match any route. */
-    const struct http_route *route = status == STATUS_OK ? find_route(&path) : NULL;
-    if (route == NULL && status == STATUS_OK && site_has(&path))
-        route = &site;
-    if (route == NULL) {
-        routes_refuse(request, 404, "unknown_path", NULL, "no such route");
-        return;
-    }
-    if (http_request_verb(request) == HTTP_VERB_OPTIONS) {
-        char methods[sizeof ALLOW_ALL];
-        reply_options(request, list_methods(methods, route));
-        return;
-    }
-    const struct route_method *method = routes_find_method(route, http_request_verb(request));
-    if (method == NULL) {
-        refuse_method(request, route);
-        return;
-    }
-    if (is_too_late(request)) {
+    if (is_too_late(request))
         routes_refuse(request, 503, "overloaded", NULL,
                       "the request waited too long in the queue and was not executed; retry it");
+    else if (admit(&call))
+        call.method->handle(&call);
+}
+
+static bool is_essential(const struct call *call)
+{
+    struct http_path path;
+    if (routes_is_admin(call))
+        return true;
+    if (http_path_segments(&path, http_request_path(call->request)) != STATUS_OK)
+        return false;
+    const struct http_route *route = find_route(&path);
+    return route != NULL && route->essential;
+}
+
+void routes_screen_head(struct http_request *request, struct http_terms *terms, void *context)
+{
+    struct http_path path;
+    struct call call = {.routes = context, .request = request, .path = &path};
+    const uint64_t bytes = http_request_announced_bytes(request);
+    terms->privileged = routes_has_token(&call);
+    terms->essential = http_request_is_in_reserve(request) && is_essential(&call);
+    /* Every route takes a small body, and the server rejects one that no route takes. */
+    if (bytes <= ROUTE_BODY_BYTES || (bytes > terms->body_bytes_max && bytes != UINT64_MAX))
         return;
-    }
-    const struct call call = {
-        .routes = context, .request = request, .path = &path, .method = method};
-    if ((route->any_query || check_query(request, method)) && admit(&call))
-        method->handle(&call);
+    call.method = match(request, &path);
+    if (call.method == NULL || !check_early_flag(&call) ||
+        !routes_authorize(&call, call.method->access))
+        return;
+    const size_t bytes_max =
+        call.method->body_bytes_max != 0 ? call.method->body_bytes_max : ROUTE_BODY_BYTES;
+    if (bytes_max < terms->body_bytes_max)
+        terms->body_bytes_max = bytes_max;
 }

@@ -23,7 +23,7 @@ unsigned routes_bodies_waiting(const struct routes *routes);
 void routes_stop(struct routes *routes);
 
 /* Starts serving requests forwarded by other nodes, through this server, and announces that to
- * them. The server's handler must be routes_handle(). */
+ * them. Also sets the server's head and CORS callbacks. Its handler must be routes_handle(). */
 void routes_serve_nodes(struct routes *routes, struct http_server *server);
 
 /* The HTTP server's handler. Its context is the `struct routes`. */

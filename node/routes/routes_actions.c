@@ -159,7 +159,10 @@ static bool take_actions(const struct call *call, const struct wire_request *wir
  * returns. */
 static void judge(const struct call *call, const struct request_actions *actions)
 {
-    struct waiting *waiting = routes_wait(call);
+    /* A caller without a token is a back end here, or it could not have come this far. */
+    const struct share_need need = {.kind = SHARE_ACTIONS, .units = actions->count};
+    const bool admitted = !routes_is_player(call) || routes_admit_share(call, &need);
+    struct waiting *waiting = admitted ? routes_wait(call) : NULL;
     if (waiting != NULL) {
         const struct system_state *system = cluster_system(node_cluster(call->routes->node));
         waiting->hunt = actions->list[0].hunt;

@@ -12,7 +12,9 @@
 #include "node/config/config.h"
 #include "node/feed/feeds.h"
 #include "node/http/gzip.h"
+#include "node/routes/auth.h"
 #include "node/routes/description.h"
+#include "node/routes/join_budget.h"
 #include "node/routes/proofs.h"
 #include "node/routes/routes.h"
 #include "node/routes/forward.h"
@@ -52,15 +54,16 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->proxy = proxy_new(node_base(node));
     routes->forwarder = routes_forwarder_new(routes);
     routes->player_keys = calloc(1, sizeof *routes->player_keys);
-    routes->join_rate = calloc(1, sizeof *routes->join_rate);
+    routes->join_budget = join_budget_new();
+    routes->shares = shares_new(node);
     routes->body_reader = body_reader_new(node_base(node));
     routes->site = site_new();
     routes->feeds = routes_feeds_new(routes);
     routes->proofs = proofs_new(node);
     if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
         routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
-        routes->player_keys == NULL || routes->join_rate == NULL || routes->feeds == NULL ||
-        routes->proofs == NULL)
+        routes->player_keys == NULL || routes->join_budget == NULL || routes->feeds == NULL ||
+        routes->proofs == NULL || routes->shares == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -122,7 +125,8 @@ void routes_free(struct routes *routes)
     if (routes->player_keys != NULL)
         sodium_memzero(routes->player_keys, sizeof *routes->player_keys);
     free(routes->player_keys);
-    free(routes->join_rate);
+    free(routes->join_budget);
+    shares_free(routes->shares);
     free(routes);
 }
 
@@ -132,6 +136,12 @@ bool routes_admit_load(const struct call *call)
         return true;
     routes_refuse(call->request, 503, "overloaded", NULL, "this node is overloaded; retry shortly");
     return false;
+}
+
+bool routes_admit_share(const struct call *call, const struct share_need *need)
+{
+    return http_request_is_privileged(call->request) || routes_sees_all(call) ||
+           shares_take(call->routes->shares, call->request, need);
 }
 
 /* Minimum time for the node to notice and trust newly freed disk space. */

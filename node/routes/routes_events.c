@@ -133,10 +133,10 @@ static bool take_cursor(const struct call *call, struct events_request *wanted)
  * the cluster's level is too low. */
 static bool routes_events_request(const struct call *call, struct events_request *ret_request)
 {
-    const struct hunt *hunt = routes_admit_load(call) ? routes_path_hunt(call) : NULL;
+    const struct hunt *hunt = routes_path_hunt(call);
     struct events_request wanted = {.limit = ROUTES_LIMIT_DEFAULT};
-    if (hunt == NULL || !routes_admit_events(call, hunt, &wanted.access) ||
-        !routes_admit_level(call))
+    if (hunt == NULL || (routes_wants_stream(call) && !routes_admit_stream(call, hunt)) ||
+        !routes_admit_events(call, hunt, &wanted.access) || !routes_admit_level(call))
         return false;
     wanted.hunt = hunt->number;
     wanted.types = event_view_types(wanted.access.view);
@@ -255,7 +255,8 @@ struct reading_events {
     struct events_request wanted;
     uint64_t until_us; /* deadline of the long poll */
     bool has_waited;
-    struct feed_waiter *waiter;     /* NULL while a query is pending */
+    bool asking;                    /* a query is pending, and its callback frees this */
+    struct feed_waiter *waiter;     /* while it waits for events */
     struct event_positions *resume; /* position after a wait; NULL: the request's cursor */
 };
 
@@ -269,9 +270,10 @@ static void on_released(void *context)
 {
     struct reading_events *reading = context;
     reading->request = NULL;
-    if (reading->waiter == NULL)
+    if (reading->asking)
         return;
-    feeds_cancel_wait(reading->routes->feeds, reading->waiter);
+    if (reading->waiter != NULL)
+        feeds_cancel_wait(reading->routes->feeds, reading->waiter);
     free_reading(reading);
 }
 
@@ -285,7 +287,7 @@ static void reply_page(struct reading_events *reading, const struct events_answe
                       "this node has not received the hunt's latest version yet; retry shortly");
 }
 
-static void ask(struct reading_events *reading);
+static void ask(void *context);
 
 static void on_news(void *context)
 {
@@ -310,7 +312,8 @@ static bool await_news(struct reading_events *reading, const struct events_answe
     const struct feed_subscription wanted = {.hunt = reading->wanted.hunt,
                                              .view = reading->wanted.access.view,
                                              .types = reading->wanted.types,
-                                             .after = reading->resume};
+                                             .after = reading->resume,
+                                             .caller = http_request_caller(reading->request)};
     const struct feed_wait wait = {
         .until_us = reading->until_us, .fn = on_news, .left = has_left, .context = reading};
     reading->waiter = feeds_await(reading->routes->feeds, &wanted, &wait);
@@ -322,7 +325,8 @@ static bool await_held_back(struct reading_events *reading, uint64_t now_us)
 {
     const uint64_t next_us = now_us + HELD_BACK_US;
     const struct feed_subscription wanted = {.hunt = reading->wanted.hunt,
-                                             .view = reading->wanted.access.view};
+                                             .view = reading->wanted.access.view,
+                                             .caller = http_request_caller(reading->request)};
     const struct feed_wait wait = {.until_us =
                                        next_us < reading->until_us ? next_us : reading->until_us,
                                    .fn = on_news,
@@ -342,8 +346,9 @@ static bool wait_for_news(struct reading_events *reading, const struct events_an
     if ((!held_back && (answer->count > 0 || answer->more)) || now_us >= reading->until_us ||
         has_left(reading))
         return false;
-    if (!feeds_admit(reading->routes->feeds, reading->wanted.access.view)) {
-        /* A request that was already waiting when shutdown began gets its page. */
+    const struct http_caller caller = http_request_caller(reading->request);
+    if (!feeds_admit(reading->routes->feeds, reading->wanted.access.view, &caller)) {
+        /* A request whose wait was ended by eviction or by shutdown gets its page. */
         if (reading->has_waited)
             return false;
         routes_refuse_reader(reading->request);
@@ -351,7 +356,11 @@ static bool wait_for_news(struct reading_events *reading, const struct events_an
         return true;
     }
     reading->has_waited = true;
-    return held_back ? await_held_back(reading, now_us) : await_news(reading, answer);
+    if (!(held_back ? await_held_back(reading, now_us) : await_news(reading, answer)))
+        return false;
+    reading->asking = false;
+    shares_return(reading->request, SHARE_QUERIES);
+    return true;
 }
 
 static void answered(void *context, const struct query_reply *reply)
@@ -367,8 +376,15 @@ static void answered(void *context, const struct query_reply *reply)
     free_reading(reading);
 }
 
-static void ask(struct reading_events *reading)
+/* Runs the query once the client's share allows it. Many long polls may wake at the same time. */
+static void ask(void *context)
 {
+    struct reading_events *reading = context;
+    const struct call call = {.routes = reading->routes, .request = reading->request};
+    const struct share_need need = {.kind = SHARE_QUERIES, .resume = ask, .context = reading};
+    if (!routes_admit_share(&call, &need))
+        return;
+    reading->asking = true;
     struct event_positions positions;
     struct query query = routes_events_query(&reading->wanted, &positions);
     if (reading->resume != NULL)
@@ -393,11 +409,9 @@ void routes_get_events(const struct call *call)
 {
     struct events_request wanted;
     uint64_t until_us;
-    const bool streams = routes_wants_stream(call);
-    if ((streams && !routes_admit_stream(call)) || !routes_events_request(call, &wanted) ||
-        !take_wait(call, &until_us))
+    if (!routes_events_request(call, &wanted) || !take_wait(call, &until_us))
         return;
-    if (streams) {
+    if (routes_wants_stream(call)) {
         routes_stream_events(call, &wanted);
         return;
     }

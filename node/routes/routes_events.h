@@ -47,8 +47,8 @@ void routes_write_hunt_state(struct json_text *text, const struct routes *routes
 
 /* Returns true if the client prefers a stream to a page. */
 bool routes_wants_stream(const struct call *call);
-/* Replies 503 and returns false if this node cannot serve the stream; it is never forwarded. */
-bool routes_admit_stream(const struct call *call);
+/* Asks the client to retry, and returns false, if this node cannot serve the stream yet. */
+bool routes_admit_stream(const struct call *call, const struct hunt *hunt);
 /* Replies with a stream. */
 void routes_stream_events(const struct call *call, const struct events_request *wanted);
 /* Replies 503: limits.readers is reached. */

@@ -38,6 +38,10 @@
 /* Maximum forwarded body, leaving space for the head. A valid hunt file is far smaller. */
 #define FORWARDED_BYTES_MAX (RPC_BYTES_MAX - (UINT32_C(128) << 10))
 
+/* A body uses one more unit of its client's share for each of these, so that one client's requests
+ * take at most a quarter of the RPC memory. */
+#define SHARE_UNIT_BYTES (RPC_HELD_BYTES_MAX / 4 / SHARE_FORWARDS_MAX)
+
 /* A request that has been forwarded. */
 struct forwarded_request {
     TAILQ_ENTRY(forwarded_request)
@@ -242,6 +246,10 @@ bool routes_forward(const struct call *call, uint64_t node)
 {
     if (node == 0 || !may_forward(call, node))
         return false;
+    const size_t units = 1 + http_request_body_bytes(call->request) / SHARE_UNIT_BYTES;
+    if (!routes_admit_share(call,
+                            &(struct share_need){.kind = SHARE_FORWARDS, .units = (uint32_t)units}))
+        return true;
     if (!rpc_supported(call->routes->forwarder->rpc, node))
         return forward_over_http(call, node);
     if (http_request_body_bytes(call->request) > FORWARDED_BYTES_MAX) {
@@ -418,4 +426,5 @@ void routes_serve_nodes(struct routes *routes, struct http_server *server)
         node_set_frame_handler(routes->node, (uint8_t)kind, on_frame, forwarder);
     loop_timer_after(forwarder->tick, 0);
     routes_share_with_nodes(routes, server);
+    http_server_set_head_fn(server, routes_screen_head, routes);
 }

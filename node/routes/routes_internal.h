@@ -13,11 +13,13 @@
 #include "node/http/proxy.h"
 #include "node/routes/body_reader.h"
 #include "node/routes/page_cache.h"
+#include "node/routes/shares.h"
 #include "node/turn/node.h"
 #include "proto/player_token.h"
 
 struct feeds;
 struct forwarder;
+struct join_budget;
 struct proofs;
 struct route_method;
 struct site;
@@ -32,6 +34,8 @@ struct routes {
     struct body_reader *body_reader; /* parses large bodies */
     struct feeds *feeds;             /* event streams and long polls */
     struct proofs *proofs;           /* signed lists of winners */
+    struct shares *shares;           /* each client's part of bounded resources */
+    struct join_budget *join_budget; /* rate limits on joining */
     void *description_gzip;          /* NULL if compression ran out of memory */
     size_t description_gzip_bytes;
     struct site *site; /* the web pages */
@@ -44,10 +48,6 @@ struct routes {
         bool known;
         struct player_keys keys;
     } * player_keys;
-    struct join_rate {
-        uint64_t second; /* the second that `joins` counts */
-        uint32_t joins;
-    } * join_rate;
 };
 
 /* One request, as a handler sees it. Valid only until the handler returns. */
@@ -86,6 +86,9 @@ const struct hunt *routes_waiting_hunt(const struct waiting *waiting);
 
 /* Load shedding: 503 if the core's backlog is too long. */
 bool routes_admit_load(const struct call *call);
+/* Takes the client's share of a resource, unless the caller is trusted or another node. On false
+ * the request may also be waiting for it, as shares_take() describes. */
+bool routes_admit_share(const struct call *call, const struct share_need *need);
 /* 503 while the disk is too full for requests that grow the log. */
 bool routes_admit_growth(const struct call *call);
 /* 503 if this node is cut off and the hunt's number may be stale (cluster_may_hold_write()). */
@@ -96,6 +99,10 @@ bool routes_admit_level(const struct call *call);
 bool routes_admit_level_brief(const struct call *call, const char *field);
 /* Returns the cluster's settings; 503 until this node knows them. */
 const struct settings *routes_settings(const struct call *call);
+
+/* The server's head callback: sets a request's limits, and rejects a large body unread. It uses
+ * only the head, the route table and the tokens. Its context is the `struct routes`. */
+http_head_fn routes_screen_head;
 
 /* --- Cluster state ---------------------------------------------------------------------------- */
 
@@ -145,8 +152,8 @@ struct reading {
     struct body_job job;
 };
 
-/* Queues `reading`, which is heap-allocated and has its callbacks set. Replies 503 and frees it if
- * the queue is full. */
+/* Queues `reading`, which is heap-allocated and has its callbacks set. Frees it instead if the
+ * queue is full (503), or if the request has to wait for its client's share. */
 void routes_read_large(const struct call *call, struct reading *reading);
 
 #endif

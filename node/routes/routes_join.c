@@ -7,28 +7,12 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
+#include "node/hunts/hunt_file_notes.h"
 #include "node/routes/auth.h"
+#include "node/routes/join_budget.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
-
-/* Per node. This exceeds any real rate of arrivals, and slows guessing of the join code: ten
- * letters last for thousands of years, and five for seven hours. */
-#define JOINS_PER_S 500
-
-static bool admit_joins(const struct call *call)
-{
-    struct join_rate *now = call->routes->join_rate;
-    const uint64_t second = node_monotonic_us(call->routes->node) / 1000000;
-    if (now->second != second)
-        now->joins = 0;
-    now->second = second;
-    if (now->joins++ < JOINS_PER_S)
-        return true;
-    routes_refuse(call->request, 429, "too_many_joins", NULL,
-                  "too many join requests on this node; retry shortly");
-    return false;
-}
 
 /* --- Parsing */
 
@@ -176,36 +160,76 @@ static void entered(void *context, const struct query_reply *reply)
 
 /* --- Joining */
 
-/* Implements ACCESS_JOIN_CODE. Returns the token keys, or NULL after replying with an error. */
-static const struct player_keys *open_entrance(const struct call *call, const struct hunt *hunt,
-                                               const struct code *code)
+/* Returns the hunt's entrance, or NULL after replying with an error. */
+static const struct entrance *find_entrance(const struct call *call, const struct hunt *hunt)
 {
     const struct entrance *entrance = hunt_entrance(hunt);
-    const struct player_keys *keys = routes_player_keys(call);
-    const bool right =
-        entrance != NULL && sodium_memcmp(entrance->code.text, code->text, sizeof code->text) == 0;
-    if (!right && !cluster_system_current(node_cluster(call->routes->node)))
+    if (entrance == NULL && !cluster_system_current(node_cluster(call->routes->node)))
         routes_refuse_stale(call->request);
     else if (entrance == NULL)
         routes_refuse(call->request, 403, "no_join", "hunt",
                       "this hunt does not allow joining; its players use the organiser's app");
-    else if (!right)
+    return entrance;
+}
+
+static bool admit_attempt(const struct call *call, const struct join_attempt *attempt)
+{
+    const enum join_verdict verdict = join_budget_admit(call->routes->join_budget, attempt);
+    if (verdict != JOIN_ADMITTED)
+        routes_refuse(call->request, 429, "too_many_joins", NULL,
+                      verdict == JOIN_TOO_MANY_WRONG
+                          ? "too many wrong join codes were tried; retry shortly"
+                          : "too many players are joining on this node; retry shortly");
+    return verdict == JOIN_ADMITTED;
+}
+
+/* A node with a stale view charges a wrong code too, because its 503 also tells it from the right
+ * one. */
+static bool check_code(const struct call *call, const struct join_attempt *attempt,
+                       const struct entrance *entrance, const struct code *code)
+{
+    if (sodium_memcmp(entrance->code.text, code->text, sizeof code->text) == 0) {
+        join_budget_note_right(call->routes->join_budget, attempt);
+        return true;
+    }
+    join_budget_note_wrong(call->routes->join_budget, attempt);
+    if (cluster_system_current(node_cluster(call->routes->node)))
         routes_refuse(call->request, 403, "wrong_code", "code", "wrong join code");
-    else if (keys == NULL)
+    else
+        routes_refuse_stale(call->request);
+    return false;
+}
+
+/* Parses the request and implements ACCESS_JOIN_CODE. Returns the token keys, or NULL after
+ * replying with an error. */
+static const struct player_keys *open_entrance(const struct call *call, const struct hunt *hunt,
+                                               struct join_request *ret_request)
+{
+    const struct entrance *entrance = find_entrance(call, hunt);
+    if (entrance == NULL)
+        return NULL;
+    const struct join_attempt attempt = {
+        .caller = http_request_caller(call->request),
+        .privileged = http_request_is_privileged(call->request),
+        .guessable = strlen(entrance->code.text) < JOIN_CODE_SAFE_LENGTH,
+        .hunt = hunt->name.text,
+        .now_us = node_monotonic_us(call->routes->node),
+    };
+    if (!admit_attempt(call, &attempt) || !take_request(call, ret_request) ||
+        !check_code(call, &attempt, entrance, &ret_request->code))
+        return NULL;
+    const struct player_keys *keys = routes_player_keys(call);
+    if (keys == NULL)
         routes_refuse(call->request, 503, "not_ready", NULL,
                       "the cluster has not generated its secret yet; retry shortly");
-    else
-        return keys;
-    return NULL;
+    return keys;
 }
 
 void routes_join_hunt(const struct call *call)
 {
     struct join_request wanted = {.key = ""};
-    if (!admit_joins(call) || !take_request(call, &wanted))
-        return;
     const struct hunt *hunt = routes_path_hunt(call);
-    const struct player_keys *keys = hunt != NULL ? open_entrance(call, hunt, &wanted.code) : NULL;
+    const struct player_keys *keys = hunt != NULL ? open_entrance(call, hunt, &wanted) : NULL;
     if (keys == NULL || !routes_admit_growth(call))
         return;
     struct player_command command = {.kind = RECORD_ENTER, .hunt = hunt->number};

@@ -13,6 +13,7 @@
 #include "node/base/vitals.h"
 #include "node/feed/feeds.h"
 #include "node/peers/peers.h"
+#include "node/routes/join_budget.h"
 #include "node/routes/routes.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
@@ -59,6 +60,7 @@ static void durations(const struct metrics_response *page, const char *name,
 static void write_node(const struct metrics_response *page)
 {
     const char *reason;
+    const bool draining = http_server_is_draining(http_request_server(page->call->request));
     const struct metrics_label version = {"version", CAIRN_VERSION};
     const uint64_t up_us = page->now.monotonic_us - page->metrics->started.monotonic_us;
     metrics_text_family(page->text, "cairn_build_info", METRICS_GAUGE,
@@ -67,7 +69,7 @@ static void write_node(const struct metrics_response *page)
     gauge_seconds(page, "cairn_start_time_seconds", page->metrics->started.physical_us,
                   "Start time of the node, in Unix seconds.");
     gauge_seconds(page, "cairn_uptime_seconds", up_us, "Time since the node started.");
-    gauge(page, "cairn_ready", cluster_ready(node_cluster(page->node), &reason),
+    gauge(page, "cairn_ready", !draining && cluster_ready(node_cluster(page->node), &reason),
           "1 if /readyz reports the node ready.");
 }
 
@@ -95,10 +97,14 @@ static void write_actions(const struct metrics_response *page)
 static void write_connections(const struct metrics_response *page, const struct http_counters *http)
 {
     gauge(page, "cairn_http_connections", http->connections_open, "Open HTTP connections.");
+    gauge(page, "cairn_http_connections_limit", http->connections_limit,
+          "limits.connections, or less if the descriptor limit requires it.");
     counter(page, "cairn_http_connections_accepted_total", http->connections_total,
             "HTTP connections accepted, including those that were then rejected.");
-    counter(page, "cairn_http_connections_refused_total", http->connections_refused,
-            "HTTP connections rejected because of limits.connections.");
+    counter(
+        page, "cairn_http_connections_refused_total", http->connections_refused,
+        "HTTP connections over limits.connections, for which none could be evicted. They get 503, "
+        "except for health checks and administrators.");
     counter(page, "cairn_http_accept_failures_total", http->accept_failures,
             "Failures to accept a connection, for lack of descriptors or memory.");
     counter(page, "cairn_http_handshakes_total", http->handshakes, "Successful TLS handshakes.");
@@ -106,6 +112,35 @@ static void write_connections(const struct metrics_response *page, const struct 
             "Failed or abandoned TLS handshakes.");
     gauge(page, "cairn_http_certificate_end_seconds", node_certificate_end(page->node),
           "Expiry of the HTTPS certificate, in Unix seconds; 0 for plain HTTP.");
+}
+
+/* Per-client limits. Addresses are in the log, not in labels. */
+static void write_fairness(const struct metrics_response *page, const struct http_counters *http)
+{
+    const struct routes *routes = page->call->routes;
+    const struct join_measures joins = join_budget_measure(routes->join_budget);
+    const struct metrics_label connections = {"resource", "connections"};
+    const struct metrics_label buffers = {"resource", "buffers"};
+    const struct metrics_label readers = {"resource", "readers"};
+    const struct metrics_label join = {"reason", "join"};
+    gauge(page, "cairn_http_buffer_bytes", http->buffer_bytes,
+          "Memory of large request and response buffers, which share one budget.");
+    metrics_text_family(page->text, "cairn_http_evicted_total", METRICS_COUNTER,
+                        "Connections and event readers closed because a resource ran out, and "
+                        "their client held most of it.");
+    metrics_text_number(page->text, &connections, http->evicted_connections);
+    metrics_text_number(page->text, &buffers, http->evicted_buffers);
+    metrics_text_number(page->text, &readers, feeds_measure(routes->feeds).evicted);
+    metrics_text_family(page->text, "cairn_http_throttled_total", METRICS_COUNTER,
+                        "Requests delayed or rejected because their client had used up its share; "
+                        "troubleshoot.md explains the reasons.");
+    metrics_text_number(page->text, &join, joins.throttled);
+    for (enum share_kind kind = SHARE_NONE + 1; kind < SHARE_KINDS; kind++) {
+        const struct metrics_label reason = {"reason", shares_reason(kind)};
+        metrics_text_number(page->text, &reason, shares_throttled(routes->shares, kind));
+    }
+    counter(page, "cairn_join_wrong_code_total", joins.wrong_codes,
+            "Join requests whose code was compared and was wrong.");
 }
 
 static void write_http(const struct metrics_response *page)
@@ -134,6 +169,7 @@ static void write_http(const struct metrics_response *page)
     durations(page, "cairn_http_request_duration_seconds", &http->answer_time,
               "Time from the last byte of a request to its response.");
     write_connections(page, http);
+    write_fairness(page, http);
 }
 
 static void write_feeds(const struct metrics_response *page)
@@ -446,6 +482,10 @@ static void write_disk(const struct metrics_response *page)
                   "Time since the last snapshot was stored, or since startup if none was.");
     durations(page, "cairn_snapshot_duration_seconds", &metrics->snapshot,
               "Time from a snapshot's first byte until it is durable.");
+    gauge(page, "cairn_purge_pending", metrics->purge_pending,
+          "1 while the data directory may still hold an erased player or a deleted hunt.");
+    counter(page, "cairn_purges_total", metrics->purges,
+            "Rewrites of the log store that removed deleted entries from disk.");
 }
 
 /* All zero if no archive is configured. */

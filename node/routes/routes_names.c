@@ -133,7 +133,7 @@ void routes_put_name(const struct call *call)
 {
     struct player_command command = {.kind = RECORD_NAME};
     struct player_name name;
-    if (!routes_path_player(call, 4, &command.player) || !take_name(call, &name))
+    if (!routes_path_player(call, 4, &command.player))
         return;
     const struct hunt *hunt = find_hunt(call, &command.player);
     if (hunt == NULL ||
@@ -144,6 +144,8 @@ void routes_put_name(const struct call *call)
                       "the token belongs to another player");
         return;
     }
+    if (!take_name(call, &name))
+        return;
     struct naming *naming = calloc(1, sizeof *naming);
     if (naming == NULL) {
         routes_refuse_memory(call->request);

@@ -24,6 +24,7 @@ static void done(void *context)
     struct reading *reading = context;
     struct http_path path;
     http_request_detach(reading->request);
+    shares_return(reading->request, SHARE_BODIES);
     const struct call call = {
         .routes = reading->routes, .request = reading->request, .path = &path};
     /* The dispatcher has already parsed this path. */
@@ -42,6 +43,10 @@ static void on_released(void *state)
 void routes_read_large(const struct call *call, struct reading *reading)
 {
     struct body_reader *reader = call->routes->body_reader;
+    if (!routes_admit_share(call, &(struct share_need){.kind = SHARE_BODIES})) {
+        reading->free(reading);
+        return;
+    }
     if (body_reader_waiting(reader) >= WAITING_MAX) {
         node_metrics(call->routes->node)->requests_shed++;
         routes_refuse(call->request, 503, "overloaded", NULL,

@@ -198,9 +198,10 @@ void routes_reply_cached(struct http_request *request, struct json_text *text,
 void routes_refuse(struct http_request *request, int status, const char *code, const char *field,
                    const char *detail)
 {
-    http_reply_problem(
-        request,
-        &(struct http_problem){.status = status, .code = code, .field = field, .detail = detail});
+    const struct http_problem problem = {
+        .status = status, .code = code, .field = field, .detail = detail};
+    if (!routes_defer_stream(request, &problem))
+        http_reply_problem(request, &problem);
 }
 
 void routes_refuse_leaderless(struct http_request *request)

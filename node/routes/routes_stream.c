@@ -1,13 +1,17 @@
 /* GET /v1/hunts/{hunt}/events as a Server-Sent Events stream, and the callbacks that connect the
  * feeds (node/feed/) to the cluster. */
 
+#include <stdio.h>
+#include <string.h>
+
 #include "node/base/loop.h"
 #include "node/feed/feeds.h"
 #include "node/http/http_stream.h"
 #include "node/routes/routes.h"
 #include "node/routes/routes_events.h"
-#include "node/routes/forward.h"
+#include "node/routes/auth.h"
 #include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 #define STREAM_TYPE "text/event-stream"
 
@@ -91,49 +95,88 @@ bool routes_wants_stream(const struct call *call)
     return http_request_prefers_type(call->request, STREAM_TYPE, "application/json");
 }
 
-void routes_refuse_reader(struct http_request *request)
+/* A stream is live and specific to a reader, so caches and proxies must not store or buffer it. */
+static const struct http_header headers[] = {{"Cache-Control", "no-store"},
+                                             {"Vary", "Accept-Encoding, Accept"},
+                                             {"X-Accel-Buffering", "no"}};
+
+static const struct http_answer stream_head = {.status = 200,
+                                               .content_type = STREAM_TYPE,
+                                               .headers = headers,
+                                               .headers_count = sizeof headers / sizeof headers[0]};
+
+/* An EventSource cannot send a token. */
+static bool may_be_event_source(const struct http_request *request)
 {
-    http_reply_problem(
-        request, &(struct http_problem){.status = 503,
-                                        .code = "too_many_readers",
-                                        .detail = "this node has reached its limit of event "
-                                                  "readers (limits.readers); try another node",
-                                        .retry_after_s = OVERLOAD_RETRY_S});
+    const char *last = strrchr(http_request_path(request), '/');
+    return http_request_verb(request) == HTTP_VERB_GET && last != NULL &&
+           strcmp(last, "/events") == 0 && routes_bearer(request) == NULL &&
+           http_request_prefers_type(request, STREAM_TYPE, "application/json");
 }
 
-/* A hunt that was just created through another node is not known here yet. Requests for pages are
- * forwarded in that case, but streams cannot be. */
-bool routes_admit_stream(const struct call *call)
+/* Other clients should learn that a node is busy and try another, so these codes are withheld only
+ * from a request with the Cache-Control header that an EventSource always sends. */
+static bool must_see(const struct http_request *request, const char *code)
 {
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
-    const bool elsewhere = system_state_find_hunt(system, call->path->segments[2]) == NULL &&
-                           routes_system_node(call) != 0;
-    if (!elsewhere && !http_request_is_inside(call->request))
+    const char *cache = http_request_header(request, "Cache-Control");
+    return (strcmp(code, "overloaded") == 0 || strcmp(code, "too_many_readers") == 0) &&
+           (cache == NULL || strcmp(cache, "no-cache") != 0);
+}
+
+bool routes_defer_stream(struct http_request *request, const struct http_problem *problem)
+{
+    char body[256];
+    if (problem->status != 503 || !may_be_event_source(request) || must_see(request, problem->code))
+        return false;
+    /* No blank line follows: it would reset the last event id of a strict client. */
+    const unsigned retry_ms =
+        problem->retry_after_s != 0 ? problem->retry_after_s * 1000 : FEED_RETRY_MS;
+    const int bytes = snprintf(body, sizeof body, ": %.32s: %.160s\nretry: %u\n", problem->code,
+                               problem->detail != NULL ? problem->detail : "", retry_ms);
+    struct http_answer answer = stream_head;
+    answer.body = body;
+    answer.body_bytes = (size_t)bytes;
+    http_reply(request, &answer);
+    return true;
+}
+
+void routes_refuse_reader(struct http_request *request)
+{
+    const struct http_problem problem = {.status = 503,
+                                         .code = "too_many_readers",
+                                         .detail = "this node has reached its limit of event "
+                                                   "readers (limits.readers); try another node",
+                                         .retry_after_s = OVERLOAD_RETRY_S};
+    if (!routes_defer_stream(request, &problem))
+        http_reply_problem(request, &problem);
+}
+
+/* A node forwards a stream request only to learn whether the hunt exists, and the stream cannot
+ * travel back that way. A node that is catching up may see an earlier level or version of the hunt,
+ * and must not reject the request for good on that account. */
+bool routes_admit_stream(const struct call *call, const struct hunt *hunt)
+{
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    const bool allowed = cluster_level(cluster) >= call->method->level.minimum &&
+                         (routes_finds_are_public(call->routes, hunt) || routes_sees_all(call));
+    if (!http_request_is_inside(call->request) && (allowed || cluster_system_caught_up(cluster)))
         return true;
     routes_refuse(call->request, 503, "not_ready", NULL,
                   "this node has not received the hunt yet; retry shortly");
     return false;
 }
 
-/* A stream is live and specific to a reader, so caches and proxies must not store or buffer it. */
-static const struct http_header headers[] = {{"Cache-Control", "no-store"},
-                                             {"Vary", "Accept-Encoding, Accept"},
-                                             {"X-Accel-Buffering", "no"}};
-
 void routes_stream_events(const struct call *call, const struct events_request *wanted)
 {
-    const struct http_answer answer = {.status = 200,
-                                       .content_type = STREAM_TYPE,
-                                       .headers = headers,
-                                       .headers_count = sizeof headers / sizeof headers[0]};
+    const struct http_caller caller = http_request_caller(call->request);
     struct event_positions positions;
     struct http_stream stream;
-    if (!feeds_admit(call->routes->feeds, wanted->access.view)) {
+    if (!feeds_admit(call->routes->feeds, wanted->access.view, &caller)) {
         routes_refuse_reader(call->request);
         return;
     }
     if (http_request_verb(call->request) == HTTP_VERB_HEAD) {
-        http_reply(call->request, &answer);
+        http_reply(call->request, &stream_head);
         return;
     }
     event_cursor_positions(&wanted->cursor, &positions);
@@ -141,7 +184,8 @@ void routes_stream_events(const struct call *call, const struct events_request *
                                                .view = wanted->access.view,
                                                .types = wanted->types,
                                                .newest = wanted->newest ? wanted->limit : 0,
-                                               .after = &positions};
-    if (http_reply_stream(call->request, &answer, &stream))
+                                               .after = &positions,
+                                               .caller = caller};
+    if (http_reply_stream(call->request, &stream_head, &stream))
         feeds_follow(call->routes->feeds, &followed, &stream);
 }

@@ -3,9 +3,13 @@
  * After the path, the method and the names of the query parameters have matched, the dispatcher
  * applies the row in this order, and stops at the first rejection:
  *
- *   early_flag (400), sheds (503), access (401, 403), needs_cluster (503), level (501), handle
+ *   early_flag (400), sheds (503), access (401, 403), needs_cluster (503), level (501), share,
+ *   handle
  *
- * Clients can observe this order. ACCESS_ACTIONS is the exception: it is checked before `sheds`. */
+ * Clients can observe this order. ACCESS_ACTIONS is the exception: it is checked before `sheds`.
+ *
+ * Before it reads a chunked body or one above ROUTE_BODY_BYTES, it applies the steps that need only
+ * the head: path, method, parameters, early_flag and access, and then body_bytes_max (413). */
 #ifndef CAIRN_NODE_ROUTES_TABLE_H
 #define CAIRN_NODE_ROUTES_TABLE_H
 
@@ -37,6 +41,11 @@ route_fn routes_get_site;
 
 #define ROUTE_PARAMETERS_MAX 4
 
+/* The default limit on a body. The longest valid one, with every character escaped, is 4 KiB. */
+#define ROUTE_BODY_BYTES ((size_t)8 << 10)
+/* Only limits.body_bytes applies, which also caps every other limit. */
+#define ROUTE_BODY_LARGE SIZE_MAX
+
 /* The cluster level that a method needs. */
 struct route_level {
     uint32_t minimum;    /* 0 if any level will do */
@@ -50,8 +59,10 @@ struct route_method {
     enum route_access access;
     enum route_owner owner; /* applied by routes_forward_to_owner(), once the request is valid */
     struct route_level level;
-    bool sheds;         /* rejected under overload; for requests that load the core */
-    bool needs_cluster; /* rejected until this node knows the cluster's settings */
+    enum share_kind share; /* what an unprivileged request uses until it ends (shares.h) */
+    size_t body_bytes_max; /* above ROUTE_BODY_BYTES, or 0 for that */
+    bool sheds;            /* rejected under overload; for requests that load the core */
+    bool needs_cluster;    /* rejected until this node knows the cluster's settings */
     const char *parameters[ROUTE_PARAMETERS_MAX]; /* the accepted query parameters */
     const char *early_flag; /* a boolean parameter that is validated before access, or NULL */
 };
@@ -60,6 +71,7 @@ struct http_route {
     const char *pattern; /* a segment in braces matches any non-empty text */
     struct route_method get, post, put, remove;
     bool any_query; /* ignore the query, since monitors often append cache busters */
+    bool essential; /* served even when the node is out of connections */
 };
 
 /* Returns the table, for the tests that compare it with openapi.yaml. */

@@ -224,6 +224,37 @@ tests:
           - { labels: '{alertname="CairnShedding"}', value: 1 }
           - { labels: '{alertname="CairnPeersRefused", reason="other_key"}', value: 1 }
 
+  - name: a client that keeps hitting a limit fires, and a school that arrives at once does not
+    interval: 15s
+    input_series:
+      - { series: 'cairn_http_evicted_total{job="cairn", instance="n1", resource="readers"}', values: "0+5x80" }
+      - { series: 'cairn_http_throttled_total{job="cairn", instance="n1", reason="query"}', values: "0+900x80" }
+      - { series: 'cairn_join_wrong_code_total{job="cairn", instance="n1"}', values: "0 300+15x79" }
+      - { series: 'cairn_http_evicted_total{job="cairn", instance="n2", resource="connections"}', values: "0+500x4 2000+0x75" }
+      - { series: 'cairn_http_throttled_total{job="cairn", instance="n2", reason="command"}', values: "0+250x4 1000+15x75" }
+      - { series: 'cairn_join_wrong_code_total{job="cairn", instance="n2"}', values: "0+25x8 200+1x71" }
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS{alertstate="firing", instance="n2"}[20m])', eval_time: 20m }
+      - expr: count by (alertname, instance, resource, reason) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="CairnClientsEvicted", instance="n1", resource="readers"}', value: 1 }
+          - { labels: '{alertname="CairnClientThrottled", instance="n1", reason="query"}', value: 1 }
+          - { labels: '{alertname="CairnJoinCodeGuessed", instance="n1"}', value: 1 }
+
+  - name: a pending purge fires unless purges keep completing
+    interval: 1m
+    input_series:
+      - { series: 'cairn_purge_pending{job="cairn", instance="n1"}', values: "1+0x40" }
+      - { series: 'cairn_purges_total{job="cairn", instance="n1"}', values: "2+0x40" }
+      - { series: 'cairn_purge_pending{job="cairn", instance="n2"}', values: "1+0x40" }
+      - { series: 'cairn_purges_total{job="cairn", instance="n2"}', values: "2+1x40" }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples:
+          - { labels: '{alertname="CairnPurgeStalled", instance="n1"}', value: 1 }
+
   - name: a stall is reported with its cause, unless it is transient
     interval: 15s
     input_series:

@@ -31,7 +31,7 @@
 #define STAGE_RANGES   3
 #define STEP_US        10000
 #define PATIENCE       2000 /* clock steps to wait for a response */
-#define ASKED_MAX      8
+#define ASKED_MAX      256
 #define REPLY_BYTES    (1 << 18)
 
 /* A pending call into the core. */
@@ -57,7 +57,7 @@ struct node {
     struct alarms alarms; /* returned by node_alarms() */
     struct admission admission;
     bool disk_full;               /* returned by node_disk_full() */
-    bool deaf;                    /* withhold calls from the core */
+    bool deaf;                    /* withhold queries and player commands from the core */
     struct query kept;            /* the last query withheld */
     bool frozen;                  /* the clock advances, but the core gets no ticks */
     const struct effect *defined; /* overrides the core's result for a definition */
@@ -217,6 +217,8 @@ void node_player_command(struct node *node, const struct player_command *command
 {
     struct asked *asked = stage_ask(node, context);
     asked->on_answer = fn;
+    if (node->deaf)
+        return;
     stage_step(node, &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
                                              .command = {.token = asked->token, .what = command}});
 }
@@ -453,6 +455,8 @@ void node_measure_store(const struct node *node, struct store_measures *ret_meas
 static char stage_no_text[] = "";
 static const char *stage_listen = "127.0.0.1:0";
 static in_addr_t stage_address = INADDR_LOOPBACK; /* where clients connect */
+static in_addr_t stage_source;                    /* their own address; 0: the kernel chooses */
+static uint32_t stage_connections;                /* limits.connections; 0: the default */
 static char stage_name[] = "n1";
 static const char *stage_public = ""; /* http.public */
 static uint32_t stage_level;          /* the founding level; 0: the newest */
@@ -517,6 +521,10 @@ static inline void stage_open_to(struct stage *stage, char *token_file, struct c
     http_settings_init(&settings);
     settings.listen = stage_listen;
     settings.body_bytes_max = stage_body_bytes;
+    if (stage_connections != 0) {
+        settings.connections_max = stage_connections;
+        settings.grace_ms = settings.idle_ms;
+    }
     settings.cors = (const char *const *)cors.items;
     settings.cors_count = cors.count;
     assert_int_equal(
@@ -556,6 +564,9 @@ static int stage_connect(const struct stage *stage)
                                   .sin_addr.s_addr = htonl(stage_address)};
     const int fd = socket(AF_INET, SOCK_STREAM, 0);
     assert_true(fd >= 0);
+    struct sockaddr_in source = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(stage_source)};
+    if (stage_source != 0)
+        assert_int_equal(bind(fd, (struct sockaddr *)&source, sizeof source), 0);
     assert_int_equal(connect(fd, (struct sockaddr *)&address, sizeof address), 0);
     return fd;
 }

@@ -63,6 +63,7 @@ struct scene {
     struct feeds_settings settings;
     struct rng rng;
     struct definition_names names;
+    struct http_caller caller; /* of new readers */
 
     uint64_t clock;
     uint64_t closed; /* every range has passed it */
@@ -214,7 +215,7 @@ static void handle(struct http_request *request, void *context)
     }
     for (uint32_t range = 0; range < RANGES_MAX; range++)
         after.through[range] = numbers[3];
-    if (!feeds_admit(scene->feeds, (enum event_view)numbers[0])) {
+    if (!feeds_admit(scene->feeds, (enum event_view)numbers[0], &scene->caller)) {
         http_reply_problem(request, &(struct http_problem){.status = 503});
         return;
     }
@@ -222,7 +223,8 @@ static void handle(struct http_request *request, void *context)
                                                    .view = (enum event_view)numbers[0],
                                                    .types = (uint32_t)numbers[1],
                                                    .newest = (uint32_t)numbers[2],
-                                                   .after = &after};
+                                                   .after = &after,
+                                                   .caller = scene->caller};
     if (http_reply_stream(request, &head, &stream))
         feeds_follow(scene->feeds, &subscription, &stream);
 }
@@ -888,7 +890,7 @@ static void one_reader_too_many_is_not_admitted(void **state)
     listen_on(&second, scene, &everything);
     WAIT_UNTIL(scene, (hear(&second), strncmp(second.head, "HTTP/1.1 503 ", 13) == 0));
     listener_free(&first);
-    WAIT_UNTIL(scene, feeds_admit(scene->feeds, EVENT_VIEW_WHOLE));
+    WAIT_UNTIL(scene, feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
     listener_free(&second);
 }
 
@@ -898,13 +900,36 @@ static void capacity_is_reserved_for_readers_with_a_token(void **state)
     scene->settings.readers_max = 8;
     (void)begin(state);
     for (uint32_t i = 0; i < 7; i++) {
-        assert_true(feeds_admit(scene->feeds, EVENT_VIEW_FINDS));
+        assert_true(feeds_admit(scene->feeds, EVENT_VIEW_FINDS, &scene->caller));
         assert_non_null(await(scene, 0, PATIENCE_MS));
     }
-    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_FINDS));
-    assert_true(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE));
+    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_FINDS, &scene->caller));
+    assert_true(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
     assert_non_null(await(scene, 0, PATIENCE_MS));
-    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE));
+    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
+}
+
+/* Each reader has its own types, and so its own channel, of which there are only `readers_max`. */
+static void an_evicted_stream_frees_its_channel_at_once(void **state)
+{
+    struct scene *scene = *state;
+    const struct wanted finds = {.view = EVENT_VIEW_FINDS, .types = HUNT_EVENTS_ALL};
+    struct listener listeners[3] = {{.fd = -1}, {.fd = -1}, {.fd = -1}};
+    scene->settings.readers_max = 2;
+    (void)begin(state);
+    for (uint32_t i = 0; i < 3; i++) {
+        listen_on(&listeners[i], scene, i == 0 ? &finds : &(struct wanted){.types = i});
+        WAIT_UNTIL(scene, (hear(&listeners[i]), listeners[i].states == 1));
+    }
+    WAIT_UNTIL(scene, (hear(&listeners[0]), listeners[0].ended));
+    assert_true(listeners[0].whole);
+    assert_int_equal(feeds_measure(scene->feeds).streams, 2);
+    assert_int_equal(feeds_measure(scene->feeds).evicted, 1);
+    /* Privileged readers do not evict each other. */
+    scene->caller.slot = 1;
+    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
+    for (uint32_t i = 0; i < 3; i++)
+        listener_free(&listeners[i]);
 }
 
 #define IN_SCENE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -947,6 +972,7 @@ int main(int argc, char **argv)
         IN_SCENE(a_feed_without_readers_asks_nothing),
         IN_SCENE(one_reader_too_many_is_not_admitted),
         IN_SCENE(capacity_is_reserved_for_readers_with_a_token),
+        IN_SCENE(an_evicted_stream_frees_its_channel_at_once),
     };
     if (signal(SIGPIPE, SIG_IGN) == SIG_ERR)
         return 1;

@@ -290,7 +290,10 @@ static void call_row(struct stage *stage, const struct table_row *row, const cha
 
 static void assert_denial(const struct table_row *row, const char *caller, int expected)
 {
-    const int denial = reply.status == 401 || reply.status == 403 ? reply.status : 0;
+    /* The hunt has no `join`, which does not depend on the caller. */
+    const bool denied =
+        reply.status == 401 || (reply.status == 403 && strstr(reply.body, "\"no_join\"") == NULL);
+    const int denial = denied ? reply.status : 0;
     if (denial != expected || reply.status == 405 || reply.status == 411)
         fail_msg("%s %s, %s: status %d", row->verb, row->pattern, caller, reply.status);
 }

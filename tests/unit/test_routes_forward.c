@@ -465,6 +465,33 @@ static void an_answer_that_cannot_be_read_is_none(void **state)
     }
 }
 
+static void one_client_gets_half_of_the_rpcs(void **state)
+{
+    static int fds[SHARE_FORWARDS_MAX + 2];
+    struct stage *stage = *state;
+    const time_t since = time(NULL);
+    /* The header keeps a local client from counting as the administrator. */
+    const struct asking asking = {
+        .method = "GET", .path = "/v1/hunts", .headers = "Via: 1.1 a\r\n"};
+    for (size_t i = 0; i <= SHARE_FORWARDS_MAX; i++)
+        fds[i] = begin(stage, &asking);
+    stage_source = INADDR_LOOPBACK + 1;
+    fds[SHARE_FORWARDS_MAX + 1] = begin(stage, &asking);
+    stage_source = 0;
+    while (http_server_counters(forwarder)->requests < SHARE_FORWARDS_MAX + 2) {
+        assert_true(time(NULL) - since < WAIT_S);
+        assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
+    }
+    assert_int_equal(frame_count, SHARE_FORWARDS_MAX + 1);
+    assert_int_equal(shares_throttled(stage->routes->shares, SHARE_FORWARDS), 1);
+    /* At most one of these two is the other client's. */
+    say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, "HTTP/1.1 200 OK\r\n\r\n");
+    say_text(stage, RPC_FRAME_RESPONSE, frames[1].number, "HTTP/1.1 200 OK\r\n\r\n");
+    wait_for_frames(stage, SHARE_FORWARDS_MAX + 2);
+    for (size_t i = 0; i < SHARE_FORWARDS_MAX + 2; i++)
+        (void)close(fds[i]);
+}
+
 static void pending_rpcs_per_node_are_bounded(void **state)
 {
     static int fds[RPC_WAITING_MAX];
@@ -619,6 +646,7 @@ int main(void)
         TEST(a_rejected_rpc_is_not_retried),
         TEST(a_lost_write_has_an_unknown_outcome),
         TEST(an_answer_that_cannot_be_read_is_none),
+        TEST(one_client_gets_half_of_the_rpcs),
         TEST(pending_rpcs_per_node_are_bounded),
         TEST(what_still_waits_at_the_end_is_forgotten),
         TEST(forwarded_requests_are_answered),

@@ -245,19 +245,6 @@ static void a_limit_that_comes_later_counts_who_is_in(void **state)
     assert_problem(422, "full", "");
 }
 
-static void joins_are_rate_limited(void **state)
-{
-    struct stage *stage = *state;
-    for (unsigned i = 0; i < 500; i++)
-        stage->routes->join_rate->joins++;
-    stage->routes->join_rate->second = node_monotonic_us(&stage->node) / 1000000;
-    join(stage, KEY, "Anna", "HAFEN");
-    assert_problem(429, "too_many_joins", "");
-    pass_epochs(stage, 1);
-    join(stage, KEY, "Anna", "HAFEN");
-    assert_status(200);
-}
-
 static void the_code_is_the_organisers(void **state)
 {
     struct stage *stage = *state;
@@ -306,7 +293,6 @@ int main(void)
         JOINS(a_new_token_ends_the_old_one_and_its_key),
         JOINS(joins_stop_at_the_limit),
         JOINS(a_limit_that_comes_later_counts_who_is_in),
-        JOINS(joins_are_rate_limited),
         JOINS(the_code_is_the_organisers),
         cmocka_unit_test_setup_teardown(without_an_entrance_a_back_end_is_trusted_as_ever,
                                         open_trusted, close_stage),

@@ -1,9 +1,10 @@
 """Players who let themselves in, and play with their tokens."""
 
 import json
+import socket
 
 from asking import JSON, PROTOBUF, SIMPLE, claim, expect, player
-from node import head_of, send, wait_until
+from node import WAIT_S, send, wait_until
 
 KEY = "kX1vR0uPzq3m8yW2bT6nAg"
 PUBLIC = ("X-Forwarded-For", "192.0.2.7")
@@ -38,7 +39,7 @@ def players_let_themselves_in(contract):
     contract.refused("PUT", page + "/ban", 403, "admin_only", own, b"{}")
     a_new_token_ends_the_old_one(contract, anna, own)
     who_may_not_come_in_is_told_why(contract)
-    a_crowd_is_asked_to_wait(contract)
+    a_guesser_is_asked_to_wait(contract)
 
 
 def players_come_in_at_any_node(contract):
@@ -94,18 +95,17 @@ def who_may_not_come_in_is_told_why(contract):
     refused(422, "full")
 
 
-def a_crowd_is_asked_to_wait(contract):
-    """More in a second than any entrance has; nothing else of them is looked at."""
-    empty = ("Content-Length", "0")
-    crowd = head_of("POST", JOIN, [empty]) * 600 + head_of("POST", JOIN, [empty, ("Connection", "close")])
+def a_guesser_is_asked_to_wait(contract):
+    """From an address of its own, whose budget the other steps do not need."""
+    body = json.dumps({"key": KEY, "code": "HAFEM"}).encode()
+    with socket.create_connection(("127.0.0.1", contract.node.port), WAIT_S, ("127.0.0.9", 0)) as connection:
+        def throttled():
+            for _ in range(100):
+                answer = send(contract.node, "POST", JOIN, [JSON], body, connection)
+                if answer.status != 403:
+                    contract.description.check("POST", JOIN, answer)
+                    expect((answer.status, answer.value["code"]), (429, "too_many_joins"))
+                    return True
+            return False
 
-    def crowded():
-        with contract.node.connect() as connection:
-            connection.sendall(crowd)
-            while connection.recv(1 << 16):
-                pass
-        answer = send(contract.node, "POST", JOIN, [empty])
-        contract.description.check("POST", JOIN, answer)
-        return answer.status == 429 and answer.value["code"] == "too_many_joins"
-
-    wait_until("the entrance to be full", crowded)
+        wait_until("the budget of wrong codes to run out", throttled)
