@@ -12,5 +12,8 @@ cairn_bench_test(bench_cluster cluster-smoke)
 cairn_bench_test(bench_scale scale-smoke)
 set_property(TEST integration_bench_scale PROPERTY SKIP_REGULAR_EXPRESSION "nodes cannot be held")
 
+cairn_python_test(integration_bench_greedy integration 240 bench/greedy.py --short
+    --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_greedy" NEEDS programs)
+
 # Fails if memory grows without an explanation.
 cairn_bench_test(soak soak 1 --players 5000 --growth-max 2)

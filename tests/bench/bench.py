@@ -10,7 +10,7 @@ scale-smoke: what more nodes bring (scale.py). soak: only that, as long as is sa
 
 DIR/results.json (of three nodes: DIR/cluster-results.json) gets all that was measured,
 DIR/table.md or DIR/cluster-table.md the table. Exit code 1:
-something could not be measured."""
+something could not be measured, or a node evicted or throttled a client."""
 
 import argparse
 import json
@@ -23,7 +23,7 @@ import cluster
 import rows
 import scale
 import soak
-from node import Failure
+from node import SHED, Failure
 
 SCALES = {
     "full": {"runs": 3, "seconds": 5, "players": 20000, "open_rate": 20000, "good_rate": 2000,
@@ -57,6 +57,13 @@ def begin(description: str) -> tuple[str, str, bool]:
 
 def say(text):
     print(time.strftime("%H:%M:%S"), text, file=sys.stderr, flush=True)
+
+
+def exit_code(code: int) -> int:
+    """With default settings, ordinary load must not reach a per-client limit."""
+    for line in SHED:
+        say("a client was evicted or throttled: " + line)
+    return 1 if SHED else code
 
 
 def number(value, digits):
@@ -205,4 +212,4 @@ def main():
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(exit_code(main()))

@@ -54,6 +54,8 @@ class Readers:
         self.words = [os.path.join(bin_folder, "cairn-follow"), "--target",
                       ",".join(node.url for node in nodes), "--hunt", HUNT, "--readers", str(count),
                       "--record", record, "--noted", str(noted)]
+        if nodes[0].certificate:
+            self.words += ["--ca", nodes[0].certificate]
 
     def __enter__(self) -> Self:
         self.process = subprocess.Popen(self.words, stdin=subprocess.DEVNULL,
@@ -194,4 +196,4 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(bench.exit_code(main()))

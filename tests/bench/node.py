@@ -1,5 +1,6 @@
 """One cairnd under measurement, in a folder of its own, and what it says of itself."""
 
+import contextlib
 import json
 import os
 import select
@@ -26,6 +27,10 @@ log: {{ level: {log} }}
 
 HUNT = "bench"
 TREASURES = 64
+
+SHED_METRICS = ("cairn_http_evicted_total", "cairn_http_throttled_total")
+# What nodes had evicted or throttled when they were closed. It invalidates a benchmark of ordinary load.
+SHED: list[str] = []
 
 
 class Failure(Exception):
@@ -68,6 +73,10 @@ class Node:
         self.log = "info" if join else "warning"
         self.certificate = make_certificate(self.folder) if secure else None
         self.more = ""  # lines of the configuration, for its next start
+        self.settings = {}  # for --set, likewise
+        self.prefix = []  # of its command, such as prlimit
+        self.token = ""  # the administrator's, if the settings give it one
+        self.may_shed = False
         self.process = None
         self.http = "127.0.0.1:0"
         self.peer = "tcp://127.0.0.1:0"
@@ -86,6 +95,9 @@ class Node:
 
     def close(self):
         if self.process is not None and self.process.poll() is None:
+            if not self.may_shed:
+                with contextlib.suppress(OSError):
+                    SHED.extend(f"{self.name}: {series} is {count:.0f}" for series, count in self.shed().items())
             self.process.send_signal(signal.SIGTERM)
             try:
                 self.process.wait(STOP_S)
@@ -115,7 +127,8 @@ class Node:
                                      peer=self.peer, cluster=self.cluster, log=self.log, more=self.more))
         with open(self.errors, "wb") as errors:
             self.process = subprocess.Popen(
-                [os.path.join(self.bin, "cairnd"), "--config", path],
+                [*self.prefix, os.path.join(self.bin, "cairnd"), "--config", path,
+                 *(f"--set={key}={value}" for key, value in self.settings.items())],
                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors)
         if not select.select([self.process.stdout], [], [], READY_S)[0]:
             raise Failure("the node is not ready: " + self.said())
@@ -149,6 +162,8 @@ class Node:
         request = urllib.request.Request(
             self.url + target, data=body, method=method,
             headers={"Content-Type": kind} if body is not None else {})
+        if self.token:
+            request.add_header("Authorization", "Bearer " + self.token)
         trust = ssl.create_default_context(cafile=self.certificate) if self.certificate else None
         with urllib.request.urlopen(request, timeout=30, context=trust) as answer:
             return answer.read().decode()
@@ -160,22 +175,22 @@ class Node:
                 raise Failure(f"timed out waiting for {what}: " + self.said())
             time.sleep(0.05)
 
-    def _try_put(self):
+    def _try_put(self, definition):
         """The answer; None: not now, the cluster is just changing its leader, or still decides on
         what an earlier try has brought."""
         try:
-            return json.loads(self.ask("PUT", "/v1/hunts/" + HUNT, json.dumps(hunt()).encode()))
+            return json.loads(self.ask("PUT", "/v1/hunts/" + definition["hunt"], json.dumps(definition).encode()))
         except urllib.error.HTTPError as error:
             if error.code not in (409, 503):
                 raise
             return None
 
-    def put_hunt(self):
-        """Returns when it is active."""
+    def put_hunt(self, definition=None):
+        """Returns when it is active. The default is the benchmarks' hunt."""
         answers = []
 
         def is_put():
-            answers.append(self._try_put())
+            answers.append(self._try_put(definition or hunt()))
             return answers[-1] is not None
 
         self.wait_until(is_put, "the hunt to be taken")
@@ -194,6 +209,10 @@ class Node:
                 series, value = line.rsplit(" ", 1)
                 page[series] = float(value)
         return page
+
+    def shed(self):
+        """The counters of evictions and throttled requests that are above 0."""
+        return {series: count for series, count in self.metrics().items() if series.startswith(SHED_METRICS) and count}
 
     def load_command(self, options):
         """The arguments of cairn-load with options as {"rate": 0, ...}."""

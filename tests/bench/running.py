@@ -5,6 +5,7 @@ import datetime
 import json
 import re
 import time
+from collections.abc import Callable
 from typing import Any, Self
 
 from node import Failure, Node
@@ -18,9 +19,10 @@ class Cluster:
     """with Cluster(bin, out, epoch_ms) as cluster: each range has three voters and the hunt is
     active."""
 
-    def __init__(self, bin_folder: str, out_folder: str, epoch_ms: int, size: int = 3) -> None:
-        self.bin, self.out, self.size = bin_folder, out_folder, size
-        self.nodes = [Node(bin_folder, out_folder, epoch_ms)]
+    def __init__(self, bin_folder: str, out_folder: str, epoch_ms: int, size: int = 3,
+                 new_node: Callable[..., Node] = Node) -> None:
+        self.bin, self.out, self.size, self.new_node = bin_folder, out_folder, size, new_node
+        self.nodes = [new_node(bin_folder, out_folder, epoch_ms)]
         self.joins_ms: list[float] = []  # how long it took until all knew of a join
 
     def __enter__(self) -> Self:
@@ -44,7 +46,7 @@ class Cluster:
 
     def _join(self, name: str) -> None:
         """From the moment at which a node begins to join until all list it as a member."""
-        node = Node(self.bin, self.out, name=name, join=self.nodes[0].peer)
+        node = self.new_node(self.bin, self.out, name=name, join=self.nodes[0].peer)
         self.nodes.append(node)
         node.start()
         missing = list(self.nodes)

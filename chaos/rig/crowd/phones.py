@@ -1,0 +1,45 @@
+"""Phones that poll a node as the play page does: a load for crowd.process."""
+
+import asyncio
+from collections import Counter
+from dataclasses import dataclass
+
+from crowd.link import Client, Path, request
+from crowd.pace import Pace
+
+POLLING = 32  # phones at a time; if the node stalls, the others wait instead of piling up
+
+
+@dataclass
+class Phones:
+    """Each phone keeps two connections. It reads the list of hunts, and then its player's page and neighbours in
+    parallel. Counts `polls`, and the label of each response."""
+
+    path: Path
+    hunt: str
+    players: list[str]
+    period_s: float
+    rounds: int
+    addresses: int = 1  # consecutive ones, from the path's source
+
+    async def _poll(self, player: str, first: Client, second: Client, counts: Counter[str]) -> None:
+        hunt = f"/v1/hunts/{self.hunt}"
+        hunts = await first.ask(request("GET", "/v1/hunts"))
+        pages = await asyncio.gather(first.ask(request("GET", f"{hunt}/players/{player}")),
+                                     second.ask(request("GET", f"{hunt}/leaderboard/around/{player}?limit=5")))
+        counts.update(["polls", *(response.label for response in (hunts, *pages))])
+
+    async def run(self, counts: Counter[str]) -> None:
+        pace, polling = Pace(len(self.players) / self.period_s), asyncio.Semaphore(POLLING)
+
+        async def phone(number: int, player: str) -> None:
+            path = self.path.neighbour(number % self.addresses)
+            clients = Client(path), Client(path)
+            self.open += clients
+            for _ in range(self.rounds):
+                async with polling:
+                    await pace.turn()
+                    await self._poll(player, *clients, counts)
+
+        self.open: list[Client] = []  # they stay connected after the last round
+        await asyncio.gather(*(phone(number, player) for number, player in enumerate(self.players)))

@@ -1,0 +1,125 @@
+"""The cost of a greedy client to an honest one, and of the per-client limits to ordinary load.
+
+    greedy.py --bin DIR --out DIR [--short] [--baseline DIR]
+
+--baseline names the programs of another build, with which the CPU time per claim is compared in alternating pairs of
+runs. --short is a smoke test, whose figures mean nothing. DIR/greedy-table.md gets the table. Exit code 1: something
+could not be measured, or ordinary load reached a limit."""
+
+import argparse
+import asyncio
+import json
+import statistics
+import sys
+import time
+from contextlib import ExitStack, closing
+from pathlib import Path
+
+from guarded import CLUB, EPOCH_MS, GuardedNode, X, Y, greedy, three_nodes
+
+import bench
+from crowd import player
+from crowd.greedy import BODY_BYTES, Queries
+from crowd.link import Client, ask_once, bearer, request
+from events import cpu_s
+from failure import Failure as CrowdFailure
+from node import HUNT, Failure, Node
+from rows import Row
+
+FULL = {"claims": 300, "readers": 600, "bodies": 200, "pairs": 7, "seconds": 3, "players": 20000}
+SHORT = {"claims": 5, "readers": 40, "bodies": 3, "pairs": 1, "seconds": 1, "players": 200}
+
+ROWS = {row.key: row for row in (
+    Row("alone", "median claim on three nodes", "ms"),
+    Row("beside", "  while another address reads awards on 600 connections", "ms", ("<=", 30)),
+    Row("failed", "  failed claims and reads of awards", "", ("<=", 0), digits=0),
+    Row("large", "CPU to reject 1 MiB sent to join or name", "ms", ("<=", 5), digits=2, pick=max),
+    Row("large_tls", "  over TLS, with the handshake", "ms", ("<=", 5), digits=2, pick=max),
+    Row("cpu", "CPU per single JSON claim, one node, 256 connections", "us", digits=2),
+    Row("cpu_baseline", "  of the baseline", "us", digits=2),
+    Row("cpu_ratio", "  ratio", "", ("<=", 1.03), digits=3),
+)}
+
+
+async def play(node: GuardedNode, honest: player.Player, count: int) -> tuple[float, int]:
+    """Claims and reads the awards in turn. Returns the median claim in ms, and the number of failures."""
+    took_ms, labels = [], []
+    with closing(Client(node.path(Y))) as client:
+        for _ in range(count):
+            began = time.monotonic()
+            response = await client.ask(honest.claim())
+            took_ms.append(1000 * (time.monotonic() - began))
+            labels += [player.claim_label(response), (await client.ask(player.awards(CLUB))).label]
+    return statistics.median(took_ms), len(labels) - labels.count("200")
+
+
+async def beside_readers(programs: str, out: str, extent: dict[str, int]) -> None:
+    with three_nodes(programs, out, secure=False) as node:
+        honest = await node.join(Y)
+        ROWS["alone"].values.append((await play(node, honest, extent["claims"]))[0])
+        with greedy(Queries(node.path(X), extent["readers"], HUNT, per_s=50000, pipelined=8)):
+            median_ms, failed = await play(node, honest, extent["claims"])
+        ROWS["beside"].values.append(median_ms)
+        ROWS["failed"].values.append(failed)
+
+
+async def large_bodies(programs: str, out: str, extent: dict[str, int], secure: bool) -> None:
+    """The body is the kind of JSON that is slowest to parse. Each request needs a new connection."""
+    body = json.dumps({"name": [0] * (BODY_BYTES // 2 - 16)}, separators=(",", ":")).encode()
+    with GuardedNode(programs, out, EPOCH_MS, secure=secure) as node:
+        node.open_club()
+        honest = await node.join(X)
+        for method, target in (("POST", "join"), ("PUT", f"players/{honest.id}/name")):
+            large = request(method, f"/v1/hunts/{CLUB}/{target}", body, bearer(honest.token))
+            before_s = cpu_s([node])
+            for _ in range(extent["bodies"]):
+                if (response := await ask_once(node.path(X), large)).status != 413:
+                    raise Failure(f"1 MiB to {method} {target} got {response.label}, not 413")
+            ROWS["large_tls" if secure else "large"].values.append(1000 * (cpu_s([node]) - before_s) / extent["bodies"])
+
+
+def cpu_per_claim_us(node: Node, extent: dict[str, int]) -> float:
+    before_s = cpu_s([node])
+    report = node.load({"rate": 0, "connections": 256, "players": extent["players"], "seconds": extent["seconds"],
+                        "format": "json"})
+    return 1e6 * (cpu_s([node]) - before_s) / report["acknowledged"]
+
+
+def ordinary_load(builds: dict[str, str], out: str, extent: dict[str, int]) -> None:
+    """builds: the programs for each row."""
+    with ExitStack() as stack:
+        nodes = [(key, stack.enter_context(Node(programs, out, 1000))) for key, programs in builds.items()]
+        for pair in range(extent["pairs"]):
+            for key, node in reversed(nodes) if pair % 2 else nodes:
+                ROWS[key].values.append(cpu_per_claim_us(node, extent))
+    ROWS["cpu_ratio"].values = [ours / theirs for ours, theirs in zip(ROWS["cpu"].values, ROWS["cpu_baseline"].values)]
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--bin", required=True)
+    parser.add_argument("--out", required=True, type=Path)
+    parser.add_argument("--short", action="store_true")
+    parser.add_argument("--baseline")
+    given = parser.parse_args()
+    given.out.mkdir(parents=True, exist_ok=True)
+    out, extent, about = str(given.out.resolve()), SHORT if given.short else FULL, bench.machine()
+    builds = {"cpu": given.bin, **({"cpu_baseline": given.baseline} if given.baseline else {})}
+    try:
+        failed = bench.measure_all([
+            ("queries", lambda: asyncio.run(beside_readers(given.bin, out, extent))),
+            ("large bodies", lambda: asyncio.run(large_bodies(given.bin, out, extent, secure=False))),
+            ("large bodies over TLS", lambda: asyncio.run(large_bodies(given.bin, out, extent, secure=True))),
+            ("ordinary load", lambda: ordinary_load(builds, out, extent))])
+    except CrowdFailure as failure:
+        bench.say(str(failure))
+        return 1
+    rows = [row for row in ROWS.values() if given.baseline or row.key not in ("cpu_baseline", "cpu_ratio")]
+    Path(out, "greedy-table.md").write_text(bench.markdown(rows) + "\n", encoding="utf-8")
+    print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, "
+          f"load {about['load_before']:.1f} before\n\n{bench.table(rows)}")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(bench.exit_code(main()))
