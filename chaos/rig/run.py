@@ -8,8 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from clock import moved_ms, now_us
+from crowd.player import open_hunt
 from failure import Failure
-from faults import KINDS, MIX
+from faults import KINDS, MIX, greedy
 from faults.injector import Injector
 from faults.scarcity import remove_leftovers
 from play.ageing import FULL_LEVEL, Ageing, Facts, differences, level_of
@@ -68,7 +69,7 @@ class Run:
         (folder / "run.json").write_text(json.dumps({
             "scenario": self.scenario.name, "title": self.scenario.title, "seed": self.options.seed,
             "again": self.options.again, **game.rules.settings, "hunt": game.hunt, "begun_us": game.begun_us,
-            "healed_us": game.healed_us, "ended_us": now_us(), "late": game.late,
+            "level": game.level, "healed_us": game.healed_us, "ended_us": now_us(), "late": game.late,
             "stuck": game.stuck, "clock_moved_ms": moved_ms(), **more},
             indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
 
@@ -111,6 +112,7 @@ class Run:
         settings, folder = self.scenario.settings, self.options.folder
         steps = self.scenario.plan(self.options.seed, MIX)
         kinds = [KINDS[step.kind] for step in steps]
+        limits = greedy.limits(settings["players"]) if greedy.Greedy in kinds else None
         remove_leftovers()
         thaw_leftovers()
         self._begin(f"{settings['nodes']} nodes")
@@ -118,12 +120,14 @@ class Run:
                      {key: settings[key] for key in ("ranges", "epoch_ms")},
                      own_disks=any(kind.needs_disk for kind in kinds),
                      upgrades=any(kind.needs_earlier for kind in kinds),
-                     joiners=settings["joiners"],
+                     joiners=settings["joiners"], limits=limits,
                      archives=folder / "archive" if self.options.archive else None) as cluster:
             if settings["aged"]:
                 self._age(cluster)
             cluster.wait_spread()
             game = self._game(list(cluster.nodes), HUNT, settings)
+            if limits and level_of(cluster.nodes[0]) >= FULL_LEVEL:
+                game.publish(open_hunt(greedy.HUNT, greedy.CODE), new=False)
             game.put_hunt(NOISE, 1, new=False)
             game.put_hunt(HUNT, settings["seconds"], new=False)
             self._break(cluster, game, steps, CAIRN)

@@ -16,10 +16,10 @@ HERE = Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent.parent / "chaos" / "rig"))
 sys.dont_write_bytecode = True
 
-from judge import erasures  # pylint: disable=wrong-import-position
+from judge import erasures, frozen  # pylint: disable=wrong-import-position
 from judge.evidence import Evidence, gather, read
 from judge.findings import Findings
-from judge.hand import Hand
+from judge.hand import Correction, Hand
 from judge.replay import Replay
 from judge.rules import Claim, Player
 from judge.verdict import judge
@@ -252,6 +252,34 @@ class Judge(unittest.TestCase):
             replay.step(epoch, gather([sent])[sent["player"], sent["seq"]])
             self.assertEqual(findings.total == 0, right, str(findings.examples))
 
+    @staticmethod
+    def frozen_findings(level: int, banned_epochs_ago: int | None, shown: slice) -> list[str]:
+        """A visitor sees part of the frozen board, whose first player may have been banned since."""
+        hand, findings = Hand(Evidence(GOOD.run, [], []), Findings()), Findings()
+        last = frozen.last_public_epoch(hand, 1 << 61, 1 << 61)
+        assert last is not None
+        entries = [{"player": player, "hlc": "1", "rank": rank} for rank, player in enumerate(("anna", "bo", "cleo"), 1)]
+        whole = {"epoch": str(last), "state": "complete", "entries": entries}
+        at_us = (last + 9) * EPOCH_MS * 1000
+        if banned_epochs_ago is not None:
+            hlc = at_us - banned_epochs_ago * EPOCH_MS * 1000 << 12
+            hand.corrections = [Correction("anna", 0, hlc, "banned", "", 0, 0)]
+        public = [{**entry, "rank": rank} for rank, entry in enumerate(entries[shown], 1)]
+        frozen.check(hand, level, [{"node": "n1", "asked_us": at_us, "at_us": at_us, "body": {
+            "status": 200, "known": last + 8, "answer": {**whole, "entries": public}}}], {last: whole}, findings)
+        return [one["promise"] for one in findings.examples]
+
+    def test_a_banned_player_leaves_the_frozen_board(self) -> None:
+        everybody, without_anna = slice(3), slice(1, 3)
+        self.assertEqual(self.frozen_findings(7, 5, without_anna), [])
+        self.assertEqual(self.frozen_findings(7, 5, everybody), ["exact"])
+        self.assertEqual(self.frozen_findings(7, 1, everybody), [])
+        self.assertEqual(self.frozen_findings(6, 5, everybody), [])
+
+    def test_nobody_else_leaves_the_frozen_board(self) -> None:
+        self.assertEqual(self.frozen_findings(7, None, slice(1, 3)), ["same"])
+        self.assertEqual(self.frozen_findings(7, 5, slice(2, 3)), ["same"])
+
     def test_a_run_that_corrects_no_erased_player_proves_little(self) -> None:
         hand = Hand(GOOD, Findings())
         self.assertEqual(hand.proves_little(), [])
@@ -295,8 +323,8 @@ class Judge(unittest.TestCase):
             findings = Findings()
             replay = Replay(GOOD, {}, Hand(GOOD, Findings()), findings)
             replay.players["he"] = Player("he", 0, 1, seqs=[1, 2], claims=[
-                Claim(1, "rush-1", 1, 1 << 12, 30, True, None),
-                Claim(2, "rush-1", 3, 3 << 12, 30, True, None, won=True)])
+                Claim(1, "rush-1", 1, 1 << 12, 30, True),
+                Claim(2, "rush-1", 3, 3 << 12, 30, True, won=True)])
             replay.page({"player": "he", "score": "30", "last_seq": "2", "found": [], "pending": [], "won": ["rush-1"],
                          "lost": lost, "reactions": {}, "settled_through_epoch": "3"})
             self.assertEqual(findings.total == 0, right, str(findings.examples))

@@ -5,6 +5,7 @@ from faults.directories import Clone, FlippedBit, LostDirectory, OldDirectory
 from faults.disks import (DeadDisk, DiskFull, Frozen, PowerCut, ReadOnly, SlowDisk, SyncError,
                           WriteError)
 from faults.fault import Fault
+from faults.greedy import Greedy
 from faults.links import (Deaf, Delay, HalfOpen, HalfPartition, Jitter, Loss, Mute, Partition,
                           Refuse, Reorder, Reset, SlowLink, Unreachable)
 from faults.points import CrashPoint
@@ -63,6 +64,7 @@ KINDS: dict[str, type[Fault]] = {
     "descriptors": Descriptors,
     "flood": Flood,
     "garbage": Garbage,
+    "greedy": Greedy,
     "memory": Memory,
     "peer-garbage": PeerGarbage,
     "slow-clients": SlowClients,

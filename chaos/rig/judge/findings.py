@@ -14,6 +14,7 @@ PROMISES = {
     "clock": "A bad clock affects only its own node",
     "leader": "There is one cluster, and at most one leader per range and term",
     "back": "Service recovers after the faults",
+    "served": "One client cannot deny service to others",
     "alive": "No node exits unexpectedly",
 }
 
@@ -32,6 +33,7 @@ BROKEN = {
     "clock": "a stamp disagrees with real time",
     "leader": "there were two clusters, or two leaders in a term",
     "back": "service did not recover",
+    "served": "a greedy client denied service to others",
     "alive": "a node exited unexpectedly",
 }
 

@@ -1,6 +1,6 @@
 """What an organiser did by hand: each order that was answered holds, once; nothing was done to anybody
-that nobody ordered; versions that resume a hunt have its times where they should be; and who has no
-token sees nothing of what is frozen. What follows for answers and boards is judged by replay.py, which
+that nobody ordered; and versions that resume a hunt have its times where they should be.
+What follows for answers and boards is judged by replay.py, which
 knows from the lists of corrections where each of them stands in its range's log."""
 
 from dataclasses import dataclass, replace
@@ -173,7 +173,7 @@ class Hand:
         """The first is known already; each later one resumes the hunt."""
         for pause, page in zip(self.pauses, sorted(pages, key=lambda one: int(one["version"]))[1:]):
             by_us = pause.until_us - 1000 * pause.since_ms if pause.extends else 0
-            right = moved(self.versions[-1], by_us, pause.until_us)
+            right = moved(self.versions[-1], 1000 * pause.since_ms, by_us, pause.until_us)
             told = Hunt.read(page, self.epoch_ms, right.begun_us)
             if told != right:
                 self.findings.add("exact", f"version {page['version']} has the wrong times",
@@ -262,53 +262,25 @@ class Hand:
                 self.findings.add("kept", f"{page['node']} does not show the organiser's last message",
                                   told=hunt, right=told[-1])
 
-    def frozen(self, from_us: int, until_us: int) -> int | None:
-        """The last epoch that everybody may see, by any version that may have counted."""
-        lasts = []
-        for at, hunt in enumerate(self.versions):
-            ends = self.versions[at + 1].active_us if at + 1 < len(self.versions) else None
-            if hunt.active_us <= until_us + OFF_US and (ends is None or ends >= from_us - OFF_US):
-                lasts.append(hunt.frozen_us)
-        known = [one for one in lasts if one is not None]
-        return max(known) // 1000 // self.epoch_ms - 1 if len(known) == len(lasts) > 0 else None
 
-    def check_visits(self, visits: list[Json], boards: dict[int, Json]) -> None:
-        for page in visits:
-            last = self.frozen(page["asked_us"], page["at_us"])
-            body = page["body"]
-            if last is None or body["status"] != 200:
-                continue
-            board = body["answer"]
-            epoch = int(board["epoch"])
-            if epoch > last:
-                self.findings.add("exact", f"epoch {epoch} is public, but the boards are frozen after {last}",
-                                  node=page["node"])
-            whole = boards.get(epoch)
-            if whole is not None and board["state"] == "complete" and \
-                    board["entries"] != whole["entries"][:len(board["entries"])]:
-                self.findings.add("same", f"the board of epoch {epoch} differs when read without a token",
-                                  node=page["node"])
-
-
-def moved(hunt: Hunt, by_us: int, active_us: int) -> Hunt:
-    """As it is after a pause."""
+def moved(hunt: Hunt, since_us: int, by_us: int, active_us: int) -> Hunt:
+    """As it is after a pause that began at `since_us`. A freeze that had begun by then stays."""
     def later(time_us: Any) -> Any:
         return None if time_us is None else time_us + by_us
 
+    frozen = hunt.frozen_us is not None and hunt.frozen_us <= since_us
     return replace(
         hunt, active_us=active_us, begun_us=hunt.begun_us + by_us, opens_us=later(hunt.opens_us),
-        closes_us=later(hunt.closes_us), frozen_us=later(hunt.frozen_us),
+        closes_us=later(hunt.closes_us), frozen_us=hunt.frozen_us if frozen else later(hunt.frozen_us),
         treasures=tuple(replace(one, window_us=one.window_us and (
             one.window_us[0] + by_us, one.window_us[1] + by_us)) for one in hunt.treasures))
 
 
-def check(evidence: Evidence, actions: dict[tuple[str, int], Action], boards: dict[int, Json],
-          findings: Findings) -> Hand:
+def check(evidence: Evidence, actions: dict[tuple[str, int], Action], findings: Findings) -> Hand:
     hand = Hand(evidence, findings)
     if hand.corrections:
         hand.check_orders()
         hand.check_receipts(actions)
     hand.check_pauses(list(actions.values()))
     hand.check_message(evidence.shown("hunts"))
-    hand.check_visits(evidence.shown("visit"), boards)
     return hand

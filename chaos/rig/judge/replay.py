@@ -7,13 +7,14 @@ in its log, and the judge holds it to one: `settled` only rises in a range, it i
 open epoch, and the lowest value that explains an answer is taken. An answer that none explains is
 wrong."""
 
+from dataclasses import replace
 from typing import Any
 
 from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json, may_be_judged_late
 from judge.findings import Findings
 from judge.hand import LATE_US, Correction, Hand
-from judge.rules import Claim, Player, Ruling, View, brings, judge, write_down
+from judge.rules import Claim, Player, Ruling, View, brings, judge, place_of, write_down
 
 # Of a stored answer: what may have become of a claim since.
 LATER = {"pending": ("pending", "won", "lost")}
@@ -36,6 +37,7 @@ class Replay:
         self.erased = {one.player: one for one in hand.erased.values()}  # by the old id
         self.outcomes: dict[str, int] = {}
         self.late_until: dict[str, int] = {}  # by player: a late try may take a token of `rate` until then
+        self.late_places: dict[str, list[tuple[tuple[int, int], int]]] = {}  # of such tries, and when they were sent
         for action in actions.values():
             if action.answers and "hlc" in action.first:
                 self.enter(int(action.first["hlc"]), action)
@@ -69,8 +71,14 @@ class Replay:
     def rulings(self, player: Player, action: Action, settled: int) -> list[Ruling]:
         awarded = self.awarded.get(settled, {})
         t_us = int(action.first["hlc"]) >> 12
-        return [judge(self.hand.hunt_at(t_us), player, action.sent, t_us,
+        hunt = self.hand.hunt_at(t_us)
+        # A miss leaves no receipt, so a late try may or may not have moved the player.
+        positions = [(place, since_us) for place, sent_us in self.late_places.get(player.id, ())
+                     for since_us in (min(sent_us, t_us), t_us)
+                     if hunt.max_speed_misses and t_us < self.late_until[player.id]]
+        return [judge(hunt, moved, action.sent, t_us,
                       View(settled, lambda one: awarded.get(one, 0) - self.back(one, settled + 1), received))
+                for moved in (player, *(replace(player, position=position) for position in positions))
                 for received in self.received(player, settled)]
 
     def back(self, treasure: str, before: int) -> int:
@@ -153,6 +161,8 @@ class Replay:
         other outcomes show only in what follows."""
         if may_be_judged_late(line):
             self.late_until[line["player"]] = int(line["returned_us"]) + LATE_US
+            if (place := place_of(line)) is not None:
+                self.late_places.setdefault(line["player"], []).append((place, int(line["invoked_us"])))
             if "emoji" in line:
                 self.reacted.append((epoch, line["to"], line["emoji"], False))
         player = self.players.get(line["player"])

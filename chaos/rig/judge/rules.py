@@ -70,6 +70,7 @@ class Hunt:
     max_speed: int = 0
     rate: tuple[int, int] | None = None  # claims, per_ms
     frozen_us: int | None = None
+    max_speed_misses: bool = False
 
     @staticmethod
     def read(page: dict[str, Any], epoch_ms: int, begun_us: int | None = None) -> "Hunt":
@@ -89,7 +90,8 @@ class Hunt:
             tolerance_us=page["clock_tolerance_ms"] * 1000,
             max_speed=page["max_speed"],
             rate=(rate["claims"], rate["per_ms"]) if rate else None,
-            frozen_us=time_us(page["frozen_at"]) if "frozen_at" in page else None)
+            frozen_us=time_us(page["frozen_at"]) if "frozen_at" in page else None,
+            max_speed_misses=page.get("max_speed_misses", False))
 
 
 @dataclass
@@ -102,7 +104,6 @@ class Claim:
     hlc: int
     points: int
     limited: bool
-    place: tuple[int, int] | None  # None: a code has come without one
     won: bool = False  # of a limited one, once its epoch is settled
     voided: bool = False  # by hand: it is not his, and brings nothing
 
@@ -119,6 +120,7 @@ class Player:
     given: list[tuple[int, str, bool]] = field(default_factory=list)  # epoch, emoji, for certain
     adjustments: dict[str, tuple[int, int]] = field(default_factory=dict)  # points and hlc, by key
     banned: bool = False
+    position: tuple[tuple[int, int], int] | None = None  # where the speed limit counts from, and since when
 
     def score(self, settled: int, more: int = 0) -> int:
         """more: what a claim brings that is being judged. The sum may be below 0, and stays so."""
@@ -238,10 +240,10 @@ def what_is_there(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int,
 
 def is_too_fast(hunt: Hunt, player: Player, place: tuple[int, int] | None, t_us: int) -> bool:
     """Claims without a place neither move the player nor are held against him."""
-    last = next((one for one in reversed(player.claims) if one.place), None)
-    if place is None or last is None or last.place is None:
+    if place is None or player.position is None:
         return False
-    return way2(last.place, place) * 10 ** 12 > (hunt.max_speed * (t_us - (last.hlc >> 12))) ** 2
+    last, since_us = player.position
+    return way2(last, place) * 10 ** 12 > (hunt.max_speed * (t_us - since_us)) ** 2
 
 
 def judge(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: View) -> Ruling:
@@ -281,6 +283,9 @@ def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epo
     player.seqs.append(action["seq"])
     if ruling.rule > 3 and hunt.rate:
         player.bucket = (bucket_units(hunt, player, hlc >> 12) - hunt.rate[1] * 1000, hlc >> 12)
+    place = place_of(action)
+    if place is not None and (ruling.outcome in ACCEPTED or (hunt.max_speed_misses and ruling.outcome == "nothing")):
+        player.position = (place, hlc >> 12)
     treasure = ruling.treasure
     if treasure is None:
         return
@@ -290,5 +295,4 @@ def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epo
         player.clicks.setdefault(treasure.id, []).append(hlc)
     if ruling.outcome in ACCEPTED:
         player.clicks.pop(treasure.id, None)
-        player.claims.append(Claim(action["seq"], treasure.id, epoch, hlc, ruling.points,
-                                   treasure.supply > 0, place_of(action)))
+        player.claims.append(Claim(action["seq"], treasure.id, epoch, hlc, ruling.points, treasure.supply > 0))

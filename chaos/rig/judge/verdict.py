@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from judge import answers, erasures, hand as by_hand, views
+from judge import answers, erasures, fairness, frozen, hand as by_hand, views
 from judge.evidence import Action, Evidence, Json, gather
 from judge.findings import BROKEN, PROMISES, Findings
 from judge.replay import Replay
@@ -93,10 +93,12 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     evidence = erasures.split(evidence, findings)
     actions = gather(evidence.history)
     boards = views.check(evidence, findings)
+    fairness.check(evidence.run, findings)
     moved_ms = abs(evidence.run["clock_moved_ms"])
     answers.check(actions, moved_ms < MOVED_MS, findings)
     answers.check_reads(actions, evidence.shown("read"), findings)
-    hand = by_hand.check(evidence, actions, boards, findings)
+    hand = by_hand.check(evidence, actions, findings)
+    frozen.check(hand, evidence.run.get("level", 0), evidence.shown("visit"), boards, findings)
     replay = Replay(evidence, actions, hand, findings)
     replay.run(boards, bodies(evidence.shown("awards")), bodies(evidence.shown("player")))
     for page in evidence.shown("awards") if replay.all_known else []:

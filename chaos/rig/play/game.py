@@ -11,6 +11,7 @@ from asking import ask
 from clock import follow_wall, now_us
 from failure import Failure
 from play.after import After
+from play.ageing import level_of
 from play.hunt import make
 from play.load import Load
 from play.organiser import Organiser
@@ -19,7 +20,6 @@ from stage.server import Server
 from waiting import wait_for
 
 Json = dict[str, Any]
-CODES_LEVEL = 4
 NOISE = "noise"  # the hunt of a flood's players
 
 
@@ -43,6 +43,7 @@ class Game:
         self.history: list[Json] = []
         self.late: list[tuple[int, float]] = []
         self.hunt: Json = {}
+        self.level = 0  # of the cluster, when the hunt was published
         self.by_hand = rules.settings.get("organiser", 0) > 0  # somebody corrects what happens
         self.begun_us = self.healed_us = 0
 
@@ -53,22 +54,20 @@ class Game:
             raise Failure(f"the hunt {hunt['hunt']} was rejected: {answer.value.get('detail')}")
         return answer.value if answer is not None and answer.status == 200 else None
 
-    def _has_codes(self) -> bool:
-        """Older programs do not know them, nor what a level is."""
-        answer = ask(self.servers[0].http, "GET", "/v1/cluster/level", token=self.servers[0].token)
-        return answer is not None and answer.status == 200 and answer.value["level"] >= CODES_LEVEL
-
     def put_hunt(self, name: str, seconds: int, new: bool) -> None:
-        """Waits until it is active; new: not where there is such a hunt, whose players we do not
-        know."""
         chance = random.Random(f"hunt {self.rules.seed}")
-        hunt = make(name, now_us() // 1000 + 2 * self.epoch_ms, seconds, chance, self._has_codes(),
-                    self.by_hand and name == self.rules.hunt)
+        self.level = level_of(self.servers[0])
+        self.hunt = self.publish(make(name, now_us() // 1000 + 2 * self.epoch_ms, seconds, chance, self.level,
+                                      self.by_hand and name == self.rules.hunt), new)
+
+    def publish(self, hunt: Json, new: bool) -> Json:
+        """Returns it as nodes show it, once it is active; new: not where there is such a hunt, whose players
+        we do not know."""
         head = {"If-None-Match": "*"} if new else {}
         active = wait_for("the hunt to be accepted", partial(self._put, hunt, head))
         active_ms = int(active["active_from_epoch"]) * self.epoch_ms
         wait_for("the hunt to begin", lambda: now_us() // 1000 > active_ms)
-        self.hunt = wait_for("all nodes to show the hunt", partial(self._shown, name))[0]
+        return wait_for("all nodes to show the hunt", partial(self._shown, hunt["hunt"]))[0]
 
     def _running(self) -> list[Server]:
         """Some may not have come yet, or have left for good."""
@@ -102,7 +101,7 @@ class Game:
             with Watch(self.servers, rules.hunt, rules.folder, self.by_hand) as watch, Organiser(
                     self._running, rules.hunt, rules.seed, rules.settings["seconds"], watch) as organiser:
                 if self.by_hand:
-                    organiser.start()
+                    organiser.start(self.level)
                 self.attempt(meanwhile)
                 self.history = load.end()
                 rules.say("healing the cluster and retrying unanswered actions")

@@ -5,6 +5,8 @@ import datetime
 import random
 from typing import Any
 
+CODES_LEVEL = 4
+MISSES_LEVEL = 7
 SPACING = 1000
 RUSH_MS = 1200  # a limited treasure opens each so many ms
 OPEN_MS = 3600
@@ -36,8 +38,8 @@ FROZEN = 0.7  # of the time that is played, when boards are frozen
 
 
 def make(name: str, begins_ms: int, seconds: int, chance: random.Random,
-         codes: bool, frozen: bool = False) -> dict[str, Any]:
-    """Codes: all nodes know them. Open treasures stand before the limited ones, which go by time: whoever looks for something
+         level: int, frozen: bool = False) -> dict[str, Any]:
+    """level: the cluster's. Open treasures stand before the limited ones, which go by time: whoever looks for something
     from a random one on finds the present one."""
     treasures = [
         treasure("gate", 0, 10),
@@ -46,14 +48,16 @@ def make(name: str, begins_ms: int, seconds: int, chance: random.Random,
         treasure("attic", 3, 25, unlock={"reactions": 2}),
         treasure("melting", 4, 500, decay={"per_ms": 500, "points": 3, "floor": 5}),
         treasure("tower", 5, 30, requires=["gate", "bell"]),
-        *(CODED if codes else []),
+        *(CODED if level >= CODES_LEVEL else []),
     ]
     for number in range(max(3, seconds * 1000 // RUSH_MS)):
         opens = begins_ms + number * RUSH_MS
         treasures.append(treasure(
             f"rush-{number + 1}", 10 + number, chance.randrange(20, 200), supply=chance.randint(1, 4),
             window={"from": moment(opens), "to": moment(opens + OPEN_MS)}))
-    more = {"frozen_at": moment(begins_ms + int(1000 * FROZEN * seconds))} if frozen else {}
+    more: dict[str, Any] = {"frozen_at": moment(begins_ms + int(1000 * FROZEN * seconds))} if frozen else {}
+    if level >= MISSES_LEVEL and chance.random() < 0.5:
+        more["max_speed_misses"] = True
     return {"hunt": name, "plane": "flat", "title": "Played while things break", "ties": "first",
             "max_speed": 9000, "rate": {"claims": 4, "per_ms": 2000}, "reactions": EMOJI, **more,
             "treasures": treasures}

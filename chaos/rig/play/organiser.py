@@ -2,6 +2,7 @@
 erased; the hunt is paused and resumed; everybody gets a message. Requests go to any node and are
 retried until one answers, as docs/event-day.md says. Requests and answers are evidence, too."""
 
+import math
 import random
 import threading
 import time
@@ -21,7 +22,9 @@ FIRST_S = 2.0
 EACH_S = (0.1, 0.5)
 PAUSE_S = (1.0, 2.0)
 PAUSES = 2
-PAUSES_END = 0.5  # of the time that is played: boards are frozen later, at a time that stays then
+PAUSES_END = 0.5  # of the time that is played: boards are frozen later
+FROZEN_PAUSE = 0.85  # of that time: one more pause, whose extension must not move the freeze
+FROZEN_PAUSE_LEVEL = 7
 ERASURES_BEGIN = 0.2  # of that time: by then most players are on the board
 ERASED_SHARE = 0.2  # of the players, at most
 AGAIN_S = 0.1
@@ -41,6 +44,7 @@ class Organiser:
         self.nodes, self.hunt, self.watch = nodes, hunt, watch
         self.chance = random.Random(f"hand {seed}")
         self.pauses_until = time.monotonic() + PAUSES_END * seconds
+        self.frozen_pause_at = time.monotonic() + FROZEN_PAUSE * seconds
         self.erasures_from = time.monotonic() + ERASURES_BEGIN * seconds
         self.pauses = 0
         self.paused = False
@@ -64,7 +68,9 @@ class Organiser:
     def __exit__(self, *_: object) -> None:
         self.end()
 
-    def start(self) -> None:
+    def start(self, level: int) -> None:
+        if level < FROZEN_PAUSE_LEVEL:
+            self.frozen_pause_at = math.inf
         self.thread = threading.Thread(target=self._work)
         self.thread.start()
 
@@ -192,17 +198,26 @@ class Organiser:
         self.order("tell", "PUT", "/message", {"text": text}, text=text)
 
     def pause(self) -> None:
+        if self.pauses < PAUSES and time.monotonic() <= self.pauses_until and self._may_pause():
+            self.pauses += 1
+            self._pause(self.chance.random() < 0.6)
+
+    def _pause_while_frozen(self) -> None:
+        if time.monotonic() >= self.frozen_pause_at and self._may_pause():
+            self.frozen_pause_at = math.inf
+            self._pause(extends=True)
+
+    def _may_pause(self) -> bool:
+        return not self.paused and now_us() >= self.resumes_us + MOMENT_US
+
+    def _pause(self, extends: bool) -> None:
         """For a while. Whether it is done or not: `finish` asks once more, and lets it go on."""
-        if self.pauses == PAUSES or time.monotonic() > self.pauses_until or now_us() < self.resumes_us + MOMENT_US:
-            return
-        self.pauses += 1
         self.paused = True
         if self.order("pause", "PUT", "/pause", self._why()):
             self.over.wait(self.chance.uniform(*PAUSE_S))
-            self.resume()
+            self.resume(extends)
 
-    def resume(self) -> None:
-        extends = self.chance.random() < 0.6
+    def resume(self, extends: bool) -> None:
         self.order("resume", "DELETE", f"/pause?extend={str(extends).lower()}", extends=extends)
 
     # --- Erasures ---------------------------------------------------------------------------------
@@ -300,6 +315,7 @@ class Organiser:
             if not self.aliases:
                 self.erase()  # every run needs one
             self._correct_erased()
+            self._pause_while_frozen()
 
     def finish(self) -> None:
         """When all nodes run again: what nobody has answered is asked for until somebody does, and the
@@ -310,7 +326,7 @@ class Organiser:
             if self._order(order, PATIENCE_S) is None:
                 raise Failure(f"no node confirmed the operation: {order['what']}")
         if self.paused:
-            self.resume()
+            self.resume(extends=True)
 
     def collect(self, history: list[Json]) -> None:
         """What nodes know of it in the end."""

@@ -107,16 +107,16 @@ class Watch:
             seen = self.epochs(node, max(seen + 1, int(latest["epoch"]) - 1), int(latest["epoch"]))
             self._read_somebody(node)
             if self.visits:
-                self.visit(node, int(latest["epoch"]))
+                self.visit(node, int(latest["epoch"]), latest["state"] == "complete")
 
-    def visit(self, node: Server, latest: int) -> None:
+    def visit(self, node: Server, latest: int, complete: bool) -> None:
         """As anybody does, who may not see everything: the board, and that of an epoch."""
         for epoch in ("", f"&epoch={latest}"):
             asked = now_us()
             answer = ask(node.http, "GET", f"/v1/hunts/{self.hunt}/leaderboard?limit=10{epoch}", wait_s=WAIT_S)
             if answer is not None:
                 self.note(node, "visit", {"epoch": latest if epoch else None, "status": answer.status,
-                                          "answer": answer.value}, asked)
+                                          "known": latest if complete else None, "answer": answer.value}, asked)
 
     def _read_somebody(self, node: Server) -> None:
         """The first of the board, who has been answered often."""

@@ -27,9 +27,10 @@ class Cluster:
 
     def __init__(self, folder: Path, programs: Programs, nodes: int, settings: dict[str, int],
                  own_disks: bool = False, upgrades: bool = False, joiners: int = 0,
-                 archives: Path | None = None) -> None:
+                 archives: Path | None = None, limits: dict[str, int] | None = None) -> None:
         """upgrades: the nodes begin with the first release, if it is there. joiners: so many more
-        are there, and come in later. archives: a directory that is made for theirs."""
+        are there, and come in later. archives: a directory that is made for theirs. limits: settings of
+        every node."""
         self.network = Network(nodes + joiners)
         self.programs = programs
         first = programs.earlier if upgrades else None
@@ -44,8 +45,9 @@ class Cluster:
             self._make_disks()
         if archives is not None:
             archives.mkdir()
-            for node in self.nodes:
-                node.archive, node.earlier = archives, programs.earlier
+        for node in self.nodes:
+            node.settings = {**(limits or {}), **({"archive.directory": archives} if archives else {})}
+            node.earlier = programs.earlier
 
         self.outside = {node.name for node in self.nodes[nodes:]}  # not yet members, or no more
 

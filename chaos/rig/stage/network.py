@@ -17,6 +17,7 @@ BEGIN = ("unshare", "--net", "--mount", "--propagation", "private", "--pid", "--
          "--kill-child", "--mount-proc", "--")
 SUBNET = "10.78.0"
 CLIENTS = f"{SUBNET}.254"  # the rig and the players
+GREEDY, HONEST = 253, 252  # the last bytes of two more clients' addresses
 NAMES = Path("/run/netns")
 
 
@@ -59,11 +60,13 @@ class Network:
     def __init__(self, nodes: int) -> None:
         self.separate = os.environ.get(INSIDE) == "namespaces"
         if self.separate:
+            part = SUBNET
             self.places = self._lay_cables(nodes)
         else:
             # An address of our own, so that several rigs may run.
             part = f"127.{os.getpid() // 250 % 250 + 1}.{os.getpid() % 250 + 1}"
             self.places = [Place(f"{part}.{number}", ()) for number in range(1, nodes + 1)]
+        self.greedy, self.honest = f"{part}.{GREEDY}", f"{part}.{HONEST}"
 
     @staticmethod
     def _lay_cables(nodes: int) -> list[Place]:
@@ -71,7 +74,8 @@ class Network:
         run("mount", "-t", "tmpfs", "none", str(NAMES))  # only we see these names
         run("ip", "link", "set", "lo", "up")
         run("ip", "link", "add", "bridge", "type", "bridge")
-        run("ip", "addr", "add", f"{CLIENTS}/24", "dev", "bridge")
+        for address in (CLIENTS, f"{SUBNET}.{GREEDY}", f"{SUBNET}.{HONEST}"):  # the first is the default source
+            run("ip", "addr", "add", f"{address}/24", "dev", "bridge")
         run("ip", "link", "set", "bridge", "up")
         places = []
         for number in range(1, nodes + 1):

@@ -34,8 +34,8 @@ class Node(Server):
         self._said = 0  # bytes of its log before this start
         self.disk: Disk | None = None
         self.environment: dict[str, str] = {}
-        self.archive: Path | None = None  # a directory, for programs that keep one
-        self.earlier: Path | None = None  # a program that does not
+        self.settings: dict[str, Any] = {}  # for --set
+        self.earlier: Path | None = None  # a program that does not know them
 
     def configure(self, cluster: dict[str, Any], key: Path, name: str = "") -> None:
         """YAML takes JSON."""
@@ -48,9 +48,9 @@ class Node(Server):
         }, indent=1) + "\n", encoding="utf-8")
 
     def command(self) -> list[str]:
-        keeps = self.archive is not None and self.program != self.earlier
+        settings = self.settings if self.program != self.earlier else {}
         return [str(self.program), "--config", str(self.folder / "config.yaml"),
-                *([f"--set=archive.directory={self.archive}"] if keeps else [])]
+                *(f"--set={key}={value}" for key, value in settings.items())]
 
     # --- Its process ------------------------------------------------------------------------------
 

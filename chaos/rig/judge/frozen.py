@@ -1,0 +1,82 @@
+"""The public board of a hunt with `frozen_at`. It shows no later epoch, and has the scores of the administrator's
+board of its epoch. While it is frozen, it follows bans, names and erasures."""
+
+from judge.erasures import OFF_US
+from judge.evidence import Json
+from judge.findings import Findings
+from judge.hand import Hand
+
+FOLLOWS_LEVEL = 7
+
+
+def last_public_epoch(hand: Hand, from_us: int, until_us: int) -> int | None:
+    """By any version that may have counted in that time. None: there is no limit."""
+    lasts = []
+    for at, hunt in enumerate(hand.versions):
+        ends = hand.versions[at + 1].active_us if at + 1 < len(hand.versions) else None
+        if hunt.active_us <= until_us + OFF_US and (ends is None or ends >= from_us - OFF_US):
+            lasts.append(hunt.frozen_us)
+    known = [one for one in lasts if one is not None]
+    return max(known) // 1000 // hand.epoch_ms - 1 if len(known) == len(lasts) > 0 else None
+
+
+def ids_of(hand: Hand, record: str) -> set[str]:
+    return {record, hand.erased[record].player} if record in hand.erased else {record}
+
+
+def changed_between(hand: Hand, from_us: int, until_us: int) -> set[str]:
+    """The ids of players who may have been banned, unbanned, named or erased in that time."""
+    records = {one.player for one in hand.corrections
+               if one.type in ("banned", "unbanned") and from_us <= one.at_us <= until_us + OFF_US}
+    spans = [(player, one.asked_us, one.told_us) for player, one in hand.names.items()]
+    spans += [(alias, one.asked_us, one.told_us) for alias, one in hand.erased.items()]
+    records |= {record for record, asked_us, told_us in spans
+                if asked_us - OFF_US <= until_us and from_us <= told_us + OFF_US}
+    return {one for record in records for one in ids_of(hand, record)}
+
+
+def check_scores(visit: Json, whole: Json, changed: set[str], findings: Findings) -> None:
+    def unchanged(board: Json) -> list[Json]:
+        return [{**entry, "rank": None} if changed else entry for entry in board["entries"]
+                if entry["player"] not in changed]
+
+    public = unchanged(visit["body"]["answer"])
+    if public != unchanged(whole)[:len(public)]:
+        findings.add("same", f"the board of epoch {whole['epoch']} differs when read without a token",
+                     node=visit["node"])
+
+
+def check_departures(hand: Hand, visit: Json, findings: Findings) -> None:
+    """The node had a complete board of the epoch `known`, so it shows what was done before that epoch."""
+    known_us = visit["body"]["known"] * hand.epoch_ms * 1000
+    bans = {one.player: one for one in sorted(hand.corrections, key=lambda one: one.hlc)
+            if one.type in ("banned", "unbanned") and one.at_us <= visit["at_us"] + OFF_US}
+    for entry in visit["body"]["answer"]["entries"]:
+        erasure = next((one for one in hand.erased.values()
+                        if one.player == entry["player"] and one.precedes(entry)), None)
+        ban = bans.get(erasure.alias if erasure else entry["player"])
+        if ban is not None and ban.type == "banned" and ban.at_us < known_us:
+            findings.add("exact", "a banned player stays on the public board", entry=entry, node=visit["node"])
+        if erasure is not None and erasure.told_us + OFF_US < known_us:
+            findings.add("exact", "the public board still identifies an erased player", entry=entry, node=visit["node"])
+
+
+def check(hand: Hand, level: int, visits: list[Json], boards: dict[int, Json], findings: Findings) -> None:
+    for visit in visits:
+        last = last_public_epoch(hand, visit["asked_us"], visit["at_us"])
+        if last is None or visit["body"]["status"] != 200:
+            continue
+        board = visit["body"]["answer"]
+        epoch = int(board["epoch"])
+        if epoch > last:
+            findings.add("exact", f"epoch {epoch} is public, but the boards are frozen after {last}",
+                         node=visit["node"])
+        if board["state"] != "complete":
+            continue
+        follows = level >= FOLLOWS_LEVEL and epoch == last
+        if follows and visit["body"].get("known"):
+            check_departures(hand, visit, findings)
+        if epoch in boards:
+            ended_us = (epoch + 1) * hand.epoch_ms * 1000
+            changed = changed_between(hand, ended_us, visit["at_us"]) if follows else set()
+            check_scores(visit, boards[epoch], changed, findings)
