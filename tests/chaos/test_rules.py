@@ -31,6 +31,10 @@ class Speed(unittest.TestCase):
         self.assertEqual(outcomes(HUNT, 100, 0), ["nothing", "found"])
         self.assertEqual(outcomes(STRICT, 100, 0), ["nothing", "too_fast"])
 
+    def test_a_treasure_that_is_already_found_counts_as_a_miss(self) -> None:
+        self.assertEqual(outcomes(HUNT, -5, 5, -15), ["found", "already", "nothing"])
+        self.assertEqual(outcomes(STRICT, -5, 5, -15), ["found", "already", "too_fast"])
+
     def test_a_claim_that_is_too_fast_does_not_move_the_player(self) -> None:
         self.assertEqual(outcomes(STRICT, 20, 900, 0), ["nothing", "too_fast", "found"])
 

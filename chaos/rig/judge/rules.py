@@ -284,7 +284,7 @@ def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epo
     if ruling.rule > 3 and hunt.rate:
         player.bucket = (bucket_units(hunt, player, hlc >> 12) - hunt.rate[1] * 1000, hlc >> 12)
     place = place_of(action)
-    if place is not None and (ruling.outcome in ACCEPTED or (hunt.max_speed_misses and ruling.outcome == "nothing")):
+    if place is not None and (ruling.outcome in ACCEPTED or (hunt.max_speed_misses and ruling.rule > 6)):
         player.position = (place, hlc >> 12)
     treasure = ruling.treasure
     if treasure is None:
