@@ -3,6 +3,7 @@ cairn_library(cairn_events SYSTEM
     LINKS cairn_node
     SOURCES
         delivery.c
+        erasure_group.c
         event.c
         place.c
         place_file.c
@@ -15,6 +16,8 @@ set(sources
     jetstream.c
     main.c
     postgres.c
+    postgres_erasure.c
+    postgres_query.c
     relay.c
     sink.c
     stall_log.c

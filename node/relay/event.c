@@ -8,7 +8,6 @@
 #include <jansson.h>
 
 #include "cluster/base/check.h"
-#include "cluster/base/ids.h"
 #include "node/relay/sse.h"
 
 /* Space for a comma or the closing bracket, and the terminator. */
@@ -39,12 +38,28 @@ static bool take_id(struct relay_event *event, const json_t *object, const char 
 }
 
 /* A public feed of finds omits the player when it is read without a token. */
-static bool has_player(const json_t *object)
+static bool take_player(struct relay_event *event, const json_t *object)
 {
     const json_t *player = json_object_get(object, "player");
-    struct player_id id;
-    return json_is_string(player) &&
-           player_id_parse(&id, json_string_value(player), json_string_length(player)) == STATUS_OK;
+    return json_is_string(player) && player_id_parse(&event->player, json_string_value(player),
+                                                     json_string_length(player)) == STATUS_OK;
+}
+
+bool event_is_erasure(const struct relay_event *event)
+{
+    return strcmp(event->type, "erased") == 0;
+}
+
+static bool take_was_hash(struct relay_event *event, const json_t *object)
+{
+    const char *hash = json_string_value(json_object_get(object, "was_hash"));
+    const size_t digits = sizeof event->was_hash - 1;
+    if (!event_is_erasure(event))
+        return true;
+    if (hash == NULL || strspn(hash, "0123456789abcdef") != digits || hash[digits] != '\0')
+        return false;
+    memcpy(event->was_hash, hash, sizeof event->was_hash);
+    return true;
 }
 
 static bool is_space(char character)
@@ -69,7 +84,7 @@ enum status event_read(struct relay_event *ret_event, const char *text, size_t b
         status = STATUS_NOT_FOUND;
     else if (take_id(&event, object, json_string_value(id)) &&
              take_type(&event, json_string_value(json_object_get(object, "type"))) &&
-             has_player(object) && time_ms >= 0)
+             take_player(&event, object) && take_was_hash(&event, object) && time_ms >= 0)
         status = STATUS_OK;
     json_decref(object);
     event.time_ms = (uint64_t)time_ms;

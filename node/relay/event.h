@@ -8,10 +8,12 @@
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
+#include "cluster/base/ids.h"
 #include "cluster/base/status.h"
 
 #define EVENT_ID_BYTES   48
 #define EVENT_TYPE_BYTES 32
+#define EVENT_HASH_BYTES 33 /* 32 hex digits and the terminator */
 
 /* Pseudo-range of `restored`, the relay's own event that announces a restored cluster (sink.h). */
 #define EVENT_RANGE_NONE RANGES_MAX
@@ -24,13 +26,17 @@ struct relay_event {
     uint32_t range;
     uint64_t hlc;
     uint64_t time_ms; /* Unix time */
-    const char *text; /* a JSON object, without surrounding whitespace */
+    struct player_id player;
+    char was_hash[EVENT_HASH_BYTES]; /* of an erased player's old id; "" in other events */
+    const char *text;                /* a JSON object, without surrounding whitespace */
     size_t bytes;
 };
 
 /* Parses an event. `text` must outlive it. Returns STATUS_NOT_FOUND for other valid feed messages,
  * such as the hunt's state, and STATUS_INVALID for anything else. */
 MUST_USE enum status event_read(struct relay_event *ret_event, const char *text, size_t bytes);
+
+bool event_is_erasure(const struct relay_event *event);
 
 #define BATCH_EVENTS_MAX 1000
 #define BATCH_BYTES_MAX  ((size_t)1 << 20)

@@ -77,7 +77,7 @@ void feed_free(struct relay_feed *feed)
 
 /* --- Connecting ------------------------------------------------------------------------------- */
 
-static size_t take_bytes(char *data, size_t one, size_t bytes, void *context)
+static size_t take_received(char *data, size_t one, size_t bytes, void *context)
 {
     struct relay_feed *feed = context;
     CHECK(one == 1);
@@ -123,7 +123,7 @@ static void ask_node(struct relay_feed *feed, const char *cursor)
     (void)curl_easy_setopt(call, CURLOPT_PROXY, ""); /* no proxy, like cairnctl */
     (void)curl_easy_setopt(call, CURLOPT_HTTPHEADER, feed->fields);
     (void)curl_easy_setopt(call, CURLOPT_USERAGENT, "cairn-relay/" CAIRN_VERSION);
-    (void)curl_easy_setopt(call, CURLOPT_WRITEFUNCTION, take_bytes);
+    (void)curl_easy_setopt(call, CURLOPT_WRITEFUNCTION, take_received);
     (void)curl_easy_setopt(call, CURLOPT_WRITEDATA, feed);
     (void)curl_easy_setopt(call, CURLOPT_BUFFERSIZE, (long)CHUNK_BYTES);
     (void)curl_easy_setopt(call, CURLOPT_ERRORBUFFER, feed->curl_error);

@@ -1,23 +1,22 @@
-/* PostgreSQL sink. The rows and the cursor are written by one statement, and so atomically. The
+/* PostgreSQL sink. A batch's rows, its erasures and the cursor are written in one transaction. The
  * cursor is updated by compare-and-swap, which detects a second relay for the same hunt. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <libpq-fe.h>
-
 #include "node/base/log.h"
+#include "node/relay/postgres_erasure.h"
+#include "node/relay/postgres_query.h"
 #include "node/relay/sink.h"
 
-#define CONNECT_S  "10"
-#define SILENCE_MS "30000" /* TCP timeout for an unresponsive server */
-#define VALUES_MAX 4
+#define CONNECT_S "10"
 
 struct postgres {
     struct sink sink;
     const struct sink_settings *settings;
     PGconn *connection;
     char cursor[CURSOR_BYTES]; /* as stored in the database */
+    struct postgres_erasure erasure;
 };
 
 /* "create table if not exists" needs the CREATE privilege even if the tables exist. */
@@ -54,30 +53,10 @@ static const char drop_events[] =
     "and exists (select from moved) returning 1) "
     "select case when exists (select from moved) then (select count(*) from gone) end";
 
-struct postgres_statement {
-    const char *text;
-    int count;
-    const char *values[VALUES_MAX]; /* of $1, $2, ... */
-};
-
-/* Runs a statement. `ret_answer` receives the first value of the first row, if any. */
 static enum status ask(struct postgres *postgres, const struct postgres_statement *statement,
                        char ret_answer[CURSOR_BYTES], struct sink_fault *fault)
 {
-    PGresult *result = PQexecParams(postgres->connection, statement->text, statement->count, NULL,
-                                    statement->values, NULL, NULL, 0);
-    const ExecStatusType state = PQresultStatus(result);
-    enum status status = STATUS_IO;
-    if (state == PGRES_TUPLES_OK && PQntuples(result) == 1) {
-        (void)snprintf(ret_answer, CURSOR_BYTES, "%s", PQgetvalue(result, 0, 0));
-        status = STATUS_OK;
-    } else if (state == PGRES_COMMAND_OK) {
-        status = STATUS_OK;
-    } else {
-        sink_fault_set(fault, "", PQerrorMessage(postgres->connection));
-    }
-    PQclear(result);
-    return status;
+    return postgres_query(postgres->connection, statement, ret_answer, fault);
 }
 
 static void ignore_notice(void *context, const char *notice)
@@ -98,9 +77,12 @@ static enum status connect_postgres(struct postgres *postgres, struct sink_fault
     /* Later entries win: the URL overrides the defaults, and the secret overrides the URL. */
     const char *const names[] = {"connect_timeout", "tcp_user_timeout", "application_name",
                                  "dbname",          "password",         NULL};
-    const char *const values[] = {
-        CONNECT_S, SILENCE_MS, "cairn-relay", postgres->settings->to, postgres->settings->secret,
-        NULL};
+    const char *const values[] = {CONNECT_S,
+                                  POSTGRES_SILENCE_MS,
+                                  "cairn-relay",
+                                  postgres->settings->to,
+                                  postgres->settings->secret,
+                                  NULL};
     postgres->connection = PQconnectdbParams(names, values, 1);
     if (PQstatus(postgres->connection) != CONNECTION_OK) {
         sink_fault_set(fault, "", PQerrorMessage(postgres->connection));
@@ -140,6 +122,8 @@ static enum status open_postgres(struct sink *sink, struct relay_position *ret_p
         sink_fault_set(fault, "invalid cursor in hunt_cursors: ", cursor);
         status = STATUS_INVALID;
     }
+    if (status == STATUS_OK)
+        status = postgres_erasure_open(&postgres->erasure, postgres->connection, cursor, fault);
     if (status != STATUS_OK)
         return status;
     memcpy(postgres->cursor, cursor, sizeof cursor);
@@ -147,10 +131,9 @@ static enum status open_postgres(struct sink *sink, struct relay_position *ret_p
     return STATUS_OK;
 }
 
-static enum status put_postgres(struct sink *sink, struct relay_batch *batch,
+static enum status insert_batch(struct postgres *postgres, struct relay_batch *batch,
                                 struct sink_fault *fault)
 {
-    struct postgres *postgres = (struct postgres *)sink;
     const struct postgres_statement statement = {
         put_events,
         4,
@@ -159,10 +142,34 @@ static enum status put_postgres(struct sink *sink, struct relay_batch *batch,
     const enum status status = ask(postgres, &statement, moved, fault);
     if (status != STATUS_OK)
         return status;
-    if (strcmp(moved, "1") != 0)
-        return STATUS_CONFLICT;
-    memcpy(postgres->cursor, batch->cursor, sizeof batch->cursor);
-    return STATUS_OK;
+    return strcmp(moved, "1") == 0 ? STATUS_OK : STATUS_CONFLICT;
+}
+
+/* Inserts first, because the batch may also hold earlier events of the erased players. */
+static enum status insert_and_erase(struct postgres *postgres, struct relay_batch *batch,
+                                    struct sink_fault *fault)
+{
+    enum status status = postgres_begin(postgres->connection, fault);
+    if (status == STATUS_OK)
+        status = insert_batch(postgres, batch, fault);
+    if (status == STATUS_OK)
+        status = postgres_erasure_apply(&postgres->erasure, postgres->connection, batch, fault);
+    return status == STATUS_OK ? postgres_commit(postgres->connection, fault) : status;
+}
+
+static enum status put_postgres(struct sink *sink, struct relay_batch *batch,
+                                struct sink_fault *fault)
+{
+    struct postgres *postgres = (struct postgres *)sink;
+    enum status status =
+        postgres_erasure_retry(&postgres->erasure, postgres->connection, postgres->cursor, fault);
+    if (status == STATUS_OK)
+        status = postgres_erasure_is_due(&postgres->erasure, batch)
+                     ? insert_and_erase(postgres, batch, fault)
+                     : insert_batch(postgres, batch, fault);
+    if (status == STATUS_OK)
+        memcpy(postgres->cursor, batch->cursor, sizeof batch->cursor);
+    return status;
 }
 
 static enum status drop_postgres(struct sink *sink, const char *cursor, struct sink_fault *fault)
@@ -198,5 +205,6 @@ struct sink *postgres_sink(const struct sink_settings *settings)
     }
     PQconninfoFree(read);
     postgres.settings = settings;
+    postgres.erasure.hunt = settings->hunt;
     return &postgres.sink;
 }

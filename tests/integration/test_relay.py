@@ -281,21 +281,27 @@ def board_of(node: Any) -> dict[str, int]:
     return {entry["player"]: int(entry["score"]) for entry in page["entries"]}
 
 
+def start_cluster(stack: contextlib.ExitStack, count: int, level: int) -> list[Any]:
+    """Returns nodes that all replicate every range, once the hunt is active."""
+    nodes: list[Any] = [stack.enter_context(Node(epoch_ms=500, level=level))]
+    nodes += [stack.enter_context(Node(name="n%d" % number, join=nodes[0].peer, level=level))
+              for number in range(2, count + 1)]
+    wait_until("all replicas of each range", lambda: all(
+        len(one["voters"]) == count and "leader" in one
+        for one in json.loads(send(nodes[0], "GET", "/v1/cluster").body)["ranges"]))
+    with open(os.path.join(HERE, "../../configs/hunts/harbour.yaml"), "rb") as file:
+        hunt = file.read().replace(b"hunt: harbour", b"hunt: " + HUNT.encode())
+    answer = send(nodes[0], "PUT", "/v1/hunts/" + HUNT, [("Content-Type", "application/yaml")], hunt)
+    epoch = int(json.loads(answer.body)["active_from_epoch"])
+    wait_until("the hunt", lambda: int(json.loads(send(nodes[0], "GET", "/v1/cluster").body)["epoch"]) >= epoch)
+    return nodes
+
+
 def a_node_may_die_beside_its_relays(folder: Path, postgres: Postgres, nats: Nats, receiver: Receiver) -> None:
     """The other side knows cursors of the cluster that was played: all of that goes first."""
     with contextlib.ExitStack() as stack:
-        nodes: list[Any] = [stack.enter_context(Node(epoch_ms=500, level=4))]
-        nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer, level=4)) for name in ("n2", "n3")]
+        nodes = start_cluster(stack, 3, level=4)
         urls = ["http://127.0.0.1:%d" % node.port for node in nodes]
-        wait_until("three copies of each range", lambda: all(
-            len(one["voters"]) == 3 and "leader" in one
-            for one in json.loads(send(nodes[0], "GET", "/v1/cluster").body)["ranges"]))
-        with open(os.path.join(HERE, "../../configs/hunts/harbour.yaml"), "rb") as file:
-            hunt = file.read().replace(b"hunt: harbour", b"hunt: " + HUNT.encode())
-        answer = send(nodes[0], "PUT", "/v1/hunts/" + HUNT, [("Content-Type", "application/yaml")], hunt)
-        epoch = int(json.loads(answer.body)["active_from_epoch"])
-        wait_until("the hunt", lambda: int(json.loads(send(nodes[0], "GET", "/v1/cluster").body)["epoch"]) >= epoch)
-
         receiver.gone = False
         secret_file(folder, "token", TOKEN)
         ways = Ways(folder, [urls[2], *urls[:2]], postgres, nats, receiver)

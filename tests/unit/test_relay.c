@@ -10,6 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
+#include "node/relay/erasure_group.h"
 #include "node/relay/event.h"
 #include "node/relay/place.h"
 #include "node/relay/place_file.h"
@@ -137,6 +140,72 @@ static void other_messages_are_skipped_or_rejected(void **state)
     assert_int_equal(read_text(&event, "{\"type\":\"state\",\"play\":\"open\"}"), STATUS_NOT_FOUND);
     for (size_t i = 0; i < sizeof refused / sizeof refused[0]; i++)
         assert_int_equal(read_text(&event, refused[i]), STATUS_INVALID);
+}
+
+#define OLD_HASH    "00112233445566778899aabbccddeeff"
+#define PLAYER_HASH "889aa714173ddef6c6208dad3f1adae7"
+
+/* `hash` is a JSON value. */
+static enum status read_erasure(struct relay_event *event, const char *hash)
+{
+    static char text[256];
+    (void)snprintf(text, sizeof text,
+                   "{\"id\":\"3-7\",\"type\":\"erased\",\"range\":3,\"hlc\":\"7\"," PLAYER
+                   ",\"was_hash\":%s}",
+                   hash);
+    return read_text(event, text);
+}
+
+static void an_erasure_needs_the_hash_of_the_old_id(void **state)
+{
+    (void)state;
+    static const char *const invalid[] = {"null",
+                                          "7",
+                                          "\"\"",
+                                          "\"0011\"",
+                                          "\"" OLD_HASH "0\"",
+                                          "\"" OLD_HASH "}\"",
+                                          "\"00112233445566778899AABBCCDDEEFF\""};
+    struct relay_event event;
+    for (size_t i = 0; i < sizeof invalid / sizeof invalid[0]; i++)
+        assert_int_equal(read_erasure(&event, invalid[i]), STATUS_INVALID);
+    assert_int_equal(read_erasure(&event, "\"" OLD_HASH "\""), STATUS_OK);
+    assert_true(event_is_erasure(&event));
+    assert_string_equal(event.was_hash, OLD_HASH);
+}
+
+static void dependent_erasures_do_not_share_a_group(void **state)
+{
+    (void)state;
+    static struct erasure_group group;
+    struct relay_event first, of_replacement;
+    assert_int_equal(read_erasure(&first, "\"" OLD_HASH "\""), STATUS_OK);
+    assert_int_equal(read_erasure(&of_replacement, "\"" PLAYER_HASH "\""), STATUS_OK);
+    erasure_group_add(&group, &first);
+    assert_false(erasure_group_accepts(&group, &first));
+    assert_false(erasure_group_accepts(&group, &of_replacement));
+    erasure_group_clear(&group);
+    assert_true(erasure_group_accepts(&group, &of_replacement));
+}
+
+static void a_full_group_of_erasures_fits_its_encodings(void **state)
+{
+    (void)state;
+    static struct erasure_group group;
+    struct relay_event event;
+    assert_int_equal(read_erasure(&event, "\"" OLD_HASH "\""), STATUS_OK);
+    event.hlc = UINT64_MAX;
+    for (uint32_t i = 0; i <= ERASURE_GROUP_MAX; i++) {
+        (void)snprintf(event.was_hash, sizeof event.was_hash, "%032x", i);
+        assert_int_equal(erasure_group_accepts(&group, &event), i < ERASURE_GROUP_MAX);
+        if (i < ERASURE_GROUP_MAX)
+            erasure_group_add(&group, &event);
+    }
+    json_t *erasures = json_loads(erasure_group_json(&group), 0, NULL);
+    assert_int_equal(json_object_size(erasures), ERASURE_GROUP_MAX);
+    json_decref(erasures);
+    assert_int_equal(strlen(erasure_group_hashes(&group)),
+                     1 + ERASURE_GROUP_MAX * strlen("\\\\x" OLD_HASH ","));
 }
 
 static void cursor_before_repeats_a_batch(void **state)
@@ -337,6 +406,9 @@ int main(void)
         cmocka_unit_test(an_oversized_event_breaks_the_stream),
         cmocka_unit_test(an_event_is_known_by_range_and_stamp),
         cmocka_unit_test(other_messages_are_skipped_or_rejected),
+        cmocka_unit_test(an_erasure_needs_the_hash_of_the_old_id),
+        cmocka_unit_test(dependent_erasures_do_not_share_a_group),
+        cmocka_unit_test(a_full_group_of_erasures_fits_its_encodings),
         cmocka_unit_test(cursor_before_repeats_a_batch),
         cmocka_unit_test(an_event_is_new_above_the_last_of_its_range),
         cmocka_unit_test(a_cursor_has_a_stamp),

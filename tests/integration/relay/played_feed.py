@@ -68,18 +68,23 @@ class Feed:
 
     # --- What has happened ---
 
+    def add(self, at: int, **members: object) -> Event:
+        """Appends an event to the range `at`."""
+        with self.changed:
+            self.newest += self.random.randrange(1, 1 << 20)
+            event = {"id": "%d-%d" % (at, self.newest), "range": at, "hlc": str(self.newest), "log_index": "1",
+                     "epoch": "7", "time_ms": (self.newest >> 12) // 1000, **members}
+            self.stamps[at].append(self.newest)
+            self.events[at].append(event)
+            self.changed.notify_all()
+        return event
+
     def happen(self, count: int) -> None:
         with self.changed:
             for _ in range(count):
-                at = self.random.randrange(len(self.events))
-                self.newest += self.random.randrange(1, 1 << 20)
-                self.stamps[at].append(self.newest)
-                self.events[at].append({
-                    "id": "%d-%d" % (at, self.newest), "type": "found", "range": at, "hlc": str(self.newest),
-                    "log_index": "1", "epoch": "7", "time_ms": (self.newest >> 12) // 1000,
-                    "player": "d8d61fe0-83d7-4e14-b4d0-%012x" % self.random.randrange(20),
-                    "name": "Zo\u00eb \"\\\u2603", "seq": "1", "treasure": "gate", "points": 10})
-            self.changed.notify_all()
+                self.add(self.random.randrange(len(self.events)), type="found",
+                         player="d8d61fe0-83d7-4e14-b4d0-%012x" % self.random.randrange(20),
+                         name="Zo\u00eb \"\\\u2603", seq="1", treasure="gate", points=10)
 
     def will_be_asked(self) -> Callable[[], bool]:
         """Whether somebody has come since."""

@@ -130,9 +130,9 @@ class Nats(Server):
             yield NatsClient(connection)
 
     def messages(self, stream: str) -> list[dict[str, Any]]:
-        """All of them, in order."""
+        """All of them, in order; none if the stream does not exist yet."""
         with self.client() as client:
-            state = client.ask("$JS.API.STREAM.INFO." + stream)["state"]
+            state = client.ask("$JS.API.STREAM.INFO." + stream).get("state", {"messages": 0})
             numbers = range(state["first_seq"], state["last_seq"] + 1) if state["messages"] else range(0)
             answers = client.ask_all("$JS.API.STREAM.MSG.GET." + stream, [{"seq": number} for number in numbers])
         return [answer["message"] for answer in answers]
