@@ -17,7 +17,7 @@ import time
 import urllib.error
 import urllib.parse
 import urllib.request
-from typing import Any, Dict, Iterator, List, Optional, Sequence, TypedDict, Union
+from typing import Any, Dict, Iterator, List, Optional, Sequence, Tuple, TypedDict, Union
 
 
 class FlatClaim(TypedDict):
@@ -59,12 +59,22 @@ class Problem(Exception):
         self.field: Optional[str] = problem.get("field")  # as in "claims[3].x"
 
 
-def _read_problem(error: urllib.error.HTTPError) -> Dict[str, Any]:
+def _parse_problem(body: bytes) -> Dict[str, Any]:
     try:
-        problem: Dict[str, Any] = json.load(error)
+        problem: Dict[str, Any] = json.loads(body)
         return problem
     except ValueError:  # from a proxy on the way
         return {}
+
+
+def _send(request: urllib.request.Request) -> Tuple[int, str, bytes]:
+    """Returns the status, Retry-After and the body. Raises if the response is incomplete."""
+    try:
+        with urllib.request.urlopen(request, timeout=5) as answer:
+            return answer.status, "", answer.read()
+    except urllib.error.HTTPError as error:
+        with error:
+            return error.code, error.headers.get("Retry-After", ""), error.read()
 
 
 class Cairn:
@@ -107,11 +117,14 @@ class Cairn:
                 time.sleep(0.2)
 
     def join(self, hunt: str, key: str, code: str, name: str = "") -> Dict[str, Any]:
-        """Lets a player into a hunt that has `join`: his `player`, `token` and `last_seq`.
+        """Registers a player in a hunt that has `join`. Returns `player`, `token` and `last_seq`.
 
-        Draw his key with secrets.token_urlsafe(16), and store it before it is sent. The same key is
-        the same player with the same token, however often it comes. When his claims are refused with
-        401, join again.
+        Generate the key with secrets.token_urlsafe(16), and store it before it is sent. The same key
+        always gives the same player and token. If claims are rejected with 401, join again with it.
+
+        A Problem has the code `wrong_code`, `join_closed`, `full` or `unauthorized`. The last means
+        that the player was erased or got a new token: delete the stored key, name and unsent claims,
+        and join with a new key only if the player asks to.
         """
         path = "/v1/hunts/%s/join" % hunt
         body = {"key": key, "code": code, "name": name}
@@ -131,6 +144,10 @@ class Cairn:
         of a page, in one transaction, and go on from it after a restart. An event that comes again
         has the same `id`. Once the cluster was restored from a backup, the cursor is a Problem with
         the code `cursor_gone`: forget the hunt's events, and begin without one.
+
+        An `erased` event asks you to forget a player. In the stored events of its `range` with a lower
+        int(hlc) and hashlib.sha256(player.encode()).hexdigest()[:32] == was_hash, replace `player`
+        with that of the event, and delete `name`.
         """
         while True:
             asked = urllib.parse.urlencode({"wait_ms": 3000, **({"cursor": cursor} if cursor else {})})
@@ -151,14 +168,14 @@ class Cairn:
                 self._nodes[self._at] + path, data, self._headers
             )
             try:
-                with urllib.request.urlopen(request, timeout=5) as answer:
-                    return json.load(answer)
-            except urllib.error.HTTPError as error:
-                if error.code < 500 and error.code not in (408, 429):
-                    raise Problem(error.code, _read_problem(error)) from None
-                pause_s = float(error.headers.get("Retry-After", 1))
+                status, retry_after, answer = _send(request)
+                if status < 300:
+                    return json.loads(answer)
+                if status < 500 and status not in (408, 429):
+                    raise Problem(status, _parse_problem(answer))
+                pause_s = float(retry_after) if retry_after.isdigit() else 1  # a proxy may send a date
             except (OSError, http.client.HTTPException, ValueError):
-                # Lost on the way there or back. When all nodes have failed, there is time.
+                # A busy node may close any connection. Back off once all nodes have failed.
                 failures += 1
                 pause_s = 0.5 if failures % len(self._nodes) == 0 else 0
             self._at = (self._at + 1) % len(self._nodes)

@@ -62,8 +62,11 @@ export interface Joined {
 /** The members that all have; what else there is depends on `type`. */
 export interface HuntEvent {
   id: string; // the same one when it comes again
-  type: "found" | "pending" | "won" | "lost" | "voided" | "adjusted" | "banned" | "unbanned";
-  player: string;
+  type: "found" | "pending" | "won" | "lost" | "voided" | "adjusted" | "banned" | "unbanned" | "erased";
+  range: number;
+  hlc: string; // orders the events of a range; compare as BigInt
+  player: string; // of `erased`: the replacement id
+  was_hash?: string; // of `erased`: the first 32 hex digits of the SHA-256 of the old id
   name?: string; // text from a stranger: escape it
   treasure?: string;
   points?: number; // what it changes: below 0 when something is taken back
@@ -89,9 +92,13 @@ export class Problem extends Error {
 /** No node has answered. */
 class Silence extends Error {}
 
-async function readProblem(answer: Response): Promise<Problem> {
-  const problem = await answer.json().catch(() => ({})); // from a proxy on the way it may be anything
-  return new Problem(answer.status, problem.code ?? "", problem.detail ?? answer.statusText, problem.field);
+function parseProblem(answer: Response, text: string): Problem {
+  try {
+    const problem = JSON.parse(text);
+    return new Problem(answer.status, problem.code ?? "", problem.detail ?? answer.statusText, problem.field);
+  } catch {
+    return new Problem(answer.status, "", answer.statusText); // from a proxy on the way it may be anything
+  }
 }
 
 const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
@@ -134,9 +141,12 @@ export class Cairn {
   }
 
   /**
-   * Lets a player into a hunt that has `join`. His key is 22 to 64 letters and digits, as `crypto.randomUUID()` draws
-   * them: store it before it is sent. The same key is the same player with the same token, however often it comes. When
-   * his claims are refused with 401, join again.
+   * Registers a player in a hunt that has `join`. Generate the key with `crypto.randomUUID()`, and store it before it is
+   * sent. The same key always gives the same player and token. If claims are rejected with 401, join again with it.
+   *
+   * A Problem has the code `wrong_code`, `join_closed`, `full` or `unauthorized`. The last means that the player was
+   * erased or got a new token: delete the stored key, name and unsent claims, and join with a new key only if the player
+   * asks to.
    */
   join(hunt: string, key: string, code: string, name = ""): Promise<Joined> {
     const body = JSON.stringify({ key, code, name });
@@ -152,6 +162,9 @@ export class Cairn {
    * What happens in a hunt; it does not end. Begins with the hunt, or where `cursor` says. Keep `next_cursor` together
    * with what you make of a page, in one transaction, and go on from it after a restart. Once the cluster was restored
    * from a backup, the cursor is a Problem with the code `cursor_gone`: forget the hunt's events, and begin without one.
+   *
+   * An `erased` event asks you to forget a player. In the stored events of its `range` with a lower `hlc` whose `player`
+   * hashes to `was_hash`, replace `player` with that of the event, and delete `name`.
    */
   async *events(hunt: string, cursor = ""): AsyncGenerator<Page> {
     for (;;) {
@@ -182,12 +195,13 @@ export class Cairn {
           body,
           signal: timeout.signal,
         });
-        if (answer.ok) return (await answer.json()) as T;
-        if (answer.status < 500 && ![408, 429].includes(answer.status)) throw await readProblem(answer);
-        pauseMs = 1000 * Number(answer.headers.get("Retry-After") ?? 1);
+        const text = await answer.text(); // throws if the response is incomplete
+        if (answer.ok) return JSON.parse(text) as T;
+        if (answer.status < 500 && ![408, 429].includes(answer.status)) throw parseProblem(answer, text);
+        pauseMs = 1000 * (Number(answer.headers.get("Retry-After")) || 1); // a proxy may send a date
       } catch (error) {
         if (error instanceof Problem) throw error;
-        // Lost on the way there or back. When all nodes have failed, there is time.
+        // A busy node may close any connection, even as it is reused. Back off once all nodes have failed.
         if (++failures % this.nodes.length === 0) pauseMs = 500;
       } finally {
         clearTimeout(timer);

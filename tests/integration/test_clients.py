@@ -39,6 +39,7 @@ class Relay(http.server.ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Passing)
         self.node = node
         self.faults = ["lost", None, None, None, "lost", "503", "unknown"]
+        self.faults += [None, None, None, "cut", "dated"]  # of the page of events with a foreign cursor
         self.bodies = []  # that came
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
@@ -65,6 +66,9 @@ class Passing(http.server.BaseHTTPRequestHandler):
         if fault == "503":
             self.reply(503, b'{"code":"overloaded"}')
             return
+        if fault == "dated":
+            self.reply(503, b"<html>", retry_after="Fri, 31 Dec 1999 23:59:59 GMT")
+            return
         answer = send(self.server.node, self.command, self.path,
                       [(name, self.headers[name]) for name in ("Content-Type", "Authorization")
                        if name in self.headers], body)
@@ -76,14 +80,17 @@ class Passing(http.server.BaseHTTPRequestHandler):
             told = json.loads(answer.body)
             told["results"][1] = dict(told["results"][1], outcome="unavailable")
             answer.body = json.dumps(told).encode()
-        self.reply(answer.status, answer.body)
+        assert fault != "cut" or answer.status == 410, answer.body
+        self.reply(answer.status, answer.body, cut=fault == "cut")
 
-    def reply(self, status, body):
+    def reply(self, status, body, retry_after="1", cut=False):
+        """Then closes the connection without notice, as a node does to make room."""
         self.send_response(status)
-        self.send_header("Retry-After", "1")
+        self.send_header("Retry-After", retry_after)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
-        self.wfile.write(body)
+        self.wfile.write(body[:5] if cut else body)
+        self.close_connection = True
 
 
 def free_port():
@@ -130,6 +137,7 @@ def play(node, command):
         [400, "wrong_type", "claims[0].player"],
         ["unavailable", "unavailable"],
     ], done.stdout
+    assert not relay.faults
     join, again, _, _, lost, refused, partly, rest, _ = relay.bodies
     assert join == again
     assert lost == refused == partly

@@ -131,6 +131,11 @@ class Feed:
         known = handler.headers.get("Authorization") == "Bearer " + TOKEN
         if not known and not self.public:
             self.problem(handler, 401, code="unauthorized", detail="say who you are")
+        elif moody and self.asked % 2 == 0:  # a node that is not ready asks a browser to reconnect
+            handler.send_response(200)
+            handler.send_header("Content-Type", "text/event-stream")
+            handler.end_headers()
+            handler.wfile.write(b"retry: 20\n\n")
         elif moody:
             self.problem(handler, 503, code="not_ready", detail="the node is starting")
         elif cursor is not None and not cursor.startswith(CLUSTER % restores):
