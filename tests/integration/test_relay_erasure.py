@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Erasure through cairn-relay: its PostgreSQL rows lose the player's id and name, and its other sinks pass the event on.
+"""Erasure through cairn-relay: PostgreSQL rows lose the player's id and name, and the other sinks pass the event on.
 
     test_relay_erasure.py [cluster]        a scripted feed, then one real node or a cluster of three
     test_relay_erasure.py upgrade RELAY    only the upgrade from an earlier release's cairn-relay
@@ -208,6 +208,23 @@ def a_role_without_update_relays_on_and_erases_once_granted(table: Table, script
         table.wait_for(after_erasures(feed.all()))
 
 
+def the_manuals_statement_gives_the_same_rows(table: Table, script: Script) -> None:
+    manual = Path(HERE, "../../docs/back-ends.md").read_text()
+    statement = next(block for block in manual.split("```sql")[1:] if "was_hash" in block.split("```")[0])
+    script.play(30)
+    events = script.feed.all()
+    text = TABLES + f"""insert into hunt_events (hunt, range, hlc, player, event)
+        select '{HUNT}', (e->>'range')::int, (e->>'hlc')::numeric, (e->>'player')::uuid, e
+        from jsonb_array_elements('{json.dumps(events)}') e;"""
+    for event in events:
+        if event["type"] == "erased":
+            text += "".join(f"\n\\set {name} {value}" for name, value in dict(event, hunt=HUNT).items())
+            text += statement.split("```")[0]
+    (table.folder / "manual.sql").write_text(text)
+    table.ask("\\i %s" % (table.folder / "manual.sql"))
+    assert table.events() == after_erasures(events) != events
+
+
 def fill(table: Table, players: int, rows: int) -> list[str]:
     """Adds old rows. The statistics predate them, as those of a new hunt in a large table do."""
     table.ask(f"""
@@ -277,7 +294,7 @@ def call(node: Any, method: str, path: str, body: object = None) -> Any:
     answers = []
 
     def is_answered() -> bool:
-        answers.append(send(node, method, "/v1/hunts/%s/%s" % (HUNT, path), [("Content-Type", "application/json")], data))
+        answers.append(send(node, method, f"/v1/hunts/{HUNT}/{path}", [("Content-Type", "application/json")], data))
         return answers[-1].status != 503 and b'"unavailable"' not in answers[-1].body
 
     wait_until(path, is_answered)
@@ -361,7 +378,8 @@ def test_scripted(folder: Path, postgres: Postgres) -> None:
     for test in (rows_follow_erasures_in_any_batches, applying_erasures_again_changes_no_row,
                  an_erasure_leaves_other_hunts_alone, a_table_that_keeps_only_finds_is_rewritten,
                  the_cursor_does_not_pass_a_failed_erasure, a_role_without_update_relays_on_and_erases_once_granted,
-                 an_erasure_reads_only_the_players_rows, stored_erasures_share_scans_without_the_index):
+                 the_manuals_statement_gives_the_same_rows, an_erasure_reads_only_the_players_rows,
+                 stored_erasures_share_scans_without_the_index):
         print(test.__name__.replace("_", " "), flush=True)
         with Feed(seed=1, ranges=RANGES, whole=True) as feed:
             test(Table(folder, postgres), Script(feed))
