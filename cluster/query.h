@@ -81,7 +81,8 @@ struct query {
     enum players_order order; /* PLAYERS */
 
     /* PLAYER, RECEIPT: read a frozen hunt as of this stamp, the start of an epoch; 0 reads the
-     * current state. EVENTS: return only earlier events. */
+     * current state. EVENTS: return only earlier events. AWARDS, from LEVEL_FROZEN_FIXED on: report
+     * only earlier voids. */
     uint64_t before;
 
     /* EVENTS: the events after `cursor` whose type is in the bit mask `types`. With `newest`, the
@@ -91,10 +92,12 @@ struct query {
     const struct event_positions *cursor; /* valid during the step; NULL: the beginning */
 };
 
+#define SUPPLY_HIDDEN UINT32_MAX
+
 /* The current state of a treasure that is open or locked for a player. */
 struct open_treasure {
     uint32_t points;            /* its current value */
-    uint32_t supply_left;       /* if limited */
+    uint32_t supply_left;       /* if limited; SUPPLY_HIDDEN: frozen, and not known */
     uint32_t reactions_missing; /* 0: unlocked */
 };
 

@@ -3,7 +3,8 @@
  * that the board excludes.
  *
  *  Query: u64 number, u8 kind, the ranges, u16 hunt, u32 limit, then
- *    AWARDS: u16 treasure, u32 place, u64 first excluded epoch
+ *    AWARDS: u16 treasure, u32 place, u64 first excluded epoch; from LEVEL_FROZEN_FIXED on,
+ *            optionally the cutoff for voids, above 0
  *    PLACE:  16 bytes player, the cutoff
  *    AROUND: the place, the cutoff
  *    PLAYERS, FINDERS: u64 stamp and u32 range to resume after, the cutoff, u16 treasure;
@@ -157,6 +158,8 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
         put_u16(writer, query->after.treasure);
         put_u32(writer, query->after.place);
         put_u64(writer, query->settled_next);
+        if (query->before != 0)
+            put_u64(writer, query->before);
     } else if (query->kind == ASK_PLACE) {
         peer_player_write(&query->player, writer);
         put_u64(writer, query->before);
@@ -187,6 +190,10 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
         query->after.treasure = take_u16(reader);
         query->after.place = take_u32(reader);
         query->settled_next = take_u64(reader);
+        if (reader_left(reader) > 0) {
+            query->before = take_u64(reader);
+            reader->failed |= query->before == 0;
+        }
     } else if (kind == ASK_PLACE) {
         peer_player_read(&query->player, reader);
         query->before = take_u64(reader);

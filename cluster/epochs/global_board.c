@@ -118,17 +118,39 @@ static uint64_t *sort_pairs(uint64_t *pairs, uint64_t *spare, size_t count)
     return pairs;
 }
 
+/* Selects a hunt's live or frozen board in the summaries. */
+struct section_key {
+    uint16_t hunt;
+    bool frozen;
+};
+
+/* Returns NULL if the summary is NULL or has no such section. */
+static const struct summary_hunt *section_of(const struct summary *summary, struct section_key key)
+{
+    if (summary == NULL)
+        return NULL;
+    if (!key.frozen)
+        return summary_hunt(summary, key.hunt);
+    const struct summary_freeze *freeze = summary_freeze(summary, key.hunt);
+    return freeze != NULL && freeze->has_board ? &freeze->board : NULL;
+}
+
+static struct section_key key_of(const struct global_hunt *hunt)
+{
+    return (struct section_key){.hunt = hunt->hunt, .frozen = hunt->awards != NULL};
+}
+
 /* A hunt's totals over all ranges. */
 struct sizes {
     size_t buckets, entries;
 };
 
-static struct sizes add_sizes(const struct global_input *input, uint16_t number)
+static struct sizes add_sizes(const struct global_input *input, struct section_key key)
 {
     struct sizes sizes = {.buckets = 0};
     for (uint32_t range = 0; range < input->ranges; range++) {
         const struct summary *summary = input->summaries[range];
-        const struct summary_hunt *part = summary != NULL ? summary_hunt(summary, number) : NULL;
+        const struct summary_hunt *part = section_of(summary, key);
         if (part == NULL)
             continue;
         sizes.buckets += part->buckets;
@@ -138,12 +160,12 @@ static struct sizes add_sizes(const struct global_input *input, uint16_t number)
 }
 
 /* Collects the buckets of all ranges as score << 32 | players. */
-static void gather_pairs(const struct global_input *input, uint16_t number, uint64_t *pairs)
+static void gather_pairs(const struct global_input *input, struct section_key key, uint64_t *pairs)
 {
     size_t count = 0;
     for (uint32_t range = 0; range < input->ranges; range++) {
         const struct summary *summary = input->summaries[range];
-        const struct summary_hunt *part = summary != NULL ? summary_hunt(summary, number) : NULL;
+        const struct summary_hunt *part = section_of(summary, key);
         if (part == NULL)
             continue;
         struct summary_cursor cursor;
@@ -192,7 +214,7 @@ static bool merge_histograms(const struct global_input *input, struct global_hun
     uint64_t *pairs = calloc(2 * count + 1, sizeof *pairs);
     if (pairs == NULL)
         return false;
-    gather_pairs(input, hunt->hunt, pairs);
+    gather_pairs(input, key_of(hunt), pairs);
     uint64_t *sorted = sort_pairs(pairs, pairs + count, count);
     const bool filled = fill_histogram(hunt, sorted, combine_pairs(sorted, count));
     free(pairs);
@@ -224,13 +246,13 @@ static void sift_down(struct global_board_lane *heap, uint32_t at, uint32_t coun
     heap[at] = moving;
 }
 
-static uint32_t open_lanes(const struct global_input *input, uint16_t number,
+static uint32_t open_lanes(const struct global_input *input, struct section_key key,
                            struct global_board_lane *lanes)
 {
     uint32_t count = 0;
     for (uint32_t range = 0; range < input->ranges; range++) {
         const struct summary *summary = input->summaries[range];
-        const struct summary_hunt *part = summary != NULL ? summary_hunt(summary, number) : NULL;
+        const struct summary_hunt *part = section_of(summary, key);
         if (part == NULL)
             continue;
         summary_entries(&lanes[count].cursor, summary, part);
@@ -294,7 +316,7 @@ static bool merge_entries(const struct global_input *input, struct global_hunt *
         free(lanes);
         return false;
     }
-    uint32_t count = open_lanes(input, hunt->hunt, lanes);
+    uint32_t count = open_lanes(input, key_of(hunt), lanes);
     size_t names_capacity = 0;
     bool fits = true;
     while (count > 0 && hunt->entry_count < capacity && fits) {
@@ -310,12 +332,12 @@ static bool merge_entries(const struct global_input *input, struct global_hunt *
 }
 
 /* Finds the hunt's tie rule. Returns false if the ranges disagree. */
-static bool find_ties(const struct global_input *input, uint16_t number, enum ties *ret_ties)
+static bool find_ties(const struct global_input *input, struct section_key key, enum ties *ret_ties)
 {
     const struct summary_hunt *first = NULL;
     for (uint32_t range = 0; range < input->ranges; range++) {
         const struct summary *summary = input->summaries[range];
-        const struct summary_hunt *part = summary != NULL ? summary_hunt(summary, number) : NULL;
+        const struct summary_hunt *part = section_of(summary, key);
         if (part == NULL)
             continue;
         if (first == NULL)
@@ -349,14 +371,19 @@ static uint32_t find_hunts(const struct global_input *input, struct hunt_set *se
     return count;
 }
 
-static enum status merge_hunt(const struct global_input *input, struct global_board *board,
-                              uint16_t number)
+static struct global_hunt *add_hunt(struct global_board *board, uint16_t number)
 {
     struct global_hunt *hunt = &board->hunts[board->hunt_count++];
     hunt->hunt = number;
-    if (!find_ties(input, number, &hunt->ties))
+    return hunt;
+}
+
+static enum status merge_hunt(const struct global_input *input, struct global_board *board,
+                              struct global_hunt *hunt)
+{
+    if (!find_ties(input, key_of(hunt), &hunt->ties))
         return STATUS_CORRUPT;
-    const struct sizes sizes = add_sizes(input, number);
+    const struct sizes sizes = add_sizes(input, key_of(hunt));
     const size_t capacity = sizes.entries < BOARD_TOP ? sizes.entries : BOARD_TOP;
     if (!merge_histograms(input, hunt, sizes.buckets) || !merge_entries(input, hunt, capacity))
         return STATUS_NO_MEMORY;
@@ -376,7 +403,7 @@ static enum status merge_hunts(const struct global_input *input, struct global_b
     for (uint32_t number = 0; number < 65536; number++) {
         if ((set.bits[number / 64] >> (number % 64) & 1) == 0)
             continue;
-        const enum status status = merge_hunt(input, board, (uint16_t)number);
+        const enum status status = merge_hunt(input, board, add_hunt(board, (uint16_t)number));
         if (status != STATUS_OK)
             return status;
     }
@@ -390,6 +417,7 @@ static bool list_ranges(const struct global_input *input, struct global_board *b
     if (board->missing == NULL || board->summaries == NULL)
         return false;
     uint32_t missing = 0;
+    board->settled_next = UINT64_MAX;
     for (uint32_t range = 0; range < input->ranges; range++) {
         const struct summary *summary = input->summaries[range];
         if (summary == NULL) {
@@ -397,6 +425,9 @@ static bool list_ranges(const struct global_input *input, struct global_board *b
             continue;
         }
         CHECK(summary->range == range);
+        const uint64_t settled_next = summary->settled_any ? summary->settled_through + 1 : 0;
+        if (settled_next < board->settled_next)
+            board->settled_next = settled_next;
         board->summaries[board->ranges_in++] = (struct global_summary){
             .range = range, .bytes = summary->size, .digest = summary->digest};
     }
@@ -413,6 +444,7 @@ static void board_destroy(struct global_board *board)
         free(board->hunts[i].above);
         free(board->hunts[i].entries);
         free(board->hunts[i].names);
+        free(board->hunts[i].awards);
     }
     free(board->hunts);
     free(board->missing);
@@ -420,22 +452,84 @@ static void board_destroy(struct global_board *board)
     free(board);
 }
 
+/* Returns a board without hunts, or NULL if out of memory. */
+static struct global_board *board_begin(const struct global_input *input)
+{
+    struct global_board *board = calloc(1, sizeof *board);
+    if (board == NULL)
+        return NULL;
+    atomic_init(&board->references, 1);
+    board->from = input->from;
+    board->through = input->through;
+    board->ranges = input->ranges;
+    if (list_ranges(input, board))
+        return board;
+    board_destroy(board);
+    return NULL;
+}
+
+/* Ranges reach LEVEL_FROZEN_FIXED at different times, so only some may have a frozen board. */
+static bool all_have_frozen(const struct global_input *input, const struct summary_freeze *wanted)
+{
+    for (uint32_t range = 0; range < input->ranges; range++) {
+        const struct summary_freeze *freeze = summary_freeze(input->summaries[range], wanted->hunt);
+        if (freeze == NULL || !freeze->has_board || freeze->last != wanted->last)
+            return false;
+    }
+    return true;
+}
+
+static enum status merge_frozen_hunt(const struct global_input *input, struct global_board *frozen,
+                                     const struct summary_freeze *freeze)
+{
+    struct global_hunt *hunt = add_hunt(frozen, freeze->hunt);
+    hunt->frozen_last = freeze->last;
+    hunt->awards = calloc(TREASURE_NUMBERS_MAX, sizeof *hunt->awards);
+    if (hunt->awards == NULL)
+        return STATUS_NO_MEMORY;
+    frozen->bytes += TREASURE_NUMBERS_MAX * sizeof *hunt->awards;
+    for (uint32_t range = 0; range < input->ranges; range++) {
+        const struct summary *summary = input->summaries[range];
+        summary_add_awards(summary, summary_freeze(summary, hunt->hunt), hunt->awards);
+    }
+    return merge_hunt(input, frozen, hunt);
+}
+
+static enum status merge_frozen(const struct global_input *input, struct global_board *board)
+{
+    const struct summary *first = input->summaries[0];
+    const struct summary_freeze *freezes[HUNTS_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; board->complete && i < first->freeze_count; i++) {
+        if (all_have_frozen(input, &first->freezes[i]))
+            freezes[count++] = &first->freezes[i];
+    }
+    if (count == 0)
+        return STATUS_OK;
+    struct global_board *frozen = board->frozen = board_begin(input);
+    if (frozen == NULL)
+        return STATUS_NO_MEMORY;
+    frozen->hunts = calloc(count, sizeof *frozen->hunts);
+    enum status status = frozen->hunts != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    for (uint32_t i = 0; i < count && status == STATUS_OK; i++)
+        status = merge_frozen_hunt(input, frozen, freezes[i]);
+    board->bytes += frozen->bytes;
+    return status;
+}
+
 enum status global_board_new(const struct global_input *input, struct global_board **ret_board)
 {
     CHECK(input->ranges > 0);
     CHECK(input->ranges <= RANGES_MAX);
     CHECK(input->from <= input->through);
-    struct global_board *board = calloc(1, sizeof *board);
+    struct global_board *board = board_begin(input);
     if (board == NULL)
         return STATUS_NO_MEMORY;
-    atomic_init(&board->references, 1);
-    board->from = input->from;
-    board->through = input->through;
-    board->ranges = input->ranges;
-    const enum status status =
-        list_ranges(input, board) ? merge_hunts(input, board) : STATUS_NO_MEMORY;
+    enum status status = merge_hunts(input, board);
+    if (status == STATUS_OK)
+        status = merge_frozen(input, board);
     if (status != STATUS_OK) {
-        board_destroy(board);
+        global_board_release(board);
         return status;
     }
     board->digest = board_digest(board);
@@ -452,12 +546,16 @@ struct global_board *global_board_hold(struct global_board *board)
 
 void global_board_release(struct global_board *board)
 {
-    if (board == NULL)
-        return;
-    const unsigned before = atomic_fetch_sub_explicit(&board->references, 1, memory_order_acq_rel);
-    CHECK(before > 0);
-    if (before == 1)
+    while (board != NULL) {
+        const unsigned before =
+            atomic_fetch_sub_explicit(&board->references, 1, memory_order_acq_rel);
+        CHECK(before > 0);
+        if (before > 1)
+            return;
+        struct global_board *frozen = board->frozen;
         board_destroy(board);
+        board = frozen;
+    }
 }
 
 const struct global_hunt *global_board_hunt(const struct global_board *board, uint16_t hunt)

@@ -8,6 +8,9 @@
  * list of a hunt in which the first to reach a score wins ties: there the rank is the position in
  * the list. A listed player has that same rank in every response.
  *
+ * From LEVEL_FROZEN_FIXED on, a complete board holds a second one with the frozen boards of the
+ * hunts that are frozen by then.
+ *
  * A board is immutable and its reference count is atomic, so any thread may read it. */
 #ifndef CAIRN_CLUSTER_EPOCHS_GLOBAL_BOARD_H
 #define CAIRN_CLUSTER_EPOCHS_GLOBAL_BOARD_H
@@ -45,6 +48,9 @@ struct global_hunt {
     size_t names_bytes;
     /* Hashes number, ties, players, histogram, and entries with ranks and names; not the epoch. */
     uint64_t digest;
+    /* Frozen boards only: the last public epoch, and the awards up to then by treasure number. */
+    uint64_t frozen_last;
+    uint32_t *awards;
     uint16_t places[GLOBAL_PLACES]; /* hash table by player: entry index + 1; 0: free */
 };
 
@@ -62,9 +68,11 @@ struct global_board {
     uint32_t *missing;                /* ranges - ranges_in elements, ascending */
     struct global_summary *summaries; /* ranges_in elements, sorted by range */
     uint32_t hunt_count;
-    struct global_hunt *hunts; /* sorted by number */
-    uint64_t digest;           /* covers the missing ranges and hunt digests, not the epoch */
-    size_t bytes;              /* memory used, for metrics */
+    struct global_hunt *hunts;   /* sorted by number */
+    uint64_t settled_next;       /* it counts the awards of all earlier epochs' claims */
+    struct global_board *frozen; /* NULL: none */
+    uint64_t digest;             /* covers the missing ranges and hunt digests, not the epoch */
+    size_t bytes;                /* memory used, for metrics */
 };
 
 struct global_input {

@@ -170,6 +170,10 @@ static bool acceptable(const struct merge *merge, const struct summary *summary)
         if (summary->hunts[i].players > UINT32_MAX / merge->ranges)
             return false;
     }
+    for (uint32_t i = 0; i < summary->freeze_count; i++) {
+        if (summary->freezes[i].board.players > UINT32_MAX / merge->ranges)
+            return false;
+    }
     return true;
 }
 

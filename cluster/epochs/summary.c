@@ -14,6 +14,8 @@
 #define ENTRY_BYTES_MOST   (VARINT32_BYTES_MAX + 8 + 16)
 #define BUCKET_BYTES_LEAST 2
 #define BUCKET_BYTES_MOST  (2 * VARINT32_BYTES_MAX)
+#define FREEZE_BYTES       (2 + 4 + 8)
+#define AWARDS_BYTES_MOST  (VARINT32_BYTES_MAX + TREASURE_NUMBERS_MAX * (2 + VARINT32_BYTES_MAX))
 
 _Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "a score must fit a varint of five bytes");
 
@@ -29,17 +31,26 @@ static uint32_t count_named(const struct summary_input *input)
     return input->engine != NULL ? engine_named(input->engine) : 0;
 }
 
+static size_t hunt_size_at_most(const struct board *board, uint64_t named)
+{
+    const uint64_t players = board_players(board);
+    const uint64_t entries = players < BOARD_TOP ? players : BOARD_TOP;
+    const uint64_t names = entries < named ? entries : named;
+    return HUNT_BYTES_MAX + entries * ENTRY_BYTES_MOST + board_buckets(board) * BUCKET_BYTES_MOST +
+           (named > 0 ? entries + names * PLAYER_NAME_BYTES_MAX : 0);
+}
+
 static size_t size_at_most(const struct summary_input *input)
 {
-    size_t size = SUMMARY_HEADER_BYTES + size_of_ledger(input->ledger);
+    size_t size = SUMMARY_HEADER_BYTES + size_of_ledger(input->ledger) + 1;
     const uint64_t named = count_named(input);
-    for (uint32_t i = 0; i < input->count; i++) {
-        const uint64_t players = board_players(input->sources[i].board);
-        const uint64_t entries = players < BOARD_TOP ? players : BOARD_TOP;
-        if (named > 0)
-            size += entries + (entries < named ? entries : named) * PLAYER_NAME_BYTES_MAX;
-        size += HUNT_BYTES_MAX + entries * ENTRY_BYTES_MOST +
-                board_buckets(input->sources[i].board) * BUCKET_BYTES_MOST;
+    for (uint32_t i = 0; i < input->count; i++)
+        size += hunt_size_at_most(input->sources[i].board, named);
+    for (uint32_t i = 0; i < input->freeze_count; i++) {
+        const struct board *board = input->freezes[i].source.board;
+        size += FREEZE_BYTES;
+        if (board != NULL)
+            size += hunt_size_at_most(board, named) + AWARDS_BYTES_MOST;
     }
     return size;
 }
@@ -118,6 +129,45 @@ static void put_hunt(struct writer *writer, const struct summary_source *source,
     put_varint(writer, hunt->players);
     put_entries(writer, source->board, engine, hunt);
     put_buckets(writer, source->board, hunt);
+}
+
+static void put_awards(struct writer *writer, const uint32_t *awards, struct summary_freeze *freeze)
+{
+    for (uint16_t number = 0; number < TREASURE_NUMBERS_MAX; number++)
+        freeze->treasures += awards[number] > 0;
+    put_varint(writer, freeze->treasures);
+    freeze->treasures_at = writer->used;
+    for (uint16_t number = 0; number < TREASURE_NUMBERS_MAX; number++) {
+        if (awards[number] == 0)
+            continue;
+        put_u16(writer, number);
+        put_varint(writer, awards[number]);
+    }
+}
+
+static void put_freezes(struct writer *writer, const struct summary_input *input,
+                        const struct engine *engine, struct summary *summary)
+{
+    summary->freeze_count = input->freeze_count;
+    if (input->freeze_count > 0)
+        put_u8(writer, (uint8_t)input->freeze_count);
+    for (uint32_t i = 0; i < input->freeze_count; i++) {
+        const struct summary_freeze_source *given = &input->freezes[i];
+        struct summary_freeze *freeze = &summary->freezes[i];
+        *freeze = (struct summary_freeze){.hunt = given->source.hunt,
+                                          .version = given->version,
+                                          .last = given->last,
+                                          .has_board = given->last <= input->through};
+        CHECK(i == 0 || freeze->hunt > freeze[-1].hunt);
+        CHECK(freeze->has_board == (given->source.board != NULL));
+        put_u16(writer, freeze->hunt);
+        put_u32(writer, freeze->version);
+        put_u64(writer, freeze->last);
+        if (!freeze->has_board)
+            continue;
+        put_hunt(writer, &given->source, engine, &freeze->board);
+        put_awards(writer, given->awards, freeze);
+    }
 }
 
 /* The top list of the hunt being decoded, for cross-checking the histogram. */
@@ -252,6 +302,45 @@ static bool read_hunt(struct reader *reader, struct summary_hunt *hunt, bool nam
     return read_entries(reader, hunt, named, top) && read_buckets(reader, hunt, top);
 }
 
+static bool read_awards(struct reader *reader, struct summary_freeze *freeze)
+{
+    const uint64_t count = take_varint(reader);
+    if (count > TREASURE_NUMBERS_MAX)
+        return false;
+    freeze->treasures = (uint32_t)count;
+    freeze->treasures_at = reader->at;
+    for (uint32_t i = 0, least = 0; i < count; i++) {
+        const uint16_t number = take_u16(reader);
+        const uint64_t awards = take_varint(reader);
+        if (number < least || number >= TREASURE_NUMBERS_MAX || awards == 0 || awards > UINT32_MAX)
+            return false;
+        least = number + 1U;
+    }
+    return reader_ok(reader);
+}
+
+static bool read_freezes(struct reader *reader, struct summary *summary, struct top *top)
+{
+    summary->freeze_count = take_u8(reader);
+    if (summary->freeze_count == 0 || summary->freeze_count > HUNTS_MAX)
+        return false;
+    for (uint32_t i = 0; i < summary->freeze_count; i++) {
+        struct summary_freeze *freeze = &summary->freezes[i];
+        *freeze = (struct summary_freeze){.hunt = take_u16(reader)};
+        freeze->version = take_u32(reader);
+        freeze->last = take_u64(reader);
+        freeze->has_board = freeze->last <= summary->through;
+        if (!reader_ok(reader) || freeze->hunt >= HUNTS_MAX ||
+            (i > 0 && freeze->hunt <= freeze[-1].hunt) || freeze->last > (uint64_t)MOMENT_MS_MAX)
+            return false;
+        if (freeze->has_board &&
+            (!read_hunt(reader, &freeze->board, summary->named, top) ||
+             freeze->board.hunt != freeze->hunt || !read_awards(reader, freeze)))
+            return false;
+    }
+    return true;
+}
+
 static bool read_header(struct reader *reader, struct summary *summary)
 {
     const uint16_t version = take_u16(reader);
@@ -303,15 +392,26 @@ static bool read_summary(struct summary *summary, const void *data, size_t size)
             (i > 0 && hunt->hunt <= hunt[-1].hunt))
             return false;
     }
-    return reader_done(&reader);
+    summary->hunts_end = reader.at;
+    return reader_done(&reader) || (read_freezes(&reader, summary, &top) && reader_done(&reader));
+}
+
+/* Returns a zeroed summary with space for its freezes in the same block, or NULL. */
+static struct summary *summary_new(uint32_t freezes)
+{
+    struct summary *summary = calloc(1, sizeof *summary + freezes * sizeof *summary->freezes);
+    if (summary != NULL)
+        summary->freezes = (struct summary_freeze *)(summary + 1);
+    return summary;
 }
 
 enum status summary_decode(struct summary **ret_summary, const void *data, size_t size)
 {
-    struct summary read = {.size = size};
+    struct summary_freeze freezes[HUNTS_MAX];
+    struct summary read = {.size = size, .freezes = freezes};
     if (!read_summary(&read, data, size))
         return STATUS_INVALID;
-    struct summary *summary = malloc(sizeof *summary);
+    struct summary *summary = summary_new(read.freeze_count);
     uint8_t *bytes = malloc(size);
     if (summary == NULL || bytes == NULL) {
         free(summary);
@@ -319,6 +419,7 @@ enum status summary_decode(struct summary **ret_summary, const void *data, size_
         return STATUS_NO_MEMORY;
     }
     memcpy(bytes, data, size);
+    read.freezes = memcpy(summary->freezes, freezes, read.freeze_count * sizeof *freezes);
     *summary = read;
     summary->bytes = bytes;
     summary->digest = hash_bytes(bytes, size);
@@ -350,6 +451,8 @@ static void write_all(struct writer *writer, const struct summary_input *input,
         CHECK(i == 0 || input->sources[i].hunt > input->sources[i - 1].hunt);
         put_hunt(writer, &input->sources[i], engine, &summary->hunts[i]);
     }
+    summary->hunts_end = writer->used;
+    put_freezes(writer, input, engine, summary);
     CHECK(writer_ok(writer));
     fill_summary(summary, writer);
 }
@@ -362,8 +465,9 @@ struct summary *summary_build(const struct summary_input *input)
     CHECK(input->range < RANGES_MAX);
     CHECK(input->from <= input->through);
     CHECK(input->count <= HUNTS_MAX);
+    CHECK(input->freeze_count <= HUNTS_MAX);
     const size_t capacity = size_at_most(input);
-    struct summary *summary = calloc(1, sizeof *summary);
+    struct summary *summary = summary_new(input->freeze_count);
     uint8_t *data =
         input->scratch != NULL ? arena_take(input->scratch, capacity) : malloc(capacity);
     if (summary != NULL && data != NULL) {
@@ -426,6 +530,29 @@ const struct summary_hunt *summary_hunt(const struct summary *summary, uint16_t 
             return &summary->hunts[i];
     }
     return NULL;
+}
+
+const struct summary_freeze *summary_freeze(const struct summary *summary, uint16_t hunt)
+{
+    for (uint32_t i = 0; i < summary->freeze_count; i++) {
+        if (summary->freezes[i].hunt == hunt)
+            return &summary->freezes[i];
+    }
+    return NULL;
+}
+
+void summary_add_awards(const struct summary *summary, const struct summary_freeze *freeze,
+                        uint32_t awards[TREASURE_NUMBERS_MAX])
+{
+    struct reader reader;
+    reader_init(&reader, summary->bytes, summary->size);
+    reader.at = freeze->treasures_at;
+    for (uint32_t i = 0; i < freeze->treasures; i++) {
+        const uint16_t number = take_u16(&reader);
+        const uint64_t sum = awards[number] + take_varint(&reader);
+        awards[number] = sum < UINT32_MAX ? (uint32_t)sum : UINT32_MAX;
+    }
+    CHECK(reader_ok(&reader));
 }
 
 static void cursor_init(struct summary_cursor *cursor, const struct summary *summary, size_t at)

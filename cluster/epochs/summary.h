@@ -28,6 +28,11 @@
  *                BOARD_TOP), ordered by board_entry_compare
  *              varint buckets, each: varint gap (score - previous score - 1; first: the score),
  *                varint players, above 0
+ *            from LEVEL_FROZEN_FIXED on, and only if a hunt's active version has `frozen_at`:
+ *              u8 freezes, above 0; for each, by rising hunt:
+ *                u16 hunt, u32 version, u64 last public epoch; and once that epoch is closed:
+ *                the frozen board (hunt/engine_frozen.h), laid out as a hunt is above
+ *                varint treasures, each: u16 number (rising), varint awards, above 0
  *
  * A summary is immutable and its reference count is atomic, so any thread may hold one. */
 #ifndef CAIRN_CLUSTER_EPOCHS_SUMMARY_H
@@ -58,6 +63,17 @@ struct summary_hunt {
     size_t entries_at, buckets_at; /* offsets into `bytes` */
 };
 
+/* A hunt whose active version has `frozen_at`. */
+struct summary_freeze {
+    uint16_t hunt;
+    uint32_t version;
+    uint64_t last;  /* the last public epoch */
+    bool has_board; /* that epoch is closed; otherwise the rest is zero */
+    struct summary_hunt board;
+    uint32_t treasures; /* with awards on that board */
+    size_t treasures_at;
+};
+
 struct summary {
     atomic_uint references;
     uint32_t range;
@@ -71,7 +87,10 @@ struct summary {
     size_t ledger_memory;  /* bytes that summary_ledger() allocates */
     uint32_t hunt_count;
     struct summary_hunt hunts[HUNTS_MAX]; /* sorted by number */
-    uint64_t digest;                      /* hash_bytes() of `bytes` */
+    size_t hunts_end;                     /* offset after the last of them */
+    uint32_t freeze_count;
+    struct summary_freeze *freezes; /* sorted by hunt */
+    uint64_t digest;                /* hash_bytes() of `bytes` */
     size_t size;
     uint8_t *bytes; /* the canonical encoding */
 };
@@ -82,15 +101,24 @@ struct summary_source {
     struct board *board;
 };
 
+struct summary_freeze_source {
+    uint32_t version;
+    uint64_t last;
+    struct summary_source source; /* its board is NULL until `last` is closed */
+    const uint32_t *awards;       /* with a board: TREASURE_NUMBERS_MAX counts, by number */
+};
+
 struct summary_input {
     uint32_t range;         /* below RANGES_MAX */
     uint64_t from, through; /* epochs; through below UINT64_MAX */
     uint64_t last_hlc;
-    const struct summary_source *sources; /* all of the range's hunts, sorted */
-    uint32_t count;                       /* of sources, at most HUNTS_MAX */
-    const struct ledger *ledger;          /* of `from`; NULL: empty, nothing settled */
-    const struct engine *engine;          /* source of player names; NULL: none */
-    struct arena *scratch;                /* for the scratch buffer; NULL: the heap */
+    const struct summary_source *sources;        /* all of the range's hunts, sorted */
+    uint32_t count;                              /* of sources, at most HUNTS_MAX */
+    const struct summary_freeze_source *freezes; /* sorted */
+    uint32_t freeze_count;
+    const struct ledger *ledger; /* of `from`; NULL: empty, nothing settled */
+    const struct engine *engine; /* source of player names; NULL: none */
+    struct arena *scratch;       /* for the scratch buffer; NULL: the heap */
 };
 
 /* Builds a summary with one reference, owned by the caller. Sorts the boards' top lists in place
@@ -111,6 +139,12 @@ MUST_USE enum status summary_ledger(const struct summary *summary, struct ledger
 
 /* Returns the hunt's section, or NULL. */
 const struct summary_hunt *summary_hunt(const struct summary *summary, uint16_t hunt);
+
+/* Returns NULL if the hunt has no `frozen_at`, or the range is below LEVEL_FROZEN_FIXED. */
+const struct summary_freeze *summary_freeze(const struct summary *summary, uint16_t hunt);
+/* Adds the awards that the frozen board counts to `awards`, which is indexed by treasure number. */
+void summary_add_awards(const struct summary *summary, const struct summary_freeze *freeze,
+                        uint32_t awards[TREASURE_NUMBERS_MAX]);
 
 /* Iterator over a hunt's buckets (ascending score) or entries (best first). Hold the summary while
  * using the cursor or its `name`. The summary_next_ functions return false at the end. */

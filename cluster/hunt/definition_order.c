@@ -59,11 +59,18 @@ static int64_t latest_time(const struct definition *definition)
     return latest;
 }
 
+/* Moving a freeze that had begun would reveal as much hidden play as the pause was long. */
+static bool freeze_moves(const struct definition *definition)
+{
+    return definition->has_frozen_at &&
+           (!definition->keeps_freeze || definition->frozen_at_ms > definition->paused_at_ms);
+}
+
 static void move_times(struct definition *definition, int64_t by_ms)
 {
     definition->opens_at_ms += definition->has_opens_at ? by_ms : 0;
     definition->closes_at_ms += definition->has_closes_at ? by_ms : 0;
-    definition->frozen_at_ms += definition->has_frozen_at ? by_ms : 0;
+    definition->frozen_at_ms += freeze_moves(definition) ? by_ms : 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];
         treasure->window_from_ms += treasure->has_window ? by_ms : 0;
@@ -82,5 +89,6 @@ struct definition *definition_resumed(const struct definition *definition, uint6
     const int64_t pause_ms = later(start - resumed->paused_at_ms, 0);
     move_times(resumed, pause_ms < margin_ms ? pause_ms : margin_ms);
     resumed->paused_at_ms = 0;
+    resumed->keeps_freeze = false;
     return resumed;
 }

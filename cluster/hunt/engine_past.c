@@ -17,49 +17,62 @@ static bool counted(const struct engine *engine, const struct receipt *receipt, 
     return scored && engine_counts_from(engine, receipt) < before;
 }
 
-static int64_t sum_of_claims(const struct engine *engine, const struct player *player,
-                             uint64_t before)
+static void add_claims(const struct engine *engine, const struct player *player, uint64_t before,
+                       struct engine_total *total)
 {
-    int64_t sum = 0;
     const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
-    for (; receipt != NULL; receipt = receipts_at(&engine->receipts, receipt->next))
-        sum += counted(engine, receipt, before) ? receipt->points : 0;
-    return sum;
+    for (; receipt != NULL; receipt = receipts_at(&engine->receipts, receipt->next)) {
+        if (receipt->points == 0 || !counted(engine, receipt, before) ||
+            engine_voided_before(engine, receipt, before))
+            continue;
+        total->score += receipt->points;
+        if (receipt->hlc > total->hlc)
+            total->hlc = receipt->hlc;
+    }
 }
 
-/* Sums the corrections before the stamp, including the points of the claims that they voided. */
-static int64_t sum_of_corrections(const struct engine *engine, const struct player *player,
-                                  uint64_t before)
+/* Adds the adjustments that were in force. The earliest positive one stands in for a claim's
+ * stamp, as in engine_add_up(). */
+static void add_adjustments(const struct engine *engine, const struct player *player,
+                            uint64_t before, struct engine_total *total)
 {
-    int64_t sum = 0;
+    uint64_t earliest = 0;
     struct corrections_walk walk =
         corrections_of(&engine->corrections, players_slot(&engine->players, player));
     const struct corrected *corrected;
     while ((corrected = corrections_next(&walk)) != NULL) {
-        if (corrected->hlc >= before)
+        if (corrected->kind != CORRECTION_ADJUST || corrected->hlc >= before)
             continue;
-        if (corrected->kind == CORRECTION_ADJUST)
-            sum += corrected->points;
-        else if (corrected->kind == CORRECTION_WITHDRAW)
-            sum -= corrections_at(&engine->corrections, corrected->of)->points;
-        else if (corrected->kind == CORRECTION_VOID)
-            sum -= receipts_at(&engine->receipts, corrected->of)->points;
+        const struct corrected *undone = corrections_at(&engine->corrections, corrected->undone);
+        if (undone != NULL && undone->hlc < before)
+            continue;
+        total->score += corrected->points;
+        if (corrected->points > 0 && (earliest == 0 || corrected->hlc < earliest))
+            earliest = corrected->hlc;
     }
-    return sum;
+    if (total->hlc == 0)
+        total->hlc = earliest;
+}
+
+struct engine_total engine_total_before(const struct engine *engine, const struct player *player,
+                                        uint64_t before)
+{
+    if (player->score_from < before)
+        return (struct engine_total){.score = player->score, .hlc = player->score_hlc};
+    struct engine_total total = {0};
+    add_claims(engine, player, before, &total);
+    if (player->corrected)
+        add_adjustments(engine, player, before, &total);
+    if (total.score > BOARD_SCORE_MAX)
+        total.score = BOARD_SCORE_MAX;
+    return total.score > 0 ? total : (struct engine_total){0};
 }
 
 int64_t engine_score_before(const struct engine *engine, uint16_t hunt,
                             const struct player_id *player, uint64_t before)
 {
     const struct player *known = players_find(&engine->players, hunt, player);
-    if (known == NULL)
-        return 0;
-    if (known->score_from < before)
-        return known->score;
-    int64_t sum = sum_of_claims(engine, known, before);
-    if (known->corrected)
-        sum += sum_of_corrections(engine, known, before);
-    return sum < 0 ? 0 : sum < BOARD_SCORE_MAX ? sum : BOARD_SCORE_MAX;
+    return known != NULL ? engine_total_before(engine, known, before).score : 0;
 }
 
 bool engine_voided_before(const struct engine *engine, const struct receipt *receipt,

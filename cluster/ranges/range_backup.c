@@ -21,9 +21,9 @@ bool range_backup_boards(const struct range_state *state, uint64_t epoch, uint64
         const struct summary *summary = kept[i];
         if (epoch < summary->from || epoch > summary->through)
             continue;
-        /* Skip the header and ledger: a restore may change run bounds and settlement progress. */
+        /* Only the hunts: a restore may change run bounds and settlement progress. */
         const size_t boards_at = SUMMARY_HEADER_BYTES + summary->ledger_bytes;
-        *ret_digest = hash_bytes(summary->bytes + boards_at, summary->size - boards_at);
+        *ret_digest = hash_bytes(summary->bytes + boards_at, summary->hunts_end - boards_at);
         return true;
     }
     return false;

@@ -3,6 +3,7 @@
 #include <stddef.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/hlc.h"
 
 static bool covers(const struct summary *summary, uint64_t epoch)
 {
@@ -17,6 +18,7 @@ void range_frozen_drop(struct range_frozen *frozen, uint16_t hunt)
     frozen->hunts[hunt].summary = NULL;
     frozen->hunts[hunt].frozen = false;
     frozen->hunts[hunt].last = 0;
+    frozen_view_free(&frozen->views[hunt]);
 }
 
 void range_frozen_fini(struct range_frozen *frozen)
@@ -24,6 +26,37 @@ void range_frozen_fini(struct range_frozen *frozen)
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++)
         range_frozen_drop(frozen, hunt);
 }
+
+void range_frozen_drop_views(struct range_frozen *frozen)
+{
+    for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++)
+        frozen_view_free(&frozen->views[hunt]);
+}
+
+bool range_frozen_sources(struct range_frozen *frozen, const struct engine *engine,
+                          uint32_t epoch_ms, uint64_t through,
+                          struct summary_freeze_source list[HUNTS_MAX], uint32_t *ret_count)
+{
+    *ret_count = 0;
+    for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        struct summary_freeze_source freeze = {.source.hunt = hunt};
+        const struct definition *definition = engine_definition(engine, hunt, &freeze.version);
+        if (definition == NULL || !definition_frozen(definition, epoch_ms, &freeze.last))
+            continue;
+        if (freeze.last <= through) {
+            struct frozen_view **view = &frozen->views[hunt];
+            if (!frozen_view_update(view, engine, hunt, epoch_start(freeze.last + 1, epoch_ms)))
+                return false;
+            freeze.source.ties = definition->ties;
+            freeze.source.board = (*view)->board;
+            freeze.awards = (*view)->awards;
+        }
+        list[(*ret_count)++] = freeze;
+    }
+    return true;
+}
+
+/* --- Below LEVEL_FROZEN_FIXED ----------------------------------------------------------------- */
 
 void range_frozen_from(struct range_frozen *frozen, uint16_t hunt, uint64_t last,
                        const struct range_kept *kept)

@@ -1,8 +1,13 @@
-/* cluster/ranges/range_frozen.h -- Retained summaries of a range's frozen hunts.
+/* cluster/ranges/range_frozen.h -- A range's part of the public boards of frozen hunts.
  *
- * While a hunt is frozen, possibly for hours, the public sees the last board that closed before,
- * but boards are normally kept only for minutes. So the summary that covers that epoch stays in the
- * range's state until a version changes or removes the freeze. This depends only on the log. */
+ * While a hunt is frozen, possibly for hours, the public sees the scores from before the freeze,
+ * but boards are normally kept only for minutes.
+ *
+ * From LEVEL_FROZEN_FIXED on, every summary carries the frozen board, which is derived from the
+ * engine. It therefore follows bans, names and erasures, and needs no space in a snapshot.
+ *
+ * Below that level, the summary of the last public epoch stays in the range's state until a version
+ * changes or removes the freeze. Both depend only on the log. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_FROZEN_H
 #define CAIRN_CLUSTER_RANGES_RANGE_FROZEN_H
 
@@ -10,6 +15,7 @@
 #include <stdint.h>
 
 #include "cluster/epochs/summary.h"
+#include "cluster/hunt/engine_frozen.h"
 #include "cluster/ranges/range_kept.h"
 
 struct range_frozen {
@@ -19,15 +25,29 @@ struct range_frozen {
         struct summary *summary; /* NULL: not closed yet, or already discarded */
     } hunts[HUNTS_MAX];
     uint64_t expected; /* during a restore: bitmap of hunts whose summary is still to be read */
+    struct frozen_view *views[HUNTS_MAX]; /* caches for the summaries; NULL: none */
 };
 
+/* Drops everything, and leaves the struct usable. */
 void range_frozen_fini(struct range_frozen *frozen);
+
+/* Call on activating a version that does not freeze the hunt. */
+void range_frozen_drop(struct range_frozen *frozen, uint16_t hunt);
+
+/* Call when the engine has been replaced. */
+void range_frozen_drop_views(struct range_frozen *frozen);
+
+/* Lists the hunts with `frozen_at` for the summary of a run that ends with epoch `through`. The
+ * list is valid until the next change. Returns false if out of memory. */
+bool range_frozen_sources(struct range_frozen *frozen, const struct engine *engine,
+                          uint32_t epoch_ms, uint64_t through,
+                          struct summary_freeze_source list[HUNTS_MAX], uint32_t *ret_count);
+
+/* --- Below LEVEL_FROZEN_FIXED ----------------------------------------------------------------- */
 
 /* Call on activating a version that freezes the hunt after epoch `last`, which may be long past. */
 void range_frozen_from(struct range_frozen *frozen, uint16_t hunt, uint64_t last,
                        const struct range_kept *kept);
-/* Call on activating a version that does not freeze the hunt. */
-void range_frozen_drop(struct range_frozen *frozen, uint16_t hunt);
 
 /* Call when the range has closed a run of epochs. */
 void range_frozen_closed(struct range_frozen *frozen, struct summary *summary);

@@ -69,6 +69,7 @@ enum status range_recover_forget(struct range_state *state, uint64_t hunts)
             return STATUS_NO_MEMORY;
         engine_free(state->engine);
         state->engine = left;
+        range_frozen_drop_views(&state->frozen);
     }
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
         if ((hunts >> hunt & 1) == 0)

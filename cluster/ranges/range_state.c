@@ -129,10 +129,10 @@ static enum status activate_due(struct range_state *state)
         state->judging[due.hunt] = due.definition;
         drop_coming(state, at);
         uint64_t last;
-        if (definition_frozen(due.definition, state->epoch_ms, &last))
-            range_frozen_from(&state->frozen, due.hunt, last, &state->kept);
-        else
+        if (!definition_frozen(due.definition, state->epoch_ms, &last))
             range_frozen_drop(&state->frozen, due.hunt);
+        else if (state->rules < LEVEL_FROZEN_FIXED)
+            range_frozen_from(&state->frozen, due.hunt, last, &state->kept);
     }
     return STATUS_OK;
 }
@@ -165,12 +165,18 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
                              struct range_applied *applied)
 {
     CHECK(through >= state->open_epoch);
-    const struct range_run run = {
+    struct summary_freeze_source freezes[HUNTS_MAX];
+    struct range_run run = {
         .range = state->range,
         .from = state->open_epoch,
         .through = through,
         .last_hlc = state->last_hlc,
+        .freezes = freezes,
     };
+    if (state->rules >= LEVEL_FROZEN_FIXED &&
+        !range_frozen_sources(&state->frozen, state->engine, state->epoch_ms, through, freezes,
+                              &run.freeze_count))
+        return STATUS_NO_MEMORY;
     struct summary *summary = range_summary(state->engine, &run, arena);
     if (summary == NULL)
         return STATUS_NO_MEMORY;
@@ -492,6 +498,8 @@ static enum status settle_whole(struct range_state *state, const struct moment *
     if (!range_ended_settled(&state->ended, state->settle_next, &state->engine,
                              state->graveyard.open, &gone))
         return STATUS_NO_MEMORY;
+    if (gone != 0)
+        range_frozen_drop_views(&state->frozen);
     return STATUS_OK;
 }
 
@@ -607,6 +615,8 @@ enum status range_state_apply(struct range_state *state, uint64_t index,
     ret_applied->kind = record.kind;
     if (record.rules > state->rules) {
         state->rules = record.rules;
+        if (state->rules >= LEVEL_FROZEN_FIXED)
+            range_frozen_fini(&state->frozen); /* the retained summaries may have erased names */
         state->last_hlc = engine_raise(state->engine, state->rules, state->last_hlc, index);
     }
     const struct range_position position = {.index = index, .term = entry->term, .arena = arena};

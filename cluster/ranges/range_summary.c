@@ -37,6 +37,8 @@ struct summary *range_summary(struct engine *engine, const struct range_run *run
         .last_hlc = run->last_hlc,
         .sources = sources,
         .count = list_sources(engine, sources),
+        .freezes = run->freezes,
+        .freeze_count = run->freeze_count,
         .ledger = &ledger,
         .engine = engine,
         .scratch = arena,

@@ -13,6 +13,8 @@ struct range_run {
     uint64_t from,
         through; /* inclusive; `from` is still open, and the active versions apply to all */
     uint64_t last_hlc;
+    const struct summary_freeze_source *freezes;
+    uint32_t freeze_count;
 };
 
 /* Builds the summary of all the range's hunts, with one reference owned by the caller. The arena is

@@ -13,6 +13,7 @@
  * (ranges/range_ended.h). */
 #include <string.h>
 
+#include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/system/system_state_internal.h"
@@ -80,6 +81,7 @@ static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
     const int64_t since_ms = (int64_t)(hunt->pause.since_us / 1000);
     definition->resumes = hunt->pause.number;
     definition->paused_at_ms = extends == 1 && since_ms <= MOMENT_MS_MAX ? since_ms : 0;
+    definition->keeps_freeze = definition->paused_at_ms != 0 && state->rules >= LEVEL_FROZEN_FIXED;
     system_state_enter_version(state, hunt, definition);
     return STATUS_OK;
 }

@@ -7,6 +7,7 @@
 #include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/system/hunt_versions.h"
 #include "cluster/system/system_state_internal.h"
 
 struct system_state *system_recover_new(const struct settings *settings, uint32_t rules)
@@ -97,7 +98,7 @@ static enum status enter_version(struct hunt *hunt, const struct system_known *k
     if (hunt_undecided(hunt) != NULL)
         hunt->versions[hunt->version_count - 1].state = VERSION_CANCELLED;
     if (hunt->version_count == HUNT_VERSIONS_KEPT)
-        drop_version(hunt, 0);
+        drop_version(hunt, hunt_versions_evictable(hunt, RULES_NEWEST));
     const struct hunt_version *before = hunt_newest_active(hunt);
     if (before != NULL)
         definition_retire(before->definition, definition, &hunt->names);

@@ -6,6 +6,7 @@
 #include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/system/hunt_versions.h"
 #include "cluster/system/system_state_internal.h"
 
 struct system_state *system_state_new(void)
@@ -384,14 +385,9 @@ static enum status define_allowed(const struct system_state *state,
     return faults.count == 0 ? STATUS_OK : STATUS_INVALID;
 }
 
-/* Evicts the oldest cancelled version first, so that failed uploads never displace active ones. */
 static void forget_version(struct system_state *state, struct hunt *hunt)
 {
-    uint32_t at = 0;
-    while (at < hunt->version_count && hunt->versions[at].state != VERSION_CANCELLED)
-        at++;
-    if (at == hunt->version_count)
-        at = 0;
+    const uint32_t at = hunt_versions_evictable(hunt, state->rules);
     graveyard_take(&state->graveyard, hunt->versions[at].definition);
     hunt->version_count--;
     memmove(&hunt->versions[at], &hunt->versions[at + 1],

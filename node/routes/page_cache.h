@@ -1,4 +1,4 @@
-/* node/routes/page_cache.h -- LRU cache of serialised pages of complete boards, which never change.
+/* node/routes/page_cache.h -- LRU cache of serialised pages of complete boards.
  *
  * A page is compressed when a client first asks for that. A few pages suffice, since most clients
  * want the top of the newest board. A page of 1000 entries takes about 150 KB, and half that
@@ -6,6 +6,7 @@
 #ifndef CAIRN_NODE_ROUTES_PAGE_CACHE_H
 #define CAIRN_NODE_ROUTES_PAGE_CACHE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -15,6 +16,9 @@ struct page_key {
     uint64_t epoch;
     uint16_t hunt;
     uint32_t offset, limit;
+    /* A frozen board changes within its epoch, and so does what a page says about its board. */
+    uint64_t digest, frozen_epoch;
+    bool final;
 };
 
 struct kept_page {

@@ -2,16 +2,19 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/system/hunt_versions.h"
 #include "node/routes/routes_cursor.h"
 #include "node/routes/auth.h"
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
+#include "node/routes/routes_frozen.h"
 #include "node/routes/table.h"
 
 _Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
 
-static void write_winner(struct json_text *text, const struct award_winner *winner, bool frozen)
+static void write_winner(struct json_text *text, const struct award_winner *winner,
+                         bool hides_voids)
 {
     const struct engine_award *award = &winner->award;
     json_text_object(text);
@@ -23,14 +26,14 @@ static void write_winner(struct json_text *text, const struct award_winner *winn
     json_text_add_quoted(text, "log_index", award->log_index);
     json_text_add_number(text, "uncertainty_us", award->uncertainty_us);
     json_text_add_quoted(text, "epoch", award->epoch);
-    routes_write_flag(text, "voided", award->voided && !frozen);
-    routes_write_flag(text, "banned", award->banned && !frozen);
+    routes_write_flag(text, "voided", award->voided && !hides_voids);
+    routes_write_flag(text, "banned", award->banned);
     json_text_object_end(text);
 }
 
 static void write_treasure(struct json_text *text, const struct hunt *hunt,
                            const struct awards_answer *awards, const struct treasure_awards *won,
-                           bool frozen)
+                           bool hides_voids)
 {
     json_text_object(text);
     json_text_add_string(text, "treasure", hunt->names.names[won->treasure].text);
@@ -39,7 +42,7 @@ static void write_treasure(struct json_text *text, const struct hunt *hunt,
     json_text_add_number(text, "awarded", won->awarded);
     json_text_add_array(text, "winners");
     for (uint32_t i = 0; i < won->winners; i++)
-        write_winner(text, &awards->winners[won->first + i], frozen);
+        write_winner(text, &awards->winners[won->first + i], hides_voids);
     json_text_array_end(text);
     json_text_object_end(text);
 }
@@ -64,15 +67,16 @@ static void reply_awards(const struct waiting *waiting, const struct query_reply
     json_text_object(&text);
     json_text_add_string(&text, "hunt", hunt->name.text);
     routes_write_settled(&text, awards->settled, awards->settled_through);
+    routes_write_frozen(&text, routes_frozen_epoch(waiting->routes, hunt));
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_add_array(&text, "awards");
-    for (uint32_t i = 0; i < awards->treasure_count; i++) {
+    for (uint32_t i = 0; i < awards->treasure_count && !waiting->brief; i++) {
         /* The ranges can be ahead of this node's view of the system group. */
         if (awards->treasures[i].treasure < hunt->names.count)
             write_treasure(&text, hunt, awards, &awards->treasures[i], waiting->frozen);
     }
     json_text_array_end(&text);
-    if (awards->more)
+    if (awards->more && !waiting->brief)
         write_next(&text, waiting->hunt, awards);
     json_text_object_end(&text);
     routes_reply_cached(waiting->request, &text, ROUTES_CACHE_CHECKED);
@@ -129,7 +133,8 @@ static bool take_cursor(const struct call *call, const struct hunt *hunt, struct
 static bool take_frozen(const struct call *call, const struct hunt *hunt, struct query *query)
 {
     uint64_t last;
-    if (routes_frozen_since(call, hunt) == 0 || !routes_frozen(call, hunt, &last))
+    query->before = routes_frozen_since(call, hunt);
+    if (query->before == 0 || !routes_frozen(call, hunt, &last))
         return true;
     const uint64_t counted = last > 0 ? last - 1 : 0;
     if (query->pinned && query->epoch > counted) {
@@ -139,6 +144,15 @@ static bool take_frozen(const struct call *call, const struct hunt *hunt, struct
     query->epoch = query->pinned ? query->epoch : counted;
     query->pinned = true;
     return true;
+}
+
+/* A treasure's id can give away its place. */
+static bool hides_treasures(const struct call *call, const struct hunt *hunt)
+{
+    const struct settings *settings = cluster_settings(node_cluster(call->routes->node));
+    const int64_t now_ms = (int64_t)(node_now(call->routes->node).physical_us / 1000);
+    return !hunt_versions_opened(hunt, routes_present_epoch(call->routes, settings), now_ms) &&
+           !routes_sees_all(call);
 }
 
 void routes_get_awards(const struct call *call)
@@ -152,7 +166,8 @@ void routes_get_awards(const struct call *call)
     const bool dated = query.pinned;
     const bool named = take_cursor(call, hunt, &query);
     const char *field = dated ? "epoch" : query.pinned ? "cursor" : NULL;
-    if (!named || !take_frozen(call, hunt, &query) || routes_forward_to_owner(call))
+    if (!named || !take_frozen(call, hunt, &query) || routes_forward_to_owner(call) ||
+        !routes_admit_public_scatter(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
@@ -160,6 +175,9 @@ void routes_get_awards(const struct call *call)
     query.hunt = hunt->number;
     waiting->hunt = hunt->number;
     waiting->field = field;
-    waiting->frozen = routes_frozen_since(call, hunt) != 0;
+    /* Below that level, the ranges report the voids from after the freeze too. */
+    waiting->frozen =
+        query.before != 0 && cluster_level(node_cluster(call->routes->node)) < LEVEL_FROZEN_FIXED;
+    waiting->brief = hides_treasures(call, hunt);
     node_query(call->routes->node, &query, awards_read, waiting);
 }

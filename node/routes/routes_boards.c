@@ -3,12 +3,14 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/system/hunt_versions.h"
 #include "node/http/gzip.h"
 #include "node/routes/routes_cursor.h"
 #include "node/routes/auth.h"
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
+#include "node/routes/routes_frozen.h"
 #include "node/routes/table.h"
 
 #define AROUND_DEFAULT 10
@@ -26,6 +28,7 @@ struct board_request {
     bool frozen; /* boards after epoch `last` are not public */
     bool hidden; /* and this caller may not see them */
     uint64_t last;
+    uint64_t present; /* the current epoch */
 };
 
 /* Parses the optional `cursor`, which must agree with the hunt and `epoch`. */
@@ -58,8 +61,8 @@ static bool take_request(const struct call *call, struct board_request *wanted)
     if (wanted->hunt == NULL || !take_cursor(call, wanted))
         return false;
     const struct cluster *cluster = node_cluster(call->routes->node);
-    const uint64_t present = routes_present_epoch(call->routes, cluster_settings(cluster));
-    wanted->frozen = cluster_frozen(cluster, wanted->hunt, present, &wanted->last);
+    wanted->present = routes_present_epoch(call->routes, cluster_settings(cluster));
+    wanted->frozen = cluster_frozen(cluster, wanted->hunt, wanted->present, &wanted->last);
     wanted->hidden = wanted->frozen && !routes_sees_all(call);
     if (!wanted->hidden || !wanted->pinned || wanted->epoch <= wanted->last)
         return true;
@@ -67,10 +70,13 @@ static bool take_request(const struct call *call, struct board_request *wanted)
     return false;
 }
 
-/* A board that the freeze hides from the public must not be cached. */
+/* A board that the freeze hides from the public must not be cached. The frozen board follows bans
+ * and names, so it must be revalidated. */
 static const char *cache_of(const struct board_request *wanted, uint64_t epoch, const char *usual)
 {
-    return wanted->frozen && epoch > wanted->last ? "no-store" : usual;
+    if (!wanted->frozen || epoch < wanted->last)
+        return usual;
+    return wanted->hidden ? ROUTES_CACHE_CHECKED : "no-store";
 }
 
 /* Replies 410 if the epoch's board has been discarded, and 404 if there is none yet. */
@@ -90,21 +96,44 @@ static void refuse_boardless(struct http_request *request)
     routes_refuse(request, 503, "no_board", NULL, "no epoch has been published yet");
 }
 
-/* Returns a reference to the board, or replies with an error and returns NULL. */
-static struct global_board *find_board(const struct call *call, const struct board_request *wanted)
+/* The board in a response, and what the response says about it. */
+struct shown_board {
+    struct global_board *board;
+    uint64_t epoch;
+    uint64_t frozen_epoch;
+    bool final;
+    uint64_t behind_since_ms; /* nonzero only for the newest board, when newer ones are overdue */
+};
+
+/* Returns a reference to the requested board, or NULL. */
+static struct global_board *select_board(const struct call *call,
+                                         const struct board_request *wanted, uint64_t *ret_epoch)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
+    if (!wanted->pinned && wanted->hidden)
+        return cluster_public_board(cluster, wanted->hunt, wanted->present, ret_epoch);
+    if (!wanted->pinned) {
+        struct global_board *newest = cluster_newest_board(cluster);
+        *ret_epoch = newest != NULL ? newest->through : 0; /* epochs can share one board */
+        return newest;
+    }
+    *ret_epoch = wanted->epoch;
+    const bool is_last = wanted->frozen && wanted->epoch == wanted->last;
+    struct global_board *board =
+        is_last && wanted->hidden ? NULL : cluster_board(cluster, wanted->epoch);
+    return board == NULL && is_last
+               ? cluster_frozen_board(cluster, wanted->hunt->number, wanted->last)
+               : board;
+}
+
+/* Returns a reference to the board, or replies with an error and returns NULL. */
+static struct global_board *find_board(const struct call *call, const struct board_request *wanted,
+                                       uint64_t *ret_epoch)
+{
     const struct settings *settings = routes_settings(call);
     if (settings == NULL)
         return NULL;
-    struct global_board *board =
-        wanted->pinned ? cluster_board(cluster, wanted->epoch) : cluster_newest_board(cluster);
-    if (wanted->hidden && !wanted->pinned && (board == NULL || board->through > wanted->last)) {
-        global_board_release(board);
-        board = cluster_frozen_board(cluster, wanted->hunt->number, wanted->last);
-    } else if (board == NULL && wanted->frozen && wanted->pinned && wanted->epoch == wanted->last) {
-        board = cluster_frozen_board(cluster, wanted->hunt->number, wanted->last);
-    }
+    struct global_board *board = select_board(call, wanted, ret_epoch);
     if (board != NULL)
         return board;
     if (wanted->pinned)
@@ -159,33 +188,39 @@ static void write_page(struct json_text *text, const struct board_request *wante
     json_text_add_string(text, "next_cursor", next);
 }
 
-/* `behind_since_ms` is nonzero only for the newest board, when newer ones are overdue. */
 static void write_board(struct json_text *text, const struct board_request *wanted,
-                        const struct global_board *board, uint64_t epoch, uint64_t behind_since_ms)
+                        const struct shown_board *shown)
 {
+    const struct global_board *board = shown->board;
     json_text_object(text);
     json_text_add_string(text, "hunt", wanted->hunt->name.text);
-    json_text_add_quoted(text, "epoch", epoch);
+    json_text_add_quoted(text, "epoch", shown->epoch);
     json_text_add_string(text, "state", board->complete ? "complete" : "partial");
     routes_write_numbers(text, "missing_ranges", board->missing, board->ranges - board->ranges_in);
-    routes_write_behind(text, behind_since_ms);
-    write_page(text, wanted, global_board_hunt(board, wanted->hunt->number), epoch);
+    routes_write_frozen(text, shown->frozen_epoch);
+    routes_write_flag(text, "final", shown->final);
+    routes_write_behind(text, shown->behind_since_ms);
+    write_page(text, wanted, global_board_hunt(board, wanted->hunt->number), shown->epoch);
     json_text_object_end(text);
 }
 
 /* Returns the cached page of a complete board, serialising it on a miss. NULL if out of memory. */
 static struct kept_page *keep_page(struct page_cache *pages, const struct board_request *wanted,
-                                   const struct global_board *board, uint64_t epoch)
+                                   const struct shown_board *shown)
 {
-    const struct page_key key = {.epoch = epoch,
+    const struct global_hunt *played = global_board_hunt(shown->board, wanted->hunt->number);
+    const struct page_key key = {.epoch = shown->epoch,
                                  .hunt = wanted->hunt->number,
                                  .offset = wanted->offset,
-                                 .limit = wanted->limit};
+                                 .limit = wanted->limit,
+                                 .digest = played != NULL ? played->digest : 0,
+                                 .frozen_epoch = shown->frozen_epoch,
+                                 .final = shown->final};
     struct kept_page *page = page_cache_find(pages, &key);
     if (page != NULL)
         return page;
     struct json_text text = {0};
-    write_board(&text, wanted, board, epoch, 0);
+    write_board(&text, wanted, shown);
     if (json_text_ok(&text))
         return page_cache_add(pages, &key, text.data, text.used);
     json_text_fini(&text);
@@ -193,9 +228,9 @@ static struct kept_page *keep_page(struct page_cache *pages, const struct board_
 }
 
 static void reply_complete(const struct call *call, const struct board_request *wanted,
-                           const struct global_board *board, uint64_t epoch)
+                           const struct shown_board *shown)
 {
-    struct kept_page *page = keep_page(call->routes->pages, wanted, board, epoch);
+    struct kept_page *page = keep_page(call->routes->pages, wanted, shown);
     if (page == NULL) {
         routes_refuse_memory(call->request);
         return;
@@ -203,41 +238,54 @@ static void reply_complete(const struct call *call, const struct board_request *
     /* On failure the reply proceeds without the cached form. */
     if (page->gzip == NULL && routes_wants_gzip(call->request, page->bytes))
         (void)(gzip_encode(&page->gzip, &page->gzip_bytes, page->data, page->bytes) == STATUS_OK);
-    routes_reply_body(call->request,
-                      &(struct routes_body){
-                          .type = "application/json",
-                          .cache_control = cache_of(
-                              wanted, epoch, wanted->pinned ? CACHE_FOREVER : ROUTES_CACHE_CHECKED),
-                          .data = page->data,
-                          .bytes = page->bytes,
-                          .tagged = true,
-                          .digest = page->digest,
-                          .gzip = page->gzip,
-                          .gzip_bytes = page->gzip_bytes});
+    routes_reply_body(
+        call->request,
+        &(struct routes_body){.type = "application/json",
+                              .cache_control =
+                                  cache_of(wanted, shown->epoch,
+                                           wanted->pinned ? CACHE_FOREVER : ROUTES_CACHE_CHECKED),
+                              .data = page->data,
+                              .bytes = page->bytes,
+                              .tagged = true,
+                              .digest = page->digest,
+                              .gzip = page->gzip,
+                              .gzip_bytes = page->gzip_bytes});
+}
+
+/* A response that is pinned to an earlier epoch is immutable, so it says nothing about the present.
+ * A frozen board is never final. */
+static void describe_board(const struct call *call, const struct board_request *wanted,
+                           struct shown_board *shown)
+{
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    const bool immutable = wanted->pinned && (!wanted->frozen || shown->epoch < wanted->last);
+    shown->frozen_epoch =
+        immutable ? ROUTES_NOT_FROZEN : routes_frozen_epoch(call->routes, wanted->hunt);
+    if (wanted->pinned || (wanted->hidden && shown->epoch >= wanted->last))
+        return;
+    const uint64_t closed =
+        hunt_versions_closed_from(wanted->hunt, cluster_settings(cluster)->epoch_ms);
+    shown->final = shown->board->complete && shown->board->settled_next >= closed;
+    shown->behind_since_ms = wanted->hidden ? 0 : cluster_all_behind_since_ms(cluster);
 }
 
 void routes_get_leaderboard(const struct call *call)
 {
     struct board_request wanted = {0};
-    struct global_board *board = take_request(call, &wanted) ? find_board(call, &wanted) : NULL;
-    if (board == NULL)
+    struct shown_board shown = {0};
+    shown.board = take_request(call, &wanted) ? find_board(call, &wanted, &shown.epoch) : NULL;
+    if (shown.board == NULL)
         return;
-    /* Consecutive epochs can share one board. */
-    const uint64_t newest =
-        wanted.hidden && board->through > wanted.last ? wanted.last : board->through;
-    const uint64_t epoch = wanted.pinned ? wanted.epoch : newest;
-    const uint64_t behind_since_ms =
-        wanted.pinned || wanted.hidden
-            ? 0
-            : cluster_all_behind_since_ms(node_cluster(call->routes->node));
-    if (board->complete && behind_since_ms == 0) {
-        reply_complete(call, &wanted, board, epoch);
+    describe_board(call, &wanted, &shown);
+    if (shown.board->complete && shown.behind_since_ms == 0) {
+        reply_complete(call, &wanted, &shown);
     } else {
         struct json_text text = {0};
-        write_board(&text, &wanted, board, epoch, behind_since_ms);
-        routes_reply_cached(call->request, &text, cache_of(&wanted, epoch, ROUTES_CACHE_CHECKED));
+        write_board(&text, &wanted, &shown);
+        routes_reply_cached(call->request, &text,
+                            cache_of(&wanted, shown.epoch, ROUTES_CACHE_CHECKED));
     }
-    global_board_release(board);
+    global_board_release(shown.board);
 }
 
 static void reply_around(const struct waiting *waiting, const struct query_reply *reply)
@@ -251,6 +299,7 @@ static void reply_around(const struct waiting *waiting, const struct query_reply
         json_text_add_number(&text, "rank", around->rank);
     json_text_add_number(&text, "players", around->players);
     json_text_add_quoted(&text, "epoch", around->epoch);
+    routes_write_frozen(&text, routes_frozen_epoch(waiting->routes, routes_waiting_hunt(waiting)));
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_add_array(&text, "entries");
     for (uint32_t i = 0; i < around->count; i++)
@@ -284,8 +333,11 @@ static void reply_frozen_around(const struct call *call, const struct hunt *hunt
         for (uint32_t i = from; i < to; i++)
             entries[i - from] =
                 (struct around_entry){played->entries[i].entry, played->entries[i].rank};
-        const struct waiting waiting = {
-            .request = call->request, .name = hunt->name, .player = query->player};
+        const struct waiting waiting = {.request = call->request,
+                                        .routes = call->routes,
+                                        .hunt = hunt->number,
+                                        .name = hunt->name,
+                                        .player = query->player};
         const struct query_reply reply = {
             .around = {.epoch = last,
                        .players = played != NULL ? played->players : 0,
@@ -323,18 +375,19 @@ void routes_get_around(const struct call *call)
         reply_frozen_around(call, hunt, &query, last);
         return;
     }
-    if (routes_forward_to_owner(call))
+    if (routes_forward_to_owner(call) || !routes_admit_public_scatter(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
         return;
     query.hunt = hunt->number;
+    waiting->hunt = hunt->number;
     waiting->name = hunt->name;
     waiting->player = query.player;
     node_query(call->routes->node, &query, around_read, waiting);
 }
 
-/* Omits the hunts whose freeze hides this epoch from the caller. */
+/* Omits the hunts whose freeze hides this epoch from the caller, or may do so. */
 static void write_hunts(struct json_text *text, const struct call *call,
                         const struct global_board *board, uint64_t epoch)
 {
@@ -344,7 +397,8 @@ static void write_hunts(struct json_text *text, const struct call *call,
         const struct global_hunt *played = &board->hunts[i];
         const struct hunt *hunt = system_state_hunt(system, played->hunt);
         uint64_t last;
-        if (hunt != NULL && routes_frozen(call, hunt, &last) && epoch > last)
+        if (hunt != NULL ? routes_frozen(call, hunt, &last) && epoch > last
+                         : !routes_sees_all(call))
             continue;
         json_text_object(text);
         /* The ranges can be ahead of this node's view of the system group. */

@@ -2,6 +2,8 @@
  * version of the hunt reveals them. */
 #include "cluster/base/hlc.h"
 #include "node/routes/auth.h"
+#include "node/routes/reply.h"
+#include "node/routes/routes_frozen.h"
 
 bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *ret_last)
 {
@@ -12,18 +14,40 @@ bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *r
            !routes_sees_all(call);
 }
 
+static uint64_t since_of(const struct routes *routes, const struct hunt *hunt)
+{
+    const struct cluster *cluster = node_cluster(routes->node);
+    return cluster_settings(cluster) != NULL
+               ? cluster_frozen_since(cluster, hunt, node_now(routes->node).physical_us)
+               : 0;
+}
+
 uint64_t routes_frozen_since(const struct call *call, const struct hunt *hunt)
 {
-    const struct cluster *cluster = node_cluster(call->routes->node);
-    const struct settings *settings = cluster_settings(cluster);
-    uint64_t last;
-    if (!routes_frozen(call, hunt, &last))
-        return 0;
-    const uint64_t present = routes_present_epoch(call->routes, settings);
-    const struct definition *definition = hunt_active_in(hunt, present)->definition;
-    const uint64_t now_ms = node_now(call->routes->node).physical_us / 1000;
-    return now_ms >= (uint64_t)definition->frozen_at_ms ? epoch_start(last + 1, settings->epoch_ms)
-                                                        : 0;
+    const uint64_t since = since_of(call->routes, hunt);
+    return since != 0 && !routes_sees_all(call) ? since : 0;
+}
+
+uint64_t routes_frozen_epoch(const struct routes *routes, const struct hunt *hunt)
+{
+    const uint64_t since = since_of(routes, hunt);
+    return since != 0 ? epoch_of(since, cluster_settings(node_cluster(routes->node))->epoch_ms) - 1
+                      : ROUTES_NOT_FROZEN;
+}
+
+void routes_write_frozen(struct json_text *text, uint64_t epoch)
+{
+    if (epoch != ROUTES_NOT_FROZEN)
+        json_text_add_quoted(text, "frozen_epoch", epoch);
+}
+
+bool routes_admit_public_scatter(const struct call *call)
+{
+    if (cluster_freezes_known(node_cluster(call->routes->node)) || routes_sees_all(call))
+        return true;
+    routes_refuse(call->request, 503, "not_ready", NULL,
+                  "this node is catching up with the cluster; retry shortly");
+    return false;
 }
 
 void routes_refuse_frozen(struct http_request *request)

@@ -133,6 +133,10 @@ static void resumed(void *context, const struct effect *defined)
     const enum status status = defined->defined.status;
     if (waiting->request != NULL && (status == STATUS_OK || status == STATUS_INVALID))
         reply_resumed(&call, routes_waiting_hunt(waiting));
+    else if (waiting->request != NULL && status == STATUS_UNSUPPORTED)
+        routes_refuse(waiting->request, 501, "not_supported", "extend",
+                      "below cluster level 7, extending a frozen hunt would reveal its board; "
+                      "resume without extending, then publish the hunt with later times");
     else if (waiting->request != NULL)
         routes_refuse_failed_proposal(waiting->request, defined);
     free(waiting);

@@ -29,7 +29,7 @@ static void write_open_one(struct json_text *text, enum plane plane,
     if (treasure->hint != NULL)
         json_text_add_string(text, "hint", treasure->hint);
     json_text_add_number(text, "points", open->points);
-    if (treasure->supply > 0)
+    if (treasure->supply > 0 && open->supply_left != SUPPLY_HIDDEN)
         json_text_add_number(text, "supply_left", open->supply_left);
     if (open->reactions_missing > 0)
         json_text_add_number(text, "reactions_missing", open->reactions_missing);
@@ -78,7 +78,7 @@ static void write_head(struct json_text *text, const struct waiting *waiting,
     json_text_add_quoted_signed(text, "score", answer->page.score);
     if (answer->page.banned)
         json_text_add_bool(text, "banned", true);
-    if (!answer->ranked || waiting->unranked)
+    if (!answer->ranked)
         return;
     json_text_add_number(text, "rank", answer->rank);
     json_text_add_quoted(text, "rank_epoch", answer->rank_epoch);
@@ -140,9 +140,7 @@ void routes_get_player(const struct call *call)
     if (waiting == NULL)
         return;
     query.hunt = hunt->number;
-    const uint64_t frozen = routes_frozen_since(call, hunt);
-    query.before = query.generation == 0 ? frozen : 0;
-    waiting->unranked = frozen != 0 && query.generation != 0;
+    query.before = query.generation == 0 ? routes_frozen_since(call, hunt) : 0;
     waiting->brief = query.generation == 0 && hunt_entrance(hunt) != NULL && !routes_sees_all(call);
     waiting->hunt = hunt->number;
     waiting->player = query.player;

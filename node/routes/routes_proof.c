@@ -9,6 +9,7 @@
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
+#include "node/routes/routes_frozen.h"
 #include "node/routes/table.h"
 #include "proto/proof_list.h"
 
@@ -82,6 +83,8 @@ void routes_get_proof(const struct call *call)
     const struct hunt *hunt = routes_path_hunt(call);
     struct proof_list_key key = {0};
     if (hunt == NULL || open_proof(call, hunt, &key.name) == NULL || routes_forward_to_owner(call))
+        return;
+    if (!routes_admit_public_scatter(call))
         return;
     key.hunt = hunt->number;
     /* As with awards, a frozen hunt shows only what its last public board counts. */

@@ -18,6 +18,7 @@ cairn_library(cairn_sim SYSTEM
         model_correct.c
         model_distance.c
         model_ended.c
+        model_frozen.c
         model_judge.c
         model_lines.c
         model_pause.c
@@ -35,6 +36,7 @@ cairn_library(cairn_sim SYSTEM
         world_directories.c
         world_events.c
         world_faults.c
+        world_frozen.c
         world_hunt_commands.c
         world_hunts.c
         world_levels.c

@@ -53,7 +53,7 @@ void model_resume(struct definition *definition, uint64_t active_from_epoch, uin
         definition->opens_at_ms += by_ms;
     if (definition->has_closes_at)
         definition->closes_at_ms += by_ms;
-    if (definition->has_frozen_at)
+    if (definition->has_frozen_at && definition->frozen_at_ms > definition->paused_at_ms)
         definition->frozen_at_ms += by_ms;
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];

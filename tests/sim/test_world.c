@@ -309,6 +309,13 @@ static void an_undelivered_event_is_noticed(void **state)
     assert_noticed(1, WORLD_ALTER_PLAYER);
 }
 
+static void a_leak_through_a_freeze_is_noticed(void **state)
+{
+    (void)state;
+    assert_true(count_noticed(1, WORLD_ALTER_FROZEN) > 0);
+    assert_true(count_noticed(1, WORLD_THAW) > 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -334,6 +341,7 @@ int main(void)
         cmocka_unit_test(a_log_that_does_not_reach_its_snapshot_is_noticed),
         cmocka_unit_test(a_snapshot_that_differs_is_noticed),
         cmocka_unit_test(an_undelivered_event_is_noticed),
+        cmocka_unit_test(a_leak_through_a_freeze_is_noticed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -113,6 +113,7 @@ static void start(struct world *world)
     corrections_draw(world);
     follower_draw(world);
     hunts_draw(world);
+    frozen_draw(world);
     world->delays = delays_new(world);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct node *node = &world->nodes[i];
@@ -150,6 +151,7 @@ static uint64_t next_moment(const struct world *world)
 {
     uint64_t next = earliest(net_next_us(world), clients_next_us(world));
     next = earliest(next, earliest(organiser_next_us(world), follower_next_us(world)));
+    next = earliest(next, frozen_next_us(world));
     if (!world->quiet) {
         next = earliest(next, directories_next_us(world));
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
@@ -189,6 +191,7 @@ static void advance(struct world *world)
     clients_wake(world);
     organiser_wake(world);
     follower_wake(world);
+    frozen_wake(world);
     if (!world->quiet && !world->report->failed)
         corrections_wake(world);
     for (uint32_t i = 0; i < world->options.nodes; i++)
@@ -319,6 +322,7 @@ static void finish(struct world *world)
     directories_free(world);
     corrections_free(world);
     follower_free(world);
+    frozen_end(world);
     clients_free(world);
     organiser_free(world);
     delays_free(world->delays);

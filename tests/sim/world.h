@@ -38,6 +38,8 @@ enum world_mutation {
     WORLD_FORGET_EVENT,      /* an event is not delivered */
     WORLD_ALTER_SUM,         /* a player's events add up to the wrong score */
     WORLD_ALTER_PLAYER,      /* an event is first delivered with the wrong player */
+    WORLD_ALTER_FROZEN,      /* a frozen board differs */
+    WORLD_THAW,              /* a frozen answer depends on the present */
     WORLD_MUTATIONS,
 };
 
@@ -94,7 +96,7 @@ struct world_report {
     uint64_t returned;                  /* voided awards */
     uint64_t events;                    /* events read, including repeats */
     uint64_t outdated_events;           /* stored under an id that an erasure replaced later */
-    uint64_t frozen;                    /* frozen boards checked, per node */
+    uint64_t frozen;                    /* frozen boards read and checked */
     uint64_t forgotten;                 /* purged hunts, per range and node */
     uint64_t changed_answers;           /* in the what-if replay */
     /* The longest waits with a healthy quorum (delays.h): of a range for a leader, and of an action

@@ -36,7 +36,7 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
 static void want_version(struct world *world, struct played_hunt *hunt)
 {
     hunt->wanted = new_version(world, hunt);
-    hunts_freeze(world, hunt->wanted);
+    frozen_choose(world, hunt);
 }
 
 void clients_create(struct world *world, const char *name)
@@ -325,7 +325,11 @@ void clients_defined(struct world *world, const struct effect *effect)
         world_trace(world, "%s: upload: %s", hunt->name, status_name(effect->defined.status));
         hunt->put_waits = false;
         hunt->put_us = world->now_us + rng_between(&world->rng, 10000, 300000);
-        if (effect->defined.status == STATUS_OK || effect->defined.status == STATUS_INVALID) {
+        if (effect->defined.status == STATUS_OK && hunt->repeats > 0 && !world->quiet) {
+            hunt->repeats--;
+            hunt->put_us = world->now_us;
+        } else if (effect->defined.status == STATUS_OK ||
+                   effect->defined.status == STATUS_INVALID) {
             definition_free(hunt->wanted);
             hunt->wanted = NULL;
         }

@@ -1,22 +1,18 @@
-/* The organiser's operations on whole hunts: messages to the players, frozen boards, and deleting a
- * hunt while its players still send claims, as after a rehearsal. Some hunts are recreated under
- * the same id.
+/* The organiser's operations on whole hunts: messages to the players, and deleting a hunt while its
+ * players still send claims, as after a rehearsal. Some hunts are recreated under the same id.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
-#include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/sim/model.h"
 #include "tests/sim/world_internal.h"
 
 #define EVERY_US UINT64_C(700000)
 
-/* Returns true if no node is too old to support these operations. */
-static bool are_new(const struct world *world)
+bool hunts_are_new(const struct world *world)
 {
     const uint32_t level = world->levels.founding;
     return level == 0 || level >= 3;
@@ -26,7 +22,7 @@ void hunts_draw(struct world *world)
 {
     struct world_hunts *hunts = &world->whole;
     rng_init(&hunts->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1717);
-    hunts->next_us = are_new(world) && rng_chance(&hunts->rng, 2, 3) ? EVERY_US : UINT64_MAX;
+    hunts->next_us = hunts_are_new(world) && rng_chance(&hunts->rng, 2, 3) ? EVERY_US : UINT64_MAX;
     /* A seq near the end of the range is rejected based on the player's record, which deletion
      * removes. */
     hunts->deletes =
@@ -37,74 +33,6 @@ void hunts_draw(struct world *world)
 uint64_t hunts_next_us(const struct world *world)
 {
     return world->whole.next_us;
-}
-
-/* --- Freezing --------------------------------------------------------------------------------- */
-
-/* Sets a freeze time in the recent past or near future. */
-void hunts_freeze(struct world *world, struct definition *definition)
-{
-    struct rng *rng = &world->whole.rng;
-    definition->has_frozen_at = are_new(world) && rng_chance(rng, 1, 2);
-    definition->frozen_at_ms = 0;
-    if (definition->has_frozen_at)
-        definition->frozen_at_ms = (int64_t)((WORLD_START_US + world->now_us) / 1000) - 3000 +
-                                   (int64_t)rng_below(rng, 10000);
-}
-
-/* *ret_last is the last epoch that the public may see. */
-static bool is_frozen(const struct world *world, const struct model *model,
-                      const struct played_hunt *hunt, uint64_t *ret_last)
-{
-    const uint32_t epoch_ms = world->settings.epoch_ms;
-    const uint64_t present = epoch_of(hlc_from_us(WORLD_START_US + world->now_us), epoch_ms);
-    int64_t frozen_at_ms;
-    if (!hunt->known || hunt->ending || !model_frozen(model, hunt->number, present, &frozen_at_ms))
-        return false;
-    *ret_last = (uint64_t)frozen_at_ms / epoch_ms - 1;
-    return *ret_last >= world->settings.first_epoch && *ret_last + 1 < present;
-}
-
-static bool is_same(const struct global_hunt *shown, const struct model_board *right)
-{
-    if (shown == NULL)
-        return right->players == 0;
-    if (shown->players != right->players || shown->entry_count != right->count)
-        return false;
-    for (uint32_t i = 0; i < right->count; i++) {
-        const struct global_entry *place = &shown->entries[i];
-        const char *name = global_entry_name(shown, place);
-        if (place->rank != right->entries[i].rank ||
-            place->entry.score != right->entries[i].score ||
-            !player_id_equal(&place->entry.player, &right->entries[i].player) ||
-            strcmp(name != NULL ? name : "", right->entries[i].name) != 0)
-            return false;
-    }
-    return true;
-}
-
-/* Checks that every node's public board of a frozen hunt is the board from the time of the
- * freeze. */
-static void check_frozen(struct world *world, const struct model *model,
-                         const struct played_hunt *hunt)
-{
-    uint64_t last;
-    if (!is_frozen(world, model, hunt, &last))
-        return;
-    struct model_board *right = calloc(1, sizeof *right);
-    CHECK(right != NULL);
-    model_board(model, hunt->number, last, right);
-    for (uint32_t i = 0; i < world->options.nodes; i++) {
-        struct global_board *board = cluster_frozen_board(world->nodes[i].core, hunt->number, last);
-        if (board == NULL)
-            continue;
-        if (board->complete && !is_same(global_board_hunt(board, hunt->number), right))
-            world_fail(world, "n%u: the frozen board of %s is not that of epoch %llu", i + 1,
-                       hunt->name, (unsigned long long)last);
-        world->report->frozen += board->complete;
-        global_board_release(board);
-    }
-    free(right);
 }
 
 /* --- Messages to players ---------------------------------------------------------------------- */
@@ -238,7 +166,6 @@ void hunts_check(struct world *world, const struct model *model)
 {
     for (uint32_t i = 0; i < world->hunt_count && !world->report->failed; i++) {
         check_message(world, i);
-        check_frozen(world, model, &world->hunts[i]);
         if (world->hunts[i].known)
             check_forgotten(world, model, &world->hunts[i]);
     }

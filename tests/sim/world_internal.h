@@ -12,7 +12,8 @@
  *   world_moves.c            draining, disk loss and node replacement
  *   world_clients.c          players, their requests and retries; hunt uploads
  *   world_hunt_commands.c    pausing and resuming hunts
- *   world_hunts.c            messages, frozen boards and deletion of hunts
+ *   world_hunts.c            messages and deletion of hunts
+ *   world_frozen.c           freezes, bursts of versions, and a spectator
  *   world_player_commands.c  names, erasures, joins and token replacement
  *   world_thief.c            claims with revoked tokens
  *   world_corrections.c      bans, adjustments and voids
@@ -158,6 +159,7 @@ struct played_hunt {
     struct generate_players *players;
     struct definition *wanted; /* the next upload; NULL: none */
     uint64_t put_us;           /* when to upload it */
+    uint32_t repeats;          /* further uploads of it, without a break */
     bool put_waits;            /* awaiting a reply */
     uint64_t put_token;
 };
@@ -311,6 +313,14 @@ struct world_hunts {
     } asked;
 };
 
+struct world_frozen {
+    struct rng rng;
+    bool bursts;
+    uint64_t next_us;
+    struct sight *sights; /* the spectator's answers */
+    uint32_t count, capacity;
+};
+
 struct world {
     struct world_options options;
     struct world_climate climate;
@@ -326,6 +336,7 @@ struct world {
     struct world_corrections corrections;
     struct world_events events;
     struct world_hunts whole;
+    struct world_frozen frozen;
     struct world_report *report;
     struct delays *delays;
     struct rng rng;
@@ -531,11 +542,22 @@ void hunts_draw(struct world *world);
 void hunts_wake(struct world *world);
 uint64_t hunts_next_us(const struct world *world);
 void hunts_defined(struct world *world, const struct effect *effect);
-/* Makes some versions freeze the boards. */
-void hunts_freeze(struct world *world, struct definition *definition);
+/* Returns true if no node is too old to support these operations, or freezes. */
+bool hunts_are_new(const struct world *world);
 void hunts_check(struct world *world, const struct model *model);
 /* Returns true if the hunt with this number is deleted or being deleted. */
 bool hunts_ending(const struct world *world, uint16_t number);
+
+/* world_frozen.c */
+void frozen_draw(struct world *world);
+void frozen_end(struct world *world);
+uint64_t frozen_next_us(const struct world *world);
+void frozen_wake(struct world *world);
+/* Decides on `frozen_at` of the hunt's next upload, and on its repeats. */
+void frozen_choose(struct world *world, struct played_hunt *hunt);
+/* Returns false if the reply is to another request. */
+bool frozen_answered(struct world *world, const struct effect *effect);
+void frozen_check(struct world *world, const struct model *model);
 
 /* world_check.c */
 void check_step(struct world *world, struct node *node);

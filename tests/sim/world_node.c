@@ -109,6 +109,8 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         hunts_defined(world, effect);
         break;
     case EFFECT_QUERIED:
+        if (frozen_answered(world, effect))
+            break;
         if (organiser_answered(world, node, effect->queried.token, effect->queried.reply))
             break;
         if (follower_answered(world, effect) || corrections_answered(world, effect))

@@ -2,9 +2,11 @@
 
 #include <stdlib.h>
 
+#include "cluster/hunt_numbers.h"
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
+#include "cluster/system/hunt_versions.h"
 
 #define LOOK_MS 250
 /* After LOOKS_OFTEN attempts, make only one in LOOKS_SELDOM: a range that learned of the freeze too
@@ -12,12 +14,140 @@
 #define LOOKS_OFTEN  40
 #define LOOKS_SELDOM 40
 
+/* --- Freezes ---------------------------------------------------------------------------------- */
+
+#define NOT_FROZEN UINT64_MAX
+
+static uint64_t earlier(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+static uint64_t epoch_at(const struct cluster *cluster, uint64_t us)
+{
+    return epoch_of(hlc_from_us(us), cluster_settings(cluster)->epoch_ms);
+}
+
+/* Returns `frozen_at` of a version after `known` that is active in a local replica. */
+static uint64_t frozen_in_replicas(const struct cluster *cluster, uint16_t hunt, uint32_t known)
+{
+    uint64_t at_ms = NOT_FROZEN;
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
+        const struct range_replica *local = cluster->range_replicas[range];
+        if (local == NULL || local->state == NULL)
+            continue;
+        uint32_t version;
+        const struct definition *definition =
+            engine_definition(range_state_engine(local->state), hunt, &version);
+        if (definition != NULL && version > known && definition->has_frozen_at)
+            at_ms = earlier(at_ms, (uint64_t)definition->frozen_at_ms);
+    }
+    return at_ms;
+}
+
+/* Likewise for the newest summaries, which give the start of its epoch. */
+static uint64_t frozen_in_summaries(const struct cluster *cluster, uint16_t hunt, uint32_t known)
+{
+    const struct settings *settings = cluster_settings(cluster);
+    uint64_t newest;
+    if (cluster->boards.merge == NULL || !merge_newest(cluster->boards.merge, &newest))
+        return NOT_FROZEN;
+    for (uint32_t range = 0; range < settings->ranges; range++) {
+        const struct summary *summary = merge_summary(cluster->boards.merge, newest, range);
+        const struct summary_freeze *freeze =
+            summary != NULL ? summary_freeze(summary, hunt) : NULL;
+        if (freeze != NULL && freeze->version > known)
+            return hlc_us(epoch_start(freeze->last + 1, settings->epoch_ms)) / 1000;
+    }
+    return NOT_FROZEN;
+}
+
+static uint64_t frozen_at_ms(const struct cluster *cluster, const struct hunt *hunt, uint64_t epoch)
+{
+    const struct hunt_version *newest = hunt_newest_active(hunt);
+    const uint32_t known = newest != NULL ? newest->version : 0;
+    const uint64_t in_ranges = earlier(frozen_in_replicas(cluster, hunt->number, known),
+                                       frozen_in_summaries(cluster, hunt->number, known));
+    int64_t at_ms;
+    return hunt_versions_frozen_at(hunt, epoch, &at_ms) ? earlier((uint64_t)at_ms, in_ranges)
+                                                        : in_ranges;
+}
+
+static uint64_t last_public(const struct cluster *cluster, uint64_t at_ms)
+{
+    const uint64_t epoch = at_ms / cluster_settings(cluster)->epoch_ms;
+    return epoch > 0 ? epoch - 1 : 0;
+}
+
 bool cluster_frozen(const struct cluster *cluster, const struct hunt *hunt, uint64_t epoch,
                     uint64_t *ret_last)
 {
-    const struct hunt_version *version = hunt_active_in(hunt, epoch);
-    return version != NULL &&
-           definition_frozen(version->definition, cluster_settings(cluster)->epoch_ms, ret_last);
+    const uint64_t at_ms = frozen_at_ms(cluster, hunt, epoch);
+    if (at_ms != NOT_FROZEN)
+        *ret_last = last_public(cluster, at_ms);
+    return at_ms != NOT_FROZEN;
+}
+
+/* This node's clock may be behind those of the ranges' leaders. */
+static bool any_range_reached(const struct cluster *cluster, uint64_t at_ms)
+{
+    uint64_t newest;
+    if (cluster->boards.merge != NULL && merge_newest(cluster->boards.merge, &newest) &&
+        newest > last_public(cluster, at_ms))
+        return true;
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
+        const struct range_replica *local = cluster->range_replicas[range];
+        if (local != NULL && local->state != NULL &&
+            hlc_us(range_state_last_hlc(local->state)) / 1000 >= at_ms)
+            return true;
+    }
+    return false;
+}
+
+uint64_t cluster_frozen_since(const struct cluster *cluster, const struct hunt *hunt,
+                              uint64_t now_us)
+{
+    const uint64_t at_ms = frozen_at_ms(cluster, hunt, epoch_at(cluster, now_us));
+    if (at_ms == NOT_FROZEN || (now_us / 1000 < at_ms && !any_range_reached(cluster, at_ms)))
+        return 0;
+    return epoch_start(last_public(cluster, at_ms) + 1, cluster_settings(cluster)->epoch_ms);
+}
+
+/* Without a current system state, a summary of the last two epochs will do. A node that is cut off
+ * from a range has neither, and serves stale reads from its own replicas. */
+bool cluster_freezes_known(const struct cluster *cluster)
+{
+    uint64_t newest;
+    return cluster_system_current(cluster) || cluster_all_behind_since_ms(cluster) != 0 ||
+           (cluster->boards.merge != NULL && merge_newest(cluster->boards.merge, &newest) &&
+            newest + 2 >= epoch_at(cluster, cluster->now.physical_us));
+}
+
+/* --- Boards ----------------------------------------------------------------------------------- */
+
+/* Returns a new reference to the frozen boards that the newest complete board holds, or NULL if
+ * they do not include this freeze. */
+static struct global_board *carried_board(const struct cluster *cluster, uint16_t hunt,
+                                          uint64_t last)
+{
+    uint64_t complete;
+    if (cluster->boards.merge == NULL || !merge_complete(cluster->boards.merge, &complete))
+        return NULL;
+    struct global_board *newest = cluster_board(cluster, complete);
+    const struct global_hunt *found =
+        newest != NULL && newest->frozen != NULL ? global_board_hunt(newest->frozen, hunt) : NULL;
+    struct global_board *board =
+        found != NULL && found->frozen_last == last ? global_board_hold(newest->frozen) : NULL;
+    global_board_release(newest);
+    return board;
+}
+
+static bool is_carried(const struct cluster *cluster, uint16_t hunt, uint64_t last)
+{
+    struct global_board *board = carried_board(cluster, hunt, last);
+    const bool carried = board != NULL;
+    global_board_release(board);
+    return carried;
 }
 
 static void drop(struct cluster *cluster, uint32_t hunt)
@@ -119,7 +249,8 @@ static void look_at(struct cluster *cluster, const struct hunt *hunt, uint64_t p
     uint64_t last, complete;
     /* This includes epochs before the first, which recovered ranges retain. */
     const bool wanted = cluster_frozen(cluster, hunt, present, &last) &&
-                        merge_complete(cluster->boards.merge, &complete) && complete >= last;
+                        merge_complete(cluster->boards.merge, &complete) && complete >= last &&
+                        !is_carried(cluster, hunt->number, last);
     if (frozen != NULL && (!wanted || frozen->last != last)) {
         drop(cluster, hunt->number);
         frozen = NULL;
@@ -135,7 +266,7 @@ static void look_at(struct cluster *cluster, const struct hunt *hunt, uint64_t p
         global_board_release(frozen->board);
         frozen->board = NULL;
     }
-    if (frozen->board == NULL)
+    if (frozen->board == NULL && cluster_level(cluster) < LEVEL_FROZEN_FIXED)
         gather(cluster, frozen);
 }
 
@@ -145,8 +276,7 @@ void frozen_tick(struct cluster *cluster)
     if (cluster->boards.merge == NULL || now_ms < cluster->frozen.due_ms)
         return;
     cluster->frozen.due_ms = now_ms + LOOK_MS;
-    const uint64_t present =
-        epoch_of(hlc_from_us(cluster->now.physical_us), cluster_settings(cluster)->epoch_ms);
+    const uint64_t present = epoch_at(cluster, cluster->now.physical_us);
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++)
         look_at(cluster, system_state_hunt(cluster->system, i), present);
 }
@@ -154,7 +284,25 @@ void frozen_tick(struct cluster *cluster)
 struct global_board *cluster_frozen_board(const struct cluster *cluster, uint16_t hunt,
                                           uint64_t last)
 {
+    struct global_board *carried = carried_board(cluster, hunt, last);
+    if (carried != NULL)
+        return carried;
     const struct frozen_hunt *frozen = hunt < HUNTS_MAX ? cluster->frozen.hunts[hunt] : NULL;
     const bool there = frozen != NULL && frozen->board != NULL && frozen->last == last;
     return there ? global_board_hold(frozen->board) : cluster_board(cluster, last);
+}
+
+struct global_board *cluster_public_board(const struct cluster *cluster, const struct hunt *hunt,
+                                          uint64_t epoch, uint64_t *ret_epoch)
+{
+    struct global_board *newest = cluster_newest_board(cluster);
+    uint64_t last;
+    if (!cluster_frozen(cluster, hunt, epoch, &last) ||
+        (newest != NULL && newest->through < last)) {
+        *ret_epoch = newest != NULL ? newest->through : 0;
+        return newest;
+    }
+    global_board_release(newest);
+    *ret_epoch = last;
+    return cluster_frozen_board(cluster, hunt->number, last);
 }

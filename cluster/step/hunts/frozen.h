@@ -1,6 +1,15 @@
-/* cluster/step/hunts/frozen.h -- The public boards of frozen hunts. A freeze can outlast board
- * retention and node restarts. Each node therefore pins the last public board, or rebuilds it from
- * the summaries that the ranges retain (ranges/range_frozen.h), pulling those of remote ranges. */
+/* cluster/step/hunts/frozen.h -- Freezes as this node knows them, and the public boards of frozen
+ * hunts. The accessors are in cluster.h.
+ *
+ * A freeze holds from the moment that its version is decided, and until the epoch in which another
+ * version replaces it. This node's system state can lag behind the ranges, so a freeze in a newer
+ * version counts too if a local replica or the newest summary has it. A freeze has begun once this
+ * node's clock or any range has passed `frozen_at`.
+ *
+ * A freeze can outlast board retention and node restarts. From LEVEL_FROZEN_FIXED on, the newest
+ * complete board has the frozen ones. Below it, each node pins the last public board, or rebuilds
+ * it from the summaries that the ranges retain (ranges/range_frozen.h), pulling those of remote
+ * ranges. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 #define CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 

@@ -22,15 +22,35 @@ static void delete_cancelled(struct cluster *cluster, uint64_t token, const stru
     rollout_define_then_delete(cluster, token, &placeholder);
 }
 
+static bool is_frozen_by(const struct hunt_version *version, uint64_t us)
+{
+    return version != NULL && version->definition->has_frozen_at &&
+           (uint64_t)version->definition->frozen_at_ms <= us / 1000;
+}
+
+/* Below LEVEL_FROZEN_FIXED, extending a hunt also moves a `frozen_at` that has passed. The log may
+ * still hold a PAUSE or an ACTIVATE that will be applied first. */
+static bool would_reveal(const struct cluster *cluster, const struct hunt *hunt,
+                         const struct hunt_command *command)
+{
+    if (command->kind != HUNT_RESUME || !command->extends || hunt == NULL ||
+        cluster_level(cluster) >= LEVEL_FROZEN_FIXED)
+        return false;
+    const uint64_t paused_us =
+        hunt->pause.until_epoch == RECORD_NO_EPOCH ? hunt->pause.since_us : UINT64_MAX;
+    return is_frozen_by(hunt_newest_active(hunt), paused_us) ||
+           is_frozen_by(hunt_undecided(hunt), paused_us);
+}
+
 void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command)
 {
     const uint8_t extends = command->extends;
     struct record record = {.hunt = command->hunt};
-    if (cluster_level(cluster) < LEVEL_HUNT_COMMANDS) {
+    const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
+    if (cluster_level(cluster) < LEVEL_HUNT_COMMANDS || would_reveal(cluster, hunt, command)) {
         rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
         return;
     }
-    const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
     if (command->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {
         delete_cancelled(cluster, command->token, hunt);
         return;

@@ -110,16 +110,6 @@ static bool find_settled(const struct cluster *cluster, const struct range_repli
     return true;
 }
 
-/* Treasure indexes in the active definition, and the time and reaction count to evaluate at. */
-struct open_places {
-    uint16_t hunt;
-    const struct definition *definition;
-    uint64_t hlc;
-    uint32_t reactions;
-    const uint16_t *list;
-    uint16_t count;
-};
-
 /* Describes those treasures, in the turn's arena. */
 static struct open_treasure *describe_open(struct cluster *cluster,
                                            const struct range_replica *local,
@@ -138,6 +128,8 @@ static struct open_treasure *describe_open(struct cluster *cluster,
             .reactions_missing = needed > places->reactions ? needed - places->reactions : 0,
         };
     }
+    if (places->hidden != 0)
+        query_freeze_supplies(cluster, places, list);
     return list;
 }
 
@@ -163,6 +155,7 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     struct open_places places = {.hunt = query->hunt,
                                  .definition = player->definition,
                                  .hlc = present,
+                                 .hidden = query_hidden_from_player(cluster, query),
                                  .reactions = page->reactions,
                                  .list = page->open,
                                  .count = page->open_count};
@@ -173,7 +166,8 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
     cluster->page_answered = true;
     player->settled = find_settled(cluster, local, &player->settled_through);
-    rank_player(cluster, local, query, player);
+    if (places.hidden == 0)
+        rank_player(cluster, local, query, player);
     query_answer(cluster, query->token, reply);
 }
 

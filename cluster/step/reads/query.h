@@ -42,7 +42,27 @@ void query_board_view_close(struct board_view *view);
 uint64_t query_rank(const struct board_view *view, const struct engine *engine, uint16_t hunt,
                     const struct player_id *player);
 
-/* Serves the query as of query->before (query_as_of.c). */
+/* Treasure indexes in the active definition, and the time and reaction count to evaluate at. */
+struct open_places {
+    uint16_t hunt;
+    const struct definition *definition;
+    uint64_t hlc;
+    uint64_t hidden; /* the first stamp that a freeze hides; 0: none */
+    uint32_t reactions;
+    const uint16_t *list;
+    uint16_t count;
+};
+
+/* --- Frozen hunts (query_as_of.c) ------------------------------------------------------------- */
+
+/* With their token, a player sees their own progress, but no rank and no later supply. Returns the
+ * first stamp that is hidden in that way, or 0. */
+uint64_t query_hidden_from_player(const struct cluster *cluster, const struct query *query);
+/* Sets each `supply_left` to what the frozen board leaves. */
+void query_freeze_supplies(const struct cluster *cluster, const struct open_places *places,
+                           struct open_treasure *list);
+
+/* Serves the query as of query->before. */
 void query_answer_before(struct cluster *cluster, const struct range_replica *local,
                          const struct query *query);
 

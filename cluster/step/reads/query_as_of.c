@@ -1,4 +1,5 @@
 /* Player queries in a frozen hunt, served as of the end of the last public epoch. */
+#include "cluster/hunt/engine_frozen.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/state.h"
@@ -8,19 +9,58 @@ static uint64_t last_epoch(const struct cluster *cluster, const struct query *qu
     return epoch_of(query->before, cluster_settings(cluster)->epoch_ms) - 1;
 }
 
+/* A board that a later epoch's summaries carry has the bans of that epoch. */
+static uint64_t frozen_rank(const struct cluster *cluster, const struct engine *engine,
+                            const struct query *query, const struct global_board *board)
+{
+    const struct global_hunt *hunt = global_board_hunt(board, query->hunt);
+    const uint64_t bans_before =
+        hunt != NULL && hunt->awards != NULL
+            ? epoch_start(board->through + 1, cluster_settings(cluster)->epoch_ms)
+            : query->before;
+    if (!engine_frozen_counts(engine, query->hunt, &query->player, query->before, bans_before))
+        return 0;
+    const int64_t score = engine_score_before(engine, query->hunt, &query->player, query->before);
+    return global_board_rank(board, query->hunt, score, &query->player);
+}
+
 static void read_player(const struct cluster *cluster, const struct engine *engine,
                         const struct query *query, struct player_answer *player)
 {
-    struct board_view view = {.epoch = last_epoch(cluster, query), .end = query->before};
     engine_player_before(engine, query->hunt, &query->player, query->before, &player->page);
-    player->epoch = view.epoch;
-    view.board = cluster_frozen_board(cluster, query->hunt, view.epoch);
-    if (view.board == NULL)
+    player->epoch = last_epoch(cluster, query);
+    struct global_board *board = cluster_frozen_board(cluster, query->hunt, player->epoch);
+    if (board == NULL)
         return;
-    player->rank = query_rank(&view, engine, query->hunt, &query->player);
-    player->rank_epoch = view.epoch;
+    player->rank = frozen_rank(cluster, engine, query, board);
+    player->rank_epoch = player->epoch;
     player->ranked = player->rank > 0;
-    query_board_view_close(&view);
+    global_board_release(board);
+}
+
+uint64_t query_hidden_from_player(const struct cluster *cluster, const struct query *query)
+{
+    const struct hunt *hunt = system_state_hunt(cluster->system, query->hunt);
+    return query->generation != 0 && hunt != NULL
+               ? cluster_frozen_since(cluster, hunt, cluster->now.physical_us)
+               : 0;
+}
+
+void query_freeze_supplies(const struct cluster *cluster, const struct open_places *places,
+                           struct open_treasure *list)
+{
+    const uint64_t last = epoch_of(places->hidden, cluster_settings(cluster)->epoch_ms) - 1;
+    struct global_board *board = cluster_frozen_board(cluster, places->hunt, last);
+    const struct global_hunt *hunt = board != NULL ? global_board_hunt(board, places->hunt) : NULL;
+    for (uint16_t i = 0; i < places->count; i++) {
+        const struct treasure *treasure = &places->definition->treasures[places->list[i]];
+        list[i].supply_left = SUPPLY_HIDDEN;
+        if (hunt == NULL || hunt->awards == NULL)
+            continue;
+        const uint32_t awards = hunt->awards[treasure->number];
+        list[i].supply_left = treasure->supply > awards ? treasure->supply - awards : 0;
+    }
+    global_board_release(board);
 }
 
 /* Returns STATUS_UNSUPPORTED if the action happened or became final after the freeze. */

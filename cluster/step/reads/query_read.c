@@ -1,6 +1,7 @@
 #include "cluster/step/reads/query_read.h"
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/engine_frozen.h"
 #include "cluster/step/reads/stale_reads.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query_events.h"
@@ -163,8 +164,10 @@ static void read_awards(const struct query_reading *reading, struct query_reply_
     const struct merged_winners winners = read_winners(reading);
     for (uint32_t i = 0; i < winners.count; i++) {
         struct award_winner *winner = &winners.list[i];
-        (void)engine_name(engine_of(reading, winner->range), reading->ask->hunt,
-                          &winner->award.player, &winner->name);
+        const struct engine *engine = engine_of(reading, winner->range);
+        (void)engine_name(engine, reading->ask->hunt, &winner->award.player, &winner->name);
+        if (reading->ask->before != 0)
+            engine_award_before(engine, reading->ask->hunt, reading->ask->before, &winner->award);
     }
     response->winners = winners.list;
     response->winner_count = winners.count;

@@ -334,6 +334,8 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
                                               .until = query->before};
         /* One extra row shows whether another page follows. */
         scatter->ask.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
+        if (query->kind == QUERY_AWARDS && cluster_level(cluster) >= LEVEL_FROZEN_FIXED)
+            scatter->ask.before = query->before;
         if (query->before == 0)
             scatter->ask.until = UINT64_MAX;
     }

@@ -1,0 +1,26 @@
+/* cluster/system/hunt_versions.h -- Questions that span a hunt's retained versions.
+ *
+ * The current versions are the one in effect in an epoch and those scheduled after it. If none is
+ * known to be in effect, because it was evicted or the node's clock is behind, all retained ones
+ * are current. Whatever one of them hides is hidden. */
+#ifndef CAIRN_CLUSTER_SYSTEM_HUNT_VERSIONS_H
+#define CAIRN_CLUSTER_SYSTEM_HUNT_VERSIONS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/system/system_state.h"
+
+/* Gets the earliest `frozen_at` of the current versions. Returns false if none has one. */
+bool hunt_versions_frozen_at(const struct hunt *hunt, uint64_t epoch, int64_t *ret_ms);
+
+/* Returns true if there is a current version, and no `opens_at` of one is after `now_ms`. */
+bool hunt_versions_opened(const struct hunt *hunt, uint64_t epoch, int64_t now_ms);
+
+/* Returns the first epoch from which no version accepts claims, or UINT64_MAX. */
+uint64_t hunt_versions_closed_from(const struct hunt *hunt, uint32_t epoch_ms);
+
+/* Returns the index of the version to evict from a full list under these rules. */
+uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules);
+
+#endif
