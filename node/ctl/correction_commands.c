@@ -138,8 +138,7 @@ int ctl_unban(struct ctl *ctl, const struct ctl_arguments *arguments)
     const bool full = answer.status == 422 && strcmp(print_text(answer.json, "code"), "full") == 0;
     const int code = ctl_finish(ctl, &answer, show_ban);
     if (full)
-        (void)fputs("The player stays banned: with join.reuse, the ban gave their place away. "
-                    "Raise join.max, then repeat this command.\n",
+        (void)fputs("The player stays banned: with join.reuse, an unban needs a free place.\n",
                     stderr);
     return code;
 }
@@ -270,21 +269,44 @@ static bool confirm_joiners(const json_t *counted)
     return input_agrees();
 }
 
+/* Ranges ban independently. A relative time would mean another period when it is typed again. */
+static void explain_partial(const struct join_period *period)
+{
+    char from[TYPED_TIME_BYTES], to[TYPED_TIME_BYTES];
+    typed_time_write(from, period->from_ms);
+    typed_time_write(to, period->to_ms);
+    (void)fprintf(stderr,
+                  "Some players may be banned. To ban the rest, repeat the command with the period "
+                  "\"%s\" \"%s\".\n",
+                  from, to);
+}
+
 int ctl_ban_joined(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     char why[256];
     struct join_period period;
-    const bool asks = !arguments->yes && !arguments->dry_run;
-    struct ctl_answer answer = read_period(&period, &arguments->words[1], why, sizeof why)
-                                   ? ban_period(ctl, arguments, &period, asks || arguments->dry_run)
-                                   : ctl_problem(why);
-    if (answer.ok && asks && print_integer(answer.json, "banned") > 0) {
+    if (!read_period(&period, &arguments->words[1], why, sizeof why)) {
+        struct ctl_answer invalid = ctl_problem(why);
+        return ctl_finish(ctl, &invalid, show_joiners);
+    }
+    struct ctl_answer answer;
+    if (arguments->dry_run || !arguments->yes) {
+        answer = ban_period(ctl, arguments, &period, true);
+        if (!answer.ok || arguments->dry_run || print_integer(answer.json, "banned") == 0)
+            return ctl_finish(ctl, &answer, show_joiners);
         const bool agreed = confirm_joiners(answer.json);
         json_decref(answer.json);
-        answer =
-            agreed ? ban_period(ctl, arguments, &period, false) : ctl_problem("nobody was banned");
+        if (!agreed) {
+            answer = ctl_problem("nobody was banned");
+            return ctl_finish(ctl, &answer, show_joiners);
+        }
     }
-    return ctl_finish(ctl, &answer, show_joiners);
+    answer = ban_period(ctl, arguments, &period, false);
+    const bool partial = answer.status == 0 || answer.status == 503;
+    const int code = ctl_finish(ctl, &answer, show_joiners);
+    if (partial)
+        explain_partial(&period);
+    return code;
 }
 
 /* --- History ---------------------------------------------------------------------------------- */

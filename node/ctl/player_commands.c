@@ -259,7 +259,7 @@ static void show_misses(const json_t *object)
     const json_t *players = json_object_get(object, "players");
     struct sheet sheet;
     if (json_array_size(players) == 0) {
-        (void)puts("no player has any");
+        (void)puts("no player has made such a claim");
         return;
     }
     sheet_init(&sheet, heads);

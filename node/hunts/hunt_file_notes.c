@@ -223,8 +223,8 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
                    JOIN_CODE_SAFE_LENGTH);
     if (join->max == 0)
         hunt_fault(notes, tree_line(tree, "join"), "join.max",
-                   "is missing, so anyone with the code can fill the cluster, which then takes no "
-                   "new players in any hunt");
+                   "is missing, so anyone with the code can fill this hunt until the cluster has "
+                   "little or no room for other players");
     if (definition->rate_claims > 0 && has_guessable(definition))
         hunt_fault(notes, tree_line(tree, "rate"), "rate",
                    "applies to each player, and one person can join many times: it does not stop "

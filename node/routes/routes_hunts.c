@@ -14,6 +14,7 @@
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
+#include "node/routes/routes_frozen.h"
 #include "node/routes/table.h"
 
 /* Maximum number of faults listed for a definition that parses. Further ones are only counted. */
@@ -549,6 +550,7 @@ static void write_hunt(struct json_text *text, const struct call *call, const st
     if (version->definition->title != NULL)
         json_text_add_string(text, "title", version->definition->title);
     write_frame(text, version->definition);
+    routes_write_frozen(text, routes_frozen_epoch(call->routes, hunt));
     json_text_add_number(text, "version", version->version);
     json_text_add_quoted(text, "active_from_epoch", version->active_from_epoch);
     json_text_add_number(text, "treasures", version->definition->treasure_count);
