@@ -70,11 +70,10 @@ struct waiting {
     const char *field; /* the parameter that pinned the epoch, or NULL */
     bool removes;      /* the command removes a node permanently */
     bool forced;       /* the drain is forced */
-    bool frozen;       /* hide voids and bans, because the board is frozen */
-    bool brief;        /* show only the part of a player's page that the board shows */
-    bool unranked;     /* omit the rank: the player's own page while the board is frozen */
-    bool one_page;     /* the list has no cursor */
-    bool is_signed;    /* sign the receipt */
+    bool frozen;       /* hide voids, because the board is frozen */
+    bool brief;     /* omit what is not public: most of a player's page, or the awards' treasures */
+    bool one_page;  /* the list has no cursor */
+    bool is_signed; /* sign the receipt */
 };
 
 /* Holds the request until the core replies. Replies 503 and returns NULL if out of memory. */

@@ -1,7 +1,8 @@
-"""Readers follow a hunt's events from three nodes while one of them is killed: whose stream breaks
-goes on at another node from his last id, and everybody is told every find, each in its range's
-order."""
+"""Event streams of a three-node cluster. When a node is killed, its readers resume at another node
+from their last id, and every reader gets every find in its range's order."""
 
+import contextlib
+import http.client
 import os
 import sys
 import tempfile
@@ -13,7 +14,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "bench"))
 
 import events  # noqa: E402
 from cluster import Background  # noqa: E402
-from node import load_command  # noqa: E402
+from node import Node, hunt, load_command  # noqa: E402
 from running import Cluster, read_record  # noqa: E402
 
 BIN = os.environ["CAIRN_BIN"]
@@ -67,6 +68,29 @@ class Live(unittest.TestCase):
                 self.assertGreater(int(event["hlc"]), last.get(key, 0), event)
                 last[key] = int(event["hlc"])
             heard.add(one)
+
+
+def open_stream(node: Node, name: str) -> tuple[int, str]:
+    """The status and body of a stream that ends at once. `Via` makes the caller anonymous."""
+    with contextlib.closing(http.client.HTTPConnection(node.http, timeout=PATIENCE_S)) as connection:
+        connection.request("GET", f"/v1/hunts/{name}/events", headers={"Accept": "text/event-stream", "Via": "1.1 a"})
+        response = connection.getresponse()
+        return response.status, response.read().decode()
+
+
+class Rejections(unittest.TestCase):
+    def test_only_a_node_that_is_up_to_date_rejects_a_stream_for_good(self) -> None:
+        private = hunt()["hunt"]
+        with tempfile.TemporaryDirectory() as folder, Cluster(BIN, folder, 1000) as cluster:
+            for node in cluster.nodes:
+                node.wait_until(lambda: open_stream(node, "none")[0] == 404, "404 for an unknown hunt")
+                node.wait_until(lambda: open_stream(node, private)[0] == 403, "403 for a private hunt")
+            survivor = cluster.nodes[0]
+            for node in cluster.nodes[1:]:
+                node.kill()
+            for name in (private, "none"):
+                survivor.wait_until(lambda: open_stream(survivor, name)[0] == 200, "an empty stream")
+                self.assertRegex(open_stream(survivor, name)[1], r"\A: (not_ready|no_leader): .*\nretry: 2000\n\Z")
 
 
 if __name__ == "__main__":

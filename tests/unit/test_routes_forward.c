@@ -584,6 +584,20 @@ static void forwarded_event_requests_are_authorised_here(void **state)
     assert_true(says(frames[1].text, "HTTP/1.1 200 OK\r\n"));
 }
 
+/* Another node forwards a stream request only while it does not know the hunt. */
+static void a_forwarded_stream_request_tells_whether_the_hunt_exists(void **state)
+{
+    struct stage *stage = *state;
+    play_harbour(stage, "public: [finds]\n" HARBOUR);
+    ask_here(stage, 1,
+             "GET /v1/hunts/none/events HTTP/1.1\r\nHost: a\r\nAccept: text/event-stream\r\n\r\n");
+    assert_true(says(frames[0].text, "HTTP/1.1 404 "));
+    ask_here(
+        stage, 2,
+        "GET /v1/hunts/harbour/events HTTP/1.1\r\nHost: a\r\nAccept: text/event-stream\r\n\r\n");
+    assert_true(says(frames[1].text, "\r\n\r\n: not_ready: "));
+}
+
 /* The request was already forwarded once, and a second hop could form a loop. */
 static void an_rpc_is_not_forwarded_again(void **state)
 {
@@ -652,6 +666,7 @@ int main(void)
         TEST(forwarded_requests_are_answered),
         TEST(forwarded_requests_are_already_authorised),
         TEST(forwarded_event_requests_are_authorised_here),
+        TEST(a_forwarded_stream_request_tells_whether_the_hunt_exists),
         TEST(an_rpc_is_not_forwarded_again),
         TEST(a_malformed_frame_is_counted_as_dropped),
         TEST(what_is_no_request_is_refused),
