@@ -30,6 +30,7 @@ struct store;
 
 #define STORE_BACKLOG_BYTES  (UINT32_C(32) << 20) /* default limit on queued bytes */
 #define STORE_MEMTABLE_BYTES (UINT32_C(8) << 20)
+#define STORE_OPEN_FILES_MAX 256 /* RocksDB's descriptors */
 #define STORE_LEVEL_MAX      255
 #define STORE_META_NAME_MAX  32 /* characters */
 #define STORE_META_BYTES_MAX 1024
@@ -120,6 +121,10 @@ uint64_t store_submitted_bytes(struct store *store);
 /* Blocks until every submitted turn is durable and reported. For startup and shutdown only.
  * STATUS_IO: the store is dead. */
 MUST_USE enum status store_drain(struct store *store);
+
+/* Returns true if a write failed because a file could not be opened for lack of descriptors.
+ * Thread-safe. */
+bool store_lacked_descriptors(const struct store *store);
 
 /* --- Watermark -----------------------------------------------------------------------------------
  *

@@ -17,7 +17,6 @@
 #include "node/store/store_recovery.h"
 
 #define CACHE_BYTES      (UINT32_C(4) << 20) /* only lagging followers and restarts read */
-#define OPEN_FILES_MAX   256
 #define MEMTABLES_MAX    3
 #define JOBS_MAX         2
 #define LEVEL0_COMPACT   16 /* level 0 tables overlap: each holds all groups */
@@ -126,7 +125,7 @@ static void set_options(struct store *store, size_t memtable_bytes)
     rocksdb_options_set_write_buffer_size(options, memtable_bytes);
     rocksdb_options_set_max_write_buffer_number(options, MEMTABLES_MAX);
     rocksdb_options_set_max_background_jobs(options, JOBS_MAX);
-    rocksdb_options_set_max_open_files(options, OPEN_FILES_MAX);
+    rocksdb_options_set_max_open_files(options, STORE_OPEN_FILES_MAX);
     rocksdb_options_set_max_file_opening_threads(options, 1);
 
     /* Entries are compact and last until the next snapshot: use few, large, uncompressed tables. */
@@ -201,7 +200,7 @@ static enum status read_flushed(const char *path, uint64_t *ret_write, struct st
     }
     rocksdb_options_t *options = rocksdb_options_create();
     rocksdb_options_set_wal_dir(options, no_logs);
-    rocksdb_options_set_max_open_files(options, OPEN_FILES_MAX);
+    rocksdb_options_set_max_open_files(options, STORE_OPEN_FILES_MAX);
     char *message = NULL;
     rocksdb_t *db = rocksdb_open_for_read_only(options, path, 0, &message);
     enum status status = store_rocksdb_status(message, "opening the log store's tables", error);

@@ -41,6 +41,7 @@ struct store {
     struct store_fill fill;             /* log thread only */
     atomic_uint_fast64_t durable_write; /* the watermark; incremented by the log thread */
     atomic_uint_fast32_t level;         /* the directory's durable level */
+    atomic_bool lacked_descriptors;     /* the cause of the failed write */
     uint8_t next_level; /* the level including pending turns; event-loop thread only */
 
     struct worker worker; /* the log thread; its mutex guards the fields below */

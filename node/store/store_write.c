@@ -6,6 +6,7 @@
  *
  * The value of a `drop` is the exclusive end of its key range. Three buffers rotate: building,
  * queued and writing. */
+#include <errno.h>
 #include <string.h>
 #include <time.h>
 
@@ -290,6 +291,7 @@ static enum status write_buffer(struct store *store)
     char *message = NULL;
     rocksdb_write(store->db, store->write_options, store->batch, &message);
     if (message != NULL) {
+        atomic_store(&store->lacked_descriptors, strstr(message, strerror(EMFILE)) != NULL);
         rocksdb_free(message);
         return STATUS_IO;
     }
@@ -302,6 +304,11 @@ static enum status write_buffer(struct store *store)
 uint64_t store_durable_write(const struct store *store)
 {
     return atomic_load(&store->durable_write);
+}
+
+bool store_lacked_descriptors(const struct store *store)
+{
+    return atomic_load(&store->lacked_descriptors);
 }
 
 uint32_t store_level(const struct store *store)

@@ -208,7 +208,10 @@ static void take_stored(struct node *node, const struct snapshot_report *report)
         metrics->snapshots_failed++;
         log_write(LOG_LEVEL_WARNING, "a snapshot could not be stored; the log is kept until one is",
                   LOG_FIELDS(log_number("group", report->id.group),
-                             log_text("status", status_name(report->status))));
+                             log_text("status", status_name(report->status)),
+                             log_text("why", report->status == STATUS_NO_MEMORY
+                                                 ? "out of memory or file descriptors"
+                                                 : status_name(report->status))));
     }
     node->held.stored = *report;
     node->held.stored_due = true;
