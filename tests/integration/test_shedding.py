@@ -305,7 +305,7 @@ class Reads(Case):
             self.assertEqual(counts, {"200": 100})
             self.assertEqual(await claim_labels(node.path(Y), [honest.claim()]), {"200": 1})
             for link in links:
-                await asyncio.wait_for(link.receive_until(honest.id.encode()), 60)
+                await asyncio.wait_for(link.receive_until(b'"type":"found"'), 60)
         self.assertGreaterEqual(node.metric(evicted("readers")), 100)
 
     async def test_queries_to_all_ranges_are_shared_fairly(self) -> None:
