@@ -223,6 +223,10 @@ void group_snapshot_point(const struct group *group, struct group_base *ret_base
 void group_compact(struct group *group, const struct group_turn *turn,
                    const struct group_base *base);
 
+/* Deletes the entries through the base that compaction has kept for other replicas: if all have
+ * them, or with `force`, which strands those that do not. Returns true if none is left. */
+bool group_trim(struct group *group, const struct group_turn *turn, bool force);
+
 /* Returns true if this replica is a follower, has seen the base's term, and would get further with
  * a snapshot at this base than with its own log. */
 bool group_needs_snapshot(const struct group *group, const struct group_base *base);

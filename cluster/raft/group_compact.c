@@ -69,6 +69,20 @@ void group_compact(struct group *group, const struct group_turn *turn,
         group_leave(group, turn);
 }
 
+bool group_trim(struct group *group, const struct group_turn *turn, bool force)
+{
+    const uint64_t index = group->base.index;
+    if (group->terms.base >= index)
+        return true;
+    if (!group->started || group->broken || (!force && compact_everywhere(group) < index) ||
+        !group_enter(group, turn))
+        return false;
+    cut_log(group, turn, index);
+    if (!group->broken)
+        group_leave(group, turn);
+    return true;
+}
+
 void compact_more(struct group *group, const struct group_turn *turn)
 {
     const uint64_t index = group->base.index;

@@ -290,7 +290,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
     case EVENT_START:
         return starts_restored(cluster);
     case EVENT_BACKUP:
-        backup_hold(cluster);
+        backup_hold(cluster, event->purge_epoch);
         return STATUS_OK;
     case EVENT_BACKED_UP:
         backup_taken(cluster, event);

@@ -39,6 +39,7 @@
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/requests/router.h"
 #include "cluster/step/hunts/settle.h"
+#include "cluster/step/snapshots/purge.h"
 #include "cluster/step/snapshots/snapshot_file.h"
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/nodes/member_states.h"
@@ -114,6 +115,7 @@ struct cluster {
     struct snapshot_recv snapshot_recv;
     struct snapshot_send snapshot_send;
     struct backup_hold backup;
+    struct purges purges;
 };
 
 uint64_t cluster_now_ms(const struct cluster *cluster);

@@ -1,6 +1,9 @@
 /* The `backup` command. It first asks every node for its inventory, which pins the node's snapshots
  * and logs for a while. Once the open epoch has ended, it copies each group's last snapshot and its
- * log, in chunks, from the node that has the longest log. */
+ * log, in chunks, from the node that has the longest log.
+ *
+ * If that data may still contain a player who was erased, or a hunt that was deleted, before the
+ * command began, it waits until the nodes have purged it, and starts again with a later epoch. */
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -35,6 +38,20 @@
 
 #define TRIES 3
 
+/* A deletion takes effect at most this many epochs after the one that was open when it was
+ * acknowledged (ranges/range_state.h: a range promises up to the next epoch). */
+#define DELETION_EPOCHS 3
+
+/* How long a purge may take, in addition to the epochs for which the data is retained. */
+#define PURGE_TIMEOUT_S 300
+
+/* Whether a replica has purged what the backup must not contain, from worst to best. */
+enum purge_state {
+    PURGE_UNKNOWN, /* an earlier release, which does not purge */
+    PURGE_PENDING,
+    PURGE_DONE,
+};
+
 /* The replica from which a group is copied. */
 struct backup_source {
     const char *node; /* NULL if no node has the whole group yet */
@@ -43,6 +60,7 @@ struct backup_source {
     uint64_t snapshot, term, snapshot_bytes; /* 0 if there is no snapshot */
     uint64_t through;
     uint64_t boards;
+    enum purge_state purge;
 };
 
 struct backup_download {
@@ -50,9 +68,16 @@ struct backup_download {
     const struct ctl_arguments *arguments;
     json_t *cluster;         /* the response to GET /v1/cluster */
     bool pinned[NODES_MAX];  /* the node has pinned its data for this epoch */
+    bool purges[NODES_MAX];  /* the node reports purges */
     json_t *info[NODES_MAX]; /* each node's last response; owns the node names */
     uint64_t pinned_us;      /* when the pins were last renewed */
     uint64_t pin_us;         /* how long a pin lasts */
+    uint64_t purge_epoch;    /* the removals through this epoch must be purged; 0: not set yet */
+    uint64_t purge_until_us; /* the deadline for that; 0: there was no need to wait */
+    bool awaits_purge;
+    bool awaited_deletion;
+    bool saw_purge; /* some purge was pending, perhaps of a later removal */
+    bool overtaken; /* its snapshots may have replaced the state of the backup's epoch */
     struct backup_head head;
     struct backup_source sources[RANGES_MAX + 1]; /* the system group comes last */
     struct backup_writer file;
@@ -94,7 +119,7 @@ static uint64_t number_of(const json_t *object, const char *key, int base)
  * it, because others may have installed a newer snapshot and never logged or archived those
  * entries. Then prefers followers, which are less busy, and then the connected node, which saves
  * forwarding. The system group has no epochs, so a lagging replica cannot tell that it lags; there
- * the highest index comes first. */
+ * the highest index comes first. A finished purge outranks everything else. */
 static bool is_better(const struct backup_source *source, const struct backup_source *than,
                       bool is_system)
 {
@@ -102,11 +127,23 @@ static bool is_better(const struct backup_source *source, const struct backup_so
         return true;
     if (is_system && source->through != than->through)
         return source->through > than->through;
+    if (source->purge != than->purge)
+        return source->purge > than->purge;
     if (source->snapshot != than->snapshot)
         return source->snapshot < than->snapshot;
     if (source->leads != than->leads)
         return than->leads;
     return source->asked && !than->asked;
+}
+
+static enum purge_state purge_of(const struct backup_download *backup, const json_t *group)
+{
+    if (backup->arguments->now)
+        return PURGE_DONE;
+    if (json_object_get(group, "purge_epoch") == NULL)
+        return PURGE_UNKNOWN;
+    const uint64_t epoch = number_of(group, "purge_epoch", 10);
+    return epoch != 0 && epoch <= backup->purge_epoch ? PURGE_PENDING : PURGE_DONE;
 }
 
 static void take_group(struct backup_download *backup, const json_t *info, const json_t *group)
@@ -124,7 +161,9 @@ static void take_group(struct backup_download *backup, const json_t *info, const
         .snapshot_bytes = number_of(snapshot, "bytes", 10),
         .through = number_of(group, "log_index", 10),
         .boards = number_of(group, "boards", 16),
+        .purge = purge_of(backup, group),
     };
+    backup->saw_purge |= number_of(group, "purge_epoch", 10) != 0;
     if (place <= RANGES_MAX && source.through > 0 &&
         is_better(&source, &backup->sources[place], place == RANGES_MAX))
         backup->sources[place] = source;
@@ -161,28 +200,39 @@ static struct ctl_answer get_with_retries(struct backup_download *backup, const 
     }
 }
 
+/* Earlier releases reject the parameter `purge`. */
+static bool inventory_target(const struct backup_download *backup, size_t member, const char *name,
+                             uint64_t epoch, char target[CTL_TARGET_BYTES])
+{
+    char number[24];
+    const bool purge = backup->awaits_purge && backup->purges[member];
+    (void)snprintf(number, sizeof number, "%" PRIu64, purge ? backup->purge_epoch : epoch);
+    const char *const words[] = {name, purge || epoch > 0 ? number : NULL, NULL};
+    return ctl_target(target,
+                      purge       ? "/v1/backup?node={}&purge={}"
+                      : epoch > 0 ? "/v1/backup?node={}&epoch={}"
+                                  : "/v1/backup?node={}",
+                      words);
+}
+
 /* Gets the inventory of all live nodes; with an `epoch`, as of the end of that epoch. A node that
  * fails to pin its data stays excluded, because it may have newer snapshots by the time it
  * responds. Other replicas may stand in for it. */
 static void poll_nodes(struct backup_download *backup, uint64_t epoch)
 {
     char target[CTL_TARGET_BYTES];
-    char number[24];
     memset(backup->sources, 0, sizeof backup->sources);
     backup->pinned_us = clock_system_us(CLOCK_MONOTONIC);
-    (void)snprintf(number, sizeof number, "%" PRIu64, epoch);
     const json_t *members = json_object_get(backup->cluster, "members");
     for (size_t i = 0; i < json_array_size(members) && i < NODES_MAX; i++) {
         const json_t *member = json_array_get(members, i);
-        const char *const words[] = {print_text(member, "name"), epoch > 0 ? number : NULL, NULL};
         const char *state = print_text(member, "state");
         if (epoch == 0)
             backup->pinned[i] = false;
         else if (!backup->pinned[i])
             continue;
         if (strcmp(state, "failed") == 0 || strcmp(state, "left") == 0 ||
-            !ctl_target(target, epoch > 0 ? "/v1/backup?node={}&epoch={}" : "/v1/backup?node={}",
-                        words))
+            !inventory_target(backup, i, print_text(member, "name"), epoch, target))
             continue;
         struct ctl_answer answer = get_with_retries(backup, target);
         json_decref(backup->info[i]);
@@ -198,7 +248,10 @@ static void poll_nodes(struct backup_download *backup, uint64_t epoch)
         size_t at;
         json_t *group;
         json_array_foreach(json_object_get(answer.json, "groups"), at, group)
+        {
             take_group(backup, answer.json, group);
+            backup->purges[i] = json_object_get(group, "purge_epoch") != NULL;
+        }
     }
 }
 
@@ -218,6 +271,7 @@ static bool fail_missing(struct backup_download *backup, uint32_t range)
 {
     if (backup->sources[RANGES_MAX].node == NULL)
         return give_up(backup, "no reachable node holds the system group");
+    backup->overtaken = backup->saw_purge;
     (void)snprintf(backup->why, sizeof backup->why,
                    "no replica of range %u has closed epoch %" PRIu64
                    ": the range has no leader, or its nodes are unreachable",
@@ -233,6 +287,7 @@ static bool take_inventory(struct backup_download *backup)
     json_decref(backup->cluster);
     backup->cluster = answer.json;
     backup->head = (struct backup_head){0};
+    memset(backup->purges, 0, sizeof backup->purges);
     poll_nodes(backup, 0);
     if (backup->head.epoch > 0)
         return true;
@@ -277,6 +332,68 @@ static bool await_epoch(struct backup_download *backup)
         if (seen || clock_system_us(CLOCK_MONOTONIC) - start_us < wait_us)
             continue;
         return fail_missing(backup, missing);
+    }
+}
+
+/* --- Purges ----------------------------------------------------------------------------------- */
+
+static bool purge_is_pending(const struct backup_download *backup)
+{
+    for (uint32_t place = 0; place <= RANGES_MAX; place++) {
+        if (backup->sources[place].purge == PURGE_PENDING)
+            return true;
+    }
+    return false;
+}
+
+static void announce_purge(struct backup_download *backup)
+{
+    const uint64_t retained_us = UINT64_C(1000) * backup->head.epoch_ms * (BOARDS_KEPT + 1);
+    backup->purge_until_us =
+        clock_system_us(CLOCK_MONOTONIC) + 3 * retained_us + PURGE_TIMEOUT_S * UINT64_C(1000000);
+    if (!backup->ctl->json)
+        (void)fprintf(stderr,
+                      "%sWaiting until erased players and deleted hunts are purged, usually at "
+                      "most %" PRIu64 " s. --now does not wait.\n",
+                      backup->shows_progress ? "\r\033[K" : "", retained_us / 1000000 + 1);
+}
+
+static bool await_purge(struct backup_download *backup)
+{
+    if (backup->purge_until_us == 0)
+        announce_purge(backup);
+    bool in_time = true;
+    backup->awaits_purge = true;
+    while (in_time && purge_is_pending(backup)) {
+        sleep_before_retry();
+        poll_nodes(backup, 0);
+        in_time = clock_system_us(CLOCK_MONOTONIC) < backup->purge_until_us;
+    }
+    backup->awaits_purge = false;
+    return in_time || give_up(backup, "erased players or deleted hunts were not purged in time: "
+                                      "check that every range has a quorum and that no disk is "
+                                      "full, or use --now to back up with them");
+}
+
+/* Later removals are not waited for, or a series of them would prevent any backup. Ranges notice a
+ * deletion only when they have settled it, so after one the limit is set once more. */
+static bool choose_sources(struct backup_download *backup)
+{
+    for (;;) {
+        if (!take_inventory(backup))
+            return false;
+        if (backup->purge_epoch == 0)
+            backup->purge_epoch = backup->head.epoch + DELETION_EPOCHS;
+        if (!await_epoch(backup))
+            return false;
+        if (!purge_is_pending(backup))
+            return true;
+        const bool deletion = backup->sources[RANGES_MAX].purge == PURGE_PENDING;
+        if (!await_purge(backup))
+            return false;
+        if (deletion && !backup->awaited_deletion)
+            backup->purge_epoch = 0;
+        backup->awaited_deletion |= deletion;
     }
 }
 
@@ -459,15 +576,17 @@ static void show_verified(const json_t *read)
 }
 
 /* Starts over with the remaining replicas if the source disappears during the copy: a range moved,
- * a lagging node installed a snapshot, or a node died. */
+ * a lagging node installed a snapshot, a purge could wait no longer, or a node died. */
 static bool copy_with_retries(struct backup_download *backup)
 {
     bool made = false;
     for (int left = TRIES; left > 0 && !made; left--) {
         if (ftruncate(backup->file.fd, 0) != 0 || lseek(backup->file.fd, 0, SEEK_SET) != 0)
             return written(backup, STATUS_IO);
-        made = take_inventory(backup) && await_epoch(backup) && copy_all(backup);
-        if (backup->failure.status != 410 && !is_unreachable(&backup->failure))
+        backup->overtaken = false;
+        made = choose_sources(backup) && copy_all(backup);
+        if (backup->failure.status != 410 && !is_unreachable(&backup->failure) &&
+            !backup->overtaken)
             break;
     }
     return made;

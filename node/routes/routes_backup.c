@@ -59,6 +59,7 @@ static void write_group(struct json_text *text, uint32_t group, const struct nod
         json_text_object_end(text);
     }
     json_text_add_quoted(text, "log_index", backup->core.through);
+    json_text_add_quoted(text, "purge_epoch", backup->core.purge_epoch);
     if (backup->core.boards_known)
         json_text_add_hex(text, "boards", backup->core.boards);
     json_text_object_end(text);
@@ -95,11 +96,13 @@ static void write_groups(struct json_text *text, const struct call *call, uint32
 void routes_get_backup(const struct call *call)
 {
     const struct number_rule rule = {"epoch", 1, UINT64_MAX - 1};
+    const struct number_rule purge_rule = {"purge", 1, UINT64_MAX - 1};
     struct node *node = call->routes->node;
-    uint64_t epoch = 0;
-    if (!is_addressed(call) || !routes_number_parameter(call, &rule, &epoch, NULL))
+    uint64_t epoch = 0, purge = 0;
+    if (!is_addressed(call) || !routes_number_parameter(call, &rule, &epoch, NULL) ||
+        !routes_number_parameter(call, &purge_rule, &purge, NULL))
         return;
-    if (!node_hold_backup(node)) {
+    if (!(purge != 0 ? node_await_purge(node, purge) : node_hold_backup(node))) {
         routes_refuse(call->request, 503, "overloaded", NULL, "the node is busy; retry shortly");
         return;
     }

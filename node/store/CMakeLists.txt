@@ -17,6 +17,7 @@ cairn_sources(cairn_node
     store_open.c
     store_pace.c
     store_parts.c
+    store_purge.c
     store_read.c
     store_recovery.c
     store_write.c)

@@ -247,5 +247,14 @@ void snapshots_keep(struct snapshots *snapshots, uint32_t group, uint64_t index,
         *earlier = command;
     else
         enqueue(snapshots, &command);
+    snapshots->keeps += earlier == NULL;
     worker_unlock(&snapshots->worker);
+}
+
+bool snapshots_deleting(struct snapshots *snapshots)
+{
+    worker_lock(&snapshots->worker);
+    const bool deleting = snapshots->keeps > 0;
+    worker_unlock(&snapshots->worker);
+    return deleting;
 }

@@ -94,6 +94,9 @@ bool snapshots_is_current(const struct snapshots *snapshots, const struct snapsh
  * has compacted the log through `through`. Replaces a keep for the group that is still queued. */
 void snapshots_keep(struct snapshots *snapshots, uint32_t group, uint64_t index, uint64_t through);
 
+/* Returns true while a keep is queued or running. */
+bool snapshots_deleting(struct snapshots *snapshots);
+
 /* --- Startup ---------------------------------------------------------------------------------- */
 
 /* Calls `fn` for each chunk of a stored snapshot in order, and returns its first error. The file

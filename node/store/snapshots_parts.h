@@ -66,6 +66,7 @@ struct snapshots {
     struct worker worker;                           /* its mutex guards the fields below */
     struct snapshot_command commands[COMMANDS_MAX]; /* ring buffer */
     uint32_t first, count;
+    uint32_t keeps;              /* queued or running */
     uint8_t *slots[CHUNK_SLOTS]; /* free chunk buffers */
     uint32_t slots_free;
 };

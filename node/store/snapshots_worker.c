@@ -236,6 +236,7 @@ void snapshots_worker_run(void *context)
         worker_unlock(&snapshots->worker);
         execute(snapshots, &command);
         worker_lock(&snapshots->worker);
+        snapshots->keeps -= command.kind == COMMAND_KEEP;
         if (command.data == NULL)
             continue;
         /* Release the buffer before the report, which allows the caller to send another chunk. */

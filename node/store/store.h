@@ -201,6 +201,16 @@ void store_entries_free(struct store_entries *entries);
  * rest. Call once store_compact() is durable. Takes a few milliseconds; thread-safe. */
 void store_reclaim(struct store *store, uint32_t group, uint64_t through_index);
 
+/* Rewrites the store so that no file holds an entry whose deletion was durable before the call.
+ * Blocks while all live entries are copied; reads and writes continue. Any one thread.
+ * - STATUS_FULL: there is too little free space to try.
+ * - STATUS_CONFLICT: an old file is still in use, or store_purge_stop() was called.
+ * - STATUS_IO, STATUS_CORRUPT. */
+MUST_USE enum status store_purge(struct store *store);
+
+/* Interrupts store_purge(), and makes later calls fail. Thread-safe. */
+void store_purge_stop(struct store *store);
+
 /* --- Metrics ---------------------------------------------------------------------------------- */
 
 struct store_measures {

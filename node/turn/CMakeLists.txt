@@ -9,6 +9,7 @@ cairn_sources(cairn_node
     node_alarms.c
     node_open.c
     node_peers.c
+    node_purge.c
     node_requests.c
     node_restore.c
     node_snapshots.c

@@ -108,16 +108,28 @@ static enum status get_heard(struct store *store, struct cluster_directory *dire
     return reader_done(&reader) ? STATUS_OK : STATUS_CORRUPT;
 }
 
+/* 1 if no purge is unfinished. A directory that was last used by a program that does not purge
+ * lacks the value, and so is purged once. */
+#define PURGED "purged"
+
+void identity_put_purging(struct store *store, bool purging)
+{
+    put_number(store, PURGED, !purging);
+}
+
 /* The node must belong to a cluster. */
 static enum status get_directory(struct store *store, struct cluster_directory *directory)
 {
-    uint64_t old = 0;
+    uint64_t old = 0, purged = 0;
     enum status status = get_number(store, UNCHECKED, &directory->write);
     if (status == STATUS_OK && directory->write == 0)
         directory->write = identity_last_write(store);
     if (status == STATUS_OK)
         status = get_number(store, OLD, &old);
     directory->old = old != 0;
+    if (status == STATUS_OK)
+        status = get_number(store, PURGED, &purged);
+    directory->purging = purged == 0;
     if (status == STATUS_OK)
         status = get_number(store, REPLACED, &directory->replaced_by);
     if (status == STATUS_OK)
@@ -199,6 +211,8 @@ static enum status write_start(struct store *store, const struct identity *ident
 {
     put_number(store, "node", identity->node);
     put_number(store, "boot", identity->boot);
+    if (identity->cluster == 0)
+        identity_put_purging(store, false);
     if (identity->directory.write != 0)
         put_number(store, UNCHECKED, identity->directory.write);
     const enum status status = store_submit(store, 0);
@@ -258,6 +272,7 @@ void identity_put_cluster(struct store *store, uint64_t cluster)
 void identity_put_recovered(struct store *store, uint64_t cluster, uint64_t made_of)
 {
     identity_put_cluster(store, cluster);
+    identity_put_purging(store, true); /* the former cluster's logs were deleted */
     put_number(store, MADE_OF, made_of);
     /* The directory's state and the peers' watermarks belong to the old cluster. */
     put_number(store, UNCHECKED, 0);

@@ -53,6 +53,9 @@ void identity_put_cluster(struct store *store, uint64_t cluster);
 bool identity_put_settings(struct identity *identity, struct store *store,
                            const struct settings *settings);
 
+/* Adds cluster_directory.purging to the turn. */
+void identity_put_purging(struct store *store, bool purging);
+
 /* Returns the watermark that is sent to peers. It is above 0 even before the first write. */
 uint64_t identity_last_write(const struct store *store);
 

@@ -81,6 +81,7 @@ static void on_tick(void *context)
         turn_deliver(node);
     }
     node_watch_disk_space(node);
+    node_purge_tick(node, now_us);
     node_log_alarms(node);
     node->tick_due = true;
     node->flush_due = true; /* retry actions that could not be proposed earlier */
@@ -178,6 +179,7 @@ enum status node_start(struct node **ret_node, const struct node_settings *setti
         free(node);
         return status;
     }
+    worker_init(&node->purge.worker);
     status = start(node, settings, ret_exit_code);
     if (status != STATUS_OK) {
         node_close(node);
@@ -204,6 +206,7 @@ void node_close(struct node *node)
     if (node == NULL)
         return;
     node_peers_close(node);
+    node_purge_close(node);
     disk_space_stop(node->disk_space);
     archive_stop(node->archive);      /* first, or snapshots_close() would wait for it */
     snapshots_close(node->snapshots); /* its thread reports to the inbox, and uses the store */
@@ -376,9 +379,14 @@ bool node_level_command(struct node *node, const struct level_command *command)
 
 bool node_hold_backup(struct node *node)
 {
+    return node_await_purge(node, 0);
+}
+
+bool node_await_purge(struct node *node, uint64_t epoch)
+{
     if (!turn_ready(node))
         return false;
-    turn_step(node, &(struct cluster_event){.kind = EVENT_BACKUP});
+    turn_step(node, &(struct cluster_event){.kind = EVENT_BACKUP, .purge_epoch = epoch});
     turn_schedule(node);
     return true;
 }

@@ -351,5 +351,6 @@ enum status node_open(struct node *node, const struct node_settings *settings, i
               LOG_FIELDS(log_text("name", node->config->node.name),
                          log_id("id", node->identity.node), log_number("boot", node->identity.boot),
                          log_text("data", node->config->node.data)));
+    node_purge_open(node);
     return begin(node, settings->allow_clock_jump, ret_exit_code);
 }

@@ -4,6 +4,7 @@
  *   node_open.c       opening the directory; founding, joining or resuming
  *   node_restore.c    loading the store into the core at startup
  *   node_snapshots.c  snapshot files, log compaction and disk space
+ *   node_purge.c      removing deleted data from the directory
  *   node_peers.c      sending and receiving the core's messages
  *   node_turn.c       stepping the core and executing its effects
  *   node_alarms.c     alarms for the operator
@@ -14,6 +15,7 @@
 #include "node/base/clock.h"
 #include "node/base/exit_code.h"
 #include "node/base/log.h"
+#include "node/base/worker.h"
 #include "node/peers/drop_log.h"
 #include "node/peers/peers.h"
 #include "node/peers/seeds.h"
@@ -60,6 +62,19 @@ struct node_snapshots {
     struct snapshot_report written, stored;
 };
 
+struct node_purge {
+    uint64_t deletions; /* the core's count when the last rewrite began */
+    bool unfinished;    /* a rewrite is running, has failed, or was due before this start */
+    bool marked;        /* cluster_directory.purging, including pending writes */
+    bool has_aside;     /* the directory holds data that was set aside (rejoin.h) */
+    bool deletes_aside; /* the current rewrite deletes that too */
+    uint64_t opened_us, began_us, next_us;
+
+    struct worker worker; /* one thread per rewrite; its mutex guards the fields below */
+    bool finished;
+    enum status status;
+};
+
 struct logged_alarm {
     uint64_t since_us; /* when it was last logged; 0: inactive */
     char text[ALARM_BYTES];
@@ -91,6 +106,7 @@ struct node {
     struct snapshots *snapshots;
     struct archive *archive; /* NULL: archiving is off */
     struct node_snapshots held;
+    struct node_purge purge;
     struct disk_space *disk_space;
     struct inbox inbox;
     struct clock clock;
@@ -223,6 +239,9 @@ bool node_snapshots_event(struct node *node, struct cluster_event *ret_event);
 /* Call when more writes have become durable. */
 void node_snapshots_durable(struct node *node);
 
+/* Returns true until every compaction and drop so far is durable, and its files are deleted. */
+bool node_snapshots_deleting(const struct node *node);
+
 /* Records a group's snapshot reference at startup. */
 void node_snapshots_restored(struct node *node, const struct store_group *group);
 
@@ -231,6 +250,16 @@ void node_snapshots_clean(struct node *node);
 
 /* Updates `disk_full`. */
 void node_watch_disk_space(struct node *node);
+
+/* node_purge.c */
+
+/* Call once the identity is loaded. */
+void node_purge_open(struct node *node);
+/* Interrupts a rewrite. Call before the store closes. */
+void node_purge_close(struct node *node);
+/* Call after adding a compaction or a drop to the turn. */
+void node_purge_deleting(struct node *node);
+void node_purge_tick(struct node *node, uint64_t now_us);
 
 /* node_alarms.c */
 

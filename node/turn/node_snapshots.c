@@ -104,7 +104,7 @@ static void compact(struct node *node, const struct effect *effect)
     node->wrote = true;
 }
 
-/* Drops a group. All its snapshot files are deleted once the write is durable; RocksDB's compaction
+/* Drops a group. All its snapshot files are deleted once the write is durable; a purge
  * reclaims the log. */
 static void drop(struct node *node, uint32_t group)
 {
@@ -157,9 +157,11 @@ void node_snapshots_effect(struct node *node, const struct effect *effect)
         return;
     case EFFECT_COMPACT:
         compact(node, effect);
+        node_purge_deleting(node);
         return;
     case EFFECT_DROP:
         drop(node, effect->group);
+        node_purge_deleting(node);
         return;
     default:
         UNREACHABLE();
@@ -265,6 +267,15 @@ void node_snapshots_durable(struct node *node)
         held->dropped = false;
         snapshots_keep(node->snapshots, held->group, first, through);
     }
+}
+
+bool node_snapshots_deleting(const struct node *node)
+{
+    for (uint32_t i = 0; i < node->held.count; i++) {
+        if (node->held.list[i].ticket != 0)
+            return true;
+    }
+    return snapshots_deleting(node->snapshots);
 }
 
 /* --- Backups ---------------------------------------------------------------------------------- */

@@ -1,12 +1,17 @@
 #include "node/turn/rejoin.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <stdbool.h>
+#include <fnmatch.h>
+#include <ftw.h>
 #include <stdio.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
+
+#define ASIDE_PATTERN "old-[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9][0-9][0-9][0-9][0-9][0-9]Z"
+#define DEPTH_MAX     4 /* directories open at once */
 
 static const char *const kept[] = {"log", "snapshots"};
 
@@ -50,4 +55,43 @@ enum status rejoin_set_aside(const char *data, uint64_t now_s, char ret_path[REJ
             return STATUS_IO;
     }
     return sync_directory(ret_path) && sync_directory(data) ? STATUS_OK : STATUS_IO;
+}
+
+static bool find_aside(const char *data, char ret_path[REJOIN_PATH_BYTES])
+{
+    bool found = false;
+    const struct dirent *entry = NULL;
+    DIR *directory = opendir(data);
+    if (directory == NULL)
+        return false;
+    while (!found && (entry = readdir(directory)) != NULL)
+        found =
+            fnmatch(ASIDE_PATTERN, entry->d_name, 0) == 0 &&
+            snprintf(ret_path, REJOIN_PATH_BYTES, "%s/%s", data, entry->d_name) < REJOIN_PATH_BYTES;
+    (void)closedir(directory);
+    return found;
+}
+
+bool rejoin_has_aside(const char *data)
+{
+    char path[REJOIN_PATH_BYTES];
+    return find_aside(data, path);
+}
+
+static int delete_entry(const char *path, const struct stat *about, int kind, struct FTW *where)
+{
+    (void)about;
+    (void)kind;
+    (void)where;
+    return remove(path);
+}
+
+enum status rejoin_delete_aside(const char *data)
+{
+    char path[REJOIN_PATH_BYTES];
+    while (find_aside(data, path)) {
+        if (nftw(path, delete_entry, DEPTH_MAX, FTW_DEPTH | FTW_PHYS | FTW_MOUNT) != 0)
+            return STATUS_IO;
+    }
+    return sync_directory(data) ? STATUS_OK : STATUS_IO;
 }

@@ -1,10 +1,11 @@
 /* node/turn/rejoin.h -- Rejoining with an empty data directory. A node whose directory was replaced
  * by an older copy may have forgotten votes and entries (cluster/step/nodes/start.h). If every
- * quorum can do without it, it comes back as a new member. The old data is moved aside and never
- * deleted: it is small, and the operator may want to inspect it. */
+ * quorum can do without it, it comes back as a new member. The old data is moved aside, and
+ * deleted by a later purge. */
 #ifndef CAIRN_NODE_TURN_REJOIN_H
 #define CAIRN_NODE_TURN_REJOIN_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"
@@ -15,5 +16,11 @@
  * in use. STATUS_IO: see errno; some of it may have been moved. */
 MUST_USE enum status rejoin_set_aside(const char *data, uint64_t now_s,
                                       char ret_path[REJOIN_PATH_BYTES]);
+
+/* Returns true if the data directory has such a folder. */
+bool rejoin_has_aside(const char *data);
+
+/* Deletes all such folders, without following symbolic links. STATUS_IO. Any thread. */
+MUST_USE enum status rejoin_delete_aside(const char *data);
 
 #endif

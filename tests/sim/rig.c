@@ -6,6 +6,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "cluster/purge.h"
 #include "tests/sim/disk_snapshot.h"
 #include "tests/sim/mail.h"
 
@@ -272,6 +273,8 @@ static void carry_out(struct rig *rig, uint32_t node, const struct effect *effec
     case EFFECT_MARK:
     case EFFECT_REMEMBER:
         disk_add(&rig->nodes[node].disk, effect);
+        if (effect->kind == EFFECT_COMPACT)
+            rig->nodes[node].disk.marks.purging = cluster_purge(rig->nodes[node].core).replicas > 0;
         break;
     case EFFECT_FOUND:
         rig->nodes[node].founds = true;

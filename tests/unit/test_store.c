@@ -424,6 +424,132 @@ static void reclaiming_leaves_everything_else(void **state)
                           "2: term 1 vote 1 replica 11 after 0: 1:1=a 2:1=b\n");
 }
 
+/* Returns the number of the store's files that contain the text. */
+static unsigned files_with(const struct fixture *fixture, const char *text)
+{
+    static char data[4 << 20];
+    char pattern[PATH_MAX];
+    glob_t found;
+    unsigned count = 0;
+    (void)snprintf(pattern, sizeof pattern, "%s/*", fixture->path);
+    assert_int_equal(glob(pattern, 0, NULL, &found), 0);
+    for (size_t i = 0; i < found.gl_pathc; i++) {
+        FILE *file = fopen(found.gl_pathv[i], "rb");
+        assert_non_null(file);
+        const size_t bytes = fread(data, 1, sizeof data, file);
+        assert_true(bytes < sizeof data);
+        count += memmem(data, bytes, text, strlen(text)) != NULL;
+        (void)fclose(file);
+    }
+    globfree(&found);
+    return count;
+}
+
+/* RocksDB's threads may delete a file just after the call has looked. */
+static void purge(struct fixture *fixture)
+{
+    enum status status = STATUS_CONFLICT;
+    for (int i = 0; i < 100 && status == STATUS_CONFLICT; i++)
+        status = store_purge(fixture->store);
+    assert_int_equal(status, STATUS_OK);
+}
+
+static void a_purge_removes_deleted_entries_from_every_file(void **state)
+{
+    static const char *const deleted[] = {"in the last level", "in a table", "in the log",
+                                          "truncated", "dropped"};
+    struct fixture *fixture = *state;
+    for (uint32_t group = 0; group <= 2; group++)
+        store_hard_state(fixture->store, group, 1, 1, 11);
+    append_text(fixture->store, 0, 1, 1, "untouched");
+    append_text(fixture->store, 1, 1, 1, deleted[0]);
+    append_text(fixture->store, 2, 1, 1, deleted[4]);
+    submit_and_wait(fixture, 1);
+    purge(fixture);
+    append_text(fixture->store, 1, 2, 1, deleted[1]);
+    submit_and_wait(fixture, 2);
+    fixture_reopen(fixture); /* recovery flushes the log into tables */
+    append_text(fixture->store, 1, 3, 1, deleted[2]);
+    append_text(fixture->store, 1, 4, 1, "kept");
+    append_text(fixture->store, 1, 5, 1, deleted[3]);
+    submit_and_wait(fixture, 3);
+    compact(fixture->store, 1, 3);
+    store_truncate(fixture->store, 1, 5);
+    store_drop(fixture->store, 2);
+    submit_and_wait(fixture, 4);
+    store_reclaim(fixture->store, 1, 3);
+    for (size_t i = 0; i < sizeof deleted / sizeof deleted[0]; i++)
+        assert_int_equal(files_with(fixture, deleted[i]), 1);
+
+    purge(fixture);
+    for (size_t i = 0; i < sizeof deleted / sizeof deleted[0]; i++)
+        assert_int_equal(files_with(fixture, deleted[i]), 0);
+    fixture_reopen(fixture);
+    assert_holds(fixture, "0: term 1 vote 1 replica 11 after 0: 1:1=untouched\n"
+                          "1: term 1 vote 1 replica 11 after 3: 4:1=kept\n");
+}
+
+static void a_purge_is_not_done_while_a_reader_keeps_an_old_table(void **state)
+{
+    struct fixture *fixture = *state;
+    store_hard_state(fixture->store, 1, 1, 1, 11);
+    append_text(fixture->store, 1, 1, 1, "deleted");
+    submit_and_wait(fixture, 1);
+    fixture_reopen(fixture);
+    rocksdb_iterator_t *reader =
+        rocksdb_create_iterator(fixture->store->db, fixture->store->get_options);
+    compact(fixture->store, 1, 1);
+    submit_and_wait(fixture, 2);
+    assert_int_equal(store_purge(fixture->store), STATUS_CONFLICT);
+    rocksdb_iter_destroy(reader);
+    purge(fixture);
+    assert_int_equal(files_with(fixture, "deleted"), 0);
+    store_purge_stop(fixture->store);
+    assert_int_equal(store_purge(fixture->store), STATUS_CONFLICT);
+}
+
+struct purger {
+    struct store *store;
+    atomic_uint done;
+    unsigned succeeded;
+};
+
+static void *purge_repeatedly(void *context)
+{
+    struct purger *purger = context;
+    for (; atomic_load(&purger->done) < 5; atomic_fetch_add(&purger->done, 1))
+        purger->succeeded += store_purge(purger->store) == STATUS_OK;
+    return NULL;
+}
+
+/* Each purge switches to a new write-ahead log while the log thread is preallocating one. */
+static void writes_during_purges_are_all_recovered(void **state)
+{
+    struct fixture *fixture = *state;
+    fixture->settings.level = RULES_NEWEST;
+    fixture_reopen(fixture);
+    store_put_meta(fixture->store, STORE_BOOT_NAME, "1", 1);
+    store_hard_state(fixture->store, 1, 1, 1, 11);
+    submit_and_wait(fixture, 1);
+    assert_int_equal(store_put_level(fixture->store, RULES_NEWEST), STATUS_OK);
+    struct purger purger = {.store = fixture->store};
+    pthread_t thread;
+    uint64_t last = 0;
+    assert_int_equal(pthread_create(&thread, NULL, purge_repeatedly, &purger), 0);
+    do {
+        append_text(fixture->store, 1, ++last, 1, "a");
+        submit_and_wait(fixture, last + 1);
+    } while (atomic_load(&purger.done) < 5);
+    assert_int_equal(pthread_join(thread, NULL), 0);
+    fixture_reopen(fixture);
+    assert_int_equal(restore(fixture, 1, 0), STATUS_OK);
+    assert_true(purger.succeeded > 0);
+    struct store_entries read;
+    const struct store_span span = {.group = 1, .first_index = last, .bytes_max = 1};
+    assert_int_equal(store_read(fixture->store, &span, &read, &fixture->error), STATUS_OK);
+    store_entries_free(&read);
+}
+
 static void turns_that_wait_together_are_one_write(void **state)
 {
     struct fixture *fixture = *state;
@@ -869,6 +995,9 @@ int main(void)
         STORE_TEST(a_dropped_group_can_be_recreated),
         STORE_TEST(what_is_submitted_counts_as_taken),
         STORE_TEST(reclaiming_leaves_everything_else),
+        STORE_TEST(a_purge_removes_deleted_entries_from_every_file),
+        STORE_TEST(a_purge_is_not_done_while_a_reader_keeps_an_old_table),
+        STORE_TEST(writes_during_purges_are_all_recovered),
         STORE_TEST(turns_that_wait_together_are_one_write),
         STORE_TEST(an_empty_turn_is_reported_without_a_write),
         STORE_TEST(the_callers_memory_is_free_after_the_call),

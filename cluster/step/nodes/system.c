@@ -8,6 +8,7 @@
 #include "cluster/step/replicas/restore.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
+#include "cluster/step/snapshots/purge.h"
 #include "cluster/step/state.h"
 
 const struct system_state *cluster_system(const struct cluster *cluster)
@@ -160,14 +161,25 @@ enum status system_applied(struct cluster *cluster, uint64_t index)
     return replace(cluster, state, cluster_settings(cluster) == NULL);
 }
 
+static void apply_to(struct cluster *cluster, struct system_state *state,
+                     const struct log_entry *entry, struct system_change *ret_change)
+{
+    system_state_apply(state, entry->data, entry->bytes, ret_change);
+    if (ret_change->kind != RECORD_ACTIVATE || ret_change->status != STATUS_OK)
+        return;
+    const uint64_t ended_from = system_state_hunt(state, ret_change->hunt)->ended_from;
+    if (ended_from != 0)
+        purge_note(cluster->system_replica, ended_from);
+}
+
 enum status system_apply(struct cluster *cluster, uint64_t index, const struct log_entry *entry)
 {
     struct system_change change;
     if (cluster->system_next != NULL) {
-        system_state_apply(cluster->system_next, entry->data, entry->bytes, &change);
+        apply_to(cluster, cluster->system_next, entry, &change);
         return system_applied(cluster, index);
     }
-    system_state_apply(cluster->system, entry->data, entry->bytes, &change);
+    apply_to(cluster, cluster->system, entry, &change);
     if (change.kind == RECORD_FOUND || change.kind == RECORD_JOIN || change.kind == RECORD_MEMBER ||
         change.kind == RECORD_MEMBER_STATE)
         join_list_changed(cluster);

@@ -22,6 +22,7 @@
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/nodes/secret.h"
 #include "cluster/step/hunts/settle.h"
+#include "cluster/step/snapshots/purge.h"
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
@@ -126,6 +127,7 @@ static void tick_node(struct cluster *cluster)
     epochs_tick(cluster);
     frozen_tick(cluster);
     settle_tick(cluster);
+    purge_tick(cluster);
     snapshots_tick(cluster);
     snapshot_recv_tick(cluster);
     snapshot_send_tick(cluster);
@@ -184,11 +186,16 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
                                   uint64_t index, const struct log_entry *entry)
 {
     struct range_applied applied;
+    const struct engine *engine = range_state_engine(local->state);
     const enum status status =
         range_state_apply(local->state, index, entry, &cluster->arena, &applied);
     if (status != STATUS_OK)
         return status;
     hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
+    /* Deleting a hunt replaces the engine (ranges/range_ended.h). */
+    if (engine != range_state_engine(local->state) ||
+        (applied.kind == RECORD_ERASE && !applied.ignored && applied.done.status == STATUS_OK))
+        purge_note(&local->replica, range_state_open_epoch(local->state));
     rollout_applied_range(local, index);
     settle_applied(cluster, &applied);
     actions_applied(cluster, local, index, entry->term, &applied);

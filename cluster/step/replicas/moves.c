@@ -2,6 +2,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/nodes/membership.h"
+#include "cluster/step/snapshots/purge.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/system/reshape.h"
@@ -137,6 +138,7 @@ static void write_drop(struct cluster *cluster, uint32_t group)
     struct effect *drop = effects_add(cluster->effects, EFFECT_DROP);
     drop->group = group;
     drop->ticket = cluster->ticket;
+    purge_dropped(cluster);
     struct effect *remember = effects_add(cluster->effects, EFFECT_REMEMBER);
     remember->remember.what = REMEMBER_DROPPED;
     remember->remember.index = system_known_index(cluster);

@@ -14,6 +14,7 @@
 #include "cluster/step/reads/query.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
+#include "cluster/step/snapshots/purge.h"
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/values/record.h"
 
@@ -26,6 +27,7 @@ struct local_replica {
     struct group *group;
     struct hard_state hard_state; /* as restored; unused after the start */
     struct snapshot_mark snapshot;
+    struct replica_purge purge;
 };
 
 /* A range's replica, with its state machine and pending work. */

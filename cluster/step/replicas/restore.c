@@ -4,6 +4,7 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/state.h"
+#include "cluster/step/snapshots/purge.h"
 #include "cluster/step/snapshots/state_reader.h"
 #include "cluster/step/nodes/system.h"
 
@@ -56,6 +57,7 @@ static enum status finish_restoring(struct cluster *cluster, const struct restor
     struct local_replica *replica = replicas_find(cluster, chunk->group);
     replica->hard_state = chunk->hard_state;
     replica->snapshot.bytes = restoring->bytes;
+    purge_restored(cluster, replica, &read);
     if (read.system != NULL) {
         system_restored(cluster, read.system);
         last_addresses_snapshot(cluster, read.base.index);

@@ -1,5 +1,6 @@
 cairn_sources(cairn_cluster
     backup.c
+    purge.c
     snapshot_file.c
     snapshot_recv.c
     snapshot_send.c

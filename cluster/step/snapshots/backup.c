@@ -10,9 +10,21 @@
  * threshold if that is larger. */
 #define LOG_FACTOR 4
 
-void backup_hold(struct cluster *cluster)
+void backup_hold(struct cluster *cluster, uint64_t purge_epoch)
 {
     cluster->backup.until_us = cluster->now.monotonic_us + UINT64_C(1000) * CLUSTER_BACKUP_MS;
+    cluster->backup.purge_epoch = purge_epoch;
+}
+
+bool backup_holds(const struct cluster *cluster)
+{
+    return cluster->now.monotonic_us < cluster->backup.until_us;
+}
+
+bool backup_awaits_purge(const struct cluster *cluster, uint64_t first, uint64_t end)
+{
+    const uint64_t epoch = cluster->backup.purge_epoch;
+    return backup_holds(cluster) && first <= epoch && epoch < end;
 }
 
 /* Uses the newest known stamp or the local clock, allowing for a peer's clock being ahead. */
@@ -41,7 +53,7 @@ void backup_taken(struct cluster *cluster, const struct cluster_event *event)
 bool backup_defers_snapshot(const struct cluster *cluster, uint64_t bytes, uint64_t least)
 {
     const uint64_t due = least > SNAPSHOT_LOG_BYTES ? least : SNAPSHOT_LOG_BYTES;
-    return cluster->now.monotonic_us < cluster->backup.until_us && bytes / LOG_FACTOR < due;
+    return backup_holds(cluster) && bytes / LOG_FACTOR < due;
 }
 
 bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoch,
@@ -53,6 +65,7 @@ bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoc
     struct cluster_backup backup = {
         .through = group_applied(replica->group),
         .leads = group_role(replica->group) == GROUP_LEADER,
+        .purge_epoch = replica->purge.oldest,
     };
     if (group_durable(replica->group) < backup.through)
         return false;

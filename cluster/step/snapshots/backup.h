@@ -11,11 +11,18 @@ struct cluster;
 struct cluster_event;
 
 struct backup_hold {
-    uint64_t until_us; /* monotonic; 0: no hold */
+    uint64_t until_us;    /* monotonic; 0: no hold */
+    uint64_t purge_epoch; /* of the latest EVENT_BACKUP */
 };
 
 /* Handles EVENT_BACKUP. */
-void backup_hold(struct cluster *cluster);
+void backup_hold(struct cluster *cluster, uint64_t purge_epoch);
+
+bool backup_holds(const struct cluster *cluster);
+
+/* Returns true if a backup is waiting for a snapshot that purges the removals from epoch `first`
+ * up to, but excluding, `end` (purge.h). */
+bool backup_awaits_purge(const struct cluster *cluster, uint64_t first, uint64_t end);
 
 /* Handles EVENT_BACKED_UP. The backup is recorded in the system log, so that every node reports it
  * even if the nodes that served it are gone. */

@@ -5,6 +5,7 @@
 #include "cluster/step/hunts/epochs.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/rollout.h"
+#include "cluster/step/snapshots/purge.h"
 #include "cluster/step/snapshots/snapshot_file.h"
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/state.h"
@@ -189,6 +190,7 @@ enum status snapshot_recv_stored(struct cluster *cluster, uint64_t bytes)
     struct snapshot_mark mark = {.bytes = bytes};
     mark.epoch = range != NULL ? range_state_open_epoch(range) : 0;
     snapshot_send_end_group(cluster, replica->number);
+    purge_adopting(cluster, replica, &cluster->snapshot_recv.state);
     const struct group_turn turn = cluster_group_turn(cluster);
     group_adopt(replica->group, &turn, base);
     cluster_note(cluster, NOTE_INFO, "%s installed its leader's snapshot at %llu",

@@ -48,12 +48,17 @@ static void end(struct cluster *cluster)
     *send = (struct snapshot_send){.in_turn = send->in_turn, .rotation = send->rotation};
 }
 
-static void give_up(struct cluster *cluster, const char *why)
+void snapshot_send_abort(struct cluster *cluster, const char *why)
 {
     const struct snapshot_send *send = &cluster->snapshot_send;
     cluster_note(cluster, NOTE_WARNING, "snapshot of %s for replica %llu aborted: %s",
                  cluster_group_name(cluster, send->group), (unsigned long long)send->replica, why);
     end(cluster);
+}
+
+bool snapshot_send_is_active(const struct cluster *cluster, uint32_t group)
+{
+    return cluster->snapshot_send.active && cluster->snapshot_send.group == group;
 }
 
 bool snapshot_send_is_reading(const struct cluster *cluster, uint32_t group)
@@ -64,17 +69,17 @@ bool snapshot_send_is_reading(const struct cluster *cluster, uint32_t group)
 bool snapshot_send_defers_snapshot(struct cluster *cluster, uint32_t group, uint64_t bytes,
                                    uint64_t least)
 {
-    if (!cluster->snapshot_send.active || cluster->snapshot_send.group != group)
+    if (!snapshot_send_is_active(cluster, group))
         return false;
     if (bytes / LOG_FACTOR < least)
         return true;
-    give_up(cluster, "the log has grown too much during the transfer");
+    snapshot_send_abort(cluster, "the log has grown too much during the transfer");
     return false;
 }
 
 void snapshot_send_end_group(struct cluster *cluster, uint32_t group)
 {
-    if (cluster->snapshot_send.active && cluster->snapshot_send.group == group)
+    if (snapshot_send_is_active(cluster, group))
         end(cluster);
 }
 
@@ -193,7 +198,7 @@ void snapshot_send_tick(struct cluster *cluster)
     }
     if (send->active && now_ms - send->moved_ms >= PATIENCE_MS) {
         send->rotation.after_ms = now_ms + PAUSE_MS;
-        give_up(cluster, "the receiver timed out");
+        snapshot_send_abort(cluster, "the receiver timed out");
     }
     if (send->active && send->sent > send->taken && now_ms - send->sent_ms >= send->timeout_ms &&
         now_ms - send->moved_ms >= send->timeout_ms) {
@@ -259,7 +264,7 @@ void snapshot_send_work(struct cluster *cluster)
                          : caps_or(cluster->config.caps.snapshot_send_window, SNAPSHOT_SEND_WINDOW);
     if (send->sent == send->made && send->writer != NULL && send->made < send->taken + ahead &&
         !make_chunk(cluster)) {
-        give_up(cluster, "out of memory");
+        snapshot_send_abort(cluster, "out of memory");
         return;
     }
     if (send->sent < send->made)
@@ -275,7 +280,7 @@ void snapshot_send_acked(struct cluster *cluster, uint64_t node,
         message->chunks > send->made)
         return;
     if (message->chunks == 0 && send->taken > 0) {
-        give_up(cluster, "the receiver lost its progress");
+        snapshot_send_abort(cluster, "the receiver lost its progress");
         return;
     }
     if (message->chunks == 0) {

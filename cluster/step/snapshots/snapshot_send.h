@@ -10,7 +10,7 @@
  *   aborted    the leadership or term ends, the receiver loses its progress, or it times out
  *
  * Meanwhile the group takes no local snapshot, so that the receiver can continue from the log. That
- * is bounded by the timeout and by LOG_FACTOR. */
+ * is bounded by the timeout, by LOG_FACTOR and by a purge (purge.h). */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 
@@ -56,6 +56,10 @@ void snapshot_send_tick(struct cluster *cluster);
 void snapshot_send_work(struct cluster *cluster);
 void snapshot_send_acked(struct cluster *cluster, uint64_t node,
                          const struct snapshot_taken_message *message);
+/* Returns true if the group's state is being transferred. */
+bool snapshot_send_is_active(const struct cluster *cluster, uint32_t group);
+/* Aborts the transfer in progress and logs the reason. */
+void snapshot_send_abort(struct cluster *cluster, const char *why);
 /* Returns true if a transfer is reading the group's state, which allows only one reader. */
 bool snapshot_send_is_reading(const struct cluster *cluster, uint32_t group);
 /* Returns true if compaction must wait for a transfer. `bytes` is the log since the last snapshot,

@@ -2,6 +2,7 @@
 
 #include "cluster/step/snapshots/backup.h"
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/snapshots/purge.h"
 #include "cluster/step/snapshots/snapshot_file.h"
 #include "cluster/step/state.h"
 #include "cluster/step/snapshots/state_writer.h"
@@ -41,15 +42,18 @@ static bool is_old(const struct cluster *cluster, const struct local_replica *re
            (replica->snapshot.sent || age_us(cluster, replica) >= cluster->config.snapshot_us);
 }
 
-static bool is_due(struct cluster *cluster, const struct local_replica *replica)
+static bool is_due(struct cluster *cluster, struct local_replica *replica)
 {
     const struct group *group = replica->group;
+    if (group_applied(group) <= group_base_index(group) || group_broken(group))
+        return false;
+    if (purge_needs_snapshot(cluster, replica))
+        return true;
     const uint64_t least = replica->snapshot.bytes > cluster->config.snapshot_bytes
                                ? replica->snapshot.bytes
                                : cluster->config.snapshot_bytes;
     const uint64_t bytes = bytes_behind(replica);
     return (bytes >= least || is_old(cluster, replica)) &&
-           group_applied(group) > group_base_index(group) && !group_broken(group) &&
            !snapshot_send_defers_snapshot(cluster, replica->number, bytes, least) &&
            !backup_defers_snapshot(cluster, bytes, least);
 }
@@ -83,7 +87,7 @@ void snapshots_tick(struct cluster *cluster)
         return;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const uint32_t place = (snapshots->place + i) % (cluster->range_end + 1);
-        const struct local_replica *replica = replicas_at(cluster, place);
+        struct local_replica *replica = replicas_at(cluster, place);
         if (replica == NULL || !state_writer_possible(cluster, replica) ||
             !is_due(cluster, replica))
             continue;
@@ -177,8 +181,10 @@ void snapshots_stored(struct cluster *cluster, uint64_t bytes)
                                            .log_mark = cluster->snapshots.log_mark,
                                            .epoch = cluster->snapshots.epoch});
     const struct group_turn turn = cluster_group_turn(cluster);
-    if (!group_broken(replica->group))
-        group_compact(replica->group, &turn, &file->base);
+    if (group_broken(replica->group))
+        return;
+    group_compact(replica->group, &turn, &file->base);
+    purge_stored(cluster, replica, file->base.index);
 }
 
 void snapshots_ended(struct cluster *cluster)

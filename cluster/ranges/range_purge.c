@@ -1,0 +1,76 @@
+#include "cluster/ranges/range_purge.h"
+
+#include <stdlib.h>
+
+#include "cluster/ranges/range_state_internal.h"
+
+/* A player who joined after the summary was made has only taken over an erased player's id. */
+static bool is_gone(const struct engine *engine, const struct summary *summary, uint16_t hunt,
+                    const struct player_id *player)
+{
+    return engine_joined(engine, hunt, player) > summary->last_hlc;
+}
+
+static bool board_is_stale(const struct engine *engine, const struct summary *summary,
+                           const struct summary_hunt *board)
+{
+    struct summary_cursor cursor;
+    struct board_entry entry;
+    summary_entries(&cursor, summary, board);
+    while (summary_next_entry(&cursor, &entry)) {
+        if (is_gone(engine, summary, board->hunt, &entry.player))
+            return true;
+    }
+    return false;
+}
+
+static bool boards_are_stale(const struct engine *engine, const struct summary *summary)
+{
+    bool stale = false;
+    for (uint32_t i = 0; i < summary->hunt_count && !stale; i++)
+        stale = board_is_stale(engine, summary, &summary->hunts[i]);
+    for (uint32_t i = 0; i < summary->freeze_count && !stale; i++)
+        stale = summary->freezes[i].has_board &&
+                board_is_stale(engine, summary, &summary->freezes[i].board);
+    return stale;
+}
+
+static bool claims_are_stale(const struct engine *engine, const struct summary *summary,
+                             const struct ledger_hunt *hunt)
+{
+    for (uint32_t i = 0; i < hunt->treasure_count; i++) {
+        const struct ledger_treasure *treasure = &hunt->treasures[i];
+        for (uint32_t n = 0; n < treasure->claim_count; n++) {
+            if (is_gone(engine, summary, hunt->hunt, &treasure->claims[n].player))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* The recipients of reactions belong to any range, so only their hunt can be checked. */
+static bool ledger_is_stale(struct engine *engine, const struct summary *summary, size_t bytes_max)
+{
+    struct ledger *ledger;
+    if (summary->ledger_hunts == 0)
+        return false;
+    if (summary->ledger_bytes > bytes_max || summary_ledger(summary, &ledger) != STATUS_OK)
+        return true;
+    bool stale = false;
+    for (uint32_t i = 0; i < ledger->hunt_count && !stale; i++)
+        stale = engine_board(engine, ledger->hunts[i].hunt) == NULL ||
+                claims_are_stale(engine, summary, &ledger->hunts[i]);
+    free(ledger);
+    return stale;
+}
+
+uint64_t range_purge_first_stale(const struct range_state *state, size_t ledger_bytes_max)
+{
+    for (uint32_t i = 0; i < state->kept.count; i++) {
+        const struct summary *summary = state->kept.list[i];
+        if (boards_are_stale(state->engine, summary) ||
+            ledger_is_stale(state->engine, summary, ledger_bytes_max))
+            return summary->from;
+    }
+    return UINT64_MAX;
+}

@@ -1,0 +1,203 @@
+#include "cluster/step/snapshots/purge.h"
+
+#include "cluster/purge.h"
+#include "cluster/ranges/range_purge.h"
+#include "cluster/step/replicas/replicas.h"
+#include "cluster/step/snapshots/backup.h"
+#include "cluster/step/snapshots/snapshot_send.h"
+#include "cluster/step/snapshots/state_reader.h"
+#include "cluster/step/state.h"
+
+#define NOTHING_STALE UINT64_MAX
+
+/* A running replica does not search larger ledgers, which would delay claims. */
+#define LEDGER_BYTES_MAX ((size_t)64 << 10)
+
+static uint64_t period_end_ms(const struct cluster *cluster)
+{
+    const uint64_t ms = (uint64_t)PURGE_PERIOD_EPOCHS * cluster_settings(cluster)->epoch_ms;
+    return cluster_now_ms(cluster) + (ms < PURGE_PERIOD_MS ? ms : PURGE_PERIOD_MS);
+}
+
+/* --- Removals --------------------------------------------------------------------------------- */
+
+void purge_note(struct local_replica *replica, uint64_t epoch)
+{
+    struct replica_purge *purge = &replica->purge;
+    if (purge->oldest == 0) {
+        purge->oldest = purge->newest = purge->first_stale = epoch;
+        purge->checked_epoch = 0;
+    }
+    purge->oldest = epoch < purge->oldest ? epoch : purge->oldest;
+    purge->newest = epoch > purge->newest ? epoch : purge->newest;
+    purge->first_stale = epoch < purge->first_stale ? epoch : purge->first_stale;
+}
+
+static bool is_retained(const struct hunt *hunt)
+{
+    return hunt->ended_from != 0 && !hunt->freed;
+}
+
+static void note_system(struct local_replica *replica, const struct system_state *state)
+{
+    for (uint32_t i = 0; i < system_state_hunts(state); i++) {
+        if (is_retained(system_state_hunt(state, i)))
+            purge_note(replica, system_state_hunt(state, i)->ended_from);
+    }
+}
+
+/* The removals happened between the oldest summary that predates one and the snapshot. */
+static void note_range(struct local_replica *replica, const struct range_state *state)
+{
+    const uint64_t first_stale = range_purge_first_stale(state, SIZE_MAX);
+    if (first_stale == NOTHING_STALE)
+        return;
+    purge_note(replica, first_stale);
+    purge_note(replica, range_state_open_epoch(state));
+}
+
+static void start_from(struct local_replica *replica, const struct read_state *state)
+{
+    replica->purge = (struct replica_purge){0};
+    if (state->system != NULL)
+        note_system(replica, state->system);
+    else
+        note_range(replica, state->range);
+}
+
+void purge_restored(const struct cluster *cluster, struct local_replica *replica,
+                    const struct read_state *state)
+{
+    start_from(replica, state);
+    if (cluster->config.directory.purging)
+        replica->purge.trim_index = state->base.index;
+}
+
+/* The snapshot may skip removals of data that is in the discarded log. */
+void purge_adopting(struct cluster *cluster, struct local_replica *replica,
+                    const struct read_state *state)
+{
+    struct group_view view;
+    group_view(replica->group, &view);
+    cluster->purges.deletions += view.last_index > 0;
+    start_from(replica, state);
+}
+
+void purge_dropped(struct cluster *cluster)
+{
+    cluster->purges.deletions++;
+}
+
+/* --- The snapshot ----------------------------------------------------------------------------- */
+
+static uint64_t system_first_stale(const struct system_state *state)
+{
+    uint64_t first = NOTHING_STALE;
+    for (uint32_t i = 0; i < system_state_hunts(state); i++) {
+        const struct hunt *hunt = system_state_hunt(state, i);
+        if (is_retained(hunt) && hunt->ended_from < first)
+            first = hunt->ended_from;
+    }
+    return first;
+}
+
+/* A range is searched once per epoch, because closing one is what ages its summaries. */
+static void check_state(const struct cluster *cluster, struct local_replica *replica)
+{
+    struct replica_purge *purge = &replica->purge;
+    const struct range_state *range = cluster_range_state(cluster, replica->number);
+    if (range == NULL) {
+        purge->first_stale = system_first_stale(cluster->system);
+    } else if (purge->checked_epoch != range_state_open_epoch(range)) {
+        purge->checked_epoch = range_state_open_epoch(range);
+        purge->first_stale = range_purge_first_stale(range, LEDGER_BYTES_MAX);
+    }
+    if (purge->first_stale > purge->newest)
+        purge->first_stale = NOTHING_STALE;
+}
+
+/* Returns false if a transfer of the group goes first. */
+static bool make_way(struct cluster *cluster, struct local_replica *replica, bool overdue)
+{
+    const bool sending = snapshot_send_is_active(cluster, replica->number);
+    if (sending && (!overdue || replica->purge.interrupted))
+        return false;
+    if (sending)
+        snapshot_send_abort(cluster, "erased data must be purged first");
+    replica->purge.interrupted = sending;
+    return true;
+}
+
+bool purge_needs_snapshot(struct cluster *cluster, struct local_replica *replica)
+{
+    struct replica_purge *purge = &replica->purge;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (purge->oldest == 0)
+        return false;
+    check_state(cluster, replica);
+    if (purge->first_stale <= purge->oldest)
+        return false;
+    /* Another snapshot would trim the log early, under a replica that is catching up. */
+    const bool resting = now_ms < purge->next_ms || purge->trim_index != 0;
+    const bool awaited = backup_awaits_purge(cluster, purge->oldest, purge->first_stale);
+    if (resting && !awaited)
+        return false;
+    if (purge->overdue_ms == 0)
+        purge->overdue_ms = now_ms + PURGE_PATIENCE_MS;
+    const bool overdue = now_ms >= purge->overdue_ms;
+    return (awaited || overdue || !backup_holds(cluster)) && make_way(cluster, replica, overdue);
+}
+
+/* `first_stale` describes the snapshot: since it began, only new removals have lowered it. */
+void purge_stored(struct cluster *cluster, struct local_replica *replica, uint64_t index)
+{
+    struct replica_purge *purge = &replica->purge;
+    /* Compaction always deletes the entries through the previous snapshot. */
+    cluster->purges.deletions += purge->trim_index != 0;
+    purge->trim_index = 0;
+    purge->overdue_ms = 0;
+    if (purge->oldest == 0)
+        return;
+    purge->next_ms = period_end_ms(cluster);
+    if (purge->first_stale <= purge->oldest)
+        return;
+    purge->oldest = purge->first_stale != NOTHING_STALE ? purge->first_stale : 0;
+    purge->trim_index = index;
+    purge->trim_ms = purge->next_ms;
+}
+
+/* --- Trimming the log ------------------------------------------------------------------------- */
+
+static void trim(struct cluster *cluster, struct local_replica *replica)
+{
+    struct replica_purge *purge = &replica->purge;
+    if (purge->trim_ms == 0)
+        purge->trim_ms = period_end_ms(cluster);
+    const struct group_turn turn = cluster_group_turn(cluster);
+    if (!group_trim(replica->group, &turn, cluster_now_ms(cluster) >= purge->trim_ms))
+        return;
+    purge->trim_index = 0;
+    cluster->purges.deletions++;
+}
+
+void purge_tick(struct cluster *cluster)
+{
+    if (cluster_settings(cluster) == NULL)
+        return;
+    for (uint32_t place = 0; place <= cluster->range_end; place++) {
+        struct local_replica *replica = replicas_at(cluster, place);
+        if (replica != NULL && replica->purge.trim_index != 0 && cluster_has_capacity(cluster))
+            trim(cluster, replica);
+    }
+}
+
+struct cluster_purge cluster_purge(const struct cluster *cluster)
+{
+    struct cluster_purge progress = {.deletions = cluster->purges.deletions};
+    for (uint32_t place = 0; place <= cluster->range_end; place++) {
+        const struct local_replica *replica = replicas_at(cluster, place);
+        progress.replicas +=
+            replica != NULL && (replica->purge.oldest != 0 || replica->purge.trim_index != 0);
+    }
+    return progress;
+}

@@ -1,0 +1,69 @@
+/* cluster/step/snapshots/purge.h -- Purging of removed data from a replica's snapshot and log. A
+ * removal is the erasure of a player or the deletion of a hunt, and is identified by its epoch.
+ * Each replica purges by itself; nothing is replicated.
+ *
+ *   wait       until the state has forgotten the data. A range retains summaries, and the system
+ *              group a deleted hunt's versions, for BOARDS_KEPT epochs
+ *   snapshot   at most once per period, so that any number of removals share one
+ *   trim       the log through that snapshot, once every replica has the entries, or after a period
+ *
+ * A backup or a snapshot transfer defers the snapshot for at most PURGE_PATIENCE_MS, and then has
+ * to start again. The next transfer is not interrupted, so a slow replica does catch up.
+ *
+ * A restart forgets the progress. Replaying the log finds the removals after the snapshot, and the
+ * state shows what it still retains of earlier ones, also in a snapshot from the leader. Only the
+ * need to trim is stored, as cluster_directory.purging. */
+#ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_PURGE_H
+#define CAIRN_CLUSTER_STEP_SNAPSHOTS_PURGE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct cluster;
+struct local_replica;
+struct read_state;
+
+/* The period is the shorter of these. */
+#define PURGE_PERIOD_MS     30000
+#define PURGE_PERIOD_EPOCHS 32
+
+#define PURGE_PATIENCE_MS 60000
+
+struct replica_purge {
+    uint64_t oldest, newest; /* bounds of the removals that need a snapshot; oldest 0: none */
+    uint64_t first_stale;    /* the state has forgotten the removals before this epoch */
+    uint64_t checked_epoch;  /* the range's open epoch when that was determined */
+    uint64_t next_ms;        /* the earliest next snapshot */
+    uint64_t overdue_ms;     /* when a deferred snapshot stops waiting; 0: none is deferred */
+    bool interrupted;        /* the last snapshot aborted a transfer */
+    uint64_t trim_index;     /* the entries through this one must be deleted; 0: none */
+    uint64_t trim_ms;        /* when to stop waiting for other replicas; 0: not set yet */
+};
+
+struct purges {
+    uint64_t deletions; /* as in cluster/purge.h */
+};
+
+/* Records a removal that the replica has applied. */
+void purge_note(struct local_replica *replica, uint64_t epoch);
+
+/* Starts again from a snapshot that was read at startup, or that replaces the replica's log. Call
+ * before the state and the log change. */
+void purge_restored(const struct cluster *cluster, struct local_replica *replica,
+                    const struct read_state *state);
+void purge_adopting(struct cluster *cluster, struct local_replica *replica,
+                    const struct read_state *state);
+
+/* Call when a replica is deleted. Its log may name players who are erased later, elsewhere. */
+void purge_dropped(struct cluster *cluster);
+
+/* Returns true if the replica must take a snapshot now, after aborting a transfer that is in the
+ * way. Call before every local snapshot begins, and never while one is in progress. */
+bool purge_needs_snapshot(struct cluster *cluster, struct local_replica *replica);
+
+/* Call when a local snapshot at `index` has been stored, for whatever reason it was taken. */
+void purge_stored(struct cluster *cluster, struct local_replica *replica, uint64_t index);
+
+void purge_tick(struct cluster *cluster);
+
+#endif
