@@ -308,6 +308,36 @@ static void step_correction(struct lab *lab, struct fuzz_input *input)
     free(raw);
 }
 
+/* The records of level 7, after which all others are applied by its rules. */
+static void step_fair_play(struct lab *lab, struct fuzz_input *input)
+{
+    const uint8_t how = fuzz_u8(input);
+    struct record record = {.kind = RECORD_BAN_JOINED,
+                            .hunt = how / 8 % (FUZZ_HUNTS + 1),
+                            .player = fuzz_player(fuzz_u8(input) % 8)};
+    const struct ban_joined ban = {.from = fuzz_start() + fuzz_u16(input),
+                                   .before = stamp_after(lab, 1),
+                                   .dry_run = how >= 128};
+    const struct correction unban = {.kind = CORRECTION_UNBAN,
+                                     .hunt = record.hunt,
+                                     .player = record.player,
+                                     .limited = true,
+                                     .places = how / 32};
+    uint8_t body[CORRECTION_BODY_BYTES_MAX + BAN_JOINED_BYTES_MAX], *raw = NULL;
+    record.body = body;
+    record.body_bytes = ban_joined_write(&ban, body);
+    if (how % 4 == 1)
+        correction_write(&unban, body, &record);
+    if (how % 4 >= 2)
+        record.body = raw = fuzz_bytes(input, fuzz_u8(input) % 32, &record.body_bytes);
+    if (how % 4 == 3)
+        record.kind = RECORD_OWN_NAME;
+    record.rules = 7;
+    record.stamp = stamp_after(lab, 1);
+    apply_record(lab, &record);
+    free(raw);
+}
+
 static void take_step(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t step = fuzz_u8(input);
@@ -315,6 +345,10 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
         static void (*const commands[])(struct lab *, struct fuzz_input *) = {
             step_name, step_erase, step_correction, step_token};
         commands[step % 4](lab, input);
+        return;
+    }
+    if (step >= 0xec) {
+        step_fair_play(lab, input);
         return;
     }
     switch (step % 8) {

@@ -68,18 +68,20 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     free(body);
 }
 
-/* Successive quota grants never exceed the limit. */
+/* Successive quota grants never exceed the limit, which each released place raises. */
 static void check_places(const struct system_state *state, const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
     const uint32_t max =
         version != NULL && version->definition != NULL ? version->definition->join.max : 0;
-    uint64_t places = 0;
+    uint64_t places = 0, released = 0;
     if (system_state_settings(state) == NULL)
         return;
-    for (uint32_t i = 0; i < system_state_settings(state)->ranges && max > 0; i++)
+    for (uint32_t i = 0; i < system_state_settings(state)->ranges && max > 0; i++) {
         places += hunt_quota(state, hunt, i);
-    CHECK(places <= max);
+        released += hunt_quota_reused(hunt) ? hunt->released[i] : 0;
+    }
+    CHECK(places <= max + released);
 }
 
 static void check_hunt(const struct hunt *hunt)

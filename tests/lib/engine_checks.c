@@ -78,6 +78,11 @@ static uint64_t digest_hunt(const struct engine *engine, uint64_t seed, uint16_t
     put_u32(&chunk.writer, hunt->version);
     put_u16(&chunk.writer, hunt->names_count);
     put_u16(&chunk.writer, hunt->emoji_count);
+    if (engine->rules >= LEVEL_JOIN_CONTROL) {
+        put_u32(&chunk.writer, hunt->entered);
+        put_u32(&chunk.writer, hunt->holders);
+        put_u32(&chunk.writer, hunt->unbans);
+    }
     uint64_t digest = chunk_digest(seed, &chunk);
     for (uint16_t i = 0; i < hunt->names_count; i++) {
         chunk_init(&chunk);
@@ -105,8 +110,9 @@ static void put_record(struct writer *writer, const struct player *player)
     put_u8(writer, player->has_bucket);
     put_u64(writer, player->own);
     put_u64(writer, player->pending);
-    put_u8(writer, (uint8_t)(player->has_place | player->window.again << 1 | player->banned << 2 |
-                             player->corrected << 3));
+    put_u8(writer,
+           (uint8_t)(player->has_place | player->window.again << 1 | player->banned << 2 |
+                     player->corrected << 3 | player->erased << 4 | player->name_locked << 5));
     put_u64(writer, player->place_us);
     put_i32(writer, player->place_x);
     put_i32(writer, player->place_y);
@@ -186,6 +192,9 @@ static uint64_t digest_player(const struct engine *engine, uint64_t seed,
     put_window(&chunk.writer, &player->window);
     put_taps(&chunk.writer, players_taps(&engine->players, player));
     uint64_t digest = chunk_digest(seed, &chunk);
+    const struct misses *misses = &engine->players.misses[players_slot(&engine->players, player)];
+    if (misses->places != 0 || misses->codes != 0)
+        digest = hash_chain(digest, misses, sizeof *misses);
     struct player_name name;
     if (engine_name_at(engine, players_slot(&engine->players, player), &name))
         digest = hash_chain(digest, &name, sizeof name);

@@ -198,6 +198,8 @@ static void draw_hunt(struct rng *rng, const struct generate_hunt *hunt,
         draw_emoji(definition);
     if (definition->claim_ttl_ms > 0 && feature(rng, features, GENERATE_TIMING, 50))
         definition->player_timing = true;
+    if (definition->max_speed > 0 && feature(rng, features, GENERATE_MISSES, 50))
+        definition->max_speed_misses = true;
 }
 
 struct definition *generate_definition(struct rng *rng, const struct generate_hunt *hunt)

@@ -41,6 +41,9 @@
 /* Treasures may have codes. Not in ALL: needs rules 4. */
 #define GENERATE_CODES (1u << 15)
 
+/* Misses may count for the speed limit. Not in ALL: needs rules 7. */
+#define GENERATE_MISSES (1u << 16)
+
 struct generate_hunt {
     const char *name;
     uint32_t features;

@@ -163,12 +163,25 @@ struct model_player_command {
     uint32_t range;
     uint16_t hunt;
     struct player_id player;
-    uint64_t epoch;
+    uint64_t epoch, hlc;
 };
 
 /* Sets the player's name, or clears it if `bytes` is 0. Creates the player if necessary. */
 void model_name(struct model *model, const struct model_player_command *command, const char *name,
                 size_t bytes);
+
+/* The same at the player's own request, unless they are unknown, banned, or their name is locked.
+ */
+void model_name_self(struct model *model, const struct model_player_command *command,
+                     const char *name, size_t bytes);
+
+/* Bans the range's players who joined in the period, in order of joining. Returns their number. */
+uint32_t model_ban_joined(struct model *model, const struct model_player_command *command,
+                          const struct ban_joined *ban);
+
+/* Returns how many of the player's claims with a code, or without one, found nothing. */
+uint32_t model_misses(const struct model *model, uint16_t hunt, const struct player_id *player,
+                      bool with_code);
 
 /* Joins the player, unless the range's quota (`places`) is used up or their key is revoked. */
 void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,

@@ -55,6 +55,7 @@ enum status model_correct(struct model *model, const struct correction *correcti
     if (record == NULL)
         return STATUS_NOT_FOUND;
     bool banned = model_score_current(record)->banned;
+    record->unbans += banned && correction->kind == CORRECTION_UNBAN;
     if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
         banned = correction->kind == CORRECTION_BAN;
     else if (correction->kind == CORRECTION_ADJUST)

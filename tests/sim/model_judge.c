@@ -118,6 +118,7 @@ static struct record *record_make(struct model *model, const struct trial *trial
         .player = trial->action->player,
         .hunt = trial->action->hunt,
         .range = trial->place->range,
+        .joined = trial->place->hlc,
     };
     model_score_append(record, trial->epoch, false);
     return record;
@@ -145,7 +146,13 @@ static void write_down(struct model *model, const struct trial *trial)
         note_click(record, trial->treasure->number, trial->place->hlc);
     if (outcome_accepted(trial->outcome))
         forget_clicks(record, trial->treasure->number);
-    if (outcome_accepted(trial->outcome) && !trial->action->placeless)
+    if (trial->outcome == OUTCOME_NOTHING && model->logs[record->range].rules >= 7)
+        ++*(trial->action->code.text[0] != '\0' ? &record->wrong_codes : &record->misses);
+    const bool passed_speed = trial->line > 7;
+    const bool moves = !trial->action->placeless &&
+                       (outcome_accepted(trial->outcome) ||
+                        (passed_speed && trial->version->definition.max_speed_misses));
+    if (moves)
         record->place_us = model_made_us(trial, record->place_us);
     record->judged = model_list_grow(record->judged, record->judged_count, sizeof *record->judged);
     record->judged[record->judged_count++] = (struct judged){
@@ -156,6 +163,7 @@ static void write_down(struct model *model, const struct trial *trial)
         .points = trial->points,
         .version = trial->version->what.version,
         .wraps = trial->wraps,
+        .moves = moves,
     };
     if (trial->outcome == OUTCOME_FOUND)
         model_score_append(record, trial->epoch, false);

@@ -163,10 +163,10 @@ static enum outcome line_reaction(struct trial *trial)
 
 /* 6. Speed. A claim without a position has no speed, and leaves the last position unchanged. */
 
-static const struct judged *last_accepted(const struct record *record)
+static const struct judged *last_move(const struct record *record)
 {
     for (uint32_t i = record->judged_count; i-- > 0;)
-        if (outcome_accepted(record->judged[i].outcome) && !record->judged[i].action.placeless)
+        if (record->judged[i].moves)
             return &record->judged[i];
     return NULL;
 }
@@ -174,7 +174,7 @@ static const struct judged *last_accepted(const struct record *record)
 static enum outcome line_speed(struct trial *trial)
 {
     const struct definition *hunt = &trial->version->definition;
-    const struct judged *last = last_accepted(trial->record);
+    const struct judged *last = last_move(trial->record);
     if (hunt->max_speed == 0 || last == NULL || trial->action->placeless)
         return OUTCOME_NONE;
     const struct distance way = model_distance_between(hunt->plane, last->action.x, last->action.y,

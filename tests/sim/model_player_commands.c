@@ -8,10 +8,28 @@ static struct record *join(struct model *model, const struct model_player_comman
 {
     model->records = model_list_grow(model->records, model->record_count, sizeof *model->records);
     struct record *record = &model->records[model->record_count++];
-    *record =
-        (struct record){.player = command->player, .hunt = command->hunt, .range = command->range};
+    *record = (struct record){.player = command->player,
+                              .hunt = command->hunt,
+                              .range = command->range,
+                              .joined = command->hlc};
     model_score_append(record, command->epoch, false);
     return record;
+}
+
+static bool has_rules_7(const struct model *model, const struct model_player_command *command)
+{
+    return model->logs[command->range].rules >= 7;
+}
+
+static void call(struct record *record, const struct model_player_command *command,
+                 const char *name, size_t bytes)
+{
+    record->called = model_list_grow(record->called, record->called_count, sizeof *record->called);
+    struct called *called = &record->called[record->called_count++];
+    *called = (struct called){.epoch = command->epoch};
+    CHECK(bytes < sizeof called->name);
+    if (bytes > 0)
+        memcpy(called->name, name, bytes);
 }
 
 void model_name(struct model *model, const struct model_player_command *command, const char *name,
@@ -22,12 +40,47 @@ void model_name(struct model *model, const struct model_player_command *command,
         return;
     if (record == NULL)
         record = join(model, command);
-    record->called = model_list_grow(record->called, record->called_count, sizeof *record->called);
-    struct called *called = &record->called[record->called_count++];
-    *called = (struct called){.epoch = command->epoch};
-    CHECK(bytes < sizeof called->name);
-    if (bytes > 0)
-        memcpy(called->name, name, bytes);
+    call(record, command, name, bytes);
+    record->name_locked = bytes == 0 && has_rules_7(model, command);
+}
+
+static bool may_name_self(const struct record *record)
+{
+    return !record->name_locked && !model_score_current(record)->banned;
+}
+
+void model_name_self(struct model *model, const struct model_player_command *command,
+                     const char *name, size_t bytes)
+{
+    struct record *record = model_record_find(model, command->hunt, &command->player);
+    if (record != NULL && may_name_self(record))
+        call(record, command, name, bytes);
+}
+
+uint32_t model_ban_joined(struct model *model, const struct model_player_command *command,
+                          const struct ban_joined *ban)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        struct record *record = &model->records[i];
+        if (record->range != command->range || record->hunt != command->hunt ||
+            record->joined < ban->from || record->joined >= ban->before ||
+            model_score_current(record)->banned)
+            continue;
+        model_score_append(record, command->epoch, true);
+        count++;
+    }
+    CHECK(count <= BAN_JOINED_BATCH);
+    return count;
+}
+
+uint32_t model_misses(const struct model *model, uint16_t hunt, const struct player_id *player,
+                      bool with_code)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    if (record == NULL)
+        return 0;
+    return with_code ? record->wrong_codes : record->misses;
 }
 
 void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
@@ -35,19 +88,24 @@ void model_enter(struct model *model, const struct model_player_command *command
 {
     struct record *record = model_record_find(model, command->hunt, &command->player);
     uint32_t entered = 0;
+    bool revoked = false;
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *other = &model->records[i];
-        entered +=
-            other->hunt == command->hunt && other->range == command->range && other->generation > 0;
+        if (other->hunt != command->hunt || other->range != command->range)
+            continue;
+        entered += (other->generation > 0) + (has_rules_7(model, command) ? other->unbans : 0);
+        revoked =
+            revoked || (other->key_revoked && player_id_equal(&other->former, &command->player));
     }
     const uint16_t generation = record != NULL ? record->generation : 0;
-    if (generation > 1 || (generation == 0 && entered >= places))
+    if (generation > 1 || (generation == 0 && (revoked || entered >= places)))
         return;
     if (record == NULL)
         record = join(model, command);
     record->generation = 1;
-    if (model_called_at(record, UINT64_MAX)[0] == '\0' && bytes > 0)
-        model_name(model, command, name, bytes);
+    if (model_called_at(record, UINT64_MAX)[0] == '\0' && bytes > 0 &&
+        (may_name_self(record) || !has_rules_7(model, command)))
+        call(record, command, name, bytes);
 }
 
 void model_renew(struct model *model, const struct model_player_command *command,
@@ -91,7 +149,8 @@ void model_erase(struct model *model, const struct model_player_command *command
         has_pending(record))
         return;
     CHECK(record->erased_in == 0);
-    model_name(model, command, "", 0);
+    call(record, command, "", 0);
+    record->key_revoked = has_rules_7(model, command);
     record->former = command->player;
     record->erased_in = command->epoch;
     record->player = *other;

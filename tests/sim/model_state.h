@@ -16,6 +16,7 @@ struct judged {
     uint64_t final_epoch;
     bool wraps;  /* the seqs wrap around at this action */
     bool voided; /* by a correction */
+    bool moves;  /* the speed of the next claim is measured from this one */
 };
 
 /* A score adjustment that is still in force. */
@@ -71,7 +72,7 @@ struct record {
     bool bucket_used;
     struct model_wide bucket_units;
     uint64_t bucket_us; /* when it held those units */
-    uint64_t place_us;  /* time of the last accepted position */
+    uint64_t place_us;  /* time of the last claim that `moves` */
 
     struct pattern patterns[PATTERNS_MAX];
     uint32_t pattern_count;
@@ -83,6 +84,11 @@ struct record {
     uint32_t called_count;
 
     uint16_t generation; /* of the token; 0: none */
+    uint64_t joined;     /* the stamp that created the record */
+    bool key_revoked;    /* erased under rules 7: `former` cannot join again */
+    bool name_locked;
+    uint32_t unbans;
+    uint32_t misses, wrong_codes;
 };
 
 /* A version in one range, with a copy of the definition that has no texts. */

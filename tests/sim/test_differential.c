@@ -18,6 +18,8 @@
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/merge.h"
 #include "cluster/hunt/engine.h"
+#include "cluster/hunt/engine_scan.h"
+#include "cluster/values/levels.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/sim/generate.h"
 #include "tests/sim/model.h"
@@ -31,7 +33,7 @@
 #define CORRECTED_GAMES 300
 
 /* Nothing settles here: pending stays pending, and no reaction is delivered. */
-#define FEATURES (GENERATE_ALL | GENERATE_TIMING | GENERATE_CODES)
+#define FEATURES (GENERATE_ALL | GENERATE_TIMING | GENERATE_CODES | GENERATE_MISSES)
 
 /* One hunt on one range, run through both the engine and the model. */
 /* Longer than the engine looks ahead. */
@@ -347,12 +349,23 @@ static void compare_past(const struct game *game)
     }
 }
 
+static void compare_misses(const struct game *game)
+{
+    static struct engine_holder holder;
+    for (uint32_t slot = 0; slot < engine_players(game->engine); slot++) {
+        engine_read_holder(game->engine, slot, UINT64_MAX, &holder);
+        assert_int_equal(holder.misses, model_misses(game->model, HUNT, &holder.player, false));
+        assert_int_equal(holder.wrong_codes, model_misses(game->model, HUNT, &holder.player, true));
+    }
+}
+
 static void compare_everything(const struct game *game)
 {
     for (uint32_t i = 0; i < generate_players_count(game->players); i++)
         compare_player(game, generate_player(game->players, i));
     compare_board(game);
     compare_past(game);
+    compare_misses(game);
 }
 
 /* Plays one seed's hunt to its end and past it, while players are corrected. */
@@ -360,9 +373,10 @@ static uint64_t play_corrected_game(uint64_t seed)
 {
     struct game game;
     game_init(&game, seed, false);
-    game.rules = 3;
-    model_rules(game.model, 0, 3);
-    assert_true(engine_raise(game.engine, 3, game.last_hlc, game.log_index) == game.last_hlc);
+    game.rules = seed % 2 == 0 ? LEVEL_CORRECTIONS : RULES_NEWEST;
+    model_rules(game.model, 0, game.rules);
+    assert_true(engine_raise(game.engine, game.rules, game.last_hlc, game.log_index) ==
+                game.last_hlc);
     const uint64_t actions = rng_between(&game.rng, 200, 1500);
     const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
     while (game.played < actions) {

@@ -22,7 +22,11 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
 {
     const struct generate_hunt spec = {
         .name = hunt->name,
-        .features = world->climate.features | (may_have_codes(world) ? GENERATE_CODES : 0),
+        .features = world->climate.features | (may_have_codes(world) ? GENERATE_CODES : 0) |
+                    (may_have_codes(world) &&
+                             (world->options.level == 0 || world->options.level >= LEVEL_FAIR_PLAY)
+                         ? GENERATE_MISSES
+                         : 0),
         .treasures = (uint16_t)rng_between(&world->rng, 4, 16),
         .start_ms = (int64_t)(WORLD_START_US / 1000),
         .length_ms = (int64_t)world->options.seconds * 1000,

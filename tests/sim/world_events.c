@@ -2,8 +2,8 @@
  * Occasionally it discards its positions and resumes from the stamp up to which the feed was
  * complete.
  *
- * An event is immutable, except that an erasure replaces its player's id. No event reports that, so
- * a consumer has to read the feed again (docs/back-ends.md). This one does so after the faults end.
+ * An event is immutable, except that an erasure replaces its player's id. Below level 7 no event
+ * reports that, so this consumer reads the feed again after the faults end.
  * It must then see no new event before its earlier position, and each player's events up to an
  * epoch must add up to their score on the model's board for that epoch. */
 #include <inttypes.h>
@@ -317,7 +317,7 @@ static struct summed add_up(const struct seen_event *list, uint32_t count,
         if (list[low].epoch > epoch)
             continue;
         sum.score += list[low].points;
-        if (list[low].type >= HUNT_EVENT_BANNED)
+        if (list[low].type == HUNT_EVENT_BANNED || list[low].type == HUNT_EVENT_UNBANNED)
             sum.banned = list[low].type == HUNT_EVENT_BANNED;
     }
     if (sum.score < 0)

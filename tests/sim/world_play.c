@@ -466,18 +466,34 @@ static void erase(struct play *play, const struct reading *reading, const struct
         command->hunt, command->player, *other, model_last_hlc(play->model, reading->range)};
 }
 
+/* The record reserves a whole batch of stamps in one epoch, and uses one for each ban. */
+static void play_ban_joined(struct play *play, const struct reading *reading,
+                            const struct record *record, const struct model_player_command *command)
+{
+    struct ban_joined ban;
+    CHECK(ban_joined_read(&ban, record->body, record->body_bytes));
+    const uint32_t count = model_ban_joined(play->model, command, &ban);
+    (void)model_entry(play->model, reading->range, command->hlc, count);
+}
+
 static void play_player_command(struct play *play, const struct reading *reading,
                                 const struct record *record)
 {
     const uint32_t epoch_ms = play->world->settings.epoch_ms;
     const uint64_t last = model_last_hlc(play->model, reading->range);
-    const uint64_t hlc = model_base(record->stamp, last, 1, epoch_ms);
+    const bool bans = record->kind == RECORD_BAN_JOINED;
+    const uint64_t hlc = model_base(record->stamp, last, bans ? BAN_JOINED_BATCH : 1, epoch_ms);
     const struct model_player_command command = {.range = reading->range,
                                                  .hunt = record->hunt,
                                                  .player = record->player,
-                                                 .epoch = model_epoch_of(hlc, epoch_ms)};
+                                                 .epoch = model_epoch_of(hlc, epoch_ms),
+                                                 .hlc = hlc};
     if (command.epoch > lowest_promise(reading))
         return;
+    if (bans) {
+        play_ban_joined(play, reading, record, &command);
+        return;
+    }
     (void)model_entry(play->model, reading->range, record->stamp, 1);
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
@@ -488,6 +504,8 @@ static void play_player_command(struct play *play, const struct reading *reading
     else if (record->kind == RECORD_ENTER)
         model_enter(play->model, &command, take_u32(&reader),
                     (const char *)record->body + ENTER_NAME_AT, record->body_bytes - ENTER_NAME_AT);
+    else if (record->kind == RECORD_OWN_NAME)
+        model_name_self(play->model, &command, (const char *)record->body, record->body_bytes);
     else
         model_name(play->model, &command, (const char *)record->body, record->body_bytes);
 }
@@ -755,6 +773,8 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
     case RECORD_ERASE:
     case RECORD_ENTER:
     case RECORD_RENEW:
+    case RECORD_OWN_NAME:
+    case RECORD_BAN_JOINED:
         play_player_command(play, reading, record);
         raise_open_epoch(play, reading);
         return true;

@@ -6,6 +6,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/base/hlc.h"
 #include "tests/sim/world_internal.h"
 #include "tests/sim/world_play.h"
 
@@ -49,6 +50,21 @@ static void draw_naming(struct world_player_commands *commands)
         command->bytes = PLAYER_NAME_BYTES_MAX;
     for (uint32_t i = 0; i < command->bytes; i++)
         command->body[i] = (uint8_t)rng_between(&commands->rng, 'a', 'z');
+    if (rng_chance(&commands->rng, 1, 3))
+        command->generation = (uint16_t)rng_between(&commands->rng, 1, 2); /* the player asks */
+}
+
+/* Bans those of one range who joined within up to a second. */
+static void draw_ban_joined(struct world *world)
+{
+    struct world_player_commands *commands = &world->player_commands;
+    const uint64_t from_us = WORLD_START_US + rng_below(&commands->rng, world->now_us);
+    const struct ban_joined ban = {
+        .from = hlc_from_us(from_us),
+        .before = hlc_from_us(from_us + rng_between(&commands->rng, 1, 1000000)),
+    };
+    commands->command.kind = RECORD_BAN_JOINED;
+    commands->command.bytes = ban_joined_write(&ban, commands->command.body);
 }
 
 /* The replacement id must hash to the same range. */
@@ -103,6 +119,8 @@ static bool begin(struct world *world)
         draw_join(commands);
     else if (rng_chance(&commands->rng, 1, 3))
         draw_renewal(&commands->command);
+    else if (rng_chance(&commands->rng, 1, 6))
+        draw_ban_joined(world);
     else
         draw_naming(commands);
     commands->open = true;
@@ -149,19 +167,23 @@ bool organiser_answered(struct world *world, const struct node *node, uint64_t t
     struct world_player_commands *commands = &world->player_commands;
     if (!commands->open || commands->token != token || commands->node != node->number)
         return false;
-    /* Valid rejections: the level is too low, the player has a pending claim or has not played, or
-     * the hunt is deleted. */
-    const bool refused =
-        reply->status == STATUS_UNSUPPORTED || hunts_ending(world, commands->command.hunt) ||
-        (reply->status == STATUS_OK && commands->command.kind != RECORD_NAME &&
-         (reply->done.status == STATUS_CONFLICT || reply->done.status == STATUS_NOT_FOUND));
+    /* Valid rejections: the level is too low, the player has a pending claim or has not played, the
+     * hunt is deleted, or players may not name themselves. */
+    const enum status done = reply->status == STATUS_OK ? reply->done.status : STATUS_OK;
+    const bool own_name = commands->command.generation != 0;
+    const bool refused = reply->status == STATUS_UNSUPPORTED ||
+                         hunts_ending(world, commands->command.hunt) ||
+                         (own_name && (done == STATUS_FORBIDDEN || done == STATUS_LOCKED)) ||
+                         ((commands->command.kind != RECORD_NAME || own_name) &&
+                          (done == STATUS_CONFLICT || done == STATUS_NOT_FOUND));
     if (reply->status == STATUS_OK && reply->done.status == STATUS_OK) {
         commands->open = false;
         if (commands->command.kind == RECORD_RENEW)
             thief_learns(world, &commands->command, reply->done.generation);
         if (commands->command.kind == RECORD_RENEW || commands->command.kind == RECORD_ENTER)
             memcpy(commands->command.body, &reply->done.generation, RENEW_BYTES);
-        remember(commands);
+        if (commands->command.kind != RECORD_BAN_JOINED) /* the boards show its effect */
+            remember(commands);
         world->report->commands++;
         world_fold(world, reply->done.hlc);
     } else if (refused) {
