@@ -12,6 +12,7 @@
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
+#include "node/routes/routes_frozen.h"
 #include "node/routes/table.h"
 
 /* --- Access */
@@ -40,7 +41,7 @@ bool routes_admit_events(const struct call *call, const struct hunt *hunt,
     if (!routes_sees_all(call) && routes_finds_are_public(call->routes, hunt)) {
         *ret_access = (struct events_access){.view = EVENT_VIEW_FINDS,
                                              .before = routes_frozen_from(call->routes, hunt)};
-        return true;
+        return routes_admit_public_scatter(call);
     }
     *ret_access = (struct events_access){.view = EVENT_VIEW_WHOLE};
     /* A node that does not know the hunt forwards without checking access, so check it here. */

@@ -81,10 +81,6 @@ bool model_pause(struct model *model, const struct model_version *pause);
 /* Shifts the times of a version that resumes a hunt, if they are to move with the pause. */
 void model_resume(struct definition *definition, uint64_t active_from_epoch, uint32_t epoch_ms);
 
-/* Returns true if the version active in `epoch` freezes the hunt's boards. */
-bool model_frozen(const struct model *model, uint16_t hunt, uint64_t epoch,
-                  int64_t *ret_frozen_at_ms);
-
 /* Returns true if a deleted hunt has been purged from a range. Call model_forget after a settlement
  * to purge it. */
 bool model_forgotten(const struct model *model, uint32_t range, uint16_t hunt);

@@ -1,17 +1,7 @@
-/* Frozen and deleted hunts in the model. A deleted hunt's last version accepts nothing, and a range
+/* Deleted hunts in the model. A deleted hunt's last version accepts nothing, and a range
  * purges the hunt once it has settled all earlier epochs. */
 #include "cluster/base/check.h"
 #include "tests/sim/model_state.h"
-
-bool model_frozen(const struct model *model, uint16_t hunt, uint64_t epoch,
-                  int64_t *ret_frozen_at_ms)
-{
-    const struct version *version = model_version_active(model, 0, hunt, epoch);
-    if (version == NULL || !version->definition.has_frozen_at)
-        return false;
-    *ret_frozen_at_ms = version->definition.frozen_at_ms;
-    return true;
-}
 
 bool model_forgotten(const struct model *model, uint32_t range, uint16_t hunt)
 {
