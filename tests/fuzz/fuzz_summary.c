@@ -98,6 +98,10 @@ static void read_summary(struct merge *merge, struct ledgers *ledgers, const uin
     check_ledger(summary);
     for (uint32_t i = 0; i < summary->hunt_count; i++)
         check_hunt(summary, &summary->hunts[i]);
+    for (uint32_t i = 0; i < summary->freeze_count; i++) {
+        if (summary->freezes[i].has_board)
+            check_hunt(summary, &summary->freezes[i].board);
+    }
     collect(merge, ledgers, summary);
     summary_release(summary);
 }

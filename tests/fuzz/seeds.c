@@ -243,15 +243,18 @@ static struct summary *sample_apply(struct sample *sample, const struct record *
     return summary;
 }
 
-static void sample_learn(struct sample *sample)
+static void sample_learn(struct sample *sample, bool frozen)
 {
     static uint8_t body[2048];
     struct fuzz_input input = {(const uint8_t[]){4, 0, 0, 0, 0, 0}, 6};
     struct definition *definition = fuzz_definition(&input);
     struct writer writer;
     writer_init(&writer, body, sizeof body);
+    definition->has_frozen_at = frozen;
+    definition->frozen_at_ms = frozen ? (FUZZ_FIRST_EPOCH + 1) * fuzz_settings().epoch_ms : 0;
     definition_encode(definition, &writer);
     (void)sample_apply(sample, &(struct record){.kind = RECORD_LEARN,
+                                                .rules = frozen ? LEVEL_FROZEN_FIXED : RULES_FIRST,
                                                 .stamp = fuzz_start() + 1,
                                                 .version = 1,
                                                 .body = body,
@@ -283,7 +286,7 @@ static void sample_claim(struct sample *sample, uint8_t from)
 }
 
 /* Returns the first epoch's summary of a range with one hunt and three players. */
-static struct summary *sample_summary(uint32_t range)
+static struct summary *sample_summary(uint32_t range, bool frozen)
 {
     struct settings settings = fuzz_settings();
     settings.ranges = 3;
@@ -291,7 +294,7 @@ static struct summary *sample_summary(uint32_t range)
     struct sample sample = {.state = range_state_new(&settings, range, range)};
     CHECK(sample.state != NULL);
     arena_init(&sample.arena);
-    sample_learn(&sample);
+    sample_learn(&sample, frozen);
     sample_claim(&sample, (uint8_t)(3 * range));
     struct summary *summary =
         sample_apply(&sample, &(struct record){.kind = RECORD_CLOSE,
@@ -324,12 +327,25 @@ static void write_part(struct ledger *ledger)
     settlement_free(settlement);
 }
 
+static void write_frozen_summaries(void)
+{
+    begin();
+    for (uint32_t range = 0; range < 3; range++) {
+        struct summary *summary = sample_summary(range, true);
+        CHECK(summary->freeze_count == 1 && summary->freezes[0].has_board);
+        put_part(summary->bytes, summary->size);
+        summary_release(summary);
+    }
+    end("summary", "frozen");
+}
+
 static void write_epochs(void)
 {
+    write_frozen_summaries();
     struct summary *summaries[3];
     struct ledger *ledger;
     for (uint32_t range = 0; range < 3; range++)
-        summaries[range] = sample_summary(range);
+        summaries[range] = sample_summary(range, false);
     begin();
     for (uint32_t range = 0; range < 3; range++)
         put_part(summaries[range]->bytes, summaries[range]->size);

@@ -7,6 +7,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 
 #define EPOCH_MS    100
@@ -185,10 +186,12 @@ static void claim(struct history *history, const struct history_hunt *hunt, uint
     CHECK(history->claim_count < HISTORY_CLAIMS_MAX);
     history->claims[history->claim_count++] = (struct history_claim){
         .player = action.player,
+        .hlc = result->hlc,
         .step = history->step,
         .serial = hunt->serial,
         .range = range,
         .hunt = hunt->number,
+        .treasure = treasure,
     };
 }
 
@@ -267,6 +270,50 @@ void history_exercise(struct history *history, const struct history_hunt *hunt)
     check_supply(history, hunt);
 }
 
+/* --- The public ------------------------------------------------------------------------------- */
+
+static void check_frozen_board(struct history *history, const struct history_hunt *hunt,
+                               const struct global_hunt *shown)
+{
+    const uint64_t before = epoch_start((uint64_t)hunt->frozen_at_ms / EPOCH_MS, EPOCH_MS);
+    for (uint32_t i = 0; shown != NULL && i < shown->entry_count; i++)
+        HISTORY_EXPECT(history, shown->entries[i].entry.hlc < before);
+    for (uint32_t i = 0; i < history->claim_count; i++) {
+        const struct history_claim *claim = &history->claims[i];
+        if (claim->serial == hunt->serial && claim->treasure == HISTORY_COIN && claim->hlc < before)
+            HISTORY_EXPECT(history, shown != NULL && global_hunt_entry(shown, &claim->player));
+    }
+}
+
+/* Returns false if the node has no such board. */
+static bool check_frozen_on(struct history *history, const struct history_hunt *hunt,
+                            const struct cluster *core)
+{
+    const struct hunt *known = system_state_hunt(cluster_system(core), hunt->number);
+    uint64_t epoch;
+    struct global_board *board =
+        known != NULL ? cluster_public_board(core, known, rig_epoch(&history->rig), &epoch) : NULL;
+    if (board == NULL)
+        return false;
+    HISTORY_EXPECT(history, epoch < (uint64_t)hunt->frozen_at_ms / EPOCH_MS);
+    if (board->complete && epoch + 1 == (uint64_t)hunt->frozen_at_ms / EPOCH_MS)
+        check_frozen_board(history, hunt, global_board_hunt(board, hunt->number));
+    global_board_release(board);
+    return true;
+}
+
+void history_check_frozen(struct history *history)
+{
+    for (uint32_t id = 0; id < HISTORY_HUNTS; id++) {
+        const struct history_hunt *hunt = &history->now.hunts[id];
+        for (uint32_t node = 0; hunt->frozen_at_ms != 0 && node < history->rig.count; node++) {
+            const struct cluster *core = history->rig.nodes[node].core;
+            if (!history->rig.nodes[node].off && cluster_settings(core) != NULL)
+                history->frozen_boards += check_frozen_on(history, hunt, core);
+        }
+    }
+}
+
 /* --- The organiser ---------------------------------------------------------------------------- */
 
 void history_void(struct history *history, struct history_hunt *hunt,
@@ -314,6 +361,8 @@ static void send_definition(struct history *history, const char *id,
         treasure->points = 10;
     }
     definition->treasures[HISTORY_PRIZE].supply = hunt->supply;
+    definition->has_frozen_at = hunt->frozen_at_ms != 0;
+    definition->frozen_at_ms = hunt->frozen_at_ms;
     definition->join.max = hunt->join_max;
     CHECK(hunt->join_max == 0 || code_set(&definition->join.code, "OPEN", 4) == STATUS_OK);
     rig_define(&history->rig, leader_of(history, GROUP_SYSTEM), ++history->token, definition);
@@ -342,6 +391,15 @@ static uint32_t await_version(struct history *history)
     return history->rig.defined.version;
 }
 
+/* A freeze begins at once, and so has always passed when a later pause begins. */
+static void freeze_or_reveal(struct history *history, struct history_hunt *hunt)
+{
+    if (hunt->frozen_at_ms == 0 && !hunt->paused && rng_chance(&history->freezes, 1, 2))
+        hunt->frozen_at_ms = (int64_t)((RIG_START_US + history->rig.now_us) / 1000);
+    else if (rng_chance(&history->freezes, 1, 6))
+        hunt->frozen_at_ms = 0;
+}
+
 static void upload(struct history *history, uint32_t id)
 {
     struct history_hunt *hunt = &history->now.hunts[id];
@@ -352,6 +410,8 @@ static void upload(struct history *history, uint32_t id)
             .supply = (uint32_t)rng_between(&history->rng, 1, 2),
             .join_max = can_join && rng_chance(&history->rng, 1, 2) ? 5 : 0,
         };
+    if (hunt->version != 0 || rng_chance(&history->freezes, 1, 2))
+        freeze_or_reveal(history, hunt);
     send_definition(history, ids[id], hunt);
     hunt->version = await_version(history);
     hunt->number = history_find(history, id)->number;
@@ -359,9 +419,12 @@ static void upload(struct history *history, uint32_t id)
 
 static void pause_or_resume(struct history *history, struct history_hunt *hunt)
 {
-    send_order(history, (struct hunt_command){.kind = hunt->paused ? HUNT_RESUME : HUNT_PAUSE,
-                                              .hunt = hunt->number,
-                                              .extends = rng_chance(&history->rng, 1, 2)});
+    const bool may_extend =
+        hunt->frozen_at_ms == 0 || system_state_level(system_of(history)) >= LEVEL_FROZEN_FIXED;
+    send_order(history,
+               (struct hunt_command){.kind = hunt->paused ? HUNT_RESUME : HUNT_PAUSE,
+                                     .hunt = hunt->number,
+                                     .extends = rng_chance(&history->rng, 1, 2) && may_extend});
     if (hunt->paused)
         hunt->version = await_version(history);
     else
@@ -448,6 +511,7 @@ void history_step(struct history *history)
     if (history->now.hunts[id].serial != 0)
         claim_everywhere(history, &history->now.hunts[id], HISTORY_COIN);
     history_run(history, SPREAD_MS);
+    history_check_frozen(history);
     HISTORY_EXPECT(history, history->rig.error_count == 0);
     history->before[++history->step] = history->now;
 }
@@ -481,6 +545,7 @@ struct history *history_new(uint64_t seed)
     struct rng *rng = &history->rng;
     history->seed = seed;
     rng_init(rng, seed);
+    rng_init(&history->freezes, ~seed);
     const uint32_t nodes = (uint32_t)rng_between(rng, 4, 5);
     rig_init_empty(rig, nodes, (uint32_t)rng_between(rng, 3, 5), EPOCH_MS);
     rig->settings.replicas = REPLICAS;

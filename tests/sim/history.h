@@ -24,9 +24,10 @@ struct history_hunt {
     uint16_t number;
     uint32_t version;
     bool paused;
-    uint32_t supply;   /* of the prize */
-    uint32_t join_max; /* 0: players cannot join by themselves */
-    uint32_t excess;   /* winners beyond the supply, as reported by a recovery */
+    uint32_t supply;      /* of the prize */
+    uint32_t join_max;    /* 0: players cannot join by themselves */
+    int64_t frozen_at_ms; /* 0: not frozen */
+    uint32_t excess;      /* winners beyond the supply, as reported by a recovery */
 };
 
 struct history_state {
@@ -36,14 +37,16 @@ struct history_state {
 /* An accepted claim. Every claim is made by a new player, with seq 1. */
 struct history_claim {
     struct player_id player;
+    uint64_t hlc;
     uint32_t step, serial, range;
-    uint16_t hunt;
+    uint16_t hunt, treasure;
     bool voided;
 };
 
 struct history {
     struct rig rig;
     struct rng rng;
+    struct rng freezes; /* a stream of its own, so that a seed's other draws are unaffected */
     uint64_t seed;
     uint64_t token;
     uint32_t serials, players;
@@ -53,6 +56,7 @@ struct history {
     uint32_t bursts, burst_hunt; /* versions of one hunt that the next steps upload */
     struct history_claim claims[HISTORY_CLAIMS_MAX];
     uint32_t claim_count;
+    uint32_t frozen_boards;                       /* checked so far */
     uint32_t prize_claims[HISTORY_STEPS_MAX + 1]; /* ever accepted, by serial */
     void (*each_ms)(void *context);               /* may be NULL */
     void *context;
@@ -74,6 +78,10 @@ void history_settle(struct history *history);
 void history_grow(struct history *history, uint32_t first);
 
 void history_step(struct history *history);
+
+/* Checks that every running node's public board of a frozen hunt has all coins that were found in
+ * the epochs before the freeze, and nothing later. */
+void history_check_frozen(struct history *history);
 
 /* Returns the system group's hunt for one of the ids, or NULL if it has no active version. */
 const struct hunt *history_find(const struct history *history, uint32_t id);

@@ -302,6 +302,18 @@ static void check_winners(struct history *history, const struct recovery *recove
     history_exercise(history, hunt);
 }
 
+/* Below LEVEL_FROZEN_FIXED, an empty or stale range may lack its part of a frozen board, which is
+ * then unavailable. */
+static void check_freezes(struct history *history, const struct recovery *recovery)
+{
+    uint32_t expected = history->frozen_boards;
+    for (uint32_t id = 0; id < HISTORY_HUNTS; id++)
+        expected += history->now.hunts[id].frozen_at_ms != 0;
+    history_check_frozen(history);
+    HISTORY_EXPECT(history, history->frozen_boards == expected ||
+                                recovery_level(recovery) < LEVEL_FROZEN_FIXED);
+}
+
 static void survive_disaster(struct history *history)
 {
     struct disaster disaster = {.history = history, .down = NEVER};
@@ -319,9 +331,11 @@ static void survive_disaster(struct history *history)
         if (history->now.hunts[id].serial != 0)
             check_winners(history, recovery, &history->now.hunts[id]);
     }
+    check_freezes(history, recovery);
     recovery_free(recovery);
     history->step++; /* the claims of these checks are on every later disk */
     history_grow(history, disaster.survivors[0].node);
+    history_check_frozen(history);
     for (uint32_t i = 0; i < disaster.count; i++)
         disk_fini(&disaster.survivors[i].disk);
 }
@@ -337,6 +351,7 @@ static void a_recovered_cluster_keeps_its_guarantees(void **state)
     (void)state;
     const uint64_t first = number_from("CAIRN_SEED", FIRST_SEED);
     const uint64_t count = number_from("CAIRN_SEEDS", SEEDS);
+    uint32_t frozen_boards = 0;
     for (uint64_t seed = first; seed - first < count; seed++) {
         print_message("seed %" PRIu64 "\n", seed);
         struct history *history = history_new(seed);
@@ -344,8 +359,10 @@ static void a_recovered_cluster_keeps_its_guarantees(void **state)
             survive_disaster(history);
         for (uint32_t i = 0; i < 8; i++)
             history_step(history);
+        frozen_boards += history->frozen_boards;
         history_free(history);
     }
+    assert_true(frozen_boards > 0 || count < SEEDS);
 }
 
 int main(void)

@@ -148,12 +148,33 @@ static void lines_that_do_not_rise_are_refused(void **state)
     free(written.data);
 }
 
+/* Without a cutoff, the query has the bytes that every release reads. */
+static void the_cutoff_of_awards_is_optional(void **state)
+{
+    (void)state;
+    size_t sizes[2];
+    for (uint64_t before = 0; before < 2; before++) {
+        struct query_message ask = {.kind = ASK_AWARDS, .limit = 1, .before = before};
+        uint8_t data[256];
+        struct writer writer;
+        struct reader reader;
+        writer_init(&writer, data, peer_query_bytes(&ask));
+        peer_query_write(&ask, &writer);
+        reader_init(&reader, data, writer.used);
+        assert_true(peer_query_read(&ask, NULL, &reader) && reader_done(&reader));
+        assert_int_equal(ask.before, before);
+        sizes[before] = writer.used;
+    }
+    assert_int_equal(sizes[1], sizes[0] + sizeof(uint64_t));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_longest_answers_are_shorter_than_a_chunk),
         cmocka_unit_test(a_count_beyond_the_bounds_is_refused),
         cmocka_unit_test(lines_that_do_not_rise_are_refused),
+        cmocka_unit_test(the_cutoff_of_awards_is_optional),
     };
     return cmocka_run_group_tests(tests, fill_lines, NULL);
 }

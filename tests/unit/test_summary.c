@@ -307,6 +307,78 @@ static void every_shortened_summary_is_refused(void **state)
     summary_release(whole);
 }
 
+/* Hunt 2 was frozen after epoch 60, and hunt 4 will be after epoch 80. */
+static struct summary *frozen_summary(struct board *frozen, const uint32_t *awards)
+{
+    const struct summary_freeze_source freezes[] = {
+        {.version = 3, .last = 60, .source = {.hunt = 2, .board = frozen}, .awards = awards},
+        {.version = 9, .last = 80, .source = {.hunt = 4}}};
+    const struct summary_input input = {
+        .range = RANGE, .from = 70, .through = 70, .freezes = freezes, .freeze_count = 2};
+    struct summary *summary = summary_build(&input);
+    assert_non_null(summary);
+    return summary;
+}
+
+static void freezes_come_back_with_their_boards_and_awards(void **state)
+{
+    (void)state;
+    static uint32_t awards[TREASURE_NUMBERS_MAX], added[TREASURE_NUMBERS_MAX];
+    struct rng rng;
+    rng_init(&rng, 4);
+    for (uint32_t i = 0; i < TREASURE_NUMBERS_MAX; i++)
+        awards[i] = UINT32_MAX - i;
+    struct board *board = some_board(&rng, 3 * BOARD_TOP, POINTS_MAX);
+    struct summary *built = frozen_summary(board, awards), *read = NULL;
+    assert_int_equal(decode_exact(&read, built->bytes, built->size), STATUS_OK);
+    const struct summary_freeze *begun = summary_freeze(read, 2), *due = summary_freeze(read, 4);
+    assert_null(summary_freeze(read, 3));
+    assert_true(begun->has_board && begun->version == 3 && begun->last == 60);
+    assert_true(!due->has_board && due->version == 9 && due->last == 80);
+    assert_int_equal(begun->board.players, 3 * BOARD_TOP);
+    assert_int_equal(begun->board.entries, BOARD_TOP);
+    summary_add_awards(read, begun, added);
+    assert_memory_equal(added, awards, sizeof awards);
+    summary_release(read);
+    summary_release(built);
+    board_free(board);
+}
+
+static void freezes_against_the_rules_are_refused(void **state)
+{
+    (void)state;
+    static const uint32_t awards[TREASURE_NUMBERS_MAX] = {[1] = 1, [2] = 1};
+    struct board *board = board_new(RANGE);
+    struct summary *whole = frozen_summary(board, awards), *read = NULL;
+    const size_t first = whole->hunts_end + 1, second = whole->size - 14;
+    const size_t treasures = whole->freezes[0].treasures_at;
+    const struct {
+        size_t at;
+        uint8_t value;
+    } faults[] = {
+        {first - 1, 0},        /* no freezes */
+        {first - 1, 200},      /* more than there are hunts */
+        {first + 14, 3},       /* the board of another hunt */
+        {treasures + 2, 0},    /* no awards */
+        {treasures + 3, 1},    /* a treasure twice */
+        {treasures + 4, 0x10}, /* no such treasure */
+        {second, 2},           /* a hunt twice */
+        {second, HUNTS_MAX},   /* no such hunt */
+        {second + 6, 70},      /* a closed epoch without a board */
+        {second + 13, 1},      /* after the year 9999 */
+    };
+    for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++) {
+        const uint8_t right = whole->bytes[faults[i].at];
+        whole->bytes[faults[i].at] = faults[i].value;
+        assert_int_equal(decode_exact(&read, whole->bytes, whole->size), STATUS_INVALID);
+        whole->bytes[faults[i].at] = right;
+    }
+    for (size_t size = first; size < whole->size; size++)
+        assert_int_equal(decode_exact(&read, whole->bytes, size), STATUS_INVALID);
+    summary_release(whole);
+    board_free(board);
+}
+
 static void assert_is_consistent(const struct summary *summary)
 {
     struct ledger *ledger = ledger_in(summary);
@@ -687,6 +759,8 @@ int main(void)
         cmocka_unit_test(an_empty_ledger_says_what_was_settled),
         cmocka_unit_test(the_same_scores_have_the_same_bytes),
         cmocka_unit_test(every_shortened_summary_is_refused),
+        cmocka_unit_test(freezes_come_back_with_their_boards_and_awards),
+        cmocka_unit_test(freezes_against_the_rules_are_refused),
         cmocka_unit_test(a_changed_byte_never_gets_past_the_rules),
         cmocka_unit_test(what_is_written_by_the_rules_is_read),
         cmocka_unit_test(players_may_have_names),
