@@ -17,7 +17,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 
-from test_backup import BIN, back_up, get, run  # which knows where the next one is
+from test_backup import BIN, get, run  # which knows where the next one is
 from node import Node, send, wait_until
 
 SKIPPED = 77
@@ -56,6 +56,7 @@ def rehearse(node: Node, hunt: dict[str, Any]) -> None:
     """The same players at the same places, of which nothing is left."""
     put(node, hunt)
     play(node)
+    get(node, "/v1/backup")  # defers the purge, which would discard the log
     assert send(node, "DELETE", "/v1/hunts/old").status in (200, 204)
 
 
@@ -107,7 +108,9 @@ def main() -> int:
             rehearse(node, hunt)
             put(node, hunt)
             played = play(node)
-            back_up(node.port, folder + "/end.cairn")
+            code, said, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % node.port, "backup", "--now",
+                                        folder + "/end.cairn")
+            assert code == 0, said + complaint
         what_it_says_stays_text(folder + "/end.cairn", folder)
         overflowing = overflow(played)
         assert 0 < len(overflowing) < len(played), len(overflowing)
