@@ -180,13 +180,16 @@ def every_kind_of_file_has_them(nodes, folder, needles):
 
 
 def an_erased_player_vanishes(nodes, folder, player, needles, others):
-    """One node misses the erasure, and has data that was set aside too."""
+    """One node misses the erasure, and has data that was set aside too. Another crashes while it keeps the log for
+    that one."""
     away = nodes[2]
     away.kill()
     shutil.copytree(away.data + "/snapshots", away.data + "/old-20260101T000000Z/snapshots")
     nodes[0].ask("PUT", "/v1/hunts/park/players/%s/name" % player, '{"name":"Erasmus Forgotten II"}')  # in the log
     nodes[0].ask("DELETE", "/v1/hunts/park/players/" + player)
     assert found_in(back_up(nodes[1], folder + "/erased.cairn"), needles | others) == others
+    nodes[1].kill()
+    nodes[1].start()
     for node in nodes[:2]:
         await_purge(node, needles)
     assert search(away.data, needles)

@@ -6,6 +6,7 @@ import json
 import os
 import subprocess
 import sys
+import tempfile
 import time
 import uuid
 from typing import Any
@@ -69,17 +70,18 @@ def back_up(node: Node, name: str) -> str:
     return backup
 
 
-def judge(backup: str, text: str) -> Any:
-    made = program("cairn-replay", "--json", backup, "--hunt", text)
+def judge(backup: str, text: str, *archives: str) -> Any:
+    made = program("cairn-replay", "--json", backup, *archives, "--hunt", text)
     assert made.returncode == 0, made.stderr
     return json.loads(made.stdout)
 
 
-def of_two_deleted_ones_the_last_is_judged(node: Node, text: str, rehearsal: Any) -> None:
+def of_two_deleted_ones_the_last_is_judged(node: Node, text: str, rehearsal: Any, archive: str) -> None:
+    """They are purged from the backup, so only the archive has them."""
     delete(node)
     play(node, BEA, ADA)
     delete(node)
-    told = judge(back_up(node, "deleted.cairn"), text)
+    told = judge(back_up(node, "deleted.cairn"), text, archive)
     assert [winner["player"] for winner in told["winners"][0]["was"]] == [BEA], told
     assert told["began"] != rehearsal["began"], told
 
@@ -89,13 +91,13 @@ def put(node: Node, hunt: str) -> int:
     return int(send(node, "PUT", "/v1/hunts/" + hunt, [("Content-Type", "application/yaml")], text).status)
 
 
-def a_hunt_with_the_number_of_a_deleted_one_is_judged_alone(node: Node, text: str) -> None:
+def a_hunt_with_the_number_of_a_deleted_one_is_judged_alone(node: Node, text: str, archive: str) -> None:
     """There are 64 numbers, and two hunts were deleted."""
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
         assert set(pool.map(lambda i: put(node, "other-%d" % i), range(62))) <= {200, 201}
     wait_until("a number", lambda: put(node, "fair") in (200, 201))
     play(node, BEA, ADA)
-    told = judge(back_up(node, "again.cairn"), text)
+    told = judge(back_up(node, "again.cairn"), text, archive)
     assert [winner["player"] for winner in told["winners"][0]["was"]] == [BEA], told
     assert [winner["player"] for winner in told["winners"][0]["would_be"]] == [ADA], told
 
@@ -108,7 +110,7 @@ def write(node: Node, name: str, text: str) -> str:
 
 
 def main() -> None:
-    with Node() as node:
+    with tempfile.TemporaryDirectory() as archive, Node(more="archive: { directory: %s }" % archive) as node:
         play(node, ADA, BEA)
         backup = back_up(node, "fair.cairn")
         told = judge(backup, write(node, "same.yaml", HUNT))
@@ -137,8 +139,8 @@ def main() -> None:
             refused = program("cairn-replay", backup, "--hunt", write(node, "bad.yaml", text))
             assert refused.returncode == 1 and complaint in refused.stderr, refused.stderr
 
-        of_two_deleted_ones_the_last_is_judged(node, smaller, told)
-        a_hunt_with_the_number_of_a_deleted_one_is_judged_alone(node, smaller)
+        of_two_deleted_ones_the_last_is_judged(node, smaller, told, archive)
+        a_hunt_with_the_number_of_a_deleted_one_is_judged_alone(node, smaller, archive)
 
 
 if __name__ == "__main__":
