@@ -193,7 +193,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not purged erased data from its disk"
           description: Its data directory may still hold an erased player or a deleted hunt.
-          runbook: docs/maintain.md#erase-a-player
+          runbook: docs/maintain.md#purging
 
       # --- Backups ---
       # The maximum over all nodes, because a lagging node may not know of the latest backup. 26 hours allows for a

@@ -81,6 +81,9 @@ static void spin(struct stage *stage)
 {
     assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
     stage_pass(&stage->node, 0);
+    /* The parser's thread has a lower priority. */
+    if (routes_bodies_waiting(stage->routes) > 0)
+        (void)poll(NULL, 0, 1);
 }
 
 #define WAIT_UNTIL(stage, condition)                                                               \
@@ -563,8 +566,8 @@ static void large_bodies_share_the_parser_and_wait_within_a_limit(void **state)
                                   .body_bytes = sizeof body};
     assert_int_equal(sem_init(&parser_free, 0, 0), 0);
     body_reader_run(stage->routes->body_reader, &job);
-    const int waiting =
-        begin_many(stage, X, &asking, SHARE_BODIES_MAX + SHARES_WAITING_BYTES_MAX / sizeof body);
+    const int waiting = begin_many(stage, X, &asking, SHARE_BODIES_MAX + 1);
+    (void)begin_many(stage, X, &asking, SHARES_WAITING_BYTES_MAX / sizeof body - 1);
     const int rejected = begin(stage, X, &asking);
     (void)begin(stage, Y, &asking);
     const unsigned queued = routes_bodies_waiting(stage->routes);
