@@ -23,6 +23,7 @@
 #define TOKENS (UINT64_C(1) << 50)
 
 #define EVERY_US     UINT64_C(40000)
+#define BURSTS_MAX   3
 #define BURST_LENGTH (HUNT_VERSIONS_KEPT + 4)
 /* The most that a scheduled version is ahead of the present. */
 #define SCHEDULED_EPOCHS 2
@@ -49,7 +50,9 @@ void frozen_draw(struct world *world)
 {
     struct world_frozen *frozen = &world->frozen;
     rng_init(&frozen->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1919);
-    frozen->bursts = rng_chance(&frozen->rng, 1, 4) && !world->options.single;
+    /* A burst matters if it fits into one epoch. */
+    const bool bursts = rng_chance(&frozen->rng, 1, 2) && world->settings.epoch_ms >= 1000;
+    frozen->bursts = bursts ? BURSTS_MAX : 0;
     frozen->next_us = hunts_are_new(world) ? EVERY_US : UINT64_MAX;
 }
 
@@ -76,7 +79,8 @@ void frozen_choose(struct world *world, struct played_hunt *hunt)
     if (wanted->has_frozen_at && !keeps)
         wanted->frozen_at_ms = (int64_t)((WORLD_START_US + world->now_us) / 1000) - 3000 +
                                (int64_t)rng_below(rng, 7000);
-    hunt->repeats = world->frozen.bursts && keeps && rng_chance(rng, 1, 2) ? BURST_LENGTH : 0;
+    hunt->repeats = keeps && world->frozen.bursts > 0 ? BURST_LENGTH : 0;
+    world->frozen.bursts -= hunt->repeats > 0;
 }
 
 /* --- The spectator ---------------------------------------------------------------------------- */

@@ -315,7 +315,7 @@ struct world_hunts {
 
 struct world_frozen {
     struct rng rng;
-    bool bursts;
+    uint32_t bursts; /* still to come */
     uint64_t next_us;
     struct sight *sights; /* the spectator's answers */
     uint32_t count, capacity;
