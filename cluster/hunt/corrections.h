@@ -16,8 +16,7 @@
 #include "cluster/base/table.h"
 #include "cluster/values/correction.h"
 
-/* The kind of an erasure, beside those of enum correction_kind. Its key is the hash of the old id.
- */
+/* An erasure's kind, beside those of enum correction_kind. Its key is the old id's hash. */
 #define CORRECTED_ERASURE  128
 #define ERASURE_KEY_LENGTH 32
 

@@ -343,6 +343,9 @@ MUST_USE enum status engine_erase_player(struct engine *engine, uint16_t hunt,
                                          const struct player_id *other,
                                          const struct moment *moment);
 
+/* Returns true if a player with this id was erased from the hunt at LEVEL_ERASURE_EVENTS. */
+bool engine_was_erased(const struct engine *engine, uint16_t hunt, const struct player_id *player);
+
 /* Sets the pseudonym (tag) that an erased player keeps in the proof of winners, whose entries must
  * not change (LEVEL_TOKENS). A tag is permanent, and a tagged player cannot be named again. */
 void engine_tag_player(struct engine *engine, uint16_t hunt, const struct player_id *player,

@@ -102,9 +102,6 @@ static inline bool player_holds_place(const struct player *player)
     return player->generation != 0 && !player->banned && !player->erased;
 }
 
-/* Returns true if a player with this id was erased from the hunt at LEVEL_ERASURE_EVENTS. */
-bool engine_was_erased(const struct engine *engine, uint16_t hunt, const struct player_id *player);
-
 /* Returns false if the player in this slot has no tag. */
 bool engine_tag(const struct engine *engine, uint32_t slot, struct player_id *ret_tag);
 

@@ -2,16 +2,17 @@
  * corrections. Each is idempotent, and is proposed as a record (record.h) in the player's range.
  *
  * The kinds, with their little-endian bodies and the hunt/engine.h function that lists the errors:
- *    NAME   sets the display name, which is the body (engine_name_player). With a player's token,
- * the leader proposes it as OWN_NAME (engine_name_self) from LEVEL_FAIR_PLAY ERASE  anonymises the
- * player (engine_erase_player): a 16-byte replacement id, then optionally the 16-byte tag, their
- * pseudonym in the proof of winners, which must not change ENTER  joins the hunt
- * (engine_enter_player): u32 the range's join quota, filled in by its leader, then an optional name
- *    RENEW  replaces the player's token (engine_renew_token): u16 generation, which is only raised.
- *           The node that took the request sends 0 to read it, then sends that plus 1. Each step
- *           carries an absolute value, so a duplicate changes nothing
+ *    NAME        sets the display name, which is the body (engine_name_player). With a player's
+ *                token it is proposed as OWN_NAME (engine_name_self), from LEVEL_FAIR_PLAY
+ *    ERASE       anonymises the player (engine_erase_player): a 16-byte replacement id, then
+ *                optionally the 16-byte tag, their permanent pseudonym in the proof of winners
+ *    ENTER       joins the hunt (engine_enter_player): u32 the range's join quota, filled in by
+ *                its leader, then an optional name
+ *    RENEW       replaces the player's token (engine_renew_token): u16 generation, which is only
+ *                raised. The node that took the request sends 0 to read it, then sends that plus
+ *                1. Each step carries an absolute value, so a duplicate changes nothing
  *    BAN_JOINED  bans one batch of a range's players (engine_ban_joined): a struct ban_joined
- *           (correction.h). `player` is any id that hashes to the range */
+ *                (correction.h). `player` is any id that hashes to the range */
 #ifndef CAIRN_CLUSTER_VALUES_PLAYER_COMMAND_H
 #define CAIRN_CLUSTER_VALUES_PLAYER_COMMAND_H
 

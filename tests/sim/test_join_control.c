@@ -97,7 +97,9 @@ static void a_ban_or_an_erasure_frees_one_place_for_any_range(void **state)
     assert_int_equal(join(2, 0), STATUS_TOO_LARGE);
     assert_int_equal(command(0, play_erasure(&play.players[0][1], &play.players[0][50])),
                      STATUS_OK);
+    assert_int_equal(join(0, 1), STATUS_CONFLICT); /* and it leaves the place to others */
     assert_int_equal(join(2, 0), STATUS_OK);
+    assert_int_equal(join(0, 1), STATUS_CONFLICT);
     /* A player who is both banned and erased has freed only one. */
     assert_int_equal(command(1, play_erasure(&play.players[0][0], &play.players[0][51])),
                      STATUS_OK);

@@ -120,8 +120,11 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
     writer_init(&writer, command->body, ENTER_NAME_AT);
     put_u32(&writer,
             limit_for(cluster, local, hunt->number, vacant < unreserved ? vacant : unreserved));
-    if (engine_generation(range_state_engine(local->state), hunt->number, &command->player) != 0)
-        return JOIN_QUOTA_GRANTED; /* a retry */
+    /* A retry and a revoked key need no place; the engine answers them. */
+    const struct engine *engine = range_state_engine(local->state);
+    if (engine_generation(engine, hunt->number, &command->player) != 0 ||
+        engine_was_erased(engine, hunt->number, &command->player))
+        return JOIN_QUOTA_GRANTED;
     if (entrance != NULL && entrance->closed)
         return JOIN_QUOTA_CLOSED;
     if (unreserved == 0)
