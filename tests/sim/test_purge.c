@@ -371,9 +371,10 @@ static void a_purge_interrupts_a_slow_transfer_but_not_the_next(void **state)
     rig_run(&play.rig, RETAINED_MS + PERIOD_MS + WORK_MS);
     assert_purged(sender);
     assert_true(holds_player(away) && stored(away, 0)->count < stored(sender, 0)->compacted);
+    const uint64_t purged = stored(sender, 0)->snapshot_index;
     erase(1);
     rig_run(&play.rig, RETAINED_MS + PURGE_PATIENCE_MS + WORK_MS);
-    assert_int_equal(1, cluster_purge(core(sender)).replicas);
+    assert_int_equal(purged, stored(sender, 0)->snapshot_index);
     play.rig.fate = NULL;
     rig_run(&play.rig, 3 * PERIOD_MS);
     assert_all_purged();
