@@ -1,5 +1,6 @@
 /* tests/unit/test_http_limits.c -- The HTTP server's sharing of connections, memory and CPU among
  * clients (http_world.h). X misbehaves; Y and Z have other addresses. */
+#include "cluster/base/rng.h"
 #include "node/base/vitals.h"
 #include "tests/lib/capture.h"
 #include "tests/unit/http_world.h"
@@ -18,6 +19,7 @@ static struct client clients[CLIENTS_MAX];
 static size_t clients_count;
 static char order[32]; /* the first letter of the query of each request for /turn */
 static struct ip_block proxies[2];
+static struct rng rng;
 
 /* --- The server's callbacks ------------------------------------------------------------------- */
 
@@ -64,6 +66,33 @@ static void reply_big_to_held(void *state)
     reply_big(take_held(state), state);
 }
 
+static void reply_randomly(struct http_request *request, const struct world *world)
+{
+    const size_t bytes = rng_chance(&rng, 1, 3) ? 2 * BODY_BYTES : 2;
+    http_reply(request,
+               &(struct http_answer){.status = 200, .body = world->big, .body_bytes = bytes});
+}
+
+static void maybe_reply_to_held(void *state)
+{
+    struct world *world = state;
+    if (world->held_count > 0 && rng_chance(&rng, 1, 2))
+        reply_randomly(take_held(world), world);
+}
+
+/* Replies to other requests before, inside and after its own reply. */
+static void handle_randomly(struct http_request *request, struct world *world)
+{
+    http_request_watch(request, world, maybe_reply_to_held);
+    maybe_reply_to_held(world);
+    if (world->held_count < HELD_MAX && rng_below(&rng, 3) > 0) {
+        hold(request, world);
+        return;
+    }
+    reply_randomly(request, world);
+    maybe_reply_to_held(world);
+}
+
 static void handle(struct http_request *request, void *context)
 {
     struct world *world = context;
@@ -79,6 +108,8 @@ static void handle(struct http_request *request, void *context)
         reply_shared(request, world);
     } else if (strcmp(path, "/caller") == 0) {
         reply_caller(request);
+    } else if (strcmp(path, "/random") == 0) {
+        handle_randomly(request, world);
     } else if (strcmp(path, "/nested") == 0) {
         reply_big_to_held(world);
         reply_text(request, "ok");
@@ -826,6 +857,68 @@ static void a_connection_may_be_evicted_inside_its_own_reply(void **state)
     ask(arrive(world, Y));
 }
 
+/* Sends one or two requests at once, of which the last may be unfinished. */
+static void send_randomly(struct client *client)
+{
+    static char text[2 * (BODY_BYTES / 8 + 128)];
+    size_t used = 0;
+    for (uint64_t count = 1 + rng_below(&rng, 2); count > 0; count--) {
+        const size_t bytes = (size_t)rng_below(&rng, BODY_BYTES / 8);
+        used += (size_t)sprintf(text + used, "PUT /random" HOST "%sContent-Length: %zu\r\n\r\n",
+                                rng_chance(&rng, 1, 16) ? TOKEN : "", bytes);
+        memset(text + used, 'a', bytes);
+        used += bytes;
+    }
+    const size_t missing = rng_chance(&rng, 1, 8) ? 1 : 0;
+    if (send_some(client, text, used - missing) != (ssize_t)(used - missing))
+        client_close(client);
+}
+
+static void act_randomly(struct world *world, struct client *client)
+{
+    const uint64_t choice = rng_below(&rng, 16);
+    if (client->fd < 0) {
+        client_open_from(client, world, (uint8_t)(X + rng_below(&rng, 3)));
+    } else if (choice == 0 || client->ended) {
+        client_close(client);
+    } else if (choice < 4) {
+        while (client_receive(client))
+            client->used = 0;
+    } else {
+        send_randomly(client);
+    }
+}
+
+static void the_accounts_balance_after_random_evictions(void **state)
+{
+    enum { CLIENTS = 12, STEPS = 600 };
+    struct world *world = *state;
+    const int send_buffer = 4096; /* so that responses stay unsent */
+    rng_init(&rng, 1);
+    world->settings.grace_ms = 0;
+    world->settings.reserve_max = 2;
+    world->settings.body_bytes_max = BODY_BYTES / 8;
+    (void)serve_with_buffers(world, 2 * BODY_BYTES);
+    world->server->settings.connections_max = CLIENTS / 2;
+    assert_int_equal(
+        setsockopt(world->server->fd, SOL_SOCKET, SO_SNDBUF, &send_buffer, sizeof send_buffer), 0);
+    while (clients_count < CLIENTS)
+        *new_client() = (struct client){.fd = -1};
+    for (unsigned step = 0; step < STEPS; step++) {
+        act_randomly(world, &clients[rng_below(&rng, CLIENTS)]);
+        if (step % 4 == 0)
+            turn(world);
+        assert_in_range(counters(world)->connections_open, 0, CLIENTS / 2 + 2);
+    }
+    assert_true(counters(world)->evicted_connections > 0);
+    assert_true(counters(world)->evicted_buffers > 0);
+    close_clients();
+    WAIT_UNTIL(world, (maybe_reply_to_held(world), TAILQ_EMPTY(&world->server->connections)));
+    const struct http_slots *slots = &world->server->slots;
+    assert_int_equal(slots->connections + slots->reserved + slots->ready, 0);
+    assert_int_equal(slots->bytes + slots->pinned, 0);
+}
+
 /* --- Turns ------------------------------------------------------------------------------------ */
 
 static void clients_take_turns_and_the_privileged_get_every_second(void **state)
@@ -925,6 +1018,7 @@ int main(int argc, char **argv)
         ON_LIMITS(a_burst_of_replies_stays_within_the_budget_before_the_loop_runs),
         ON_LIMITS(a_connection_may_be_evicted_inside_its_own_handler),
         ON_LIMITS(a_connection_may_be_evicted_inside_its_own_reply),
+        ON_LIMITS(the_accounts_balance_after_random_evictions),
         ON_LIMITS(clients_take_turns_and_the_privileged_get_every_second),
         ON_LIMITS(a_watcher_is_told_once_whatever_the_handler_holds),
         ON_LIMITS(a_draining_server_serves_but_keeps_no_connection),
