@@ -5,14 +5,15 @@
 #include "cluster/base/bounds.h"
 #include "node/http/http.h"
 #include "node/peers/peer_listener.h"
+#include "node/store/store.h"
 
 /* To each peer: the main and the bulk connection, and their replacements. */
 #define PEERS_OUTGOING (4 * NODES_MAX)
 /* Snapshot and archive files, directories, listeners, and each thread's event loop. */
-#define OTHERS      128
-#define STORE_FILES 256 /* RocksDB's max_open_files */
+#define OTHERS 128
 
-_Static_assert(STORE_FILES + PEER_LISTENER_CONNS_MAX + PEERS_OUTGOING + HTTP_CLOSING_MAX + OTHERS <=
+_Static_assert(STORE_OPEN_FILES_MAX + PEER_LISTENER_CONNS_MAX + PEERS_OUTGOING + HTTP_CLOSING_MAX +
+                       OTHERS <=
                    DESCRIPTORS_SPARE,
                "the spare descriptors cover the largest cluster");
 

@@ -4,12 +4,15 @@
  * requests which arrived together share one entry, unless the round is long (GATHER_US). Actions
  * for other nodes are then forwarded, and those for ranges led here are proposed, subject to pacing
  * (pace.h). All of a round's messages to one peer are sent as one. */
+#include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/base/loop.h"
+#include "node/base/vitals.h"
 #include "node/turn/node_parts.h"
 #include "node/turn/pace.h"
 
@@ -177,9 +180,20 @@ static void execute(struct node *node, const struct effect *effect)
 
 /* --- Steps and turns -------------------------------------------------------------------------- */
 
+/* RocksDB accepts no more writes after it has failed to open a file, but the disk is sound. */
+static _Noreturn void die_of_descriptors(void)
+{
+    struct vitals vitals;
+    vitals_read(&vitals);
+    node_die(EXIT_RESTART, "out of file descriptors; the outcome of unanswered requests is unknown",
+             LOG_FIELDS(log_number("limit", vitals.descriptors_max)));
+}
+
 /* The error arrives with the write's completion, or from the next submission if that is earlier. */
 static _Noreturn void die_of_refused_write(const struct node *node, enum status status)
 {
+    if (store_lacked_descriptors(node->store))
+        die_of_descriptors();
     node_die(EXIT_DISK, "the disk refused a write; the outcome of unanswered requests is unknown",
              LOG_FIELDS(log_text("status", status_name(status)),
                         log_text("data", node->config->node.data)));
@@ -318,6 +332,8 @@ static void step_reading(struct node *node)
         .bytes_max = reading.bytes_max,
     };
     const enum status status = store_read(node->store, &span, &read, &error);
+    if (status == STATUS_IO && strstr(error.text, strerror(EMFILE)) != NULL)
+        die_of_descriptors();
     if (status != STATUS_OK && status != STATUS_NOT_FOUND)
         node_die(status == STATUS_NO_MEMORY ? EXIT_FAILURE : EXIT_DISK, "cannot read the log",
                  LOG_FIELDS(log_number("group", reading.group), log_text("why", error.text)));

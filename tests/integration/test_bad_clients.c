@@ -1,4 +1,4 @@
-/* Slow, silent, vanished and excess clients of a real node. Each costs only a descriptor for a
+/* Slow, silent and vanished clients of a real node. Each costs only a descriptor for a
  * bounded time, and a well-behaved client is served meanwhile. */
 #include <stdarg.h>
 #include <stddef.h>
@@ -22,6 +22,7 @@
 
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
+#include "tests/lib/process_load.h"
 #include "tests/lib/process_players.h"
 #include "tests/lib/process_state.h"
 
@@ -290,6 +291,45 @@ static void without_descriptors_old_clients_go_on_and_new_ones_wait(void **state
     ask(test);
 }
 
+/* Sends a claim for each of 1000 players. Returns false once the node has gone. */
+static bool claim_round(struct link *link, unsigned seq)
+{
+    static char body[128 << 10];
+    static char text[sizeof body + 256];
+    struct answer answer;
+    size_t used = (size_t)snprintf(body, sizeof body, "{\"hunt\":\"field\",\"claims\":[");
+    for (unsigned i = 1; i <= 1000; i++)
+        used += (size_t)snprintf(body + used, sizeof body - used,
+                                 "{\"player\":\"%08x-0000-4000-8000-000000000000\",\"seq\":%u,"
+                                 "\"x\":0,\"y\":0,\"time_ms\":1}%s",
+                                 i, seq, i < 1000 ? "," : "]}");
+    if (!link_send(link, text, http_write(text, sizeof text, "POST", "/hunt", body)))
+        return false;
+    enum link_state state = LINK_WAITS;
+    while (state == LINK_WAITS) {
+        assert_int_equal(
+            poll(&(struct pollfd){.fd = link->fd, .events = POLLIN}, 1, PROCESS_WAIT_MS), 1);
+        state = link_receive(link, &answer);
+    }
+    if (state == LINK_ANSWER && answer.status != 200)
+        fail_msg("the claims are rejected: %s", answer.body);
+    return state == LINK_ANSWER;
+}
+
+/* RocksDB opens a new file after a few megabytes. */
+static void a_store_without_descriptors_does_not_blame_the_disk(void **state)
+{
+    struct test *test = *state;
+    start(test, "limits.request_ms=30000");
+    load_put_hunt(&test->process);
+    ask(test);
+    (void)set_descriptors(&test->process, 3);
+    for (unsigned seq = 1; claim_round(&test->good, seq); seq++)
+        assert_true(seq < 1000);
+    assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 75);
+    assert_int_equal(process_count_said(&test->process, "error out of file descriptors"), 1);
+}
+
 /* --- All at once ------------------------------------------------------------------------------ */
 
 /* Runs cairn-attack at full speed: every request must be rejected correctly. */
@@ -326,6 +366,7 @@ int main(void)
         ON_NODE(a_client_that_says_nothing_is_let_go),
         ON_NODE(a_client_that_vanished_is_let_go),
         ON_NODE(without_descriptors_old_clients_go_on_and_new_ones_wait),
+        ON_NODE(a_store_without_descriptors_does_not_blame_the_disk),
         ON_NODE(an_attack_is_refused_altogether),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
