@@ -194,8 +194,6 @@ const void *http_request_body(const struct http_request *request);
 size_t http_request_body_bytes(const struct http_request *request);
 /* Returns the length that the head announces, or UINT64_MAX for a chunked body. */
 uint64_t http_request_announced_bytes(const struct http_request *request);
-/* Returns the limit of its terms, which the handler applies to a body that it decompresses. */
-size_t http_request_body_bytes_max(const struct http_request *request);
 
 /* Returns the client: the socket's address or, if that is a trusted proxy, the rightmost entry of
  * X-Forwarded-For that is not. If that entry is missing or malformed, it is the socket's address.

@@ -6,8 +6,8 @@
 
 #include "cluster/base/check.h"
 
-/* Enough for most requests. A larger buffer is freed after the response, so that ten thousand idle
- * connections stay small. */
+/* Enough for most requests. A larger buffer is freed after the response, so that idle connections
+ * stay small. */
 #define MESSAGE_BYTES      1024
 #define MESSAGE_BYTES_KEPT HTTP_BUFFER_BYTES_FREE
 /* Limit on input discarded after a rejection. */

@@ -5,8 +5,8 @@
 
 #include "cluster/base/check.h"
 
-/* Enough for most requests. A buffer above BYTES_KEPT is freed when empty, so that ten thousand
- * idle connections stay small. */
+/* Enough for most requests. A buffer above BYTES_KEPT is freed when empty, so that idle
+ * connections stay small. */
 #define BYTES_MIN  1024
 #define BYTES_KEPT 4096
 

@@ -183,11 +183,6 @@ uint64_t http_request_announced_bytes(const struct http_request *request)
     return request->head.chunked ? UINT64_MAX : request->head.content_length;
 }
 
-size_t http_request_body_bytes_max(const struct http_request *request)
-{
-    return request->terms.body_bytes_max;
-}
-
 /* Repeated headers form one list (RFC 9110 5.3), so a later one takes precedence. `Forwarded` is
  * ignored, because proxies that do not set it pass on a forged one. */
 struct http_caller http_request_caller(const struct http_request *request)
