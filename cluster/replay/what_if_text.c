@@ -45,6 +45,7 @@ static struct definition *make_version(const struct what_if *what_if,
         return NULL;
     version->resumes = logged->resumes;
     version->paused_at_ms = logged->paused_at_ms;
+    version->keeps_freeze = logged->keeps_freeze;
     return version;
 }
 

@@ -174,7 +174,7 @@ void check_state_bytes(struct world *world, struct node *node, uint32_t range)
     } else {
         if (restore != NULL)
             note_made(seen, restore);
-        if (node->number == 1 && world_mutate(world, WORLD_ALTER_SNAPSHOT))
+        if (seen->digest != 0 && world_mutate(world, WORLD_ALTER_SNAPSHOT))
             digest ^= 2;
         compare(world, node, seen, digest);
         if (restores)

@@ -166,6 +166,8 @@ static void begin_late(const struct replay *replay, struct log_of *log, struct w
     log->index = 0;
 }
 
+/* Returns NULL if a late start is too late: another range can have a winner before this one has its
+ * first claim. */
 static struct what_if *run_replay(struct replay *replay, const struct play *played,
                                   const struct definition *text)
 {
@@ -191,6 +193,10 @@ static struct what_if *run_replay(struct replay *replay, const struct play *play
     CHECK(what_if != NULL);
     uint32_t range;
     const enum what_if_end end = what_if_run(what_if, &range);
+    if (end == WHAT_IF_BEGUN && replay->late) {
+        what_if_free(what_if);
+        return NULL;
+    }
     if (end != WHAT_IF_DONE)
         world_fail(world, "what if: range %u ends with %d", range, (int)end);
     return what_if;
@@ -329,6 +335,10 @@ static void check_changed(struct world *world, const struct play *played, uint16
         return;
     }
     struct what_if *what_if = run_replay(&replay, played, text);
+    if (what_if == NULL) {
+        replay.late = false;
+        what_if = run_replay(&replay, played, text);
+    }
     for (uint32_t i = 0; i < model_records(model) && !world->report->failed; i++) {
         uint16_t theirs;
         struct player_id player;
