@@ -5,11 +5,14 @@
 
 const KEY = "cairn-nodes";
 const PATIENCE_MS = 8000;
+const BACKOFF_MS = 1000;
+const BACKOFF_MAX_MS = 15000;
 
 /**
  * @typedef {object} Asking
  * @property {string} [method]
  * @property {string} [token]
+ * @property {boolean} [personal] keeps the response out of the browser's cache, as a token does
  * @property {unknown} [json] the body, as a value
  * @property {string} [text] the body, as it is
  * @property {Record<string, string>} [headers]
@@ -33,7 +36,30 @@ export class Problem extends Error {
 }
 
 /** No node has answered, or those that did could not say. */
-export class Silence extends Error {}
+export class Silence extends Error {
+  /**
+   * @param {string} message
+   * @param {boolean} busy a node responded with 503, so the network works
+   */
+  constructor(message, busy) {
+    super(message);
+    this.busy = busy;
+  }
+}
+
+/**
+ * Exponential backoff with jitter, so that clients that failed together do not retry together.
+ *
+ * @param {number} failures in a row, from 1
+ */
+export function backoffMs(failures) {
+  return Math.min(BACKOFF_MAX_MS, BACKOFF_MS * 2 ** (failures - 1)) * (0.5 + Math.random() / 2);
+}
+
+/** @param {number} ms */
+export function sleep(ms) {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
 
 /** Where this page came from is first: with one name for all nodes, or without `http.public`, it is the only one. */
 let nodes = [location.origin, ...remembered()];
@@ -48,9 +74,9 @@ function remembered() {
   }
 }
 
-/** Asks which nodes there are, for when this one is gone. */
+/** Asks which nodes there are, for when this one is gone. Resolves to the cluster's description. */
 export async function learnNodes() {
-  /** @type {{ members: { public?: string, state: string }[] }} */
+  /** @type {{ cluster_id: string, epoch: string, epoch_ms: number, members: { public?: string, state: string }[] }} */
   const cluster = await ask("/v1/cluster");
   const others = cluster.members
     .filter((member) => member.state !== "left")
@@ -62,6 +88,7 @@ export async function learnNodes() {
   } catch {
     // They are known as long as the page is open.
   }
+  return cluster;
 }
 
 /**
@@ -72,6 +99,11 @@ export async function learnNodes() {
 export function nodesInTurn() {
   const at = Math.max(0, nodes.indexOf(present));
   return [...nodes.slice(at), ...nodes.slice(0, at)];
+}
+
+/** Moves on to the next node, from one that responds but is behind or has no room. */
+export function skipNode() {
+  present = nodesInTurn()[1] ?? present;
 }
 
 /** @typedef {{ status: number, headers: Headers, text: string }} Answer */
@@ -98,6 +130,7 @@ async function askOne(url, asking) {
       },
       body: asking.json !== undefined ? JSON.stringify(asking.json) : asking.text,
       signal: control.signal,
+      cache: asking.token || asking.personal ? "no-store" : "default",
     });
     return { status: answer.status, headers: answer.headers, text: await answer.text() };
   } finally {
@@ -121,19 +154,25 @@ function isOfNodeOnly(status) {
  */
 export async function send(path, asking = {}) {
   let trouble = "no node responded";
+  let busy = false;
   for (const node of nodesInTurn()) {
     try {
-      const answer = await askOne(node + path, asking);
+      const answer = await askOne(node + path, asking).catch((error) => {
+        // A node may evict an idle connection just as it is reused, and the browser does not always retry.
+        if (error instanceof TypeError) return askOne(node + path, asking);
+        throw error;
+      });
       if (!isOfNodeOnly(answer.status)) {
         present = node;
         return answer;
       }
       trouble = readProblem(answer).message;
+      busy ||= answer.status === 503;
     } catch (error) {
       if (asking.signal?.aborted) throw error;
     }
   }
-  throw new Silence(trouble);
+  throw new Silence(trouble, busy);
 }
 
 /**
@@ -161,4 +200,19 @@ export async function ask(path, asking) {
   const answer = await send(path, asking);
   if (answer.status >= 400) throw readProblem(answer);
   return JSON.parse(answer.text);
+}
+
+/**
+ * The hunt's entry in the list of hunts; undefined if there is no such hunt. A node that is catching up lists too few,
+ * so absence is confirmed with a request that such a node does not answer from its own state.
+ *
+ * @param {string} id
+ * @returns {Promise<any>}
+ */
+export async function findHunt(id) {
+  const { hunts } = await ask("/v1/hunts");
+  const hunt = hunts.find((/** @type {{ hunt: string }} */ one) => one.hunt === id);
+  if (hunt !== undefined || (await send(`/v1/hunts/${id}/leaderboard?limit=1`)).status >= 400) return hunt;
+  skipNode();
+  throw new Silence("the node has not received the hunt yet", true);
 }

@@ -2,14 +2,15 @@
  * One player's hunt on one phone: who he is, what the cluster says of him, and the queue of his claims. Three things go
  * on by themselves while the page is to be seen: sending what waits, asking what is new, and keeping what proves it.
  */
-import { ask, learnNodes, Problem } from "./cluster.js";
-import { Proof } from "./play-proof.js";
+import { ask, backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "./cluster.js";
+import { checkAccess, isRejectedToken } from "./play-access.js";
+import { clearProof, Proof } from "./play-proof.js";
 import { isWaiting, Queue } from "./play-queue.js";
 
 /** @typedef {import("./play-queue.js").Entry} Entry */
 /** @typedef {import("./play-queue.js").Place} Place */
 
-/** @typedef {{ hunt: string, title?: string, message?: string, play: "open" | "paused", plane: "flat" | "geo", join?: true }} Hunt */
+/** @typedef {import("./screen-state.js").Hunt & { plane: "flat" | "geo" }} Hunt */
 
 /**
  * @typedef {object} Open a treasure that this player may find now
@@ -18,6 +19,7 @@ import { isWaiting, Queue } from "./play-queue.js";
  * @property {string} [hint]
  * @property {number} [supply_left]
  * @property {number} [reactions_missing]
+ * @property {true} [by_code]
  * @property {number} [x]
  * @property {number} [y]
  * @property {number} [lat]
@@ -42,12 +44,20 @@ import { isWaiting, Queue } from "./play-queue.js";
 /** @typedef {{ rank?: number, player: string, name?: string, score: string }} Neighbour */
 /** @typedef {{ rank?: number, players: number, entries: Neighbour[] }} Around */
 
-/** The key comes before everything: with it the same phone is the same player, whatever answer was lost. */
-/** @typedef {{ key?: string, code?: string, player?: string, token?: string, name?: string }} Me */
+/**
+ * @typedef {object} Me
+ * @property {string} [key] stored before joining, so that a retry yields the same player
+ * @property {string} [code]
+ * @property {string} [player]
+ * @property {string} [token]
+ * @property {string} [name]
+ * @property {string} [cluster] the id of the cluster that last accepted the token
+ * @property {true} [gone] the previous player was forgotten, and nobody has joined since
+ */
 
 /**
  * @typedef {{ kind: "done", entry: Entry } | { kind: "won", treasure: string } | { kind: "lost", treasure: string } |
- *   { kind: "kept" } | { kind: "unkept" }} News
+ *   { kind: "kept" } | { kind: "unkept" } | { kind: "busy" } | { kind: "forgotten" }} News
  */
 
 const NEIGHBOURS = 5;
@@ -58,6 +68,8 @@ const RETRY_MS = 2000;
 const RETRY_MAX_MS = 20000;
 /** Who saves his proof gets the newest that comes within this time. */
 const SAVE_MS = 3000;
+/** Of a join that the cluster is too busy for. */
+const JOIN_ATTEMPTS = 4;
 
 /**
  * Does something again and again: after the pause that it asks for, or at once when it is called for. Nothing is done
@@ -95,6 +107,11 @@ function base64url(bytes) {
     .replaceAll("+", "-")
     .replaceAll("/", "_")
     .replaceAll("=", "");
+}
+
+/** @param {unknown} error */
+export function isBusy(error) {
+  return error instanceof Silence ? error.busy : error instanceof Problem && error.status === 429;
 }
 
 /**
@@ -138,13 +155,22 @@ export class Game {
      * @type {Record<string, Open>}
      */
     this.places = this.read("places") ?? {};
+    /** @type {Queue | undefined} */
+    this.queue = undefined;
+    /** @type {Proof | undefined} */
+    this.proof = undefined;
     /** @type {Entry[]} */
     this.entries = [];
     /** Treasures whose winners are not known yet, as far as this phone's claims go. */
     this.undecided = new Set();
     this.online = true;
     this.unknown = false; // there is no such hunt
-    this.dead = false; // the token is
+    /** @type {import("./play-rules.js").Access} */
+    this.access = "granted";
+    /** The cluster's id, or "" if it must be read again. */
+    this.cluster = "";
+    this.lookedAt = 0;
+    this.failedLooks = 0;
     this.retryMs = 0;
     this.deliver = () => {};
     this.refresh = () => {};
@@ -173,6 +199,7 @@ export class Game {
   }
 
   start() {
+    if (this.me.gone) this.clearStores(); // the page may have been closed halfway through
     this.open();
     this.refresh = repeat(() => this.lookAround());
     this.deliver = repeat(() => this.sendWaiting());
@@ -185,11 +212,14 @@ export class Game {
       this.online = false;
       this.changed();
     });
-    learnNodes().catch(() => {});
   }
 
   isIn() {
     return this.me.player !== undefined && this.me.token !== undefined;
+  }
+
+  mayPlay() {
+    return this.isIn() && this.access === "granted";
   }
 
   /** The queue of who plays here now. */
@@ -201,41 +231,57 @@ export class Game {
   }
 
   async showQueue() {
-    if (this.queue !== undefined) this.entries = await this.queue.list();
+    const { queue } = this;
+    const entries = await queue?.list();
+    if (entries !== undefined && queue === this.queue) this.entries = entries;
     this.changed();
   }
 
   // --- Coming in
 
   /**
+   * Only the player calls for this, by pressing Start: the page never joins by itself.
+   *
    * @param {string} name
    * @param {string} code
    */
   async join(name, code) {
-    if (this.me.key === undefined) {
-      this.me = { key: base64url(crypto.getRandomValues(new Uint8Array(16))) };
-      this.write("me", this.me);
-    }
-    const told = await ask(`/v1/hunts/${this.hunt}/join`, {
-      method: "POST",
-      json: { key: this.me.key, code, ...(name !== "" && { name }) },
+    const told = await this.requestJoin(name, code).catch(async (error) => {
+      if (!isRejectedToken(error)) throw error;
+      // The key is an erased player's, or revoked. If the page still had the name, the player is told first.
+      const wasIn = this.isIn();
+      await this.forget(wasIn ? { gone: true } : {});
+      return wasIn ? undefined : this.requestJoin(name, code);
     });
-    this.come({ ...this.me, code, player: told.player, token: told.token, name: told.name });
+    if (told === undefined) return;
+    const { key, token } = this.me;
+    // After a restore the same player of the same hunt gets the same token. Anyone else must not inherit the claims.
+    if (token !== undefined && token !== told.token) await this.forget();
+    this.come({ key, code, player: told.player, token: told.token, name: told.name });
     await this.queue?.skip(Number(told.last_seq));
   }
 
   /**
-   * The token is refused. A cluster that was restored as of before he came takes him in again, by the same key; it does
-   * not when the organiser has given his token to another phone.
+   * @param {string} name
+   * @param {string} code
    */
-  async joinAgain() {
-    const { key, code, name = "" } = this.me;
-    try {
-      if (key === undefined || code === undefined) this.dead = true;
-      else await this.join(name, code);
-    } catch (error) {
-      this.dead = error instanceof Problem && error.status !== 429;
+  async requestJoin(name, code) {
+    if (this.me.key === undefined) this.remember({ key: base64url(crypto.getRandomValues(new Uint8Array(16))) });
+    const json = { key: this.me.key, code, ...(name !== "" && { name }) };
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await ask(`/v1/hunts/${this.hunt}/join`, { method: "POST", json });
+      } catch (error) {
+        if (!isBusy(error) || attempt === JOIN_ATTEMPTS) throw error;
+        await sleep(backoffMs(attempt));
+      }
     }
+  }
+
+  /** @param {Me} changes */
+  remember(changes) {
+    this.me = { ...this.me, ...changes };
+    this.write("me", this.me);
   }
 
   /**
@@ -252,21 +298,56 @@ export class Game {
   come(me) {
     this.me = me;
     this.write("me", me);
-    this.dead = false;
+    this.access = "granted";
     navigator.storage?.persist?.();
     this.open();
     this.refresh();
     this.deliver();
   }
 
-  /** The old key is refused for good. */
-  forget() {
-    this.me = {};
-    this.page = this.around = undefined;
-    this.entries = [];
-    for (const what of ["me", "page", "around"]) this.write(what, null);
-    this.dead = false;
+  // --- Leaving
+
+  /** Finds out why the token is rejected, and whether it still is. */
+  async reviewAccess() {
+    const { token } = this.me;
+    const access = await checkAccess(this.hunt, this.me);
+    if (token !== this.me.token) return;
+    /** @type {Me} */
+    const stored = this.read("me") ?? {};
+    if (stored.token !== undefined && stored.token !== token) {
+      // Another tab has joined, or has opened the organiser's link. What is stored is now that player's.
+      this.clearMemory();
+      this.come(stored);
+    } else if (access === "gone") await this.forget({ gone: true });
+    else this.access = access;
+  }
+
+  /**
+   * Deletes everything that this phone knows of the player.
+   *
+   * @param {Me} [me] what remains
+   */
+  async forget(me = {}) {
+    this.clearMemory();
+    this.me = me;
+    this.write("me", me);
+    for (const what of ["page", "around", "places"]) this.write(what, null);
     this.changed();
+    await this.clearStores();
+  }
+
+  clearMemory() {
+    this.page = this.around = this.queue = this.proof = undefined;
+    this.places = {};
+    this.entries = [];
+    this.undecided.clear();
+    this.access = "granted";
+    this.tell({ kind: "forgotten" });
+  }
+
+  /** Storage that cannot be opened must not keep anyone from joining. */
+  clearStores() {
+    return Promise.allSettled([new Queue(this.hunt, "").clear(), clearProof(this.hunt)]);
   }
 
   // --- Claims
@@ -301,12 +382,13 @@ export class Game {
     } catch (error) {
       this.missed(error);
       this.tell({ kind: "unkept" });
+      if (isRejectedToken(error)) this.refresh();
     }
   }
 
   /** @returns {Promise<number>} when to try again */
   async sendWaiting() {
-    if (this.queue === undefined || !this.isIn() || this.dead) return QUIET_MS;
+    if (this.queue === undefined || !this.mayPlay()) return QUIET_MS;
     try {
       const done = await this.queue.deliver(this.me.token);
       if (done.length > 0) this.reached(); // with nothing to send nobody was asked
@@ -320,6 +402,8 @@ export class Game {
       const before = this.online;
       this.missed(error);
       if (before && !this.online) this.tell({ kind: "kept" });
+      else if (isBusy(error) && this.retryMs === 0) this.tell({ kind: "busy" });
+      if (isRejectedToken(error)) this.refresh();
       this.retryMs = Math.min(RETRY_MAX_MS, this.retryMs + RETRY_MS);
     }
     await this.showQueue();
@@ -338,7 +422,7 @@ export class Game {
 
   /** @returns {Promise<number>} when to go on */
   async keepProof() {
-    if (this.isIn() && !this.dead) await this.proof?.complete(this.me.token).catch(() => {});
+    if (this.mayPlay()) await this.proof?.complete(this.me.token).catch(() => {});
     this.changed();
     return QUIET_MS;
   }
@@ -347,7 +431,7 @@ export class Game {
   async proofToSave() {
     if (this.proof === undefined) return "";
     this.proof.listAt = 0;
-    await Promise.race([this.keepProof(), new Promise((resolve) => setTimeout(resolve, SAVE_MS))]);
+    await Promise.race([this.keepProof(), sleep(SAVE_MS)]);
     return this.proof.text();
   }
 
@@ -361,34 +445,58 @@ export class Game {
   /** @param {unknown} error */
   missed(error) {
     if (error instanceof DOMException) return; // of the phone's storage
-    if (!(error instanceof Problem)) this.online = false;
-    else if (error.status === 401) this.joinAgain().then(this.changed);
+    if (error instanceof Problem) return;
+    this.online = isBusy(error);
+    this.cluster = "";
   }
 
   /** @returns {Promise<number>} when to look again */
   async lookAround() {
     try {
-      const { hunts } = await ask("/v1/hunts");
-      this.info = hunts.find((/** @type {Hunt} */ hunt) => hunt.hunt === this.hunt);
+      this.info = await findHunt(this.hunt);
       this.unknown = this.info === undefined;
       this.write("info", this.info);
-      if (this.isIn() && !this.dead) await this.lookAtMe();
+      const cluster = await this.identifyCluster();
+      if (this.mayPlay()) await this.lookAtMe(cluster);
+      else if (this.isIn()) await this.reviewAccess();
       this.reached();
+      this.failedLooks = 0;
     } catch (error) {
       this.missed(error);
+      this.failedLooks = error instanceof Silence ? this.failedLooks + 1 : 0;
     }
     this.changed();
-    return this.online && this.undecided.size > 0 ? BUSY_MS : QUIET_MS;
+    if (this.failedLooks > 0) return backoffMs(this.failedLooks);
+    return this.undecided.size > 0 ? BUSY_MS : QUIET_MS;
   }
 
-  async lookAtMe() {
+  /** A restore changes the id. It takes the cluster down, so it can only have happened since an outage or a gap. */
+  async identifyCluster() {
+    if (this.cluster === "" || Date.now() - this.lookedAt > 2 * QUIET_MS)
+      this.cluster = (await learnNodes()).cluster_id;
+    this.lookedAt = Date.now();
+    return this.cluster;
+  }
+
+  /**
+   * One request after the other: in parallel they would hold two of the node's connections.
+   *
+   * @param {string} cluster its id
+   */
+  async lookAtMe(cluster) {
     const { player, token } = this.me;
     const path = `/v1/hunts/${this.hunt}`;
-    const [page, around] = await Promise.all([
-      ask(`${path}/players/${player}`, { token }),
-      ask(`${path}/leaderboard/around/${player}?limit=${NEIGHBOURS}`, { token }),
-    ]);
+    let page;
+    try {
+      page = await ask(`${path}/players/${player}`, { token });
+    } catch (error) {
+      if (isRejectedToken(error)) return this.reviewAccess();
+      throw error;
+    }
+    const around = await ask(`${path}/leaderboard/around/${player}?limit=${NEIGHBOURS}`, { token });
     if (player !== this.me.player) return; // somebody else plays here meanwhile
+    const changed = page.name !== this.me.name || cluster !== this.me.cluster;
+    if (changed && this.read("me")?.token === token) this.remember({ name: page.name, cluster });
     this.tellDecided(page);
     this.page = page;
     this.around = around;

@@ -45,6 +45,16 @@ function isProvable({ result }) {
   return ["found", "pending", "won", "lost"].includes(result?.outcome ?? "");
 }
 
+/**
+ * Deletes all receipts and checkpoints of a hunt.
+ *
+ * @param {string} hunt
+ */
+export async function clearProof(hunt) {
+  await within("receipts", (store) => settled(store.delete(IDBKeyRange.bound([hunt], [hunt, []]))));
+  await within("checkpoints", (store) => settled(store.delete(hunt)));
+}
+
 export class Proof {
   /** @param {import("./play-queue.js").Queue} queue */
   constructor(queue) {

@@ -124,6 +124,11 @@ export class Queue {
     return settled(transaction.objectStore("claims").index("player").getAll(this.player));
   }
 
+  /** Deletes the claims and numbers of everyone who has played this hunt on this phone. */
+  clear() {
+    return this.change((claims, numbers) => Promise.all([settled(claims.clear()), settled(numbers.clear())]));
+  }
+
   /**
    * The cluster knows of numbers up to this one. It says so again to a claim that takes one of them all the same.
    *

@@ -34,3 +34,21 @@ export function fateByResult(result) {
 export function fateByRefusal(status) {
   return status >= 500 || status === 401 || status === 408 || status === 429 ? "keep" : "done";
 }
+
+/**
+ * granted: the token works. replaced: the organiser has issued another one. restored: the cluster was restored from a
+ * backup that does not have the player. gone: the player was erased, or the hunt was deleted and created again.
+ *
+ * @typedef {"granted" | "replaced" | "restored" | "gone"} Access
+ */
+
+/**
+ * @param {{ key?: string, cluster?: string }} me `cluster` is the id of the cluster that last accepted the token
+ * @param {{ name?: string, score: string, banned?: boolean }} publicPage an unknown player's is blank
+ * @param {string} cluster the present cluster's id
+ * @returns {Access}
+ */
+export function accessAfterRejection(me, publicPage, cluster) {
+  if (publicPage.name !== undefined || publicPage.score !== "0" || publicPage.banned) return "replaced";
+  return me.key !== undefined && me.cluster !== undefined && me.cluster !== cluster ? "restored" : "gone";
+}

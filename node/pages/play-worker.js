@@ -13,6 +13,7 @@ const FILES = [
   "/pages/logo.js",
   "/pages/names.js",
   "/pages/plan.js",
+  "/pages/play-access.js",
   "/pages/play-game.js",
   "/pages/play-place.js",
   "/pages/play-proof.js",

@@ -3,7 +3,7 @@ import { Problem } from "./cluster.js";
 import { Logo } from "./logo.js";
 import { namesOf, titleOf } from "./names.js";
 import { Plan } from "./plan.js";
-import { Game, playerOf } from "./play-game.js";
+import { Game, isBusy, playerOf } from "./play-game.js";
 import { distance, locate } from "./play-place.js";
 import { isWaiting } from "./play-queue.js";
 import * as tables from "./play-words.js";
@@ -46,10 +46,18 @@ function say(text, good) {
   draw();
 }
 
+function startOver() {
+  said = { text: "" };
+  lastFix = undefined;
+  busy = "";
+}
+
 /** @param {News} news */
 function tell(news) {
   if (news.kind === "kept") say(words.kept, true);
   else if (news.kind === "unkept") say(words.unkept);
+  else if (news.kind === "busy") say(words.keptBusy, true);
+  else if (news.kind === "forgotten") startOver();
   else if (news.kind === "won") say(words.saidWon(titleOf(news.treasure)), true);
   else if (news.kind === "lost") say(words.saidLost(titleOf(news.treasure)));
   else if (news.entry.refused !== undefined) say(words.refused(news.entry.refused));
@@ -58,7 +66,7 @@ function tell(news) {
 
 /** @param {import("./play-rules.js").Result} result */
 function tellResult({ outcome, why, treasure = "", points = 0 }) {
-  if (outcome === "found") say(words.saidFound(titleOf(treasure), count(points)), true);
+  if (outcome === "found") say(words.saidFound(titleOf(treasure), points), true);
   else if (outcome === "pending") say(words.saidPending(titleOf(treasure)), true);
   else if (outcome === "won") say(words.saidWon(titleOf(treasure)), true);
   else if (outcome === "lost") say(words.saidLost(titleOf(treasure)));
@@ -139,16 +147,23 @@ function Notices() {
   return html`
     ${game.info?.message && html`<p class="notice">${game.info.message}</p>`}
     ${game.info?.play === "paused" && html`<p class="notice">${words.paused}</p>`}
-    ${game.page?.banned && html`<p class="notice alarm">${words.banned}</p>`}
   `;
+}
+
+/** Whoever joins on this page gives a name, so a missing one was removed, and only the organiser can set another. */
+function Sanction() {
+  if (game.page === undefined) return null;
+  if (game.page.banned) return html`<p class="notice alarm">${words.banned}</p>`;
+  return game.page.name === undefined && game.me.key !== undefined && html`<p class="notice">${words.nameLocked}</p>`;
 }
 
 /** @param {unknown} error */
 function refusalOf(error) {
+  if (isBusy(error)) return words.tooMany;
   if (!(error instanceof Problem)) return words.noNode;
   if (error.code === "wrong_code") return words.wrongCode;
   if (error.code === "invalid_name") return words.badName;
-  if (error.status === 429) return words.tooMany;
+  if (error.code === "join_closed") return words.joinClosed;
   if (error.code === "full") return words.huntFull;
   if (error.code === "no_join") return words.noJoin;
   return words.refused(error.message);
@@ -161,6 +176,7 @@ function Joining() {
     event.preventDefault();
     const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
     setAsking(true);
+    setTrouble("");
     try {
       await game.join(String(form.get("name")).trim(), String(form.get("code")).trim());
       if (codeAtHand) claimCode(codeAtHand);
@@ -174,37 +190,60 @@ function Joining() {
     <form onSubmit=${onSubmit}>
       <h2>${words.join}</h2>
       <p>${words.joinIntro}</p>
-      <label>${words.name}<input name="name" required maxlength="40" autocomplete="nickname" /></label>
       <label
-        >${words.code}<input name="code" required maxlength="64" autocomplete="off" autocapitalize="characters"
+        >${words.name}<input
+          name="name"
+          required
+          maxlength="40"
+          autocomplete="nickname"
+          defaultValue=${game.me.name ?? ""}
+      /></label>
+      <label
+        >${words.code}<input
+          name="code"
+          required
+          maxlength="64"
+          autocomplete="off"
+          autocapitalize="characters"
+          defaultValue=${game.me.code ?? ""}
       /></label>
       <p role="alert">${trouble}</p>
-      <button class="main" disabled=${asking}>${words.start}</button>
+      <button class="main" disabled=${asking}>${asking ? words.joining : words.start}</button>
     </form>
   </section>`;
 }
 
 function Score() {
   const rank = game.around?.rank ?? game.page?.rank;
-  return html`<p class="score">
-      <strong class="number">${count(Number(game.page?.score ?? 0))}</strong> ${words.points}
-    </p>
-    <p class="quiet">
-      ${rank === undefined ? words.unranked : words.rank(count(rank), count(Math.max(rank, game.around?.players ?? 0)))}
-    </p>`;
+  const score = Number(game.page?.score ?? 0);
+  const standing =
+    rank === undefined ? words.unranked : words.rank(count(rank), count(Math.max(rank, game.around?.players ?? 0)));
+  return html`<p class="score"><strong class="number">${count(score)}</strong> ${words.points(score)}</p>
+    ${!game.page?.banned && html`<p class="quiet">${standing}</p>`}`;
+}
+
+/**
+ * An id often names the place ("old-mill"), so it stands in for a missing hint only if the place is shown anyway.
+ *
+ * @param {Open} open
+ */
+function hintOf(open) {
+  if (open.hint !== undefined) return open.hint;
+  if (open.radius !== undefined) return titleOf(open.id);
+  return open.by_code ? words.noHintCode : words.noHint;
 }
 
 /** @param {{ open: Open }} props */
 function Treasure({ open }) {
   const facts = [
     open.supply_left !== undefined && words.left(count(open.supply_left)),
-    open.reactions_missing !== undefined && words.emojiMissing(count(open.reactions_missing)),
+    open.reactions_missing !== undefined && words.emojiMissing(open.reactions_missing),
     open.lat !== undefined && lastFix !== undefined && words.away(count(Math.round(awayFrom(open, lastFix)))),
   ].filter(Boolean);
   const { x, y } = open;
   return html`<li>
     <div class="what">
-      <p class="hint">${open.hint ?? titleOf(open.id)}</p>
+      <p class="hint">${hintOf(open)}</p>
       ${facts.length > 0 && html`<p class="quiet">${facts.join(" · ")}</p>`}
     </div>
     <span class="number">${count(open.points)}</span>
@@ -340,8 +379,10 @@ function Deck() {
 }
 
 function Playing() {
+  if (game.page?.banned) return html`<main><${Notices} /><${Sanction} /><${Score} /><${Finds} /></main>`;
   return html`<main>
       <${Notices} />
+      <${Sanction} />
       <${Score} />
       <${PlanOfPlaces} />
       <${Treasures} />
@@ -359,12 +400,33 @@ function Refused() {
   </main>`;
 }
 
+/** The player may have been erased as well, which the page cannot tell. So it is their choice. */
+function Restored() {
+  return html`<main>
+    <p class="notice">${words.restored}</p>
+    <${Joining} />
+    <p class="next"><button onClick=${() => game.forget()}>${words.forgetMe}</button></p>
+  </main>`;
+}
+
+function Entrance() {
+  const { info, me } = game;
+  const obstacle = info !== undefined && (info.join ? info.join_closed && words.joinClosed : words.noJoin);
+  // A join whose response was lost can be retried after joining has closed.
+  const mayTry = !obstacle || (info?.join && me.key !== undefined);
+  return html`<main>
+    ${me.gone && html`<p class="notice" role="status">${words.gone}</p>`}
+    <${Notices} />
+    ${obstacle && html`<p class="notice">${obstacle}</p>`} ${mayTry && html`<${Joining} />`}
+  </main>`;
+}
+
 function Body() {
   if (game.unknown) return html`<main><p class="notice alarm">${words.noHunt}</p></main>`;
-  if (game.dead) return html`<${Refused} />`;
+  if (game.access === "replaced") return html`<${Refused} />`;
+  if (game.access === "restored") return html`<${Restored} />`;
   if (game.isIn()) return html`<${Playing} />`;
-  if (game.info !== undefined && !game.info.join) return html`<main><p class="notice">${words.noJoin}</p></main>`;
-  return html`<main><${Notices} /><${Joining} /></main>`;
+  return html`<${Entrance} />`;
 }
 
 function App() {
@@ -374,7 +436,14 @@ function App() {
     </footer>`;
 }
 
+/** The player's standing when the page was last drawn. */
+let drawn = "";
+
 function draw() {
+  // A notice at the top explains each change of it.
+  const standing = [game.access, game.isIn(), game.page?.banned].join();
+  if (drawn !== "" && drawn !== standing) scrollTo(0, 0);
+  drawn = standing;
   document.title = `${game.info?.title ?? titleOf(hunt)} · ${words.title}`;
   render(html`<${App} />`, root);
 }

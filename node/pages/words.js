@@ -45,3 +45,14 @@ export function switchLanguage() {
 export function count(number) {
   return new Intl.NumberFormat(language).format(number);
 }
+
+/**
+ * A number with its noun: "1 point", "1,200 points".
+ *
+ * @param {number} number
+ * @param {string} one
+ * @param {string} many
+ */
+export function counted(number, one, many) {
+  return `${count(number)} ${Math.abs(number) === 1 ? one : many}`;
+}
