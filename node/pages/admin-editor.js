@@ -3,7 +3,7 @@ import { html, useEffect, useMemo, useRef, useState } from "./vendor/preact.js";
 import { send } from "./admin-api.js";
 import { Dialog, Trouble } from "./admin-parts.js";
 import { Plan } from "./admin-plan.js";
-import { number, w } from "./admin-words.js";
+import { w } from "./admin-words.js";
 import { differences, toYaml } from "./admin-yaml.js";
 
 /**
@@ -51,7 +51,7 @@ async function check(text) {
 }
 
 /** @returns {Promise<Stored>} */
-async function read(/** @type {string} */ id) {
+export async function read(/** @type {string} */ id) {
   const { value, etag } = await send("GET", `/v1/hunts/${id}`);
   return { hunt: value, etag };
 }
@@ -63,7 +63,7 @@ async function read(/** @type {string} */ id) {
  * @param {Stored} stored
  * @returns {Promise<any>}
  */
-async function put(text, stored) {
+export async function put(text, stored) {
   const path = `/v1/hunts/${huntOf(text)}`;
   /** @type {Record<string, string>} */
   const condition = stored.hunt ? { "If-Match": stored.etag } : { "If-None-Match": "*" };
@@ -131,7 +131,7 @@ function Changes({ stored, checked }) {
   const find = (/** @type {Tree | undefined} */ hunt, /** @type {string} */ id) =>
     hunt?.treasures.find((/** @type {Tree} */ treasure) => treasure.id === id);
   const own = stored.hunt ? differences(stored.hunt, understood) : [];
-  if (!stored.hunt) return html`<p>${w.isNew(number(added.length))}</p>`;
+  if (!stored.hunt) return html`<p>${w.isNew(added.length)}</p>`;
   if (added.length + changed.length + removed.length + own.length === 0) return html`<p>${w.noChange}</p>`;
   return html`<ul class="changes">
     ${own.length > 0 && html`<${Differences} title=${w.theHunt} list=${own} />`}

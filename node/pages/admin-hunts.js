@@ -2,19 +2,23 @@
 import { html } from "./vendor/preact.js";
 import { send } from "./admin-api.js";
 import { Badge, Trouble, usePolled } from "./admin-parts.js";
-import { moment, number, w } from "./admin-words.js";
-import { phaseOf } from "./screen-state.js";
+import { moment, w } from "./admin-words.js";
+import { isFrozen, phaseOf } from "./screen-state.js";
 
-/** @typedef {import("./screen-state.js").Hunt & { treasures: number, version: number }} Hunt */
+/** @typedef {import("./screen-state.js").Hunt & { treasures: number }} Hunt */
 
 /** @returns {Promise<Hunt[]>} */
 export const readHunts = async () => (await send("GET", "/v1/hunts")).value.hunts;
 
-/** @param {{ hunt: import("./screen-state.js").Hunt }} props */
-export function State({ hunt }) {
+/** @param {{ hunt: import("./screen-state.js").Hunt, frozen?: boolean }} props */
+export function State({ hunt, frozen = isFrozen(hunt, Date.now()) }) {
   const phase = phaseOf(hunt, Date.now());
   const since = phase === "paused" && hunt.paused_since_ms ? ` ${w.since(moment(hunt.paused_since_ms))}` : "";
-  return html`<${Badge} kind=${phase}>${w.phases[phase]}${since}<//>`;
+  return html`<span class="badges">
+    <${Badge} kind=${phase}>${w.phases[phase]}${since}<//>
+    ${frozen && html`<${Badge} kind="frozen">${w.frozen}<//>`}
+    ${hunt.join_closed && html`<${Badge}>${w.joinClosed}<//>`}
+  </span>`;
 }
 
 /** @param {{ hunt: Hunt }} props */
@@ -39,7 +43,7 @@ export function Hunts() {
         (hunt) =>
           html`<li key=${hunt.hunt}>
             <h2><a href=${`#/hunt/${hunt.hunt}`}>${hunt.title || hunt.hunt}</a></h2>
-            <p><${State} hunt=${hunt} /> ${w.treasureCount(number(hunt.treasures))}</p>
+            <p><${State} hunt=${hunt} /> ${w.treasureCount(hunt.treasures)}</p>
             <p class="quiet"><${Times} hunt=${hunt} /></p>
             ${hunt.message && html`<p class="message">${hunt.message}</p>`}
             <p class="links">

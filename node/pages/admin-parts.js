@@ -2,6 +2,7 @@
 // the one line that says what was done.
 import { html, useCallback, useEffect, useRef, useState } from "./vendor/preact.js";
 import { w } from "./admin-words.js";
+import { Silence } from "./cluster.js";
 
 /** @typedef {import("./admin-api.js").Refusal} Refusal */
 
@@ -16,6 +17,7 @@ import { w } from "./admin-words.js";
 export function usePolled(read, everyMs, inputs) {
   const [state, set] = useState(/** @type {{ value?: T, trouble?: Refusal }} */ ({}));
   const round = useRef(0);
+  const failures = useRef(0);
   const ask = useCallback(async () => {
     const mine = ++round.current;
     /** @type {{ value?: T, trouble?: Refusal }} */
@@ -26,7 +28,11 @@ export function usePolled(read, everyMs, inputs) {
       next = { trouble: /** @type {Refusal} */ (trouble) };
     }
     // What is slower than a later question is older.
-    if (mine === round.current) set((before) => ({ value: next.value ?? before.value, trouble: next.trouble }));
+    if (mine !== round.current) return;
+    failures.current = next.trouble ? failures.current + 1 : 0;
+    // One request that a busy node sheds is no news while there is something to show.
+    const passing = next.trouble instanceof Silence && failures.current === 1;
+    set((before) => (passing && before.value ? before : { value: next.value ?? before.value, trouble: next.trouble }));
   }, inputs);
   useEffect(() => {
     set({});
@@ -43,6 +49,8 @@ export function usePolled(read, everyMs, inputs) {
 /** @param {{ trouble?: Error }} props */
 export const Trouble = ({ trouble }) =>
   trouble && html`<p class="trouble" role="alert">${w.refused} ${trouble.message}</p>`;
+
+export const Reason = () => html`<label>${w.reason}<input name="reason" maxlength="200" /></label>`;
 
 /** @param {{ kind?: string, children: unknown }} props */
 export const Badge = ({ kind = "", children }) => html`<span class="badge ${kind}">${children}</span>`;

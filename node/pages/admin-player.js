@@ -2,14 +2,15 @@
 import { html, useEffect, useState } from "./vendor/preact.js";
 import { correct, send } from "./admin-api.js";
 import { readHunts } from "./admin-hunts.js";
-import { Dialog, Trouble, usePolled } from "./admin-parts.js";
-import { clock, number, signed, w, whatHappened } from "./admin-words.js";
+import { Dialog, Reason, Trouble, usePolled } from "./admin-parts.js";
+import { clock, signed, w, whatHappened } from "./admin-words.js";
 import { titleOf } from "./names.js";
 
 /**
  * @typedef {import("./admin-parts.js").Doer} Doer
  * @typedef {{ player: string, name?: string, score: string, banned?: boolean, rank?: number, last_seq: string,
  *             found: string[], pending: string[], won: string[], lost: string[] }} Player
+ * @typedef {Pick<Player, "player" | "name" | "score"> & { won?: string[] }} Subject
  * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number }} Claim
  * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
  *             treasure?: string, reason?: string, by?: string }} Correction
@@ -19,27 +20,34 @@ import { titleOf } from "./names.js";
 /** Whether players let themselves in hardly ever changes. */
 const HUNTS_MS = 60_000;
 
-/** @param {Player} player */
+/** @param {Subject} player */
 const callHim = (player) => player.name || player.player.slice(0, 8);
 
 /** Whom an order hits: the name alone may be another's, too. */
-const Whom = (/** @type {{ player: Player }} */ { player }) =>
+const Whom = (/** @type {{ player: Subject }} */ { player }) =>
   html`<p class="whom">
-    <b>${callHim(player)}</b> ${w.hasPoints(number(player.score))}
-    ${player.won.length > 0 && html`<br />★ ${player.won.map(titleOf).join(", ")}`} <br /><small
-      >${player.player}</small
-    >
+    <b>${callHim(player)}</b> ${w.hasPoints(Number(player.score))}
+    ${player.won !== undefined && player.won.length > 0 && html`<br />★ ${player.won.map(titleOf).join(", ")}`}
+    <br /><small>${player.player}</small>
   </p>`;
 
-const Reason = () => html`<label>${w.reason}<input name="reason" maxlength="200" /></label>`;
+/** @param {string} path Of the ban. */
+async function liftBan(path) {
+  try {
+    await correct("DELETE", path);
+  } catch (error) {
+    const { status, code } = /** @type {import("./admin-api.js").Refusal} */ (error);
+    throw status === 422 && code === "full" ? new Error(w.unbanFull) : error;
+  }
+}
 
-/** @param {Asked} props */
-function Ban({ hunt, player, close, again, doer }) {
+/** @param {Omit<Asked, "player"> & { player: Subject }} props */
+export function Ban({ hunt, player, close, again, doer }) {
   const path = `/v1/hunts/${hunt}/players/${player.player}/ban`;
   const act = async (/** @type {FormData} */ fields) => {
     await correct("PUT", path, { reason: fields.get("reason") });
     await again();
-    doer.tell(w.isBanned(callHim(player)), () => correct("DELETE", path).then(again));
+    doer.tell(w.isBanned(callHim(player)), () => liftBan(path).then(again));
   };
   return html`<${Dialog} title=${w.ban} label=${w.ban} danger ...${{ close, act }}>
     <${Whom} player=${player} />
@@ -96,7 +104,7 @@ function Void({ hunt, player, treasure, close, again, doer }) {
   >
     <${Whom} player=${player} />
     <${Trouble} trouble=${trouble} />
-    ${claim && html`<p>${w.claimedAt(clock(claim.time_ms), number(claim.points))}</p>`}
+    ${claim && html`<p>${w.claimedAt(clock(claim.time_ms), claim.points)}</p>`}
     <p><strong>${w.noWayBack}</strong> ${w.voidHelp}</p>
     <${Reason} />
   <//>`;
@@ -280,14 +288,14 @@ export function PlayerPage({ hunt, id, doer }) {
     return html`<h1 tabindex="-1">${w.player}</h1>
       <${Trouble} trouble=${trouble} />`;
   const all = { hunt, player: value, close, again, doer };
-  const unban = () => doer.run(() => correct("DELETE", `${path}/ban`).then(again), w.isUnbanned(callHim(value)));
+  const unban = () => doer.run(() => liftBan(`${path}/ban`).then(again), w.isUnbanned(callHim(value)));
   return html`<p><a href=${`#/hunt/${hunt}`}>← ${hunt}</a></p>
     <div class="title">
       <h1 tabindex="-1">${callHim(value)}</h1>
       ${value.banned && html`<span class="badge over">${w.banned}</span>`}
     </div>
     <p>
-      ${w.hasPoints(number(value.score))}${value.rank ? `, ${w.hasRank(value.rank)}` : ""} ${" "}<small class="quiet"
+      ${w.hasPoints(Number(value.score))}${value.rank ? `, ${w.hasRank(value.rank)}` : ""} ${" "}<small class="quiet"
         >${id}</small
       >
     </p>

@@ -2,11 +2,13 @@
 import { html, useEffect, useRef, useState } from "./vendor/preact.js";
 import { send, token } from "./admin-api.js";
 import { State, readHunts } from "./admin-hunts.js";
+import { Joining } from "./admin-joining.js";
+import { Misses } from "./admin-misses.js";
 import { Trouble, usePolled } from "./admin-parts.js";
-import { clock, number, signed, w, whatHappened } from "./admin-words.js";
+import { clock, moment, number, signed, w, whatHappened } from "./admin-words.js";
 import { namesOf } from "./names.js";
 import { follow } from "./screen-feed.js";
-import { phaseOf } from "./screen-state.js";
+import { isFrozen, phaseOf } from "./screen-state.js";
 
 /**
  * @typedef {import("./admin-hunts.js").Hunt} Hunt
@@ -23,8 +25,8 @@ const PAGES = 20;
 
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
-/** @param {{ hunt: Hunt, again: () => Promise<void>, doer: import("./admin-parts.js").Doer }} props */
-function Pause({ hunt, again, doer }) {
+/** @param {{ hunt: Hunt, frozen: boolean, again: () => Promise<void>, doer: import("./admin-parts.js").Doer }} props */
+function Pause({ hunt, frozen, again, doer }) {
   const path = `/v1/hunts/${hunt.hunt}/pause`;
   const then = (/** @type {Promise<unknown>} */ done) => done.then(again);
   const resume = (/** @type {boolean} */ extend) =>
@@ -37,7 +39,7 @@ function Pause({ hunt, again, doer }) {
     );
   return html`<section class="card" aria-labelledby="pause">
     <h2 id="pause">${w.state}</h2>
-    <p><${State} hunt=${hunt} /></p>
+    <p><${State} ...${{ hunt, frozen }} /></p>
     ${
       hunt.play === "paused"
         ? html`<p>${w.resumeHelp}</p>
@@ -101,11 +103,9 @@ function Events({ hunt }) {
     const stop = new AbortController();
     const event = (/** @type {HuntEvent} */ one) =>
       set((before) => [one, ...before].sort((a, b) => b.time_ms - a.time_ms).slice(0, EVENTS));
-    void follow(
-      hunt,
-      { token: token(), limit: EVENTS, stop: stop.signal },
-      { event, state: () => {}, silent: () => {} },
-    ).then((status) => refuse(status !== 0));
+    void follow(hunt, { token: token(), limit: EVENTS, stop: stop.signal }, { event, state: () => {} }).then((status) =>
+      refuse(status !== 0),
+    );
     return () => stop.abort();
   }, [hunt]);
   if (refused) return null;
@@ -181,13 +181,17 @@ function People({ hunt, people }) {
   </div>`;
 }
 
-/** @param {{ hunt: string }} props */
-function Players({ hunt }) {
-  const board = usePolled(
-    async () => (await send("GET", `/v1/hunts/${hunt}/leaderboard?limit=${PEOPLE}`)).value,
-    4000,
-    [hunt],
-  );
+/**
+ * The organiser sees live results, and could otherwise take them for public.
+ * @param {{ hunt: Hunt }} props
+ */
+function FreezeNotice({ hunt }) {
+  const since = isFrozen(hunt, Date.now()) ? hunt.frozen_at_ms : undefined;
+  return html`<p class="freeze">${since === undefined ? w.revealing : w.frozenHelp(moment(since))}</p>`;
+}
+
+/** @param {{ hunt: string, board?: import("./screen-state.js").Board }} props */
+function Players({ hunt, board }) {
   const [text, setText] = useState("");
   const [found, setFound] = useState(/** @type {{ people: Person[], cursor: string } | undefined} */ (undefined));
   const [trouble, setTrouble] = useState(/** @type {import("./admin-api.js").Refusal | undefined} */ (undefined));
@@ -210,7 +214,7 @@ function Players({ hunt }) {
     else setFound(undefined);
   };
   return html`<section class="card" aria-labelledby="players">
-    <h2 id="players">${w.players} ${board.value && html`<span class="quiet">${number(board.value.players)}</span>`}</h2>
+    <h2 id="players">${w.players} ${board && html`<span class="quiet">${number(board.players)}</span>`}</h2>
     <form class="search" role="search" onSubmit=${submit}>
       <label
         >${w.searchLabel}<input
@@ -224,7 +228,7 @@ function Players({ hunt }) {
     <p class="quiet" role="status">
       ${found && (found.people.length === 0 ? w.nobodyFound : w.foundPeople(found.people.length))}
     </p>
-    <${People} hunt=${hunt} people=${found?.people ?? board.value?.entries ?? []} />
+    <${People} hunt=${hunt} people=${found?.people ?? board?.entries ?? []} />
     ${found?.cursor && html`<p><button onClick=${() => look(found.cursor)}>${w.searchOn}</button></p>`}
   </section>`;
 }
@@ -233,20 +237,27 @@ function Players({ hunt }) {
 export function Run({ id, doer }) {
   const { value: hunts, trouble, again } = usePolled(readHunts, 3000, []);
   const hunt = hunts?.find((one) => one.hunt === id);
+  const readBoard = async () => (await send("GET", `/v1/hunts/${id}/leaderboard?limit=${PEOPLE}`)).value;
+  const { value: board } = usePolled(readBoard, 4000, [id]);
+  // The list drops `frozen_at_ms` before the reveal takes effect; the board says when it has.
+  const frozen = hunt !== undefined && (isFrozen(hunt, Date.now()) || board?.frozen_epoch !== undefined);
   return html`<div class="title">
       <h1 tabindex="-1">${hunt?.title || id}</h1>
       <a class="button" href=${`#/edit/${id}`}>${w.edit}</a>
       <a class="button" href=${`/screen/${id}`} target="_blank" rel="noopener">${w.screen}</a>
     </div>
     <${Trouble} trouble=${trouble} />
-    ${hunts && !hunt && html`<p>${w.noSuchHunt}</p>`}
+    ${frozen && html`<${FreezeNotice} hunt=${hunt} />`} ${hunts && !hunt && html`<p>${w.noSuchHunt}</p>`}
     ${
       hunt &&
       html`<div class="columns">
         <div>
-          <${Pause} ...${{ hunt, again, doer }} /><${Message} ...${{ hunt, again, doer }} /><${Events} hunt=${id} />
+          <${Pause} ...${{ hunt, frozen, again, doer }} />
+          <${Message} ...${{ hunt, again, doer }} />
+          ${hunt.join && html`<${Joining} ...${{ hunt, again, doer }} />`}
+          <${Events} hunt=${id} />
         </div>
-        <div><${Players} hunt=${id} /></div>
+        <div><${Players} hunt=${id} board=${board} /><${Misses} hunt=${id} doer=${doer} /></div>
       </div>`
     }`;
 }

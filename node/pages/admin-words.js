@@ -1,6 +1,6 @@
 /** What the organiser reads. Both tables have the same keys; a text with a gap is a function. */
 import { titleOf } from "./names.js";
-import { choose, count, language } from "./words.js";
+import { choose, count, counted, language } from "./words.js";
 
 /** @typedef {Record<string, string>} Names What has no name here is shown as it is. */
 
@@ -35,7 +35,7 @@ const en = {
   opens: (/** @type {string} */ time) => `opens ${time}`,
   freezes: (/** @type {string} */ time) => `leaderboard freezes ${time}`,
   closes: (/** @type {string} */ time) => `closes ${time}`,
-  treasureCount: (/** @type {string} */ treasures) => `${treasures} treasures`,
+  treasureCount: (/** @type {number} */ treasures) => counted(treasures, "treasure", "treasures"),
   noHunts: "No hunts yet.",
   newHunt: "New hunt",
   edit: "Edit",
@@ -50,7 +50,7 @@ const en = {
   resume: "Resume",
   resumeExtend: "Resume and extend",
   resumeHelp:
-    "The hunt resumes for everyone at once, within two leaderboard updates. Extending postpones all of its times by the length of the pause.",
+    "The hunt resumes for everyone at once, within two leaderboard updates. Extending postpones its times by the length of the pause. A frozen leaderboard stays frozen.",
   goesOn: "Hunt resumed.",
   message: "Announcement",
   messageLabel: "Shown on all phones and screens",
@@ -59,6 +59,36 @@ const en = {
   untell: "Remove",
   isTold: "Announcement sent.",
   isUntold: "Announcement removed.",
+
+  frozen: "leaderboard frozen",
+  frozenHelp: (/** @type {string} */ time) =>
+    `The public leaderboard has been frozen since ${time}. Only you see the live results here. To reveal them, remove frozen_at from the hunt file and publish it.`,
+  revealing: "The public leaderboard is still frozen. It is revealed when the new version takes effect.",
+
+  joining: "Joining",
+  joinClosed: "joining closed",
+  joinOpenHelp: "Anyone with the hunt code can join.",
+  joinClosedHelp: "Nobody else can join. Players who have joined keep playing.",
+  closeJoining: "Close joining",
+  reopenJoining: "Reopen joining",
+  isClosed: "Joining closed.",
+  isReopened: "Joining reopened.",
+  banPeriod: "Ban by join time",
+  banPeriodHelp:
+    "Bans everyone who joined in this period, honest players included. They can only be unbanned one by one.",
+  joinedFrom: "Joined from",
+  joinedTo: "Joined before",
+  badPeriod: "The period must end after it begins.",
+  countPlayers: "Count players",
+  wouldBan: (/** @type {number} */ players) => `This would ban ${counted(players, "player", "players")}.`,
+  banCount: (/** @type {number} */ players) => `Ban ${counted(players, "player", "players")}`,
+  areBanned: (/** @type {number} */ players) => `Banned ${counted(players, "player", "players")}.`,
+
+  failedClaims: "Failed claims",
+  failedClaimsHelp: "A player with far more than the others may be guessing places or codes.",
+  listBy: { misses: "Most misses", wrong_codes: "Most wrong codes" },
+  orders: { misses: "Misses", wrong_codes: "Wrong codes" },
+  joinedAt: (/** @type {string} */ time) => `joined ${time}`,
 
   events: "Activity",
   noEvents: "No activity yet.",
@@ -71,6 +101,7 @@ const en = {
     adjusted: "points adjusted",
     banned: "banned",
     unbanned: "unbanned",
+    erased: "erased",
   }),
   players: "Players",
   player: "Player",
@@ -84,7 +115,7 @@ const en = {
   nobodyFound: "No players found.",
   foundPeople: (/** @type {number} */ people) => (people === 1 ? "1 player found" : `${people} players found`),
 
-  hasPoints: (/** @type {string} */ points) => `${points} points`,
+  hasPoints: (/** @type {number} */ points) => counted(points, "point", "points"),
   hasRank: (/** @type {number} */ rank) => `rank ${rank}`,
   finds: "Treasures",
   noFinds: "None yet.",
@@ -93,7 +124,7 @@ const en = {
   pointsLabel: "Points (− to deduct)",
   adjust: "Apply",
   isAdjusted: (/** @type {string} */ name, /** @type {number} */ points) =>
-    `${name}: ${points > 0 ? "+" : ""}${points} points.`,
+    `${name}: ${points > 0 ? "+" : ""}${counted(points, "point", "points")}.`,
   nameLabel: "Shown on leaderboards and screens",
   rename: "Rename",
   unname: "Remove name",
@@ -106,12 +137,15 @@ const en = {
     "The player's actions stop counting, and the player is left off the next leaderboard. You can unban them later.",
   isBanned: (/** @type {string} */ name) => `${name} is banned.`,
   unban: "Unban",
+  unbanFull:
+    "The player's place has been taken, and the hunt is full. Raise join.max in the hunt file, then unban them.",
   isUnbanned: (/** @type {string} */ name) => `${name} is unbanned.`,
   void: "Void",
   voidTitle: (/** @type {string} */ treasure) => `Void find: ${treasure}`,
   voidHelp: "The points are removed and the treasure can be found again. If it is limited, another player can win it.",
   noClaim: "The claim was not found, or is already voided.",
-  claimedAt: (/** @type {string} */ time, /** @type {string} */ points) => `Claimed at ${time}, for ${points} points.`,
+  claimedAt: (/** @type {string} */ time, /** @type {number} */ points) =>
+    `Claimed at ${time}, for ${counted(points, "point", "points")}.`,
   isVoided: (/** @type {string} */ treasure, /** @type {string} */ name) => `Voided ${treasure} for ${name}.`,
   newToken: "Reset access",
   tokenHelp: "Use this for a lost phone. The old phone loses access, and you get a sign-in link for the new one.",
@@ -128,7 +162,7 @@ const en = {
   notes: "Warnings",
   changes: "Changes",
   noChange: "No changes.",
-  isNew: (/** @type {string} */ treasures) => `A new hunt with ${treasures} treasures.`,
+  isNew: (/** @type {number} */ treasures) => `A new hunt with ${counted(treasures, "treasure", "treasures")}.`,
   theHunt: "Hunt settings",
   goes: "removed",
   removesTitle: "Remove treasures?",
@@ -140,7 +174,8 @@ const en = {
   deleteHelp: "The hunt is deleted with all of its players, finds and leaderboards.",
   deleteLabel: (/** @type {string} */ hunt) => `Type “${hunt}” to confirm`,
   isDeleted: (/** @type {string} */ hunt) => `Deleted ${hunt}.`,
-  planLabel: (/** @type {number} */ places) => `Map of the ${places} locations listed in the file`,
+  planLabel: (/** @type {number} */ places) =>
+    `Map of the ${counted(places, "location", "locations")} listed in the file`,
 
   node: "Node",
   leads: "Leader of",
@@ -193,7 +228,7 @@ const de = {
   opens: (time) => `öffnet ${time}`,
   freezes: (time) => `Ranglisten stehen ab ${time}`,
   closes: (time) => `endet ${time}`,
-  treasureCount: (treasures) => `${treasures} Schätze`,
+  treasureCount: (treasures) => counted(treasures, "Schatz", "Schätze"),
   noHunts: "Es gibt noch keine Suche.",
   newHunt: "Neue Suche",
   edit: "Bearbeiten",
@@ -208,7 +243,7 @@ const de = {
   resume: "Fortsetzen",
   resumeExtend: "Fortsetzen und verlängern",
   resumeHelp:
-    "Die Suche geht für alle zugleich weiter, nach höchstens zwei Ranglisten. Verlängern verschiebt alle Zeiten um die Dauer der Pause.",
+    "Die Suche geht für alle zugleich weiter, nach höchstens zwei Ranglisten. Verlängern verschiebt die Zeiten um die Dauer der Pause. Eine eingefrorene Rangliste bleibt eingefroren.",
   goesOn: "Die Suche geht weiter.",
   message: "Nachricht an alle",
   messageLabel: "Auf allen Telefonen und Leinwänden",
@@ -217,6 +252,36 @@ const de = {
   untell: "Entfernen",
   isTold: "Nachricht gesendet.",
   isUntold: "Nachricht entfernt.",
+
+  frozen: "Rangliste eingefroren",
+  frozenHelp: (time) =>
+    `Die öffentliche Rangliste ist seit ${time} eingefroren. Den aktuellen Stand siehst nur du. Um ihn aufzudecken, entferne frozen_at aus der Datei und veröffentliche sie.`,
+  revealing: "Die öffentliche Rangliste ist noch eingefroren. Sie wird aufgedeckt, sobald die neue Version gilt.",
+
+  joining: "Anmeldung",
+  joinClosed: "Anmeldung geschlossen",
+  joinOpenHelp: "Wer den Code der Suche kennt, kann mitspielen.",
+  joinClosedHelp: "Es kann niemand mehr dazukommen. Wer schon dabei ist, spielt weiter.",
+  closeJoining: "Anmeldung schließen",
+  reopenJoining: "Anmeldung wieder öffnen",
+  isClosed: "Die Anmeldung ist geschlossen.",
+  isReopened: "Die Anmeldung ist wieder offen.",
+  banPeriod: "Nach Anmeldezeit sperren",
+  banPeriodHelp:
+    "Sperrt alle, die sich in diesem Zeitraum angemeldet haben, auch ehrliche Spieler. Entsperren lassen sie sich nur einzeln.",
+  joinedFrom: "Angemeldet ab",
+  joinedTo: "Angemeldet vor",
+  badPeriod: "Das Ende muss nach dem Anfang liegen.",
+  countPlayers: "Spieler zählen",
+  wouldBan: (players) => `Das würde ${count(players)} Spieler sperren.`,
+  banCount: (players) => `${count(players)} Spieler sperren`,
+  areBanned: (players) => `${count(players)} Spieler gesperrt.`,
+
+  failedClaims: "Fehlversuche",
+  failedClaimsHelp: "Wer weit mehr hat als die anderen, rät vielleicht Orte oder Codes.",
+  listBy: { misses: "Meiste falsche Orte", wrong_codes: "Meiste falsche Codes" },
+  orders: { misses: "Falsche Orte", wrong_codes: "Falsche Codes" },
+  joinedAt: (time) => `angemeldet ${time}`,
 
   events: "Aktivität",
   noEvents: "Noch ist nichts geschehen.",
@@ -229,6 +294,7 @@ const de = {
     adjusted: "Punkte angepasst",
     banned: "gesperrt",
     unbanned: "entsperrt",
+    erased: "gelöscht",
   },
   players: "Spieler",
   player: "Spieler",
@@ -242,7 +308,7 @@ const de = {
   nobodyFound: "Keine Spieler gefunden.",
   foundPeople: (people) => `${people} Spieler gefunden`,
 
-  hasPoints: (points) => `${points} Punkte`,
+  hasPoints: (points) => counted(points, "Punkt", "Punkte"),
   hasRank: (rank) => `Platz ${rank}`,
   finds: "Schätze",
   noFinds: "Noch keine.",
@@ -250,7 +316,7 @@ const de = {
   points: "Punkte anpassen",
   pointsLabel: "Punkte (− zieht ab)",
   adjust: "Anrechnen",
-  isAdjusted: (name, points) => `${name}: ${points > 0 ? "+" : ""}${points} Punkte.`,
+  isAdjusted: (name, points) => `${name}: ${points > 0 ? "+" : ""}${counted(points, "Punkt", "Punkte")}.`,
   nameLabel: "So steht der Name auf Ranglisten und Leinwänden",
   rename: "Umbenennen",
   unname: "Namen entfernen",
@@ -263,13 +329,15 @@ const de = {
     "Nichts zählt mehr, was dieser Spieler tut, und die nächste Rangliste ist ohne ihn. Du kannst es zurücknehmen.",
   isBanned: (name) => `${name} ist gesperrt.`,
   unban: "Entsperren",
+  unbanFull:
+    "Der Platz ist inzwischen vergeben, und die Suche ist voll. Erhöhe join.max in der Datei und entsperre dann noch einmal.",
   isUnbanned: (name) => `${name} darf wieder mitspielen.`,
   void: "Annullieren",
   voidTitle: (treasure) => `Fund annullieren: ${treasure}`,
   voidHelp:
     "Die Punkte sind weg, und der Schatz lässt sich wieder finden. Ist er begrenzt, kann ihn jetzt jemand anders bekommen.",
   noClaim: "Der Fund existiert nicht oder ist schon annulliert.",
-  claimedAt: (time, points) => `Gefunden um ${time}, für ${points} Punkte.`,
+  claimedAt: (time, points) => `Gefunden um ${time}, für ${counted(points, "Punkt", "Punkte")}.`,
   isVoided: (treasure, name) => `${name} hat ${treasure} nicht mehr.`,
   newToken: "Zugang zurücksetzen",
   tokenHelp:
@@ -287,7 +355,7 @@ const de = {
   notes: "Warnungen",
   changes: "Änderungen",
   noChange: "Keine Änderungen.",
-  isNew: (treasures) => `Eine neue Suche mit ${treasures} Schätzen.`,
+  isNew: (treasures) => `Eine neue Suche mit ${counted(treasures, "Schatz", "Schätzen")}.`,
   theHunt: "Einstellungen der Suche",
   goes: "entfällt",
   removesTitle: "Schätze entfernen?",
@@ -298,7 +366,7 @@ const de = {
   deleteHelp: "Die Suche wird mit allen Spielern, Funden und Ranglisten gelöscht.",
   deleteLabel: (hunt) => `Gib zur Bestätigung „${hunt}“ ein`,
   isDeleted: (hunt) => `${hunt} ist gelöscht.`,
-  planLabel: (places) => `Plan mit ${places} Orten; in der Datei stehen dieselben`,
+  planLabel: (places) => `Plan mit ${counted(places, "Ort", "Orten")}; in der Datei stehen dieselben`,
 
   node: "Knoten",
   leads: "Leader von",

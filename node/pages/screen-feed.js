@@ -1,6 +1,6 @@
 // A hunt's events as they come, from one node after another: when one dies, the next one goes on
 // from the last cursor. EventSource could neither send a token nor say why it was refused.
-import { nodesInTurn, send } from "./cluster.js";
+import { backoffMs, nodesInTurn, send, skipNode, sleep } from "./cluster.js";
 import { makeReader } from "./screen-stream.js";
 
 /**
@@ -22,18 +22,20 @@ import { makeReader } from "./screen-stream.js";
  * @property {string} play
  * @property {number} [paused_since_ms]
  * @property {string} [message]
+ * @property {number} [version]
  * @property {string} [epoch] The newest one with a complete board.
  *
  * @typedef {object} Listener
  * @property {(event: HuntEvent) => void} event
  * @property {(state: HuntState) => void} state
- * @property {(silent: boolean) => void} silent No node answers, or one does again.
  */
 
 /** The server says something each 15 s, whatever happens. */
 const SILENCE_MS = 40_000;
-/** Before another node is asked. */
-const PAUSE_MS = 500;
+/** How often to check whether other requests have moved to another node. */
+const WATCH_MS = 500;
+/** A stream that ends sooner has failed: its node is starting, or has no room for it. */
+const STEADY_MS = 10_000;
 /** The cluster was restored, and the cursor is of what was before. */
 const GONE = 410;
 /** Of events that were told already: after a change of nodes some come again. */
@@ -70,6 +72,7 @@ const isPassing = (/** @type {number} */ status) =>
  */
 export async function follow(hunt, { types, limit, token, stop }, listener) {
   let cursor = "latest";
+  let failures = 0;
   const told = new Set();
   /** @type {(id: string, data: string) => void} */
   const take = (id, data) => {
@@ -85,11 +88,12 @@ export async function follow(hunt, { types, limit, token, stop }, listener) {
   };
   while (!stop.aborted) {
     const [node] = nodesInTurn();
+    const began = performance.now();
     const connection = new AbortController();
     const end = () => connection.abort();
     stop.addEventListener("abort", end);
     // Other questions may have found out first that the node is gone.
-    const watch = setInterval(() => nodesInTurn()[0] === node || end(), PAUSE_MS);
+    const watch = setInterval(() => nodesInTurn()[0] === node || end(), WATCH_MS);
     try {
       const query = cursor === "latest" ? `cursor=latest&limit=${limit}` : `cursor=${encodeURIComponent(cursor)}`;
       const answer = await fetch(`${node}/v1/hunts/${hunt}/events?${query}${types ? `&types=${types}` : ""}`, {
@@ -98,10 +102,7 @@ export async function follow(hunt, { types, limit, token, stop }, listener) {
       });
       if (answer.status === GONE) cursor = "latest";
       else if (answer.status >= 400 && !isPassing(answer.status)) return answer.status;
-      if (answer.ok) {
-        listener.silent(false);
-        await readAll(answer, connection, makeReader(take));
-      }
+      if (answer.ok) await readAll(answer, connection, makeReader(take));
     } catch {
       // The node is gone, or silent: another one has the same events.
     } finally {
@@ -110,8 +111,11 @@ export async function follow(hunt, { types, limit, token, stop }, listener) {
       end();
     }
     if (stop.aborted) break;
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-    await send("/v1/hunts", { signal: stop }).catch(() => listener.silent(true)); // finds a node that answers
+    const steady = performance.now() - began >= STEADY_MS;
+    failures = steady ? 1 : failures + 1;
+    if (!steady && nodesInTurn()[0] === node) skipNode();
+    await sleep(backoffMs(failures));
+    await send("/v1/hunts", { signal: stop }).catch(() => {}); // finds a node that answers
   }
   return 0;
 }

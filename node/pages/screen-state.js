@@ -7,7 +7,10 @@
  * @property {string} hunt
  * @property {string} [title]
  * @property {string} play
+ * @property {number} version
+ * @property {string} active_from_epoch Of this version, which is listed before it takes effect.
  * @property {true} [join] Players let themselves in.
+ * @property {true} [join_closed]
  * @property {number} [paused_since_ms]
  * @property {string} [message]
  * @property {number} [opens_at_ms]
@@ -19,6 +22,13 @@
  * @property {string} [name]
  * @property {string} score
  * @property {number} rank
+ *
+ * @typedef {object} Board
+ * @property {string} epoch
+ * @property {number} players
+ * @property {Entry[]} entries
+ * @property {string} [frozen_epoch] Present until the reveal has taken effect on the node that responds.
+ * @property {boolean} [final] The hunt has closed, and every claim is counted.
  *
  * @typedef {object} Winner
  * @property {number} place
@@ -33,6 +43,13 @@
  * @property {number} [supply]
  * @property {number} awarded
  * @property {Winner[]} winners
+ *
+ * @typedef {object} Cheer
+ * @property {string} treasure
+ * @property {string} [name]
+ * @property {number} until By `performance.now()`.
+ * @property {HuntEvent} [event] The win, if an event reported it.
+ * @property {number} [place] The win, if the awards reported it.
  *
  * @typedef {"early" | "open" | "paused" | "over"} Phase
  */
@@ -59,12 +76,89 @@ export function phaseOf(hunt, now) {
 export const isFrozen = (hunt, now) => hunt.frozen_at_ms !== undefined && now >= hunt.frozen_at_ms;
 
 /**
+ * The board to show after a response. A node that lags must not take the screen back; only a freeze does that.
+ * @param {Board | undefined} held
+ * @param {Board} board
+ * @param {Hunt} hunt
+ * @param {number} now
+ * @returns {Board}
+ */
+export function nextBoard(held, board, hunt, now) {
+  const frozen = isFrozen(hunt, now);
+  const settled = held?.final === true && !frozen && phaseOf(hunt, now) === "over";
+  const older = held !== undefined && Number(board.epoch) < Number(held.epoch);
+  if (held && ((older && !frozen) || (settled && !board.final))) return held;
+  // A board from before the version that revealed it may lack the corrections that were made during the freeze.
+  const current = settled || Number(board.epoch) >= Number(hunt.active_from_epoch) - 1;
+  return { ...board, final: board.final === true && current && !frozen };
+}
+
+/**
+ * What a board stands for. "counting": the hunt is over, but the board is not its result, and must not pass for it.
+ * @param {Hunt} hunt
+ * @param {Board | undefined} board
+ * @param {number} now
+ * @returns {"live" | "frozen" | "counting" | "final"}
+ */
+export function standingOf(hunt, board, now) {
+  if (isFrozen(hunt, now) || board?.frozen_epoch !== undefined) return "frozen";
+  if (phaseOf(hunt, now) !== "over") return "live";
+  return board?.final ? "final" : "counting";
+}
+
+/**
  * The newest finds with one more, the newest first: those of a moment come in any order.
  * @param {HuntEvent[]} finds
  * @param {HuntEvent} event
  * @returns {HuntEvent[]}
  */
-export const addFind = (finds, event) => [event, ...finds].sort((a, b) => b.time_ms - a.time_ms).slice(0, FINDS);
+export const addFind = (finds, event) =>
+  [event, ...finds.filter(({ id }) => id !== event.id)].sort((a, b) => b.time_ms - a.time_ms).slice(0, FINDS);
+
+/**
+ * The finds and wins among some events. Public events omit banned players; those of a node that trusts its own machine
+ * include them, and the bans.
+ * @param {HuntEvent[]} events The oldest first.
+ */
+export function standingFinds(events) {
+  const banned = new Set();
+  for (const { type, player } of events) {
+    if (type === "banned") banned.add(player);
+    if (type === "unbanned") banned.delete(player);
+  }
+  return events.filter(({ type, player }) => (type === "found" || type === "won") && !banned.has(player));
+}
+
+/**
+ * Replaces what a stream has reported with a fresh page of the newest events, because the public gets no event for a
+ * ban, an erasure or a removed name.
+ * @param {HuntEvent[]} finds
+ * @param {HuntEvent[]} page Its finds.
+ * @param {number} completeMs The page is complete up to this time; later finds may be missing from it.
+ */
+export const reviseFinds = (finds, page, completeMs) =>
+  page.reduce(
+    addFind,
+    finds.filter((find) => find.time_ms >= completeMs),
+  );
+
+/**
+ * The cheers that still stand, under their winners' present names.
+ * @param {Cheer[]} cheers
+ * @param {HuntEvent[]} finds
+ * @param {Award[]} awards Without voided and banned winners.
+ * @returns {Cheer[]}
+ */
+export function reviseCheers(cheers, finds, awards) {
+  return cheers.flatMap((cheer) => {
+    const { event, treasure, place } = cheer;
+    if (event && finds.length === FINDS && event.time_ms <= finds[FINDS - 1].time_ms) return cheer; // scrolled out
+    const winner = event
+      ? finds.find(({ id }) => id === event.id)
+      : awards.find((award) => award.treasure === treasure)?.winners.find((one) => one.place === place);
+    return winner ? { ...cheer, name: winner.name } : [];
+  });
+}
 
 /**
  * Limited treasures as they are worth showing: the one that was won last comes first, then those

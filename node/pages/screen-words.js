@@ -1,17 +1,18 @@
 // What the screen says.
-import { choose } from "./words.js";
+import { choose, counted } from "./words.js";
 
 const en = {
   board: "Leaderboard",
   finds: "Latest finds",
   treasures: "Limited treasures",
   somebody: "Someone",
-  players: (/** @type {string} */ count) => `${count} players`,
+  players: (/** @type {number} */ count) => counted(count, "player", "players"),
   next: (/** @type {string} */ time) => `Next update in ${time}`,
   coming: "Updating…",
   begins: "Starts in",
   ends: (/** @type {string} */ time) => `Ends in ${time}`,
   over: "The hunt is over",
+  counting: "Counting the final scores…",
   paused: "Paused",
   pausedSince: (/** @type {string} */ time) => `Since ${time}. Your finds are safe.`,
   frozen: (/** @type {string} */ time) => `Leaderboard frozen since ${time}. The winners will be announced on stage.`,
@@ -24,6 +25,7 @@ const en = {
   missing: (/** @type {string} */ hunt) => `Hunt “${hunt}” not found`,
   others: "See all hunts",
   join: "Join the hunt",
+  joinClosed: "Joining is closed",
   code: "QR code for the address shown next to it",
   full: "Full screen",
 };
@@ -34,12 +36,13 @@ const de = {
   finds: "Neue Funde",
   treasures: "Begrenzte Schätze",
   somebody: "Jemand",
-  players: (count) => `${count} spielen mit`,
+  players: (count) => counted(count, "spielt mit", "spielen mit"),
   next: (time) => `Neue Rangliste in ${time}`,
   coming: "Gleich kommt die neue Rangliste",
   begins: "Beginnt in",
   ends: (time) => `Endet in ${time}`,
   over: "Die Suche ist vorbei",
+  counting: "Die Punkte werden ausgezählt …",
   paused: "Pause",
   pausedSince: (time) => `Seit ${time}. Was ihr gefunden habt, bleibt euch.`,
   frozen: (time) => `Die Rangliste steht seit ${time} still. Wer gewonnen hat, hört ihr auf der Bühne.`,
@@ -52,6 +55,7 @@ const de = {
   missing: (hunt) => `Die Suche „${hunt}“ gibt es hier nicht`,
   others: "Alle Suchen anzeigen",
   join: "Spielt mit",
+  joinClosed: "Die Anmeldung ist geschlossen",
   code: "QR-Code der Adresse daneben",
   full: "Vollbild",
 };

@@ -2,7 +2,7 @@
 import { html, render, useEffect, useLayoutEffect, useMemo, useRef, useState } from "./vendor/preact.js";
 import { qrcode } from "./vendor/qrcode.js";
 import { namesOf, titleOf } from "./names.js";
-import { duration, isFrozen, phaseOf } from "./screen-state.js";
+import { duration, phaseOf, standingOf } from "./screen-state.js";
 import { NOTHING, isThisMachine, watch } from "./screen-watch.js";
 import { w } from "./screen-words.js";
 import { count, language } from "./words.js";
@@ -12,8 +12,6 @@ import { count, language } from "./words.js";
  * @typedef {import("./screen-state.js").Hunt} Hunt
  */
 
-/** So long a winner is cheered. */
-const CHEER_MS = 10_000;
 /** A row glides to its new rank. */
 const GLIDE_MS = 900;
 /** Rows that do not fit are not seen, but read aloud. */
@@ -40,16 +38,17 @@ function useGlide(/** @type {string} */ epoch) {
   return list;
 }
 
-function Board(/** @type {{ view: View }} */ { view }) {
-  const list = useGlide(view.epoch);
-  const entries = view.entries.slice(0, ROWS);
+/** `gold` marks the leader. Once the hunt is over, that reads as "the winner". */
+function Board(/** @type {{ view: View, gold: boolean }} */ { view, gold }) {
+  const list = useGlide(view.board?.epoch ?? "");
+  const entries = view.board?.entries.slice(0, ROWS) ?? [];
   const names = namesOf(entries);
   if (entries.length === 0) return html`<p class="wait">${w.noBoard}</p>`;
   return html`<ol class="rows board" role="list" ref=${list}>
     ${entries.map((entry, i) => {
       const before = view.before.get(entry.player);
       const rose = before ? before.rank - entry.rank : 0;
-      return html`<li key=${entry.player} data-player=${entry.player} class=${entry.rank === 1 ? "first" : ""}>
+      return html`<li key=${entry.player} data-player=${entry.player} class=${gold && entry.rank === 1 ? "first" : ""}>
         <span class="rank">${entry.rank}</span>
         <span class="name">${names[i]}</span>
         ${rose > 0 && html`<span class="rose" role="img" aria-label=${w.rose(rose)}>▲${rose}</span>`}
@@ -59,11 +58,11 @@ function Board(/** @type {{ view: View }} */ { view }) {
   </ol>`;
 }
 
-function Finds(/** @type {{ view: View }} */ { view }) {
+function Finds(/** @type {{ finds: View["finds"] }} */ { finds }) {
   return html`<section aria-labelledby="finds">
     <h2 id="finds">${w.finds}</h2>
     <ul class="rows finds" role="list">
-      ${view.finds.map(
+      ${finds.map(
         (find) =>
           html`<li key=${find.id} class=${find.type}>
             <span class="name">${find.name || w.somebody}</span>
@@ -121,7 +120,7 @@ function Join(/** @type {{ id: string }} */ { id }) {
 }
 
 /** What everybody must read: the organiser's word before all. */
-function Notice(/** @type {{ hunt: Hunt, now: number }} */ { hunt, now }) {
+function Notice(/** @type {{ hunt: Hunt, now: number, frozenAt?: number }} */ { hunt, now, frozenAt }) {
   const phase = phaseOf(hunt, now);
   const lines = [];
   if (phase === "paused") lines.push(html`<strong>${w.paused}</strong>`);
@@ -129,46 +128,53 @@ function Notice(/** @type {{ hunt: Hunt, now: number }} */ { hunt, now }) {
   if (hunt.message) lines.push(html`<p class="message">${hunt.message}</p>`);
   if (phase === "paused" && hunt.paused_since_ms)
     lines.push(html`<p>${w.pausedSince(clockTime(hunt.paused_since_ms))}</p>`);
-  if (hunt.frozen_at_ms && isFrozen(hunt, now)) lines.push(html`<p>${w.frozen(clockTime(hunt.frozen_at_ms))}</p>`);
+  if (frozenAt !== undefined) lines.push(html`<p>${w.frozen(clockTime(frozenAt))}</p>`);
   return html`<div class="notice ${phase}" role="status">${lines}</div>`;
 }
 
 function Cheer(/** @type {{ view: View }} */ { view }) {
-  const [shown, show] = useState(/** @type {View["cheers"]} */ ([]));
-  useEffect(() => {
-    show(view.cheers);
-    const timer = setTimeout(() => show([]), CHEER_MS);
-    return () => clearTimeout(timer);
-  }, [view.cheers]);
+  const shown = view.cheers.filter(({ until }) => performance.now() < until).slice(0, 3);
   return html`<div class="cheer" role="status">
-    ${shown
-      .slice(0, 3)
-      .map(
-        ({ treasure, winner }) => html`<p key=${treasure}>★ ${w.won(winner.name || w.somebody, titleOf(treasure))}</p>`,
-      )}
+    ${shown.map(({ treasure, name }) => html`<p key=${treasure}>★ ${w.won(name || w.somebody, titleOf(treasure))}</p>`)}
   </div>`;
 }
 
 /** Until when: the beginning in large figures, the next board as a bar that fills. */
-function Foot(/** @type {{ view: View }} */ { view }) {
+function Foot(/** @type {{ view: View, live: boolean }} */ { view, live }) {
   const left = view.due - performance.now();
-  const frozen = view.hunt !== undefined && isFrozen(view.hunt, Date.now() + view.ahead);
+  const players = view.board?.players ?? 0;
   return html`<footer>
     ${
-      !frozen &&
-      view.epoch !== "" &&
+      live &&
+      view.board !== undefined &&
       html`<span class="next" role="timer">
         <progress max="1" value=${Math.min(1, Math.max(0, 1 - left / view.epochMs))} aria-hidden="true"></progress>
         ${left > 0 ? w.next(duration(left)) : w.coming}
       </span>`
     }
-    ${view.players > 0 && html`<span>${w.players(count(view.players))}</span>`}
+    ${players > 0 && html`<span>${w.players(players)}</span>`}
     ${
       document.fullscreenEnabled &&
       !document.fullscreenElement &&
       html`<button type="button" onClick=${() => document.documentElement.requestFullscreen()}>${w.full}</button>`
     }
   </footer>`;
+}
+
+/** The list of hunts drops the time before the reveal takes effect. A screen opened then knows only the epoch. */
+const frozenAt = (/** @type {View} */ view) => view.frozenAt ?? (Number(view.board?.frozen_epoch) + 1) * view.epochMs;
+
+/**
+ * What nobody has won, and nobody can win any more, is no news.
+ * @param {View} view
+ * @param {string} phase
+ * @param {string} standing
+ */
+function shownAwards(view, phase, standing) {
+  if (view.awardsFrozen && standing !== "frozen") return []; // they may name a winner whose find was voided since
+  return view.awards.filter(
+    ({ winners, supply = 0, awarded }) => winners.length > 0 || (phase !== "over" && supply > awarded),
+  );
 }
 
 function Missing(/** @type {{ id: string }} */ { id }) {
@@ -198,36 +204,39 @@ function Screen(/** @type {{ id: string }} */ { id }) {
   const phase = phaseOf(hunt, now);
   const title = hunt.title || titleOf(hunt.hunt);
   document.title = title;
-  /** What nobody can win any more is no news. */
-  const awards = view.awards.filter((award) => phase !== "over" || award.winners.length > 0);
-  const finds = view.told && view.finds.length > 0;
-  const join = hunt.join && phase !== "over" && !isThisMachine;
-  const aside = finds || awards.length > 0 || join;
+  const standing = standingOf(hunt, view.board, now);
+  const awards = shownAwards(view, phase, standing);
+  // Events do not say which wins were voided, so the result lists winners from the awards alone.
+  const isResult = standing === "counting" || standing === "final";
+  const finds = view.told ? view.finds.filter(({ type }) => !isResult || type !== "won") : [];
+  const join = hunt.join && phase !== "over" && (hunt.join_closed || !isThisMachine);
+  const aside = finds.length > 0 || awards.length > 0 || join;
+  const entrance = hunt.join_closed ? html`<p class="closed">${w.joinClosed}</p>` : html`<${Join} id=${hunt.hunt} />`;
   return html`<header>
       <h1>${title}</h1>
       ${phase === "open" && hunt.closes_at_ms && html`<p class="ends" role="timer">${w.ends(duration(hunt.closes_at_ms - now))}</p>`}
     </header>
-    <${Notice} hunt=${hunt} now=${now} />
+    <${Notice} hunt=${hunt} now=${now} frozenAt=${standing === "frozen" ? frozenAt(view) : undefined} />
     <main class=${aside ? "two" : "one"}>
       ${
         phase === "early" && hunt.opens_at_ms
           ? html`<p class="countdown" role="timer">${w.begins}<b>${duration(hunt.opens_at_ms - now)}</b></p>`
           : html`<section aria-labelledby="board">
               <h2 id="board">${w.board}</h2>
-              <${Board} view=${view} />
+              ${standing === "counting" ? html`<p class="wait">${w.counting}</p>` : html`<${Board} view=${view} gold=${phase !== "over" || standing === "final"} />`}
             </section>`
       }
       ${
         aside &&
         html`<div class="aside">
-          ${finds && html`<${Finds} view=${view} />`} ${awards.length > 0 && html`<${Awards} awards=${awards} />`}
-          ${join && html`<${Join} id=${hunt.hunt} />`}
+          ${finds.length > 0 && html`<${Finds} finds=${finds} />`}
+          ${awards.length > 0 && html`<${Awards} awards=${awards} />`} ${join && entrance}
         </div>`
       }
     </main>
     <${Cheer} view=${view} />
     ${view.silent && html`<p class="silent" role="alert">${w.silent}</p>`}
-    <${Foot} view=${view} />`;
+    <${Foot} view=${view} live=${standing === "live"} />`;
 }
 
 render(html`<${Screen} id=${decodeURIComponent(location.pathname.split("/")[2] ?? "")} />`, document.body);

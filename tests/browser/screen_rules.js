@@ -30,12 +30,53 @@ assert.deepEqual(phases("paused"), ["paused", "paused", "paused", "over"]);
 
 // Finds of a moment come in any order, and as many stay as a screen has room for.
 let finds = [];
-for (const time_ms of [5, 3, 9, ...Array(30).keys()]) finds = state.addFind(finds, { time_ms });
-assert.deepEqual(
-  finds.slice(0, 3),
-  [29, 28, 27].map((time_ms) => ({ time_ms })),
-);
+const find = (time_ms, more) => ({ id: `0-${time_ms}`, type: "found", time_ms, ...more });
+for (const time_ms of [5, 29, 9, ...Array(30).keys()]) finds = state.addFind(finds, find(time_ms));
+assert.deepEqual(finds.slice(0, 3), [find(29), find(28), find(27)]);
 assert.equal(finds.length, 12);
+
+// A fresh page removes finds and names, but not a find that is too new to be on it.
+const streamed = [find(40), find(35, { name: "Rude" }), find(20), find(10, { name: "Erased" })];
+assert.deepEqual(state.reviseFinds(streamed, [find(10), find(35)], 30), [find(40), find(35), find(10)]);
+
+// Events that are not public include banned players.
+const of = (type, player) => ({ type, player });
+const events = [of("found", "a"), of("won", "b"), of("banned", "a"), of("banned", "b"), of("unbanned", "b")];
+assert.deepEqual(state.standingFinds(events), [of("won", "b")]);
+
+// A cheer follows its winner's name, and ends with a ban, but not because newer finds have displaced the win.
+const cheer = { treasure: "frog", name: "Rude", event: find(1) };
+assert.deepEqual(state.reviseCheers([cheer], [find(1)], []), [{ ...cheer, name: undefined }]);
+assert.deepEqual(state.reviseCheers([cheer], [find(2)], []), []);
+assert.deepEqual(state.reviseCheers([cheer], finds, []), [cheer]);
+const placed = [1, 2].map((place) => ({ treasure: "frog", place }));
+const standingAward = { treasure: "frog", winners: [{ place: 2, name: "Ben" }] };
+assert.deepEqual(state.reviseCheers(placed, [], [standingAward]), [{ ...placed[1], name: "Ben" }]);
+
+// The reveal, as a screen hears of it from nodes of which some lag. Each step: the hunt, a board, what is shown.
+const frozen = { closes_at_ms: 2000, frozen_at_ms: 1000, active_from_epoch: "1" };
+const revealed = { closes_at_ms: 2000, active_from_epoch: "30" };
+const frozenBoard = { epoch: "9", frozen_epoch: "9" };
+let held;
+for (const [hunt, board, shown] of [
+  [frozen, frozenBoard, "frozen 9"],
+  [revealed, frozenBoard, "frozen 9"], // the list is ahead of the board
+  [revealed, { epoch: "20" }, "counting 20"],
+  [revealed, { epoch: "28", final: true }, "counting 28"], // may lack a correction
+  [revealed, { epoch: "29", final: true }, "final 29"],
+  [revealed, frozenBoard, "final 29"],
+  [revealed, { epoch: "25", final: true }, "final 29"],
+  [revealed, { epoch: "31" }, "final 29"], // a partial board
+  [{ ...revealed, active_from_epoch: "40" }, { epoch: "32", final: true }, "final 32"], // a new title
+  [{ ...revealed, closes_at_ms: 9000 }, { epoch: "41" }, "live 41"], // extended
+  [{ ...revealed, closes_at_ms: 9000 }, { epoch: "40" }, "live 41"],
+  [frozen, { epoch: "42", final: true }, "frozen 42"], // the board is ahead of the list
+  [revealed, frozenBoard, "counting 42"],
+  [frozen, frozenBoard, "frozen 9"], // frozen again
+]) {
+  held = state.nextBoard(held, board, hunt, 3000);
+  assert.equal(`${state.standingOf(hunt, held, 3000)} ${held.epoch}`, shown);
+}
 
 // What was taken from somebody is not cheered, and what was won last comes first.
 const winner = (place, hlc, more) => ({ place, hlc, player: "p", ...more });
@@ -86,3 +127,11 @@ assert.deepEqual(differences({ radius: 3, shown: false }, { radius: 5, supply: 1
   { field: "radius", before: "3", after: "5" },
   { field: "supply", before: undefined, after: "1" },
 ]);
+assert.deepEqual(
+  differences({ join: { code: "a" } }, { join: { code: "a", reuse: false, closed: false }, max_speed_misses: false }),
+  [],
+);
+assert.match(
+  toYaml({ join: { code: "a", reuse: true, closed: true }, max_speed_misses: true, treasures: [] }),
+  /^join: { code: a, reuse: true, closed: true }\nmax_speed_misses: true\n/,
+);
