@@ -10,6 +10,8 @@ const DOMAIN = "cairn.test";
 const PATIENCE_MS = 60000;
 const TOKEN = "the-token-of-a-test";
 
+export const programOf = (name) => join(process.env.CAIRN_BIN ?? "build/dev/bin", name);
+
 /** A certificate for all names of the test, which signs itself. */
 function makeCertificate(folder) {
   const [cert, key] = [join(folder, "cert.pem"), join(folder, "key.pem")];
@@ -19,7 +21,7 @@ function makeCertificate(folder) {
       "-subj",
       `/CN=${DOMAIN}`,
       "-addext",
-      `subjectAltName=DNS:*.${DOMAIN}`,
+      `subjectAltName=DNS:*.${DOMAIN},IP:127.0.0.1`,
       "-keyout",
       key,
       "-out",
@@ -67,8 +69,8 @@ class Node {
     this.folder = folder;
   }
 
-  /** Resolves when it is ready. Without `join` it founds the cluster. */
-  async start(join_at) {
+  /** Resolves when it is ready. Without `join_at` it founds the cluster. */
+  async start(join_at, peer = "tcp://127.0.0.1:0") {
     const { folder, name, port, certificate } = this;
     writeFileSync(
       this.file,
@@ -80,12 +82,11 @@ class Node {
           tls: certificate,
           admin_token_file: join(folder, "token"),
         },
-        peer: { listen: "tcp://127.0.0.1:0" },
+        peer: { listen: peer },
         cluster: { ...(join_at ? { join: [join_at] } : { found: true }), ranges: 2, epoch_ms: 1000 },
       }),
     );
-    const program = join(process.env.CAIRN_BIN ?? "build/dev/bin", "cairnd");
-    this.process = spawn(program, ["--config", this.file], { stdio: ["ignore", "pipe", "pipe"] });
+    this.process = spawn(programOf("cairnd"), ["--config", this.file], { stdio: ["ignore", "pipe", "pipe"] });
     running.add(this.process);
     const one = this.process;
     one.once("exit", () => running.delete(one));
@@ -154,11 +155,32 @@ export class Cluster {
     cluster.nodes = [];
     for (const name of ["n1", "n2", "n3"])
       cluster.nodes.push(new Node(cluster.folder, name, await freePort(), cluster.certificate));
-    const [first, ...others] = cluster.nodes;
+    await cluster.startNodes();
+    return cluster;
+  }
+
+  async startNodes() {
+    const [first, ...others] = this.nodes;
     await first.start();
     await Promise.all(others.map((node) => node.start(first.peer)));
-    await cluster.becomeWhole();
-    return cluster;
+    await this.becomeWhole();
+  }
+
+  /** Returns the file. */
+  backUp() {
+    const file = join(this.folder, `${Date.now()}.cairn`);
+    const node = `--node=https://127.0.0.1:${this.nodes[0].port}`;
+    const access = [node, `--ca=${this.certificate.cert}`, `--token-file=${join(this.folder, "token")}`];
+    execFileSync(programOf("cairnctl"), [...access, "backup", file], { stdio: "pipe" });
+    return file;
+  }
+
+  /** Replaces the cluster with a restored one at the same addresses. */
+  async restore(file) {
+    await Promise.all(this.nodes.map((node) => node.kill()));
+    for (const { name } of this.nodes) rmSync(join(this.folder, name), { recursive: true });
+    execFileSync(programOf("cairnd"), ["--config", this.nodes[0].file, "--restore", file], { stdio: "pipe" });
+    await this.startNodes();
   }
 
   /** Every range is on all nodes, and every node says where browsers find it. */

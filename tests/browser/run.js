@@ -1,10 +1,11 @@
 /**
  * The pages in a real Chromium, at real nodes:
  *
- *     node tests/browser/run.js [play ...]
+ *     node tests/browser/run.js [--long] [play ...]
  *
  * Each file tests/browser/test_NAME.js exports `tests`, an object of functions by their names, which get a Stage. They
- * share one cluster and one browser; what a test breaks, it mends. CAIRN_SHOTS names a folder for pictures.
+ * share one cluster and one browser; what a test breaks, it mends. CAIRN_SHOTS names a folder for pictures, and
+ * CAIRN_ONLY selects the tests whose names contain a text. `--long` runs the files' `longTests` instead.
  */
 import { execFileSync } from "node:child_process";
 import { createHash, X509Certificate } from "node:crypto";
@@ -108,7 +109,7 @@ class Stage {
   }
 
   /** Pictures in both lights, on a phone and on a large screen, where somebody wants to look. */
-  async picture(page, name) {
+  async picture(page, name, options = {}) {
     const folder = process.env.CAIRN_SHOTS;
     if (folder === undefined) return;
     mkdirSync(folder, { recursive: true });
@@ -117,7 +118,11 @@ class Stage {
       await page.setViewportSize(viewport);
       for (const colorScheme of ["light", "dark"]) {
         await page.emulateMedia({ colorScheme });
-        await page.screenshot({ path: join(folder, `${name}-${viewport.width}-${colorScheme}.png`) });
+        await page.screenshot({
+          path: join(folder, `${name}-${viewport.width}-${colorScheme}.png`),
+          animations: "disabled",
+          ...options,
+        });
       }
     }
     await page.emulateMedia({ colorScheme: null });
@@ -154,7 +159,8 @@ async function runTest(cluster, browser, name, test) {
   }
 }
 
-const wanted = process.argv.slice(2);
+const group = process.argv.includes("--long") ? "longTests" : "tests";
+const wanted = process.argv.slice(2).filter((argument) => argument !== "--long");
 const files = readdirSync(HERE).filter(
   (file) => /^test_.*\.js$/.test(file) && (wanted.length === 0 || wanted.includes(file.slice(5, -3))),
 );
@@ -164,8 +170,10 @@ let failed = 0;
 try {
   const browser = await launch(cluster);
   for (const file of files) {
-    const { tests } = await import(join(HERE, file));
-    for (const [name, test] of Object.entries(tests)) failed += !(await runTest(cluster, browser, name, test));
+    const tests = (await import(join(HERE, file)))[group] ?? {};
+    for (const [name, test] of Object.entries(tests)) {
+      if (name.includes(process.env.CAIRN_ONLY ?? "")) failed += !(await runTest(cluster, browser, name, test));
+    }
   }
   await browser.close();
 } finally {

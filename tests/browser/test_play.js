@@ -4,7 +4,8 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join as pathOf } from "node:path";
 
-import { waitUntil } from "./nodes.js";
+import { programOf, waitUntil } from "./nodes.js";
+import { join, said } from "./steps.js";
 
 const PARK = `
 hunt: park
@@ -36,19 +37,7 @@ function moveTo(context, latitude) {
   return context.setGeolocation({ latitude, longitude: 13.4, accuracy: 5 });
 }
 
-const ENGLISH = { name: "Your name", code: "Hunt code", start: "Start", open: "Treasures to find" };
 const GERMAN = { name: "Dein Name", code: "Code der Schatzsuche", start: "Los geht’s", open: "Zu finden" };
-
-async function join(page, name, code, words = ENGLISH) {
-  await page.getByLabel(words.name).fill(name);
-  await page.getByLabel(words.code).fill(code);
-  await page.getByRole("button", { name: words.start }).tap();
-  await page.getByRole("heading", { name: words.open }).waitFor();
-}
-
-function said(page, text) {
-  return page.getByRole("status").getByText(text).waitFor();
-}
 
 /** Storage that is gone is as if no receipt had ever come: all are asked for again. */
 function loseProof(page) {
@@ -100,7 +89,7 @@ async function verifySaved(cluster, page) {
   const list = pathOf(cluster.folder, "park.proof");
   writeFileSync(list, lists[0]);
   const key = (await cluster.nodes[0].read("/v1/hunts/park/proof/key")).trim();
-  const program = pathOf(process.env.CAIRN_BIN ?? "build/dev/bin", "cairnctl");
+  const program = programOf("cairnctl");
   const verify = (...files) => execFileSync(program, ["verify", ...files, "--key", key], { encoding: "utf8" });
   verify(saved);
   return verify(saved, list);
@@ -207,6 +196,8 @@ export const tests = {
     await page.goto(`${home.url}/play/quay#c=K7QXM2PLRA`);
     await join(page, "Dana", "anker");
     await said(page, "Found: Cellar. 50 points!");
+    await page.getByText("A treasure with a code, and no hint").first().waitFor();
+    assert.doesNotMatch(await page.content(), /tower/i, "an id gives its place away");
     assert.equal(new URL(page.url()).hash, "");
     await page.getByRole("button", { name: "I have a code" }).tap();
     await page.getByLabel("Treasure code").fill("wt4c 93hn kx");
@@ -249,6 +240,10 @@ export const tests = {
     await old.getByText("This phone no longer has access.").waitFor();
     await stage.picture(old, "play-refused");
     await stage.accessible(old);
+
+    // The claim that was rejected is still there when the link is opened on this phone.
+    await old.goto(`${home.url}/play/park#t=${token}`);
+    await said(old, "You already have this one.");
   },
 
   async "the page is light enough for a slow phone"(stage) {

@@ -1,5 +1,6 @@
 /** The big screen, and the organiser's page beside it. */
 import { waitUntil } from "./nodes.js";
+import { idOf } from "./steps.js";
 
 const HUNT = `hunt: fair
 title: Summer Night in the Park
@@ -14,8 +15,6 @@ treasures:
 `;
 const AT = { fountain: [0, 0], "old-mill": [400, 120], bandstand: [250, -180], "golden-frog": [-150, 260] };
 const PEOPLE = ["Anna", "Ben", "Team Möwe", "Yusuf", "Charlotte & Karl", "小林", "Zoë", "<b>Ole</b>", "Frieda"];
-
-const idOf = (number) => `00000000-0000-4000-8000-${String(number).padStart(12, "0")}`;
 
 /** Somebody finds something; a retry is the same claim. */
 async function find(node, number, treasure) {

@@ -1,0 +1,108 @@
+/** Steps and fixtures that several test files share. */
+import assert from "node:assert/strict";
+
+import { waitUntil } from "./nodes.js";
+
+const ENGLISH = { name: "Your name", code: "Hunt code", start: "Start", open: "Treasures to find" };
+
+/** A small flat hunt that players join with the code TENT. */
+export function huntOf(id, more = {}) {
+  const treasures = [
+    { id: "crane", at: { x: 0, y: 0 }, radius: 10, points: 1, shown: true },
+    { id: "lighthouse", at: { x: 400, y: 100 }, radius: 10, points: 30, shown: true },
+    { id: "old-mill", at: { x: 200, y: 300 }, radius: 10, points: 20 },
+    { id: "golden-frog", at: { x: -200, y: 200 }, radius: 10, points: 100, supply: 1 },
+    { id: "silver-key", at: { x: -300, y: 0 }, radius: 10, points: 50, supply: 1 },
+  ];
+  return {
+    hunt: id,
+    title: "Harbour Night",
+    plane: "flat",
+    join: { code: "TENT" },
+    public: ["finds"],
+    treasures,
+    ...more,
+  };
+}
+
+export const idOf = (number) => `00000000-0000-4000-8000-${String(number).padStart(12, "0")}`;
+
+/** A player whom a back end speaks for. */
+export class Player {
+  constructor(node, hunt, id) {
+    Object.assign(this, { node, hunt, id, seq: 0, path: `/v1/hunts/${hunt}/players/${id}` });
+  }
+
+  static async join(node, hunt, name) {
+    const { player } = await node.ask("POST", `/v1/hunts/${hunt}/join`, {
+      key: crypto.randomUUID(),
+      code: "TENT",
+      name,
+    });
+    return new Player(node, hunt, player);
+  }
+
+  /** Resolves to the outcome. */
+  claim(where) {
+    const claims = [{ player: this.id, seq: ++this.seq, time_ms: Date.now(), ...where }];
+    return waitUntil("a judged claim", async () => {
+      const { results } = await this.node.ask("POST", `/v1/hunts/${this.hunt}/claims`, { claims });
+      return results[0].outcome !== "unavailable" && results[0].outcome;
+    });
+  }
+
+  async find(treasure) {
+    const { at } = huntOf(this.hunt).treasures.find(({ id }) => id === treasure);
+    assert.match(await this.claim(at), /^(found|pending|won)$/);
+  }
+}
+
+export async function join(page, name, code, words = ENGLISH) {
+  await page.getByLabel(words.name).fill(name);
+  await page.getByLabel(words.code).fill(code);
+  await page.getByRole("button", { name: words.start }).tap();
+  await page.getByRole("heading", { name: words.open }).waitFor();
+}
+
+export function said(page, text) {
+  return page.getByRole("status").getByText(text).waitFor();
+}
+
+/** The identity that /play has stored. */
+export function storedMe(page, hunt) {
+  return page.evaluate((key) => JSON.parse(localStorage.getItem(key)), `cairn-play-${hunt}-me`);
+}
+
+/** Makes /play poll now instead of within 15 s. */
+export function poll(page) {
+  return page.evaluate(() => dispatchEvent(new Event("online")));
+}
+
+/** Opens a path at the first node. */
+export async function visit(stage, context, path) {
+  const page = await context.newPage();
+  await page.goto(stage.cluster.nodes[0].url + path);
+  return page;
+}
+
+/** The organiser's page, signed in, at the address after `#`. */
+export async function visitAdmin(stage, route, options) {
+  const context = await stage.screen(options);
+  const signIn = (token) => location.protocol === "https:" && sessionStorage.setItem("cairn-admin-token", token);
+  await context.addInitScript(signIn, stage.cluster.token);
+  return visit(stage, context, `/admin#${route}`);
+}
+
+/**
+ * Records the state of every page that the context opens from now on, after each change of its DOM. `describe` runs in
+ * the page. Returns a function that resolves to a page's distinct successive states.
+ */
+export async function recordFrames(context, describe) {
+  await context.addInitScript(`
+    window.frameLog = [];
+    new MutationObserver(() => {
+      const frame = JSON.stringify((${describe})());
+      if (frame !== frameLog.at(-1)) frameLog.push(frame);
+    }).observe(document, { subtree: true, childList: true, characterData: true, attributes: true });`);
+  return (page) => page.evaluate(() => window.frameLog.map((frame) => JSON.parse(frame)));
+}

@@ -1,0 +1,134 @@
+/** The end of a hunt on the big screen. Every state of the DOM is recorded, and none may show a wrong winner. */
+import assert from "node:assert/strict";
+
+import { waitUntil } from "./nodes.js";
+import { huntOf, Player, recordFrames, visit, visitAdmin } from "./steps.js";
+
+const LIST = /\/v1\/hunts$/;
+const RESULTS = /\/(leaderboard|awards)\?/;
+
+const soon = () => new Date(Date.now() + 1000).toISOString();
+
+function describeScreen() {
+  const text = (selector) => document.querySelector(selector)?.textContent ?? "";
+  return {
+    over: text(".notice").includes("The hunt is over"),
+    frozen: text(".notice").includes("frozen"),
+    top: text(".board .name"),
+    gold: text(".board .first .name"),
+    prizes: text(".awards") + text(".cheer") + text(".finds .won"),
+  };
+}
+
+/** Once the hunt is over, anyone else may lead or hold a prize only under the freeze notice, and never in gold. */
+function assertOnlyWinner(frames, winner, loser) {
+  const story = frames.map((frame) => JSON.stringify(frame)).join("\n");
+  for (const { frozen, top, gold, prizes } of frames.filter(({ over }) => over)) {
+    assert.ok(gold === "" || gold === winner, story);
+    assert.ok(frozen || ((top === "" || top === winner) && !prizes.includes(loser)), story);
+  }
+  const revealed = frames.findIndex(({ over, gold }) => over && gold === winner);
+  assert.ok(revealed >= 0, story);
+  for (const { over, frozen, gold } of frames.slice(revealed)) assert.ok(over && !frozen && gold === winner, story);
+}
+
+/** The present public responses, to be replayed as those of a node that has fallen behind. */
+function capture(page, hunt) {
+  const paths = ["/v1/hunts", `/v1/hunts/${hunt}/leaderboard`, `/v1/hunts/${hunt}/awards`];
+  const read = (all) => Promise.all(all.map(async (path) => [path, await (await fetch(path)).text()]));
+  return page.evaluate(read, paths).then((pairs) => new Map(pairs));
+}
+
+/** Replays them for the matching requests. */
+async function lag(context, pattern, responses) {
+  await context.route(pattern, (route) =>
+    route.fulfill({ contentType: "application/json", body: responses.get(new URL(route.request().url()).pathname) }),
+  );
+}
+
+/** Resolves when the page has acted on a response: it sends one request of a kind at a time. */
+async function digested(page, pattern) {
+  await page.waitForResponse(pattern);
+  await page.waitForRequest(pattern);
+}
+
+export const tests = {
+  async "the reveal shows no wrong winner, although nodes lag and one fails"(stage) {
+    const { cluster } = stage;
+    const [home] = cluster.nodes;
+    await cluster.play(huntOf("reveal"));
+    const anna = await Player.join(home, "reveal", "Anna");
+    const ben = await Player.join(home, "reveal", "Ben");
+    await anna.find("silver-key");
+    await ben.find("crane");
+    const context = await stage.screen();
+    const framesOf = await recordFrames(context, describeScreen);
+    const screen = await visit(stage, context, "/screen/reveal");
+    await screen.locator(".board .first", { hasText: "Anna" }).waitFor();
+
+    const frozen_at = soon();
+    await cluster.play(huntOf("reveal", { frozen_at }));
+    await screen.getByText("Leaderboard frozen").waitFor();
+    const admin = await visitAdmin(stage, "/hunt/reveal");
+    await admin.getByText("The public leaderboard has been frozen since").waitFor();
+    await ben.find("lighthouse");
+    await home.ask("PUT", `${anna.path}/actions/1/void`, {});
+    const old = await capture(screen, "reveal");
+    const closes_at = soon();
+    await cluster.play(huntOf("reveal", { frozen_at, closes_at }));
+    await screen.getByText("The hunt is over").waitFor();
+    await stage.picture(screen, "screen-frozen-over");
+    await admin.getByText("ended", { exact: true }).waitFor();
+    await admin.getByText("leaderboard frozen", { exact: true }).waitFor();
+    await stage.picture(admin, "admin-frozen");
+
+    // The list of hunts has the reveal before the board does.
+    await lag(context, RESULTS, old);
+    const listed = screen.waitForResponse(
+      async (answer) => LIST.test(answer.url()) && !(await answer.text()).includes("frozen_at"),
+    );
+    await cluster.play(huntOf("reveal", { closes_at }));
+    await listed;
+    await digested(screen, /leaderboard/);
+    assert.ok((await framesOf(screen)).at(-1).frozen, "the freeze notice went before the board came");
+    const late = await visit(stage, context, "/screen/reveal");
+    await late.getByText("Leaderboard frozen").waitFor();
+    await context.unroute(RESULTS);
+    for (const page of [screen, late]) await page.locator(".board .first", { hasText: "Ben" }).waitFor();
+    await admin.getByText("leaderboard frozen", { exact: true }).waitFor({ state: "detached" });
+    await stage.picture(screen, "screen-revealed");
+
+    // Its node fails, and the others have not even heard that the hunt is over.
+    await lag(context, RESULTS, old);
+    await lag(context, LIST, old);
+    await context.route(`${home.url}/**`, (route) => route.abort("connectionrefused"));
+    await screen.waitForResponse(LIST);
+    await digested(screen, /leaderboard/);
+    for (const page of [screen, late]) assertOnlyWinner(await framesOf(page), "Ben", "Anna");
+  },
+};
+
+export const longTests = {
+  async "a hunt that is over has no winner until its final board has arrived"(stage) {
+    const { cluster } = stage;
+    const [home] = cluster.nodes;
+    await cluster.play(huntOf("finish"));
+    const anna = await Player.join(home, "finish", "Anna");
+    await anna.find("lighthouse");
+    const context = await stage.screen();
+    const framesOf = await recordFrames(context, describeScreen);
+    const screen = await visit(stage, context, "/screen/finish");
+    await screen.locator(".board .first", { hasText: "Anna" }).waitFor();
+    await screen.getByText("1 player", { exact: true }).waitFor();
+
+    await lag(context, RESULTS, await capture(screen, "finish"));
+    await (await Player.join(home, "finish", "Ben")).find("golden-frog");
+    await cluster.play(huntOf("finish", { closes_at: soon() }));
+    await screen.getByText("The hunt is over").waitFor();
+    await digested(screen, /leaderboard/);
+    await stage.picture(screen, "screen-counting");
+    await context.unroute(RESULTS);
+    await waitUntil("the winner", async () => (await framesOf(screen)).at(-1).gold === "Ben");
+    assertOnlyWinner(await framesOf(screen), "Ben", "Anna");
+  },
+};
