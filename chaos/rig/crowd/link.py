@@ -75,7 +75,10 @@ def bearer(token: str) -> dict[str, str]:
 
 @functools.cache
 def tls_context(certificate: str) -> ssl.SSLContext:
-    return ssl.create_default_context(cafile=certificate)
+    """It offers only P-256 for the key exchange. Some systems prefer P-384, which takes many times as long."""
+    context = ssl.create_default_context(cafile=certificate)
+    context.set_ecdh_curve("prime256v1")
+    return context
 
 
 class Link:
