@@ -57,7 +57,8 @@ def make(name: str, begins_ms: int, seconds: int, chance: random.Random,
             window={"from": moment(opens), "to": moment(opens + OPEN_MS)}))
     more: dict[str, Any] = {"frozen_at": moment(begins_ms + int(1000 * FROZEN * seconds))} if frozen else {}
     if level >= MISSES_LEVEL and chance.random() < 0.5:
-        more["max_speed_misses"] = True
+        # Simulated players jump about, so the lower limit would leave too few claims to contend for prizes.
+        more |= {"max_speed_misses": True, "max_speed": 25000}
     return {"hunt": name, "plane": "flat", "title": "Played while things break", "ties": "first",
             "max_speed": 9000, "rate": {"claims": 4, "per_ms": 2000}, "reactions": EMOJI, **more,
             "treasures": treasures}
