@@ -456,7 +456,11 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429":
-          description: This node's limit of 500 joins per second is exceeded (`too_many_joins`).
+          description: |
+            Too many attempts (`too_many_joins`), so the code was not compared. Either this address has sent 300 wrong
+            codes and now gets one more attempt per second, or the node has received 500 wrong codes in this second;
+            neither limit applies if the hunt's code has 12 or more characters. Or the node has accepted 500 joins in
+            this second, 10 of them from this address.
           headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
@@ -622,6 +626,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
@@ -815,8 +820,9 @@ paths:
       description: |
         Without `epoch`, returns the latest published leaderboard, complete or partial. The latest 16 epochs are
         retained. A complete leaderboard never changes, so it can be cached indefinitely when requested by epoch or
-        cursor (see `Cache-Control`). From the hunt's `frozen_at` on, callers without a token keep getting the last
-        leaderboard that closed before that time. The same applies to all data about players, awards and epochs.
+        cursor (see `Cache-Control`). From the hunt's `frozen_at` on, callers without a token keep getting the scores of
+        the last leaderboard that closed before that time. From level 7, that leaderboard still follows bans, names and
+        erasures, so it must be revalidated. The freeze also applies to all data about players, awards and epochs.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
@@ -902,7 +908,8 @@ paths:
       summary: List the winners of limited treasures, with the deciding timestamps
       description: |
         Covers the epochs that all ranges have settled, so no `place` is skipped. With `epoch`, returns the awards as they
-        were when that epoch was settled. `limit` counts winners.
+        were when that epoch was settled. `limit` counts winners. Callers without a token get an empty list before the
+        hunt's `opens_at`.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
@@ -1145,7 +1152,14 @@ paths:
         state, `{"type":"state","play":"open",...}`, which is sent again whenever it changes; each event follows in the
         same form as on a page. `id:` is a cursor up to which nothing is missing, and browsers send it as
         `Last-Event-ID` when they reconnect. In a stream, `limit` applies only with `cursor=latest`. A slow consumer is
-        disconnected. A node serves at most `limits.readers` waiting or streaming clients (`too_many_readers`).
+        disconnected.
+
+        **The limit on readers.** A node serves at most `limits.readers` waiting or streaming clients. At that limit, it
+        evicts the oldest public reader of the address that has most: its stream ends, or its long poll gets its page
+        early. If the new client's own address has about as many, that client gets `too_many_readers`. Any status but
+        200 ends a browser's `EventSource`, so instead of a 503, a stream request without a token gets an empty stream
+        with a `retry:` field and the reason in a comment. For `overloaded` and `too_many_readers`, this applies only
+        with `Cache-Control: no-cache`, which `EventSource` sends.
       security: [{ backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1523,7 +1537,8 @@ paths:
           in: query
           description: |
             Postpone all of the hunt's times by the length of the pause: `opens_at`, `closes_at`, `frozen_at`, treasures'
-            windows, and the time at which their points start to decay. Publishing the old file again reverts this.
+            windows, and the time at which their points start to decay. Publishing the old file again reverts this. A
+            `frozen_at` that had passed when the pause began stays; below level 7, such a request is rejected with 501.
           schema: { type: boolean, default: false }
       responses:
         "200":
@@ -2205,12 +2220,15 @@ components:
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     LengthRequired:
-      description: The request has neither `Content-Length` nor chunked encoding (`length_required`).
+      description: An HTTP/1.0 POST or PUT has no `Content-Length` (`length_required`). In HTTP/1.1, its body is then empty.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     TooLarge:
-      description: The body exceeds the node's limit, as sent or after decompression (`body_too_large`).
+      description: |
+        The body exceeds its limit, as sent or after decompression (`body_too_large`): `limits.body_bytes` for actions
+        and hunts, otherwise 8 KiB. A request with a body above 8 KiB that is rejected for its path, method or token
+        gets that response before the body is read, and the connection is closed.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -2236,17 +2254,18 @@ components:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Unavailable:
       description: |
-        Temporarily unavailable: `overloaded`, `too_many_connections`, `unavailable` (the actions may or may not have
-        been judged), `no_leader`, `no_board` (no leaderboard is published yet), `not_settled` (the winners of the
-        requested epoch are not decided in all ranges yet), `not_ready`, `no_memory`, `disk_full` (writes are rejected
-        until space is freed), `too_many_readers` (events only).
+        Temporarily unavailable: `overloaded` (also when too many requests from one address have been in progress for a
+        second), `too_many_connections`, `unavailable` (the actions may or may not have been judged), `no_leader`,
+        `no_board` (no leaderboard is published yet), `not_settled` (the winners of the requested epoch are not decided
+        in all ranges yet), `not_ready`, `no_memory`, `disk_full` (writes are rejected until space is freed),
+        `too_many_readers` (events only).
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
     NotReady:
       description: |
-        The node is not ready (`not_ready`): `detail` says why, and `warnings` lists other known problems. The codes
-        of `Unavailable` can also occur.
+        The node is not ready, or is shutting down (`not_ready`; see `http.shutdown_delay_ms`): `detail` says why, and
+        `warnings` lists other known problems. The codes of `Unavailable` can also occur.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/NotReadyProblem" } }
@@ -2793,6 +2812,11 @@ components:
       description: |
         Marks a stale read, served while a range has no quorum. The response reflects this node's state and may lack
         writes acknowledged since this time, in milliseconds since 1970. A receipt may lack a result decided since then.
+    FrozenEpoch:
+      $ref: "#/components/schemas/Quoted"
+      description: |
+        The last public epoch, present for every caller while the hunt's leaderboards are frozen. Without a token, the
+        response is as of that epoch.
     Treasures: { type: array, items: { $ref: "#/components/schemas/Id" }, description: A list of treasure IDs. }
     OpenTreasure:
       type: object
@@ -2809,7 +2833,7 @@ components:
         id: { $ref: "#/components/schemas/Id" }
         hint: { type: string, minLength: 1 }
         points: { $ref: "#/components/schemas/Count" }
-        supply_left: { $ref: "#/components/schemas/Count" }
+        supply_left: { $ref: "#/components/schemas/Count", description: "While leaderboards are frozen, a player sees the count at the freeze, or none if the node does not know it." }
         reactions_missing: { type: integer, minimum: 1 }
         by_code: { const: true, description: The treasure is claimed with a code posted at its location. }
         x: { $ref: "#/components/schemas/X" }
@@ -2839,6 +2863,12 @@ components:
         missing_ranges: { $ref: "#/components/schemas/MissingRanges" }
         players: { $ref: "#/components/schemas/Count", description: The number of players in the hunt. }
         digest: { $ref: "#/components/schemas/Digest", description: Identical on all nodes for a complete epoch. Absent until someone has played. }
+        frozen_epoch: { $ref: "#/components/schemas/FrozenEpoch" }
+        final:
+          const: true
+          description: |
+            The hunt has closed, and this leaderboard counts every claim and award. Only a correction or a new version
+            can change the result. Absent if the request names an epoch or a cursor, and on a frozen leaderboard.
         entries:
           type: array
           maxItems: 1000
@@ -2863,6 +2893,7 @@ components:
         players: { $ref: "#/components/schemas/Count", description: The number of players in the hunt. }
         epoch: { $ref: "#/components/schemas/Quoted" }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
+        frozen_epoch: { $ref: "#/components/schemas/FrozenEpoch" }
         entries: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Entry" } }
     Awards:
       type: object
@@ -2872,6 +2903,7 @@ components:
         hunt: { $ref: "#/components/schemas/Id" }
         settled_through_epoch: { $ref: "#/components/schemas/Quoted", description: Winners are decided up to and including this epoch. }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
+        frozen_epoch: { $ref: "#/components/schemas/FrozenEpoch" }
         awards:
           type: array
           items:

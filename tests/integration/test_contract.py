@@ -33,6 +33,7 @@ import steps_actions
 import steps_codes
 import steps_corrections
 import steps_events
+import steps_fair_play
 import steps_hunts
 import steps_join
 import steps_names
@@ -81,9 +82,16 @@ STEPS = [
     steps_names.players_are_called_as_somebody_says,
     steps_names.bad_names_are_refused,
     steps_join.players_let_themselves_in,
+    steps_fair_play.players_are_listed_by_their_misses,
+    steps_fair_play.a_removed_name_is_locked,
+    steps_fair_play.bans_and_erasures_release_places,
+    steps_fair_play.joining_is_closed_and_reopened,
+    steps_fair_play.a_period_of_joins_is_banned,
+    steps_fair_play.bad_periods_are_rejected,
     steps_pages.boards_are_read_page_by_page,
     steps_pages.neighbours_are_found,
     steps_pages.awards_are_told,
+    steps_orders.boards_are_marked_frozen_or_final,
     steps_proof.winners_and_receipts_are_signed,
     steps_proof.what_cannot_be_proved_is_refused,
     steps_pages.players_and_finders_are_listed,

@@ -98,6 +98,11 @@ class Contract:
     def epoch(self, node=None):
         return int(self.get("/v1/cluster", node=node).value["epoch"])
 
+    def snapshot_target(self, group):
+        """The target of a group's snapshot. Purges have replaced the beginning of each log by one."""
+        listed, = (one for one in self.get("/v1/backup").value["groups"] if one["group"] == group)
+        return "/v1/backup/%s?snapshot=%s" % (group, listed["snapshot"]["log_index"])
+
     def post(self, hunt, claims=(), reactions=(), node=None):
         """As JSON; the results. What is sent is as described, too."""
         body = {"hunt": hunt}

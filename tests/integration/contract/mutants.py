@@ -14,9 +14,10 @@ OPTIONAL = {
     "opens_at_ms", "closes_at_ms", "join", "public",
     "hunt", "version", "clock_offset_us", "leader", "term", "applied",     # the cluster
     "next", "waits_for", "nodes", "until_ms",                              # its level
-    "boards", "snapshot", "last_backup_ms",                                # backups
+    "boards", "snapshot", "last_backup_ms", "purge_epoch",                 # backups
     "why", "resumes_ms", "paused_since_ms", "message", "frozen_at", "delay_ms",  # what organisers do
     "behind_since_ms",                                                     # without a majority
+    "misses", "wrong_codes",                                               # from level 7
     "more",                                                                # events
     "why", "voided", "banned", "reason", "by", "withdrawn",                # an organiser's hand
 }

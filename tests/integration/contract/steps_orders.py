@@ -5,7 +5,7 @@ import os
 import subprocess
 
 from asking import JSON, SIMPLE, YAML, claim, expect, player
-from node import head_of, receive, wait_until
+from node import head_of, receive, send, wait_until
 
 STORM = "/v1/hunts/storm"
 
@@ -81,6 +81,20 @@ def frozen_boards_are_for_some(contract):
     page = contract.get("/v1/hunts/sealed/players/" + player(1), headers=anybody).value
     expect((page["score"], page["found"]), ("0", []))
     contract.get("/v1/hunts/sealed/players/%s/actions/1" % player(1))
+
+
+def boards_are_marked_frozen_or_final(contract):
+    anybody = [("X-Forwarded-For", "192.0.2.7")]
+    wait_until("the frozen leaderboard", lambda: send(
+        contract.node, "GET", "/v1/hunts/sealed/leaderboard", anybody).status == 200)
+    listed = {one["hunt"]: one for one in contract.get("/v1/hunts").value["hunts"]}
+    assert "frozen_epoch" not in listed["quay"], listed["quay"]
+    for target in ("/leaderboard", "/leaderboard/around/" + player(1), "/awards"):
+        for headers in (anybody, []):
+            page = contract.get("/v1/hunts/sealed" + target, headers=headers).value
+            expect(page["frozen_epoch"], listed["sealed"]["frozen_epoch"])
+    assert "final" not in contract.get("/v1/hunts/quay/leaderboard").value
+    wait_until("a final leaderboard", lambda: contract.get("/v1/hunts/over/leaderboard").value.get("final"))
 
 
 def players_are_told_something(contract):

@@ -269,7 +269,11 @@ def what_is_backed_up_is_told(contract):
     epoch = int(contract.get(backup).value["epoch"])
     wait_until("the epoch to end", lambda: len(contract.get(
         "%s?node=n1&epoch=%d" % (backup, epoch), headers=[GZIP]).value["groups"]) == 17)
-    contract.get(backup + "/system?node=n1&at=1&through=2")
+    wait_until("the deleted hunts to be purged", lambda: all(
+        not 0 < int(group["purge_epoch"]) <= epoch
+        for group in contract.get("%s?purge=%d" % (backup, epoch)).value["groups"]))
+    contract.get(contract.snapshot_target("system") + "&node=n1")
+    contract.get(backup + "/system?node=n1&at=1&through=2", node=contract.crowded)
     for target in (backup, backup + "/0"):
         contract.refused("GET", target + "?node=n9", 404, "unknown_node")
         contract.refused("GET", target, 403, "foreign_origin", [("Origin", "https://other.example")])

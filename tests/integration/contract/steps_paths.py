@@ -111,7 +111,7 @@ def head_is_like_get_without_the_body(contract):
     for operation in contract.description.operations:
         if operation.method != "get":
             continue
-        target = target_of(operation)
+        target = contract.snapshot_target("0") if operation.id == "getBackupPiece" else target_of(operation)
 
         def same():
             got = contract.get(target, headers=[GZIP])

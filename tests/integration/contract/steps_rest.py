@@ -11,7 +11,6 @@ from mutants import mutants
 
 CODES_NOT_PROVOKED = {
     "list_too_long": "needs a million winners: tests/unit/test_routes_proof.c",
-    "loopback_only": "needs another address than loopback: tests/unit/test_routes_remote.c",
     "no_leader": "a sole node leads from its start to its end",
     "disk_full": "the disk has room: tests/integration/test_disk_full.c",
     "no_memory": "memory does not run out here",
