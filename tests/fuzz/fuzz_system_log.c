@@ -37,6 +37,27 @@ static void step_move(struct system_state *const states[2], struct fuzz_input *i
     apply(states, data, record_bytes(&record));
 }
 
+/* JOIN_QUOTA and JOIN_COUNTS, after which all records are applied by the rules of level 7. */
+static void step_quota(struct system_state *const states[2], struct fuzz_input *input)
+{
+    uint8_t body[12], data[RECORD_HEADER_BYTES + sizeof body + 16];
+    const uint8_t how = fuzz_u8(input);
+    const bool reports = how % 2 == 1;
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    put_u32(&writer, how / 2 % 8);
+    for (int count = 0; count < 1 + reports; count++)
+        put_u32(&writer, how >= 0xc0 ? UINT32_MAX - fuzz_u8(input) : fuzz_u8(input));
+    const struct record record = {.kind = reports ? RECORD_JOIN_COUNTS : RECORD_JOIN_QUOTA,
+                                  .rules = 7,
+                                  .stamp = 1,
+                                  .hunt = how / 16 % 4,
+                                  .body = body,
+                                  .body_bytes = writer.used};
+    CHECK(record_encode(&record, data, sizeof data) == STATUS_OK);
+    apply(states, data, record_bytes(&record));
+}
+
 static void step_sound(struct system_state *const states[2], struct fuzz_input *input)
 {
     static const enum record_kind kinds[] = {RECORD_FOUND,  RECORD_DEFINE, RECORD_ACTIVATE,
@@ -44,6 +65,10 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     const uint8_t how = fuzz_u8(input);
     if (how >= 0x80) {
         step_move(states, input);
+        return;
+    }
+    if (how == 0x7e) {
+        step_quota(states, input);
         return;
     }
     struct record record = {.kind = kinds[how % 6],
@@ -78,6 +103,7 @@ static void check_places(const struct system_state *state, const struct hunt *hu
     if (system_state_settings(state) == NULL)
         return;
     for (uint32_t i = 0; i < system_state_settings(state)->ranges && max > 0; i++) {
+        CHECK(hunt->released[i] <= hunt->places[i]);
         places += hunt_quota(state, hunt, i);
         released += hunt_quota_reused(hunt) ? hunt->released[i] : 0;
     }

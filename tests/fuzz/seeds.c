@@ -213,6 +213,9 @@ static void write_range_script(uint8_t rules)
         }
         put_bytes(&out, (const uint8_t[]){2, round, 5}, 3);
     }
+    /* Level 7: a bulk ban, an unban that needs a place, and a player's own name. */
+    put_bytes(&out, (const uint8_t[]){0xec, 0, 0, 0, 0, 0xec, 0x61, 1, 0, 0}, 10);
+    put_bytes(&out, (const uint8_t[]){0xec, 3, 1, 0, 0, 2, 'B', 'o'}, 8);
     (void)snprintf(name, sizeof name, "rules_%02x", rules);
     end("range_log", name);
 }
@@ -425,6 +428,7 @@ static void write_peer_rest(void)
     const struct message list[] = {
         {.kind = MESSAGE_LEFT, .left = {.group = 1, .replica = 2}},
         {.kind = MESSAGE_LEARNED, .learned = {.range = 1, .version = 2, .promise = 3}},
+        {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.range = 1, .entered = 3, .released = 2}},
         {.kind = MESSAGE_PAUSED, .paused = {.range = 1, .number = 2}},
         {.kind = MESSAGE_SUMMARY, .summary = {.whole = true, .data = some, .bytes = 10}},
         {.kind = MESSAGE_SUMMARY_PART,
@@ -451,20 +455,22 @@ static void write_peer_queries(void)
     static const struct award_winner winner = {.range = 1, .award = {.treasure = 1, .place = 1}};
     static const struct neighbour neighbours[2] = {{.counted = true, .score = 1}, {.score = 2}};
     static const uint16_t treasures[2] = {1, 2};
-    static const struct list_line lines[2] = {{.place = {.hlc = 1},
-                                               .outcome = OUTCOME_LOST,
-                                               .found = 1,
-                                               .won = 1,
-                                               .treasures = treasures},
-                                              {.place = {.hlc = 2}, .outcome = OUTCOME_FOUND}};
+    static const struct list_line lines[2] = {
+        {.place = {.hlc = 1},
+         .outcome = OUTCOME_LOST,
+         .found = 1,
+         .won = 1,
+         .treasures = treasures},
+        {.place = {.hlc = 2}, .outcome = OUTCOME_FOUND, .counted = true}};
     static const struct event_positions positions = {.through = {5}};
     static const struct hunt_event_texts texts = {.key = {"dog"}};
-    static const struct hunt_event events[2] = {
-        {.type = HUNT_EVENT_WON, .hlc = 1},
-        {.type = HUNT_EVENT_ADJUSTED, .hlc = 2, .texts = &texts}};
+    static const struct hunt_event events[3] = {
+        {.type = HUNT_EVENT_WON, .hlc = 1, .banned = true},
+        {.type = HUNT_EVENT_ADJUSTED, .hlc = 2, .texts = &texts},
+        {.type = HUNT_EVENT_ERASED, .hlc = 3, .texts = &texts}};
     const struct query_reply_message told = {
         .ranges = {{1}},
-        .event_count = 2,
+        .event_count = 3,
         .events = events,
         .reached = &positions,
         .line_count = 2,
@@ -486,6 +492,7 @@ static void write_peer_queries(void)
                                           .kind = kind,
                                           .ranges = {{1}},
                                           .limit = 1,
+                                          .order = PLAYERS_MISSES,
                                           .until = 1,
                                           .cursor = &positions};
         struct query_reply_message answer = told;
@@ -585,6 +592,30 @@ static void write_system(void)
     end("system_log", "two_versions");
 }
 
+/* Steps of fuzz_system_log.c: found, reach level 7, define and activate a hunt with `join.reuse`,
+ * report released places, and grant them again. */
+static void write_released_places(void)
+{
+    static uint8_t found[FOUND_BYTES_MAX];
+    static uint8_t text[2048];
+    struct fuzz_input input = {(const uint8_t[]){0}, 1};
+    const size_t found_bytes = write_found(found, sizeof found);
+    struct definition *definition = fuzz_definition(&input);
+    struct writer writer;
+    definition->join = (struct entrance){.code = {"A"}, .max = 8, .reuse = true};
+    writer_init(&writer, text, sizeof text);
+    definition_encode(definition, &writer);
+    definition_free(definition);
+    begin();
+    put_bytes(&out, (const uint8_t[]){1, 0, 0, 0, 0}, 5);
+    put_part(found, found_bytes);
+    put_bytes(&out, (const uint8_t[]){1, 0x7e, 0, 0, 1, 1, 0, 0, 0}, 9);
+    put_part(text, writer.used);
+    put_bytes(&out, (const uint8_t[]){1, 2, 0, 1, 0}, 5);
+    put_bytes(&out, (const uint8_t[]){1, 0x7e, 1, 5, 4, 1, 0x7e, 0, 12}, 9);
+    end("system_log", "released_places");
+}
+
 int main(int argc, char **argv)
 {
     if (argc != 2) {
@@ -602,6 +633,7 @@ int main(int argc, char **argv)
     write_range_script(0x7f);
     write_epochs();
     write_system();
+    write_released_places();
     write_peer_lists();
     write_peer_groups();
     write_peer_rest();

@@ -659,16 +659,20 @@ static struct definition *draw_definition(uint64_t seed)
         assert_int_equal(code_set(&definition->join.code, "HAFEN", 1 + rng_below(&rng, 5)),
                          STATUS_OK);
         definition->join.max = (uint32_t)rng_below(&rng, 3);
+        definition->join.reuse = rng_chance(&rng, 1, 2);
+        definition->join.closed = rng_chance(&rng, 1, 2);
     }
     definition->public_finds = rng_chance(&rng, 1, 2);
     definition->has_frozen_at = rng_chance(&rng, 1, 2);
     definition->frozen_at_ms = definition->has_frozen_at ? draw(&rng, 0, UINT32_MAX) : 0;
     definition->resumes = rng_chance(&rng, 1, 4) ? draw(&rng, 1, UINT32_MAX) : 0;
     definition->paused_at_ms = definition->resumes % 2 == 1 ? draw(&rng, 1, UINT32_MAX) : 0;
+    definition->keeps_freeze = definition->paused_at_ms != 0 && rng_chance(&rng, 1, 2);
     definition->ends = rng_chance(&rng, 1, 4);
     definition->claim_ttl_ms = draw(&rng, 0, CLAIM_TTL_MS_MAX);
     definition->clock_tolerance_ms = draw(&rng, 0, CLOCK_TOLERANCE_MS_MAX);
     definition->max_speed = draw(&rng, 0, SPEED_MAX);
+    definition->max_speed_misses = definition->max_speed > 0 && rng_chance(&rng, 1, 2);
     definition->player_timing = definition->claim_ttl_ms > 0 && draw(&rng, 0, 1) == 1;
     if (rng_chance(&rng, 1, 2)) {
         definition->rate_claims = draw(&rng, 1, RATE_CLAIMS_MAX);
@@ -735,6 +739,10 @@ static void assert_same(const struct definition *a, const struct definition *b)
     assert_int_equal(a->closes_at_ms, b->closes_at_ms);
     assert_string_equal(a->join.code.text, b->join.code.text);
     assert_int_equal(a->join.max, b->join.max);
+    assert_int_equal(a->join.reuse, b->join.reuse);
+    assert_int_equal(a->join.closed, b->join.closed);
+    assert_int_equal(a->keeps_freeze, b->keeps_freeze);
+    assert_int_equal(a->max_speed_misses, b->max_speed_misses);
     assert_int_equal(a->public_finds, b->public_finds);
     assert_int_equal(a->has_frozen_at, b->has_frozen_at);
     assert_int_equal(a->frozen_at_ms, b->frozen_at_ms);
@@ -776,6 +784,28 @@ static void what_is_encoded_is_decoded(void **state)
         definition_free(definition);
         definition_free(decoded);
     }
+}
+
+static void each_key_of_level_7_needs_that_level_and_its_base_key(void **state)
+{
+    (void)state;
+    struct definition *definition = plain_hunt(1);
+    const struct {
+        bool *flag;
+        const char *key, *field, *words;
+    } keys[] = {
+        {&definition->join.reuse, "`join.reuse`", "join.code", "is missing"},
+        {&definition->join.closed, "`join.closed`", "join.code", "is missing"},
+        {&definition->max_speed_misses, "`max_speed_misses`", "max_speed_misses", "`max_speed`"},
+    };
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        *keys[i].flag = true;
+        assert_only_fault(definition, keys[i].field, keys[i].words);
+        assert_int_equal(definition_rules(definition), 7);
+        assert_string_equal(definition_feature(definition).what, keys[i].key);
+        *keys[i].flag = false;
+    }
+    definition_free(definition);
 }
 
 static void the_largest_definition_fits_a_log_entry(void **state)
@@ -1007,6 +1037,7 @@ int main(void)
         cmocka_unit_test(the_id_of_a_version_that_never_was_active_may_come_again),
         cmocka_unit_test(numbers_run_out_without_a_trace),
         cmocka_unit_test(what_is_encoded_is_decoded),
+        cmocka_unit_test(each_key_of_level_7_needs_that_level_and_its_base_key),
         cmocka_unit_test(the_largest_definition_fits_a_log_entry),
         cmocka_unit_test(every_truncated_definition_is_rejected),
         cmocka_unit_test(nothing_may_follow_a_definition),

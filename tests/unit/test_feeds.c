@@ -127,7 +127,9 @@ static void read_events(const struct scene *scene, const struct query *query, st
         skip = scene->event_count - query->limit;
     for (uint32_t i = skip; i < scene->event_count; i++) {
         const struct hunt_event *event = &scene->events[i];
-        if (scene->silent[event->range] || (query->types >> event->type & 1) == 0 ||
+        if (scene->silent[event->range] ||
+            (event->banned && (query->types & HUNT_EVENTS_SKIP_BANNED) != 0) ||
+            (query->types >> event->type & 1) == 0 ||
             (query->before != 0 && event->hlc >= query->before) ||
             (!query->newest && event->hlc <= answer->positions.through[event->range]))
             continue;
@@ -136,7 +138,8 @@ static void read_events(const struct scene *scene, const struct query *query, st
             events->more = true;
             break;
         }
-        answer->list[events->count++] = *event;
+        answer->list[events->count] = *event;
+        answer->list[events->count++].banned &= (query->types & HUNT_EVENTS_MARK_BANNED) != 0;
     }
     events->complete = UINT64_MAX;
     for (uint32_t range = 0; range < RANGES; range++) {
@@ -735,6 +738,29 @@ static void the_public_view_withholds_frozen_events(void **state)
     listener_free(&listener);
 }
 
+/* Both streams are live, so one query serves them. */
+static void only_the_public_view_omits_banned_players(void **state)
+{
+    struct scene *scene = begin(state);
+    struct listener screen = {.fd = -1}, backend = {.fd = -1};
+    listen_on(
+        &screen, scene,
+        &(struct wanted){.view = EVENT_VIEW_FINDS, .types = event_view_types(EVENT_VIEW_FINDS)});
+    listen_on(&backend, scene, &everything);
+    happen(scene, 0, HUNT_EVENT_FOUND);
+    WAIT_UNTIL(scene, hear_all(&screen) && hear_all(&backend));
+    const unsigned pages = scene->pages;
+    happen(scene, 1, HUNT_EVENT_FOUND);
+    scene->events[1].banned = true;
+    happen(scene, 0, HUNT_EVENT_FOUND);
+    WAIT_UNTIL(scene, hear_all(&backend));
+    WAIT_UNTIL(scene, (hear(&screen), screen.old[0] == scene->clock));
+    assert_int_equal(screen.taken, 2);
+    assert_int_equal(scene->pages, pages);
+    listener_free(&screen);
+    listener_free(&backend);
+}
+
 static void events_are_filtered_by_type(void **state)
 {
     struct scene *scene = begin(state);
@@ -962,6 +988,7 @@ int main(int argc, char **argv)
         IN_SCENE(a_slow_consumer_is_disconnected_and_resumes_from_its_id),
         IN_SCENE(a_screen_begins_with_the_newest),
         IN_SCENE(the_public_view_withholds_frozen_events),
+        IN_SCENE(only_the_public_view_omits_banned_players),
         IN_SCENE(events_are_filtered_by_type),
         IN_SCENE(silence_is_broken_by_a_comment_and_moves_the_id),
         IN_SCENE(shutdown_ends_streams_and_rejects_new_ones),

@@ -1089,6 +1089,29 @@ static void a_definition_reads_back_from_its_json(void **state)
     }
 }
 
+static void the_keys_of_level_7_are_read_and_printed(void **state)
+{
+    (void)state;
+    static const char *const flags[] = {"false", "true"};
+    for (unsigned set = 0; set < 8; set++) {
+        char text[256];
+        (void)snprintf(text, sizeof text,
+                       "hunt: h\nplane: flat\njoin: {code: A, max: 2, reuse: %s, closed: %s}\n"
+                       "max_speed: 1\nmax_speed_misses: %s\n"
+                       "treasures: [{id: a, at: {x: 0, y: 0}, radius: 1, points: 0}]\n",
+                       flags[set % 2], flags[set / 2 % 2], flags[set / 4]);
+        struct definition *definition = read_good(text, HUNT_FILE_YAML);
+        assert_int_equal(definition->join.reuse, set % 2);
+        assert_int_equal(definition->join.closed, set / 2 % 2);
+        assert_int_equal(definition->max_speed_misses, set / 4);
+        assert_reads_back(definition, 0);
+        definition_free(definition);
+    }
+    ASSERT_BAD_YAML("hunt: h\nplane: flat\njoin: {code: A, reuse: 2}\nmax_speed_misses: true\n"
+                    "treasures: [{id: a, at: {x: 0, y: 0}, radius: 1, points: 0}]\n",
+                    "3 join.reuse: true", "4 max_speed_misses: needs `max_speed`");
+}
+
 static void json_shows_degrees_as_they_were_given(void **state)
 {
     (void)state;
@@ -1201,6 +1224,7 @@ int main(void)
         cmocka_unit_test(times_are_rfc_3339),
         cmocka_unit_test(every_time_reads_back_as_written),
         cmocka_unit_test(a_definition_reads_back_from_its_json),
+        cmocka_unit_test(the_keys_of_level_7_are_read_and_printed),
         cmocka_unit_test(json_shows_degrees_as_they_were_given),
         cmocka_unit_test(the_sample_hunts_show_every_rule_and_are_open_for_years),
     };

@@ -154,7 +154,7 @@ static const uint16_t numbers[] = {0, TREASURE_NUMBERS_MAX - 1, 7};
 static const struct list_line players[] = {
     {.place = {.hlc = 1}, .player = {.bytes = {1}}, .name = {"Anna"}, .score = -1},
     {.place = {.hlc = 1, .range = 1}, .score = 9, .found = 2, .won = 1, .treasures = numbers},
-    {.place = {.hlc = 2}, .won = 1, .treasures = numbers}};
+    {.place = {.hlc = 2}, .won = 1, .treasures = numbers, .counted = true, .misses = 3}};
 static const struct list_line finders[] = {
     {.place = {.hlc = 1}, .seq = 2, .points = 3, .outcome = OUTCOME_LOST, .log_index = 4},
     {.place = {.hlc = UINT64_MAX, .range = RANGES_MAX}, .outcome = OUTCOME_FOUND}};
@@ -183,6 +183,7 @@ static const struct hunt_event events[] = {
     {.type = HUNT_EVENT_VOIDED, .hlc = 4, .points = -5, .seq = 6, .texts = &texts},
     {.type = HUNT_EVENT_ADJUSTED, .hlc = 5, .points = ADJUSTMENT_MAX, .texts = &texts},
     {.type = HUNT_EVENT_BANNED, .range = RANGES_MAX - 1, .hlc = 5, .texts = &texts},
+    {.type = HUNT_EVENT_ERASED, .hlc = 6, .banned = true, .texts = &texts},
     {.type = HUNT_EVENT_UNBANNED, .hlc = UINT64_MAX, .texts = &texts},
 };
 
@@ -516,6 +517,50 @@ static void a_token_goes_with_its_action_and_a_player_command(void **state)
     assert_string_equal(read.player_command_result->done.name.text, "Anna");
     free(body.data);
     arena_fini(&arena);
+}
+
+/* Without a count of released places, a request has the bytes that every release reads. */
+static void a_quota_request_may_report_released_places(void **state)
+{
+    (void)state;
+    struct message message = {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.entered = 3}}, read;
+    struct body request = written(&message);
+    message.quota_request.released = 2;
+    struct body report = written(&message);
+    struct arena arena;
+    arena_init(&arena);
+    assert_int_equal(report.bytes, request.bytes + sizeof(uint32_t));
+    assert_int_equal(STATUS_OK, read_body(&report, &arena, &read));
+    assert_int_equal(read.quota_request.entered, 3);
+    assert_int_equal(read.quota_request.released, 2);
+    assert_int_equal(STATUS_OK, read_body(&request, &arena, &read));
+    assert_int_equal(read.quota_request.released, 0);
+    report.data[request.bytes] = 0;
+    assert_int_equal(STATUS_INVALID, read_body(&report, &arena, &read));
+    arena_fini(&arena);
+    free(request.data);
+    free(report.data);
+}
+
+/* Only a range's leader turns a NAME into an OWN_NAME. */
+static void the_commands_and_results_of_level_7_are_read(void **state)
+{
+    (void)state;
+    struct player_command_message command = {
+        .command = {.kind = RECORD_BAN_JOINED, .bytes = BAN_JOINED_BYTES_MAX}};
+    struct player_command_result_message result = {.known = true};
+    const struct message sent = {.kind = MESSAGE_PLAYER_COMMAND, .command = &command};
+    const struct message done = {.kind = MESSAGE_PLAYER_COMMAND_RESULT,
+                                 .player_command_result = &result};
+    assert_int_equal(STATUS_OK, read_message(&sent));
+    command.command.kind = RECORD_OWN_NAME;
+    assert_int_equal(STATUS_INVALID, read_message(&sent));
+    result.done.status = STATUS_FORBIDDEN;
+    assert_int_equal(STATUS_OK, read_message(&done));
+    result.done.status = STATUS_LOCKED;
+    assert_int_equal(STATUS_OK, read_message(&done));
+    result.done.status++;
+    assert_int_equal(STATUS_INVALID, read_message(&done));
 }
 
 static void nothing_of_a_remark_is_left_out(void **state)
@@ -940,6 +985,8 @@ int main(void)
         cmocka_unit_test(nothing_of_an_append_is_left_out),
         cmocka_unit_test(nothing_of_a_result_is_left_out),
         cmocka_unit_test(a_token_goes_with_its_action_and_a_player_command),
+        cmocka_unit_test(a_quota_request_may_report_released_places),
+        cmocka_unit_test(the_commands_and_results_of_level_7_are_read),
         cmocka_unit_test(nothing_of_a_remark_is_left_out),
         cmocka_unit_test(what_is_cut_is_refused),
         cmocka_unit_test(what_goes_on_after_its_end_is_refused),

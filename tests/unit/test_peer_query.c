@@ -43,8 +43,8 @@ static int fill_lines(void **state)
 {
     (void)state;
     for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++)
-        lines[i] =
-            (struct list_line){.place = {.hlc = i}, .outcome = OUTCOME_WON, .treasures = numbers};
+        lines[i] = (struct list_line){
+            .place = {.hlc = i}, .outcome = OUTCOME_WON, .treasures = numbers, .counted = true};
     for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++)
         memset(lines[i].name.text, 'n', PLAYER_NAME_BYTES_MAX);
     for (uint32_t i = 0; i < LIST_TREASURES_MAX / TREASURE_NUMBERS_MAX; i++)
@@ -148,6 +148,21 @@ static void lines_that_do_not_rise_are_refused(void **state)
     free(written.data);
 }
 
+/* Replaces the query by what a peer reads. Returns its size, or 0 if the peer rejects it. */
+static size_t pass_query(struct query_message *ask, struct arena *arena)
+{
+    static uint8_t data[16384];
+    struct writer writer;
+    struct reader reader;
+    assert_true(peer_query_bytes(ask) <= sizeof data);
+    writer_init(&writer, data, peer_query_bytes(ask));
+    peer_query_write(ask, &writer);
+    assert_true(writer_ok(&writer));
+    *ask = (struct query_message){0};
+    reader_init(&reader, data, writer.used);
+    return peer_query_read(ask, arena, &reader) && reader_done(&reader) ? writer.used : 0;
+}
+
 /* Without a cutoff, the query has the bytes that every release reads. */
 static void the_cutoff_of_awards_is_optional(void **state)
 {
@@ -155,17 +170,78 @@ static void the_cutoff_of_awards_is_optional(void **state)
     size_t sizes[2];
     for (uint64_t before = 0; before < 2; before++) {
         struct query_message ask = {.kind = ASK_AWARDS, .limit = 1, .before = before};
-        uint8_t data[256];
-        struct writer writer;
-        struct reader reader;
-        writer_init(&writer, data, peer_query_bytes(&ask));
-        peer_query_write(&ask, &writer);
-        reader_init(&reader, data, writer.used);
-        assert_true(peer_query_read(&ask, NULL, &reader) && reader_done(&reader));
+        sizes[before] = pass_query(&ask, NULL);
         assert_int_equal(ask.before, before);
-        sizes[before] = writer.used;
     }
     assert_int_equal(sizes[1], sizes[0] + sizeof(uint64_t));
+}
+
+static void the_order_of_players_is_optional(void **state)
+{
+    (void)state;
+    struct query_message ask = {.kind = ASK_PLAYERS, .limit = 1};
+    const size_t plain = pass_query(&ask, NULL);
+    assert_int_equal(ask.order, PLAYERS_PLAIN);
+    for (enum players_order order = PLAYERS_JOINED; order <= PLAYERS_WRONG_CODES; order++) {
+        ask.order = order;
+        assert_int_equal(pass_query(&ask, NULL), plain + 1);
+        assert_int_equal(ask.order, order);
+    }
+    ask.order++;
+    assert_int_equal(pass_query(&ask, NULL), 0);
+}
+
+static void a_player_has_counts_only_if_they_were_requested(void **state)
+{
+    (void)state;
+    for (unsigned flags = 0; flags < 4; flags++) {
+        const struct list_line line = {.banned = flags % 2 == 1,
+                                       .counted = flags >= 2,
+                                       .joined = UINT64_MAX,
+                                       .misses = 2,
+                                       .wrong_codes = UINT32_MAX};
+        struct query_reply_message reply = {.kind = ASK_PLAYERS, .lines = &line, .line_count = 1};
+        struct writer written = write_answer(&reply);
+        struct arena arena;
+        arena_init(&arena);
+        assert_true(read_answer(&written, &reply, &arena));
+        assert_int_equal(reply.lines->banned, line.banned);
+        assert_int_equal(reply.lines->counted, line.counted);
+        assert_int_equal(reply.lines->joined, line.counted ? line.joined : 0);
+        assert_int_equal(reply.lines->misses, line.counted ? line.misses : 0);
+        assert_int_equal(reply.lines->wrong_codes, line.counted ? line.wrong_codes : 0);
+        arena_fini(&arena);
+        free(written.data);
+    }
+}
+
+static void events_keep_their_options_marks_and_hashes(void **state)
+{
+    (void)state;
+    static const struct hunt_event_texts hash = {.key = {"0123456789abcdef0123456789abcdef"}};
+    static const struct hunt_event sent[] = {{.type = HUNT_EVENT_FOUND, .hlc = 1, .banned = true},
+                                             {.type = HUNT_EVENT_ERASED, .hlc = 2, .texts = &hash}};
+    const uint32_t types = HUNT_EVENTS_ALL | HUNT_EVENTS_SKIP_BANNED | HUNT_EVENTS_MARK_BANNED;
+    struct query_message ask = {
+        .kind = ASK_EVENTS, .limit = 1, .types = types, .until = 1, .cursor = &positions};
+    struct query_reply_message reply = {.kind = ASK_EVENTS,
+                                        .ranges = {{1}},
+                                        .events = sent,
+                                        .event_count = 2,
+                                        .reached = &positions};
+    struct writer written = write_answer(&reply);
+    struct arena arena;
+    arena_init(&arena);
+    assert_true(pass_query(&ask, &arena) > 0);
+    assert_int_equal(ask.types, types);
+    assert_true(read_answer(&written, &reply, &arena));
+    for (size_t i = 0; i < 2; i++) {
+        assert_int_equal(reply.events[i].type, sent[i].type);
+        assert_int_equal(reply.events[i].banned, sent[i].banned);
+    }
+    assert_string_equal(reply.events[1].texts->key.text, hash.key.text);
+    arena_fini(&arena);
+    free(written.data);
 }
 
 int main(void)
@@ -175,6 +251,9 @@ int main(void)
         cmocka_unit_test(a_count_beyond_the_bounds_is_refused),
         cmocka_unit_test(lines_that_do_not_rise_are_refused),
         cmocka_unit_test(the_cutoff_of_awards_is_optional),
+        cmocka_unit_test(the_order_of_players_is_optional),
+        cmocka_unit_test(a_player_has_counts_only_if_they_were_requested),
+        cmocka_unit_test(events_keep_their_options_marks_and_hashes),
     };
     return cmocka_run_group_tests(tests, fill_lines, NULL);
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "cluster/base/rng.h"
+#include "cluster/values/correction.h"
 #include "cluster/values/record.h"
 
 static const uint8_t body[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11};
@@ -51,6 +52,19 @@ static const struct record samples[] = {
     {.kind = RECORD_RENEW, .rules = 4, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 2},
     {.kind = RECORD_SECRET, .rules = 4, .body = body, .body_bytes = 7},
     {.kind = RECORD_JOIN_QUOTA, .rules = 4, .hunt = 6, .body = body, .body_bytes = 8},
+    {.kind = RECORD_OWN_NAME,
+     .rules = 7,
+     .hunt = 5,
+     .player = {{9}},
+     .body = body,
+     .body_bytes = 4},
+    {.kind = RECORD_BAN_JOINED,
+     .rules = 7,
+     .hunt = 5,
+     .player = {{9}},
+     .body = body,
+     .body_bytes = 9},
+    {.kind = RECORD_JOIN_COUNTS, .rules = 7, .hunt = 6, .body = body, .body_bytes = 11},
 };
 
 #define SAMPLES (sizeof samples / sizeof samples[0])
@@ -172,6 +186,60 @@ static void only_a_version_that_is_known_is_read(void **state)
     assert_int_equal(record_decode(&read, data, bytes), STATUS_OK);
 }
 
+static void the_kinds_of_level_7_are_rejected_below_it(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < SAMPLES; i++) {
+        uint8_t data[128];
+        struct record read;
+        if (samples[i].rules != 7)
+            continue;
+        assert_int_equal(record_encode(&samples[i], data, sizeof data), STATUS_OK);
+        data[0] = 6;
+        assert_int_equal(record_decode(&read, data, record_bytes(&samples[i])), STATUS_INVALID);
+    }
+}
+
+static void an_unban_carries_its_quota_only_from_level_7(void **state)
+{
+    (void)state;
+    struct correction unban = {.kind = CORRECTION_UNBAN, .limited = true, .places = 12}, read;
+    uint8_t data[CORRECTION_BODY_BYTES_MAX];
+    struct record record;
+    correction_write(&unban, data, &record);
+    record.rules = 6;
+    assert_false(correction_read(&read, &record));
+    record.rules = 7;
+    assert_true(correction_read(&read, &record));
+    assert_true(read.limited);
+    assert_int_equal(read.places, 12);
+    record.body_bytes--;
+    assert_false(correction_read(&read, &record));
+    record.body_bytes -= sizeof unban.places - 1;
+    assert_true(correction_read(&read, &record));
+    assert_false(read.limited);
+}
+
+static void the_longest_bulk_ban_reads_back(void **state)
+{
+    (void)state;
+    struct ban_joined ban = {.from = 5, .before = UINT64_MAX, .dry_run = true}, read;
+    ban.reason = (struct reason){.text_bytes = REASON_BYTES_MAX, .by_bytes = REASON_BY_BYTES_MAX};
+    memset(ban.reason.text, 'r', REASON_BYTES_MAX);
+    for (size_t at = 0; at < REASON_BY_BYTES_MAX; at++)
+        ban.reason.by[at] = "\xf0\x9f\x94\xa5"[at % 4];
+    uint8_t data[BAN_JOINED_BYTES_MAX + 1] = {0};
+    assert_int_equal(ban_joined_write(&ban, data), BAN_JOINED_BYTES_MAX);
+    assert_true(ban_joined_read(&read, data, BAN_JOINED_BYTES_MAX));
+    assert_true(read.from == 5 && read.before == UINT64_MAX && read.dry_run);
+    assert_string_equal(read.reason.text, ban.reason.text);
+    assert_string_equal(read.reason.by, ban.reason.by);
+    for (size_t bytes = 0; bytes <= sizeof data; bytes++)
+        assert_int_equal(ban_joined_read(&read, data, bytes), bytes == BAN_JOINED_BYTES_MAX);
+    data[2 * sizeof ban.from] = 2; /* the flag */
+    assert_false(ban_joined_read(&read, data, BAN_JOINED_BYTES_MAX));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -181,6 +249,9 @@ int main(void)
         cmocka_unit_test(a_changed_record_is_canonical_or_none),
         cmocka_unit_test(a_record_of_version_1_has_the_bytes_it_always_had),
         cmocka_unit_test(only_a_version_that_is_known_is_read),
+        cmocka_unit_test(the_kinds_of_level_7_are_rejected_below_it),
+        cmocka_unit_test(an_unban_carries_its_quota_only_from_level_7),
+        cmocka_unit_test(the_longest_bulk_ban_reads_back),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
