@@ -77,9 +77,19 @@ set_tests_properties(integration_store_flip PROPERTIES TIMEOUT 2400)
 
 cairn_python_test(integration_contract integration 240 integration/test_contract.py NEEDS ${node_programs})
 foreach(name IN ITEMS against backup backup_command clients codes description events_live import late monitoring organiser
-                      proof purge results stored_data what_if)
+                      proof public_hunt purge results stored_data what_if)
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS ${all_programs})
 endforeach()
+
+# They measure memory and open thousands of connections, which a sanitizer would distort.
+if(NOT CAIRN_SANITIZE)
+    foreach(options IN ITEMS "" "--tls" "--long" "--tls;--long")
+        string(REGEX REPLACE ";?--" "_" suffix "${options}")
+        cairn_python_test(integration_shedding${suffix} integration 400 integration/test_shedding.py ${options}
+            NEEDS ${node_programs} cairn-follow)
+    endforeach()
+    set_tests_properties(integration_shedding_long integration_shedding_tls_long PROPERTIES RUN_SERIAL ON)
+endif()
 
 # A sanitizer checks the tool; a whole cluster under one would only be slow.
 if(NOT CAIRN_SANITIZE)
@@ -139,5 +149,6 @@ cairn_slow_tests(
     integration_cluster_kill 100 integration_relay 80 integration_tools 60 integration_cluster_behind 60
     integration_cluster_pause 55 integration_power 45 integration_backup 45 integration_cluster_peers 45
     integration_clients 40 integration_cluster_parted 40 integration_peers 35 integration_stop 35
-    integration_stored_data 30 integration_kill 30 integration_description 30 integration_cluster_hunts 25
-    integration_cluster_return 25 integration_cluster_ranges 25 integration_snapshot_kill 20)
+    integration_stored_data 45 integration_kill 30 integration_description 30 integration_cluster_hunts 25
+    integration_cluster_return 25 integration_cluster_ranges 25 integration_snapshot_kill 20
+    integration_shedding_tls 55 integration_shedding 45 integration_public_hunt 20)

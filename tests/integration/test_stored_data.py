@@ -20,7 +20,8 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, STORED)
 
 import club
-from directory import Node, everything, player, send, wait_for_boards
+import park
+from directory import Node, everything, player, send, wait_for_boards, wait_until
 
 PROGRAM = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnd")
 
@@ -69,6 +70,17 @@ def play_on(node, answers):
     """Where people let themselves in."""
     if "/v1/hunts/club" in answers:
         club.play_on(node, "club", "yard")
+    if park.BASE in answers:
+        park.check_park(node)
+        park.fill_park(node)
+
+
+def a_freeze_survives_a_higher_level(node, answers):
+    level = node.get("/v1/cluster/level")[1]
+    if "/v1/hunts/gala" in answers and "next" in level:
+        park.succeed(node, "POST", "/v1/cluster/level/raise")
+        wait_until("the next level", lambda: node.get("/v1/cluster/level")[1]["level"] > level["level"])
+        compare(node, {question: old for question, old in answers.items() if "/gala" in question}, "raised,")
 
 
 def claim(node, seq):
@@ -100,6 +112,7 @@ def open_release(release):
             assert claim(node, 20) == "found"
             assert claim(node, 21) == "already"
             play_on(node, answers)
+            a_freeze_survives_a_higher_level(node, answers)
 
 
 def the_comparison_sees_what_is_missing():

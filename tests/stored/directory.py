@@ -116,11 +116,13 @@ def without_passing(value):
 
 def ask(node, question, passing=False):
     """The status of the answer, and what it says: text, or JSON without what passes. (A problem's words may
-    get better: its code counts.) A question is a path, and perhaps " as TOKEN", for a player elsewhere, or " {...}",
-    which is posted."""
+    get better: its code counts.) A question is a path, and perhaps " as TOKEN", for a player elsewhere,
+    " publicly", for anybody elsewhere, or " {...}", which is posted."""
     target, _, more = question.partition(" ")
     if more.startswith("{"):
         answer = send(node, "POST", target, [("Content-Type", "application/json")], more.encode())
+    elif more == "publicly":
+        answer = send(node, "GET", target, [("X-Forwarded-For", "192.0.2.7")])
     elif more:
         answer = send(node, "GET", target, [("Authorization", "Bearer " + more[len("as "):]),
                                             ("X-Forwarded-For", "192.0.2.7")])

@@ -18,6 +18,7 @@ import tempfile
 import time
 
 import club
+import park
 from directory import (CORRECTED, CORRECTED_PLAYERS, PLAYERS, Node, everything, player, send, targets,
                        wait_for_boards, wait_until)
 
@@ -196,6 +197,10 @@ def play_everything(node, level):
         correct(node)
     if level >= 4:
         members["club"] = play_club(node, "club")
+    if level >= 6:
+        more += park.play_gala(node, put)
+    if level >= 7:
+        more += park.play_park(node, put)
     for edition in range(1, 13):
         put(node, "land", LAND.replace(
             "shown: true", "shown: true, hint: %s" % ("where edition %d begins " % edition * 8)))

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Makes an archive with a bit of everything, a backup behind it, and notes what cairn-replay says of them.
 
-    make_archive.py CAIRND OUT      writes OUT/archive.tar.xz
+    make_archive.py CAIRND OUT [LEVEL]      writes OUT/archive.tar.xz
 
 It is run once for a release, with that release's cairnd, and its cairnctl and cairn-replay beside it;
 tests/integration/test_replay.py replays it with every later build."""
@@ -18,7 +18,7 @@ from make import play_everything
 NOTED = ("equal", "from", "until", "ranges", "claims", "snapshots_compared", "boards_compared", "missing")
 
 
-def make(program, out):
+def make(program, out, level="4"):
     os.makedirs(out, exist_ok=True)
     programs = os.path.dirname(program)
     with tempfile.TemporaryDirectory(prefix="cairn-stored-") as folder:
@@ -26,7 +26,7 @@ def make(program, out):
         os.mkdir(archive)
         # It is put behind the cluster's settings, whose section ends there.
         with Node(program, folder, more=" }\narchive: { directory: '%s'" % archive) as node:
-            play_everything(node, 4)
+            play_everything(node, int(level))
             wait_for_boards(node)
             subprocess.run([os.path.join(programs, "cairnctl"), "--node", "127.0.0.1:%d" % node.port,
                             "backup", backup], check=True)
@@ -42,6 +42,6 @@ def make(program, out):
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 3:
+    if len(sys.argv) not in (3, 4):
         sys.exit(__doc__)
     make(*sys.argv[1:])
