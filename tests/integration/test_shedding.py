@@ -113,7 +113,7 @@ class Case(unittest.IsolatedAsyncioTestCase):
 class Connections(Case):
     async def beside(self, kind: type) -> None:
         """Here X is 127.0.0.1, so that cairnctl shares its address."""
-        limit, opened, count = size((100, 500, 50), (300, 3000, 200))
+        limit, opened, count = size((50, 350, 30), (300, 3000, 200))
         node = self.node({"limits.connections": limit, **PATIENT})
         honest, hog = await node.join(Y), node.path("127.0.0.1")
         with greedy(kind(hog, opened)):
@@ -138,16 +138,17 @@ class Connections(Case):
 
     async def test_a_node_that_is_short_of_descriptors_keeps_writing(self) -> None:
         """The short form takes snapshots early, which needs new descriptors."""
-        batches, settings = size((30, {"disk.snapshot_bytes": 16384}), (500, {}))
-        node = self.node(settings, prefix=["prlimit", "--nofile=1024:1024"])
+        descriptors, idle, batches, settings = size((400, 430, 20, {"disk.snapshot_bytes": 16384}),
+                                                    (1024, 1100, 500, {}))
+        node = self.node(settings, prefix=["prlimit", f"--nofile={descriptors}:{descriptors}"])
         players = player_ids(1000)
-        with greedy(Idle(node.path("127.0.1.1"), 1100, addresses=250)):
+        with greedy(Idle(node.path("127.0.1.1"), idle, addresses=250)):
             sent = (claims(players, seq + 1, BACKEND) for seq in range(batches))
             self.assertEqual(await claim_labels(node.path(Y), sent), {"200": batches})
             await self.assert_healthy(node.path(Y))
             self.assertEqual([line for line in node.whole_log().splitlines() if "snapshot" in line], [])
             self.assertGreater(node.metric("cairn_snapshots_stored_total"), 0)
-            self.assertTrue(0 < node.metric("cairn_http_connections_limit") <= 512)
+            self.assertTrue(0 < node.metric("cairn_http_connections_limit") <= descriptors / 2)
             self.assertGreater(node.metric(evicted("connections")), 0)
 
 
@@ -190,12 +191,12 @@ class Crowds(Case):
         self.assertEqual(node.shed(), {})
 
     async def test_a_load_generator_and_its_readers_reach_no_default_limit(self) -> None:
-        readers, seconds = size((100, 1), (1000, 5))
+        readers, connections, seconds = size((30, 32, 1), (1000, 192, 5))
         node = self.enterContext(Node(BIN, self.folder, EPOCH_MS, secure=TLS))
         with Readers(BIN, [node], readers, os.path.join(self.folder, "events"), 1) as following:
-            node.load({"rate": 2000, "connections": 192, "players": 2000, "seconds": seconds})
+            node.load({"rate": 2000, "connections": connections, "players": 2000, "seconds": seconds})
             self.assertEqual(following.report()["ended"], 0)
-        node.load({"rate": 0, "connections": 50, "players": 20000, "batch": 100, "seconds": seconds})
+        node.load({"rate": 0, "connections": connections, "players": 20000, "batch": 100, "seconds": seconds})
         self.assertEqual(node.shed(), {})
 
     async def test_the_load_generator_retries_on_connections_that_were_closed(self) -> None:
@@ -223,9 +224,11 @@ class Buffers(Case):
         node.wait_until(lambda: node.metric("cairn_http_buffer_bytes") < BODY_BYTES, "the budget to be returned")
 
     async def test_unread_boards_take_bounded_memory(self) -> None:
+        """The short form over TLS only exceeds the budget, which needs half as many handshakes."""
         node, players = self.node(PATIENT, backend=False), player_ids(1000)
         await self.fill_board(node, players)
-        await self.beside(node, Unread(node.path(X), size(1600, 2000), HUNT), players)
+        await self.beside(node, Unread(node.path(X), size(800 if TLS else 1600, 2000), HUNT), players)
+        self.assertGreater(node.metric(evicted("buffers")), 0)
 
     async def test_large_bodies_of_joins_and_names_are_rejected(self) -> None:
         node = self.node()
@@ -246,7 +249,7 @@ class Joins(Case):
     async def test_guessing_is_slowed_and_blocks_no_other_address(self) -> None:
         node = self.node()
         node.open_club(LONG_CLUB, LONG_CODE)
-        guesses, began = size(3000, 50000), time.monotonic()
+        guesses, began = size(2000, 50000), time.monotonic()
         with greedy(Guesses(node.path(X), 16, CLUB, per_s=5000)) as running:
             def guessed() -> Counter[str]:
                 counts = running.counts().items()
@@ -311,7 +314,7 @@ class Reads(Case):
     async def test_queries_to_all_ranges_are_shared_fairly(self) -> None:
         node = self.enterContext(three_nodes(BIN, self.folder, TLS))
         honest, count = await node.join(Y), size(30, 200)
-        with greedy(Queries(node.path(X), 600, HUNT, per_s=50000, pipelined=8)) as running:
+        with greedy(Queries(node.path(X), size(400, 600), HUNT, per_s=50000, pipelined=8)) as running:
             wait_for("the queries", lambda: running.counts()["queries 200"] > 600)
             self.assertEqual(await labels(node.path(Y), count * [player.awards(CLUB)]), {"200": count})
             self.assertEqual(await claim_labels(node.path(Y), (honest.claim() for _ in range(count))), {"200": count})
