@@ -317,6 +317,11 @@ class Judge(unittest.TestCase):
             prove(made, node, lines)
         self.assertEqual(judge(made.evidence)["verdict"], "held")
 
+    def test_a_freeze_that_moves_changes_no_board(self) -> None:
+        made = Copy()
+        made.board()["frozen_epoch"] = "1"
+        self.assertEqual(judge(made.evidence)["verdict"], "held")
+
     def test_a_new_cluster_of_what_was_left_is_no_second_one(self) -> None:
         made = Copy()
         made.evidence.run["faults"][0]["recovers"] = True

@@ -40,10 +40,11 @@ def check_epochs(pages: list[Json], findings: Findings) -> None:
 
 
 def complete_boards(pages: list[Json], findings: Findings) -> dict[int, Json]:
-    """One for each epoch; another node, or a later time, shows the same."""
+    """One for each epoch; another node, or a later time, shows the same. `frozen_epoch` is no part of the
+    board: a pause that begins just before the freeze moves it."""
     boards: dict[int, Json] = {}
     for page in pages:
-        body = page["body"]
+        body = {key: value for key, value in page["body"].items() if key != "frozen_epoch"}
         if body["state"] != "complete":
             continue
         first = boards.setdefault(int(body["epoch"]), body)
