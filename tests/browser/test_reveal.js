@@ -84,11 +84,12 @@ export const tests = {
 
     // The list of hunts has the reveal before the board does.
     await lag(context, RESULTS, old);
-    const listed = screen.waitForResponse(
-      async (answer) => LIST.test(answer.url()) && !(await answer.text()).includes("frozen_at"),
-    );
     await cluster.play(huntOf("reveal", { closes_at }));
-    await listed;
+    let lists = 0; // one may only be the probe that precedes reconnecting the stream
+    await waitUntil("two lists without the freeze", async () => {
+      const { hunts } = await (await screen.waitForResponse(LIST)).json();
+      return hunts?.some(({ hunt, frozen_at_ms }) => hunt === "reveal" && frozen_at_ms === undefined) && ++lists === 2;
+    });
     await digested(screen, /leaderboard/);
     assert.ok((await framesOf(screen)).at(-1).frozen, "the freeze notice went before the board came");
     const late = await visit(stage, context, "/screen/reveal");
