@@ -34,7 +34,7 @@ ROWS = {row.key: row for row in (
     Row("beside", "  while another address reads awards on 600 connections", "ms", ("<=", 30)),
     Row("failed", "  failed claims and reads of awards", "", ("<=", 0), digits=0),
     Row("large", "CPU to reject 1 MiB sent to join or name", "ms", ("<=", 5), digits=2, pick=max),
-    Row("large_tls", "  over TLS, with the handshake", "ms", ("<=", 5), digits=2, pick=max),
+    Row("large_tls", "  over TLS", "ms", ("<=", 5), digits=2, pick=max),
     Row("cpu", "CPU per single JSON claim, one node, 256 connections", "us", digits=2),
     Row("cpu_baseline", "  of the baseline", "us", digits=2),
     Row("cpu_ratio", "  ratio", "", ("<=", 1.03), digits=3),
@@ -63,19 +63,26 @@ async def beside_readers(programs: str, out: str, extent: dict[str, int]) -> Non
         ROWS["failed"].values.append(failed)
 
 
+async def cpu_per_request_ms(node: GuardedNode, data: bytes, status: int, count: int) -> float:
+    """Each on a new connection."""
+    before_s = cpu_s([node])
+    for _ in range(count):
+        if (response := await ask_once(node.path(X), data)).status != status:
+            raise Failure(f"{data.split(b' HTTP')[0].decode()} got {response.label}, not {status}")
+    return 1000 * (cpu_s([node]) - before_s) / count
+
+
 async def large_bodies(programs: str, out: str, extent: dict[str, int], secure: bool) -> None:
-    """The body is the kind of JSON that is slowest to parse. Each request needs a new connection."""
+    """The body is the kind of JSON that is slowest to parse. The cost of connecting is subtracted."""
     body = json.dumps({"name": [0] * (BODY_BYTES // 2 - 16)}, separators=(",", ":")).encode()
     with GuardedNode(programs, out, EPOCH_MS, secure=secure) as node:
         node.open_club()
         honest = await node.join(X)
+        connecting_ms = await cpu_per_request_ms(node, request("GET", "/healthz"), 200, extent["bodies"])
         for method, target in (("POST", "join"), ("PUT", f"players/{honest.id}/name")):
             large = request(method, f"/v1/hunts/{CLUB}/{target}", body, bearer(honest.token))
-            before_s = cpu_s([node])
-            for _ in range(extent["bodies"]):
-                if (response := await ask_once(node.path(X), large)).status != 413:
-                    raise Failure(f"1 MiB to {method} {target} got {response.label}, not 413")
-            ROWS["large_tls" if secure else "large"].values.append(1000 * (cpu_s([node]) - before_s) / extent["bodies"])
+            took_ms = await cpu_per_request_ms(node, large, 413, extent["bodies"])
+            ROWS["large_tls" if secure else "large"].values.append(took_ms - connecting_ms)
 
 
 def cpu_per_claim_us(node: Node, extent: dict[str, int]) -> float:

@@ -314,7 +314,7 @@ class Reads(Case):
     async def test_queries_to_all_ranges_are_shared_fairly(self) -> None:
         node = self.enterContext(three_nodes(BIN, self.folder, TLS))
         honest, count = await node.join(Y), size(30, 200)
-        with greedy(Queries(node.path(X), size(400, 600), HUNT, per_s=50000, pipelined=8)) as running:
+        with greedy(Queries(node.path(X), 600, HUNT, per_s=50000, pipelined=8)) as running:
             wait_for("the queries", lambda: running.counts()["queries 200"] > 600)
             self.assertEqual(await labels(node.path(Y), count * [player.awards(CLUB)]), {"200": count})
             self.assertEqual(await claim_labels(node.path(Y), (honest.claim() for _ in range(count))), {"200": count})
