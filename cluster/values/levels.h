@@ -44,11 +44,9 @@
 #define LEVEL_SUMMARY_PARTS 6 /* epoch summaries are sent in chunks */
 
 /* Level 7. */
-#define LEVEL_JOIN_CONTROL 7 /* `join.reuse`, `join.closed`; bans by time of joining */
-#define LEVEL_FAIR_PLAY    7 /* `max_speed_misses`; counts of misses; locked names */
-#define LEVEL_ERASURE_EVENTS                                                                       \
-    7                        /* erasures appear in the event feed, and revoke the player's key     \
-                              */
-#define LEVEL_FROZEN_FIXED 7 /* neither a pause nor many versions can reveal a frozen board */
+#define LEVEL_JOIN_CONTROL   7 /* `join.reuse`, `join.closed`; bans by time of joining */
+#define LEVEL_FAIR_PLAY      7 /* `max_speed_misses`; counts of misses; locked names */
+#define LEVEL_ERASURE_EVENTS 7 /* erasures are events, and revoke the player's key */
+#define LEVEL_FROZEN_FIXED   7 /* freezes outlast pauses; frozen boards follow bans */
 
 #endif

@@ -166,8 +166,7 @@ struct model_player_command {
 void model_name(struct model *model, const struct model_player_command *command, const char *name,
                 size_t bytes);
 
-/* The same at the player's own request, unless they are unknown, banned, or their name is locked.
- */
+/* The same at the player's own request, unless they are banned or the name is locked. */
 void model_name_self(struct model *model, const struct model_player_command *command,
                      const char *name, size_t bytes);
 
