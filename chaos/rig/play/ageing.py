@@ -1,9 +1,9 @@
 """The ageing of a cluster: the history that the chaos rig and the tests of real processes start from.
 
 A dozen hunts, one near the size limit, one with twenty versions and one that was deleted and created
-again; players who joined, were corrected or erased; snapshots. The caller owns the processes, and
-replaces a node between `first_hunts` and `later_hunts`: with more than three hunts, releases before
-level 6 cannot admit one. A cluster below level 5 gets only hunts, versions and claims.
+again; players who joined, were corrected or erased; a frozen board; snapshots. The caller owns the
+processes, and replaces a node between `first_hunts` and `later_hunts`: with more than three hunts,
+releases before level 6 cannot admit one. A cluster below level 5 gets only hunts, versions and claims.
 
 Everything that is acknowledged is kept as a fact, which `differences` checks later."""
 
@@ -96,13 +96,16 @@ class Ageing:
         full = level_of(self.server) >= FULL_LEVEL
         for name in ("recreated", *PLAIN_HUNTS):
             self._put(small_hunt(name))
-        self._put(small_hunt("club", join={"code": JOIN_CODE, "max": 500}) if full else small_hunt("club"))
+        club = small_hunt("club", join={"code": JOIN_CODE, "max": 500}) if full else small_hunt("club")
+        self._put(club)
         for version in range(VERSIONS):
             self._put(small_hunt("edited", PLAYERS + version))
         for name in ("recreated", "edited", *PLAIN_HUNTS):
             self._play(name, player_ids(name))
-        self._play("club", self._join("club") if full else player_ids("club"))
+        members = self._join("club") if full else player_ids("club")
+        self._play("club", members)
         if full:
+            self._freeze(club, members[0])
             self._recreate("recreated")
             self._correct("corrected")
             self._erase("erased")
@@ -182,6 +185,26 @@ class Ageing:
         last = page_of(hunt, players[-1])
         self.facts.tokens[last] = self._ask("PUT", f"{last}/token")["token"]
         return players
+
+    def _freeze(self, hunt: Json, player: str) -> None:
+        """The player then gains points, which only the organiser sees."""
+        name = hunt["hunt"]
+        page, board = page_of(name, player), board_of(name)
+        cluster = self._ask("GET", "/v1/cluster")
+        epoch_ms = cluster["epoch_ms"]
+        at_s = (int(cluster["epoch"]) + 3) * epoch_ms // 1000 + 1
+        self._put({**hunt, "frozen_at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at_s))})
+        wait_for("the freeze", lambda: int(self._ask("GET", "/v1/cluster")["epoch"]) * epoch_ms >= 1000 * at_s)
+        self._ask("PUT", f"{page}/adjustments/late", {"points": 1})
+        public = f"{board}?limit={PLAYERS}"
+        self.facts.tokens[public] = self.facts.tokens.pop(page)
+        self._expect(public, entries=self.facts.pages[board]["entries"])
+        before = int(self.facts.pages[page]["score"])
+        self._expect(page, score=str(before + 1))
+        scores = [int(entry["score"]) for entry in self.facts.pages[board]["entries"]]
+        self._expect_board(name, [score + (score == before) for score in scores])
+        self._expect(f"/v1/hunts/{name}/events?types=adjusted", events=[{"player": player, "points": 1}])
+        self._expect(f"/v1/hunts/{name}/players", players=[{"name": f"Member {at}"} for at in range(PLAYERS)])
 
     def _recreate(self, hunt: str) -> None:
         self._ask("DELETE", f"/v1/hunts/{hunt}", done=(200, 404))
