@@ -1137,7 +1137,8 @@ paths:
         event has the same `id`; an event is new if its `hlc` is above the last one processed from its `range`. `latest`
         searches only a node's newest 65 536 records, divided among its ranges, so it can omit older events of a rare
         type or a quiet hunt. If the hunt's `public` includes `finds`, callers without a token get only `found` and
-        `won`, in the reduced form `Find`, and none of a player who is banned.
+        `won`, in the reduced form `Find`, and none of a player who is banned. A stream does not go back for those events
+        after an unban.
 
         **Scores.** Once `told_through_epoch` has reached an epoch, that epoch's leaderboard can be computed from the
         events up to it: sum the points of each player, clamp at 0, and leave out players whose last `banned` or

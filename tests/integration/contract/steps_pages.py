@@ -25,9 +25,11 @@ def unchanged(contract, target):
     """304 for what the client has. Epochs pass, and what is told changes with them; so both are
     asked for until they fall into one."""
     def same():
-        first = contract.get(target)
+        first = send(contract.node, "GET", target)
+        expect(first.status, 200)
         again = send(contract.node, "GET", target, [tag_of(first)])
-        contract.description.check("GET", target, again)
+        for answer in (first, again):  # only now, because checking a long page can take an epoch
+            contract.description.check("GET", target, answer)
         return again.status == 304 and again.header("ETag") == first.header("ETag")
 
     wait_until("the same answer twice", same)
