@@ -222,8 +222,12 @@ static void run(void *context)
     worker_lower_priority();
     const int result = event_base_dispatch(all->base);
     CHECK(result >= 0);
-    while (!TAILQ_EMPTY(&all->running))
-        abort_running(TAILQ_FIRST(&all->running));
+    struct handshake *handshake = TAILQ_FIRST(&all->running);
+    while (handshake != NULL) {
+        struct handshake *next = TAILQ_NEXT(handshake, entry);
+        abort_running(handshake);
+        handshake = next;
+    }
 }
 
 /* --- Event loop ------------------------------------------------------------------------------- */
