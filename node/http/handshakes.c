@@ -17,6 +17,7 @@
 #include "node/base/log.h"
 #include "node/base/loop.h"
 #include "node/base/worker.h"
+#include "node/http/http_slots.h"
 
 /* The first byte of every handshake (RFC 8446 5.1), and of no HTTP request. */
 #define HANDSHAKE_RECORD 0x16
@@ -31,6 +32,7 @@ enum handshake_stage {
 };
 
 struct handshake {
+    struct http_seat seat;        /* first; only for taking turns */
     TAILQ_ENTRY(handshake) entry; /* in the list of its stage */
     struct handshakes *all;
     struct certificate certificate;
@@ -53,7 +55,9 @@ struct handshakes {
     /* Owned by the thread while it runs. */
     struct event_base *base;
     struct event *calls; /* watches `called` */
+    struct event *turn;  /* a timer, set while any is ready */
     struct handshake_list running;
+    struct http_slots slots;
     int called; /* signals new work or shutdown */
     int news;   /* signals finished handshakes */
     /* Owned by the event loop. */
@@ -97,6 +101,7 @@ static void finish(struct handshake *handshake)
 static void abort_running(struct handshake *handshake)
 {
     (void)event_del(&handshake->ready);
+    http_slots_unqueue(&handshake->all->slots, &handshake->seat);
     hang_up(&handshake->arrival);
     finish(handshake);
 }
@@ -169,15 +174,38 @@ static void begin(struct handshake *handshake)
         go_on(handshake);
 }
 
+/* A timer, unlike an activation, lets the loop poll for other clients first. */
+static void schedule_turn(struct handshakes *all)
+{
+    const struct timeval now = {0};
+    if (evtimer_pending(all->turn, NULL) == 0 && event_add(all->turn, &now) != 0)
+        event_active(all->turn, EV_TIMEOUT, 0);
+}
+
 static void on_ready(evutil_socket_t fd, short what, void *context)
 {
     struct handshake *handshake = context;
     (void)fd;
     (void)what;
+    http_slots_queue(&handshake->all->slots, &handshake->seat);
+    schedule_turn(handshake->all);
+}
+
+/* Takes one step of one handshake. */
+static void on_turn(evutil_socket_t fd, short what, void *context)
+{
+    struct handshakes *all = context;
+    struct handshake *handshake = (struct handshake *)http_slots_next(&all->slots);
+    (void)fd;
+    (void)what;
+    if (handshake == NULL)
+        return;
     if (handshake->arrival.ssl == NULL)
         begin(handshake);
     else
         go_on(handshake);
+    if (all->slots.ready > 0)
+        schedule_turn(all);
 }
 
 static struct handshake *first_cancelled(struct handshakes *all)
@@ -282,6 +310,8 @@ static void dismantle(struct handshakes *all)
     drop(&all->taken);
     if (all->calls != NULL)
         event_free(all->calls);
+    if (all->turn != NULL)
+        event_free(all->turn);
     if (all->reports != NULL)
         event_free(all->reports);
     if (all->base != NULL)
@@ -303,7 +333,8 @@ static bool make_events(struct handshakes *all)
         return false;
     all->calls = event_new(all->base, all->called, EV_READ | EV_PERSIST, on_call, all);
     all->reports = event_new(all->settings.base, all->news, EV_READ | EV_PERSIST, on_news, all);
-    return all->calls != NULL && all->reports != NULL &&
+    all->turn = event_new(all->base, -1, 0, on_turn, all);
+    return all->calls != NULL && all->turn != NULL && all->reports != NULL &&
            event_priority_set(all->calls, LOOP_URGENT) == 0 &&
            (priority < 0 || event_priority_set(all->reports, priority) == 0) &&
            event_add(all->calls, NULL) == 0 && event_add(all->reports, NULL) == 0;
@@ -321,6 +352,7 @@ struct handshakes *handshakes_new(const struct handshakes_settings *settings)
     TAILQ_INIT(&all->cancelled);
     TAILQ_INIT(&all->running);
     TAILQ_INIT(&all->taken);
+    http_slots_init(&all->slots);
     all->called = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     all->news = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     if (make_events(all) && worker_start(&all->worker, "cairn-tls", run, all) == STATUS_OK)
@@ -342,7 +374,8 @@ void handshakes_free(struct handshakes *handshakes)
 }
 
 struct handshake *handshakes_begin(struct handshakes *handshakes,
-                                   const struct certificate *certificate, int fd, void *owner)
+                                   const struct certificate *certificate, int fd, uint16_t slot,
+                                   void *owner)
 {
     CHECK(owner != NULL);
     struct handshake *handshake = calloc(1, sizeof *handshake);
@@ -353,6 +386,7 @@ struct handshake *handshakes_begin(struct handshakes *handshakes,
     handshake->all = handshakes;
     handshake->certificate = certificate_share(certificate);
     handshake->arrival.fd = fd;
+    handshake->seat.slot = slot;
     handshake->owner = owner;
     worker_lock(&handshakes->worker);
     TAILQ_INSERT_TAIL(&handshakes->due, handshake, entry);

@@ -4,12 +4,14 @@
  *    handshakes_begin -> (thread) first bytes -> handshake -> (event loop) done
  *
  * A plain HTTP client is recognised by its first byte, and handed back to get an error response.
+ * Clients take turns by slot (http_slots.h), because a handshake costs them far less than us.
  * There is no timeout: the caller cancels. All functions are for the event-loop thread. */
 #ifndef CAIRN_NODE_HTTP_HANDSHAKES_H
 #define CAIRN_NODE_HTTP_HANDSHAKES_H
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "node/base/certificate.h"
 
@@ -43,7 +45,8 @@ void handshakes_free(struct handshakes *handshakes);
 /* Takes over the socket and calls `done` with `owner` once, later. The result is valid until then.
  * If out of memory, closes the socket and returns NULL. */
 struct handshake *handshakes_begin(struct handshakes *handshakes,
-                                   const struct certificate *certificate, int fd, void *owner);
+                                   const struct certificate *certificate, int fd, uint16_t slot,
+                                   void *owner);
 
 /* Ends a handshake without calling `done`. Its socket is closed now, or soon by the thread. */
 void handshakes_cancel(struct handshake *handshake);

@@ -42,8 +42,8 @@ void http_secure_admit(struct http_connection *connection, int fd)
 {
     struct http_server *server = connection->server;
     http_server_await(connection, HTTP_WAIT_REQUEST);
-    connection->handshake =
-        handshakes_begin(server->handshakes, &server->certificate, fd, connection);
+    connection->handshake = handshakes_begin(server->handshakes, &server->certificate, fd,
+                                             connection->seat.slot, connection);
     if (connection->handshake != NULL)
         return;
     server->counters.accept_failures++;

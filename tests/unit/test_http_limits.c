@@ -1,5 +1,7 @@
 /* tests/unit/test_http_limits.c -- The HTTP server's sharing of connections, memory and CPU among
  * clients (http_world.h). X misbehaves; Y and Z have other addresses. */
+#include <stdatomic.h>
+
 #include "cluster/base/rng.h"
 #include "node/base/vitals.h"
 #include "tests/lib/capture.h"
@@ -145,6 +147,7 @@ static void close_clients(void)
 static int tear_down_limits(void **state)
 {
     close_clients();
+    ((struct world *)*state)->held_count = 0; /* closing the server ends them, so none may reply */
     return tear_down(state);
 }
 
@@ -891,27 +894,29 @@ static void act_randomly(struct world *world, struct client *client)
 
 static void the_accounts_balance_after_random_evictions(void **state)
 {
-    enum { CLIENTS = 12, STEPS = 600 };
+    enum { CLIENTS = 7, LIMIT = 5, EVICTIONS = 12, STEPS_MAX = 20000 };
     struct world *world = *state;
     const int send_buffer = 4096; /* so that responses stay unsent */
     rng_init(&rng, 1);
     world->settings.grace_ms = 0;
     world->settings.reserve_max = 2;
+    world->settings.write_ms = 500;
     world->settings.body_bytes_max = BODY_BYTES / 8;
-    (void)serve_with_buffers(world, 2 * BODY_BYTES);
-    world->server->settings.connections_max = CLIENTS / 2;
+    (void)serve_with_buffers(world, 0);
+    world->server->settings.connections_max = LIMIT;
     assert_int_equal(
         setsockopt(world->server->fd, SOL_SOCKET, SO_SNDBUF, &send_buffer, sizeof send_buffer), 0);
     while (clients_count < CLIENTS)
         *new_client() = (struct client){.fd = -1};
-    for (unsigned step = 0; step < STEPS; step++) {
+    for (unsigned step = 0; counters(world)->evicted_connections < EVICTIONS ||
+                            counters(world)->evicted_buffers < EVICTIONS;
+         step++) {
+        assert_true(step < STEPS_MAX);
         act_randomly(world, &clients[rng_below(&rng, CLIENTS)]);
         if (step % 4 == 0)
             turn(world);
-        assert_in_range(counters(world)->connections_open, 0, CLIENTS / 2 + 2);
+        assert_in_range(counters(world)->connections_open, 0, LIMIT + 2);
     }
-    assert_true(counters(world)->evicted_connections > 0);
-    assert_true(counters(world)->evicted_buffers > 0);
     close_clients();
     WAIT_UNTIL(world, (maybe_reply_to_held(world), TAILQ_EMPTY(&world->server->connections)));
     const struct http_slots *slots = &world->server->slots;
@@ -939,6 +944,52 @@ static void clients_take_turns_and_the_privileged_get_every_second(void **state)
     }
     WAIT_UNTIL(world, world->handled == count);
     assert_string_equal(order, "xpypzpxyzxxxx");
+}
+
+static atomic_uint handshakes_begun, place_of_y;
+static atomic_bool handshakes_may_run;
+
+/* On the handshake thread. */
+static void note_handshake(const SSL *session, int where, int value)
+{
+    struct sockaddr_in peer = {0};
+    socklen_t bytes = sizeof peer;
+    (void)value;
+    if ((where & SSL_CB_HANDSHAKE_START) == 0)
+        return;
+    const unsigned place = atomic_fetch_add(&handshakes_begun, 1) + 1;
+    if (getpeername(SSL_get_fd(session), (struct sockaddr *)&peer, &bytes) == 0 &&
+        (ntohl(peer.sin_addr.s_addr) & 0xff) == Y)
+        atomic_store(&place_of_y, place);
+    const uint64_t until_ms = now_ms() + PATIENCE_MS;
+    while (!atomic_load(&handshakes_may_run) && now_ms() < until_ms)
+        (void)usleep(1000);
+}
+
+static void begin_handshake(struct world *world, uint8_t host)
+{
+    struct client *client = new_client();
+    client_connect(client, world, host);
+    client_send(client, "\x16\x03\x01");
+}
+
+static void clients_take_turns_at_handshakes(void **state)
+{
+    struct world *world = *state;
+    if (trust == NULL)
+        skip();
+    SSL_CTX_set_info_callback(certificate.context, note_handshake);
+    serve(world, CLIENTS_MAX);
+    begin_handshake(world, X);
+    WAIT_UNTIL(world, atomic_load(&handshakes_begun) == 1);
+    for (int i = 0; i < 20; i++)
+        begin_handshake(world, X);
+    begin_handshake(world, Y);
+    WAIT_UNTIL(world, counters(world)->connections_open == clients_count);
+    atomic_store(&handshakes_may_run, true);
+    WAIT_UNTIL(world, atomic_load(&handshakes_begun) == clients_count);
+    SSL_CTX_set_info_callback(certificate.context, NULL);
+    assert_in_range(atomic_load(&place_of_y), 2, 4);
 }
 
 /* --- Ends ------------------------------------------------------------------------------------- */
@@ -1020,6 +1071,7 @@ int main(int argc, char **argv)
         ON_LIMITS(a_connection_may_be_evicted_inside_its_own_reply),
         ON_LIMITS(the_accounts_balance_after_random_evictions),
         ON_LIMITS(clients_take_turns_and_the_privileged_get_every_second),
+        ON_LIMITS(clients_take_turns_at_handshakes),
         ON_LIMITS(a_watcher_is_told_once_whatever_the_handler_holds),
         ON_LIMITS(a_draining_server_serves_but_keeps_no_connection),
     };
