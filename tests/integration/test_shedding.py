@@ -8,6 +8,7 @@ import asyncio
 import json
 import os
 import signal
+import ssl
 import subprocess
 import sys
 import tempfile
@@ -15,7 +16,7 @@ import time
 import unittest
 from collections import Counter
 from collections.abc import Iterable
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 from pathlib import Path as FilePath
 from typing import Any
 
@@ -81,6 +82,15 @@ async def labels_in_parallel(path: Path, requests: list[bytes], per_s: float) ->
     return counts
 
 
+def client_hello() -> bytes:
+    """It asks for a key exchange that costs a node a millisecond or more."""
+    context, output = ssl.create_default_context(), ssl.MemoryBIO()
+    context.set_ecdh_curve("secp384r1")
+    with suppress(ssl.SSLWantReadError):
+        context.wrap_bio(ssl.MemoryBIO(), output, server_hostname="cairn").do_handshake()
+    return output.read()
+
+
 class Case(unittest.IsolatedAsyncioTestCase):
     async def asyncSetUp(self) -> None:
         asyncio.get_running_loop().set_debug(False)
@@ -135,6 +145,21 @@ class Connections(Case):
 
     async def test_slow_connections_lock_nobody_out(self) -> None:
         await self.beside(Slow)
+
+    @unittest.skipUnless(TLS, "needs TLS")
+    async def test_handshakes_of_one_client_do_not_hold_up_those_of_another(self) -> None:
+        node, hello = self.node(PATIENT), client_hello()
+        links = [self.enterContext(closing(Link(node.path(X)))) for _ in range(600)]
+        for link in links:
+            await link.connect(handshake=False)
+        for link in links:
+            await link.send(hello)
+        self.assertEqual(await labels(node.path(Y), [request("GET", "/healthz")]), {"200": 1})
+        answered = 0
+        for link in links:
+            with suppress(BlockingIOError):
+                answered += len(link.socket.recv(1))
+        self.assertLess(answered, len(links) / 2, "handshakes of X that came before that of Y")
 
     async def test_a_node_that_is_short_of_descriptors_keeps_writing(self) -> None:
         """The short form takes snapshots early, which needs new descriptors."""
