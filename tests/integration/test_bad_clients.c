@@ -214,6 +214,18 @@ static void a_client_that_vanished_is_let_go(void **state)
     wait_metric(test, CONNECTIONS, 1, 1);
 }
 
+/* --- Through a proxy -------------------------------------------------------------------------- */
+
+static void a_local_proxy_is_no_administrator(void **state)
+{
+    struct test *test = *state;
+    start(test, "http.trusted_proxies=127.0.0.1");
+    assert_int_equal(process_count_said(&test->process, "is set without an admin token"), 1);
+    const struct answer answer =
+        http_ask(&test->good, test->process.port, "GET", "/v1/hunts/field", "");
+    assert_int_equal(answer.status, 403);
+}
+
 /* --- No descriptors --------------------------------------------------------------------------- */
 
 static unsigned descriptors_of(const struct process *process)
@@ -365,6 +377,7 @@ int main(void)
         ON_NODE(a_request_that_is_sent_byte_by_byte_is_408),
         ON_NODE(a_client_that_says_nothing_is_let_go),
         ON_NODE(a_client_that_vanished_is_let_go),
+        ON_NODE(a_local_proxy_is_no_administrator),
         ON_NODE(without_descriptors_old_clients_go_on_and_new_ones_wait),
         ON_NODE(a_store_without_descriptors_does_not_blame_the_disk),
         ON_NODE(an_attack_is_refused_altogether),
