@@ -191,7 +191,7 @@ class Ageing:
         name = hunt["hunt"]
         page, board = page_of(name, player), board_of(name)
         cluster = self._ask("GET", "/v1/cluster")
-        epoch_ms = cluster["epoch_ms"]
+        epoch_ms = int(cluster["epoch_ms"])
         at_s = (int(cluster["epoch"]) + 3) * epoch_ms // 1000 + 1
         self._put({**hunt, "frozen_at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at_s))})
         wait_for("the freeze", lambda: int(self._ask("GET", "/v1/cluster")["epoch"]) * epoch_ms >= 1000 * at_s)
