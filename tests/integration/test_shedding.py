@@ -162,10 +162,9 @@ class Connections(Case):
         self.assertLess(answered, len(links) / 2, "handshakes of X that came before that of Y")
 
     async def test_a_node_that_is_short_of_descriptors_keeps_writing(self) -> None:
-        """The short form takes snapshots early, which needs new descriptors."""
-        descriptors, idle, batches, settings = size((400, 430, 20, {"disk.snapshot_bytes": 16384}),
-                                                    (1024, 1100, 500, {}))
-        node = self.node(settings, prefix=["prlimit", f"--nofile={descriptors}:{descriptors}"])
+        """It takes snapshots early, which needs new descriptors."""
+        descriptors, idle, batches = size((400, 430, 20), (1024, 1100, 500))
+        node = self.node({"disk.snapshot_bytes": 16384}, prefix=["prlimit", f"--nofile={descriptors}:{descriptors}"])
         players = player_ids(1000)
         with greedy(Idle(node.path("127.0.1.1"), idle, addresses=250)):
             sent = (claims(players, seq + 1, BACKEND) for seq in range(batches))
