@@ -282,8 +282,7 @@ static void end_delay(void *context)
         begin_to_stop(program);
 }
 
-/* The delay lets load balancers see /readyz fail, and move their clients, before the port closes.
- */
+/* The delay lets load balancers see /readyz fail and move their clients before the port closes. */
 static void on_terminate(void *context)
 {
     struct program *program = context;

@@ -217,8 +217,7 @@ void http_connection_on_input(struct http_connection *connection);
 /* Handle EOF and a broken connection. Either may free it. */
 void http_connection_end(struct http_connection *connection);
 void http_connection_break(struct http_connection *connection);
-/* Closes it without a response, and frees it unless it is running or the handler has its request.
- */
+/* Closes it without a response. Frees it unless it is running or the handler has its request. */
 void http_connection_close(struct http_connection *connection);
 /* Handles a timeout. May free the connection. */
 void http_connection_expire(struct http_connection *connection);
