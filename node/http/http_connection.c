@@ -10,7 +10,6 @@
 
 #include <event2/buffer.h>
 #include <event2/bufferevent.h>
-#include <event2/bufferevent_struct.h>
 
 #include "cluster/base/check.h"
 #include "node/http/http_stream.h"
@@ -74,8 +73,7 @@ static void stream_free(struct http_connection *connection)
     connection->stream = NULL;
     (void)evbuffer_unfreeze(output, 1); /* otherwise only libevent may drain it */
     (void)evbuffer_drain(output, evbuffer_get_length(output));
-    (void)event_del(&stream->ev_read);
-    (void)event_del(&stream->ev_write);
+    (void)bufferevent_disable(stream, EV_READ | EV_WRITE);
     bufferevent_free(stream);
 }
 
