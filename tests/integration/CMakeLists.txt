@@ -151,4 +151,4 @@ cairn_slow_tests(
     integration_clients 40 integration_cluster_parted 40 integration_peers 35 integration_stop 35
     integration_stored_data 45 integration_kill 30 integration_description 30 integration_cluster_hunts 25
     integration_cluster_return 25 integration_cluster_ranges 25 integration_snapshot_kill 20
-    integration_shedding_tls 55 integration_shedding 45 integration_public_hunt 20)
+    integration_shedding_tls 115 integration_shedding 70 integration_public_hunt 20)

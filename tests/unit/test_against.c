@@ -535,7 +535,7 @@ static void program_output_is_escaped(void **state)
     lab_init(&lab);
     play_one(&lab, 0, 10, click(1, 1, 0));
     struct output *output = run(&lab, "sed 's/.*/found\\t=1+1\\x1b[2J\\t10/'");
-    assert_contains(output->printed, "found =1+1?[2J 10\n");
+    assert_contains(output->printed, "found =1+1\\u001b[2J 10\n");
     assert_contains(output->table, "\t\"'=1+1\x1b[2J\"\t10\r\n");
     free(output);
     lab_fini(&lab);

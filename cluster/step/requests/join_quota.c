@@ -150,7 +150,8 @@ void join_quota_tick_range(struct cluster *cluster, struct range_replica *local)
     if (now_ms < local->report_due_ms || cluster_level(cluster) < LEVEL_JOIN_CONTROL)
         return;
     local->report_due_ms = now_ms + REPORT_MS;
-    for (uint16_t number = 0; number < system_state_hunts(cluster->system); number++) {
+    const uint16_t hunts = (uint16_t)system_state_hunts(cluster->system);
+    for (uint16_t number = 0; number < hunts; number++) {
         const struct hunt *hunt = system_state_hunt(cluster->system, number);
         const struct engine_join_counts counts = counts_of(local, number);
         if (hunt == NULL || counts.released <= hunt->released[local->replica.number] ||
