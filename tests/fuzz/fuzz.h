@@ -20,6 +20,16 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
+/* Returns a zero-terminated copy of the input, which the caller frees. */
+static inline char *fuzz_text(const uint8_t *data, size_t size)
+{
+    char *text = calloc(size + 1, 1);
+    CHECK(text != NULL);
+    if (size > 0)
+        memcpy(text, data, size);
+    return text;
+}
+
 /* Reads numbers from the front of the input; zeros once it is exhausted. */
 struct fuzz_input {
     const uint8_t *data;

@@ -43,8 +43,7 @@ static void check_forgery(const char *value, const struct ip_block *proxies, siz
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    char *text = strndup(size > 0 ? (const char *)data : "", size);
-    CHECK(text != NULL);
+    char *text = fuzz_text(data, size);
     char *value = text;
     struct ip_block block = {.bits = 0};
     const size_t count = ip_block_parse(&block, strsep(&value, "\n")) == STATUS_OK ? 1 : 0;

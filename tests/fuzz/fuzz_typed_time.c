@@ -9,9 +9,8 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    char *text = strndup(size > 0 ? (const char *)data : "", size);
+    char *text = fuzz_text(data, size);
     int64_t time_ms, again_ms;
-    CHECK(text != NULL);
     CHECK(setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1) == 0);
     if (typed_time_read(&time_ms, text, NOW_MS) == NULL) {
         char printed[TYPED_TIME_BYTES];
