@@ -26,7 +26,7 @@ from failure import Failure as CrowdFailure
 from node import HUNT, Failure, Node
 from rows import Row
 
-FULL = {"claims": 300, "readers": 600, "bodies": 200, "pairs": 7, "seconds": 3, "players": 20000}
+FULL = {"claims": 300, "readers": 600, "bodies": 200, "pairs": 48, "seconds": 1, "players": 20000}
 SHORT = {"claims": 5, "readers": 40, "bodies": 3, "pairs": 1, "seconds": 1, "players": 200}
 
 ROWS = {row.key: row for row in (
