@@ -156,11 +156,26 @@ const struct hunt_version *hunt_version(const struct hunt *hunt, uint32_t versio
     return NULL;
 }
 
-const struct entrance *hunt_entrance(const struct hunt *hunt)
+static const struct entrance *entrance_of(const struct hunt_version *version)
 {
-    const struct hunt_version *version = hunt_newest_active(hunt);
     const struct definition *definition = version != NULL ? version->definition : NULL;
     return definition != NULL && code_given(&definition->join.code) ? &definition->join : NULL;
+}
+
+const struct entrance *hunt_entrance(const struct hunt *hunt)
+{
+    return entrance_of(hunt_newest_active(hunt));
+}
+
+const struct entrance *hunt_undecided_entrance(const struct hunt *hunt)
+{
+    return entrance_of(hunt_undecided(hunt));
+}
+
+bool hunt_requires_tokens(const struct hunt *hunt)
+{
+    const struct hunt_version *active = hunt_newest_active(hunt);
+    return entrance_of(active != NULL ? active : hunt_undecided(hunt)) != NULL;
 }
 
 bool hunt_finds_public(const struct hunt *hunt, uint64_t epoch)

@@ -321,7 +321,7 @@ static void get_receipt(const struct call *call, bool is_signed)
     if (hunt == NULL || !routes_admit_level(call) ||
         !routes_verify_player_token(call, hunt, &query.player, &query.generation))
         return;
-    if (query.generation == 0 && hunt_entrance(hunt) != NULL && !routes_sees_all(call)) {
+    if (query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_all(call)) {
         routes_challenge(call->request, "this receipt requires the player's own token");
         return;
     }

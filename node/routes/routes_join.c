@@ -164,7 +164,8 @@ static void entered(void *context, const struct query_reply *reply)
 static const struct entrance *find_entrance(const struct call *call, const struct hunt *hunt)
 {
     const struct entrance *entrance = hunt_entrance(hunt);
-    if (entrance == NULL && !cluster_system_current(node_cluster(call->routes->node)))
+    if (entrance == NULL && (hunt_undecided_entrance(hunt) != NULL ||
+                             !cluster_system_current(node_cluster(call->routes->node))))
         routes_refuse_stale(call->request);
     else if (entrance == NULL)
         routes_refuse(call->request, 403, "no_join", "hunt",
@@ -183,17 +184,24 @@ static bool admit_attempt(const struct call *call, const struct join_attempt *at
     return verdict == JOIN_ADMITTED;
 }
 
+static bool is_code_of(const struct entrance *entrance, const struct code *code)
+{
+    return entrance != NULL &&
+           sodium_memcmp(entrance->code.text, code->text, sizeof code->text) == 0;
+}
+
 /* A node with a stale view charges a wrong code too, because its 503 also tells it from the right
  * one. */
 static bool check_code(const struct call *call, const struct join_attempt *attempt,
-                       const struct entrance *entrance, const struct code *code)
+                       const struct hunt *hunt, const struct code *code)
 {
-    if (sodium_memcmp(entrance->code.text, code->text, sizeof code->text) == 0) {
+    if (is_code_of(hunt_entrance(hunt), code)) {
         join_budget_note_right(call->routes->join_budget, attempt);
         return true;
     }
     join_budget_note_wrong(call->routes->join_budget, attempt);
-    if (cluster_system_current(node_cluster(call->routes->node)))
+    if (cluster_system_current(node_cluster(call->routes->node)) &&
+        !is_code_of(hunt_undecided_entrance(hunt), code))
         routes_refuse(call->request, 403, "wrong_code", "code", "wrong join code");
     else
         routes_refuse_stale(call->request);
@@ -216,7 +224,7 @@ static const struct player_keys *open_entrance(const struct call *call, const st
         .now_us = node_monotonic_us(call->routes->node),
     };
     if (!admit_attempt(call, &attempt) || !take_request(call, ret_request) ||
-        !check_code(call, &attempt, entrance, &ret_request->code))
+        !check_code(call, &attempt, hunt, &ret_request->code))
         return NULL;
     const struct player_keys *keys = routes_player_keys(call);
     if (keys == NULL)

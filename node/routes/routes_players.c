@@ -141,7 +141,7 @@ void routes_get_player(const struct call *call)
         return;
     query.hunt = hunt->number;
     query.before = query.generation == 0 ? routes_frozen_since(call, hunt) : 0;
-    waiting->brief = query.generation == 0 && hunt_entrance(hunt) != NULL && !routes_sees_all(call);
+    waiting->brief = query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_all(call);
     waiting->hunt = hunt->number;
     waiting->player = query.player;
     node_query(call->routes->node, &query, page_read, waiting);

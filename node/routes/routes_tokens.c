@@ -100,7 +100,7 @@ static void refuse_other(const struct call *call, const struct request_actions *
 bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
                           const struct request_actions *actions)
 {
-    const bool open = hunt_entrance(hunt) == NULL;
+    const bool open = !hunt_requires_tokens(hunt);
     if (open && call->routes->backend.text == NULL)
         return true;
     /* If a back-end token is set, the dispatcher has already checked it or the admin token. */

@@ -281,6 +281,59 @@ static void without_an_entrance_a_back_end_is_trusted_as_ever(void **state)
     assert_status(200);
 }
 
+/* Leaves the upload undecided, as a node sees it that has yet to hear of its activation. Returns
+ * its connection. */
+static int begin_upload(struct stage *stage, const char *text)
+{
+    const int fd = stage_connect(stage);
+    const struct hunt *hunt = NULL;
+    stage->node.frozen = true;
+    stage_send(fd, &(struct asking){
+                       .method = "PUT", .path = PATH, .type = "application/yaml", .body = text});
+    for (unsigned i = 0; hunt == NULL || hunt_undecided(hunt) == NULL; i++) {
+        assert_true(i < PATIENCE);
+        stage_turn(stage);
+        hunt = system_state_find_hunt(cluster_system(node_cluster(&stage->node)), "harbour");
+    }
+    return fd;
+}
+
+static void finish_upload(struct stage *stage, int fd)
+{
+    stage->node.frozen = false;
+    stage_receive(stage, fd, &reply);
+    assert_status(200);
+    assert_int_equal(close(fd), 0);
+    pass_epochs(stage, 3);
+}
+
+static void a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active(void **state)
+{
+    struct stage *stage = *state;
+    const int upload = begin_upload(stage, JOINED);
+    join(stage, KEY, "Anna", "HAFEN");
+    assert_problem(503, "unavailable", "");
+    claim(stage, PUBLICLY, PLAYER, 1, 0);
+    assert_int_equal(reply.status, 401);
+    ask(stage, "GET", PATH "/players/" PLAYER "/actions/1", PUBLICLY, NULL);
+    assert_int_equal(reply.status, 401);
+    finish_upload(stage, upload);
+    (void)enter(stage, KEY);
+}
+
+static void a_new_code_is_not_called_wrong_before_it_is_active(void **state)
+{
+    struct stage *stage = *state;
+    const int upload = begin_upload(stage, "join: { code: MOLE }\n" HARBOUR);
+    join(stage, KEY, "Anna", "MOLE");
+    assert_problem(503, "unavailable", "");
+    join(stage, KEY, "Anna", "QUAY");
+    assert_problem(403, "wrong_code", "code");
+    finish_upload(stage, upload);
+    join(stage, KEY, "Anna", "MOLE");
+    assert_status(200);
+}
+
 #define JOINS(test) cmocka_unit_test_setup_teardown(test, open_joined, close_stage)
 
 int main(void)
@@ -294,6 +347,9 @@ int main(void)
         JOINS(joins_stop_at_the_limit),
         JOINS(a_limit_that_comes_later_counts_who_is_in),
         JOINS(the_code_is_the_organisers),
+        JOINS(a_new_code_is_not_called_wrong_before_it_is_active),
+        cmocka_unit_test_setup_teardown(
+            a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active, open_stage, close_stage),
         cmocka_unit_test_setup_teardown(without_an_entrance_a_back_end_is_trusted_as_ever,
                                         open_trusted, close_stage),
     };
