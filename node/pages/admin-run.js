@@ -99,15 +99,20 @@ function Message({ hunt, again, doer }) {
 function Events({ hunt }) {
   const [events, set] = useState(/** @type {HuntEvent[]} */ ([]));
   const [refused, refuse] = useState(false);
+  // Events that are listed already may name the erased player, so each new erasure reloads the list.
+  const [erasures, setErasures] = useState(/** @type {string[]} */ ([]));
   useEffect(() => {
     const stop = new AbortController();
-    const event = (/** @type {HuntEvent} */ one) =>
+    set([]);
+    const event = (/** @type {HuntEvent} */ one) => {
+      if (one.type === "erased") setErasures((known) => (known.includes(one.id) ? known : [...known, one.id]));
       set((before) => [one, ...before].sort((a, b) => b.time_ms - a.time_ms).slice(0, EVENTS));
+    };
     void follow(hunt, { token: token(), limit: EVENTS, stop: stop.signal }, { event, state: () => {} }).then((status) =>
       refuse(status !== 0),
     );
     return () => stop.abort();
-  }, [hunt]);
+  }, [hunt, erasures]);
   if (refused) return null;
   return html`<section class="card" aria-labelledby="events">
     <h2 id="events">${w.events}</h2>

@@ -49,6 +49,23 @@ export const tests = {
     assert.deepEqual(await framesOf(late), [[]]);
   },
 
+  async "an erased name leaves the organiser's open activity list"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("activity"));
+    const [gone, anna] = await Promise.all(["Private", "Anna"].map((name) => Player.join(home, "activity", name)));
+    await gone.find("lighthouse");
+    await anna.find("crane");
+    const admin = await visitAdmin(stage, "/hunt/activity");
+    const activity = admin.getByRole("region", { name: "Activity" });
+    await activity.getByText("Private").waitFor();
+    await home.ask("DELETE", gone.path);
+    await waitUntil("two finds and the erasure, without the name", async () => {
+      const names = await activity.getByRole("link").allTextContents();
+      return names.length === 3 && names.includes("Anna") && !names.includes("Private");
+    });
+    await stage.picture(admin, "admin-erased");
+  },
+
   async "a player is told of a removed name and of a ban"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("told"));
