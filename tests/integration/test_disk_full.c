@@ -23,6 +23,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "node/store/store.h"
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_http.h"
@@ -239,6 +240,26 @@ static void a_node_starts_on_a_disk_that_is_nearly_full(void **state)
     assert_int_equal(process_wait(&test->single.process, PROCESS_WAIT_MS), 0);
 }
 
+/* A compaction that ran out of space would stop the node. */
+static void a_purge_waits_for_free_space(void **state)
+{
+    struct test *test = *state;
+    start(test);
+    load_put_hunt(&test->single.process);
+    leave_free(test, STORE_MEMTABLE_BYTES);
+    assert_int_equal(ask(test, "DELETE", "/v1/hunts/field", "").status, 200);
+    process_await_said(&test->single.process, "not enough free disk space");
+    assert_int_equal(metric(test, "cairn_purge_pending"), 1);
+    assert_int_equal(metric(test, "cairn_purges_total"), 0);
+
+    leave_free(test, 2 * RESERVE_BYTES);
+    link_close(&test->link);
+    process_kill(&test->single.process); /* instead of waiting half a minute for the retry */
+    start(test);
+    wait_for_metric(test, "cairn_purge_pending", 0);
+    assert_true(metric(test, "cairn_purges_total") > 0);
+}
+
 #define LARGE_TREASURES 1000
 #define LARGE_BYTES     (LARGE_TREASURES * 512)
 
@@ -325,6 +346,7 @@ int main(void)
                                         setup, teardown),
         cmocka_unit_test_setup_teardown(a_node_starts_on_a_disk_that_is_nearly_full, setup,
                                         teardown),
+        cmocka_unit_test_setup_teardown(a_purge_waits_for_free_space, setup, teardown),
         cmocka_unit_test_setup_teardown(a_full_log_disk_stops_the_node_and_loses_nothing, setup,
                                         teardown),
     };

@@ -175,18 +175,50 @@ static void an_erased_player_leaves_every_replica_with_one_snapshot(void **state
     play_fini(&play);
 }
 
-static void a_player_who_is_on_no_board_is_purged_at_once(void **state)
+static void erase_a_player_who_is_on_no_board(void)
 {
-    (void)state;
-    begin(ONLY_PURGES);
     const struct player_command naming = play_naming(&play.players[0][PLAY_EACH - 2], "Nobody");
     const struct player_command erasure =
         play_erasure(&naming.player, &play.players[0][PLAY_EACH - 1]);
     command(&naming);
     command(&erasure);
-    rig_run(&play.rig, WORK_MS);
+}
+
+static uint32_t count_nodes_with_that_player(void)
+{
+    uint32_t count = 0;
     for (uint32_t node = 0; node < NODES; node++)
-        assert_false(holds(node, "Nobody", strlen("Nobody")));
+        count += holds(node, "Nobody", strlen("Nobody"));
+    return count;
+}
+
+static void a_player_who_is_on_no_board_is_purged_at_once(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    erase_a_player_who_is_on_no_board();
+    rig_run(&play.rig, WORK_MS);
+    assert_int_equal(0, count_nodes_with_that_player());
+    play_fini(&play);
+}
+
+static void a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    for (uint32_t i = 0; i < PURGE_LEDGER_BYTES_MAX / 10; i++) {
+        struct player_id recipient = {.bytes = {0xee}};
+        memcpy(&recipient.bytes[4], &i, sizeof i);
+        play_react(&play, 0, 1 + i % 20, &recipient, &PLAY_FIRE);
+        if (i % 500 == 0)
+            rig_run(&play.rig, 1);
+    }
+    rig_run(&play.rig, 2 * EPOCH_MS);
+    erase_a_player_who_is_on_no_board();
+    rig_run(&play.rig, WORK_MS);
+    assert_int_equal(NODES, count_nodes_with_that_player());
+    rig_run(&play.rig, RETAINED_MS);
+    assert_int_equal(0, count_nodes_with_that_player());
     play_fini(&play);
 }
 
@@ -415,6 +447,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_erased_player_leaves_every_replica_with_one_snapshot),
         cmocka_unit_test(a_player_who_is_on_no_board_is_purged_at_once),
+        cmocka_unit_test(a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires),
         cmocka_unit_test(a_new_player_with_the_old_id_does_not_hide_the_old_boards),
         cmocka_unit_test(a_power_failure_at_any_time_only_delays_a_purge),
         cmocka_unit_test(a_crash_at_each_step_of_the_snapshot_loses_nothing),

@@ -10,9 +10,6 @@
 
 #define NOTHING_STALE UINT64_MAX
 
-/* A running replica does not search larger ledgers, which would delay claims. */
-#define LEDGER_BYTES_MAX ((size_t)64 << 10)
-
 static uint64_t period_end_ms(const struct cluster *cluster)
 {
     const uint64_t ms = (uint64_t)PURGE_PERIOD_EPOCHS * cluster_settings(cluster)->epoch_ms;
@@ -110,7 +107,7 @@ static void check_state(const struct cluster *cluster, struct local_replica *rep
         purge->first_stale = system_first_stale(cluster->system);
     } else if (purge->checked_epoch != range_state_open_epoch(range)) {
         purge->checked_epoch = range_state_open_epoch(range);
-        purge->first_stale = range_purge_first_stale(range, LEDGER_BYTES_MAX);
+        purge->first_stale = range_purge_first_stale(range, PURGE_LEDGER_BYTES_MAX);
     }
     if (purge->first_stale > purge->newest)
         purge->first_stale = NOTHING_STALE;

@@ -29,6 +29,9 @@ struct read_state;
 
 #define PURGE_PATIENCE_MS 60000
 
+/* A running replica does not search larger ledgers, which would delay claims. */
+#define PURGE_LEDGER_BYTES_MAX (UINT32_C(64) << 10)
+
 struct replica_purge {
     uint64_t oldest, newest; /* bounds of the removals that need a snapshot; oldest 0: none */
     uint64_t first_stale;    /* the state has forgotten the removals before this epoch */
