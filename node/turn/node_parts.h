@@ -66,7 +66,7 @@ struct node_purge {
     uint64_t deletions; /* the core's count when the last rewrite began */
     bool unfinished;    /* a rewrite is running, has failed, or was due before this start */
     bool marked;        /* cluster_directory.purging, including pending writes */
-    bool has_aside;     /* the directory holds data that was set aside (rejoin.h) */
+    bool has_aside;     /* the directory holds expiring old data (rejoin.h) */
     bool deletes_aside; /* the current rewrite deletes that too */
     uint64_t opened_us, began_us, next_us;
 

@@ -25,7 +25,7 @@ static void run(void *context)
     worker_lower_priority();
     enum status status = store_purge(node->store);
     if (status == STATUS_OK && purge->deletes_aside)
-        status = rejoin_delete_aside(node->config->node.data);
+        status = rejoin_delete_expiring(node->config->node.data);
     worker_lock(&purge->worker);
     purge->status = status;
     purge->finished = true;
@@ -35,8 +35,14 @@ static void run(void *context)
 void node_purge_open(struct node *node)
 {
     struct node_purge *purge = &node->purge;
+    const char *data = node->config->node.data;
+    char aside[REJOIN_PATH_BYTES];
     purge->marked = purge->unfinished = node->identity.directory.purging;
-    purge->has_aside = rejoin_has_aside(node->config->node.data);
+    purge->has_aside = rejoin_find_aside(data, REJOIN_ASIDE_EXPIRING, aside);
+    if (rejoin_find_aside(data, REJOIN_ASIDE_KEPT, aside))
+        log_write(LOG_LEVEL_WARNING,
+                  "old data is kept and may contain erased players; delete it when you can",
+                  LOG_FIELDS(log_text("folder", aside)));
 }
 
 void node_purge_close(struct node *node)

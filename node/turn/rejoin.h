@@ -17,10 +17,15 @@
 MUST_USE enum status rejoin_set_aside(const char *data, uint64_t now_s,
                                       char ret_path[REJOIN_PATH_BYTES]);
 
-/* Returns true if the data directory has such a folder. */
-bool rejoin_has_aside(const char *data);
+enum rejoin_aside {
+    REJOIN_ASIDE_EXPIRING,
+    REJOIN_ASIDE_KEPT, /* by an earlier release or by the operator; the node never deletes it */
+};
 
-/* Deletes all such folders, without following symbolic links. STATUS_IO. Any thread. */
-MUST_USE enum status rejoin_delete_aside(const char *data);
+/* Returns true if the data directory has such a folder. */
+bool rejoin_find_aside(const char *data, enum rejoin_aside kind, char ret_path[REJOIN_PATH_BYTES]);
+
+/* Deletes all expiring folders, without following symbolic links. STATUS_IO. Any thread. */
+MUST_USE enum status rejoin_delete_expiring(const char *data);
 
 #endif

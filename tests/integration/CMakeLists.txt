@@ -77,9 +77,14 @@ set_tests_properties(integration_store_flip PROPERTIES TIMEOUT 2400)
 
 cairn_python_test(integration_contract integration 240 integration/test_contract.py NEEDS ${node_programs})
 foreach(name IN ITEMS against backup backup_command clients codes description events_live import late monitoring organiser
-                      proof public_hunt purge results stored_data what_if)
+                      proof public_hunt results stored_data what_if)
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS ${all_programs})
 endforeach()
+
+cairn_python_test(integration_purge integration 400 integration/test_purge.py NEEDS ${all_programs})
+if(NOT CAIRN_SANITIZE)
+    cairn_python_test(integration_purge_long integration 600 integration/test_purge.py --long NEEDS ${all_programs})
+endif()
 
 # They measure memory and open thousands of connections, which a sanitizer would distort.
 if(NOT CAIRN_SANITIZE)
@@ -151,4 +156,4 @@ cairn_slow_tests(
     integration_clients 40 integration_cluster_parted 40 integration_peers 35 integration_stop 35
     integration_stored_data 45 integration_kill 30 integration_description 30 integration_cluster_hunts 25
     integration_cluster_return 25 integration_cluster_ranges 25 integration_snapshot_kill 20
-    integration_shedding_tls 115 integration_shedding 70 integration_public_hunt 20)
+    integration_shedding_tls 115 integration_shedding 70 integration_public_hunt 20 integration_purge 85)

@@ -3,13 +3,17 @@
 
 The files are searched byte by byte, and so is the content of every LZ4 frame in them. Each kind of file is first shown
 to contain what is later missing, so a format that the search cannot read fails the test.
+
+With --long, it waits out the two limits of several minutes instead.
 """
 
 import contextlib
 import ctypes
 import datetime
+import glob
 import json
 import os
+import pathlib
 import re
 import shutil
 import subprocess
@@ -25,6 +29,7 @@ from node import wait_until  # noqa: E402
 
 BIN = os.environ.get("CAIRN_BIN", "build/dev/bin")
 EPOCH_MS = 200
+PURGE_S = 17 * EPOCH_MS / 1000 + 120  # the manual's bound; a recent backup can defer a replica's purge by a minute
 
 HUNT = """
 hunt: %s
@@ -98,6 +103,9 @@ class Node(contract.Node):
         self.process = subprocess.Popen(self.process.args, stdout=subprocess.PIPE, stderr=self.said)
         self.__enter__()
 
+    def has_logged(self, text):
+        return text in pathlib.Path(self.said.name).read_text()
+
     def metric(self, name):
         return float(re.search("(?m)^%s (.*)$" % name, contract.send(self, "GET", "/metrics").body.decode())[1])
 
@@ -117,8 +125,16 @@ def is_whole(node):
 
 def await_purge(node, needles):
     """Once the node reports that it has finished, the needles must be gone."""
-    wait_until("the purge", lambda: node.metric("cairn_purges_total") > 0 and node.metric("cairn_purge_pending") == 0)
+    wait_until("the purge", lambda: node.metric("cairn_purges_total") > 0 and node.metric("cairn_purge_pending") == 0,
+               PURGE_S)
     assert not search(node.data, needles), search(node.data, needles)
+
+
+def start_cluster(stack, **first):
+    nodes = [stack.enter_context(Node(**first))]
+    nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer)) for name in ("n2", "n3")]
+    wait_until("three voters", lambda: is_whole(nodes[0]))
+    return nodes
 
 
 def cairnctl(*arguments):
@@ -185,6 +201,10 @@ def an_erased_player_vanishes(nodes, folder, player, needles, others):
     away = nodes[2]
     away.kill()
     shutil.copytree(away.data + "/snapshots", away.data + "/old-20260101T000000Z/snapshots")
+    pathlib.Path(away.data, "old-20260101T000000Z/expires").touch()
+    earlier_release = pathlib.Path(away.data, "old-20250101T000000Z/log/CURRENT")
+    earlier_release.parent.mkdir(parents=True)
+    earlier_release.touch()
     nodes[0].ask("PUT", "/v1/hunts/park/players/%s/name" % player, '{"name":"Erasmus Forgotten II"}')  # in the log
     nodes[0].ask("DELETE", "/v1/hunts/park/players/" + player)
     assert found_in(back_up(nodes[1], folder + "/erased.cairn"), needles | others) == others
@@ -195,6 +215,8 @@ def an_erased_player_vanishes(nodes, folder, player, needles, others):
     assert search(away.data, needles)
     away.start()
     await_purge(away, needles)
+    assert glob.glob("old-*", root_dir=away.data) == ["old-20250101T000000Z"] and earlier_release.exists()
+    assert away.has_logged("old data is kept") and not nodes[1].has_logged("old data is kept")
 
 
 def a_deleted_hunt_vanishes(nodes, folder, needles, others):
@@ -219,9 +241,7 @@ def main():
     with contextlib.ExitStack() as stack:
         folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-purge-"))
         os.mkdir(folder + "/archive", 0o700)
-        nodes = [stack.enter_context(Node(more="archive: { directory: %s/archive, keep_days: 1 }\n" % folder))]
-        nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer)) for name in ("n2", "n3")]
-        wait_until("three voters", lambda: is_whole(nodes[0]))
+        nodes = start_cluster(stack, more="archive: { directory: %s/archive, keep_days: 1 }\n" % folder)
         publish(nodes[0], "park", "HAFEN", "gate")
         publish(nodes[0], "vault", "QUARTZ7", "behind-the-organ")
         nodes[0].ask("PUT", "/v1/hunts/vault/message", '{"text":"Meet at the crypt"}')
@@ -239,5 +259,44 @@ def main():
         a_restore_brings_nobody_back(nodes[0], folder + "/deleted.cairn", deleted | erased, others)
 
 
+# --- Limits of several minutes -------------------------------------------------------------------
+
+def a_rejoined_node_deletes_its_old_data(nodes):
+    node = nodes[1]
+    node.kill()
+    shutil.copytree(node.data, node.folder + "/copy")
+    for _ in range(3):
+        node.start()
+        node.kill()
+    shutil.rmtree(node.data)
+    os.rename(node.folder + "/copy", node.data)
+    node.start()
+    assert node.has_logged("rejoining as a new member") and glob.glob("old-*/log", root_dir=node.data)
+    wait_until("the deletion", lambda: not glob.glob("old-*", root_dir=node.data), 300)
+    assert is_whole(node)
+
+
+def begin_a_backup_whose_purge_stalls(stack, nodes):
+    publish(nodes[0], "park", "HAFEN", "gate")
+    nodes[0].ask("DELETE", "/v1/hunts/park/players/" + play(nodes[0], "park", "HAFEN", "Erasmus Forgotten"))
+    command = [os.path.join(BIN, "cairnctl"), "--node", "127.0.0.1:%d" % nodes[0].port, "backup",
+               nodes[0].folder + "/stalled.cairn"]
+    backup = stack.enter_context(subprocess.Popen(command, stderr=subprocess.PIPE, text=True))
+    stack.callback(backup.kill)
+    assert "Waiting until erased players" in backup.stderr.readline()
+    for node in nodes[1:]:
+        node.kill()
+    return backup
+
+
+def long():
+    with contextlib.ExitStack() as stack:
+        stalled = start_cluster(stack)
+        backup = begin_a_backup_whose_purge_stalls(stack, stalled)
+        a_rejoined_node_deletes_its_old_data(start_cluster(stack))
+        assert backup.wait(400) != 0 and "were not purged in time" in backup.stderr.read()
+        assert not glob.glob("stalled*", root_dir=stalled[0].folder)
+
+
 if __name__ == "__main__":
-    main()
+    long() if sys.argv[1:] == ["--long"] else main()

@@ -117,9 +117,9 @@ def send(node, method, target, headers=(), body=None, connection=None):
         return receive(connection, method)
 
 
-def wait_until(what, condition):
+def wait_until(what, condition, seconds=WAIT_S):
     """Asks again and again for the condition's value; None and False are none yet."""
-    until = time.monotonic() + WAIT_S
+    until = time.monotonic() + seconds
     while time.monotonic() < until:
         value = condition()
         if value:
