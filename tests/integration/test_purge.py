@@ -263,6 +263,7 @@ def main():
 
 def a_rejoined_node_deletes_its_old_data(nodes):
     node = nodes[1]
+    node.process.args.append("--set=peer.listen=" + node.peer)  # a node at a new address does not rejoin
     node.kill()
     shutil.copytree(node.data, node.folder + "/copy")
     for _ in range(3):
