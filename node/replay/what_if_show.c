@@ -62,7 +62,7 @@ static bool next_prize(const struct what_if_show_lists *lists, uint32_t at[2],
         found = true;
     }
     for (int i = 0; i < 2; i++) {
-        ret_prize->winners[i] = lists->winners[i] + at[i];
+        ret_prize->winners[i] = lists->winner_count[i] > 0 ? lists->winners[i] + at[i] : NULL;
         while (at[i] < lists->winner_count[i] &&
                strcmp(lists->winners[i][at[i]].treasure, ret_prize->treasure) == 0) {
             at[i]++;

@@ -324,6 +324,8 @@ static void a_data_directory_whose_name_is_not_durable_is_not_used(void **state)
                                   "-f",
                                   "-o",
                                   "/dev/null",
+                                  "-E",
+                                  "LSAN_OPTIONS=detect_leaks=0", /* it fails under ptrace */
                                   "-P",
                                   test->process.folder,
                                   "-e",
