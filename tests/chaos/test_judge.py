@@ -317,6 +317,12 @@ class Judge(unittest.TestCase):
             prove(made, node, lines)
         self.assertEqual(judge(made.evidence)["verdict"], "held")
 
+    def test_hunts_that_a_restarted_node_cannot_name_yet_are_not_one_hunt(self) -> None:
+        made = Copy()
+        epoch = next(body for body in made.bodies("epoch") if body["state"] == "complete")
+        epoch["hunts"] += [{"players": 0, "digest": digit * 16} for digit in "12"]
+        self.assertEqual(judge(made.evidence)["verdict"], "held")
+
     def test_a_freeze_that_moves_changes_no_board(self) -> None:
         made = Copy()
         made.board()["frozen_epoch"] = "1"

@@ -30,7 +30,8 @@ def check_epochs(pages: list[Json], findings: Findings) -> None:
         body = page["body"]
         if body["state"] != "complete":
             continue
-        named = [(f"hunt {one.get('hunt')}", one["digest"]) for one in body["hunts"]]
+        # A node that has just restarted may not know a new hunt's id yet.
+        named = [(f"hunt {one['hunt']}", one["digest"]) for one in body["hunts"] if "hunt" in one]
         named += [(f"range {one['range']}", one["digest"]) for one in body["summaries"]]
         for name, digest in named:
             first = digests.setdefault((body["epoch"], name), (digest, page))
