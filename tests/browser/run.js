@@ -4,7 +4,7 @@
  *     node tests/browser/run.js [--long] [play ...]
  *
  * Each file tests/browser/test_NAME.js exports `tests`, an object of functions by their names, which get a Stage. They
- * share one cluster and one browser; what a test breaks, it mends. CAIRN_SHOTS names a folder for pictures, and
+ * share one cluster and one browser; a test must undo its faults. CAIRN_SHOTS names a folder for pictures, and
  * CAIRN_ONLY selects the tests whose names contain a text. `--long` runs the files' `longTests` instead.
  */
 import { execFileSync } from "node:child_process";
