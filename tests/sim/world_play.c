@@ -675,7 +675,8 @@ static void do_postponed(struct play *play, struct reading *reading)
 }
 
 /* Settles the same epochs at the same entry as the original run. If more claims are decided and
- * their stamps would fall in an epoch that may not open yet, they follow the last stamp instead. */
+ * their stamps would fall in an epoch that may not open yet, they follow the last stamp instead. If
+ * that is in such an epoch too, the next settlement decides them. */
 static bool play_settle_again(struct play *play, struct reading *reading,
                               const struct record *record)
 {
@@ -691,13 +692,15 @@ static bool play_settle_again(struct play *play, struct reading *reading,
         if (play->readings[i].open_epoch <= through)
             return false;
     }
-    if (!stamp_settlement(play, reading, record, through)) {
+    bool stamped = stamp_settlement(play, reading, record, through);
+    if (!stamped) {
         struct record late = *record;
         late.stamp = 0;
-        CHECK(stamp_settlement(play, reading, &late, through));
+        stamped = stamp_settlement(play, reading, &late, through);
         (void)model_entry(play->model, reading->range, record->stamp, 0);
     }
-    settle(play, reading, through);
+    if (stamped)
+        settle(play, reading, through);
     do_postponed(play, reading);
     return true;
 }
