@@ -153,15 +153,17 @@ struct awards_answer {
 /* A player's current entry, and their rank on the board. */
 struct around_entry {
     struct board_entry entry;
-    uint64_t rank; /* 0: not on the board */
+    uint64_t rank;           /* 0: not on the board */
+    struct player_name name; /* "": none. Below LEVEL_AROUND_NAMES, from the board's top list */
 };
 
 /* The player and their neighbours in current score order. Ranks are as of an epoch, so they need
  * not ascend. Empty for an unknown player. */
 struct around_answer {
-    uint64_t epoch;   /* of the board */
-    uint64_t players; /* on that board */
-    uint64_t rank;    /* the player's; 0: not on the board */
+    uint64_t epoch;        /* of the board */
+    uint64_t players;      /* on that board */
+    uint64_t settled_next; /* of that board (global_board.h) */
+    uint64_t rank;         /* the player's; 0: not on the board */
     const struct around_entry *entries;
     uint32_t count;
 };
@@ -237,6 +239,7 @@ struct query_reply {
             const uint32_t *list; /* ascending */
             uint32_t count;
         } missing;
+        bool has_other_token; /* CONFLICT: the player exists here, and has a token */
         struct player_answer player;
         struct result receipt;
         struct audit_answer by_hand;

@@ -27,6 +27,9 @@ enum ask_kind {
     ASK_EVENTS = 7,  /* what has happened since; from LEVEL_EVENTS on */
 };
 
+/* The most neighbours in a response, on both sides together: a page, and a few to spare. */
+#define NEIGHBOURS_MAX (ASK_LIMIT_MAX + 2)
+
 /* The limit on treasures over all rows of a response. It exceeds what one player can have. */
 #define LIST_TREASURES_MAX 16384
 
@@ -62,8 +65,9 @@ struct treasure_report {
 /* A player's current entry, and their score on the requester's board. */
 struct neighbour {
     struct board_entry entry;
-    bool counted;  /* the player is on that board */
-    int64_t score; /* if counted */
+    bool counted;            /* the player is on that board */
+    int64_t score;           /* if counted */
+    struct player_name name; /* the current name, from LEVEL_AROUND_NAMES on; "": none */
 };
 
 /* The combined response of those requested ranges that the responder can serve. */

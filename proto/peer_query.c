@@ -1,6 +1,6 @@
 /* A set of ranges: 128 bytes, bit (range % 8) of byte (range / 8). A place: i64 score, u64 hlc, u32
- * range, 16 bytes player. A neighbour: a place, u8 counted, i64 score. A cutoff: u64 first stamp
- * that the board excludes.
+ * range, 16 bytes player. A neighbour: a place, u8 flags (1 counted, 2 from LEVEL_AROUND_NAMES:
+ * named), i64 score, u8 length and name, if any. A cutoff: u64 first stamp that the board excludes.
  *
  *  Query: u64 number, u8 kind, the ranges, u16 hunt, u32 limit, then
  *    AWARDS: u16 treasure, u32 place, u64 first excluded epoch; from LEVEL_FROZEN_FIXED on,
@@ -39,15 +39,16 @@
 #define TREASURE_BYTES     10
 #define WINNER_BYTES       76 /* at most, without the name */
 #define WINNER_BYTES_MIN   60
-#define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9)
-#define LINE_BYTES         58 /* at most, without treasures and the name */
+#define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9) /* without the name */
+#define LINE_BYTES         58                       /* at most, without treasures and the name */
 #define LINE_BYTES_MIN     42
 
 _Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
                        ASK_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "an awards reply must fit into one frame (a tagged winner has no name)");
-_Static_assert(HEAD_BYTES + 2 * ASK_LIMIT_MAX * NEIGHBOUR_BYTES < SNAPSHOT_CHUNK_BYTES_MAX,
+_Static_assert(HEAD_BYTES + NEIGHBOURS_MAX * (NEIGHBOUR_BYTES + 1 + PLAYER_NAME_BYTES_MAX) <
+                   SNAPSHOT_CHUNK_BYTES_MAX,
                "a neighbours reply must fit into one frame");
 _Static_assert(HEAD_BYTES + ASK_LIMIT_MAX * (LINE_BYTES + PLAYER_NAME_BYTES_MAX) +
                        2 * LIST_TREASURES_MAX <
@@ -59,6 +60,14 @@ static uint32_t treasures_of(const struct list_line *line)
     return line->found + (uint32_t)line->won;
 }
 
+static size_t neighbours_bytes(const struct neighbour *list, uint32_t count)
+{
+    size_t bytes = 0;
+    for (uint32_t i = 0; i < count; i++)
+        bytes += NEIGHBOUR_BYTES + 1 + strlen(list[i].name.text);
+    return bytes;
+}
+
 size_t peer_query_bytes(const struct query_message *query)
 {
     return ASK_BYTES + (query->kind == ASK_EVENTS ? PEER_EVENTS_QUERY_BYTES : 0);
@@ -68,9 +77,11 @@ size_t peer_query_reply_bytes(const struct query_reply_message *reply)
 {
     if (reply->kind == ASK_EVENTS)
         return peer_events_bytes(reply);
-    size_t bytes = HEAD_BYTES + NEIGHBOUR_BYTES + reply->treasure_count * (size_t)TREASURE_BYTES +
+    size_t bytes = HEAD_BYTES + neighbours_bytes(&reply->self, 1) +
+                   reply->treasure_count * (size_t)TREASURE_BYTES +
                    reply->winner_count * (size_t)WINNER_BYTES +
-                   (reply->above_count + reply->below_count) * (size_t)NEIGHBOUR_BYTES;
+                   neighbours_bytes(reply->above, reply->above_count) +
+                   neighbours_bytes(reply->below, reply->below_count);
     for (uint32_t i = 0; i < reply->line_count; i++)
         bytes += LINE_BYTES + 2 * (size_t)treasures_of(&reply->lines[i]) +
                  strlen(reply->lines[i].name.text);
@@ -308,18 +319,25 @@ static bool read_winners(struct query_reply_message *reply, struct arena *arena,
 
 static void write_neighbour(const struct neighbour *neighbour, struct writer *writer)
 {
+    const bool named = neighbour->name.text[0] != '\0';
     write_place(&neighbour->entry, writer);
-    put_u8(writer, neighbour->counted);
+    put_u8(writer, (uint8_t)(neighbour->counted | named << 1));
     put_i64(writer, neighbour->score);
+    if (named)
+        put_string(writer, neighbour->name.text);
 }
 
 static bool read_neighbour(struct neighbour *neighbour, struct reader *reader)
 {
     read_place(&neighbour->entry, reader);
-    const uint8_t counted = take_u8(reader);
-    neighbour->counted = counted == 1;
+    const uint8_t flags = take_u8(reader);
+    neighbour->counted = (flags & 1) != 0;
     neighbour->score = take_i64(reader);
-    return counted <= 1;
+    neighbour->name = (struct player_name){""};
+    if ((flags & 2) == 0)
+        return flags <= 1;
+    return flags <= 3 && peer_name_read(&neighbour->name, reader) &&
+           neighbour->name.text[0] != '\0';
 }
 
 static void write_neighbours(const struct neighbour *list, uint32_t count, struct writer *writer)

@@ -96,6 +96,10 @@ static bool has_code(const struct definition *definition)
 
 uint32_t definition_rules(const struct definition *definition)
 {
+    if (definition->unlisted)
+        return LEVEL_UNLISTED;
+    if (definition->instance != 0)
+        return LEVEL_HUNT_INSTANCE;
     if (definition->join.reuse || definition->join.closed)
         return LEVEL_JOIN_CONTROL;
     if (definition->max_speed_misses)
@@ -119,6 +123,8 @@ uint32_t definition_rules(const struct definition *definition)
 
 struct definition_feature definition_feature(const struct definition *definition)
 {
+    if (definition->unlisted)
+        return (struct definition_feature){"listed", "`listed: false`"};
     if (definition->join.reuse)
         return (struct definition_feature){"join.reuse", "`join.reuse`"};
     if (definition->join.closed)

@@ -91,10 +91,16 @@ struct definition {
     uint32_t rate_per_ms;
     struct entrance join;
     bool public_finds; /* `public: [finds]`: anyone may see who found what */
+    bool unlisted;     /* `listed: false`: only trusted callers see the hunt in lists */
     uint16_t emoji_count;
     struct emoji emoji[EMOJI_MAX];
     uint16_t treasure_count;
     struct treasure *treasures;
+
+    /* Identifies this creation of the hunt; 0: it was created below LEVEL_HUNT_INSTANCE. The system
+     * group sets it, never a file. It is part of every version, so that the ranges have it too and
+     * it survives a recovery without the system group. */
+    uint64_t instance;
 
     /* Set only in versions that a hunt command creates, never by a file. */
     uint32_t resumes;     /* the number of the pause that this version ends; 0: none */

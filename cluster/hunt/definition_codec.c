@@ -4,10 +4,12 @@
  *   u8 flags: 1 opens_at, 2 closes_at; from level 2: 4 player_timing; from level 3: 8 frozen_at,
  *             16 resumes, 32 paused_at, 64 ends; from level 4: 128 more flags follow
  *   u8 more flags, only with flag 128 and never 0: 1 join, 2 finds are public; from level 7:
- *             4 join.reuse, 8 join.closed, 16 max_speed_misses, 32 keeps_freeze
+ *             4 join.reuse, 8 join.closed, 16 max_speed_misses, 32 keeps_freeze; from level 8:
+ *             64 instance, 128 further flags follow
+ *   u8 further flags, only with that flag and never 0: 1 unlisted
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
- *   code join (code_encode)   u32 max           each only with its flag
+ *   code join (code_encode)   u32 max   u64 instance      each only with its flag
  *   u32 claim_ttl_ms, clock_tolerance_ms, max_speed, rate_claims, rate_per_ms
  *   u8 emoji_count, then each as a name
  *   u16 treasure_count, then each:
@@ -44,6 +46,9 @@
 #define FLAG_CLOSED    8u
 #define FLAG_MISSES    16u
 #define FLAG_KEEPS     32u
+#define FLAG_INSTANCE  64u
+#define FLAG_FURTHER   128u
+#define FLAG_UNLISTED  1u
 #define FLAG_SHOWN     1u
 #define FLAG_WINDOW    2u
 #define FLAG_DELAY     4u
@@ -67,6 +72,11 @@ static size_t treasure_bytes(const struct treasure *treasure)
            (code_given(&treasure->code) ? code_bytes(&treasure->code) : 0);
 }
 
+static uint8_t further_flags(const struct definition *definition)
+{
+    return definition->unlisted ? FLAG_UNLISTED : 0u;
+}
+
 static uint8_t more_flags(const struct definition *definition)
 {
     return (uint8_t)((code_given(&definition->join.code) ? FLAG_JOIN : 0u) |
@@ -74,7 +84,9 @@ static uint8_t more_flags(const struct definition *definition)
                      (definition->join.reuse ? FLAG_REUSE : 0u) |
                      (definition->join.closed ? FLAG_CLOSED : 0u) |
                      (definition->max_speed_misses ? FLAG_MISSES : 0u) |
-                     (definition->keeps_freeze ? FLAG_KEEPS : 0u));
+                     (definition->keeps_freeze ? FLAG_KEEPS : 0u) |
+                     (definition->instance != 0 ? FLAG_INSTANCE : 0u) |
+                     (further_flags(definition) != 0 ? FLAG_FURTHER : 0u));
 }
 
 size_t definition_bytes(const struct definition *definition)
@@ -85,7 +97,8 @@ size_t definition_bytes(const struct definition *definition)
                   text_length(definition->title) + (definition->has_opens_at ? 8 : 0) +
                   (definition->has_closes_at ? 8 : 0) + (definition->has_frozen_at ? 8 : 0) +
                   (definition->resumes != 0 ? 4 : 0) + (definition->paused_at_ms != 0 ? 8 : 0) +
-                  (more_flags(definition) != 0 ? 1 : 0);
+                  (more_flags(definition) != 0 ? 1 : 0) + (further_flags(definition) != 0 ? 1 : 0) +
+                  (definition->instance != 0 ? 8 : 0);
     if (code_given(&definition->join.code))
         size += code_bytes(&definition->join.code) + 4;
     for (uint16_t i = 0; i < definition->emoji_count; i++)
@@ -155,6 +168,8 @@ void definition_encode(const struct definition *definition, struct writer *write
                              (more_flags(definition) != 0 ? FLAG_MORE : 0u)));
     if (more_flags(definition) != 0)
         put_u8(writer, more_flags(definition));
+    if (further_flags(definition) != 0)
+        put_u8(writer, further_flags(definition));
     put_string(writer, definition->hunt.text);
     put_text(writer, definition->title);
     if (definition->has_opens_at)
@@ -171,6 +186,8 @@ void definition_encode(const struct definition *definition, struct writer *write
         code_encode(&definition->join.code, writer);
         put_u32(writer, definition->join.max);
     }
+    if (definition->instance != 0)
+        put_u64(writer, definition->instance);
     put_u32(writer, definition->claim_ttl_ms);
     put_u32(writer, definition->clock_tolerance_ms);
     put_u32(writer, definition->max_speed);
@@ -313,18 +330,28 @@ static void take_optional(struct reader *reader, struct definition *definition, 
         definition->paused_at_ms = take_nonzero(reader);
 }
 
+static void take_further(struct reader *reader, struct definition *definition)
+{
+    const uint8_t further = take_flags(reader, FLAG_UNLISTED);
+    reader->failed |= further == 0;
+    definition->unlisted = (further & FLAG_UNLISTED) != 0;
+}
+
 static uint8_t take_more(struct reader *reader, struct definition *definition, uint8_t flags)
 {
     if ((flags & FLAG_MORE) == 0)
         return 0;
-    const uint8_t more = take_flags(reader, FLAG_JOIN | FLAG_FINDS | FLAG_REUSE | FLAG_CLOSED |
-                                                FLAG_MISSES | FLAG_KEEPS);
+    const uint8_t more =
+        take_flags(reader, FLAG_JOIN | FLAG_FINDS | FLAG_REUSE | FLAG_CLOSED | FLAG_MISSES |
+                               FLAG_KEEPS | FLAG_INSTANCE | FLAG_FURTHER);
     reader->failed |= more == 0;
     definition->public_finds = (more & FLAG_FINDS) != 0;
     definition->join.reuse = (more & FLAG_REUSE) != 0;
     definition->join.closed = (more & FLAG_CLOSED) != 0;
     definition->max_speed_misses = (more & FLAG_MISSES) != 0;
     definition->keeps_freeze = (more & FLAG_KEEPS) != 0;
+    if ((more & FLAG_FURTHER) != 0)
+        take_further(reader, definition);
     return more;
 }
 
@@ -352,6 +379,8 @@ static enum status take_head(struct reader *reader, struct definition *definitio
     take_optional(reader, definition, flags);
     if ((more & FLAG_JOIN) != 0 && code_decode(&definition->join.code, reader))
         definition->join.max = take_u32(reader);
+    if ((more & FLAG_INSTANCE) != 0)
+        definition->instance = (uint64_t)take_nonzero(reader);
     definition->claim_ttl_ms = take_u32(reader);
     definition->clock_tolerance_ms = take_u32(reader);
     definition->max_speed = take_u32(reader);

@@ -48,6 +48,19 @@ bool hunt_versions_opened(const struct hunt *hunt, uint64_t epoch, int64_t now_m
     return hunt_newest_active(hunt) != NULL;
 }
 
+bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch)
+{
+    const struct hunt_version *undecided = hunt_undecided(hunt);
+    if (undecided != NULL && undecided->definition->unlisted)
+        return false;
+    for (uint32_t i = 0; i < hunt->version_count; i++) {
+        const struct definition *definition = current(hunt, i, epoch);
+        if (definition != NULL && definition->unlisted)
+            return false;
+    }
+    return hunt->version_count > 0;
+}
+
 /* `closes_at` may lie before its version took effect. Until then the previous version decided. */
 uint64_t hunt_versions_closed_from(const struct hunt *hunt, uint32_t epoch_ms)
 {

@@ -17,6 +17,10 @@ bool hunt_versions_frozen_at(const struct hunt *hunt, uint64_t epoch, int64_t *r
 /* Returns true if there is a current version, and no `opens_at` of one is after `now_ms`. */
 bool hunt_versions_opened(const struct hunt *hunt, uint64_t epoch, int64_t now_ms);
 
+/* Returns true if public lists may show the hunt: no current or undecided version has
+ * `listed: false`. False once a deleted hunt's versions are discarded. */
+bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch);
+
 /* Returns the first epoch from which no version accepts claims, or UINT64_MAX. */
 uint64_t hunt_versions_closed_from(const struct hunt *hunt, uint32_t epoch_ms);
 

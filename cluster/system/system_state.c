@@ -439,6 +439,25 @@ void system_state_enter_version(struct system_state *state, struct hunt *hunt,
         .version = hunt->newest, .state = VERSION_DEFINED, .definition = definition};
 }
 
+/* Returns the instance for the hunt's next version. An older hunt never gets one: after a restore
+ * from a backup without it, it would get a different one. */
+static uint64_t next_instance(const struct system_state *state, const struct hunt *hunt)
+{
+    const struct hunt_version *active = hunt_newest_active(hunt);
+    if (active != NULL)
+        return active->definition != NULL ? active->definition->instance : 0;
+    if (state->rules < LEVEL_HUNT_INSTANCE)
+        return 0;
+    /* The pair is unique in a cluster, as version numbers continue when a number is reused. */
+    uint8_t bytes[2 + 4];
+    struct writer writer;
+    writer_init(&writer, bytes, sizeof bytes);
+    put_u16(&writer, hunt->number);
+    put_u32(&writer, hunt->newest);
+    const uint64_t instance = hash_chain(state->settings.cluster_id, bytes, sizeof bytes);
+    return instance != 0 ? instance : 1;
+}
+
 /* Takes ownership of the definition on success. */
 static enum status enter_version(struct system_state *state, struct definition *definition,
                                  struct system_change *change)
@@ -461,6 +480,7 @@ static enum status enter_version(struct system_state *state, struct definition *
     struct hunt *hunt = known != NULL ? state->hunts[known->number] : enter_hunt(state, definition);
     hunt->names = *names;
     free(names);
+    definition->instance = next_instance(state, hunt);
     system_state_enter_version(state, hunt, definition);
     change->hunt = hunt->number;
     change->version = hunt->newest;
@@ -475,10 +495,9 @@ static enum status apply_define(struct system_state *state, const struct record 
     CHECK(decoded != STATUS_NO_MEMORY);
     if (decoded != STATUS_OK)
         return STATUS_INVALID;
-    /* Only RESUME and DELETE may resume or end a hunt. */
-    const bool from_command = definition->resumes != 0 || definition->ends;
-    const enum status status =
-        from_command ? STATUS_INVALID : enter_version(state, definition, change);
+    /* Only RESUME and DELETE may resume or end a hunt, and only this state assigns instances. */
+    const bool reserved = definition->resumes != 0 || definition->ends || definition->instance != 0;
+    const enum status status = reserved ? STATUS_INVALID : enter_version(state, definition, change);
     if (status != STATUS_OK)
         definition_free(definition);
     return status;

@@ -9,7 +9,7 @@
 
 /* The level at which every log starts, and the highest that this program supports. */
 #define RULES_FIRST  1
-#define RULES_NEWEST 7
+#define RULES_NEWEST 8
 
 /* Level 2. */
 #define LEVEL_UPGRADES       2 /* RECORD_LEVEL; members that an upgrade left out */
@@ -48,5 +48,10 @@
 #define LEVEL_FAIR_PLAY      7 /* `max_speed_misses`; counts of misses; locked names */
 #define LEVEL_ERASURE_EVENTS 7 /* erasures are events, and revoke the player's key */
 #define LEVEL_FROZEN_FIXED   7 /* freezes outlast pauses; frozen boards follow bans */
+
+/* Level 8. */
+#define LEVEL_HUNT_INSTANCE 8 /* a new hunt gets an id that no other creation of it has */
+#define LEVEL_UNLISTED      8 /* `listed: false` */
+#define LEVEL_AROUND_NAMES  8 /* ranges report the names of a player's neighbours */
 
 #endif

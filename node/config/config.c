@@ -27,7 +27,7 @@
     }
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-_Static_assert(RULES_NEWEST == 7,
+_Static_assert(RULES_NEWEST == 8,
                "update the default of cluster.level, which must be the newest level");
 
 /* Grouped by section. docs/configuration.md has a row for each key, in this order. */
@@ -56,7 +56,7 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     NUMBER(cluster, epoch_ms, "10000", EPOCH_MS_MIN, EPOCH_MS_MAX),
     NUMBER(cluster, replace_after_ms, "30000", 1000, 86400000),
     NUMBER(cluster, players_max, "1000000", 1, PLAYERS_MAX_LIMIT),
-    NUMBER(cluster, level, "7", RULES_FIRST, RULES_NEWEST),
+    NUMBER(cluster, level, "8", RULES_FIRST, RULES_NEWEST),
     NUMBER(limits, body_bytes, "1048576", 1, 64 << 20),
     NUMBER(limits, header_bytes, "8192", 256, 65000),
     NUMBER(limits, request_ms, "10000", 1, 600000),

@@ -132,6 +132,7 @@ static enum status read_head(const struct section *section)
                                         "rate",
                                         "join",
                                         "public",
+                                        "listed",
                                         "reactions",
                                         "treasures",
                                         "version",
@@ -157,6 +158,9 @@ static enum status read_head(const struct section *section)
     (void)section_get_number(section, "max_speed", (struct limits){0, SPEED_MAX},
                              &definition->max_speed);
     section_get_flag(section, "max_speed_misses", &definition->max_speed_misses);
+    bool listed = true;
+    section_get_flag(section, "listed", &listed);
+    definition->unlisted = !listed;
     read_rate(section);
     read_join(section);
     read_public(section);

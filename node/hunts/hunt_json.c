@@ -151,6 +151,8 @@ static bool set_head(json_t *object, const struct definition *definition)
     ok = ok && set(object, "claim_ttl_ms", json_integer(definition->claim_ttl_ms));
     ok = ok && set(object, "clock_tolerance_ms", json_integer(definition->clock_tolerance_ms));
     ok = ok && set(object, "max_speed", json_integer(definition->max_speed));
+    if (definition->unlisted)
+        ok = ok && set(object, "listed", json_false());
     if (definition->max_speed_misses)
         ok = ok && set(object, "max_speed_misses", json_true());
     ok = ok && set(object, "timing", json_string(definition->player_timing ? "player" : "server"));

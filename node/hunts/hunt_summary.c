@@ -112,6 +112,8 @@ void hunt_summary_write(struct json_text *text, const struct definition *definit
         write_time(text, "frozen_at", definition->frozen_at_ms);
     if (code_given(&definition->join.code))
         write_join(text, &definition->join);
+    if (definition->unlisted)
+        json_text_add_bool(text, "listed", false);
     if (definition->max_speed_misses)
         json_text_add_bool(text, "max_speed_misses", true);
     json_text_add_number(text, "treasures", definition->treasure_count);

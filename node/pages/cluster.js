@@ -203,16 +203,33 @@ export async function ask(path, asking) {
 }
 
 /**
- * The hunt's entry in the list of hunts; undefined if there is no such hunt. A node that is catching up lists too few,
- * so absence is confirmed with a request that such a node does not answer from its own state.
+ * The hunt's entry in the list of hunts, for a node without `/info`. A node that is catching up lists too few, so
+ * absence is confirmed with a request that such a node does not answer from its own state.
  *
  * @param {string} id
  * @returns {Promise<any>}
  */
-export async function findHunt(id) {
+async function findHuntInList(id) {
   const { hunts } = await ask("/v1/hunts");
   const hunt = hunts.find((/** @type {{ hunt: string }} */ one) => one.hunt === id);
   if (hunt !== undefined || (await send(`/v1/hunts/${id}/leaderboard?limit=1`)).status >= 400) return hunt;
   skipNode();
   throw new Silence("the node has not received the hunt yet", true);
+}
+
+/**
+ * The hunt's public description; undefined if there is no such hunt. An older node gives only the members of the list.
+ *
+ * @param {string} id
+ * @returns {Promise<any>}
+ */
+export async function findHunt(id) {
+  try {
+    return await ask(`/v1/hunts/${id}/info`);
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error;
+    if (error.code === "unknown_path") return findHuntInList(id);
+    if (error.code === "unknown_hunt" || error.code === "malformed") return undefined;
+    throw error;
+  }
 }

@@ -24,6 +24,7 @@ cairn_sources(cairn_node
     routes_events.c
     routes_forward.c
     routes_frozen.c
+    routes_hunt_list.c
     routes_hunts.c
     routes_join.c
     routes_level.c

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include <jansson.h>
 #include <sodium.h>
 
 #include "cluster/base/check.h"
@@ -26,8 +27,9 @@ static bool has_token(const struct http_request *request, const struct token *to
            sodium_memcmp(text, token->text, token->bytes) == 0;
 }
 
-void routes_challenge(struct http_request *request, const char *detail)
+void routes_challenge_why(struct http_request *request, const char *detail, const char *why)
 {
+    json_t *members = why != NULL ? json_pack("{s:s}", "why", why) : NULL;
     const struct http_header header = {"WWW-Authenticate",
                                        http_request_header(request, "Authorization") == NULL
                                            ? "Bearer"
@@ -36,7 +38,14 @@ void routes_challenge(struct http_request *request, const char *detail)
                                                        .code = "unauthorized",
                                                        .detail = detail,
                                                        .headers = &header,
-                                                       .headers_count = 1});
+                                                       .headers_count = 1,
+                                                       .members = members});
+    json_decref(members);
+}
+
+void routes_challenge(struct http_request *request, const char *detail)
+{
+    routes_challenge_why(request, detail, NULL);
 }
 
 /* Returns why a request without a token does not count as local, or NULL if it does. The peer

@@ -51,6 +51,8 @@ bool routes_has_token(const struct call *call);
 bool routes_is_admin(const struct call *call);
 /* Replies 401 with a WWW-Authenticate challenge. */
 void routes_challenge(struct http_request *request, const char *detail);
+/* The same, with the member `why` unless it is NULL. */
+void routes_challenge_why(struct http_request *request, const char *detail, const char *why);
 /* Returns the request's bearer token, or NULL. */
 const char *routes_bearer(const struct http_request *request);
 
@@ -69,6 +71,8 @@ bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
                           const struct request_actions *actions);
 /* Replies 401: the player token is invalid or revoked. */
 void routes_refuse_token(struct http_request *request);
+/* Replies 401 to a query that failed with STATUS_CONFLICT, and says why. */
+void routes_refuse_generation(struct http_request *request, const struct query_reply *reply);
 
 /* --- Frozen boards (routes_frozen.c) ---------------------------------------------------------- */
 

@@ -366,7 +366,11 @@ paths:
           content:
             application/json: { schema: { $ref: "#/components/schemas/Named" } }
         "400": { $ref: "#/components/responses/BadRequest" }
-        "401": { $ref: "#/components/responses/ReaderNeeded" }
+        "401":
+          description: The request carries no valid player, back-end or admin token (`unauthorized`).
+          headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/TokenProblem" } }
         "403":
           description: |
             The token belongs to another player (`other_player`). Or it is the player's own, and they are banned
@@ -869,7 +873,7 @@ paths:
       summary: Get the leaderboard around a player, at any rank
       description: |
         Entries are ordered by current score. Ranks come from the epoch's leaderboard, so they are absent for players
-        who are not on it yet. An unknown player has no neighbours.
+        who are not on it yet. An unknown player has no neighbours. Below level 8, only the top 1000 have names.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -1212,6 +1216,7 @@ paths:
       operationId: getHunts
       tags: [hunts]
       summary: List all hunts, each with its active or upcoming version
+      description: "Hunts with `listed: false` are included only for the administrator and back ends."
       parameters:
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
@@ -1228,6 +1233,42 @@ paths:
               schema: { $ref: "#/components/schemas/Hunts" }
         "304": { $ref: "#/components/responses/NotModified" }
         "400": { $ref: "#/components/responses/BadRequest" }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/info:
+    get:
+      operationId: getHuntInfo
+      tags: [hunts]
+      summary: Get a hunt's public description
+      description: |
+        The hunt's entry in the list, also if the hunt is unlisted, and the rules that a client needs. A node that is
+        catching up forwards the request or responds with 503, so 404 is reliable.
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/accept_encoding" }
+        - { $ref: "#/components/parameters/if_none_match" }
+      responses:
+        "200":
+          description: The hunt.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/cache_control" }
+            Vary: { $ref: "#/components/headers/vary" }
+            Content-Encoding: { $ref: "#/components/headers/gzip" }
+            ETag: { $ref: "#/components/headers/etag" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/HuntInfo" }
+        "304": { $ref: "#/components/responses/NotModified" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
@@ -1578,7 +1619,7 @@ paths:
       summary: Get an epoch's progress and digests
       description: |
         Shows which ranges have reported. `latest` is the newest complete epoch. Once an epoch is complete, `hunts` is
-        identical on all nodes.
+        identical on all nodes. Only the administrator and back ends see hunts with `listed: false` in it.
       parameters:
         - { name: epoch, in: path, required: true, schema: { oneOf: [{ const: latest }, { $ref: "#/components/schemas/Quoted" }] } }
         - { $ref: "#/components/parameters/accept_encoding" }
@@ -2178,7 +2219,7 @@ components:
         and the request carries no valid player token either (`unauthorized`).
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
-        application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        application/problem+json: { schema: { $ref: "#/components/schemas/TokenProblem" } }
     ReaderNeeded:
       description: The node has an admin token, and the request carries neither it nor the back-end token (`unauthorized`).
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
@@ -2190,7 +2231,7 @@ components:
         (`unauthorized`).
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
-        application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        application/problem+json: { schema: { $ref: "#/components/schemas/TokenProblem" } }
     OtherPlayer:
       description: The token belongs to a different player from the one that `field` names (`other_player`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
@@ -2451,6 +2492,17 @@ components:
               line: { type: integer, minimum: 1 }
               field: { type: string, minLength: 1 }
               detail: { type: string, minLength: 1 }
+      unevaluatedProperties: false
+    TokenProblem:
+      allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
+      properties:
+        why:
+          enum: [replaced, unknown_player, other_hunt]
+          description: |
+            Why a player token that this cluster issued is rejected. `replaced`: the player has another token.
+            `unknown_player`: the player was erased, or the hunt does not know them, as after a restore; confirm it
+            with `consistent=true` before you discard anything. `other_hunt`: it is for an earlier hunt with this id.
+            Writes report only `other_hunt`; get the player to learn the other reasons.
       unevaluatedProperties: false
     CursorProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -2837,6 +2889,7 @@ components:
         supply_left: { $ref: "#/components/schemas/Count", description: "While leaderboards are frozen, a player sees the count at the freeze, or none if the node does not know it." }
         reactions_missing: { type: integer, minimum: 1 }
         by_code: { const: true, description: The treasure is claimed with a code posted at its location. }
+        placeless: { const: true, description: "With `by_code`: the code alone suffices, so the claim needs no position." }
         x: { $ref: "#/components/schemas/X" }
         y: { $ref: "#/components/schemas/X" }
         lat: { $ref: "#/components/schemas/Latitude" }
@@ -2850,7 +2903,7 @@ components:
       properties:
         rank: { type: integer, minimum: 1 }
         player: { $ref: "#/components/schemas/Player16" }
-        name: { $ref: "#/components/schemas/PlayerName", description: The name at the end of the epoch. }
+        name: { $ref: "#/components/schemas/PlayerName", description: "The name at the end of the epoch. Around a player, from level 8, the current name." }
         score: { $ref: "#/components/schemas/Score" }
         hlc: { $ref: "#/components/schemas/Quoted", description: The timestamp of the player's last claim that earned points. }
     Leaderboard:
@@ -2895,6 +2948,7 @@ components:
         epoch: { $ref: "#/components/schemas/Quoted" }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         frozen_epoch: { $ref: "#/components/schemas/FrozenEpoch" }
+        final: { const: true, description: As on the leaderboard. }
         entries: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Entry" } }
     Awards:
       type: object
@@ -3121,6 +3175,7 @@ components:
             reuse: { type: boolean, description: Banned and erased players do not count towards `max`. Requires level 7., default: false }
             closed: { type: boolean, description: No new player can join. Tokens stay valid and required. Requires level 7., default: false }
         public: { type: array, description: What is public in addition to leaderboards and awards. Requires level 4., items: { enum: [finds] } }
+        listed: { type: boolean, description: "`false` leaves the hunt out of public lists. Anyone who knows its id can still read its leaderboard. Requires level 8.", default: true }
         reactions: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
         treasures: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
       if: { properties: { plane: { const: flat } } }
@@ -3310,6 +3365,7 @@ components:
             reuse: { const: true }
             closed: { const: true }
         max_speed_misses: { const: true }
+        listed: { const: false }
         treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
         extent:
           description: The bounding box of all treasures that have a position. Absent if none has one.
@@ -3346,6 +3402,27 @@ components:
           allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
           required: [ties, claim_ttl_ms, clock_tolerance_ms, max_speed, timing, reactions]
           unevaluatedProperties: false
+    HuntEntry:
+      description: The fields of a hunt in the list.
+      type: object
+      required: [hunt, plane, version, active_from_epoch, treasures, play]
+      properties:
+        plane: { enum: [flat, geo] }
+        opens_at_ms: { type: integer, description: Milliseconds since 1970. }
+        closes_at_ms: { type: integer }
+        frozen_at_ms: { type: integer }
+        play: { $ref: "#/components/schemas/Play" }
+        paused_since_ms: { type: integer, minimum: 0 }
+        message: { $ref: "#/components/schemas/Text" }
+        hunt: { $ref: "#/components/schemas/Id" }
+        title: { type: string }
+        version: { type: integer, minimum: 1 }
+        active_from_epoch: { $ref: "#/components/schemas/Quoted" }
+        treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
+        join: { const: true, description: Players can join by themselves. }
+        join_closed: { const: true, description: No new player can join. }
+        frozen_epoch: { $ref: "#/components/schemas/Quoted", description: "The last public epoch, while the leaderboards are frozen." }
+        listed: { const: false, description: The hunt is left out of public lists. }
     Hunts:
       type: object
       additionalProperties: false
@@ -3355,25 +3432,30 @@ components:
           type: array
           maxItems: 64
           items:
-            type: object
-            additionalProperties: false
-            required: [hunt, plane, version, active_from_epoch, treasures, play]
-            properties:
-              plane: { enum: [flat, geo] }
-              opens_at_ms: { type: integer, description: Milliseconds since 1970. }
-              closes_at_ms: { type: integer }
-              frozen_at_ms: { type: integer }
-              play: { $ref: "#/components/schemas/Play" }
-              paused_since_ms: { type: integer, minimum: 0 }
-              message: { $ref: "#/components/schemas/Text" }
-              hunt: { $ref: "#/components/schemas/Id" }
-              title: { type: string }
-              version: { type: integer, minimum: 1 }
-              active_from_epoch: { $ref: "#/components/schemas/Quoted" }
-              treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
-              join: { const: true, description: Players can join by themselves. }
-              join_closed: { const: true, description: No new player can join. }
-              frozen_epoch: { $ref: "#/components/schemas/Quoted", description: "The last public epoch, while the leaderboards are frozen." }
+            allOf: [{ $ref: "#/components/schemas/HuntEntry" }]
+            unevaluatedProperties: false
+    HuntInfo:
+      allOf: [{ $ref: "#/components/schemas/HuntEntry" }]
+      properties:
+        reactions: { type: array, minItems: 1, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
+        rate:
+          type: object
+          description: The limit on each player's actions.
+          additionalProperties: false
+          required: [claims, per_ms]
+          properties:
+            claims: { type: integer, minimum: 1, maximum: 1000000 }
+            per_ms: { type: integer, minimum: 1, maximum: 3600000 }
+        timing: { const: player, description: "`max_speed` and `rate` use each claim's `time_ms`." }
+        max_speed: { type: integer, description: In units or metres per second., minimum: 1, maximum: 1000000 }
+        instance:
+          type: string
+          minLength: 1
+          description: |
+            An opaque id of this creation of the hunt. It never changes, not even in a restore or a recovery. It differs
+            once the hunt is deleted and created again, and on another cluster. Absent if the hunt was created below
+            level 8, and while the node is not sure that it is up to date.
+      unevaluatedProperties: false
 
     # The cluster.
     Epoch:

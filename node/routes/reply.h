@@ -37,6 +37,7 @@ void routes_refuse_failed_proposal(struct http_request *request, const struct ef
 
 #define ROUTES_HEADERS_MAX   4
 #define ROUTES_CACHE_CHECKED "no-cache"
+#define ROUTES_CACHE_PRIVATE "private, no-cache"
 
 /* A response body. The struct is not retained after the call. */
 struct routes_body {

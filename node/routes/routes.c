@@ -70,6 +70,8 @@ static const struct http_route table[] = {
     {"/v1/hunts/{hunt}/leaderboard/around/{player}",
      .get = {routes_get_around, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
              .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit"}}},
+    {"/v1/hunts/{hunt}/info",
+     .get = {routes_get_hunt_info, .access = ACCESS_PUBLIC}},
     {"/v1/hunts/{hunt}/awards",
      .get = {routes_get_awards, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
              .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit", "cursor", "epoch"}}},

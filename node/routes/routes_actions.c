@@ -286,7 +286,7 @@ static void reply_receipt(struct http_request *request, const struct query_reply
         routes_refuse_frozen(request);
         return;
     case STATUS_CONFLICT:
-        routes_refuse_token(request);
+        routes_refuse_generation(request, reply);
         return;
     case STATUS_TRUNCATED:
         routes_refuse(request, 410, "receipt_gone", "seq", "this receipt has expired");

@@ -11,6 +11,7 @@
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/routes_frozen.h"
+#include "node/routes/routes_hunt_list.h"
 #include "node/routes/table.h"
 
 #define AROUND_DEFAULT 10
@@ -252,6 +253,13 @@ static void reply_complete(const struct call *call, const struct board_request *
                               .gzip_bytes = page->gzip_bytes});
 }
 
+/* Returns true if a complete board that is settled this far has the hunt's result. */
+static bool is_final(const struct routes *routes, const struct hunt *hunt, uint64_t settled_next)
+{
+    const struct settings *settings = cluster_settings(node_cluster(routes->node));
+    return settled_next >= hunt_versions_closed_from(hunt, settings->epoch_ms);
+}
+
 /* A response that is pinned to an earlier epoch is immutable, so it says nothing about the present.
  * A frozen board is never final. */
 static void describe_board(const struct call *call, const struct board_request *wanted,
@@ -263,9 +271,8 @@ static void describe_board(const struct call *call, const struct board_request *
         immutable ? ROUTES_NOT_FROZEN : routes_frozen_epoch(call->routes, wanted->hunt);
     if (wanted->pinned || (wanted->hidden && shown->epoch >= wanted->last))
         return;
-    const uint64_t closed =
-        hunt_versions_closed_from(wanted->hunt, cluster_settings(cluster)->epoch_ms);
-    shown->final = shown->board->complete && shown->board->settled_next >= closed;
+    shown->final =
+        shown->board->complete && is_final(call->routes, wanted->hunt, shown->board->settled_next);
     shown->behind_since_ms = wanted->hidden ? 0 : cluster_all_behind_since_ms(cluster);
 }
 
@@ -291,6 +298,7 @@ void routes_get_leaderboard(const struct call *call)
 static void reply_around(const struct waiting *waiting, const struct query_reply *reply)
 {
     const struct around_answer *around = &reply->around;
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "hunt", waiting->name.text);
@@ -299,14 +307,27 @@ static void reply_around(const struct waiting *waiting, const struct query_reply
         json_text_add_number(&text, "rank", around->rank);
     json_text_add_number(&text, "players", around->players);
     json_text_add_quoted(&text, "epoch", around->epoch);
-    routes_write_frozen(&text, routes_frozen_epoch(waiting->routes, routes_waiting_hunt(waiting)));
+    routes_write_frozen(&text, routes_frozen_epoch(waiting->routes, hunt));
+    routes_write_flag(&text, "final",
+                      !waiting->frozen && is_final(waiting->routes, hunt, around->settled_next));
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_add_array(&text, "entries");
     for (uint32_t i = 0; i < around->count; i++)
-        write_entry(&text, around->entries[i].rank, &around->entries[i].entry, NULL);
+        write_entry(&text, around->entries[i].rank, &around->entries[i].entry,
+                    around->entries[i].name.text);
     json_text_array_end(&text);
     json_text_object_end(&text);
     routes_reply_cached(waiting->request, &text, ROUTES_CACHE_CHECKED);
+}
+
+static struct around_entry frozen_entry(const struct global_hunt *played, uint32_t at)
+{
+    const struct global_entry *listed = &played->entries[at];
+    const char *name = global_entry_name(played, listed);
+    struct around_entry entry = {.entry = listed->entry, .rank = listed->rank};
+    if (name != NULL)
+        memcpy(entry.name.text, name, strlen(name) + 1);
+    return entry;
 }
 
 /* Answers from the top entries of the last public board, which does not identify lower players. */
@@ -323,7 +344,7 @@ static void reply_frozen_around(const struct call *call, const struct hunt *hunt
     const uint32_t half = query->limit / 2, count = played != NULL ? played->entry_count : 0;
     const uint32_t from = place > half ? place - half : 0;
     const uint32_t to = own == NULL ? 0 : count - from > query->limit ? from + query->limit : count;
-    struct around_entry *entries = calloc(ROUTES_LIMIT_MAX, sizeof *entries);
+    struct around_entry *entries = calloc(query->limit, sizeof *entries);
     if (board == NULL || entries == NULL) {
         if (board == NULL)
             refuse_boardless(call->request);
@@ -331,13 +352,13 @@ static void reply_frozen_around(const struct call *call, const struct hunt *hunt
             routes_refuse_memory(call->request);
     } else {
         for (uint32_t i = from; i < to; i++)
-            entries[i - from] =
-                (struct around_entry){played->entries[i].entry, played->entries[i].rank};
+            entries[i - from] = frozen_entry(played, i);
         const struct waiting waiting = {.request = call->request,
                                         .routes = call->routes,
                                         .hunt = hunt->number,
                                         .name = hunt->name,
-                                        .player = query->player};
+                                        .player = query->player,
+                                        .frozen = true};
         const struct query_reply reply = {
             .around = {.epoch = last,
                        .players = played != NULL ? played->players : 0,
@@ -387,7 +408,7 @@ void routes_get_around(const struct call *call)
     node_query(call->routes->node, &query, around_read, waiting);
 }
 
-/* Omits the hunts whose freeze hides this epoch from the caller, or may do so. */
+/* Omits unlisted hunts, and those whose freeze hides this epoch from the caller, or may do so. */
 static void write_hunts(struct json_text *text, const struct call *call,
                         const struct global_board *board, uint64_t epoch)
 {
@@ -397,7 +418,8 @@ static void write_hunts(struct json_text *text, const struct call *call,
         const struct global_hunt *played = &board->hunts[i];
         const struct hunt *hunt = system_state_hunt(system, played->hunt);
         uint64_t last;
-        if (hunt != NULL ? routes_frozen(call, hunt, &last) && epoch > last
+        if (hunt != NULL ? !routes_lists_hunt(call, hunt) ||
+                               (routes_frozen(call, hunt, &last) && epoch > last)
                          : !routes_sees_all(call))
             continue;
         json_text_object(text);
@@ -455,7 +477,7 @@ static void reply_epoch(const struct call *call, const struct global_board *boar
     write_hunts(&text, call, board, epoch);
     write_summaries(&text, board);
     json_text_object_end(&text);
-    routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
+    routes_reply_cached(call->request, &text, routes_hunt_list_cache(call));
 }
 
 /* Parses the path's epoch: a number or "latest". */

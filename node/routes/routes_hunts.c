@@ -14,7 +14,6 @@
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
-#include "node/routes/routes_frozen.h"
 #include "node/routes/table.h"
 
 /* Maximum number of faults listed for a definition that parses. Further ones are only counted. */
@@ -509,72 +508,5 @@ void routes_get_hunt(const struct call *call)
         return;
     }
     struct json_text text = {.data = data, .used = strlen(data), .capacity = strlen(data)};
-    routes_reply_cached(call->request, &text, "private, no-cache");
-}
-
-/* Writes `play`, and `paused_since_ms` if the hunt is paused. */
-static void routes_write_play(struct json_text *text, const struct call *call,
-                              const struct hunt *hunt)
-{
-    const bool paused = routes_hunt_paused(call, hunt);
-    json_text_add_string(text, "play", paused ? "paused" : "open");
-    if (!paused)
-        return;
-    json_text_add_number(text, "paused_since_ms", hunt->pause.since_us / 1000);
-}
-
-void routes_write_message(struct json_text *text, const struct hunt *hunt)
-{
-    if (hunt->message[0] == '\0')
-        return;
-    json_text_add_string(text, "message", hunt->message);
-}
-
-/* Writes what the player's page needs before it can make other requests. */
-static void write_frame(struct json_text *text, const struct definition *definition)
-{
-    json_text_add_string(text, "plane", definition->plane == PLANE_GEO ? "geo" : "flat");
-    if (definition->has_opens_at)
-        json_text_add_signed(text, "opens_at_ms", definition->opens_at_ms);
-    if (definition->has_closes_at)
-        json_text_add_signed(text, "closes_at_ms", definition->closes_at_ms);
-    if (definition->has_frozen_at)
-        json_text_add_signed(text, "frozen_at_ms", definition->frozen_at_ms);
-}
-
-static void write_hunt(struct json_text *text, const struct call *call, const struct hunt *hunt,
-                       const struct hunt_version *version)
-{
-    json_text_object(text);
-    json_text_add_string(text, "hunt", hunt->name.text);
-    if (version->definition->title != NULL)
-        json_text_add_string(text, "title", version->definition->title);
-    write_frame(text, version->definition);
-    routes_write_frozen(text, routes_frozen_epoch(call->routes, hunt));
-    json_text_add_number(text, "version", version->version);
-    json_text_add_quoted(text, "active_from_epoch", version->active_from_epoch);
-    json_text_add_number(text, "treasures", version->definition->treasure_count);
-    routes_write_flag(text, "join", hunt_entrance(hunt) != NULL);
-    routes_write_flag(text, "join_closed",
-                      hunt_entrance(hunt) != NULL && hunt_entrance(hunt)->closed);
-    routes_write_play(text, call, hunt);
-    routes_write_message(text, hunt);
-    json_text_object_end(text);
-}
-
-void routes_get_hunts(const struct call *call)
-{
-    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
-    struct json_text text = {0};
-    json_text_object(&text);
-    json_text_add_array(&text, "hunts");
-    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
-        const struct hunt *hunt = system_state_hunt(system, i);
-        const struct hunt_version *version = hunt_newest_active(hunt);
-        if (hunt->ended_from == 0 && version != NULL && version->definition != NULL)
-            write_hunt(&text, call, hunt, version);
-    }
-    json_text_array_end(&text);
-    json_text_object_end(&text);
-    routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
+    routes_reply_cached(call->request, &text, ROUTES_CACHE_PRIVATE);
 }

@@ -70,7 +70,7 @@ struct waiting {
     const char *field; /* the parameter that pinned the epoch, or NULL */
     bool removes;      /* the command removes a node permanently */
     bool forced;       /* the drain is forced */
-    bool frozen;       /* hide voids, because the board is frozen */
+    bool frozen;       /* the board is frozen: hide voids, and call nothing final */
     bool brief;     /* omit what is not public: most of a player's page, or the awards' treasures */
     bool one_page;  /* the list has no cursor */
     bool is_signed; /* sign the receipt */

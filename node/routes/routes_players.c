@@ -34,6 +34,7 @@ static void write_open_one(struct json_text *text, enum plane plane,
     if (open->reactions_missing > 0)
         json_text_add_number(text, "reactions_missing", open->reactions_missing);
     routes_write_flag(text, "by_code", code_given(&treasure->code));
+    routes_write_flag(text, "placeless", treasure->placeless);
     if (treasure->shown && open->reactions_missing == 0)
         write_place(text, plane, treasure);
     json_text_object_end(text);
@@ -119,7 +120,7 @@ static void page_read(void *context, const struct query_reply *reply)
         if (reply->status == STATUS_OK)
             reply_page(waiting, reply);
         else if (reply->status == STATUS_CONFLICT)
-            routes_refuse_token(waiting->request);
+            routes_refuse_generation(waiting->request, reply);
         else
             routes_refuse_leaderless(waiting->request);
     }

@@ -39,13 +39,26 @@ void routes_refuse_token(struct http_request *request)
     routes_challenge(request, "the player token is invalid or revoked");
 }
 
+void routes_refuse_generation(struct http_request *request, const struct query_reply *reply)
+{
+    if (reply->has_other_token)
+        routes_challenge_why(request,
+                             "the player token was replaced; ask the organiser for the current one",
+                             "replaced");
+    else
+        routes_challenge_why(request, "the token's player was erased, or is not known to this hunt",
+                             "unknown_player");
+}
+
 /* The token is for an earlier hunt with this id, or for a later one that this node does not know
  * yet. The system group's leader can tell which. */
 static void refuse_other_number(const struct call *call)
 {
     const uint64_t node = routes_system_node(call);
     if (node == 0 && cluster_system_caught_up(node_cluster(call->routes->node)))
-        routes_refuse_token(call->request);
+        routes_challenge_why(call->request,
+                             "the player token is for an earlier hunt with this id; join again",
+                             "other_hunt");
     else if (!routes_forward(call, node))
         routes_refuse_leaderless(call->request);
 }

@@ -106,6 +106,7 @@ STEPS = [
     steps_names.players_are_erased,
     steps_names.the_commands_do_the_same,
     steps_pages.the_level_rises_when_told_to,
+    steps_hunts.hunts_are_described_to_anyone,
     steps_hunts.hunts_are_read,
     steps_pages.large_answers_are_gzipped_everywhere,
     steps_pages.the_token_guards_what_it_should,

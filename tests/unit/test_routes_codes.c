@@ -107,7 +107,8 @@ static void players_never_see_a_code(void **state)
     struct stage *stage = *state;
     assert_secret(stage, "/v1/hunts");
     assert_secret(stage, "/v1/hunts/harbour/players/" PLAYER);
-    assert_non_null(strstr(reply.body, "{\"id\":\"card\",\"points\":10,\"by_code\":true}"));
+    assert_non_null(
+        strstr(reply.body, "{\"id\":\"card\",\"points\":10,\"by_code\":true,\"placeless\":true}"));
     assert_non_null(strstr(reply.body, "\"by_code\":true,\"x\":10,"));
     claim(stage, PLAYER, 1, CODED("K7QXM2PLRA"));
     assert_outcome("found");

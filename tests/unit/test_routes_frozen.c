@@ -102,6 +102,44 @@ static void later_epochs_are_forbidden_and_uncacheable(void **state)
     assert_tells("\"hunt\":\"harbour\"");
 }
 
+static void put_name(struct stage *stage, const char *body)
+{
+    const struct asking asking = {.method = "PUT",
+                                  .path = PATH "/players/" PLAYER "/name",
+                                  .type = "application/json",
+                                  .body = body};
+    stage_call(stage, &asking, &reply);
+    assert_status(200);
+    pass_epochs(stage, 3);
+}
+
+static void names_around_a_player_follow_the_frozen_board(void **state)
+{
+    struct stage *stage = *state;
+    put_name(stage, "{\"name\":\"Anna\"}");
+    get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
+    assert_tells("\"name\":\"Anna\",\"score\":\"1\"");
+    put_name(stage, "{\"name\":\"\"}");
+    get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
+    assert_hides("name");
+}
+
+static void the_part_around_a_player_is_final_when_the_board_is(void **state)
+{
+    struct stage *stage = *state;
+    get(stage, PATH "/leaderboard/around/" PLAYER);
+    assert_hides("final");
+    play_harbour(stage, FROZEN "closes_at: 2026-09-21T14:13:40Z\n" HARBOUR);
+    pass_epochs(stage, 4);
+    get(stage, PATH "/leaderboard/around/" PLAYER);
+    assert_tells("\"final\":true");
+    get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
+    assert_hides("final");
+    play_harbour(stage, "closes_at: 2026-09-21T14:13:40Z\n" HARBOUR);
+    get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
+    assert_tells("\"final\":true");
+}
+
 static void players_are_as_they_were(void **state)
 {
     struct stage *stage = *state;
@@ -582,6 +620,8 @@ int main(void)
         TEST(the_board_stays_as_it_was),
         TEST(later_epochs_are_forbidden_and_uncacheable),
         TEST(players_are_as_they_were),
+        TEST(names_around_a_player_follow_the_frozen_board),
+        TEST(the_part_around_a_player_is_final_when_the_board_is),
         TEST(receipts_and_awards_are_those_of_then),
         TEST(a_version_without_it_reveals_all),
         AFTER(open_early, before_that_nothing_is_hidden),

@@ -317,8 +317,55 @@ static void a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active(void *
     assert_int_equal(reply.status, 401);
     ask(stage, "GET", PATH "/players/" PLAYER "/actions/1", PUBLICLY, NULL);
     assert_int_equal(reply.status, 401);
+    ask(stage, "GET", PATH "/info", PUBLICLY, NULL);
+    assert_problem(503, "not_ready", "");
     finish_upload(stage, upload);
     (void)enter(stage, KEY);
+}
+
+static bool is_public_in(struct stage *stage, const char *path)
+{
+    ask(stage, "GET", path, PUBLICLY, NULL);
+    assert_status(200);
+    return tells("harbour");
+}
+
+static void a_hunt_is_unlisted_while_any_current_version_says_so(void **state)
+{
+    struct stage *stage = *state;
+    (void)enter(stage, KEY);
+    pass_epochs(stage, 3);
+    assert_true(is_public_in(stage, "/v1/hunts") && is_public_in(stage, "/v1/epochs/latest"));
+    const int upload = begin_upload(stage, "listed: false\n" JOINED);
+    assert_false(is_public_in(stage, "/v1/hunts") || is_public_in(stage, "/v1/epochs/latest"));
+    finish_upload(stage, upload);
+    assert_false(is_public_in(stage, "/v1/hunts") || is_public_in(stage, "/v1/epochs/latest"));
+
+    put_hunt(stage, PATH, "listed: true\n" JOINED);
+    assert_status(200);
+    assert_false(is_public_in(stage, "/v1/hunts"));
+    pass_epochs(stage, 3);
+    assert_true(is_public_in(stage, "/v1/hunts"));
+}
+
+static void a_deleted_hunt_stays_unlisted(void **state)
+{
+    struct stage *stage = *state;
+    play_harbour(stage, "listed: false\n" JOINED);
+    (void)enter(stage, KEY);
+    pass_epochs(stage, 2);
+    json_t *latest = get_json(stage, "/v1/epochs/latest");
+    assert_true(tells("harbour"));
+    char path[64];
+    (void)snprintf(path, sizeof path, "/v1/epochs/%s", text_of(latest, "epoch"));
+    json_decref(latest);
+    call(stage, "DELETE", PATH);
+    assert_status(200);
+    for (unsigned i = 0; i < 2 * BOARDS_KEPT; i++) {
+        ask(stage, "GET", path, PUBLICLY, NULL);
+        assert_false(tells("harbour") || is_public_in(stage, "/v1/epochs/latest"));
+        pass_epochs(stage, 1);
+    }
 }
 
 static void a_new_code_is_not_called_wrong_before_it_is_active(void **state)
@@ -334,6 +381,101 @@ static void a_new_code_is_not_called_wrong_before_it_is_active(void **state)
     assert_status(200);
 }
 
+/* Expects a 401 from every read of the player. `why` is "" if it must not give a reason. */
+static void assert_rejected(struct stage *stage, const struct phone *phone, const char *why)
+{
+    static const char *const reads[] = {"", "?consistent=true", "/actions/1"};
+    for (size_t i = 0; i < sizeof reads / sizeof reads[0]; i++) {
+        char path[200];
+        (void)snprintf(path, sizeof path, PATH "/players/%s%s", phone->player, reads[i]);
+        ask(stage, "GET", path, phone->headers, NULL);
+        assert_problem(401, "unauthorized", "");
+        json_t *root = parsed();
+        assert_string_equal(json_object_get(root, "why") != NULL ? text_of(root, "why") : "", why);
+        json_decref(root);
+    }
+}
+
+/* Sends an organiser's request about the player. */
+static void order(struct stage *stage, const char *method, const struct phone *phone,
+                  const char *what, const char *body)
+{
+    char path[200];
+    (void)snprintf(path, sizeof path, PATH "/players/%s%s", phone->player, what);
+    ask(stage, method, path, NULL, body);
+    assert_status(200);
+}
+
+static void a_rejected_token_is_told_why(void **state)
+{
+    struct stage *stage = *state;
+    const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
+    struct phone forged = bo;
+    char *last = strstr(forged.headers, forged.token) + PLAYER_TOKEN_BYTES - 2;
+    *last = *last == 'A' ? 'B' : 'A';
+    assert_rejected(stage, &forged, "");
+
+    order(stage, "PUT", &anna, "/token", "");
+    assert_rejected(stage, &anna, "replaced");
+    order(stage, "DELETE", &bo, "", NULL);
+    assert_rejected(stage, &bo, "unknown_player");
+
+    call(stage, "DELETE", PATH);
+    assert_status(200);
+    play_harbour(stage, JOINED);
+    assert_rejected(stage, &anna, "other_hunt");
+    assert_rejected(stage, &forged, "");
+    claim(stage, anna.headers, anna.player, 1, 0);
+    assert_true(tells("\"why\":\"other_hunt\""));
+}
+
+static void get_around(struct stage *stage, const struct phone *phone)
+{
+    char path[200];
+    (void)snprintf(path, sizeof path, PATH "/leaderboard/around/%s", phone->player);
+    ask(stage, "GET", path, PUBLICLY, NULL);
+    assert_status(200);
+}
+
+static void neighbours_have_the_names_that_the_board_may_show(void **state)
+{
+    static const char *const names[] = {"Anna", "Removed", "Banned", "Erased"};
+    struct stage *stage = *state;
+    struct phone phones[4];
+    for (size_t i = 0; i < 4; i++) {
+        char key[] = KEY;
+        key[0] = (char)('a' + i);
+        join(stage, key, names[i], "HAFEN");
+        take_token(&phones[i]);
+        claim(stage, phones[i].headers, phones[i].player, 1, 0);
+    }
+    pass_epochs(stage, 3);
+    get_around(stage, &phones[0]);
+    for (size_t i = 0; i < 4; i++)
+        assert_true(tells(names[i]));
+
+    order(stage, "PUT", &phones[1], "/name", "{\"name\":\"\"}");
+    order(stage, "PUT", &phones[2], "/ban", "{\"reason\":\"bot\"}");
+    order(stage, "DELETE", &phones[3], "", NULL);
+    pass_epochs(stage, 3);
+    get_around(stage, &phones[0]);
+    for (size_t i = 0; i < 4; i++)
+        assert_int_equal(tells(names[i]), i == 0);
+}
+
+static int open_unlimited(void **state)
+{
+    return open_harbour_as(state, "join: { code: HAFEN }\n" HARBOUR);
+}
+
+static int open_unlimited_at_level_7(void **state)
+{
+    stage_level = 7;
+    const int status = open_unlimited(state);
+    stage_level = 0;
+    return status;
+}
+
 #define JOINS(test) cmocka_unit_test_setup_teardown(test, open_joined, close_stage)
 
 int main(void)
@@ -344,8 +486,15 @@ int main(void)
         JOINS(an_id_alone_can_do_nothing),
         JOINS(others_see_what_the_board_shows),
         JOINS(a_new_token_ends_the_old_one_and_its_key),
+        JOINS(a_rejected_token_is_told_why),
+        cmocka_unit_test_setup_teardown(neighbours_have_the_names_that_the_board_may_show,
+                                        open_unlimited, close_stage),
+        cmocka_unit_test_setup_teardown(neighbours_have_the_names_that_the_board_may_show,
+                                        open_unlimited_at_level_7, close_stage),
         JOINS(joins_stop_at_the_limit),
         JOINS(a_limit_that_comes_later_counts_who_is_in),
+        JOINS(a_hunt_is_unlisted_while_any_current_version_says_so),
+        JOINS(a_deleted_hunt_stays_unlisted),
         JOINS(the_code_is_the_organisers),
         JOINS(a_new_code_is_not_called_wrong_before_it_is_active),
         cmocka_unit_test_setup_teardown(

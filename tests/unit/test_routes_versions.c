@@ -165,6 +165,77 @@ static void yaml_has_many_names(void **state)
     }
 }
 
+static void info_adds_the_rules_to_the_entry_of_the_list(void **state)
+{
+    struct stage *stage = *state;
+    assert_get_refused(stage, PATH "/info", 404, "unknown_hunt", "hunt");
+    put_hunt(stage, PATH, "title: Quay\n" HUNT(1));
+    json_t *list = get_json(stage, "/v1/hunts"), *info = get_json(stage, PATH "/info");
+    assert_int_equal(json_object_del(info, "instance"), 0);
+    assert_true(json_equal(info, json_array_get(json_object_get(list, "hunts"), 0)));
+    json_decref(list);
+    json_decref(info);
+
+    put_hunt(stage, PATH,
+             "reactions: [\"\u2693\"]\nrate: { claims: 3, per_ms: 500 }\nmax_speed: 9\n"
+             "timing: player\nclaim_ttl_ms: 60000\njoin: { code: SECRET }\n" HUNT(1));
+    get(stage, PATH "/info");
+    assert_non_null(strstr(reply.body, "\"reactions\":[\"\u2693\"],"
+                                       "\"rate\":{\"claims\":3,\"per_ms\":500},"
+                                       "\"timing\":\"player\",\"max_speed\":9,"));
+    assert_null(strstr(reply.body, "SECRET"));
+}
+
+static uint64_t instance_now(struct stage *stage)
+{
+    assert_status(200); /* of the change before */
+    pass_epochs(stage, 3);
+    json_t *info = get_json(stage, PATH "/info");
+    const uint64_t instance = strtoull(text_of(info, "instance"), NULL, 16);
+    json_decref(info);
+    return instance;
+}
+
+static uint16_t number_now(const struct stage *stage)
+{
+    return system_state_find_hunt(cluster_system(node_cluster(&stage->node)), "quay")->number;
+}
+
+static void the_instance_outlasts_versions_and_pauses(void **state)
+{
+    struct stage *stage = *state;
+    put_hunt(stage, PATH, HUNT(1));
+    const uint64_t instance = instance_now(stage);
+    for (unsigned i = 0; i <= HUNT_VERSIONS_KEPT; i++) {
+        put_hunt(stage, PATH, i % 2 == 0 ? HUNT(2) : HUNT(3));
+        assert_int_equal(instance_now(stage), instance);
+    }
+    stage_call(stage, &(struct asking){.method = "PUT", .path = PATH "/pause", .body = ""}, &reply);
+    assert_int_equal(instance_now(stage), instance);
+    call(stage, "DELETE", PATH "/pause?extend=true");
+    assert_int_equal(instance_now(stage), instance);
+}
+
+static void a_hunt_that_reuses_id_and_number_is_another_instance(void **state)
+{
+    struct stage *stage = *state;
+    put_hunt(stage, PATH, HUNT(1));
+    const uint64_t first = instance_now(stage);
+    const uint16_t number = number_now(stage);
+    call(stage, "DELETE", PATH);
+    for (unsigned i = 1; i < HUNTS_MAX; i++) {
+        char path[32], text[200];
+        (void)snprintf(path, sizeof path, "/v1/hunts/h%u", i);
+        (void)snprintf(text, sizeof text, "hunt: h%u%s", i, strchr(HUNT(1), '\n'));
+        put_hunt(stage, path, text);
+        assert_status(200);
+    }
+    pass_epochs(stage, 2 * BOARDS_KEPT);
+    put_hunt(stage, PATH, HUNT(1));
+    assert_int_not_equal(instance_now(stage), first);
+    assert_int_equal(number_now(stage), number);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
 
 /* The cluster is founded at level 1, which does not support the key. */
@@ -201,6 +272,9 @@ int main(void)
         TEST(a_hunt_can_be_put_only_where_there_is_none),
         TEST(the_same_content_is_the_same_version),
         TEST(the_answer_says_when_a_version_starts),
+        TEST(info_adds_the_rules_to_the_entry_of_the_list),
+        TEST(the_instance_outlasts_versions_and_pauses),
+        TEST(a_hunt_that_reuses_id_and_number_is_another_instance),
         TEST(yaml_has_many_names),
         cmocka_unit_test_setup_teardown(what_older_nodes_do_not_know_waits_for_the_level,
                                         open_first_level, close_stage),

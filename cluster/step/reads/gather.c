@@ -1,6 +1,7 @@
 #include "cluster/step/reads/gather.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/step/reads/stale_reads.h"
@@ -147,11 +148,22 @@ static uint32_t leave_out(struct neighbours *side, const struct player_id *playe
 static struct around_entry rank_one(const struct scatter *scatter,
                                     const struct neighbour *neighbour)
 {
-    struct around_entry entry = {.entry = neighbour->entry};
+    struct around_entry entry = {.entry = neighbour->entry, .name = neighbour->name};
     if (neighbour->counted)
         entry.rank = global_board_rank(scatter->view.board, scatter->query.hunt, neighbour->score,
                                        &neighbour->entry.player);
     return entry;
+}
+
+/* Below LEVEL_AROUND_NAMES the ranges report no names, but the board has those of its top list. */
+static void name_from_board(const struct scatter *scatter, struct around_entry *entry)
+{
+    const struct global_hunt *played = global_board_hunt(scatter->view.board, scatter->query.hunt);
+    const struct global_entry *listed =
+        played != NULL ? global_hunt_entry(played, &entry->entry.player) : NULL;
+    const char *name = listed != NULL ? global_entry_name(played, listed) : NULL;
+    if (name != NULL)
+        memcpy(entry->name.text, name, strlen(name) + 1);
 }
 
 static uint32_t least(uint32_t a, uint32_t b)
@@ -177,6 +189,8 @@ static void list_around(struct cluster *cluster, struct scatter *scatter,
     for (uint32_t i = 0; i < below; i++)
         list[around->count++] = rank_one(scatter, &scatter->below.list[i]);
     CHECK(around->count <= limit);
+    for (uint32_t i = 0; cluster_level(cluster) < LEVEL_AROUND_NAMES && i < around->count; i++)
+        name_from_board(scatter, &list[i]);
     around->entries = list;
 }
 
@@ -188,6 +202,7 @@ struct query_reply *gather_around(struct cluster *cluster, struct scatter *scatt
     const struct board_view *view = &scatter->view;
     const struct global_hunt *played = global_board_hunt(view->board, scatter->query.hunt);
     around->epoch = view->epoch;
+    around->settled_next = view->board->settled_next;
     around->players = played != NULL ? played->players : 0;
     if (scatter->known)
         list_around(cluster, scatter, around);

@@ -206,13 +206,27 @@ static void answer_done(struct cluster *cluster, const struct range_replica *loc
     query_answer(cluster, query->token, reply);
 }
 
+/* A stale replica cannot prove that a token was never issued. */
+static void reject_token(struct cluster *cluster, const struct range_replica *local,
+                         const struct query *query, uint16_t generation)
+{
+    if (generation < query->generation &&
+        cluster_behind_since_ms(cluster, local->replica.number) != 0) {
+        query_reject(cluster, query->token, STATUS_NOT_LEADER);
+        return;
+    }
+    struct query_reply *reply = query_new_reply(cluster, STATUS_CONFLICT);
+    reply->has_other_token = generation != 0;
+    query_answer(cluster, query->token, reply);
+}
+
 static void answer_now(struct cluster *cluster, const struct range_replica *local,
                        const struct query *query)
 {
     const struct engine *engine = range_state_engine(local->state);
-    if (query->generation != 0 &&
-        query->generation != engine_generation(engine, query->hunt, &query->player))
-        query_reject(cluster, query->token, STATUS_CONFLICT);
+    const uint16_t generation = engine_generation(engine, query->hunt, &query->player);
+    if (query->generation != 0 && query->generation != generation)
+        reject_token(cluster, local, query, generation);
     else if (query->before != 0)
         query_answer_before(cluster, local, query);
     else if (query->kind == QUERY_PLAYER)

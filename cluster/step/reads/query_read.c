@@ -176,14 +176,16 @@ static void read_awards(const struct query_reading *reading, struct query_reply_
 
 /* --- Neighbours ------------------------------------------------------------------------------- */
 
-/* Looks up a local player's score on the requester's board. */
-static void look_up_score(const struct query_reading *reading, struct neighbour *neighbour)
+/* Looks up a local player's name, and their score on the requester's board. */
+static void look_up_neighbour(const struct query_reading *reading, struct neighbour *neighbour)
 {
     const struct query_message *ask = reading->ask;
     const struct engine *engine = engine_of(reading, neighbour->entry.range);
     const struct player_id *player = &neighbour->entry.player;
     neighbour->counted = engine_known_before(engine, ask->hunt, player, ask->before);
     neighbour->score = engine_score_before(engine, ask->hunt, player, ask->before);
+    if (cluster_level(reading->cluster) >= LEVEL_AROUND_NAMES)
+        (void)engine_name(engine, ask->hunt, player, &neighbour->name);
 }
 
 static void read_place(const struct query_reading *reading, struct query_reply_message *response)
@@ -192,7 +194,7 @@ static void read_place(const struct query_reading *reading, struct query_reply_m
         response->known = engine_place(engine_of(reading, range), reading->ask->hunt,
                                        &reading->ask->player, &response->self.entry);
     if (response->known)
-        look_up_score(reading, &response->self);
+        look_up_neighbour(reading, &response->self);
 }
 
 static struct neighbours make_neighbours(struct arena *arena, uint32_t capacity, bool above)
@@ -212,11 +214,20 @@ static void add_side(struct neighbours *side, const struct board_entry *entries,
     neighbours_merge(side, scratch, count);
 }
 
+/* A side needs more than half of the page only if the other is short. One more is kept because the
+ * player is among their own neighbours if their score changed between the two rounds. */
+static void trim_side(struct neighbours *side, uint32_t other_count)
+{
+    const uint32_t half = side->capacity / 2, rest = side->capacity - other_count;
+    const uint32_t needed = (rest > half ? rest : half) + 1;
+    side->count = side->count < needed ? side->count : needed;
+}
+
 static void finish_side(const struct query_reading *reading, struct neighbours *side,
                         const struct neighbour **ret_list, uint32_t *ret_count)
 {
     for (uint32_t i = 0; i < side->count; i++)
-        look_up_score(reading, &side->list[i]);
+        look_up_neighbour(reading, &side->list[i]);
     *ret_list = side->list;
     *ret_count = side->count;
 }
@@ -237,6 +248,10 @@ static void read_around(const struct query_reading *reading, struct query_reply_
         add_side(&above, own.above, own.above_count, scratch);
         add_side(&below, own.below, own.below_count, scratch);
     }
+    const uint32_t above_count = above.count;
+    trim_side(&above, below.count);
+    trim_side(&below, above_count);
+    CHECK(above.count + below.count <= NEIGHBOURS_MAX);
     finish_side(reading, &above, &response->above, &response->above_count);
     finish_side(reading, &below, &response->below, &response->below_count);
 }

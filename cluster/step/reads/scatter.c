@@ -14,7 +14,7 @@
 #include "cluster/step/reads/query_read.h"
 #include "cluster/step/state.h"
 
-/* Each query holds up to 500 KB. */
+/* Each query holds up to 900 KB. */
 #define SCATTERS_MAX 256
 
 /* --- Availability ----------------------------------------------------------------------------- */

@@ -18,9 +18,13 @@ OPTIONAL = {
     "why", "resumes_ms", "paused_since_ms", "message", "frozen_at", "delay_ms",  # what organisers do
     "behind_since_ms",                                                     # without a majority
     "misses", "wrong_codes",                                               # from level 7
+    "listed", "instance", "placeless",                                     # from level 8
     "more",                                                                # events
     "why", "voided", "banned", "reason", "by", "withdrawn",                # an organiser's hand
 }
+
+# Further ones, by operation.
+OPTIONAL_IN = {"getHuntInfo": {"reactions", "timing", "max_speed"}}
 
 # Whose members have names of the players' own choice.
 FREE = {"reactions"}
@@ -60,8 +64,9 @@ def changed(value, path, change):
     return mutant
 
 
-def mutants(value):
+def mutants(value, operation=None):
     """Pairs of what was done and what came of it."""
+    optional = OPTIONAL | OPTIONAL_IN.get(operation, set())
     for path in objects(value):
         place = "/".join(map(str, path))
         yield place + ": a member more", changed(value, path, lambda o: o.update(zzz=1))
@@ -76,5 +81,5 @@ def mutants(value):
             yield "%s/%s of another type" % (place, key), changed(value, path, retype)
             if key == "name" and "player" in at(value, path):
                 continue  # few players have one
-            if key not in OPTIONAL or (key in ("hunt", "version") and not path):
+            if key not in optional or (key in ("hunt", "version") and not path):
                 yield "%s/%s missing" % (place, key), changed(value, path, lambda o: o.pop(key))

@@ -120,6 +120,20 @@ def what_another_has_changed_is_kept(contract):
     contract.ask("PUT", "/v1/hunts/simple", 200, [YAML, tag], body)
 
 
+def hunts_are_described_to_anyone(contract):
+    emoji = ", ".join('"%s"' % (chr(0x1F600 + number) * 7) for number in range(16))
+    contract.put(SIMPLE % ("told", "title: %s\nreactions: [%s]\nlisted: false\nmax_speed: 5\n" % ("t" * 200, emoji)
+                           + "rate: { claims: 3, per_ms: 1000 }\ntiming: player\nclaim_ttl_ms: 1000\n"))
+    contract.ask("PUT", "/v1/hunts/told/message", 200, [("Content-Type", "application/json")],
+                 b'{"text":"%s"}' % (b"m" * 200))
+    answer = contract.get("/v1/hunts/told/info")
+    expect(answer.value["rate"], {"claims": 3, "per_ms": 1000})
+    contract.get("/v1/hunts/told/info", 304, [tag_of(answer)])
+    expect(contract.get("/v1/hunts/told/info", headers=[GZIP]).header("Content-Encoding"), "gzip")
+    contract.refused("GET", "/v1/hunts/none/info", 404, "unknown_hunt")
+    contract.refused("GET", "/v1/hunts/None/info", 400, "malformed")
+
+
 def hunts_are_read(contract):
     answer = contract.get("/v1/hunts/quay")
     expect(answer.header("Content-Encoding"), None)

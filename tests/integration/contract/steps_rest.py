@@ -88,7 +88,7 @@ def nearly_right_answers_are_refused(contract):
     for (name, status, _, _), (schema, value) in description.bodies.items():
         if not isinstance(value, dict):
             continue
-        for what, mutant in mutants(value):
+        for what, mutant in mutants(value, name):
             tried += 1
             if not description.faults(schema, mutant):
                 survivors.append("%s %s %s" % (name, status, what))

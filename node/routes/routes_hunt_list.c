@@ -1,0 +1,146 @@
+#include "node/routes/routes_hunt_list.h"
+
+#include "cluster/hunt_numbers.h"
+#include "cluster/system/hunt_versions.h"
+#include "node/routes/auth.h"
+#include "node/routes/params.h"
+#include "node/routes/reply.h"
+#include "node/routes/routes_frozen.h"
+#include "node/routes/table.h"
+
+static bool is_listed(const struct routes *routes, const struct hunt *hunt)
+{
+    const struct settings *settings = cluster_settings(node_cluster(routes->node));
+    return hunt_versions_listed(hunt, routes_present_epoch(routes, settings));
+}
+
+bool routes_lists_hunt(const struct call *call, const struct hunt *hunt)
+{
+    return is_listed(call->routes, hunt) || routes_sees_all(call);
+}
+
+const char *routes_hunt_list_cache(const struct call *call)
+{
+    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        if (!is_listed(call->routes, system_state_hunt(system, i)))
+            return routes_sees_all(call) ? ROUTES_CACHE_PRIVATE : ROUTES_CACHE_CHECKED;
+    }
+    return ROUTES_CACHE_CHECKED;
+}
+
+/* Writes `play`, and `paused_since_ms` if the hunt is paused. */
+static void routes_write_play(struct json_text *text, const struct call *call,
+                              const struct hunt *hunt)
+{
+    const bool paused = routes_hunt_paused(call, hunt);
+    json_text_add_string(text, "play", paused ? "paused" : "open");
+    if (!paused)
+        return;
+    json_text_add_number(text, "paused_since_ms", hunt->pause.since_us / 1000);
+}
+
+void routes_write_message(struct json_text *text, const struct hunt *hunt)
+{
+    if (hunt->message[0] == '\0')
+        return;
+    json_text_add_string(text, "message", hunt->message);
+}
+
+/* Writes what the player's page needs before it can make other requests. */
+static void write_frame(struct json_text *text, const struct definition *definition)
+{
+    json_text_add_string(text, "plane", definition->plane == PLANE_GEO ? "geo" : "flat");
+    if (definition->has_opens_at)
+        json_text_add_signed(text, "opens_at_ms", definition->opens_at_ms);
+    if (definition->has_closes_at)
+        json_text_add_signed(text, "closes_at_ms", definition->closes_at_ms);
+    if (definition->has_frozen_at)
+        json_text_add_signed(text, "frozen_at_ms", definition->frozen_at_ms);
+}
+
+static void write_entry(struct json_text *text, const struct call *call, const struct hunt *hunt,
+                        const struct hunt_version *version)
+{
+    json_text_add_string(text, "hunt", hunt->name.text);
+    if (version->definition->title != NULL)
+        json_text_add_string(text, "title", version->definition->title);
+    write_frame(text, version->definition);
+    routes_write_frozen(text, routes_frozen_epoch(call->routes, hunt));
+    json_text_add_number(text, "version", version->version);
+    json_text_add_quoted(text, "active_from_epoch", version->active_from_epoch);
+    json_text_add_number(text, "treasures", version->definition->treasure_count);
+    routes_write_flag(text, "join", hunt_entrance(hunt) != NULL);
+    routes_write_flag(text, "join_closed",
+                      hunt_entrance(hunt) != NULL && hunt_entrance(hunt)->closed);
+    routes_write_play(text, call, hunt);
+    routes_write_message(text, hunt);
+    if (version->definition->unlisted)
+        json_text_add_bool(text, "listed", false);
+}
+
+void routes_get_hunts(const struct call *call)
+{
+    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_array(&text, "hunts");
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        const struct hunt *hunt = system_state_hunt(system, i);
+        const struct hunt_version *version = hunt_newest_active(hunt);
+        if (hunt->ended_from != 0 || version == NULL || version->definition == NULL ||
+            !routes_lists_hunt(call, hunt))
+            continue;
+        json_text_object(&text);
+        write_entry(&text, call, hunt, version);
+        json_text_object_end(&text);
+    }
+    json_text_array_end(&text);
+    json_text_object_end(&text);
+    routes_reply_cached(call->request, &text, routes_hunt_list_cache(call));
+}
+
+/* Writes the rules that a client must follow when it sends actions. */
+static void write_rules(struct json_text *text, const struct definition *definition)
+{
+    if (definition->emoji_count > 0) {
+        json_text_add_array(text, "reactions");
+        for (uint16_t i = 0; i < definition->emoji_count; i++)
+            json_text_string(text, definition->emoji[i].text);
+        json_text_array_end(text);
+    }
+    if (definition->rate_claims > 0) {
+        json_text_add_object(text, "rate");
+        json_text_add_number(text, "claims", definition->rate_claims);
+        json_text_add_number(text, "per_ms", definition->rate_per_ms);
+        json_text_object_end(text);
+    }
+    if (definition->player_timing)
+        json_text_add_string(text, "timing", "player");
+    if (definition->max_speed > 0)
+        json_text_add_number(text, "max_speed", definition->max_speed);
+}
+
+void routes_get_hunt_info(const struct call *call)
+{
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL)
+        return;
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    if (version == NULL || version->definition == NULL) {
+        routes_refuse(call->request, 503, "not_ready", NULL,
+                      "the hunt is being published; retry shortly");
+        return;
+    }
+    struct json_text text = {0};
+    json_text_object(&text);
+    write_entry(&text, call, hunt, version);
+    write_rules(&text, version->definition);
+    /* A node that is behind may describe an earlier hunt with this id. A client that already knows
+     * the later one would take that for a change, and discard its data. */
+    if (version->definition->instance != 0 &&
+        cluster_system_current(node_cluster(call->routes->node)))
+        json_text_add_hex(&text, "instance", version->definition->instance);
+    json_text_object_end(&text);
+    routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
+}

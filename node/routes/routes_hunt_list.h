@@ -1,0 +1,16 @@
+/* node/routes/routes_hunt_list.h -- The list of hunts, a hunt's public description, and the rule
+ * that keeps a hunt with `listed: false` out of every public list.
+ *
+ * Both functions need the cluster's settings to be known. */
+#ifndef CAIRN_NODE_ROUTES_ROUTES_HUNT_LIST_H
+#define CAIRN_NODE_ROUTES_ROUTES_HUNT_LIST_H
+
+#include "node/routes/routes_internal.h"
+
+/* Returns true if a response may name the hunt to a caller who has not asked for it by its id. */
+bool routes_lists_hunt(const struct call *call, const struct hunt *hunt);
+/* Returns the Cache-Control of a response that applies that rule. It keeps unlisted hunts out of
+ * shared caches. */
+const char *routes_hunt_list_cache(const struct call *call);
+
+#endif
