@@ -1,7 +1,7 @@
 // The big screen: board, finds, what is left of the limited treasures, and the organiser's word.
-import { html, render, useEffect, useLayoutEffect, useMemo, useRef, useState } from "./vendor/preact.js";
-import { qrcode } from "./vendor/qrcode.js";
+import { html, render, useEffect, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
 import { namesOf, titleOf } from "./names.js";
+import { QrCode } from "./qr.js";
 import { duration, phaseOf, standingOf } from "./screen-state.js";
 import { NOTHING, isThisMachine, watch } from "./screen-watch.js";
 import { w } from "./screen-words.js";
@@ -101,17 +101,8 @@ function Awards(/** @type {{ awards: View["awards"] }} */ { awards }) {
 /** The way in for phones; those cannot reach an address that means this machine itself. */
 function Join(/** @type {{ id: string }} */ { id }) {
   const address = `${location.origin}/play/${id}`;
-  const { size, path } = useMemo(() => {
-    const code = qrcode(0, "M");
-    code.addData(address);
-    code.make();
-    const size = code.getModuleCount();
-    const all = Array.from({ length: size * size }, (_, i) => [Math.floor(i / size), i % size]);
-    const dark = all.filter(([row, column]) => code.isDark(row, column));
-    return { size, path: dark.map(([row, column]) => `M${column} ${row}h1v1h-1z`).join("") };
-  }, [address]);
   return html`<section class="join" aria-labelledby="join">
-    <svg viewBox="-3 -3 ${size + 6} ${size + 6}" role="img" aria-label=${w.code}><path d=${path} /></svg>
+    <${QrCode} text=${address} label=${w.code} />
     <div>
       <h2 id="join">${w.join}</h2>
       <p>${location.host}/<wbr />play/<wbr />${id}</p>
