@@ -1,5 +1,8 @@
 /* The `export` command: a hunt's players, finds and awards as CSV files. The files appear only once
- * all are complete, and never overwrite existing ones. */
+ * all are complete, and never overwrite existing ones.
+ *
+ * Players are in rank order, and within a rank in the order of joining. Finds and awards are
+ * grouped by treasure, the earliest first. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,6 +15,7 @@
 #include "node/ctl/csv_file.h"
 #include "node/ctl/pages.h"
 #include "node/ctl/print.h"
+#include "node/ctl/sorted_rows.h"
 #include "node/ctl/stamp_text.h"
 #include "node/base/unfinished.h"
 
@@ -40,6 +44,7 @@ struct tables {
     struct unfinished files[TABLES];
     FILE *streams[TABLES]; /* NULL if not created */
     struct csv_file csv[TABLES];
+    struct sorted_rows players; /* the nodes list them in the order of joining */
     long long lines[TABLES];
     json_t *treasures;    /* a set: every treasure that may have claims */
     const char *treasure; /* the treasure whose finders are being read */
@@ -118,6 +123,8 @@ static bool take_players(void *context, const json_t *page)
         put_count(csv, player, "misses");
         put_count(csv, player, "wrong_codes");
         csv_end_row(csv);
+        const long long rank = print_integer(player, "rank");
+        sorted_rows_add(&tables->players, rank > 0 ? (uint32_t)rank : UINT32_MAX);
         tables->lines[PLAYERS]++;
     }
     if (json_object_get(tables->about, "epoch") == NULL)
@@ -212,12 +219,19 @@ static bool make_files(struct tables *tables, const struct ctl_arguments *argume
         csv_begin(&tables->csv[table], tables->streams[table],
                   arguments->separator != '\0' ? arguments->separator : ',', heads[table]);
     }
+    if (!sorted_rows_open(&tables->players, tables->paths[PLAYERS])) {
+        (void)snprintf(ret_why, why_bytes, "%.400s: %s", folder, strerror(errno));
+        return false;
+    }
+    tables->csv[PLAYERS].stream = tables->players.stream;
     return true;
 }
 
 /* Publishes the files and returns true if `keeps` and all writes succeeded; else removes them. */
 static bool end_files(struct tables *tables, bool keeps)
 {
+    keeps = keeps && sorted_rows_copy(&tables->players, tables->streams[PLAYERS]);
+    sorted_rows_close(&tables->players);
     for (enum export_table table = PLAYERS; table < TABLES; table++) {
         FILE *stream = tables->streams[table];
         if (stream == NULL)
@@ -354,7 +368,7 @@ int ctl_export(struct ctl *ctl, const struct ctl_arguments *arguments)
         answer = ctl_problem(why);
     if (!end_files(&tables, answer.ok) && answer.ok) {
         json_decref(answer.json);
-        answer = ctl_problem("cannot finish writing the files: is the disk full?");
+        answer = ctl_problem("cannot finish writing the files: is the disk or the memory full?");
     }
     if (answer.ok) {
         json_decref(answer.json);
