@@ -25,6 +25,8 @@ static bool add_state(json_t *hunt)
         (void)json_array_append_new(state, json_string("board frozen"));
     if (json_is_true(json_object_get(hunt, "join_closed")))
         (void)json_array_append_new(state, json_string("joining closed"));
+    if (json_is_false(json_object_get(hunt, "listed")))
+        (void)json_array_append_new(state, json_string("unlisted"));
     const bool unusual = json_array_size(state) > 0;
     (void)json_object_set_new(hunt, "state", state);
     return unusual;
@@ -217,6 +219,8 @@ static void show_put(const json_t *object, bool dry_run)
     show_join(object);
     if (json_is_true(json_object_get(object, "max_speed_misses")))
         (void)puts("speed     misses count for max_speed");
+    if (json_is_false(json_object_get(object, "listed")))
+        (void)puts("listed    no; only those who know its id find it");
     show_extent(object);
     show_ids(object, "added");
     show_ids(object, "changed");

@@ -9,7 +9,7 @@ import { choose, language, other, switchLanguage } from "./words.js";
 
 const en = {
   what: "Live treasure hunts: go to where a treasure is hidden, and Cairn tells you what you have found.",
-  none: "No hunts yet.",
+  none: "No public hunts. If you were invited to one, open its link.",
   silent: "Cannot reach the server. Try again in a moment.",
   play: "Play",
   screen: "Big screen",
@@ -22,7 +22,7 @@ const en = {
 /** @type {typeof en} */
 const de = {
   what: "Schatzsuchen: Du gehst dahin, wo etwas versteckt ist, und Cairn sagt, was du gefunden hast.",
-  none: "Hier gibt es noch keine Suche.",
+  none: "Hier gibt es keine öffentliche Suche. Wenn du zu einer eingeladen bist, öffne ihren Link.",
   silent: "Der Server ist nicht erreichbar. Versuch es gleich noch einmal.",
   play: "Mitspielen",
   screen: "Leinwand",
@@ -64,7 +64,8 @@ function Index() {
   const [silent, fail] = useState(false);
   useEffect(() => {
     ask("/v1/hunts").then(
-      (answer) => set(answer.hunts),
+      // A browser on the node's own machine may be trusted, but it should see what the public sees.
+      (answer) => set(answer.hunts.filter((/** @type {{ listed?: false }} */ hunt) => hunt.listed !== false)),
       () => fail(true),
     );
   }, []);

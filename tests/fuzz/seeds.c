@@ -453,7 +453,8 @@ static void write_peer_queries(void)
 {
     static const struct treasure_report treasure = {.treasure = 1, .supply = 2, .awarded = 1};
     static const struct award_winner winner = {.range = 1, .award = {.treasure = 1, .place = 1}};
-    static const struct neighbour neighbours[2] = {{.counted = true, .score = 1}, {.score = 2}};
+    static const struct neighbour neighbours[2] = {{.counted = true, .score = 1},
+                                                   {.score = 2, .name = {"Anna"}}};
     static const uint16_t treasures[2] = {1, 2};
     static const struct list_line lines[2] = {
         {.place = {.hlc = 1},

@@ -327,12 +327,20 @@ static void a_completely_lost_range_starts_empty(void **state)
     play_fini(&play);
 }
 
+static uint64_t instance_at(uint32_t node)
+{
+    const struct hunt *hunt = system_state_find_hunt(cluster_system(core(node)), "harbour");
+    return hunt_newest_active(hunt)->definition->instance;
+}
+
 static void without_the_system_group_hunts_are_as_ranges_know_them(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     rig_run(&play.rig, 100);
+    const uint64_t instance = instance_at(FIRST);
+    assert_int_not_equal(0, instance);
     lose(3);
     /* The settings are then available only from a snapshot. */
     for (uint32_t node = FIRST; node <= SECOND; node++)
@@ -358,6 +366,7 @@ static void without_the_system_group_hunts_are_as_ranges_know_them(void **state)
     assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 40, PLAY_OWN).outcome);
     play_define(&play, play_hunt(SUPPLY + 1));
     assert_int_equal(2, play.rig.defined.version);
+    assert_int_equal(instance, instance_at(FIRST));
     play_fini(&play);
 }
 

@@ -201,6 +201,9 @@ def play_everything(node, level):
         more += park.play_gala(node, put)
     if level >= 7:
         more += park.play_park(node, put)
+    if level >= 8:
+        put(node, "party", PRIZES.replace("hunt: prizes", "hunt: party\nlisted: false"))
+        more += ["/v1/hunts/party/info", "/v1/hunts/land/info", "/v1/hunts publicly"]
     for edition in range(1, 13):
         put(node, "land", LAND.replace(
             "shown: true", "shown: true, hint: %s" % ("where edition %d begins " % edition * 8)))

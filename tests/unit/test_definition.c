@@ -808,6 +808,23 @@ static void each_key_of_level_7_needs_that_level_and_its_base_key(void **state)
     definition_free(definition);
 }
 
+static void the_members_of_level_8_need_that_level_and_are_encoded(void **state)
+{
+    (void)state;
+    struct definition *definition = plain_hunt(1);
+    for (unsigned set = 0; set < 4; set++) {
+        definition->unlisted = set % 2 == 1;
+        definition->instance = set / 2 == 1 ? UINT64_MAX - 1 : 0;
+        struct definition *decoded = definition_copy(definition);
+        assert_int_equal(decoded->unlisted, definition->unlisted);
+        assert_int_equal(decoded->instance, definition->instance);
+        assert_int_equal(definition_rules(decoded), set == 0 ? RULES_FIRST : 8);
+        definition_free(decoded);
+    }
+    assert_string_equal(definition_feature(definition).field, "listed");
+    definition_free(definition);
+}
+
 static void the_largest_definition_fits_a_log_entry(void **state)
 {
     (void)state;
@@ -1037,6 +1054,7 @@ int main(void)
         cmocka_unit_test(the_id_of_a_version_that_never_was_active_may_come_again),
         cmocka_unit_test(numbers_run_out_without_a_trace),
         cmocka_unit_test(what_is_encoded_is_decoded),
+        cmocka_unit_test(the_members_of_level_8_need_that_level_and_are_encoded),
         cmocka_unit_test(each_key_of_level_7_needs_that_level_and_its_base_key),
         cmocka_unit_test(the_largest_definition_fits_a_log_entry),
         cmocka_unit_test(every_truncated_definition_is_rejected),

@@ -1112,6 +1112,26 @@ static void the_keys_of_level_7_are_read_and_printed(void **state)
                     "3 join.reuse: true", "4 max_speed_misses: needs `max_speed`");
 }
 
+static void listed_is_read_and_printed(void **state)
+{
+    (void)state;
+    static const char *const lines[] = {"", "listed: true\n", "listed: false\n"};
+    for (unsigned i = 0; i < 3; i++) {
+        char text[256];
+        (void)snprintf(text, sizeof text,
+                       "hunt: h\nplane: flat\n%s"
+                       "treasures: [{id: a, at: {x: 0, y: 0}, radius: 1, points: 0}]\n",
+                       lines[i]);
+        struct definition *definition = read_good(text, HUNT_FILE_YAML);
+        assert_int_equal(definition->unlisted, i == 2);
+        assert_reads_back(definition, 0);
+        definition_free(definition);
+    }
+    ASSERT_BAD_YAML("hunt: h\nplane: flat\nlisted: never\n"
+                    "treasures: [{id: a, at: {x: 0, y: 0}, radius: 1, points: 0}]\n",
+                    "3 listed: true");
+}
+
 static void json_shows_degrees_as_they_were_given(void **state)
 {
     (void)state;
@@ -1224,6 +1244,7 @@ int main(void)
         cmocka_unit_test(times_are_rfc_3339),
         cmocka_unit_test(every_time_reads_back_as_written),
         cmocka_unit_test(a_definition_reads_back_from_its_json),
+        cmocka_unit_test(listed_is_read_and_printed),
         cmocka_unit_test(the_keys_of_level_7_are_read_and_printed),
         cmocka_unit_test(json_shows_degrees_as_they_were_given),
         cmocka_unit_test(the_sample_hunts_show_every_rule_and_are_open_for_years),

@@ -148,7 +148,9 @@ static const struct award_winner winners[] = {
 };
 
 static const struct neighbour neighbours[] = {
-    {.entry = PLACE, .counted = true, .score = -1}, {.entry = PLACE}, {.entry = PLACE, .score = 1}};
+    {.entry = PLACE, .counted = true, .score = -1, .name = {"Anna"}},
+    {.entry = PLACE},
+    {.entry = PLACE, .score = 1, .name = {"Bo"}}};
 
 static const uint16_t numbers[] = {0, TREASURE_NUMBERS_MAX - 1, 7};
 static const struct list_line players[] = {

@@ -1,0 +1,223 @@
+#!/usr/bin/python3
+"""What the player pages need from real nodes: a hunt's instance, unlisted hunts, the reason for a rejected token, and
+names around a player. Requests go to a node that leads no range, so they pass through the peer codecs."""
+
+import concurrent.futures
+import contextlib
+import csv
+import json
+import os
+import subprocess
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+
+from test_backup import contract, restore, run  # noqa: E402
+from test_public_hunt import Node, start_cluster  # noqa: E402
+import park  # noqa: E402
+from directory import ask, player  # noqa: E402
+from make import act, put  # noqa: E402
+
+ADMIN, BACKEND = "the-admin-token-of-a-test", "the-back-end-token-of-a-test"
+PUBLICLY = [("X-Forwarded-For", "192.0.2.7")]
+YAML = [("Content-Type", "application/yaml")]
+HUNT = """
+hunt: %s
+plane: flat
+treasures:
+  - { id: gate, at: { x: 0, y: 0 }, radius: 10, points: 10 }
+"""
+UNLISTED = HUNT % "party-k7qx" + "title: Surprise\nlisted: false\n"
+LONG = [letter * 63 for letter in "hijklmnopqrstuvw"]  # ids that make a row longer than the buffer that copies it
+CROWD = 2100  # enough to fill both sides of the largest page, which together exceed NEIGHBOURS_MAX
+
+
+def name_of(number):
+    return "".join(chr(0x1F600 + int(digit)) for digit in "%040d" % number)
+
+
+def name(node, hunt, number):
+    park.succeed(node, "PUT", "/v1/hunts/%s/players/%s/name" % (hunt, player(number)), name=name_of(number))
+
+
+def score(node, hunt, numbers):
+    claims = [{"player": player(number), "seq": 1, "x": 0, "y": 0, "time_ms": 0} for number in numbers]
+    assert set(act(node, hunt, claims)) == {"found"}
+
+
+def around(node, hunt, number, limit=10):
+    status, value = ask(node, "/v1/hunts/%s/leaderboard/around/%s?limit=%d publicly" % (hunt, player(number), limit))
+    return value if status == 200 else {"entries": []}
+
+
+def names_around(node, hunt, number, limit=10):
+    return {entry["player"]: entry.get("name") for entry in around(node, hunt, number, limit)["entries"]}
+
+
+def names_of(numbers):
+    return {player(number): name_of(number) for number in numbers}
+
+
+def ctl(node, *words):
+    code, said, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % node.port, *words)
+    assert code == 0, complaint
+    return said
+
+
+def instance_of(node, hunt):
+    return contract.wait_until("the instance", lambda: node.get("/v1/hunts/%s/info" % hunt)[1].get("instance"))
+
+
+def level_7_has_names_from_the_board_and_no_new_keys(node):
+    put(node, "old", HUNT % "old")
+    score(node, "old", range(1, 6))
+    for number in range(1, 6):
+        name(node, "old", number)
+    contract.wait_until("names", lambda: names_around(node, "old", 3) == names_of(range(1, 6)))
+    answer = contract.send(node, "PUT", "/v1/hunts/party-k7qx", YAML, UNLISTED.encode())
+    assert (answer.status, json.loads(answer.body)["field"]) == (501, "listed"), answer.body
+
+
+def an_older_hunt_gets_no_instance(nodes):
+    park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
+    contract.wait_until("level 8", lambda: all(one.get("/v1/cluster/level")[1]["level"] == 8 for one in nodes))
+    put(nodes[1], "party-k7qx", UNLISTED)
+    put(nodes[1], "old", HUNT % "old" + "title: Again\n")
+    assert instance_of(nodes[0], "party-k7qx") == instance_of(nodes[1], "party-k7qx")
+    assert "instance" not in park.succeed(nodes[0], "GET", "/v1/hunts/old/info")
+
+
+def the_largest_page_has_all_names(leader, node):
+    put(node, "crowd", HUNT % "crowd" + "".join(
+        "  - { id: %s, at: { x: %d, y: 99 }, radius: 1, points: 0 }\n" % (one, 9 * at) for at, one in enumerate(LONG)))
+    for first in range(1, CROWD + 1, 700):
+        score(node, "crowd", range(first, first + 700))
+    with concurrent.futures.ThreadPoolExecutor(16) as pool:
+        list(pool.map(lambda number: name(leader, "crowd", number), range(1, CROWD + 1)))
+    everyone = names_of(range(1, CROWD + 1)).items()
+    for number in (1, 300, CROWD // 2, CROWD - 300, CROWD):
+        names = names_around(node, "crowd", number, 1000)
+        assert len(names) == 1000 and player(number) in names and names.items() <= everyone, number
+    assert name_of(CROWD) in ctl(node, "board", "crowd", player(CROWD))
+
+
+def the_export_is_in_rank_order(node):
+    """Those who joined later have more points, in groups that tie."""
+    act(node, "crowd", [{"player": player(7), "seq": 2 + at, "x": 9 * at, "y": 99, "time_ms": 0} for at in range(16)])
+    for number in range(CROWD - 29, CROWD + 1):
+        park.succeed(node, "PUT", "/v1/hunts/crowd/players/%s/adjustments/bonus" % player(number), points=number // 3)
+    contract.wait_until("the board", lambda: any(
+        entry["score"] == str(10 + CROWD // 3) for entry in node.get("/v1/hunts/crowd/leaderboard")[1]["entries"]))
+    with tempfile.TemporaryDirectory() as folder:
+        ctl(node, "export", "crowd", "--out", folder)
+        assert sorted(os.listdir(folder)) == ["awards.csv", "finds.csv", "players.csv"]
+        with open(folder + "/players.csv", encoding="utf-8-sig", newline="") as file:
+            rows = list(csv.DictReader(file))
+    order = [(int(row["rank"]), row["joined (UTC)"]) for row in rows]
+    assert order == sorted(order) and rows[0]["player"] == player(CROWD), order[:40]
+    assert [row["found"] for row in rows if row["player"] == player(7)] == [", ".join(["gate", *LONG])]
+    assert len(rows) == CROWD and {row["player"]: row["name"] for row in rows} == names_of(range(1, CROWD + 1))
+
+
+def a_forwarded_401_says_why(node):
+    def join(key):
+        return park.succeed(node, "POST", "/v1/hunts/club/join", key=key * 22, code="HAFEN")
+
+    def why(one, query=""):
+        answer = contract.send(node, "GET", "/v1/hunts/club/players/" + one["player"] + query,
+                               [("Authorization", "Bearer " + one["token"]), *PUBLICLY])
+        return answer.status, json.loads(answer.body).get("why")
+
+    club = HUNT % "club" + "join: { code: HAFEN }\n"
+    put(node, "club", club)
+    renewed, erased, first = join("a"), join("b"), instance_of(node, "club")
+    park.succeed(node, "PUT", "/v1/hunts/club/players/%s/token" % renewed["player"])
+    park.succeed(node, "DELETE", "/v1/hunts/club/players/" + erased["player"])
+    for query in ("", "?consistent=true"):
+        assert (why(renewed, query), why(erased, query)) == ((401, "replaced"), (401, "unknown_player"))
+    park.succeed(node, "DELETE", "/v1/hunts/club")
+    put(node, "club", club)
+    contract.wait_until("the other hunt", lambda: why(renewed) == (401, "other_hunt"))
+    assert instance_of(node, "club") != first
+
+
+def only_cluster_wide_tokens_list_an_unlisted_hunt():
+    """Returns its instance."""
+    def get(target, token=None, *headers):
+        own = [("Authorization", "Bearer " + token)] if token else []
+        return contract.send(node, "GET", target, [*own, *headers])
+
+    with Node(token=ADMIN, backend=BACKEND) as node:
+        text = UNLISTED + "join: { code: HAFEN }\n"
+        answer = contract.send(node, "PUT", "/v1/hunts/party-k7qx", [*YAML, ("Authorization", "Bearer " + ADMIN)],
+                               text.encode())
+        assert answer.status == 200, answer.body
+        token = park.succeed(node, "POST", "/v1/hunts/party-k7qx/join", key="a" * 22, code="HAFEN")["token"]
+        contract.wait_until("a board", lambda: b"party" in get("/v1/epochs/latest", ADMIN).body)
+        for target in ("/v1/hunts", "/v1/epochs/latest"):
+            for trusted in (get(target, ADMIN), get(target, BACKEND)):
+                assert b"party" in trusted.body and trusted.header("Cache-Control") == "private, no-cache", target
+            assert get(target, None, ("If-None-Match", trusted.header("ETag"))).status == 200
+        for target in ("/", "/v1/hunts", "/v1/epochs/latest", "/v1/cluster", "/v1/cluster/level", "/metrics",
+                       "/readyz", "/v1/hunts/party/info"):
+            for other in (None, token, "a-wrong-token"):
+                body = get(target, other).body
+                assert b"k7qx" not in body and b"Surprise" not in body, (target, body)
+        assert "unlisted" in ctl(node, "--token-file", node.folder + "/token", "hunts")
+        assert get("/v1/hunts/party-k7qx/leaderboard").status == 200
+        return instance_of(node, "party-k7qx")
+
+
+def without_a_quorum(nodes, token, one):
+    """Names are still served. What only a current node can know is withheld."""
+    left = nodes[2]
+    for node in nodes[:2]:
+        node.process.kill()
+        node.process.wait()
+    contract.wait_until("stale reads", lambda: "behind_since_ms" in around(left, "party-k7qx", 3))
+    assert names_around(left, "party-k7qx", 3).items() >= names_of(range(1, 6)).items()
+    contract.wait_until("no instance", lambda: "instance" not in park.succeed(left, "GET", "/v1/hunts/party-k7qx/info"))
+    assert ask(left, "/v1/hunts/party-k7qx/players/%s as %s" % (one, token)) == [503, "no_leader"]
+
+
+def the_instance_survives_restore_and_recovery(stack, elsewhere):
+    folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-pages-"))
+    os.mkdir(folder + "/archive", 0o700)
+    nodes = start_cluster(stack, folder + "/archive")
+    left = nodes[2]
+    put(left, "party-k7qx", UNLISTED + "join: { code: HAFEN }\n")
+    instance = instance_of(left, "party-k7qx")
+    assert {instance_of(node, "party-k7qx") for node in nodes} == {instance} != {elsewhere}
+    erased = park.succeed(left, "POST", "/v1/hunts/party-k7qx/join", key="a" * 22, code="HAFEN")
+    park.succeed(left, "DELETE", "/v1/hunts/party-k7qx/players/" + erased["player"])
+    score(left, "party-k7qx", range(1, 6))
+    for number in range(1, 6):
+        name(left, "party-k7qx", number)
+    code, _, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % left.port, "backup", "--now", folder + "/backup")
+    assert code == 0, complaint
+
+    without_a_quorum(nodes, erased["token"], erased["player"])
+    left.process.kill()
+    left.process.wait()
+    left.process.stdout.close()
+    subprocess.run([*left.process.args, "--recover", "--lost", "n1,n2"], capture_output=True, timeout=60, check=True)
+    left.process = subprocess.Popen(left.process.args, stdout=subprocess.PIPE, stderr=left.said)
+    assert instance_of(left.__enter__(), "party-k7qx") == instance
+    restore(folder + "/backup", {"/v1/hunts/party-k7qx/info": [200, {"instance": instance, "listed": False}]})
+
+
+def main():
+    with Node(level=7, players_max=10000) as leader, Node(name="n2", join=leader.peer) as node:
+        level_7_has_names_from_the_board_and_no_new_keys(node)
+        an_older_hunt_gets_no_instance([leader, node])
+        the_largest_page_has_all_names(leader, node)
+        the_export_is_in_rank_order(node)
+        a_forwarded_401_says_why(node)
+    elsewhere = only_cluster_wide_tokens_list_an_unlisted_hunt()
+    with contextlib.ExitStack() as stack:
+        the_instance_survives_restore_and_recovery(stack, elsewhere)
+
+
+if __name__ == "__main__":
+    main()
