@@ -1,13 +1,26 @@
 /**
- * Diagnosis of a rejected player token. A 401 does not say why, and joining again to find out would bring an erased
- * player back on a cluster below level 7. So this only reads.
+ * Diagnosis of a rejected player token. It only reads, because joining again to find out would bring an erased player
+ * back on a cluster below level 7.
  */
-import { ask, Problem } from "./cluster.js";
+import { ask, findHunt, Problem } from "./cluster.js";
 import { accessAfterRejection } from "./play-rules.js";
 
-/** @param {unknown} error */
+/**
+ * @param {unknown} error
+ * @returns {error is Problem}
+ */
 export function isRejectedToken(error) {
   return error instanceof Problem && error.code === "unauthorized"; // a proxy's 401 has no code
+}
+
+/**
+ * An older node does not say why it rejects a token. An unknown player's public page is blank.
+ *
+ * @param {string} path
+ */
+async function guessWhy(path) {
+  const page = await ask(path, { personal: true });
+  return page.name !== undefined || page.score !== "0" || page.banned ? "replaced" : "unknown_player";
 }
 
 /**
@@ -15,7 +28,7 @@ export function isRejectedToken(error) {
  * new player yet, and what follows from "gone" cannot be undone.
  *
  * @param {string} hunt
- * @param {import("./play-game.js").Me} me
+ * @param {import("./play-identity.js").Me} me
  * @returns {Promise<import("./play-rules.js").Access>}
  */
 export async function checkAccess(hunt, me) {
@@ -25,8 +38,8 @@ export async function checkAccess(hunt, me) {
     return "granted";
   } catch (error) {
     if (!isRejectedToken(error)) throw error;
+    const why = /** @type {{ why?: string }} */ (error.told).why ?? (await guessWhy(path));
+    const cluster = (await ask("/v1/cluster")).cluster_id;
+    return accessAfterRejection(me, { why, cluster, instance: (await findHunt(hunt))?.instance });
   }
-  const publicPage = await ask(path, { personal: true });
-  const cluster = await ask("/v1/cluster");
-  return accessAfterRejection(me, publicPage, cluster.cluster_id);
 }

@@ -1,16 +1,23 @@
 /**
- * One player's hunt on one phone: who he is, what the cluster says of him, and the queue of his claims. Three things go
- * on by themselves while the page is to be seen: sending what waits, asking what is new, and keeping what proves it.
+ * One hunt on one phone: its player, what the cluster says of them, and their queue. Three background tasks deliver the
+ * queue, poll the cluster and collect proofs.
  */
 import { ask, backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "./cluster.js";
 import { checkAccess, isRejectedToken } from "./play-access.js";
+import { Identity, isBusy, playerOf } from "./play-identity.js";
+import { Outbox } from "./play-outbox.js";
 import { clearProof, Proof } from "./play-proof.js";
-import { isWaiting, Queue } from "./play-queue.js";
+import { isAccepted, isClaim, isWaiting } from "./play-rules.js";
+import { clearQueues, localKey, readLocal, writeLocal } from "./play-store.js";
+import { clockAhead } from "./screen-state.js";
 
-/** @typedef {import("./play-queue.js").Entry} Entry */
-/** @typedef {import("./play-queue.js").Place} Place */
+/** @typedef {import("./play-identity.js").Me} Me */
+/** @typedef {import("./play-rules.js").Entry} Entry */
 
-/** @typedef {import("./screen-state.js").Hunt & { plane: "flat" | "geo" }} Hunt */
+/**
+ * @typedef {import("./screen-state.js").Hunt & import("./play-rules.js").Limits &
+ *   { plane: "flat" | "geo", reactions?: string[], placed_codes?: boolean }} Hunt
+ */
 
 /**
  * @typedef {object} Open a treasure that this player may find now
@@ -20,6 +27,7 @@ import { isWaiting, Queue } from "./play-queue.js";
  * @property {number} [supply_left]
  * @property {number} [reactions_missing]
  * @property {true} [by_code]
+ * @property {true} [placeless]
  * @property {number} [x]
  * @property {number} [y]
  * @property {number} [lat]
@@ -38,26 +46,16 @@ import { isWaiting, Queue } from "./play-queue.js";
  * @property {string[]} won
  * @property {string[]} lost
  * @property {Open[]} open
+ * @property {Record<string, number>} reactions
  * @property {string} last_seq
  */
 
 /** @typedef {{ rank?: number, player: string, name?: string, score: string }} Neighbour */
-/** @typedef {{ rank?: number, players: number, entries: Neighbour[] }} Around */
+/** @typedef {{ rank?: number, players: number, entries: Neighbour[], final?: boolean, frozen_epoch?: string }} Around */
 
 /**
- * @typedef {object} Me
- * @property {string} [key] stored before joining, so that a retry yields the same player
- * @property {string} [code]
- * @property {string} [player]
- * @property {string} [token]
- * @property {string} [name]
- * @property {string} [cluster] the id of the cluster that last accepted the token
- * @property {true} [gone] the previous player was forgotten, and nobody has joined since
- */
-
-/**
- * @typedef {{ kind: "done", entry: Entry } | { kind: "won", treasure: string } | { kind: "lost", treasure: string } |
- *   { kind: "kept" } | { kind: "unkept" } | { kind: "busy" } | { kind: "forgotten" }} News
+ * @typedef {{ kind: "late" } | { kind: "won", treasure: string } | { kind: "lost", treasure: string } |
+ *   { kind: "reactions", emoji: string[] } | { kind: "forgotten" }} News
  */
 
 const NEIGHBOURS = 5;
@@ -65,20 +63,17 @@ const QUIET_MS = 15000;
 /** While something is being decided. */
 const BUSY_MS = 2000;
 const RETRY_MS = 2000;
-const RETRY_MAX_MS = 20000;
 /** Who saves his proof gets the newest that comes within this time. */
 const SAVE_MS = 3000;
-/** Of a join that the cluster is too busy for. */
-const JOIN_ATTEMPTS = 4;
 
 /**
- * Does something again and again: after the pause that it asks for, or at once when it is called for. Nothing is done
- * while nobody sees the page.
+ * Does something again and again: after the pause that it asks for, or at once when it is called for.
  *
  * @param {() => Promise<number>} work
+ * @param {boolean} [whileHidden] otherwise nothing is done while nobody sees the page
  * @returns {() => void} calls for it
  */
-function repeat(work) {
+function repeat(work, whileHidden = false) {
   let called = false;
   let wake = () => {};
   const turn = async () => {
@@ -90,7 +85,7 @@ function repeat(work) {
         setTimeout(wake, pauseMs);
       });
     }
-    if (document.hidden)
+    if (document.hidden && !whileHidden)
       await new Promise((resolve) => document.addEventListener("visibilitychange", resolve, { once: true }));
     turn();
   };
@@ -99,36 +94,6 @@ function repeat(work) {
     called = true;
     wake();
   };
-}
-
-/** @param {Uint8Array} bytes */
-function base64url(bytes) {
-  return btoa(String.fromCharCode(...bytes))
-    .replaceAll("+", "-")
-    .replaceAll("/", "_")
-    .replaceAll("=", "");
-}
-
-/** @param {unknown} error */
-export function isBusy(error) {
-  return error instanceof Silence ? error.busy : error instanceof Problem && error.status === 429;
-}
-
-/**
- * A token begins with whose it is.
- *
- * @param {string} token
- * @returns {string | undefined}
- */
-export function playerOf(token) {
-  try {
-    const bytes = atob(token.slice("p1.".length).replaceAll("-", "+").replaceAll("_", "/"));
-    const digits = [...bytes.slice(0, 16)].map((byte) => byte.charCodeAt(0).toString(16).padStart(2, "0"));
-    if (!token.startsWith("p1.") || digits.length < 16) return undefined;
-    return digits.join("").replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
-  } catch {
-    return undefined;
-  }
 }
 
 export class Game {
@@ -141,68 +106,56 @@ export class Game {
     this.hunt = hunt;
     this.changed = changed;
     this.tell = tell;
-    /** @type {Me} */
-    this.me = this.read("me") ?? {};
+    this.identity = new Identity(hunt);
     /** @type {Hunt | undefined} */
-    this.info = this.read("info");
+    this.info = readLocal(hunt, "info");
     /** @type {Page | undefined} */
-    this.page = this.read("page");
+    this.page = readLocal(hunt, "page");
     /** @type {Around | undefined} */
-    this.around = this.read("around");
+    this.around = readLocal(hunt, "around");
     /**
      * Places that were shown: those of treasures that are found are not told any more.
      *
      * @type {Record<string, Open>}
      */
-    this.places = this.read("places") ?? {};
-    /** @type {Queue | undefined} */
-    this.queue = undefined;
+    this.places = readLocal(hunt, "places") ?? {};
+    /** @type {Outbox | undefined} */
+    this.outbox = undefined;
     /** @type {Proof | undefined} */
     this.proof = undefined;
-    /** @type {Entry[]} */
-    this.entries = [];
     /** Treasures whose winners are not known yet, as far as this phone's claims go. */
     this.undecided = new Set();
     this.online = true;
     this.unknown = false; // there is no such hunt
     /** @type {import("./play-rules.js").Access} */
     this.access = "granted";
-    /** The cluster's id, or "" if it must be read again. */
+    /** The cluster's id. */
     this.cluster = "";
+    /** How far the cluster's clock is ahead of the phone's. */
+    this.aheadMs = 0;
+    /** When `info` was read; 0 after an outage. */
     this.lookedAt = 0;
     this.failedLooks = 0;
-    this.retryMs = 0;
+    this.failedSends = 0;
     this.deliver = () => {};
     this.refresh = () => {};
     this.prove = () => {};
   }
 
-  /** @param {string} what */
-  read(what) {
-    try {
-      return JSON.parse(localStorage.getItem(`cairn-play-${this.hunt}-${what}`) ?? "null") ?? undefined;
-    } catch {
-      return undefined;
-    }
+  get me() {
+    return this.identity.me;
   }
 
-  /**
-   * @param {string} what
-   * @param {unknown} value
-   */
-  write(what, value) {
-    try {
-      localStorage.setItem(`cairn-play-${this.hunt}-${what}`, JSON.stringify(value));
-    } catch {
-      // It is there as long as the page is open.
-    }
+  /** The cluster's time. */
+  now() {
+    return Date.now() + this.aheadMs;
   }
 
   start() {
     if (this.me.gone) this.clearStores(); // the page may have been closed halfway through
     this.open();
     this.refresh = repeat(() => this.lookAround());
-    this.deliver = repeat(() => this.sendWaiting());
+    this.deliver = repeat(() => this.sendWaiting(), true);
     this.prove = repeat(() => this.keepProof());
     addEventListener("online", () => {
       this.deliver();
@@ -210,7 +163,13 @@ export class Game {
     });
     addEventListener("offline", () => {
       this.online = false;
+      this.lookedAt = 0;
       this.changed();
+    });
+    addEventListener("storage", ({ key }) => key === localKey(this.hunt, "me") && this.followOtherTabs());
+    document.addEventListener("visibilitychange", () => {
+      this.followOtherTabs(); // a suspended tab gets no storage events
+      this.deliver();
     });
   }
 
@@ -222,22 +181,28 @@ export class Game {
     return this.isIn() && this.access === "granted";
   }
 
-  /** The queue of who plays here now. */
+  /** Opens the present player's queue. */
   open() {
-    if (this.me.player === undefined) return;
-    this.queue = new Queue(this.hunt, this.me.player);
-    this.proof = new Proof(this.queue);
-    this.showQueue();
-  }
-
-  async showQueue() {
-    const { queue } = this;
-    const entries = await queue?.list();
-    if (entries !== undefined && queue === this.queue) this.entries = entries;
-    this.changed();
+    const { player } = this.me;
+    if (player === undefined || this.outbox?.queue.player === player) return;
+    /** @type {Outbox} */
+    const outbox = new Outbox(this.hunt, player, (ended) => outbox === this.outbox && this.take(ended));
+    this.outbox = outbox;
+    this.proof = new Proof(outbox.queue);
+    outbox.reload();
   }
 
   // --- Coming in
+
+  /** Takes over the player that another tab has stored or forgotten. Returns whether the token has changed. */
+  followOtherTabs() {
+    const { player, token } = this.me;
+    this.identity.reload();
+    if (token === this.me.token) return false;
+    if (player !== this.me.player) this.clearMemory();
+    this.begin();
+    return true;
+  }
 
   /**
    * Only the player calls for this, by pressing Start: the page never joins by itself.
@@ -246,63 +211,54 @@ export class Game {
    * @param {string} code
    */
   async join(name, code) {
-    const told = await this.requestJoin(name, code).catch(async (error) => {
+    if (this.followOtherTabs() && this.isIn()) return;
+    const told = await this.identity.register(name, code).catch(async (error) => {
       if (!isRejectedToken(error)) throw error;
       // The key is an erased player's, or revoked. If the page still had the name, the player is told first.
       const wasIn = this.isIn();
       await this.forget(wasIn ? { gone: true } : {});
-      return wasIn ? undefined : this.requestJoin(name, code);
+      return wasIn ? undefined : this.identity.register(name, code);
     });
     if (told === undefined) return;
     const { key, token } = this.me;
     // After a restore the same player of the same hunt gets the same token. Anyone else must not inherit the claims.
-    if (token !== undefined && token !== told.token) await this.forget();
-    this.come({ key, code, player: told.player, token: told.token, name: told.name });
-    await this.queue?.skip(Number(told.last_seq));
+    const dropped = token !== undefined && token !== told.token ? await this.forget() : undefined;
+    this.doubtInstance();
+    this.identity.replace({ key, code, player: told.player, token: told.token, name: told.name, dropped });
+    this.begin();
+    await this.outbox?.queue.skipTo(Number(told.last_seq));
   }
 
   /**
-   * @param {string} name
-   * @param {string} code
-   */
-  async requestJoin(name, code) {
-    if (this.me.key === undefined) this.remember({ key: base64url(crypto.getRandomValues(new Uint8Array(16))) });
-    const json = { key: this.me.key, code, ...(name !== "" && { name }) };
-    for (let attempt = 1; ; attempt++) {
-      try {
-        return await ask(`/v1/hunts/${this.hunt}/join`, { method: "POST", json });
-      } catch (error) {
-        if (!isBusy(error) || attempt === JOIN_ATTEMPTS) throw error;
-        await sleep(backoffMs(attempt));
-      }
-    }
-  }
-
-  /** @param {Me} changes */
-  remember(changes) {
-    this.me = { ...this.me, ...changes };
-    this.write("me", this.me);
-  }
-
-  /**
-   * By a link of the organiser's.
+   * By a link from the organiser or from another phone. The previous player's queue stays stored.
    *
    * @param {string} token
    */
   comeWith(token) {
     const player = playerOf(token);
-    if (player !== undefined) this.come({ player, token });
+    if (token === this.me.token) return;
+    const instance = player === this.me.player ? this.me.instance : undefined;
+    if (player !== this.me.player) {
+      this.clearMemory();
+      this.clearCache();
+    }
+    this.doubtInstance();
+    this.identity.replace({ player, token, instance });
+    this.begin();
   }
 
-  /** @param {Me} me */
-  come(me) {
-    this.me = me;
-    this.write("me", me);
+  /** A new token may be for a later hunt than the phone knows, so the next finds belong to whichever is current. */
+  doubtInstance() {
+    if (this.info !== undefined) this.setInfo({ ...this.info, instance: undefined });
+    this.lookedAt = 0;
+  }
+
+  begin() {
     this.access = "granted";
-    navigator.storage?.persist?.();
     this.open();
     this.refresh();
     this.deliver();
+    this.changed();
   }
 
   // --- Leaving
@@ -311,14 +267,9 @@ export class Game {
   async reviewAccess() {
     const { token } = this.me;
     const access = await checkAccess(this.hunt, this.me);
-    if (token !== this.me.token) return;
-    /** @type {Me} */
-    const stored = this.read("me") ?? {};
-    if (stored.token !== undefined && stored.token !== token) {
-      // Another tab has joined, or has opened the organiser's link. What is stored is now that player's.
-      this.clearMemory();
-      this.come(stored);
-    } else if (access === "gone") await this.forget({ gone: true });
+    if (this.followOtherTabs() || token !== this.me.token) return;
+    if (access === "gone") await this.forget({ gone: true });
+    else if (access === "reset") await this.forget({ gone: true, reset: true });
     else this.access = access;
   }
 
@@ -326,96 +277,110 @@ export class Game {
    * Deletes everything that this phone knows of the player.
    *
    * @param {Me} [me] what remains
+   * @returns {Promise<number>} how many finds were deleted unsent
    */
   async forget(me = {}) {
+    const unsent = (/** @type {Entry} */ entry) =>
+      isClaim(entry) && (isWaiting(entry) || (entry.untold && entry.rejection?.code === "other_hunt"));
+    const dropped = ((await this.outbox?.queue.list()) ?? []).filter(unsent).length;
     this.clearMemory();
-    this.me = me;
-    this.write("me", me);
-    for (const what of ["page", "around", "places"]) this.write(what, null);
+    this.identity.replace(me.gone ? { ...me, dropped } : me);
+    this.clearCache();
     this.changed();
     await this.clearStores();
+    return dropped;
   }
 
   clearMemory() {
-    this.page = this.around = this.queue = this.proof = undefined;
+    this.outbox?.stall("denied");
+    this.page = this.around = this.outbox = this.proof = undefined;
     this.places = {};
-    this.entries = [];
     this.undecided.clear();
     this.access = "granted";
     this.tell({ kind: "forgotten" });
   }
 
+  clearCache() {
+    for (const what of ["page", "around", "places"]) writeLocal(this.hunt, what, undefined);
+  }
+
   /** Storage that cannot be opened must not keep anyone from joining. */
   clearStores() {
-    return Promise.allSettled([new Queue(this.hunt, "").clear(), clearProof(this.hunt)]);
+    return Promise.allSettled([clearQueues(this.hunt), clearProof(this.hunt)]);
   }
 
-  // --- Claims
+  // --- Actions
 
   /**
-   * @param {Place} place
-   * @param {string} [code]
-   */
-  async claim(place, code) {
-    try {
-      await this.queue?.add(place, code);
-    } catch {
-      return this.claimUnkept({ place, code });
-    }
-    await this.showQueue();
-    if (!this.online) this.tell({ kind: "kept" });
-    this.retryMs = 0;
-    this.deliver();
-  }
-
-  /**
-   * The phone cannot write it down: it is judged now, or its player has to try again.
+   * Queues an action.
    *
-   * @param {Pick<Entry, "place" | "code">} claim
+   * @param {import("./play-rules.js").Draft} draft
+   * @returns {Promise<number | undefined>} its entry's id; undefined if the queue is full
    */
-  async claimUnkept(claim) {
-    try {
-      const entry = await this.queue?.sendUnkept(claim, Number(this.page?.last_seq ?? 0), this.me.token);
-      if (entry === undefined) this.tell({ kind: "unkept" });
-      else this.take(entry);
-      this.refresh();
-    } catch (error) {
-      this.missed(error);
-      this.tell({ kind: "unkept" });
-      if (isRejectedToken(error)) this.refresh();
-    }
+  async submit(draft) {
+    return this.outbox?.queue.add({ ...draft, instance: this.info?.instance });
+  }
+
+  /**
+   * Sends the queue now, and resolves to the first news of one of its entries.
+   *
+   * @param {number} id
+   * @returns {Promise<import("./play-outbox.js").Reply>}
+   */
+  async follow(id) {
+    const { outbox } = this;
+    if (outbox === undefined) return { obstacle: "denied" };
+    const reply = outbox.expect(id);
+    await outbox.reload();
+    if (!this.online) outbox.stall("offline");
+    this.failedSends = 0;
+    this.deliver();
+    return reply;
   }
 
   /** @returns {Promise<number>} when to try again */
   async sendWaiting() {
-    if (this.queue === undefined || !this.mayPlay()) return QUIET_MS;
+    const { outbox } = this;
+    if (outbox === undefined) return QUIET_MS;
+    await outbox.reload();
+    const first = outbox.entries.find(isWaiting)?.id;
+    if (first === undefined) return QUIET_MS;
     try {
-      const done = await this.queue.deliver(this.me.token);
-      if (done.length > 0) this.reached(); // with nothing to send nobody was asked
-      for (const entry of done) this.take(entry);
-      if (done.length > 0) {
-        this.refresh();
-        this.prove();
+      // Claims must not be sent to another hunt that has taken this one's id meanwhile.
+      if (this.isOutOfTouch()) await this.lookAtHunt();
+      while (outbox === this.outbox && this.mayPlay() && this.info !== undefined) {
+        const sent = await outbox.queue.sendNext(this.me.token, this.info);
+        if (sent) this.online = true;
+        await outbox.reload();
+        if (sent) continue;
+        this.failedSends = 0;
+        if (outbox.entries.find(isWaiting)?.id !== first) {
+          this.refresh();
+          this.prove();
+        }
+        return outbox.dueInMs() ?? QUIET_MS;
       }
-      this.retryMs = done.length > 0 ? 0 : Math.min(RETRY_MAX_MS, this.retryMs + RETRY_MS);
+      outbox.stall("denied");
+      return QUIET_MS;
     } catch (error) {
-      const before = this.online;
       this.missed(error);
-      if (before && !this.online) this.tell({ kind: "kept" });
-      else if (isBusy(error) && this.retryMs === 0) this.tell({ kind: "busy" });
-      if (isRejectedToken(error)) this.refresh();
-      this.retryMs = Math.min(RETRY_MAX_MS, this.retryMs + RETRY_MS);
+      outbox.stall(isRejectedToken(error) ? "denied" : this.online ? "busy" : "offline");
+      if (error instanceof Problem) this.refresh();
+      this.changed();
+      return backoffMs(++this.failedSends);
     }
-    await this.showQueue();
-    return this.entries.some(isWaiting) ? this.retryMs : QUIET_MS;
   }
 
-  /** @param {Entry} entry */
-  take(entry) {
-    const { outcome, treasure, score } = entry.result ?? {};
-    if (outcome === "pending") this.undecided.add(treasure);
-    if (score !== undefined && this.page !== undefined) this.page = { ...this.page, score };
-    this.tell({ kind: "done", entry });
+  /** @param {Entry[]} ended */
+  take(ended) {
+    for (const entry of ended.filter(isAccepted)) {
+      const { outcome, treasure, score } = entry.result ?? {};
+      if (outcome === "pending") this.undecided.add(treasure);
+      if (this.page !== undefined && Number(score) > Number(this.page.score))
+        this.page = { ...this.page, score: String(score) };
+    }
+    if (this.outbox?.late().length) this.tell({ kind: "late" });
+    this.changed();
   }
 
   // --- What proves them
@@ -437,29 +402,45 @@ export class Game {
 
   // --- What is new
 
-  reached() {
-    if (!this.online) this.deliver();
-    this.online = true;
-  }
-
   /** @param {unknown} error */
   missed(error) {
     if (error instanceof DOMException) return; // of the phone's storage
     if (error instanceof Problem) return;
     this.online = isBusy(error);
-    this.cluster = "";
+    this.lookedAt = 0;
+  }
+
+  /** A hunt can be replaced, or the cluster restored, unnoticed only during an outage or a gap between polls. */
+  isOutOfTouch() {
+    return Math.abs(Date.now() - this.lookedAt) > 2 * QUIET_MS;
+  }
+
+  /** @param {Hunt | undefined} info */
+  setInfo(info) {
+    this.info = info;
+    writeLocal(this.hunt, "info", info);
+  }
+
+  async lookAtHunt() {
+    const info = await findHunt(this.hunt);
+    if (this.isOutOfTouch()) {
+      const cluster = await learnNodes();
+      this.cluster = cluster.cluster_id;
+      this.aheadMs = clockAhead(cluster, Date.now());
+    }
+    this.unknown = info === undefined;
+    this.setInfo(info);
+    this.lookedAt = Date.now();
   }
 
   /** @returns {Promise<number>} when to look again */
   async lookAround() {
     try {
-      this.info = await findHunt(this.hunt);
-      this.unknown = this.info === undefined;
-      this.write("info", this.info);
-      const cluster = await this.identifyCluster();
-      if (this.mayPlay()) await this.lookAtMe(cluster);
+      await this.lookAtHunt();
+      if (this.mayPlay()) await this.lookAtMe();
       else if (this.isIn()) await this.reviewAccess();
-      this.reached();
+      if (!this.online) this.deliver();
+      this.online = true;
       this.failedLooks = 0;
     } catch (error) {
       this.missed(error);
@@ -470,20 +451,8 @@ export class Game {
     return this.undecided.size > 0 ? BUSY_MS : QUIET_MS;
   }
 
-  /** A restore changes the id. It takes the cluster down, so it can only have happened since an outage or a gap. */
-  async identifyCluster() {
-    if (this.cluster === "" || Date.now() - this.lookedAt > 2 * QUIET_MS)
-      this.cluster = (await learnNodes()).cluster_id;
-    this.lookedAt = Date.now();
-    return this.cluster;
-  }
-
-  /**
-   * One request after the other: in parallel they would hold two of the node's connections.
-   *
-   * @param {string} cluster its id
-   */
-  async lookAtMe(cluster) {
+  /** One request after the other: in parallel they would hold two of the node's connections. */
+  async lookAtMe() {
     const { player, token } = this.me;
     const path = `/v1/hunts/${this.hunt}`;
     let page;
@@ -493,24 +462,35 @@ export class Game {
       if (isRejectedToken(error)) return this.reviewAccess();
       throw error;
     }
-    const around = await ask(`${path}/leaderboard/around/${player}?limit=${NEIGHBOURS}`, { token });
-    if (player !== this.me.player) return; // somebody else plays here meanwhile
-    const changed = page.name !== this.me.name || cluster !== this.me.cluster;
-    if (changed && this.read("me")?.token === token) this.remember({ name: page.name, cluster });
-    this.tellDecided(page);
+    // There may be no board yet, which must not keep the treasures from being shown.
+    const around = await ask(`${path}/leaderboard/around/${player}?limit=${NEIGHBOURS}`, { token }).catch(
+      () => this.around,
+    );
+    if (this.followOtherTabs() || token !== this.me.token) return;
+    const instance = this.info?.instance ?? this.me.instance;
+    if (instance !== (this.me.instance ?? instance)) {
+      // The organiser has given the player the same id in the hunt that replaced theirs.
+      this.places = {};
+      clearProof(this.hunt).catch(() => {});
+    }
+    this.identity.update({ name: page.name, cluster: this.cluster, instance });
+    this.tellChanges(page);
     this.page = page;
     this.around = around;
     for (const open of page.open) {
       if (open.radius !== undefined) this.places[open.id] = open;
     }
-    this.write("page", page);
-    this.write("around", around);
-    this.write("places", this.places);
-    await this.queue?.skip(Number(page.last_seq));
+    writeLocal(this.hunt, "page", page);
+    writeLocal(this.hunt, "around", around);
+    writeLocal(this.hunt, "places", this.places);
+    await this.outbox?.queue.skipTo(Number(page.last_seq));
   }
 
   /** @param {Page} page the new one */
-  tellDecided(page) {
+  tellChanges(page) {
+    const before = this.page?.reactions ?? page.reactions;
+    const emoji = Object.keys(page.reactions).filter((one) => page.reactions[one] > (before[one] ?? 0));
+    if (emoji.length > 0) this.tell({ kind: "reactions", emoji });
     for (const treasure of this.undecided) {
       if (page.won.includes(treasure)) this.tell({ kind: "won", treasure });
       else if (page.lost.includes(treasure)) this.tell({ kind: "lost", treasure });

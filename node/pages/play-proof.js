@@ -4,8 +4,8 @@
  * because they are in many hands. Claims never wait for any of it: what is not to be had now is asked for later.
  */
 import { send } from "./cluster.js";
-import { settled } from "./play-queue.js";
-import { fateByRefusal } from "./play-rules.js";
+import { isAccepted } from "./play-rules.js";
+import { settled, transact } from "./play-store.js";
 
 /** The first one shows most of what was changed; the newest ones have the player's own prizes. */
 const CHECKPOINTS_MAX = 5;
@@ -19,30 +19,15 @@ const RECEIPT = /^cairn receipt\n.+\n.+\n\n— .+\n$/;
 const CHECKPOINT = /cairn\/.+\n[1-9]\d*\n.+\n\n— .+\n$/;
 
 /**
- * A database of its own: another version of the queue's would lock out pages of an older release.
+ * Receipts are keyed by hunt, player and `seq`. A hunt's checkpoints are one list, the oldest first.
  *
  * @template T
  * @param {"receipts" | "checkpoints"} name
  * @param {(store: IDBObjectStore) => Promise<T>} work
  * @returns {Promise<T>}
  */
-async function within(name, work) {
-  const request = indexedDB.open("cairn-proof", 1);
-  request.onupgradeneeded = () => {
-    request.result.createObjectStore("receipts"); // by hunt, player and number
-    request.result.createObjectStore("checkpoints"); // those of a hunt, the oldest first
-  };
-  const database = await settled(request);
-  try {
-    return await work(database.transaction(name, "readwrite").objectStore(name));
-  } finally {
-    database.close();
-  }
-}
-
-/** @param {import("./play-queue.js").Entry} entry */
-function isProvable({ result }) {
-  return ["found", "pending", "won", "lost"].includes(result?.outcome ?? "");
+function within(name, work) {
+  return transact("cairn-proof", ["receipts", "checkpoints"], (transaction) => work(transaction.objectStore(name)));
 }
 
 /**
@@ -87,7 +72,7 @@ export class Proof {
     }
     try {
       for (const entry of await this.queue.list()) {
-        if (isProvable(entry) && !kept.includes(entry.seq) && !this.refused.has(entry.seq))
+        if (isAccepted(entry) && !kept.includes(entry.seq ?? 0) && !this.refused.has(entry.seq))
           await this.fetchReceipt(entry, token);
       }
       if (listDue) await this.fetchCheckpoint();
@@ -98,10 +83,10 @@ export class Proof {
   }
 
   /**
-   * @param {import("./play-queue.js").Entry} entry
+   * @param {import("./play-rules.js").Entry} entry
    * @param {string | undefined} token
    */
-  async fetchReceipt({ seq, result }, token) {
+  async fetchReceipt({ seq = 0, result }, token) {
     const { hunt, player } = this.queue;
     const { status, text } = await send(`/v1/hunts/${hunt}/players/${player}/actions/${seq}/proof`, { token });
     if (status === 200 && RECEIPT.test(text)) {
@@ -110,7 +95,7 @@ export class Proof {
       // By then it is decided, and stands in the list.
       if (result?.outcome === "pending")
         this.listAt = Math.min(this.listAt, Date.now() + SPREAD_MS * (1 + Math.random()));
-    } else if (fateByRefusal(status) === "done") this.refused.add(seq);
+    } else if (![401, 408, 429].includes(status)) this.refused.add(seq);
   }
 
   async fetchCheckpoint() {

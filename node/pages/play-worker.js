@@ -14,14 +14,25 @@ const FILES = [
   "/pages/names.js",
   "/pages/plan.js",
   "/pages/play-access.js",
+  "/pages/play-actions.js",
+  "/pages/play-entrance.js",
   "/pages/play-game.js",
+  "/pages/play-identity.js",
+  "/pages/play-neighbours.js",
+  "/pages/play-notices.js",
+  "/pages/play-outbox.js",
   "/pages/play-place.js",
   "/pages/play-proof.js",
   "/pages/play-queue.js",
   "/pages/play-rules.js",
+  "/pages/play-session.js",
+  "/pages/play-store.js",
+  "/pages/play-transfer.js",
+  "/pages/play-treasures.js",
   "/pages/play-words.js",
   "/pages/play.css",
   "/pages/play.js",
+  "/pages/screen-state.js",
   "/pages/style.css",
   "/pages/vendor/preact.js",
   "/pages/words.js",
@@ -42,11 +53,18 @@ async function kept() {
   return (await caches.keys()).filter((name) => name.startsWith(PREFIX));
 }
 
+/** @param {string} name */
+async function isComplete(name) {
+  const paths = (await (await caches.open(name)).keys()).map((request) => new URL(request.url).pathname);
+  return FILES.every((file) => paths.includes(file));
+}
+
 /** Fetches the release that the node has now, unless it is here. */
 async function renew() {
   const name = tagOf(await fetch(PAGE, { cache: "no-cache" }));
   const before = await kept();
-  if (before[0] === name) return;
+  // The worker of an earlier release may have fetched this one by its own, shorter list of files.
+  if (before[0] === name && (await isComplete(name))) return;
   const answers = await Promise.all(FILES.map((file) => fetch(file, { cache: "no-cache" })));
   if (answers.some((answer) => tagOf(answer) !== name))
     throw new Error("the page's files come from different releases");

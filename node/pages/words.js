@@ -23,6 +23,22 @@ export const language = preferred();
 document.documentElement.lang = language;
 
 /**
+ * The reader's conventions for numbers, also where the texts fall back to English: 1,090 is a fraction in Spain. A
+ * reader who has switched the language gets that language's.
+ */
+function preferredLocale() {
+  const tags = navigator.languages.filter((tag) => tag.startsWith(read()));
+  try {
+    return Intl.NumberFormat.supportedLocalesOf(tags)[0] ?? language;
+  } catch {
+    return language; // some browsers report tags such as "en-US@posix"
+  }
+}
+
+export const locale = preferredLocale();
+const numbers = new Intl.NumberFormat(locale);
+
+/**
  * Each page has its texts as one table for each language.
  *
  * @template T
@@ -43,7 +59,7 @@ export function switchLanguage() {
 
 /** @param {number} number */
 export function count(number) {
-  return new Intl.NumberFormat(language).format(number);
+  return numbers.format(number);
 }
 
 /**

@@ -152,7 +152,7 @@ async function runTest(cluster, browser, name, test) {
     console.log(`FAILED  ${name}\n${error?.stack ?? error}`);
     for (const page of stage.contexts.flatMap((context) => context.pages())) {
       await stage.picture(page, "failed").catch(() => {});
-      console.log(`${page.url()}\n${page.heard.join("\n")}`);
+      console.log(`${page.url()}\n${[...new Set(page.heard)].join("\n")}`);
     }
     await stage.end().catch(() => {});
     return false;

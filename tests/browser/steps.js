@@ -3,7 +3,15 @@ import assert from "node:assert/strict";
 
 import { waitUntil } from "./nodes.js";
 
-const ENGLISH = { name: "Your name", code: "Hunt code", start: "Start", open: "Treasures to find" };
+const ENGLISH = {
+  name: "Your name",
+  code: "Hunt code",
+  start: "Start",
+  open: "Treasures to find",
+  haveCode: "I have a code",
+  treasureCode: "Treasure code",
+  send: "Send",
+};
 
 /** A small flat hunt that players join with the code TENT. */
 export function huntOf(id, more = {}) {
@@ -62,6 +70,24 @@ export async function join(page, name, code, words = ENGLISH) {
   await page.getByLabel(words.code).fill(code);
   await page.getByRole("button", { name: words.start }).tap();
   await page.getByRole("heading", { name: words.open }).waitFor();
+}
+
+/** A new phone whose player has joined a hunt that has the code TENT. */
+export async function phoneIn(stage, hunt, name, options) {
+  const context = await stage.profile(options);
+  const page = await visit(stage, context, `/play/${hunt}`);
+  await join(page, name, "TENT");
+  return { context, page };
+}
+
+export async function sendCode(page, code, words = ENGLISH) {
+  await page.getByRole("button", { name: words.haveCode }).tap();
+  await page.getByLabel(words.treasureCode).fill(code);
+  await page.getByRole("button", { name: words.send, exact: true }).tap();
+}
+
+export function scoreIs(page, text) {
+  return page.locator(".score strong").getByText(text, { exact: true }).waitFor();
 }
 
 export function said(page, text) {

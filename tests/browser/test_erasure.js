@@ -43,9 +43,9 @@ async function queueFind({ context, page }) {
   await page.getByText("1 find to send").waitFor();
 }
 
-async function assertForgotten(phone) {
+async function assertForgotten(phone, reason = GONE) {
   const { page, me } = phone;
-  await page.getByText(GONE).waitFor();
+  await page.getByText(reason).waitFor();
   const traces = new RegExp([me.name, me.key, me.token, me.player, "TENT", "crane", "lighthouse", '"seq"'].join("|"));
   await waitUntil("storage without the player", async () => !traces.test(await storage(page)));
   assert.equal(await page.getByLabel("Your name").inputValue(), "");
@@ -128,7 +128,7 @@ export const longTests = {
     await home.ask("DELETE", "/v1/hunts/twice");
     await stage.cluster.play(huntOf("twice"));
     await phone.context.setOffline(false);
-    await assertForgotten(phone);
+    await assertForgotten(phone, "The organiser has deleted this hunt");
     assert.equal(phone.joins, 0);
     assert.equal((await home.ask("GET", `/v1/hunts/twice/players/${phone.me.player}`)).last_seq, "0");
   },

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join as pathOf } from "node:path";
 
 import { programOf, waitUntil } from "./nodes.js";
-import { join, said } from "./steps.js";
+import { join, said, sendCode } from "./steps.js";
 
 const PARK = `
 hunt: park
@@ -31,13 +31,21 @@ treasures:
 `;
 
 /** What a page weighs with everything that it asks for until it can be played. */
-const PAGE_BYTES_MAX = 100_000;
+const PAGE_BYTES_MAX = 125_000;
 
 function moveTo(context, latitude) {
   return context.setGeolocation({ latitude, longitude: 13.4, accuracy: 5 });
 }
 
-const GERMAN = { name: "Dein Name", code: "Code der Schatzsuche", start: "Los geht’s", open: "Zu finden" };
+const GERMAN = {
+  name: "Dein Name",
+  code: "Code der Schatzsuche",
+  start: "Los geht’s",
+  open: "Zu finden",
+  haveCode: "Ich habe einen Code",
+  treasureCode: "Code am Schatz",
+  send: "Senden",
+};
 
 /** Storage that is gone is as if no receipt had ever come: all are asked for again. */
 function loseProof(page) {
@@ -56,19 +64,13 @@ function closeStorage(page) {
   return page.evaluate(() => {
     const { transaction } = IDBDatabase.prototype;
     IDBDatabase.prototype.transaction = function (...how) {
-      if (this.name === "cairn-play-quay") {
+      if (this.name === "cairn-queue") {
         IDBDatabase.prototype.transaction = transaction;
         this.close();
       }
       return transaction.apply(this, how);
     };
   });
-}
-
-async function sendCode(page, code) {
-  await page.getByRole("button", { name: "Ich habe einen Code" }).tap();
-  await page.getByLabel("Code am Schatz").fill(code);
-  await page.getByRole("button", { name: "Senden" }).tap();
 }
 
 /** What `cairnctl verify` says of the file that the page saves, beside the hunt's list. */
@@ -181,12 +183,14 @@ export const tests = {
         throw new DOMException("no storage", "UnknownError");
       };
     });
-    await closeStorage(page);
-    await sendCode(page, "K7QXM2PLRA");
+    await sendCode(page, "K7QXM2PLRA", GERMAN);
     await said(page, "Gefunden: Cellar.");
     await context.setOffline(true);
-    await sendCode(page, "WT4C93HNKX");
-    await said(page, "Das kam nicht an");
+    await sendCode(page, "WT4C93HNKX", GERMAN);
+    await said(page, "Lass die Seite offen");
+    await stage.picture(page, "play-no-storage");
+    await context.setOffline(false);
+    await said(page, "Gefunden: Tower.");
   },
 
   async "a card's code is scanned before joining, another one is typed, and a pause loses nothing"(stage) {
@@ -206,6 +210,7 @@ export const tests = {
     await page.getByRole("button", { name: "Send" }).tap();
     await said(page, "Found: Tower. 70 points!");
 
+    await page.locator("li", { hasText: "Tower" }).waitFor(); // a poll during the pause would empty the list
     await home.ask("PUT", "/v1/hunts/quay/pause", {});
     await page.getByRole("button", { name: "Claim: Crane" }).tap();
     await page.getByText("1 find to send").waitFor();
@@ -213,7 +218,7 @@ export const tests = {
     await said(page, "Found: Crane.");
 
     // Somebody else's link asks first, and playwright says no.
-    await page.goto(`${home.url}/play/quay#t=p1.${"A".repeat(43)}`);
+    await page.goto(`${home.url}/play/quay#t=p1.${"A".repeat(48)}`);
     await page.getByRole("button", { name: "Claim: Lighthouse" }).tap();
     await said(page, "Found: Lighthouse.");
   },

@@ -1,0 +1,204 @@
+/** The player's actions on /play: claims by position or by code, and reactions. */
+import { sleep } from "./cluster.js";
+import { locate } from "./play-place.js";
+import { accuracyAdvice, describe, draw, game, hunt, say, sayResult, view, words } from "./play-session.js";
+import { count } from "./words.js";
+
+/** @typedef {import("./play-outbox.js").Reply} Reply */
+/** @typedef {import("./play-place.js").Fix} Fix */
+
+/** A worse position would find a treasure by luck only, unless its radius is as large. */
+const USELESS_M = 500;
+/** For the result of a code alone, before the page fetches a position in case it needs one. */
+const CODE_ALONE_MS = 1500;
+const CODE_KEY = `cairn-play-${hunt}-code`;
+
+/**
+ * A code that is not in the queue yet: it came before the player joined, or waits for a position. It survives a reload
+ * of this tab.
+ */
+let codeAtHand = "";
+try {
+  codeAtHand = sessionStorage.getItem(CODE_KEY) ?? "";
+} catch {
+  // Storage is blocked.
+}
+
+/** Codes that wait for a position. */
+let placing = 0;
+
+export function heldCode() {
+  return codeAtHand;
+}
+
+/** @param {string} code */
+function holdCode(code) {
+  codeAtHand = code;
+  try {
+    if (code === "") sessionStorage.removeItem(CODE_KEY);
+    else sessionStorage.setItem(CODE_KEY, code);
+  } catch {
+    // It then lasts only while the page is open.
+  }
+}
+
+/**
+ * Never rejects.
+ *
+ * @param {(fix: Fix) => void} onFix
+ * @returns {Promise<{ fix: Fix, trouble?: undefined } | { fix?: undefined, trouble: string }>}
+ */
+async function usablePosition(onFix) {
+  try {
+    const fix = await locate(onFix);
+    view.located = true;
+    const radii = (game.page?.open ?? []).map(({ radius = 0 }) => radius);
+    return fix.accuracy <= Math.max(USELESS_M, ...radii) ? { fix } : { trouble: accuracyAdvice(fix.accuracy) };
+  } catch (why) {
+    return { trouble: words.noPosition[/** @type {import("./play-place.js").Failure} */ (why)] };
+  }
+}
+
+/** The same, while the player watches. */
+async function findPosition() {
+  view.locating = true;
+  say(words.locating);
+  const position = await usablePosition(({ accuracy }) =>
+    say(`${words.locating} ${words.accurateTo(count(Math.ceil(accuracy)))}`),
+  );
+  view.locating = false;
+  return position;
+}
+
+/**
+ * @param {Reply} reply
+ * @param {string} [trouble] why a code has no position
+ */
+function sayReply(reply, trouble) {
+  const { outbox } = game;
+  if ("obstacle" in reply) {
+    const kept = outbox?.isVolatile() ? words.keptInMemory : words.kept[reply.obstacle];
+    if (outbox !== undefined) say(trouble === undefined ? kept : `${kept} ${trouble}`, trouble === undefined);
+    return;
+  }
+  const { entry } = reply;
+  const unplaced = entry.unplaced && entry.result?.outcome === "nothing";
+  if (unplaced || entry.rejection?.field?.endsWith(".code")) view.codeForm = entry.action.code;
+  if (unplaced && trouble !== undefined) say(`${describe(entry)} ${trouble}`);
+  else sayResult(entry);
+  outbox?.acknowledge([entry]);
+}
+
+/**
+ * @param {import("./play-rules.js").Draft} draft
+ * @returns {Promise<number | undefined>} the entry's id; undefined if the player was told that the queue is full
+ */
+async function submit(draft) {
+  const id = await game.submit(draft);
+  if (game.isIn()) say(id === undefined ? words.queueFull : words.sending);
+  return id;
+}
+
+/**
+ * @param {import("./play-rules.js").Draft} draft
+ * @param {string} [trouble] why a code has no position
+ */
+export async function claim(draft, trouble) {
+  const id = await submit(draft);
+  if (id !== undefined) sayReply(await game.follow(id), trouble);
+}
+
+export async function claimHere() {
+  const { fix, trouble } = await findPosition();
+  if (fix === undefined) say(trouble);
+  else await claim({ action: { lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy });
+}
+
+/** @param {string} code */
+async function claimCodeWithPosition(code) {
+  placing++;
+  holdCode(code);
+  const { fix, trouble } = await findPosition();
+  holdCode("");
+  placing--;
+  if (fix === undefined) await claim({ action: { code }, unplaced: true }, trouble);
+  else await claim({ action: { code, lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy });
+}
+
+/**
+ * Adds the position to a code that has to wait anyway. The player can go on meanwhile.
+ *
+ * @param {import("./play-outbox.js").Outbox} outbox
+ * @param {number} id
+ * @param {Promise<Reply>} first
+ */
+async function placeInBackground(outbox, id, first) {
+  const position = usablePosition(() => {}).then(async ({ fix, trouble }) => {
+    if (fix !== undefined) await outbox.queue.addPlace(id, { lat: fix.lat, lon: fix.lon }, fix.accuracy);
+    game.deliver();
+    return trouble;
+  });
+  const reply = await first;
+  if ("entry" in reply) return sayReply(reply);
+  say(words.addingPosition, true);
+  const trouble = await position;
+  if (view.said.text === words.addingPosition) sayReply(reply, trouble);
+}
+
+/**
+ * For a code that may or may not need a position: it is sent alone at once, and with a position if that finds nothing.
+ *
+ * @param {string} code
+ * @param {boolean} placed a treasure that is open may need a position with its code
+ */
+async function claimCodeAloneFirst(code, placed) {
+  const { outbox } = game;
+  const id = await submit({ action: { code }, unplaced: true });
+  if (id === undefined || outbox === undefined) return;
+  const first = game.follow(id);
+  const reply = await Promise.race([first, sleep(CODE_ALONE_MS)]);
+  if (reply === undefined || "obstacle" in reply) return placeInBackground(outbox, id, first);
+  if (!placed || reply.entry.result?.outcome !== "nothing")
+    return sayReply({ entry: { ...reply.entry, unplaced: undefined } });
+  const { fix, trouble } = await findPosition();
+  if (fix === undefined) return sayReply(reply, trouble);
+  await outbox.queue.addPlace(id, { lat: fix.lat, lon: fix.lon }, fix.accuracy);
+  sayReply(await game.follow(id));
+}
+
+/** @param {string} code */
+export async function claimCode(code) {
+  view.codeForm = undefined;
+  if (!game.isIn() || game.info === undefined) {
+    holdCode(code);
+    return draw();
+  }
+  holdCode("");
+  if (game.info.plane !== "geo" || game.info.placed_codes === false) return claim({ action: { code } });
+  const coded = (game.page?.open ?? []).filter((open) => open.by_code);
+  const placed = coded.some((open) => !open.placeless);
+  if (placed && coded.every((open) => !open.placeless)) return claimCodeWithPosition(code);
+  // The list is missing just after joining.
+  return claimCodeAloneFirst(code, placed || coded.length === 0);
+}
+
+/** Claims a code that came before its player did. */
+export function claimHeldCode() {
+  if (codeAtHand !== "" && placing === 0 && game.mayPlay() && game.info !== undefined) claimCode(codeAtHand);
+}
+
+/**
+ * @param {string} to a player's id
+ * @param {string} name
+ * @param {string} emoji
+ */
+export async function react(to, name, emoji) {
+  const id = await submit({ action: { to, emoji } });
+  if (id === undefined) return;
+  const reply = await game.follow(id);
+  if ("obstacle" in reply) return sayReply(reply);
+  const outcome = reply.entry.result?.outcome;
+  if (outcome === "reacted") say(words.reactionSent(emoji, name), true);
+  else say(outcome === "rate_limited" ? words.said.rate_limited : words.reactionFailed);
+  await game.outbox?.acknowledge([reply.entry]);
+}

@@ -1,0 +1,80 @@
+/** The player's standing on /play: score, rank, neighbours on the board, and reactions to and from them. */
+import { namesOf } from "./names.js";
+import { react } from "./play-actions.js";
+import { game, words } from "./play-session.js";
+import { isFrozen, phaseOf } from "./screen-state.js";
+import { html, useState } from "./vendor/preact.js";
+import { count } from "./words.js";
+
+function describeRank() {
+  const { info, around, page } = game;
+  const rank = around?.rank ?? page?.rank;
+  const frozen = around?.frozen_epoch !== undefined || (info !== undefined && isFrozen(info, game.now()));
+  if (rank === undefined) return frozen ? "" : words.unranked;
+  const standing = words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
+  if (frozen) return words.rankAtFreeze(standing);
+  if (info === undefined || phaseOf(info, game.now()) !== "over") return standing;
+  return around?.final ? words.finalRank(standing) : words.counting(standing);
+}
+
+export function Score() {
+  const score = Number(game.page?.score ?? 0);
+  const name = game.page === undefined ? game.me.name : game.page.name;
+  const received = Object.entries(game.page?.reactions ?? {});
+  return html`${name !== undefined && html`<p class="player"><bdi>${name}</bdi></p>`}
+    <p class="score"><strong class="number">${count(score)}</strong> ${words.points(score)}</p>
+    ${!game.page?.banned && html`<p class="quiet">${describeRank()}</p>`}
+    ${
+      received.length > 0 &&
+      html`<p class="received">
+        <span class="quiet">${words.received}</span>
+        ${received.map(([emoji, times]) => html` <span class="chip" key=${emoji}>${emoji} ${count(times)}</span>`)}
+      </p>`
+    }`;
+}
+
+/** @param {{ player: string, name: string, emoji: string[] }} props */
+function Reactions({ player, name, emoji }) {
+  const [open, setOpen] = useState(false);
+  const button = (/** @type {string} */ one) => {
+    const onClick = () => {
+      setOpen(false);
+      react(player, name, one);
+    };
+    return html`<button class="emoji" key=${one} aria-label=${words.sendEmoji(one, name)} onClick=${onClick}>
+      ${one}
+    </button>`;
+  };
+  if (emoji.length === 1) return button(emoji[0]);
+  return html`<button
+      class="emoji"
+      aria-label=${words.reactTo(name)}
+      aria-expanded=${open}
+      onClick=${() => setOpen(!open)}
+    >
+      ${open ? "×" : html`${emoji[0]}<small>+</small>`}
+    </button>
+    ${open && html`<div class="palette">${emoji.map(button)}</div>`}`;
+}
+
+export function Neighbours() {
+  const entries = game.around?.entries ?? [];
+  const names = namesOf(entries);
+  const playing = game.info !== undefined && phaseOf(game.info, game.now()) === "open";
+  const emoji = (playing && game.info?.reactions) || [];
+  if (entries.length < 2) return null;
+  return html`<section>
+    <h2>${words.neighbours}</h2>
+    <ol class="neighbours ${emoji.length > 0 ? "with-emoji" : ""}">
+      ${entries.map(({ player, rank, score }, at) => {
+        const me = player === game.me.player;
+        return html`<li key=${player} class=${me ? "me" : ""}>
+          <span class="place number">${rank !== undefined ? count(rank) : "–"}</span>
+          <span class="what"><bdi>${names[at]}</bdi>${me && ` (${words.you})`}</span>
+          <span class="number">${count(Number(score))}</span>
+          ${!me && emoji.length > 0 && html`<${Reactions} player=${player} name=${names[at]} emoji=${emoji} />`}
+        </li>`;
+      })}
+    </ol>
+  </section>`;
+}

@@ -1,0 +1,158 @@
+/** The treasures on /play: those to find, with their distances or on a plan, and those that were found. */
+import { titleOf } from "./names.js";
+import { Plan } from "./plan.js";
+import { claim } from "./play-actions.js";
+import { distance, isPermitted, watch } from "./play-place.js";
+import { accuracyAdvice, COARSE_M, game, hunt, say, view, words } from "./play-session.js";
+import { phaseOf } from "./screen-state.js";
+import { html, useEffect, useState } from "./vendor/preact.js";
+import { count } from "./words.js";
+
+/** @typedef {import("./play-game.js").Open} Open */
+/** @typedef {import("./play-place.js").Fix} Fix */
+
+/** The page lists a sold-out treasure as open. */
+function findable() {
+  return (game.page?.open ?? []).filter((open) => open.supply_left !== 0);
+}
+
+/**
+ * Follows the phone while there is a distance to show. It asks for permission only when the player calls `ask`.
+ *
+ * @param {boolean} wanted
+ * @returns {{ fix?: Fix, ask?: () => void }}
+ */
+function usePosition(wanted) {
+  const [permitted, setPermitted] = useState(/** @type {boolean | undefined} */ (undefined));
+  const [fix, setFix] = useState(/** @type {Fix | undefined} */ (undefined));
+  // The player may have given permission for a claim. Safari reports "prompt" even then.
+  useEffect(() => {
+    if (wanted && !permitted) isPermitted().then((granted) => setPermitted(granted || view.located));
+  }, [wanted, view.locating]);
+  useEffect(() => {
+    if (!wanted || !permitted) return undefined;
+    return watch({
+      onFix: setFix,
+      onFailure(why) {
+        setFix(undefined);
+        if (why === "unknown") return;
+        view.located = false;
+        setPermitted(false);
+        say(words.noPosition[why]);
+      },
+    });
+  }, [wanted, permitted]);
+  if (!wanted) return {};
+  return permitted === false && isSecureContext ? { ask: () => setPermitted(true) } : { fix };
+}
+
+/**
+ * An id often names the place ("old-mill"), so it stands in for a missing hint only if the place is shown anyway.
+ *
+ * @param {Open} open
+ */
+function hintOf(open) {
+  if (open.hint !== undefined) return open.hint;
+  if (open.radius !== undefined) return titleOf(open.id);
+  return open.by_code ? words.noHintCode : words.noHint;
+}
+
+/** @param {{ open: Open, fix?: Fix }} props */
+function Treasure({ open, fix }) {
+  const { x, y, lat, lon } = open;
+  const metres = lat !== undefined && lon !== undefined && fix !== undefined && distance(fix, { lat, lon });
+  const facts = [
+    open.supply_left !== undefined && words.left(count(open.supply_left)),
+    open.reactions_missing !== undefined && words.emojiMissing(open.reactions_missing),
+    metres !== false && words.away(count(Math.round(metres))),
+  ].filter(Boolean);
+  return html`<li>
+    <div class="what">
+      <p class="hint" dir="auto">${hintOf(open)}</p>
+      ${facts.length > 0 && html`<p class="quiet">${facts.join(" · ")}</p>`}
+    </div>
+    <span class="number">${count(open.points)}</span>
+    ${
+      x !== undefined &&
+      y !== undefined &&
+      html`<button aria-label="${words.claim}: ${titleOf(open.id)}" onClick=${() => claim({ action: { x, y } })}>
+        ${words.claim}
+      </button>`
+    }
+  </li>`;
+}
+
+export function PlanOfPlaces() {
+  const open = new Set(findable().map(({ id }) => id));
+  const had = new Set([...(game.page?.found ?? []), ...(game.page?.won ?? [])]);
+  const marks = Object.values(game.places).flatMap(({ id, x, y, radius = 0 }) => {
+    if (x === undefined || y === undefined || !(open.has(id) || had.has(id))) return [];
+    /** @type {import("./plan.js").Mark["mark"]} */
+    const mark = had.has(id) ? "done" : "open";
+    return [{ id, x, y, radius, label: titleOf(id), mark }];
+  });
+  if (marks.length === 0) return null;
+  const onTouch = (/** @type {import("./plan.js").Point} */ action) => claim({ action });
+  return html`<section>
+    <p>${words.touchPlan}</p>
+    <${Plan} label=${words.plan} marks=${marks} onTouch=${onTouch} />
+  </section>`;
+}
+
+/** @param {Fix} fix */
+function describeAccuracy({ accuracy }) {
+  return accuracy > COARSE_M ? accuracyAdvice(accuracy) : words.accurateTo(count(Math.ceil(accuracy)));
+}
+
+function whyNothing() {
+  const phase = game.info && phaseOf(game.info, game.now());
+  if (phase === "early") return words.notYetOpen;
+  if (phase === "paused") return words.notDuringPause;
+  return game.page === undefined ? words.loading : words.nothingOpen;
+}
+
+export function Treasures() {
+  const open = findable();
+  const soldOut = (game.page?.open.length ?? 0) - open.length;
+  const { fix, ask } = usePosition(open.some(({ lat }) => lat !== undefined));
+  return html`<section>
+    <h2>${words.open}</h2>
+    ${open.length === 0 && html`<p class="quiet">${whyNothing()}</p>`}
+    ${!game.online && (game.outbox?.waiting().length ?? 0) > 0 && html`<p class="quiet">${words.listIsOld}</p>`}
+    ${fix !== undefined && html`<p class="quiet">${describeAccuracy(fix)}</p>`}
+    ${ask !== undefined && html`<button class="plain" onClick=${ask}>${words.showDistances}</button>`}
+    <ul>
+      ${open.map((one) => html`<${Treasure} key=${one.id} open=${one} fix=${fix} />`)}
+    </ul>
+    ${soldOut > 0 && html`<p class="quiet">${words.soldOut(soldOut)}</p>`}
+  </section>`;
+}
+
+async function saveProof() {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([await game.proofToSave()], { type: "text/plain" }));
+  link.download = `${hunt}-proof.txt`;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60000); // some browsers ask first whether to save it
+}
+
+export function Finds() {
+  const page = game.page;
+  if (page === undefined) return null;
+  const finds = /** @type {const} */ (["pending", "won", "found", "lost"]).flatMap((kind) =>
+    page[kind].map((id) => ({ id, kind })),
+  );
+  return html`<section>
+    <h2>${words.finds}</h2>
+    ${finds.length === 0 && html`<p class="quiet">${words.noFinds}</p>`}
+    <ul>
+      ${finds.map(
+        ({ id, kind }) =>
+          html`<li key=${id + kind}>
+            <span class="what">${titleOf(id)}</span><span class="quiet">${words[kind]}</span>
+          </li>`,
+      )}
+    </ul>
+    ${game.proof?.any && html`<button class="plain" onClick=${saveProof}>${words.saveProof}</button>`}
+  </section>`;
+}
