@@ -33,6 +33,8 @@ struct tree_node {
     enum tree_kind kind;
     bool plain;                     /* a scalar without quotes */
     bool remark;                    /* an unquoted YAML scalar followed by a # comment */
+    bool flow;                      /* a YAML map or list in brackets */
+    bool bare;                      /* a key without a colon, which YAML allows inside { } */
     uint32_t line;                  /* of its key, or else of its start; from 1 */
     uint32_t column;                /* likewise, in characters; 0 for JSON */
     char *key;                      /* members of a map; else NULL */

@@ -1,5 +1,6 @@
 /* A YAML parser on libyaml's events, so that unsupported features can be rejected. Aliases are
  * never followed, and nothing is built beyond the tree's limits. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,6 +9,9 @@
 #include "cluster/base/check.h"
 #include "node/base/tree_parts.h"
 
+/* Inside brackets, these characters end an unquoted text. */
+#define QUOTE_ADVICE "put text that contains , : # brackets or other symbols in quotes"
+
 struct yaml_reading {
     struct tree *tree;
     struct tree_fault *fault;
@@ -15,6 +19,8 @@ struct yaml_reading {
     unsigned depth;
     char *key; /* a key awaiting its value, or NULL */
     uint32_t key_line, key_column;
+    bool key_bare;
+    uint32_t closed_line; /* of the latest closing bracket */
     unsigned documents;
     const struct tree_text *text;
     uint32_t lines; /* in the text */
@@ -61,6 +67,22 @@ static enum status refuse(struct yaml_reading *reading, const yaml_event_t *even
     return STATUS_INVALID;
 }
 
+/* Returns the innermost open map or list if it is in brackets, else NULL. */
+static const struct tree_node *open_flow(const struct yaml_reading *reading)
+{
+    const struct tree_node *node = reading->depth > 0 ? reading->open[reading->depth - 1] : NULL;
+    return node != NULL && node->flow ? node : NULL;
+}
+
+/* Rejects a YAML feature, which inside brackets is more likely a part of an unquoted text. */
+static enum status refuse_feature(struct yaml_reading *reading, const yaml_event_t *event,
+                                  const char *detail)
+{
+    char text[sizeof reading->fault->detail];
+    (void)snprintf(text, sizeof text, "%s: " QUOTE_ADVICE, detail);
+    return refuse(reading, event, open_flow(reading) != NULL ? text : detail);
+}
+
 static bool key_is_next(const struct yaml_reading *reading)
 {
     return reading->depth > 0 && reading->open[reading->depth - 1]->kind == TREE_MAP &&
@@ -83,8 +105,9 @@ static enum status add(struct yaml_reading *reading, const yaml_event_t *event, 
     return STATUS_OK;
 }
 
-/* Whether a comment follows on the same line. Marks count characters, and only ever grow. */
-static bool has_remark(struct yaml_reading *reading, const yaml_mark_t *end_mark)
+/* Returns the first byte after a scalar that is not a space or a tab, or 0 at the end of the text.
+ * Marks count characters, and only ever grow. */
+static char next_byte(struct yaml_reading *reading, const yaml_mark_t *end_mark)
 {
     const char *end = reading->text->text + reading->text->size;
     while (reading->characters < end_mark->index && reading->at < end) {
@@ -96,7 +119,7 @@ static bool has_remark(struct yaml_reading *reading, const yaml_mark_t *end_mark
     const char *at = reading->at;
     while (at < end && (*at == ' ' || *at == '\t'))
         at++;
-    return at > reading->at && at < end && *at == '#';
+    return at < end ? *at : (char)0;
 }
 
 static enum status on_scalar(struct yaml_reading *reading, const yaml_event_t *event)
@@ -104,9 +127,9 @@ static enum status on_scalar(struct yaml_reading *reading, const yaml_event_t *e
     const char *value = (const char *)event->data.scalar.value;
     const size_t length = event->data.scalar.length;
     if (event->data.scalar.anchor != NULL)
-        return refuse(reading, event, "anchors (&) are not supported");
+        return refuse_feature(reading, event, "anchors (&) are not supported");
     if (event->data.scalar.tag != NULL)
-        return refuse(reading, event, "tags (!) are not supported");
+        return refuse_feature(reading, event, "tags (!) are not supported");
     if (memchr(value, 0, length) != NULL)
         return refuse(reading, event, "texts must not hold a zero byte");
     const bool plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
@@ -118,6 +141,8 @@ static enum status on_scalar(struct yaml_reading *reading, const yaml_event_t *e
         return STATUS_NO_MEMORY;
     if (key_is_next(reading)) {
         reading->key = copy;
+        reading->key_bare =
+            open_flow(reading) != NULL && next_byte(reading, &event->end_mark) != ':';
         reading->key_line = line_at(reading, &event->start_mark);
         reading->key_column = (uint32_t)event->start_mark.column + 1;
         return STATUS_OK;
@@ -126,7 +151,8 @@ static enum status on_scalar(struct yaml_reading *reading, const yaml_event_t *e
     const enum status status = add(reading, event, TREE_SCALAR, copy, &node);
     if (status == STATUS_OK) {
         node->plain = plain;
-        node->remark = plain && has_remark(reading, &event->end_mark);
+        node->remark = plain && next_byte(reading, &event->end_mark) == '#';
+        node->bare = node->key != NULL && reading->key_bare && tree_is_empty(node);
     }
     return status;
 }
@@ -136,18 +162,21 @@ static enum status on_start(struct yaml_reading *reading, const yaml_event_t *ev
 {
     const bool map = kind == TREE_MAP;
     if ((map ? event->data.mapping_start.anchor : event->data.sequence_start.anchor) != NULL)
-        return refuse(reading, event, "anchors (&) are not supported");
+        return refuse_feature(reading, event, "anchors (&) are not supported");
     if ((map ? event->data.mapping_start.tag : event->data.sequence_start.tag) != NULL)
-        return refuse(reading, event, "tags (!) are not supported");
+        return refuse_feature(reading, event, "tags (!) are not supported");
     if (key_is_next(reading))
-        return refuse(reading, event, "a key must be a word");
+        return refuse_feature(reading, event, "a key must be a word");
     if (reading->depth == TREE_DEPTH_MAX)
         return refuse(reading, event, "the file is nested too deeply");
     struct tree_node *node;
     const enum status status = add(reading, event, kind, NULL, &node);
-    if (status == STATUS_OK)
-        reading->open[reading->depth++] = node;
-    return status;
+    if (status != STATUS_OK)
+        return status;
+    node->flow = map ? event->data.mapping_start.style == YAML_FLOW_MAPPING_STYLE
+                     : event->data.sequence_start.style == YAML_FLOW_SEQUENCE_STYLE;
+    reading->open[reading->depth++] = node;
+    return STATUS_OK;
 }
 
 static enum status on_document(struct yaml_reading *reading, const yaml_event_t *event)
@@ -167,7 +196,7 @@ static enum status on_event(struct yaml_reading *reading, const yaml_event_t *ev
     case YAML_DOCUMENT_START_EVENT:
         return on_document(reading, event);
     case YAML_ALIAS_EVENT:
-        return refuse(reading, event, "aliases (*) are not supported");
+        return refuse_feature(reading, event, "aliases (*) are not supported");
     case YAML_SCALAR_EVENT:
         return on_scalar(reading, event);
     case YAML_SEQUENCE_START_EVENT:
@@ -177,6 +206,8 @@ static enum status on_event(struct yaml_reading *reading, const yaml_event_t *ev
     case YAML_SEQUENCE_END_EVENT:
     case YAML_MAPPING_END_EVENT:
         CHECK(reading->depth > 0);
+        if (open_flow(reading) != NULL)
+            reading->closed_line = line_at(reading, &event->start_mark);
         reading->depth--;
         return STATUS_OK;
     case YAML_STREAM_END_EVENT:
@@ -251,9 +282,9 @@ static const struct {
     {"did not find expected '-' indicator",
      "this does not belong to the list above it: check the indentation", false},
     {"did not find expected ',' or '}'",
-     "the { of this line needs commas inside and a } at its end", true},
+     "the { of this line needs commas inside and a } at its end; " QUOTE_ADVICE, true},
     {"did not find expected ',' or ']'",
-     "the [ of this line needs commas inside and a ] at its end", true},
+     "the [ of this line needs commas inside and a ] at its end; " QUOTE_ADVICE, true},
 };
 
 static enum status report(struct yaml_reading *reading, const yaml_mark_t *mark, const char *detail)
@@ -275,6 +306,19 @@ static enum status report_character(struct yaml_reading *reading, const yaml_mar
     if (end - at >= 3 && memcmp(at, "```", 3) == 0)
         return report(reading, mark, "``` is a Markdown code fence: delete it");
     return report(reading, mark, "a text that begins like this needs quotes");
+}
+
+/* If a comment has swallowed the closing bracket, the error is detected on a later line than that
+ * of the key whose value is missing. */
+static enum status report_flow(struct yaml_reading *reading, const yaml_parser_t *parser)
+{
+    (void)report(reading, &parser->problem_mark,
+                 "a value inside brackets is missing or malformed: " QUOTE_ADVICE);
+    if (reading->key != NULL && parser->error == YAML_PARSER_ERROR) {
+        reading->fault->line = reading->key_line;
+        reading->fault->column = reading->key_column;
+    }
+    return STATUS_INVALID;
 }
 
 /* Checks the nearest line first, since an error is detected at or soon after its cause. */
@@ -302,12 +346,19 @@ static enum status parser_fault(const yaml_parser_t *parser, struct yaml_reading
         return STATUS_INVALID;
     if (strcmp(problem, "found character that cannot start any token") == 0)
         return report_character(reading, &parser->problem_mark);
+    if (open_flow(reading) == NULL && parser->error == YAML_PARSER_ERROR &&
+        reading->closed_line == line_at(reading, &parser->problem_mark))
+        return report(reading, &parser->problem_mark,
+                      "unexpected text after a closing bracket: " QUOTE_ADVICE);
     for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++) {
         if (strcmp(problem, phrases[i].theirs) == 0)
             return report(reading,
                           phrases[i].begins ? &parser->context_mark : &parser->problem_mark,
                           phrases[i].ours);
     }
+    /* The scanner runs ahead of the events, so either may be the one inside brackets. */
+    if (open_flow(reading) != NULL || parser->flow_level > 0)
+        return report_flow(reading, parser);
     return report(reading, &parser->problem_mark, problem);
 }
 

@@ -36,38 +36,110 @@ void section_fault(const struct section *section, uint32_t line, const char *key
     hunt_fault(section->faults, line, field, "%s", text);
 }
 
-/* YAML parses `{ lat: 43,6942 }` as a lat of 43 and a key 6942 without a value. */
-static bool is_after_comma(const struct tree_node *before, const struct tree_node *node)
+/* --- Commas inside { } ------------------------------------------------------------------------ */
+
+/* YAML ends an unquoted value at a comma, and takes what follows for a key: `{ lat: 43,6942 }` has
+ * a key 6942, and `{ hint: Left, then right }` a key "then right". */
+
+#define DIGITS "0123456789"
+
+static bool is_unquoted(const struct tree_node *node)
 {
-    return before != NULL && before->kind == TREE_SCALAR && tree_is_empty(node) &&
-           before->line == node->line && node->key[strspn(node->key, "0123456789")] == '\0' &&
-           node->key[0] != '\0';
+    return node != NULL && node->kind == TREE_SCALAR && node->plain && !tree_is_empty(node);
 }
 
-static void reject_unknown_key(const struct section *section, const char *const *known,
-                               const struct tree_node *node)
+static bool is_prose_key(const char *key)
+{
+    return strcmp(key, "title") == 0 || strcmp(key, "hint") == 0;
+}
+
+/* Returns true for a free text that may have ended at a comma. */
+static bool is_unquoted_prose(const struct section *section, const struct tree_node *node)
+{
+    return section->map->flow && is_unquoted(node) && is_prose_key(node->key);
+}
+
+/* Returns true if the next key continues this number, also in `{ lat: 52,5 lon: 13,4 }`. */
+static bool is_cut_number(const struct section *section, const struct tree_node *node)
+{
+    if (!section->map->flow || !is_unquoted(node) || node->next == NULL ||
+        node->next->line != node->line)
+        return false;
+    const char *whole = node->word + (node->word[0] == '-' || node->word[0] == '+');
+    return whole[strspn(whole, DIGITS)] == '\0' && strspn(node->next->key, DIGITS) > 0;
+}
+
+/* Returns the next member, skipping the keys that are the rest of this one's value. */
+static const struct tree_node *next_member(const struct section *section,
+                                           const struct tree_node *node)
+{
+    const struct tree_node *next = node->next;
+    if (is_unquoted_prose(section, node)) {
+        while (next != NULL && next->bare)
+            next = next->next;
+    } else if (is_cut_number(section, node)) {
+        do
+            next = next->next;
+        while (next != NULL && next->bare && strspn(next->key, DIGITS) > 0);
+    }
+    return next;
+}
+
+static void reject_cut_value(const struct section *section, const struct tree_node *node)
+{
+    char head[QUOTED_BYTES], rest[QUOTED_BYTES];
+    (void)quoted(head, node->word);
+    (void)quoted(rest, node->next->key);
+    const int digits = (int)strspn(rest, DIGITS);
+    if (is_prose_key(node->key))
+        section_fault(section, node->line, node->key,
+                      "ends at the comma before `%s`: put the text in quotes", rest);
+    else if (strcmp(node->key, "lat") == 0 || strcmp(node->key, "lon") == 0)
+        section_fault(section, node->line, node->key, "needs a decimal point, not a comma: %s.%.*s",
+                      head, digits, rest);
+    else
+        section_fault(section, node->line, node->key, "must not contain a comma, got '%s,%.*s'",
+                      head, digits, rest);
+}
+
+#define COMMA_ADVICE " (or put the text before the comma in quotes)"
+
+/* Returns true if a rejected key may be a part of the text before it, as in
+ * `{ hint: Left, then: right }`. */
+static bool may_continue(const struct section *section, const struct tree_node *before,
+                         const struct tree_node *node)
+{
+    return is_unquoted_prose(section, before) ||
+           (node->bare && is_unquoted(before) && strspn(before->word, DIGITS "+-.") == 0);
+}
+
+/* Likewise for a rejected value, as in `{ hint: Look, window: left }`. */
+static bool value_may_continue(const struct section *section, const struct tree_node *node)
+{
+    const struct tree_node *before = section->map->first;
+    while (before != NULL && before->next != node)
+        before = before->next;
+    return is_unquoted_prose(section, before) && is_unquoted(node) &&
+           strspn(node->word, DIGITS "+-.") == 0;
+}
+
+/* --- Keys ------------------------------------------------------------------------------------- */
+
+static void reject_key(const struct section *section, const char *const *known,
+                       const struct tree_node *node, const char *advice)
 {
     char shown[QUOTED_BYTES];
+    const char *name = text_invisible(node->key);
+    if (name != NULL) {
+        section_fault(section, node->line, node->key, "contains %s: retype it%s", name, advice);
+        return;
+    }
     struct suggestion nearest = {.unknown = node->key};
     /* Faults beyond the limit are only counted, so they need no suggestion. */
     for (; *known != NULL && section->faults->count < HUNT_FAULTS_MAX; known++)
         suggestion_offer(&nearest, *known, strlen(*known));
-    section_fault(section, node->line, node->key, "unknown key `%s`%s", quoted(shown, node->key),
-                  nearest.text);
-}
-
-static void reject_key(const struct section *section, const char *const *known,
-                       const struct tree_node *before, const struct tree_node *node)
-{
-    char number[QUOTED_BYTES];
-    const char *name = text_invisible(node->key);
-    if (is_after_comma(before, node))
-        section_fault(section, node->line, before->key, "needs a decimal point, not a comma: %s.%s",
-                      before->word, quoted(number, node->key));
-    else if (name != NULL)
-        section_fault(section, node->line, node->key, "contains %s: retype it", name);
-    else
-        reject_unknown_key(section, known, node);
+    section_fault(section, node->line, node->key, "unknown key `%s`%s%s", quoted(shown, node->key),
+                  nearest.text, advice);
 }
 
 void section_keys(const struct section *section, const char *const *known)
@@ -76,25 +148,39 @@ void section_keys(const struct section *section, const char *const *known)
     const struct tree_node *first[SECTION_KEYS_MAX] = {0};
     const struct tree_node *before = NULL;
     for (const struct tree_node *node = section->map->first; node != NULL;
-         before = node, node = node->next) {
+         before = node, node = next_member(section, node)) {
         size_t i = 0;
         while (known[i] != NULL && strcmp(known[i], node->key) != 0)
             i++;
         CHECK(i < SECTION_KEYS_MAX);
+        const char *advice = may_continue(section, before, node) ? COMMA_ADVICE : "";
         if (known[i] == NULL)
-            reject_key(section, known, before, node);
+            reject_key(section, known, node, advice);
         else if (first[i] != NULL)
-            section_fault(section, node->line, node->key, "duplicate key, first set on line %u",
-                          (unsigned)first[i]->line);
+            section_fault(section, node->line, node->key, "duplicate key, first set on line %u%s",
+                          (unsigned)first[i]->line, advice);
         else
             first[i] = node;
+        if (next_member(section, node) != node->next)
+            reject_cut_value(section, node);
     }
+}
+
+/* --- Values ----------------------------------------------------------------------------------- */
+
+/* Like tree_member, but ignores the rest of a value that was cut at a comma. */
+static const struct tree_node *member(const struct section *section, const char *key)
+{
+    const struct tree_node *node = section->map->first;
+    while (node != NULL && strcmp(node->key, key) != 0)
+        node = next_member(section, node);
+    return node;
 }
 
 /* Returns the member, or NULL if it is missing or null. */
 static const struct tree_node *find(const struct section *section, const char *key)
 {
-    const struct tree_node *node = tree_member(section->map, key);
+    const struct tree_node *node = member(section, key);
     return node != NULL && !tree_is_null(node) ? node : NULL;
 }
 
@@ -105,7 +191,7 @@ bool section_has(const struct section *section, const char *key)
 
 void section_require(const struct section *section, const char *key)
 {
-    const struct tree_node *node = tree_member(section->map, key);
+    const struct tree_node *node = member(section, key);
     if (node == NULL || tree_is_null(node))
         section_fault(section, node != NULL ? node->line : section->map->line, key, "is missing");
 }
@@ -125,7 +211,8 @@ static enum got reject_value(const struct section *section, const struct tree_no
     if (name != NULL)
         section_fault(section, node->line, key, "contains %s: retype it", name);
     else if (node->kind == TREE_SCALAR && !tree_is_empty(node))
-        section_fault(section, node->line, key, "%s, got '%s'", text, quoted(shown, node->word));
+        section_fault(section, node->line, key, "%s, got '%s'%s", text, quoted(shown, node->word),
+                      value_may_continue(section, node) ? COMMA_ADVICE : "");
     else
         section_fault(section, node->line, key, "%s", text);
     return GOT_FAULT;
@@ -145,7 +232,7 @@ const char *section_word(const struct section *section, const struct tree_node *
 
 static bool is_digits(const char *text, size_t length)
 {
-    return length > 0 && strspn(text, "0123456789") >= length;
+    return length > 0 && strspn(text, DIGITS) >= length;
 }
 
 /* Detects a number with a decimal comma, such as 43,6942. */
@@ -280,11 +367,12 @@ enum got section_get_code(const struct section *section, const char *key, struct
 enum status section_get_prose(const struct section *section, const char *key,
                               const char **ret_prose)
 {
+    CHECK(is_prose_key(key));
     const struct tree_node *node = find(section, key);
     if (node == NULL || (node->kind == TREE_SCALAR && node->text[0] == '\0'))
         return STATUS_OK;
     if (!is_text(section, node)) {
-        (void)reject_value(section, node, key, "must be a string");
+        (void)reject_value(section, node, key, "must be a string: put the text in quotes");
         return STATUS_OK;
     }
     const char *copy = definition_text(section->definition, node->text, strlen(node->text));

@@ -49,8 +49,8 @@ PRINTF_LIKE(4, 5)
 void section_fault(const struct section *section, uint32_t line, const char *key,
                    const char *detail, ...);
 
-/* Reports unknown keys, each with the nearest known one, and duplicates. `known` ends with NULL. Of
- * duplicates, the first counts. */
+/* Reports unknown keys, each with the nearest known one, duplicates, and unquoted values that a
+ * comma has cut short inside { }. `known` ends with NULL. Of duplicates, the first counts. */
 void section_keys(const struct section *section, const char *const *known);
 
 /* Returns true if the member exists and is not null. */
@@ -93,7 +93,8 @@ struct hunt_file_section_pair {
 };
 bool section_get_pair(const struct section *section, const struct hunt_file_section_pair pair[2]);
 
-/* Copies free text into the definition. An empty string counts as absent. STATUS_NO_MEMORY. */
+/* Copies the free text of `title` or `hint` into the definition. An empty string counts as absent.
+ * STATUS_NO_MEMORY. */
 MUST_USE enum status section_get_prose(const struct section *section, const char *key,
                                        const char **ret_prose);
 

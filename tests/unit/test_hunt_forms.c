@@ -149,6 +149,124 @@ static void a_decimal_comma_is_named(void **state)
                     "2 : a key in quotes is expected; numbers have a decimal point, not a comma");
 }
 
+/* Returns all errors of a hunt whose first treasure, on line 4, has these keys inside { }. */
+static const char *flow_errors(const char *keys)
+{
+    static char told[1024];
+    char text[512];
+    const int size = snprintf(text, sizeof text,
+                              "hunt: h\nplane: geo\ntreasures:\n  - { %s }\n"
+                              "  - { id: z, code: ZZ, points: 1 }\n",
+                              keys);
+    struct hunt_faults faults = {0};
+    struct definition *definition = NULL;
+    (void)read_bytes(text, (size_t)size, HUNT_FILE_YAML, &definition, &faults);
+    told[0] = '\0';
+    for (size_t i = 0, used = 0; i < faults.listed; i++) {
+        const struct hunt_fault *fault = &faults.list[i];
+        assert_true(strlen(fault->detail) < sizeof fault->detail - 1); /* not truncated */
+        used += (size_t)snprintf(told + used, sizeof told - used, "%u %s: %s\n",
+                                 (unsigned)fault->line, fault->field, fault->detail);
+    }
+    hunt_faults_fini(&faults);
+    definition_free(definition);
+    return told;
+}
+
+#define CARD "id: a, code: AA, points: 1, "
+
+static void a_comma_in_an_unquoted_text_is_one_error_whatever_follows(void **state)
+{
+    (void)state;
+#define CUT(rest)                                                                                  \
+    "4 treasures[0].hint: ends at the comma before `" rest "`: put the text in quotes\n"
+    assert_string_equal(flow_errors(CARD "hint: Par le tunnel, puis à gauche"),
+                        CUT("puis à gauche"));
+    assert_string_equal(flow_errors(CARD "hint: Left, right, left, up"), CUT("right"));
+    assert_string_equal(flow_errors(CARD "hint: Main Street, 20"), CUT("20"));
+    assert_string_equal(flow_errors(CARD "hint: 3,5"), CUT("5"));
+    assert_string_equal(flow_errors(CARD "hint: Hidden, shown"), CUT("shown"));
+    assert_string_equal(flow_errors(CARD "hint: Hint, hint"), CUT("hint"));
+    assert_string_equal(flow_errors(CARD "hint: Left,\n      then right"), CUT("then right"));
+    assert_string_equal(flow_errors("hint: Luck, points, code, " CARD), CUT("points"));
+#undef CUT
+    /* `message` is a key whose value is ignored. */
+    static const char title[] = "{ hunt: h, plane: geo, title: Bottle, message,\n"
+                                "  treasures: [{ " CARD "}] }";
+    assert_rejected(title, sizeof title - 1, HUNT_FILE_YAML,
+                    "1 title: ends at the comma before `message`: put the text in quotes");
+}
+
+static void any_punctuation_that_breaks_an_unquoted_text_asks_for_quotes(void **state)
+{
+    (void)state;
+    static const char *const hints[] = {
+        "Note: look up",
+        "Look:",
+        "Left, then: right",
+        "Guess, points: many",
+        "Room #5",
+        "#5 is yours",
+        "An [old] oak",
+        "[x] marks it",
+        "[x]",
+        "Use {x} now",
+        "Smile :} now",
+        "So,, what",
+        "\"Hi\" they said",
+        "Say, \"hi\" twice",
+        "Pick, [a]",
+        "*Look* up",
+        "Look, *up*",
+        "& then",
+        "Up, & away",
+        "!Important",
+        "- up",
+        "Up, - down",
+        "Où,\xc2\xa0là\xc2\xa0?",
+        "@home",
+        "> there",
+    };
+    for (size_t i = 0; i < 2 * (sizeof hints / sizeof hints[0]); i++) {
+        char keys[128];
+        (void)snprintf(keys, sizeof keys, i % 2 == 0 ? CARD "hint: %s" : "hint: %s, " CARD,
+                       hints[i / 2]);
+        const char *told = flow_errors(keys);
+        if (told[0] != '4' ||
+            (strstr(told, "in quotes") == NULL && strstr(told, "needs quotes") == NULL))
+            fail_msg("%s\n%s", keys, told);
+    }
+    assert_non_null(strstr(flow_errors("id: a, points: 1, code: AB,CD"), "in quotes"));
+}
+
+static void quoted_texts_and_missing_values_get_no_advice_on_commas(void **state)
+{
+    (void)state;
+    assert_string_equal(flow_errors(CARD "hint: \"Left, then: #5 [up]\""), "");
+    assert_string_equal(flow_errors(CARD "hint: At 12:30 (why?), supply: 2"), "");
+    assert_string_equal(flow_errors(CARD "hint"), "");
+    assert_string_equal(flow_errors(CARD "hint: \"Left\", colour"),
+                        "4 treasures[0].colour: unknown key `colour`\n");
+    assert_string_equal(flow_errors(CARD "hint: Left, supply: "),
+                        "4 treasures[0].supply: must be a whole number from 1 to 1000000\n");
+}
+
+static void a_comma_in_a_number_suggests_a_point_only_for_degrees(void **state)
+{
+    (void)state;
+#define PLACE "id: a, points: 1, radius: 5, at: "
+#define POINT(key, value)                                                                          \
+    "4 treasures[0].at." key ": needs a decimal point, not a comma: " value "\n"
+    assert_string_equal(flow_errors(PLACE "{ lat: 52,5, lon: -13,4 }"),
+                        POINT("lat", "52.5") POINT("lon", "-13.4"));
+    assert_non_null(strstr(flow_errors(PLACE "{ lat: 52,5 lon: 13,4 }"), POINT("lat", "52.5")));
+    assert_null(strstr(flow_errors(PLACE "{ lat: 52.5, 13.4 }"), "decimal point"));
+    assert_string_equal(flow_errors("id: a, code: AA, points: 1,000,000"),
+                        "4 treasures[0].points: must not contain a comma, got '1,000'\n");
+#undef POINT
+#undef PLACE
+}
+
 static void times_are_taken_as_they_are_written_and_need_a_zone(void **state)
 {
     (void)state;
@@ -376,6 +494,10 @@ int main(void)
         cmocka_unit_test(numbers_and_flags_may_be_in_quotes),
         cmocka_unit_test(an_unknown_key_suggests_the_nearest),
         cmocka_unit_test(a_decimal_comma_is_named),
+        cmocka_unit_test(a_comma_in_an_unquoted_text_is_one_error_whatever_follows),
+        cmocka_unit_test(any_punctuation_that_breaks_an_unquoted_text_asks_for_quotes),
+        cmocka_unit_test(quoted_texts_and_missing_values_get_no_advice_on_commas),
+        cmocka_unit_test(a_comma_in_a_number_suggests_a_point_only_for_degrees),
         cmocka_unit_test(times_are_taken_as_they_are_written_and_need_a_zone),
         cmocka_unit_test(invisible_characters_are_taken_around_values_and_named_elsewhere),
         cmocka_unit_test(texts_for_people_stay_as_they_are),
