@@ -4,6 +4,7 @@ cairn_sources(cairn_node
     hunt_file.c
     hunt_file_fault.c
     hunt_file_notes.c
+    hunt_file_play_notes.c
     hunt_file_scalar.c
     hunt_file_section.c
     hunt_json.c

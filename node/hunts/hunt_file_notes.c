@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "node/hunts/hunt_file_play_notes.h"
 
 static void note_remark(const struct tree_node *map, const char *key, const char *path,
                         struct hunt_faults *notes)
@@ -31,7 +32,7 @@ void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes)
     }
 }
 
-/* --- Latitude and longitude ------------------------------------------------------------------- */
+/* --- Places ----------------------------------------------------------------------------------- */
 
 /* In 1e-7 degrees. A hunt is rarely wider than NEAR, and a treasure is not plausibly FAR from the
  * rest. */
@@ -89,6 +90,20 @@ void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TRE
     }
 }
 
+/* Only a note, because players keep the reactions that an earlier version allowed. */
+static void note_locked(const struct tree *tree, const struct definition *definition,
+                        struct hunt_faults *notes)
+{
+    for (uint16_t i = 0; definition->emoji_count == 0 && i < definition->treasure_count; i++) {
+        char field[32];
+        if (definition->treasures[i].unlock_reactions == 0)
+            continue;
+        (void)snprintf(field, sizeof field, "treasures[%u].unlock", (unsigned)i);
+        hunt_fault(notes, tree_line(tree, field), field,
+                   "cannot be met, because the hunt lists no `reactions` that players could send");
+    }
+}
+
 void hunt_note_places(const struct tree *tree, const struct definition *definition,
                       struct hunt_faults *notes)
 {
@@ -101,6 +116,7 @@ void hunt_note_places(const struct tree *tree, const struct definition *definiti
         (void)snprintf(field, sizeof field, "treasures[%u].at", (unsigned)i);
         hunt_fault(notes, tree_line(tree, field), field, HUNT_NOTE_SWAPPED);
     }
+    note_locked(tree, definition, notes);
 }
 
 /* --- Codes ------------------------------------------------------------------------------------ */
@@ -114,6 +130,30 @@ static bool is_short(const struct code *code)
 {
     const size_t length = strlen(code->text);
     return length < (strspn(code->text, "0123456789") == length ? SAFE_DIGITS : SAFE_LETTERS);
+}
+
+/* Returns true if enough claims would find a treasure without its clue. */
+static bool has_guessable(const struct definition *definition)
+{
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        if (code_given(&treasure->code) ? is_short(&treasure->code) : !treasure->shown)
+            return true;
+    }
+    return false;
+}
+
+/* Anticipates the notes that adding `rate` would cause. */
+static const char *rate_advice(const struct definition *definition)
+{
+    if (!code_given(&definition->join.code))
+        return "";
+    if (!definition->join.closed && has_guessable(definition))
+        return ": add it with `timing: player` and `claim_ttl_ms`. It will not stop someone who "
+               "joins many times";
+    return ": add it with `timing: player` and `claim_ttl_ms`, so that it does not delay finds "
+           "made "
+           "offline";
 }
 
 void hunt_note_codes(const struct tree *tree, const struct definition *definition,
@@ -132,7 +172,8 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
     }
     if (codes > 0 && definition->rate_claims == 0)
         hunt_fault(notes, tree_line(tree, "rate"), "rate",
-                   "is missing, so players can guess codes without limit");
+                   "is missing, so players can guess codes without limit%s",
+                   rate_advice(definition));
 }
 
 /* --- Ids -------------------------------------------------------------------------------------- */
@@ -195,17 +236,6 @@ static void note_ids(const struct tree *tree, const struct definition *definitio
 
 /* --- Joining ---------------------------------------------------------------------------------- */
 
-/* Returns true if enough claims would find a treasure without its clue. */
-static bool has_guessable(const struct definition *definition)
-{
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct treasure *treasure = &definition->treasures[i];
-        if (code_given(&treasure->code) ? is_short(&treasure->code) : !treasure->shown)
-            return true;
-    }
-    return false;
-}
-
 void hunt_note_join(const struct tree *tree, const struct definition *definition,
                     struct hunt_faults *notes)
 {
@@ -214,6 +244,8 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
     if (!code_given(&join->code))
         return;
     note_ids(tree, definition, notes);
+    hunt_note_unplayable(tree, definition, notes);
+    hunt_note_offline(tree, definition, notes);
     if (join->closed)
         return;
     if (strlen(join->code.text) < JOIN_CODE_SAFE_LENGTH)

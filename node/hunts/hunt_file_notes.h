@@ -17,7 +17,8 @@ void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes);
 void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX]);
 #define HUNT_NOTE_SWAPPED "is far from the other places: are latitude and longitude swapped?"
 
-/* Adds a warning for each treasure that hunt_find_swapped marks. */
+/* Warns about treasures that nobody will reach: those that hunt_find_swapped marks, and those with
+ * `unlock` in a hunt without `reactions`. */
 void hunt_note_places(const struct tree *tree, const struct definition *definition,
                       struct hunt_faults *notes);
 
@@ -29,7 +30,8 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
 #define JOIN_CODE_SAFE_LENGTH 12
 
 /* Warns about what strangers can do in a hunt with `join`: guess its code, fill the cluster, evade
- * `rate` by joining again, and read hidden places from their ids. */
+ * `rate` by joining again, and read hidden places from their ids. Also adds the notes of
+ * hunt_file_play_notes.h. */
 void hunt_note_join(const struct tree *tree, const struct definition *definition,
                     struct hunt_faults *notes);
 
