@@ -16,7 +16,7 @@ import { ask } from "./cluster.js";
 const COLOURS = 9;
 
 const milliseconds = (/** @type {number | undefined} */ us) =>
-  us === undefined ? "–" : `${us > 0 ? "+" : ""}${(us / 1000).toFixed(1)} ms`;
+  us === undefined ? "–" : `${us > 0 ? "+" : ""}${number(Math.round(us / 100) / 10 || 0)} ms`;
 
 /** @param {Member} member */
 const standing = (member) =>

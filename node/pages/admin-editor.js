@@ -1,81 +1,24 @@
-// The hunt file: what is wrong stands at its line, and what putting it would change beside it.
-import { html, useEffect, useMemo, useRef, useState } from "./vendor/preact.js";
+// The editor of a hunt file: its text, its draft, and publishing it.
+import { html, useEffect, useRef, useState } from "./vendor/preact.js";
 import { send } from "./admin-api.js";
+import { discardDraft, readDraft, useDraft } from "./admin-draft.js";
+import { exampleHunt } from "./admin-example.js";
 import { Dialog, Trouble } from "./admin-parts.js";
-import { Plan } from "./admin-plan.js";
+import { check, fileOf, huntOf, publish, read, readAtLeast, UNPUBLISHED } from "./admin-publish.js";
+import { Verdict } from "./admin-verdict.js";
 import { w } from "./admin-words.js";
-import { differences, toYaml } from "./admin-yaml.js";
 
 /**
  * @typedef {import("./admin-parts.js").Doer} Doer
  * @typedef {import("./admin-api.js").Refusal} Refusal
- * @typedef {import("./admin-yaml.js").Tree} Tree
- * @typedef {{ line?: number, field?: string, detail: string }} Fault
- * @typedef {{ hunt: string, added: string[], changed: string[], removed: string[], notes: Fault[], understood: Tree }} Checked
- * @typedef {{ hunt?: Tree, etag: string }} Stored What the cluster has; nothing: it is a new hunt.
- * @typedef {{ checked?: Checked, faults: Fault[], trouble?: Refusal }} Verdict
+ * @typedef {import("./admin-publish.js").Fault} Fault
+ * @typedef {import("./admin-publish.js").Stored} Stored
  */
 
 /** After the last key. */
 const REST_MS = 400;
 /** Lines that a jump leaves above. */
 const ABOVE = 4;
-
-const EXAMPLE = `hunt: my-hunt
-title: My hunt
-plane: geo
-# opens_at: 2030-06-01T14:00:00+02:00
-# closes_at: 2030-06-01T18:00:00+02:00
-treasures:
-  - { id: fountain, at: { lat: 52.5163, lon: 13.3777 }, radius: 30, points: 10,
-      hint: Where the water is }
-  - { id: frog, at: { lat: 52.5170, lon: 13.3800 }, radius: 30, points: 100, supply: 1 }
-`;
-
-/** The path names the hunt, too. */
-const huntOf = (/** @type {string} */ text) => /^["']?hunt["']?\s*:\s*["']?([a-z0-9-]+)/m.exec(text)?.[1] ?? "-";
-
-/**
- * @param {string} text
- * @returns {Promise<Verdict>}
- */
-async function check(text) {
-  try {
-    const { value } = await send("PUT", `/v1/hunts/${huntOf(text)}?dry_run=true&understood=true`, text);
-    return { checked: value, faults: [] };
-  } catch (error) {
-    const refusal = /** @type {Refusal} */ (error);
-    const faults = refusal.told?.errors;
-    return faults ? { faults } : { faults: [], trouble: refusal };
-  }
-}
-
-/** @returns {Promise<Stored>} */
-export async function read(/** @type {string} */ id) {
-  const { value, etag } = await send("GET", `/v1/hunts/${id}`);
-  return { hunt: value, etag };
-}
-
-/**
- * Puts it unless somebody else has changed it meanwhile. That somebody has paused it, or told
- * something, is no change of the file.
- * @param {string} text
- * @param {Stored} stored
- * @returns {Promise<any>}
- */
-export async function put(text, stored) {
-  const path = `/v1/hunts/${huntOf(text)}`;
-  /** @type {Record<string, string>} */
-  const condition = stored.hunt ? { "If-Match": stored.etag } : { "If-None-Match": "*" };
-  try {
-    return (await send("PUT", path, text, condition)).value;
-  } catch (error) {
-    if (/** @type {Refusal} */ (error).status !== 412 || !stored.hunt) throw error;
-    const present = await read(huntOf(text));
-    if (present.hunt?.version !== stored.hunt.version) throw error;
-    return (await send("PUT", path, text, { "If-Match": present.etag })).value;
-  }
-}
 
 /**
  * @param {{ text: string, change: (text: string) => void, bad: Set<number>, noted: Set<number>,
@@ -101,44 +44,9 @@ function Text({ text, change, bad, noted, area }) {
       autocapitalize="off"
       aria-label=${w.file}
       aria-invalid=${bad.size > 0}
-      aria-describedby="verdict"
+      aria-describedby="comments verdict"
     ></textarea>
   </div>`;
-}
-
-/** @param {{ faults: Fault[], go: (line: number) => void }} props */
-const Faults = ({ faults, go }) =>
-  html`<ul class="faults" role="list">
-    ${faults.map(
-      (fault, i) =>
-        html`<li key=${i}>
-          ${fault.line !== undefined && html`<button type="button" onClick=${() => go(fault.line ?? 1)}>${w.line(fault.line)}</button>`}
-          <span>${fault.field && html`<code>${fault.field}</code>`} ${fault.detail}</span>
-        </li>`,
-    )}
-  </ul>`;
-
-/** @param {{ title: string, list: import("./admin-yaml.js").Difference[] }} props */
-const Differences = ({ title, list }) =>
-  html`<li>
-    <b>${title}</b>
-    ${list.map(({ field, before, after }) => html`<br key=${field} /><code>${field}</code> ${before ?? w.nothing} → ${after ?? w.nothing}`)}
-  </li>`;
-
-/** @param {{ stored: Stored, checked: Checked }} props */
-function Changes({ stored, checked }) {
-  const { added, changed, removed, understood } = checked;
-  const find = (/** @type {Tree | undefined} */ hunt, /** @type {string} */ id) =>
-    hunt?.treasures.find((/** @type {Tree} */ treasure) => treasure.id === id);
-  const own = stored.hunt ? differences(stored.hunt, understood) : [];
-  if (!stored.hunt) return html`<p>${w.isNew(added.length)}</p>`;
-  if (added.length + changed.length + removed.length + own.length === 0) return html`<p>${w.noChange}</p>`;
-  return html`<ul class="changes">
-    ${own.length > 0 && html`<${Differences} title=${w.theHunt} list=${own} />`}
-    ${removed.map((id) => html`<li key=${id} class="removed"><b>− ${id}</b> ${w.goes}</li>`)}
-    ${changed.map((id) => html`<${Differences} key=${id} title=${id} list=${differences(find(stored.hunt, id), find(understood, id) ?? {})} />`)}
-    ${added.map((id) => html`<li key=${id}><b>+ ${id}</b></li>`)}
-  </ul>`;
 }
 
 /** @param {{ id: string, close: () => void, doer: Doer }} props */
@@ -146,6 +54,7 @@ function Delete({ id, close, doer }) {
   const [typed, type] = useState("");
   const act = async () => {
     await send("DELETE", `/v1/hunts/${id}`);
+    discardDraft(id);
     doer.tell(w.isDeleted(id));
     location.hash = "#/";
   };
@@ -166,41 +75,114 @@ function Delete({ id, close, doer }) {
   <//>`;
 }
 
-/** @param {{ removed: string[], close: () => void, act: () => Promise<void> }} props */
-const Sure = ({ removed, close, act }) =>
-  html`<${Dialog} title=${w.removesTitle} label=${w.put} danger ...${{ close, act }}>
-    <p>${w.removesHelp}</p>
-    <ul>
-      ${removed.map((id) => html`<li key=${id}>${id}</li>`)}
-    </ul>
+/** @param {{ removed: string[], stale: boolean, close: () => void, act: () => Promise<void> }} props */
+const Sure = ({ removed, stale, close, act }) =>
+  html`<${Dialog} title=${stale ? w.replaceTitle : w.removesTitle} label=${w.put} danger ...${{ close, act }}>
+    ${stale && html`<p>${w.replaceHelp}</p>`}
+    ${
+      removed.length > 0 &&
+      html`<p>${w.removesHelp}</p>
+        <ul>
+          ${removed.map((id) => html`<li key=${id}>${id}</li>`)}
+        </ul>`
+    }
   <//>`;
 
-/** @param {{ id: string, doer: Doer }} props `id` is empty for a new hunt. */
-export function Editor({ id, doer }) {
-  const area = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
-  const [stored, store] = useState(/** @type {Stored | undefined} */ (id ? undefined : { etag: "" }));
-  const [text, change] = useState(id ? "" : EXAMPLE);
-  const [verdict, judge] = useState(/** @type {Verdict} */ ({ faults: [] }));
-  const [trouble, setTrouble] = useState(/** @type {Refusal | undefined} */ (undefined));
-  const [asked, ask] = useState("");
-  const close = () => ask("");
+/** @param {{ close: () => void, act: () => Promise<void> }} props */
+const Discard = ({ close, act }) =>
+  html`<${Dialog} title=${w.discardTitle} label=${w.discard} danger ...${{ close, act }}>
+    <p>${w.discardHelp} ${w.noWayBack}</p>
+  <//>`;
 
+/** @param {{ stored: Stored, saved: boolean, stale: boolean, discard: () => void }} props */
+const DraftState = ({ stored, saved, stale, discard }) =>
+  html`<div class="draft">
+    <p class=${saved ? "" : "trouble"}>${saved ? w.draftKept : w.draftNotKept}</p>
+    <button onClick=${discard}>${w.discard}…</button>
+    ${stale && html`<p class="trouble" role="alert">${stored.hunt ? w.draftStale(stored.hunt.version) : w.draftOrphaned}</p>`}
+  </div>`;
+
+/**
+ * The text, the published version, and the actions that change both.
+ *
+ * @param {string} id
+ * @param {Doer} doer
+ */
+function useHuntFile(id, doer) {
+  const [stored, store] = useState(UNPUBLISHED);
+  const { editing, setEditing, saved } = useDraft(id);
+  const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
+  const text = editing?.text ?? "";
+
+  const open = async (/** @type {import("./admin-draft.js").Draft | undefined} */ draft) => {
+    const found = id ? await read(id) : UNPUBLISHED;
+    const clean = id ? fileOf(found) : exampleHunt();
+    store(found);
+    setEditing({ text: clean, base: fileOf(found), ...draft, clean });
+    setTrouble(id && !found.hunt && !draft ? new Error(w.noSuchHunt) : undefined);
+  };
+  useEffect(() => void open(readDraft(id)).catch(setTrouble), [id]);
+
+  const save = async () => {
+    // A file that names another hunt creates that hunt, and never replaces it.
+    const same = huntOf(text) === id;
+    const done = await publish(text, same ? stored : UNPUBLISHED).catch(async (/** @type {Refusal} */ refusal) => {
+      if (refusal.status !== 412) throw refusal;
+      if (same) store(await read(id));
+      throw new Error(same ? w.conflict : w.idTaken(huntOf(text)));
+    });
+    discardDraft(id);
+    const found = await readAtLeast(done.hunt, done.version).finally(() =>
+      doer.tell(w.isPut(done.version, done.active_in_s)),
+    );
+    if (!same) return void (location.hash = `#/edit/${done.hunt}`);
+    store(found);
+    // If yet another version has been published already, further edits are not based on it.
+    const base = found.hunt?.version === done.version ? fileOf(found) : "";
+    setEditing((now) => ({ text: now?.text ?? text, base, clean: text }));
+  };
+
+  const edited = editing !== undefined && text !== editing.clean;
+  return {
+    stored,
+    text,
+    trouble,
+    saved,
+    edited,
+    stale: editing !== undefined && editing.base !== fileOf(stored),
+    change: (/** @type {string} */ typed) => editing && setEditing({ ...editing, text: typed }),
+    discard: () => open(undefined),
+    save,
+  };
+}
+
+/**
+ * Runs the dry run when the organiser stops typing, and when another version has been published.
+ *
+ * @param {string} text
+ * @param {Stored} stored
+ */
+function useVerdict(text, stored) {
+  const [verdict, judge] = useState(/** @type {import("./admin-publish.js").Verdict} */ ({ faults: [] }));
   useEffect(() => {
-    if (!id) return;
-    read(id).then((found) => {
-      store(found);
-      change(toYaml(found.hunt ?? {}));
-    }, setTrouble);
-  }, [id]);
-  useEffect(() => {
-    if (!text) return;
+    if (!text) return judge({ faults: [] });
     let old = false;
     const timer = setTimeout(() => check(text).then((found) => old || judge(found)), REST_MS);
     return () => {
       old = true;
       clearTimeout(timer);
     };
-  }, [text]);
+  }, [text, stored]);
+  return verdict;
+}
+
+/** @param {{ id: string, doer: Doer }} props `id` is empty for a new hunt. */
+export function Editor({ id, doer }) {
+  const area = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
+  const { stored, text, trouble, saved, edited, stale, change, discard, save } = useHuntFile(id, doer);
+  const verdict = useVerdict(text, stored);
+  const [asked, ask] = useState("");
+  const close = () => ask("");
 
   const go = (/** @type {number} */ line) => {
     const field = area.current;
@@ -217,48 +199,28 @@ export function Editor({ id, doer }) {
       .findIndex((line) => new RegExp(`\\bid["']?\\s*:\\s*["']?${treasure}\\b(?!-)`).test(line));
     if (at >= 0) go(at + 1);
   };
-  const save = async () => {
-    const done = await put(text, stored ?? { etag: "" });
-    store(await read(done.hunt));
-    doer.tell(w.isPut(done.version, done.active_in_s));
-    if (!id) location.hash = `#/edit/${done.hunt}`;
-  };
   const { checked, faults } = verdict;
   const lines = (/** @type {Fault[]} */ list) => new Set(list.flatMap((fault) => fault.line ?? []));
-  const marked = useMemo(() => [...(checked?.added ?? []), ...(checked?.changed ?? [])], [checked]);
-  const submit = () => (checked && checked.removed.length > 0 ? ask("sure") : save().catch(doer.fail));
+  const submit = () => (stale || checked?.removed.length ? ask("sure") : save().catch(doer.fail));
 
   return html`<p>${id && html`<a href=${`#/hunt/${id}`}>← ${id}</a>`}</p>
     <div class="title">
       <h1 tabindex="-1">${id ? w.editTitle(id) : w.newHunt}</h1>
-      <button class="main" disabled=${!checked || !stored} onClick=${submit}>${w.put}</button>
-      ${id && html`<button class="danger" onClick=${() => ask("delete")}>${w.delete}…</button>`}
+      <button class="main" disabled=${!checked} onClick=${submit}>${w.put}</button>
+      ${stored.hunt && html`<button class="danger" onClick=${() => ask("delete")}>${w.delete}…</button>`}
     </div>
     <${Trouble} trouble=${trouble} />
     <div class="columns wide">
-      <${Text} ...${{ text, change, area }} bad=${lines(faults)} noted=${lines(checked?.notes ?? [])} />
-      <div id="verdict" aria-live="polite">
-        <${Trouble} trouble=${verdict.trouble} />
-        ${
-          faults.length > 0 &&
-          html`<h2>${w.faults(faults.length)}</h2>
-            <${Faults} ...${{ faults, go }} />`
-        }
-        ${
-          checked &&
-          checked.notes.length > 0 &&
-          html`<h2>${w.notes}</h2>
-            <${Faults} faults=${checked.notes} go=${go} />`
-        }
-        ${
-          checked &&
-          stored &&
-          html`<h2>${w.changes}</h2>
-            <${Changes} ...${{ stored, checked }} />`
-        }
-        ${checked && html`<${Plan} treasures=${checked.understood.treasures} ...${{ marked, pick }} />`}
+      <div>
+        <${Text} ...${{ text, change, area }} bad=${lines(faults)} noted=${lines(checked?.notes ?? [])} />
+        <p id="comments" class="quiet">${w.commentsNotStored}</p>
+      </div>
+      <div>
+        ${(edited || stale) && html`<${DraftState} ...${{ stored, saved, stale }} discard=${() => ask("discard")} />`}
+        <${Verdict} stored=${checked?.hunt === id ? stored : UNPUBLISHED} ...${{ verdict, go, pick }} />
       </div>
     </div>
     ${asked === "delete" && html`<${Delete} ...${{ id, close, doer }} />`}
-    ${asked === "sure" && checked && html`<${Sure} removed=${checked.removed} close=${close} act=${save} />`}`;
+    ${asked === "discard" && html`<${Discard} close=${close} act=${discard} />`}
+    ${asked === "sure" && checked && html`<${Sure} removed=${checked.removed} act=${save} ...${{ stale, close }} />`}`;
 }

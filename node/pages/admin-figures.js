@@ -79,7 +79,7 @@ export function Figures() {
       Number.isFinite(lag) ? `${number(Math.round(late * 10) / 10)} s` : "–",
       late > cluster.epoch_ms / 1000,
     ],
-    [w.nodes, `${alive} / ${cluster.members.length}`, alive < cluster.members.length],
+    [w.nodes, `${number(alive)} / ${number(cluster.members.length)}`, alive < cluster.members.length],
     [w.backup, cluster.last_backup_ms ? age(cluster.last_backup_ms) : w.none, !cluster.last_backup_ms],
   ];
   return html`<section aria-label=${w.figures}>

@@ -1,11 +1,12 @@
 // All hunts, and what each is doing.
 import { html } from "./vendor/preact.js";
 import { send } from "./admin-api.js";
+import { hasDraft } from "./admin-draft.js";
 import { Badge, Trouble, usePolled } from "./admin-parts.js";
 import { moment, w } from "./admin-words.js";
 import { isFrozen, phaseOf } from "./screen-state.js";
 
-/** @typedef {import("./screen-state.js").Hunt & { treasures: number }} Hunt */
+/** @typedef {import("./screen-state.js").Hunt & { treasures: number, plane: string }} Hunt */
 
 /** @returns {Promise<Hunt[]>} */
 export const readHunts = async () => (await send("GET", "/v1/hunts")).value.hunts;
@@ -18,6 +19,7 @@ export function State({ hunt, frozen = isFrozen(hunt, Date.now()) }) {
     <${Badge} kind=${phase}>${w.phases[phase]}${since}<//>
     ${frozen && html`<${Badge} kind="frozen">${w.frozen}<//>`}
     ${hunt.join_closed && html`<${Badge}>${w.joinClosed}<//>`}
+    ${hunt.listed === false && html`<${Badge}>${w.unlisted}<//>`}
   </span>`;
 }
 
@@ -34,7 +36,7 @@ export function Hunts() {
   const { value: hunts, trouble } = usePolled(readHunts, 4000, []);
   return html`<div class="title">
       <h1 tabindex="-1">${w.hunts}</h1>
-      <a class="button main" href="#/new">${w.newHunt}</a>
+      <a class="button main" href="#/new">${hasDraft("") ? w.continueNewHunt : w.newHunt}</a>
     </div>
     <${Trouble} trouble=${trouble} />
     ${hunts && hunts.length === 0 && html`<p>${w.noHunts}</p>`}
@@ -47,7 +49,7 @@ export function Hunts() {
             <p class="quiet"><${Times} hunt=${hunt} /></p>
             ${hunt.message && html`<p class="message">${hunt.message}</p>`}
             <p class="links">
-              <a href=${`#/edit/${hunt.hunt}`}>${w.edit}</a>
+              <a href=${`#/edit/${hunt.hunt}`}>${hasDraft(hunt.hunt) ? w.continueDraft : w.edit}</a>
               <a href=${`/screen/${hunt.hunt}`} target="_blank" rel="noopener">${w.screen}</a>
               ${hunt.join && html`<a href=${`/play/${hunt.hunt}`} target="_blank" rel="noopener">${w.play}</a>`}
             </p>

@@ -1,8 +1,9 @@
 // The organiser's controls for joining: close it, reopen it, and ban everyone who joined in a period.
 import { html, useState } from "./vendor/preact.js";
 import { correct } from "./admin-api.js";
-import { put, read } from "./admin-editor.js";
+import { PlayerLinks } from "./admin-links.js";
 import { Dialog, Reason, Trouble } from "./admin-parts.js";
+import { publish, read } from "./admin-publish.js";
 import { w } from "./admin-words.js";
 import { toYaml } from "./admin-yaml.js";
 
@@ -18,7 +19,8 @@ const PERIOD_MS = 600_000;
  */
 async function setClosed(id, closed) {
   const stored = await read(id);
-  await put(toYaml({ ...stored.hunt, join: { ...stored.hunt?.join, closed } }), stored);
+  if (!stored.hunt) throw new Error(w.noSuchHunt);
+  await publish(toYaml({ ...stored.hunt, join: { ...stored.hunt.join, closed } }), stored);
 }
 
 /** The value of a datetime-local input: local time, to the second. */
@@ -71,14 +73,15 @@ function BanPeriod({ hunt, close, doer }) {
   <//>`;
 }
 
-/** @param {{ hunt: import("./admin-hunts.js").Hunt, again: () => Promise<void>, doer: Doer }} props */
-export function Joining({ hunt, again, doer }) {
+/** @param {{ hunt: import("./admin-hunts.js").Hunt, code?: string, again: () => Promise<void>, doer: Doer }} props */
+export function Joining({ hunt, code, again, doer }) {
   const [banning, setBanning] = useState(false);
   const closed = hunt.join_closed === true;
   const toggle = () => doer.run(() => setClosed(hunt.hunt, !closed).then(again), closed ? w.isReopened : w.isClosed);
   return html`<section class="card" aria-labelledby="joining">
     <h2 id="joining">${w.joining}</h2>
     <p>${closed ? w.joinClosedHelp : w.joinOpenHelp}</p>
+    <${PlayerLinks} ...${{ hunt, code }} />
     <p class="buttons">
       <button onClick=${toggle}>${closed ? w.reopenJoining : w.closeJoining}</button>
       <button onClick=${() => setBanning(true)}>${w.banPeriod}…</button>

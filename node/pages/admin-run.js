@@ -5,9 +5,11 @@ import { State, readHunts } from "./admin-hunts.js";
 import { Joining } from "./admin-joining.js";
 import { Misses } from "./admin-misses.js";
 import { Trouble, usePolled } from "./admin-parts.js";
+import { read } from "./admin-publish.js";
 import { clock, moment, number, signed, w, whatHappened } from "./admin-words.js";
 import { namesOf } from "./names.js";
 import { follow } from "./screen-feed.js";
+import { withJoinCode } from "./screen-link.js";
 import { isFrozen, phaseOf } from "./screen-state.js";
 
 /**
@@ -22,6 +24,9 @@ const EVENTS = 50;
 const PEOPLE = 50;
 /** So many players a search looks through before it asks whether to go on. */
 const PAGES = 20;
+
+/** The join code is read again with each new version, and after this long in case that request failed. */
+const CODE_MS = 30_000;
 
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
@@ -173,7 +178,7 @@ function People({ hunt, people }) {
         ${people.map(
           (one, i) =>
             html`<tr key=${one.player}>
-              <td>${one.rank ?? "–"}</td>
+              <td>${one.rank === undefined ? "–" : number(one.rank)}</td>
               <td>
                 <a href=${`#/hunt/${hunt}/${one.player}`}>${names[i]}</a>
                 ${one.banned && html`${" "}<span class="badge over">${w.banned}</span>`}
@@ -244,12 +249,15 @@ export function Run({ id, doer }) {
   const hunt = hunts?.find((one) => one.hunt === id);
   const readBoard = async () => (await send("GET", `/v1/hunts/${id}/leaderboard?limit=${PEOPLE}`)).value;
   const { value: board } = usePolled(readBoard, 4000, [id]);
+  const readCode = async () => (hunt?.join ? (await read(id)).hunt?.join?.code : undefined);
+  const { value: code } = usePolled(readCode, CODE_MS, [id, hunt?.active_from_epoch, hunt?.version]);
   // The list drops `frozen_at_ms` before the reveal takes effect; the board says when it has.
   const frozen = hunt !== undefined && (isFrozen(hunt, Date.now()) || board?.frozen_epoch !== undefined);
   return html`<div class="title">
       <h1 tabindex="-1">${hunt?.title || id}</h1>
       <a class="button" href=${`#/edit/${id}`}>${w.edit}</a>
       <a class="button" href=${`/screen/${id}`} target="_blank" rel="noopener">${w.screen}</a>
+      ${code && html`<a class="button" href=${withJoinCode(`/screen/${id}`, code)} target="_blank" rel="noopener">${w.screenWithCode}</a>`}
     </div>
     <${Trouble} trouble=${trouble} />
     ${frozen && html`<${FreezeNotice} hunt=${hunt} />`} ${hunts && !hunt && html`<p>${w.noSuchHunt}</p>`}
@@ -259,7 +267,7 @@ export function Run({ id, doer }) {
         <div>
           <${Pause} ...${{ hunt, frozen, again, doer }} />
           <${Message} ...${{ hunt, again, doer }} />
-          ${hunt.join && html`<${Joining} ...${{ hunt, again, doer }} />`}
+          ${hunt.join && html`<${Joining} ...${{ hunt, code, again, doer }} />`}
           <${Events} hunt=${id} />
         </div>
         <div><${Players} hunt=${id} board=${board} /><${Misses} hunt=${id} doer=${doer} /></div>

@@ -2,10 +2,11 @@
 import { html, render, useEffect, useRef, useState } from "./vendor/preact.js";
 import { findRefusal, signIn, signOut, signature, token } from "./admin-api.js";
 import { ClusterPage } from "./admin-cluster.js";
+import { countDrafts, discardAllDrafts } from "./admin-draft.js";
 import { Editor } from "./admin-editor.js";
 import { Figures } from "./admin-figures.js";
 import { Hunts } from "./admin-hunts.js";
-import { Told, useDoer } from "./admin-parts.js";
+import { Dialog, Told, useDoer } from "./admin-parts.js";
 import { PlayerPage } from "./admin-player.js";
 import { Run } from "./admin-run.js";
 import { w } from "./admin-words.js";
@@ -82,20 +83,31 @@ function Admin() {
     void again();
     learnNodes().catch(() => {});
   }, []);
-  const leave = () => {
+  const [leaving, setLeaving] = useState(false);
+  const leave = async () => {
+    discardAllDrafts();
     signOut();
+    // The editor must close at once, or its next change would store the draft again.
+    refuse(null);
     void again();
   };
+  const askToLeave = () => (countDrafts() > 0 ? setLeaving(true) : leave());
   return html`<header class="top">
       <a class="home" href="/"><img src="/pages/icon.svg" alt="" width="28" height="28" /> Cairn</a>
       ${refusal === undefined && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
       <span class="end">
         <button type="button" class="plain" onClick=${switchLanguage}>${other}</button>
-        ${refusal === undefined && token() !== "" && html`<button type="button" class="plain" onClick=${leave}>${w.signOut}</button>`}
+        ${refusal === undefined && token() !== "" && html`<button type="button" class="plain" onClick=${askToLeave}>${w.signOut}</button>`}
       </span>
     </header>
     ${refusal === undefined && html`<${Figures} /><${Page} doer=${doer} />`}
     ${refusal && html`<${SignIn} refusal=${refusal} again=${again} />`}
+    ${
+      leaving &&
+      html`<${Dialog} title=${w.signOut} label=${w.signOut} danger close=${() => setLeaving(false)} act=${leave}>
+        <p>${w.signOutHelp(countDrafts())}</p>
+      <//>`
+    }
     <${Told} doer=${doer} />`;
 }
 

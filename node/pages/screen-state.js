@@ -11,6 +11,7 @@
  * @property {string} active_from_epoch Of this version, which is listed before it takes effect.
  * @property {true} [join] Players let themselves in.
  * @property {true} [join_closed]
+ * @property {false} [listed]
  * @property {number} [paused_since_ms]
  * @property {string} [message]
  * @property {number} [opens_at_ms]

@@ -2,6 +2,7 @@
 // asking again when a new board is due.
 import { ask, findHunt, learnNodes, Problem, skipNode, sleep } from "./cluster.js";
 import { follow } from "./screen-feed.js";
+import { isThisMachine } from "./screen-link.js";
 import {
   addFind,
   clockAhead,
@@ -36,9 +37,6 @@ import {
  * @property {HuntEvent[]} finds
  * @property {import("./screen-state.js").Cheer[]} cheers Who has just won.
  */
-
-/** The node and its screen are one computer. */
-export const isThisMachine = /^(localhost$|127\.|\[::1\])/.test(location.hostname);
 
 /** @type {View} */
 export const NOTHING = {

@@ -2,8 +2,10 @@
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
 import { namesOf, titleOf } from "./names.js";
 import { QrCode } from "./qr.js";
+import { keepAwake } from "./screen-awake.js";
+import { givenJoinCode, isThisMachine, readableCode, withJoinCode } from "./screen-link.js";
 import { duration, phaseOf, standingOf } from "./screen-state.js";
-import { NOTHING, isThisMachine, watch } from "./screen-watch.js";
+import { NOTHING, watch } from "./screen-watch.js";
 import { w } from "./screen-words.js";
 import { count, language } from "./words.js";
 
@@ -49,9 +51,9 @@ function Board(/** @type {{ view: View, gold: boolean }} */ { view, gold }) {
       const before = view.before.get(entry.player);
       const rose = before ? before.rank - entry.rank : 0;
       return html`<li key=${entry.player} data-player=${entry.player} class=${gold && entry.rank === 1 ? "first" : ""}>
-        <span class="rank">${entry.rank}</span>
+        <span class="rank">${count(entry.rank)}</span>
         <span class="name">${names[i]}</span>
-        ${rose > 0 && html`<span class="rose" role="img" aria-label=${w.rose(rose)}>▲${rose}</span>`}
+        ${rose > 0 && html`<span class="rose" role="img" aria-label=${w.rose(rose)}>▲${count(rose)}</span>`}
         <span class="score">${count(Number(entry.score))}</span>
       </li>`;
     })}
@@ -100,13 +102,15 @@ function Awards(/** @type {{ awards: View["awards"] }} */ { awards }) {
 
 /** The way in for phones; those cannot reach an address that means this machine itself. */
 function Join(/** @type {{ id: string }} */ { id }) {
-  const address = `${location.origin}/play/${id}`;
+  const code = givenJoinCode();
+  const address = withJoinCode(`${location.origin}/play/${id}`, code);
   return html`<section class="join" aria-labelledby="join">
     <${QrCode} text=${address} label=${w.code} />
     <div>
       <h2 id="join">${w.join}</h2>
       <p>${location.host}/<wbr />play/<wbr />${id}</p>
     </div>
+    ${code && html`<p class="code">${w.huntCode} <b>${readableCode(code)}</b></p>`}
   </section>`;
 }
 
@@ -230,4 +234,5 @@ function Screen(/** @type {{ id: string }} */ { id }) {
     <${Foot} view=${view} live=${standing === "live"} />`;
 }
 
+keepAwake();
 render(html`<${Screen} id=${decodeURIComponent(location.pathname.split("/")[2] ?? "")} />`, document.body);

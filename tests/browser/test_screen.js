@@ -1,6 +1,9 @@
 /** The big screen, and the organiser's page beside it. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+
 import { waitUntil } from "./nodes.js";
-import { idOf } from "./steps.js";
+import { huntOf, idOf, Player, visit, visitAdmin } from "./steps.js";
 
 const HUNT = `hunt: fair
 title: Summer Night in the Park
@@ -51,7 +54,111 @@ async function signIn(stage, node) {
   return page;
 }
 
+const qrSource = readFileSync(new URL("../../node/pages/vendor/qrcode.js", import.meta.url), "utf8");
+const { qrcode } = await import("data:text/javascript," + encodeURIComponent(qrSource));
+
+/** Waits until the page's QR code has exactly the dark modules of this text's. */
+function showsQrCodeOf(page, text) {
+  const code = qrcode(0, "M");
+  code.addData(text);
+  code.make();
+  const indexes = [...Array(code.getModuleCount()).keys()];
+  const dark = indexes.flatMap((y) => indexes.flatMap((x) => (code.isDark(y, x) ? `${x + 4} ${y + 4}` : [])));
+  return waitUntil(`the QR code of ${text}`, async () => {
+    const path = await page.locator(".qr path").getAttribute("d");
+    return String(path.match(/\d+ \d+/g)) === String(dark);
+  });
+}
+
 export const tests = {
+  async "an unlisted hunt has a screen, which shows the join code only if its link has it"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("private", { title: "Class 4b", listed: false, join: { code: "K7QX-M2PL-RT34" } }));
+    const admin = await visitAdmin(stage, "/");
+    const card = admin.locator(".cards li", { hasText: "Class 4b" });
+    await card.getByText("unlisted").waitFor();
+    await stage.picture(admin, "admin-unlisted");
+    await card.getByRole("link", { name: "Class 4b" }).click();
+    const play = `${home.url}/play/private`;
+    const hrefOf = (name) => admin.getByRole("link", { name, exact: true }).getAttribute("href");
+    assert.equal(await hrefOf(`${play}#j=K7QXM2PLRT34`), `${play}#j=K7QXM2PLRT34`);
+    assert.equal(await admin.getByText("plain HTTP").count(), 0);
+    await stage.picture(admin, "admin-links", { fullPage: true });
+
+    const screen = await visit(stage, await stage.screen(), await hrefOf("Big screen"));
+    await showsQrCodeOf(screen, play);
+    assert.equal(await screen.getByText("Code:").count(), 0);
+    await screen.goto(home.url + (await hrefOf("Big screen with hunt code")));
+    await screen.getByText("Code: K7QX-M2PL-RT34").waitFor();
+    await showsQrCodeOf(screen, `${play}#j=K7QXM2PLRT34`);
+    await stage.accessible(screen);
+    await stage.picture(screen, "screen-code");
+
+    await screen.goto(`${home.url}/screen/private#j=${encodeURIComponent("<b>Süd & Nord")}`);
+    await screen.getByText("Code: <b>Süd & Nord").waitFor();
+    await showsQrCodeOf(screen, `${play}#j=%3Cb%3ES%C3%BCd%20%26%20Nord`);
+    await screen.goto(`${home.url}/screen/private#j=${"A".repeat(5000)}`);
+    await showsQrCodeOf(screen, play);
+
+    await home.ask("PUT", "/v1/hunts/private", huntOf("private", { listed: false, join: { code: "CHANGED" } }));
+    await admin.getByRole("link", { name: `${play}#j=CHANGED` }).waitFor();
+  },
+
+  async "a screen keeps its display on, and works where it may not"(stage) {
+    await stage.cluster.play(huntOf("awake"));
+    const context = await stage.screen();
+    // Headless Chromium has no display and never hides a page. Each request is refused after it is recorded.
+    await context.addInitScript(() => {
+      if (location.protocol !== "https:") return;
+      window.requests = [];
+      if (location.search === "?missing") delete Navigator.prototype.wakeLock;
+      else navigator.wakeLock.request = (type) => Promise.reject(new Error(`refusal ${window.requests.push(type)}`));
+    });
+    for (const query of ["", "?missing"]) {
+      const page = await visit(stage, context, `/screen/awake${query}`);
+      await page.getByRole("heading", { name: "Harbour Night" }).waitFor();
+      const requestsAfter = (hidden) =>
+        page.evaluate((value) => {
+          Object.defineProperty(document, "hidden", { value, configurable: true });
+          document.dispatchEvent(new Event("visibilitychange"));
+          return window.requests;
+        }, hidden);
+      assert.deepEqual(await requestsAfter(true), query ? [] : ["screen"]);
+      assert.deepEqual(await requestsAfter(false), query ? [] : ["screen", "screen"]);
+    }
+  },
+
+  async "both pages show names, and numbers in the reader's format"(stage) {
+    const [home] = stage.cluster.nodes;
+    const hunt = huntOf("large");
+    Object.assign(hunt.treasures[3], { points: 12000, supply: 25000 });
+    await stage.cluster.play(hunt);
+    const nora = await Player.join(home, "large", "Nora");
+    await nora.find("golden-frog");
+    await nora.claim({ x: 900, y: 900 });
+    await home.ask("PUT", `${nora.path}/adjustments/quiz`, { points: 345 });
+    const screen = await visit(stage, await stage.screen({ locale: "de-DE" }), "/screen/large#j=CDFGHJKMNPRT");
+    const admin = await visitAdmin(stage, "/hunt/large", { locale: "de-DE" });
+    const shows = (page, where, text) => page.locator(where, { hasText: text }).waitFor();
+    await shows(screen, ".board li", /Nora.*12\.345/);
+    await shows(screen, ".finds li", /Nora.*\+12\.000/);
+    await shows(screen, ".awards li", /noch 24\.999 von 25\.000.*Nora/);
+    await stage.picture(screen, "screen-german");
+
+    await shows(admin, "tbody tr", /Nora.*12\.345/);
+    await shows(admin, ".events li", /Nora.*gewonnen.*\+12\.000/);
+    await shows(admin, ".events li", /Nora.*Punkte angepasst/);
+    assert.deepEqual(new Set(await admin.locator(".events a").allTextContents()), new Set(["Nora"]));
+    await admin.getByRole("button", { name: "Meiste falsche Orte" }).click();
+    await shows(admin, ".misses tr", "Nora");
+    await stage.picture(admin, "admin-german", { fullPage: true });
+    await admin.locator(".misses").getByRole("link", { name: "Nora" }).click();
+    await admin.getByRole("heading", { name: "Nora" }).waitFor();
+    await admin.goto(`${home.url}/admin#/edit/large`);
+    await admin.getByText("Keine Änderungen.").waitFor();
+    assert.match(await admin.getByLabel("Datei der Suche").inputValue(), /points: 12000, supply: 25000/);
+  },
+
   async "a screen shows finds, points and winners, and outlives its node"(stage) {
     const [first, , last] = stage.cluster.nodes;
     await open(stage);

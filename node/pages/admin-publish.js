@@ -1,0 +1,91 @@
+/** Reading, checking and publishing hunt files, without overwriting a version that the organiser has not seen. */
+import { send } from "./admin-api.js";
+import { toYaml } from "./admin-yaml.js";
+import { sleep } from "./cluster.js";
+
+/**
+ * @typedef {import("./admin-api.js").Refusal} Refusal
+ * @typedef {import("./admin-yaml.js").Tree} Tree
+ * @typedef {{ line?: number, field?: string, detail: string }} Fault
+ * @typedef {{ hunt: string, added: string[], changed: string[], removed: string[], notes: Fault[], understood: Tree }} Checked
+ * @typedef {{ checked?: Checked, faults: Fault[], trouble?: Refusal }} Verdict
+ * @typedef {{ hunt?: Tree, etag: string }} Stored The published version. Without `hunt`, there is none.
+ */
+
+/** How long to wait for a node to apply a version that its leader has published. */
+const CATCH_UP_TRIES = 20;
+const CATCH_UP_MS = 250;
+
+/** @type {Stored} */
+export const UNPUBLISHED = { etag: "" };
+
+/** The id that a file names, which the request's path must repeat. */
+export const huntOf = (/** @type {string} */ text) => /^["']?hunt["']?\s*:\s*["']?([a-z0-9-]+)/m.exec(text)?.[1] ?? "-";
+
+/** Versions are compared as files, because a hunt that is deleted and created again repeats its version numbers. */
+export const fileOf = (/** @type {Stored} */ stored) => (stored.hunt ? toYaml(stored.hunt) : "");
+
+/**
+ * @param {string} text
+ * @returns {Promise<Verdict>}
+ */
+export async function check(text) {
+  try {
+    const { value } = await send("PUT", `/v1/hunts/${huntOf(text)}?dry_run=true&understood=true`, text);
+    return { checked: value, faults: [] };
+  } catch (error) {
+    const refusal = /** @type {Refusal} */ (error);
+    const faults = refusal.told?.errors;
+    return faults ? { faults } : { faults: [], trouble: refusal };
+  }
+}
+
+/**
+ * @param {string} id
+ * @returns {Promise<Stored>}
+ */
+export async function read(id) {
+  try {
+    const { value, etag } = await send("GET", `/v1/hunts/${id}`);
+    return { hunt: value, etag };
+  } catch (error) {
+    if (/** @type {Refusal} */ (error).code === "unknown_hunt") return UNPUBLISHED;
+    throw error;
+  }
+}
+
+/**
+ * Reads the hunt once this node has the version. If it still lags after a few seconds, resolves to what it has.
+ *
+ * @param {string} id
+ * @param {number} version
+ */
+export async function readAtLeast(id, version) {
+  for (let tries = 1; ; tries++) {
+    const found = await read(id);
+    if (found.hunt?.version >= version || tries === CATCH_UP_TRIES) return found;
+    await sleep(CATCH_UP_MS);
+  }
+}
+
+/**
+ * Rejects with status 412 if the published file is no longer `stored`. A pause or an announcement changes the ETag but
+ * not the file, so it is no conflict.
+ *
+ * @param {string} text
+ * @param {Stored} stored
+ * @returns {Promise<{ hunt: string, version: number, active_in_s: number }>}
+ */
+export async function publish(text, stored) {
+  const path = `/v1/hunts/${huntOf(text)}`;
+  /** @type {Record<string, string>} */
+  const condition = stored.hunt ? { "If-Match": stored.etag } : { "If-None-Match": "*" };
+  try {
+    return (await send("PUT", path, text, condition)).value;
+  } catch (error) {
+    if (/** @type {Refusal} */ (error).status !== 412 || !stored.hunt) throw error;
+    const present = await read(huntOf(text));
+    if (fileOf(present) !== fileOf(stored)) throw error;
+    return (await send("PUT", path, text, { "If-Match": present.etag })).value;
+  }
+}

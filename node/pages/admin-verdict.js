@@ -1,0 +1,95 @@
+/** The result of the editor's dry run: problems, warnings, advice, and what publishing would change. */
+import { html } from "./vendor/preact.js";
+import { PositionNeedsHttps } from "./admin-links.js";
+import { Trouble } from "./admin-parts.js";
+import { Plan } from "./admin-plan.js";
+import { w } from "./admin-words.js";
+import { differences } from "./admin-yaml.js";
+
+/**
+ * @typedef {import("./admin-publish.js").Checked} Checked
+ * @typedef {import("./admin-publish.js").Fault} Fault
+ * @typedef {import("./admin-publish.js").Stored} Stored
+ * @typedef {import("./admin-yaml.js").Tree} Tree
+ */
+
+/** The server puts keys and values in backticks. */
+const withCode = (/** @type {string} */ detail) =>
+  detail.split(/`([^`]+)`/).map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));
+
+/** @param {{ faults: Fault[], go: (line: number) => void }} props */
+const Faults = ({ faults, go }) =>
+  html`<ul class="faults" role="list">
+    ${faults.map(
+      (fault, i) =>
+        html`<li key=${i}>
+          ${fault.line !== undefined && html`<button type="button" onClick=${() => go(fault.line ?? 1)}>${w.line(fault.line)}</button>`}
+          <span>${fault.field && html`<code>${fault.field}</code>`} ${withCode(fault.detail)}</span>
+        </li>`,
+    )}
+  </ul>`;
+
+/** @param {{ title: string, list: import("./admin-yaml.js").Difference[] }} props */
+const Differences = ({ title, list }) =>
+  html`<li>
+    <b>${title}</b>
+    ${list.map(({ field, before, after }) => html`<br key=${field} /><code>${field}</code> ${before ?? w.nothing} → ${after ?? w.nothing}`)}
+  </li>`;
+
+/** @param {{ stored: Stored, checked: Checked }} props */
+function Changes({ stored, checked }) {
+  const { added, changed, removed, understood } = checked;
+  const find = (/** @type {Tree | undefined} */ hunt, /** @type {string} */ id) =>
+    hunt?.treasures.find((/** @type {Tree} */ treasure) => treasure.id === id);
+  const own = stored.hunt ? differences(stored.hunt, understood) : [];
+  if (!stored.hunt) return html`<p>${w.isNew(understood.treasures.length)}</p>`;
+  if (added.length + changed.length + removed.length + own.length === 0) return html`<p>${w.noChange}</p>`;
+  return html`<ul class="changes">
+    ${own.length > 0 && html`<${Differences} title=${w.theHunt} list=${own} />`}
+    ${removed.map((id) => html`<li key=${id} class="removed"><b>− ${id}</b> ${w.goes}</li>`)}
+    ${changed.map((id) => html`<${Differences} key=${id} title=${id} list=${differences(find(stored.hunt, id), find(understood, id) ?? {})} />`)}
+    ${added.map((id) => html`<li key=${id}><b>+ ${id}</b></li>`)}
+  </ul>`;
+}
+
+/**
+ * The server does not warn of a missing `join`, which is normal for a hunt with a back end of its own.
+ *
+ * @param {Checked} checked
+ * @returns {Fault[]}
+ */
+function warningsOf({ notes, understood }) {
+  const covered = understood.join !== undefined || notes.some(({ field }) => field === "join");
+  return covered ? notes : [{ field: "join", detail: w.joinMissing }, ...notes];
+}
+
+/** @param {{ stored: Stored, checked: Checked, go: (line: number) => void, pick: (id: string) => void }} props */
+function Valid({ stored, checked, go, pick }) {
+  const warnings = warningsOf(checked);
+  const { join, plane, closes_at, treasures } = checked.understood;
+  return html`${join && html`<${PositionNeedsHttps} plane=${plane} />`}
+    ${
+      warnings.length > 0 &&
+      html`<h2>${w.notes}</h2>
+        <${Faults} faults=${warnings} go=${go} />`
+    }
+    <h2>${w.changes}</h2>
+    <${Changes} ...${{ stored, checked }} />
+    ${join && closes_at && html`<p class="advice">${w.lateFinds}</p>`}
+    <${Plan} marked=${[...checked.added, ...checked.changed]} ...${{ treasures, pick }} />`;
+}
+
+/**
+ * @param {{ stored: Stored, verdict: import("./admin-publish.js").Verdict, go: (line: number) => void,
+ *           pick: (id: string) => void }} props
+ */
+export const Verdict = ({ stored, verdict: { checked, faults, trouble }, go, pick }) =>
+  html`<div id="verdict" aria-live="polite">
+    <${Trouble} trouble=${trouble} />
+    ${
+      faults.length > 0 &&
+      html`<h2>${w.faults(faults.length)}</h2>
+        <${Faults} ...${{ faults, go }} />`
+    }
+    ${checked && html`<${Valid} ...${{ stored, checked, go, pick }} />`}
+  </div>`;

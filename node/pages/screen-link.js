@@ -1,0 +1,23 @@
+/** Links for joining. The join code is a secret, so it travels in the fragment, which no server receives. */
+
+/** As many characters as /play's field takes. A longer text might not fit into a QR code. */
+const CODE_LENGTH_MAX = 64;
+
+/** The page and its node are on one computer, so phones cannot reach this address. */
+export const isThisMachine = /^(localhost$|127\.|\[::1\])/.test(location.hostname);
+
+/**
+ * @param {string} address Of /play or /screen.
+ * @param {string} code "" for none.
+ */
+export const withJoinCode = (address, code) => (code ? `${address}#j=${encodeURIComponent(code)}` : address);
+
+/** The join code in this page's address, or "". */
+export function givenJoinCode() {
+  const code = new URLSearchParams(location.hash.slice(1)).get("j")?.trim() ?? "";
+  return code.length <= CODE_LENGTH_MAX ? code : "";
+}
+
+/** A generated code, which has no vowels, is easier to copy in groups of four. Words are left whole. */
+export const readableCode = (/** @type {string} */ code) =>
+  /^[^\W_AEIOU]{8,}$/i.test(code) ? code.replace(/.{4}(?!$)/g, "$&-") : code;

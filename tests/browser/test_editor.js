@@ -1,0 +1,247 @@
+/** The organiser's editor: its example, its advice, and drafts. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { request } from "node:https";
+
+import { waitUntil } from "./nodes.js";
+import { huntOf, join, said, visit, visitAdmin } from "./steps.js";
+
+const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
+const confirm = (page, name) => press(page.getByRole("dialog"), name);
+const fileOf = (page) => page.getByLabel("Hunt file");
+const textOf = (page) => waitUntil("the file", () => fileOf(page).inputValue());
+const goTo = (page, route) => page.evaluate((hash) => (location.hash = hash), route);
+const storageOf = (page) => page.evaluate(() => JSON.stringify([{ ...sessionStorage }, { ...localStorage }]));
+
+async function replace(page, before, after) {
+  const text = await textOf(page);
+  assert.notEqual(text.replace(before, after), text);
+  await fileOf(page).fill(text.replace(before, after));
+}
+
+/** Opens the editor of a new hunt, and changes its title without publishing. */
+async function beginDraft(stage, id, options) {
+  await stage.cluster.play(huntOf(id));
+  const page = await visitAdmin(stage, `/edit/${id}`, options);
+  await replace(page, "Harbour Night", "Draft title");
+  await page.getByText('→ "Draft title"').waitFor();
+  return page;
+}
+
+function titleBecomes(node, id, title) {
+  return waitUntil(`the title ${title}`, async () => (await node.ask("GET", `/v1/hunts/${id}`)).title === title);
+}
+
+/** A reverse proxy that serves a node over plain HTTP. */
+async function servePlain(node) {
+  const target = { host: "127.0.0.1", port: node.port, servername: node.host, ca: readFileSync(node.certificate.cert) };
+  const server = createServer((incoming, outgoing) => {
+    const { method, url: path, headers } = incoming;
+    const upstream = request({ ...target, method, path, headers }, (response) =>
+      response.pipe(outgoing.writeHead(response.statusCode, response.headers)),
+    );
+    upstream.on("error", () => outgoing.destroy());
+    outgoing.on("close", () => upstream.destroy());
+    incoming.pipe(upstream);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return server;
+}
+
+export const tests = {
+  async "the example has a fresh code and no warnings, and can be played"(stage) {
+    const page = await visitAdmin(stage, "/new");
+    const codeOf = async () => /^join: { code: ([\w-]+)/m.exec(await textOf(page))[1];
+    const earlier = await codeOf();
+    await page.reload();
+    const code = await codeOf();
+    assert.notEqual(code, earlier);
+    await page.getByText("A new hunt with 2 treasures.").waitFor();
+    assert.equal(await page.getByRole("heading", { name: "Warnings" }).count(), 0);
+    await page.getByText("Comments and layout are not stored").waitFor();
+    await stage.picture(page, "editor-new", { fullPage: true });
+    await replace(page, "Where the water is", "Go left, then: look up #1");
+    await press(page, "Publish");
+    await page.getByRole("heading", { name: "Edit my-hunt" }).waitFor();
+    await page.getByText("No changes.").waitFor();
+    assert.doesNotMatch(await storageOf(page), /draft/);
+
+    await stage.cluster.play(await textOf(page));
+    const geolocation = { latitude: 52.5163, longitude: 13.3777, accuracy: 5 };
+    const phone = await visit(stage, await stage.profile({ geolocation }), "/play/my-hunt");
+    await join(phone, "Anna", code);
+    await phone.getByText("Go left, then: look up #1").waitFor();
+    await phone.getByRole("button", { name: "I am here" }).tap();
+    await said(phone, "Fountain");
+
+    await goTo(page, "/new");
+    await page.getByText("A new hunt with 2 treasures.").waitFor();
+    await press(page, "Publish");
+    await page.getByText("A hunt with the id “my-hunt” already exists.").waitFor();
+  },
+
+  async "the editor advises on join, quotes and late finds"(stage) {
+    const page = await visitAdmin(stage, "/new");
+    const late = page.getByText("count only if they arrive before closes_at");
+    await replace(page, "my-hunt", "advice");
+    await page.getByText("A new hunt with").waitFor();
+    assert.equal(await late.count(), 0);
+    await replace(page, "# closes_at", "closes_at");
+    await late.waitFor();
+    assert.equal(await page.getByRole("heading", { name: "Warnings" }).count(), 0);
+    await replace(page, "plane: geo", "plane: geo\nmax_speed: 5");
+    await page.getByText("set timing: player").waitFor();
+    await stage.accessible(page);
+    await stage.picture(page, "editor-advice", { fullPage: true });
+    await replace(page, /^join: .*\n/m, "");
+    await page.getByText("is missing, so nobody can join").waitFor();
+    assert.equal(await late.count(), 0);
+    await replace(page, '"Where the water is"', "Par le tunnel, puis à gauche");
+    await page.getByText("put the text in quotes").waitFor();
+  },
+
+  async "a draft survives navigation and reloads until it is discarded"(stage) {
+    const page = await beginDraft(stage, "kept");
+    const draft = await textOf(page);
+    await page.getByRole("link", { name: "Hunts" }).click();
+    await page.getByRole("link", { name: "New hunt" }).click();
+    await replace(page, "My hunt", "Another draft");
+    await page.getByRole("link", { name: "Hunts" }).click();
+    await page.getByRole("link", { name: "Continue draft" }).click();
+    await page.getByRole("heading", { name: "Edit kept" }).waitFor();
+    assert.equal(await textOf(page), draft);
+    await page.reload();
+    assert.equal(await textOf(page), draft);
+
+    await press(page, "Discard draft…");
+    await confirm(page, "Discard draft");
+    await page.getByText("No changes.").waitFor();
+    await page.reload();
+    assert.match(await textOf(page), /Harbour Night/);
+    await page.getByRole("link", { name: "Hunts" }).click();
+    await page.getByRole("link", { name: "Continue new hunt" }).click();
+    assert.match(await textOf(page), /Another draft/);
+
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify({ ...localStorage })), /Another draft/);
+    await press(page, "Sign out");
+    await page.getByText("Signing out discards 1 unpublished draft,").waitFor();
+    await confirm(page, "Sign out");
+    await page.getByRole("heading", { name: "Sign in" }).waitFor();
+    assert.doesNotMatch(await storageOf(page), /draft/);
+  },
+
+  async "a draft replaces someone else's version only after a warning"(stage) {
+    const [home] = stage.cluster.nodes;
+    const page = await beginDraft(stage, "raced");
+    const theirs = async (title) => {
+      await home.ask("PUT", "/v1/hunts/raced", huntOf("raced", { title }));
+      await titleBecomes(home, "raced", title);
+    };
+    await theirs("Second");
+    await press(page, "Publish");
+    await page.getByText("so nothing was published").waitFor();
+    await page.getByText("Version 2 was published after you began").waitFor();
+    await page.reload();
+    await page.getByText("Version 2 was published after you began").waitFor();
+    await page.getByText('"Second" → "Draft title"').waitFor();
+    await stage.accessible(page);
+    await stage.picture(page, "editor-stale", { fullPage: true });
+
+    await press(page, "Publish");
+    await theirs("Third");
+    await confirm(page, "Publish");
+    await page.getByRole("dialog").getByText("so nothing was published").waitFor();
+    await titleBecomes(home, "raced", "Third");
+    await confirm(page, "Publish");
+    await titleBecomes(home, "raced", "Draft title");
+    await page.getByText("Unpublished draft.").waitFor({ state: "detached" });
+
+    // An announcement is no conflict, and neither is a node that has not applied the new version yet.
+    await home.ask("PUT", "/v1/hunts/raced/message", { text: "Hello" });
+    const json = await home.ask("GET", "/v1/hunts/raced");
+    let stale = 1;
+    await page.route("**/v1/hunts/raced", async (route) => {
+      const published = (await home.ask("GET", "/v1/hunts/raced")).title === "Last";
+      return route.request().method() === "GET" && published && stale-- > 0
+        ? route.fulfill({ json })
+        : route.continue();
+    });
+    await replace(page, "Draft title", "Last");
+    await press(page, "Publish");
+    await page.getByText(/^Version 5 (takes effect|is live)/).waitFor();
+    await page.getByText("Unpublished draft.").waitFor({ state: "detached" });
+  },
+
+  async "a draft does not overwrite another hunt that has the same version number"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("other"));
+    const page = await beginDraft(stage, "reborn");
+    await replace(page, "hunt: reborn", "hunt: other");
+    await press(page, "Publish");
+    await page.getByText("A hunt with the id “other” already exists.").waitFor();
+    await replace(page, "hunt: other", "hunt: reborn");
+
+    await home.ask("DELETE", "/v1/hunts/reborn");
+    await waitUntil("the deletion", () =>
+      home.ask("GET", "/v1/hunts/reborn").then(
+        () => false,
+        () => true,
+      ),
+    );
+    await page.reload();
+    await page.getByText("The hunt was deleted after you began this draft.").waitFor();
+    await stage.cluster.play(huntOf("reborn", { title: "Theirs" }));
+    await page.reload();
+    await page.getByText("Version 1 was published after you began").waitFor();
+  },
+
+  async "a draft that does not fit into the storage says so"(stage) {
+    const page = await visitAdmin(stage, "/new", { locale: "de-DE" });
+    const file = page.getByLabel("Datei der Suche");
+    await page.getByRole("heading", { name: "Änderungen" }).waitFor();
+    await page.evaluate(() => {
+      for (let size = 1 << 23; size > 0; size >>= 1) {
+        try {
+          sessionStorage.setItem(`filler-${size}`, "x".repeat(size));
+        } catch {
+          // A smaller one may still fit.
+        }
+      }
+    });
+    await file.fill((await file.inputValue()).replace("# closes_at", "closes_at"));
+    await page.getByText("Der Entwurf ließ sich nicht speichern").waitFor();
+    await page.getByText("Funde ohne Netz").waitFor();
+    await stage.picture(page, "editor-german", { fullPage: true });
+  },
+
+  async "on plain HTTP the organiser is told that positions need HTTPS"(stage) {
+    const [home] = stage.cluster.nodes;
+    const treasures = [{ id: "well", at: { lat: 52.5, lon: 13.4 }, radius: 30, points: 1 }];
+    await stage.cluster.play(huntOf("plain-geo", { plane: "geo", treasures }));
+    await stage.cluster.play(huntOf("plain-flat"));
+    const server = await servePlain(home);
+    try {
+      const origin = `http://${home.host}:${server.address().port}`;
+      const context = await stage.screen();
+      const page = await context.newPage();
+      await page.goto(`${origin}/admin#/hunt/plain-geo`);
+      await page.getByLabel("Token").fill(stage.cluster.token);
+      await press(page, "Sign in");
+      const warning = page.getByText("Serve Cairn over HTTPS.");
+      await warning.waitFor();
+      await stage.picture(page, "admin-plain", { fullPage: true });
+      await goTo(page, "/hunt/plain-flat");
+      await page.getByRole("link", { name: `${origin}/play/plain-flat#j=TENT` }).waitFor();
+      assert.equal(await warning.count(), 0);
+      await goTo(page, "/new");
+      await warning.waitFor();
+      await page.goto("about:blank");
+      context.strangers = context.strangers.filter((url) => new URL(url).origin !== origin);
+    } finally {
+      server.close();
+      server.closeAllConnections();
+    }
+  },
+};
