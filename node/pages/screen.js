@@ -156,7 +156,7 @@ function Foot(/** @type {{ view: View, live: boolean }} */ { view, live }) {
   </footer>`;
 }
 
-/** The list of hunts drops the time before the reveal takes effect. A screen opened then knows only the epoch. */
+/** The hunt's description drops the time before the reveal takes effect. A screen opened then knows only the epoch. */
 const frozenAt = (/** @type {View} */ view) => view.frozenAt ?? (Number(view.board?.frozen_epoch) + 1) * view.epochMs;
 
 /**

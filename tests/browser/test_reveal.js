@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { waitUntil } from "./nodes.js";
 import { huntOf, Player, recordFrames, visit, visitAdmin } from "./steps.js";
 
-const LIST = /\/v1\/hunts$/;
+const INFO = /\/info$/;
 const RESULTS = /\/(leaderboard|awards)\?/;
 
 const soon = () => new Date(Date.now() + 1000).toISOString();
@@ -34,7 +34,7 @@ function assertOnlyWinner(frames, winner, loser) {
 
 /** The present public responses, to be replayed as those of a node that has fallen behind. */
 function capture(page, hunt) {
-  const paths = ["/v1/hunts", `/v1/hunts/${hunt}/leaderboard`, `/v1/hunts/${hunt}/awards`];
+  const paths = ["info", "leaderboard", "awards"].map((part) => `/v1/hunts/${hunt}/${part}`);
   const read = (all) => Promise.all(all.map(async (path) => [path, await (await fetch(path)).text()]));
   return page.evaluate(read, paths).then((pairs) => new Map(pairs));
 }
@@ -82,13 +82,12 @@ export const tests = {
     await admin.getByText("leaderboard frozen", { exact: true }).waitFor();
     await stage.picture(admin, "admin-frozen");
 
-    // The list of hunts has the reveal before the board does.
+    // The hunt's description has the reveal before the board does.
     await lag(context, RESULTS, old);
     await cluster.play(huntOf("reveal", { closes_at }));
-    let lists = 0; // one may only be the probe that precedes reconnecting the stream
-    await waitUntil("two lists without the freeze", async () => {
-      const { hunts } = await (await screen.waitForResponse(LIST)).json();
-      return hunts?.some(({ hunt, frozen_at_ms }) => hunt === "reveal" && frozen_at_ms === undefined) && ++lists === 2;
+    await waitUntil("a description without the freeze", async () => {
+      const { hunt, frozen_at_ms } = await (await screen.waitForResponse(INFO)).json();
+      return hunt === "reveal" && frozen_at_ms === undefined;
     });
     await digested(screen, /leaderboard/);
     assert.ok((await framesOf(screen)).at(-1).frozen, "the freeze notice went before the board came");
@@ -101,9 +100,9 @@ export const tests = {
 
     // Its node fails, and the others have not even heard that the hunt is over.
     await lag(context, RESULTS, old);
-    await lag(context, LIST, old);
+    await lag(context, INFO, old);
     await context.route(`${home.url}/**`, (route) => route.abort("connectionrefused"));
-    await screen.waitForResponse(LIST);
+    await screen.waitForResponse(INFO);
     await digested(screen, /leaderboard/);
     for (const page of [screen, late]) assertOnlyWinner(await framesOf(page), "Ben", "Anna");
   },

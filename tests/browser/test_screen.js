@@ -93,6 +93,10 @@ export const tests = {
     await showsQrCodeOf(screen, `${play}#j=K7QXM2PLRT34`);
     await stage.accessible(screen);
     await stage.picture(screen, "screen-code");
+    const phone = await visit(stage, await stage.profile(), "/play/private#j=K7QXM2PLRT34");
+    await phone.getByLabel("Your name").fill("Anna");
+    await phone.getByRole("button", { name: "Start" }).tap();
+    await phone.getByRole("heading", { name: "Treasures to find" }).waitFor();
 
     await screen.goto(`${home.url}/screen/private#j=${encodeURIComponent("<b>Süd & Nord")}`);
     await screen.getByText("Code: <b>Süd & Nord").waitFor();
@@ -144,6 +148,8 @@ export const tests = {
     await shows(screen, ".finds li", /Nora.*\+12\.000/);
     await shows(screen, ".awards li", /noch 24\.999 von 25\.000.*Nora/);
     await stage.picture(screen, "screen-german");
+    const spanish = await visit(stage, await stage.screen({ locale: "es-ES" }), "/screen/large");
+    await shows(spanish, ".awards li", "24.999 of 25.000 left");
 
     await shows(admin, "tbody tr", /Nora.*12\.345/);
     await shows(admin, ".events li", /Nora.*gewonnen.*\+12\.000/);
