@@ -144,7 +144,7 @@ dev_test() {
 
 soak_tests() {
     build release
-    run_ctest release -LE '^(gate|lint|package)$' -E '^integration_cluster_large$'
+    run_ctest release -LE '^(gate|lint|package)$' -E '^integration_(cluster_large|journey_.*)$'
 }
 
 soak_asan() {
@@ -165,6 +165,12 @@ soak_fuzz() {
 }
 
 soak_package() { test_some '^package_' release; }
+
+# In Debian 13, webkit2gtk-driver is a transitional package for webkitgtk-webdriver.
+soak_browsers() {
+    install_missing firefox-esr webkit2gtk-driver gir1.2-webkit2-4.1 python3-gi xvfb
+    test_some '^integration_journey_' release
+}
 
 soak_nodes() {
     local nodes
@@ -193,7 +199,7 @@ soak_recovery() {
 soak_chaos() { tally_command ./dev chaos --all; }
 
 dev_soak() {
-    local parts='tests asan tsan analyzer fuzz package nodes seeds recovery chaos' part
+    local parts='tests asan tsan analyzer fuzz package browsers nodes seeds recovery chaos' part
     [[ $# == 0 || ($# == 1 && " $parts " == *" $1 "*) ]] || die "soak takes one of: $parts; or nothing for all"
     begin dev_install
     for part in ${1-$parts}; do step "soak: $part" "soak_$part"; done

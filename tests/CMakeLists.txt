@@ -21,7 +21,7 @@ elseif(CAIRN_SANITIZE)
     set(not_gate "^$")
 else()
     set(gate ".")
-    set(not_gate "^package_|^lint_analyzer$|^integration_(.*_long|bench.*|cluster_large|shedding_tls|soak|store_flip|store_space)$")
+    set(not_gate "^package_|^lint_analyzer$|^integration_(.*_long|bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)$")
 endif()
 add_custom_target(gate)
 

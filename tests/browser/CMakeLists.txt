@@ -5,3 +5,10 @@ cairn_test(integration_browser integration 480
 cairn_test(integration_browser_long integration 300
     COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js" --long NEEDS cairnd cairnctl)
 cairn_slow_tests(integration_browser 180 integration_browser_long 90)
+
+# ./dev soak browsers installs these browsers and runs the tests.
+foreach(engine IN ITEMS firefox webkit)
+    cairn_test(integration_journey_${engine} integration 180
+        COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/isolate" "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/journey.js" ${engine}
+        NEEDS cairnd)
+endforeach()
