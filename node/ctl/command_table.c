@@ -85,7 +85,10 @@ const struct ctl_command_info ctl_commands[] = {
                 "is -, standard input is read, in either format."},
     {"hunts import", "FILE", ctl_import_hunt, 1, 1, "Convert a list of places to a hunt file",
      TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS) | TAKES(NEUTRAL_IDS),
-     .details = "Reads CSV, GPX, KML or GeoJSON, and prints the hunt for review. Works offline. "
+     .details = "Reads CSV, GPX, KML, KMZ or GeoJSON, and prints the hunt for review. Works "
+                "offline. A table needs the columns lat and lon, a column of coordinates, map "
+                "links or plus codes, or a column of codes. A place that cannot be read is "
+                "reported with its line and left out, and the exit code is then 1. "
                 "Neutral ids follow the order of the file, with each place's name in a comment. "
                 "To keep them when you import again, add new places at the end and delete none."},
     {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",

@@ -1,7 +1,6 @@
 /* The `hunts import` command: converts a file of places to a hunt file for review. The hunt goes to
  * stdout, and messages to stderr. */
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,14 +8,11 @@
 #include "node/ctl/commands.h"
 #include "node/ctl/input.h"
 #include "node/ctl/print.h"
-#include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_notes.h"
-#include "node/hunts/hunt_file_section.h"
 #include "node/hunts/hunt_json.h"
-#include "node/hunts/hunt_summary.h"
-#include "node/import/hunt_yaml.h"
 #include "node/import/import.h"
 #include "node/import/slug.h"
+#include "node/import/summary.h"
 
 /* Derives the hunt's id from the file's name: places.csv becomes `places`. */
 static struct name name_hunt(const char *path)
@@ -42,37 +38,15 @@ static void print_file(const char *file)
     (void)fputs(": ", stderr);
 }
 
-static void print_distance(uint64_t metres, const char *where)
+/* Prints and frees a line from summary.h. */
+static void print_summary(const char *file, char *line)
 {
-    if (metres < 100)
-        (void)fprintf(stderr, ", %" PRIu64 " m %s", metres, where);
-    else
-        (void)fprintf(stderr, ", %.1f km %s", (double)metres / 1000, where);
-}
-
-static uint16_t count_placed(const struct definition *definition)
-{
-    uint16_t count = 0;
-    for (uint16_t i = 0; i < definition->treasure_count; i++)
-        count = (uint16_t)(count + !definition->treasures[i].placeless);
-    return count;
-}
-
-static void print_size(const struct definition *definition)
-{
-    const uint16_t placed = count_placed(definition);
-    if (placed == 0) {
-        (void)fputc('\n', stderr);
+    if (line == NULL)
         return;
-    }
-    const struct hunt_size size = hunt_size(definition);
-    if (placed > 1) {
-        print_distance(size.height_m, "north to south");
-        print_distance(size.width_m, "west to east");
-    }
-    (void)fprintf(stderr, ", %s %.4f %c %.4f %c\n", placed > 1 ? "around" : "at",
-                  (double)abs(size.latitude) / 1e7, size.latitude < 0 ? 'S' : 'N',
-                  (double)abs(size.longitude) / 1e7, size.longitude < 0 ? 'W' : 'E');
+    print_file(file);
+    print_clean(stderr, line);
+    (void)fputc('\n', stderr);
+    free(line);
 }
 
 static void print_faults(const struct hunt_faults *faults, const char *file)
@@ -83,22 +57,6 @@ static void print_faults(const struct hunt_faults *faults, const char *file)
     if (faults->count > faults->listed) {
         print_file(file);
         (void)fprintf(stderr, "and %u more\n", (unsigned)(faults->count - faults->listed));
-    }
-}
-
-/* Swapped coordinates show only in comparison with all other places. */
-static void note_swapped(struct import_places *places, const struct definition *definition)
-{
-    bool swapped[TREASURES_MAX];
-    hunt_find_swapped(definition, swapped);
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct import_place *place = &places->list[i];
-        char field[QUOTED_BYTES + 2];
-        char shown[QUOTED_BYTES];
-        (void)snprintf(field, sizeof field, "\"%s\"",
-                       quoted(shown, place->name[0] != '\0' ? place->name : place->id.text));
-        if (swapped[i])
-            hunt_fault(&places->notes, place->line, field, HUNT_NOTE_SWAPPED);
     }
 }
 
@@ -113,20 +71,11 @@ static void print_id_hint(const struct definition *definition, const char *file)
                   definition->treasures[first].id.text);
 }
 
-static void print_report(struct import_places *places, const struct definition *definition,
+static void print_report(const struct import_places *places, const struct definition *definition,
                          const char *file)
 {
-    print_file(file);
-    (void)fprintf(stderr, "%u place%s (%s)", (unsigned)places->count, places->count == 1 ? "" : "s",
-                  places->form);
-    print_size(definition);
-    if (places->left_out[0] != '\0') {
-        print_file(file);
-        (void)fputs("ignored: ", stderr);
-        print_clean(stderr, places->left_out);
-        (void)fputc('\n', stderr);
-    }
-    note_swapped(places, definition);
+    print_summary(file, summary_of_places(places, definition));
+    print_summary(file, summary_of_ignored(places));
     print_faults(&places->faults, file);
     print_faults(&places->notes, file);
     print_id_hint(definition, file);
@@ -169,43 +118,38 @@ static void show(const struct ctl *ctl, const struct definition *definition, con
     json_decref(hunt);
 }
 
-/* Validates the generated file as `hunts put` would, so that an invalid one is never printed. */
-static int write_hunt(const struct ctl *ctl, struct import_places *places, const struct name *hunt,
+static int write_hunt(const struct ctl *ctl, struct import_places *places, const struct name *id,
                       const char *file)
 {
     char source[512];
-    struct hunt_file written = {.format = HUNT_FILE_YAML};
-    struct hunt_faults faults = {0};
-    struct definition *definition = NULL;
+    struct import_hunt hunt;
     (void)snprintf(source, sizeof source,
                    "Imported from %.300s. Review it, then run: cairnctl hunts put --dry-run FILE",
                    file);
-    char *yaml = hunt_yaml_write(places, hunt, source, &written.size);
-    written.text = yaml;
-    if (yaml == NULL || hunt_file_read(&definition, &written, &faults) != STATUS_OK) {
-        (void)fail(ctl, &faults, "the hunt",
-                   "the places do not form a valid hunt: are their texts too long?");
-    } else {
-        print_report(places, definition, file);
-        if (ctl->json && places->neutral_ids)
-            print_names(places, file);
-        show(ctl, definition, yaml);
-    }
-    const int code = definition != NULL && places->faults.count == 0 ? 0 : 1;
-    definition_free(definition);
-    hunt_faults_fini(&faults);
-    free(yaml);
-    return code;
+    const enum status status = import_write(&hunt, places, id, source);
+    if (status != STATUS_OK)
+        return fail(ctl, &places->faults, file,
+                    status == STATUS_NO_MEMORY ? "out of memory"
+                                               : "the places do not form a valid hunt");
+    print_report(places, hunt.definition, file);
+    if (ctl->json && (places->neutral_ids || places->lost_names > 0))
+        print_names(places, file);
+    show(ctl, hunt.definition, hunt.yaml);
+    import_hunt_fini(&hunt);
+    return places->faults.count == 0 ? 0 : 1;
 }
 
 static int import(const struct ctl *ctl, struct import_places *places, const struct name *hunt,
                   const char *file)
 {
     char detail[120];
-    if (places->count == 0)
-        return fail(ctl, &places->faults, file, "the file has no readable places");
-    if (places->count <= TREASURES_MAX)
+    if (places->count > 0 && places->count <= TREASURES_MAX)
         return write_hunt(ctl, places, hunt, file);
+    print_summary(file, summary_of_ignored(places));
+    if (places->count == 0) {
+        print_faults(&places->notes, file);
+        return fail(ctl, &places->faults, file, "the file has no readable places");
+    }
     (void)snprintf(detail, sizeof detail, "the file has %u places; a hunt can have at most %d",
                    (unsigned)places->count, TREASURES_MAX);
     return fail(ctl, &places->faults, file, detail);

@@ -1,6 +1,7 @@
 cairn_sources(cairn_node
     event_cursor.c
     event_json.c
+    hunt_extent.c
     hunt_file.c
     hunt_file_fault.c
     hunt_file_notes.c

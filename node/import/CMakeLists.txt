@@ -1,15 +1,36 @@
 cairn_library(cairn_import SYSTEM
-    LINKS cairn_node csv PkgConfig::EXPAT PkgConfig::UTF8PROC
+    LINKS cairn_node csv PkgConfig::EXPAT PkgConfig::LIBZIP PkgConfig::UTF8PROC
     SOURCES
         angle.c
+        csv_hemispheres.c
+        csv_position.c
         csv_read.c
+        csv_roles.c
         csv_rows.c
+        csv_survey.c
+        csv_table.c
         decode.c
+        fields.c
         geojson_read.c
+        gpx_read.c
         heading.c
         hunt_yaml.c
+        ignored.c
         import.c
+        kml_read.c
+        kmz_read.c
+        link.c
+        notation.c
+        place_ids.c
         places.c
         plain.c
+        plus_code.c
+        position.c
+        quantity.c
+        review.c
         slug.c
+        summary.c
+        vocabulary.c
+        wkt.c
+        words.c
         xml_read.c)

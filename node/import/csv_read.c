@@ -1,177 +1,195 @@
 /* CSV reader. The separator and the header row are detected together: the right combination is the
- * one that yields columns for latitude and longitude. */
-#include <stdio.h>
+ * one that yields the best header. A later header starts another table. */
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/hunts/hunt_file_section.h"
-#include "node/import/csv_rows.h"
+#include "node/import/csv_table.h"
 #include "node/import/readers.h"
+#include "node/import/vocabulary.h"
+#include "node/import/words.h"
 
 /* The number of rows to search for the header. */
 #define TITLE_ROWS_MAX 50
 
-struct columns {
-    unsigned count;
-    unsigned ranks[CSV_CELLS_MAX]; /* 0 for an ignored column */
-    unsigned known;                /* recognised columns; 0 if this is not a header row */
-};
-
-/* Interprets the current row as a header. */
-static struct columns read_columns(const struct csv_rows *rows)
-{
-    struct columns columns = {.count = rows->count};
-    bool has[PLACE_FIELD_COUNT] = {false};
-    if (columns.count > CSV_CELLS_MAX)
-        columns.count = CSV_CELLS_MAX;
-    for (unsigned i = 0; i < columns.count; i++) {
-        columns.ranks[i] = heading_rank(rows->cells[i]);
-        columns.known += columns.ranks[i] > 0;
-        if (columns.ranks[i] > 0)
-            has[heading_field(columns.ranks[i])] = true;
-    }
-    if (!has[PLACE_FIELD_BOTH] && !(has[PLACE_FIELD_LATITUDE] && has[PLACE_FIELD_LONGITUDE]))
-        columns.known = 0;
-    return columns;
-}
-
-/* Advances to the header row. Returns STATUS_NOT_FOUND if there is none. */
-static enum status find_columns(struct csv_rows *rows, struct columns *ret_columns)
-{
-    for (unsigned i = 0; i < TITLE_ROWS_MAX; i++) {
-        const enum status status = csv_rows_next(rows);
-        if (status != STATUS_OK)
-            return status;
-        const struct columns columns = read_columns(rows);
-        if (columns.known > 0) {
-            *ret_columns = columns;
-            return STATUS_OK;
-        }
-    }
-    return STATUS_NOT_FOUND;
-}
-
 static const struct separator {
     char character;
     const char *name;
-} separators[] = {{';', "semicolons"}, {'\t', "tabs"}, {',', "commas"}};
+} separators[] = {{';', "semicolons"}, {'\t', "tabs"}, {',', "commas"}, {'|', "bars"}};
 
-/* Opens the table with the separator that yields the most recognised columns. */
-static enum status open_table(struct csv_rows *rows, const char *text, size_t size,
-                              struct columns *ret_columns, const struct separator **ret_separator)
+struct csv_reading {
+    struct import_places *places;
+    struct csv_rows rows;
+    struct csv_table table;
+    struct place_fields fields;
+};
+
+/* --- The header ------------------------------------------------------------------------------- */
+
+struct csv_header {
+    unsigned rating; /* 0 if there is none */
+    unsigned cells;  /* breaks ties */
+    const struct separator *separator;
+    struct csv_mark mark;
+    unsigned numbers_above; /* rows that may have been meant as places */
+};
+
+/* Replaces `best` if this separator yields a better header. The search ends at the first row of
+ * data below a certain header. */
+static enum status search(struct csv_rows *rows, const struct separator *separator,
+                          struct csv_header *best)
 {
-    const struct separator *best = NULL;
-    unsigned known = 0;
-    enum status status = STATUS_OK;
-    for (size_t i = 0; i < sizeof separators / sizeof separators[0]; i++) {
-        struct columns columns;
-        status = csv_rows_open(rows, text, size, separators[i].character);
+    unsigned numbers = 0;
+    bool certain = false;
+    for (unsigned i = 0; i < TITLE_ROWS_MAX; i++) {
+        const struct csv_mark mark = csv_rows_mark(rows);
+        const enum status status = csv_rows_next(rows);
         if (status != STATUS_OK)
-            return status;
-        status = find_columns(rows, &columns);
+            return status == STATUS_NOT_FOUND ? STATUS_OK : status;
+        const unsigned rating = csv_rate_header(rows);
+        if (certain && (rating == 0 || !csv_is_wordy(rows)) && csv_rows_filled(rows) > 0)
+            break;
+        const unsigned cells = csv_rows_filled(rows);
+        if (rating > best->rating ||
+            (rating == best->rating && separator != best->separator && cells > best->cells))
+            *best = (struct csv_header){rating, cells, separator, mark, numbers};
+        certain |= rating >= CSV_HEADER_CERTAIN;
+        numbers += !csv_is_wordy(rows);
+    }
+    return STATUS_OK;
+}
+
+static enum status find_header(struct csv_rows *rows, const char *text, size_t size,
+                               struct csv_header *best)
+{
+    enum status status = STATUS_OK;
+    for (size_t i = 0; i < sizeof separators / sizeof separators[0] && status == STATUS_OK; i++) {
+        status = csv_rows_open(rows, text, size, separators[i].character);
+        if (status == STATUS_OK)
+            status = search(rows, &separators[i], best);
         csv_rows_close(rows);
-        if (status == STATUS_NO_MEMORY)
-            return status;
-        if (status == STATUS_OK && columns.known > known) {
-            best = &separators[i];
-            known = columns.known;
-        }
     }
-    if (best == NULL)
-        return STATUS_NOT_FOUND;
-    *ret_separator = best;
-    status = csv_rows_open(rows, text, size, best->character);
-    return status == STATUS_OK ? find_columns(rows, ret_columns) : status;
+    return status;
 }
 
-static void note_left_out(struct import_places *places, const struct csv_rows *rows,
-                          const struct columns *columns)
+/* Lists the columns that no row can use. */
+static void note_ignored(const struct csv_table *table, struct ignored *ignored)
 {
-    char names[120];
-    char shown[QUOTED_BYTES];
-    unsigned count = 0;
-    size_t used = 0;
-    for (unsigned i = 0; i < columns->count; i++) {
-        if (columns->ranks[i] > 0 || rows->cells[i][0] == '\0')
-            continue;
-        if (used + QUOTED_BYTES + 2 < sizeof names)
-            used += (size_t)snprintf(names + used, sizeof names - used, "%s%s",
-                                     count > 0 ? ", " : " ", quoted(shown, rows->cells[i]));
-        count++;
+    for (unsigned i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        const struct heading *heading = &column->heading;
+        const bool usable =
+            heading->field == PLACE_FIELD_POSITION
+                ? heading->rank > 0
+                : heading->field != PLACE_FIELD_NONE && heading->field < PLACE_TEXT_FIELDS;
+        if (column->role == ROLE_TEXT && !usable &&
+            (column->filled > 0 ||
+             (heading->text[0] != '\0' && heading->field == PLACE_FIELD_NONE)))
+            ignored_add_name(ignored, heading->text);
     }
-    if (count > 0)
-        places_leave_out(places, "the column%s%s", count > 1 ? "s" : "", names);
-    if (rows->count > CSV_CELLS_MAX)
-        places_leave_out(places, "the columns after the first %d", CSV_CELLS_MAX);
 }
 
-/* Counts the cells, without trailing empty ones. */
-static unsigned filled(const struct csv_rows *rows)
+/* --- Rows ------------------------------------------------------------------------------------- */
+
+/* Detects "Total", "Grand total" and "Summe Punkte". */
+static enum aggregate read_label(const char *text)
 {
-    unsigned count = rows->count < CSV_CELLS_MAX ? rows->count : CSV_CELLS_MAX;
-    while (count > 0 && rows->cells[count - 1][0] == '\0')
-        count--;
-    return count;
+    struct words words;
+    if (!words_split(&words, text, false) || words.count > 4)
+        return AGGREGATE_NONE;
+    for (unsigned i = 0; i < words.count; i++) {
+        const enum aggregate label = vocabulary_aggregate(words.list[i]);
+        if (label == AGGREGATE_SUM || words.count == 1)
+            return label;
+    }
+    return AGGREGATE_NONE;
 }
 
-static enum status take_row(struct import_places *places, const struct csv_rows *rows,
-                            const struct columns *columns, struct place_fields *fields)
+static enum status take_row(struct csv_reading *reading)
 {
-    const unsigned count = filled(rows);
+    const struct csv_rows *rows = &reading->rows;
+    const struct csv_table *table = &reading->table;
+    struct place_fields *fields = &reading->fields;
+    const unsigned count = csv_rows_filled(rows);
     if (rows->damaged) {
-        hunt_fault(&places->faults, rows->line, "",
+        hunt_fault(&reading->places->faults, rows->line, "",
                    "a quoted field is not closed, or text follows its closing quote");
         return STATUS_OK;
     }
-    if (count > columns->count) {
-        hunt_fault(&places->faults, rows->line, "",
+    if (count > table->count) {
+        hunt_fault(&reading->places->faults, rows->line, "",
                    "has %u cells for %u columns: quote any cell that contains the separator, "
                    "including a decimal comma",
-                   count, columns->count);
+                   count, table->count);
         return STATUS_OK;
     }
     if (count == 0)
         return STATUS_OK;
-    place_begin(fields, rows->line);
+    fields_begin(fields, rows->line, &reading->places->ignored);
+    csv_read_position(table, rows, fields);
     for (unsigned i = 0; i < count; i++) {
-        if (columns->ranks[i] > 0)
-            place_offer(fields, columns->ranks[i], rows->cells[i], strlen(rows->cells[i]));
+        if (table->columns[i].role == ROLE_TEXT)
+            fields_offer(fields, &table->columns[i].heading, rows->cells[i], false);
     }
-    return places_take(places, fields);
+    fields->label = read_label(fields->texts[PLACE_FIELD_NAME].text);
+    if (fields->label == AGGREGATE_NONE)
+        fields->label = read_label(rows->cells[0]);
+    return places_take(reading->places, fields);
 }
 
-static enum status read_rows(struct import_places *places, struct csv_rows *rows,
-                             const struct columns *columns)
+/* Reads the table whose header is the current row. Returns STATUS_OK at the next header, and
+ * STATUS_NOT_FOUND at the end. */
+static enum status read_table(struct csv_reading *reading)
 {
-    struct place_fields fields;
-    enum status status = STATUS_OK;
+    struct csv_rows *rows = &reading->rows;
+    reading->places->ignored.wide |= rows->count > CSV_CELLS_MAX;
+    enum status status = csv_survey(&reading->table, rows);
+    const bool usable = status == STATUS_OK && csv_assign_roles(&reading->table, reading->places);
+    if (usable)
+        note_ignored(&reading->table, &reading->places->ignored);
     while (status == STATUS_OK) {
         status = csv_rows_next(rows);
-        if (status == STATUS_OK)
-            status = take_row(places, rows, columns, &fields);
+        if (status != STATUS_OK || csv_is_next_header(&reading->table, rows))
+            break;
+        if (usable)
+            status = take_row(reading);
     }
+    return status;
+}
+
+static enum status read_tables(struct csv_reading *reading, const char *text, size_t size)
+{
+    struct import_places *places = reading->places;
+    struct csv_header header = {0};
+    enum status status = find_header(&reading->rows, text, size, &header);
+    if (status != STATUS_OK)
+        return status;
+    if (header.rating == 0) {
+        hunt_fault(&places->faults, 0, "",
+                   "no header row found: add a first row that names the columns, such as name, lat "
+                   "and lon, separated by commas, semicolons or tabs");
+        return STATUS_OK;
+    }
+    places_add_form(places, header.separator->name);
+    places->ignored.table = true;
+    places->ignored.counts[IGNORED_TITLE_ROW] = header.numbers_above;
+    status = csv_rows_open(&reading->rows, text, size, header.separator->character);
+    if (status != STATUS_OK)
+        return status;
+    csv_rows_rewind(&reading->rows, header.mark);
+    status = csv_rows_next(&reading->rows);
+    while (status == STATUS_OK)
+        status = read_table(reading);
+    csv_rows_close(&reading->rows);
     return status == STATUS_NOT_FOUND ? STATUS_OK : status;
 }
 
 enum status csv_read(struct import_places *places, const char *text, size_t size)
 {
-    const struct separator *separator = NULL;
-    struct columns columns;
-    struct csv_rows *rows = calloc(1, sizeof *rows);
-    if (rows == NULL)
+    struct csv_reading *reading = calloc(1, sizeof *reading);
+    if (reading == NULL)
         return STATUS_NO_MEMORY;
-    enum status status = open_table(rows, text, size, &columns, &separator);
-    if (status == STATUS_OK) {
-        (void)snprintf(places->form, sizeof places->form, "%s", separator->name);
-        note_left_out(places, rows, &columns);
-        status = read_rows(places, rows, &columns);
-    } else if (status == STATUS_NOT_FOUND) {
-        hunt_fault(&places->faults, 0, "",
-                   "no header row found: expected the columns name, latitude and longitude (or "
-                   "Name, Breite and Länge)");
-        status = STATUS_OK;
-    }
-    csv_rows_close(rows);
-    free(rows);
+    reading->places = places;
+    const enum status status = read_tables(reading, text, size);
+    free(reading);
     return status;
 }

@@ -41,7 +41,8 @@ enum status csv_rows_open(struct csv_rows *rows, const char *text, size_t size, 
         return STATUS_NO_MEMORY;
     }
     csv_set_delim(&rows->parser, (unsigned char)separator);
-    csv_set_blk_size(&rows->parser, 4096);
+    /* libcsv grows its buffer by this much, which would be quadratic for a long cell. */
+    csv_set_blk_size(&rows->parser, size + 1);
     return STATUS_OK;
 }
 
@@ -66,9 +67,34 @@ static bool is_strict(const struct csv_rows *rows, const char *text, const char 
     if (csv_init(&parser, CSV_STRICT) != 0)
         return false;
     csv_set_delim(&parser, (unsigned char)rows->separator);
+    csv_set_blk_size(&parser, size + 1);
     const bool strict = csv_parse(&parser, text, size, NULL, NULL, NULL) == size;
     csv_free(&parser);
     return strict;
+}
+
+struct csv_mark csv_rows_mark(const struct csv_rows *rows)
+{
+    return (struct csv_mark){rows->text, rows->next_line};
+}
+
+void csv_rows_rewind(struct csv_rows *rows, struct csv_mark mark)
+{
+    rows->text = mark.text;
+    rows->next_line = mark.line;
+}
+
+unsigned csv_rows_filled(const struct csv_rows *rows)
+{
+    unsigned count = rows->count < CSV_CELLS_MAX ? rows->count : CSV_CELLS_MAX;
+    while (count > 0 && rows->cells[count - 1][0] == '\0')
+        count--;
+    return count;
+}
+
+const char *csv_rows_cell(const struct csv_rows *rows, unsigned column)
+{
+    return column < rows->count && column < CSV_CELLS_MAX ? rows->cells[column] : "";
 }
 
 enum status csv_rows_next(struct csv_rows *rows)

@@ -41,4 +41,20 @@ void csv_rows_close(struct csv_rows *rows);
 /* Reads the next row, even an empty one. STATUS_NOT_FOUND at the end; STATUS_NO_MEMORY. */
 MUST_USE enum status csv_rows_next(struct csv_rows *rows);
 
+/* Counts the current row's cells, without trailing empty ones. */
+unsigned csv_rows_filled(const struct csv_rows *rows);
+
+/* Returns a cell of the current row, or "" if there is no such column. */
+const char *csv_rows_cell(const struct csv_rows *rows, unsigned column);
+
+/* The start of a row, for reading it again. */
+struct csv_mark {
+    const char *text;
+    uint32_t line;
+};
+
+/* Marks the row that is read next. */
+struct csv_mark csv_rows_mark(const struct csv_rows *rows);
+void csv_rows_rewind(struct csv_rows *rows, struct csv_mark mark);
+
 #endif

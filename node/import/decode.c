@@ -98,6 +98,16 @@ static bool is_foreign(const char *text, size_t size, size_t at)
            is_letter(text[at + 1]);
 }
 
+/* Detects a word of only accented letters, which is how Windows-1252 shows Cyrillic, Greek, Hebrew
+ * and East Asian encodings. */
+static bool is_other_script(const char *text, size_t size, size_t at)
+{
+    size_t length = 0;
+    while (length < 4 && at + length < size && (unsigned char)text[at + length] > 0xa0)
+        length++;
+    return length == 4;
+}
+
 /* Rejects input that would silently corrupt names: damaged UTF-8, and other encodings. */
 static bool check_guess(const char *bytes, size_t size, struct hunt_faults *faults)
 {
@@ -109,7 +119,7 @@ static bool check_guess(const char *bytes, size_t size, struct hunt_faults *faul
         for (size_t i = at; i < at + good; i++)
             characters += (bytes[i] & 0xc0) == 0xc0;
         at += good;
-        if (at < size && is_foreign(bytes, size, at)) {
+        if (at < size && (is_foreign(bytes, size, at) || is_other_script(bytes, size, at))) {
             hunt_fault(faults, line_of(bytes, at), "",
                        "the encoding is neither UTF-8 nor Windows-1252: save the file as UTF-8");
             return false;

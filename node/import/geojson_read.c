@@ -1,97 +1,183 @@
 /* GeoJSON reader (RFC 7946). It uses the hunt files' tree parser, which tracks line numbers. */
-#include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "node/base/tree.h"
+#include "node/import/notation.h"
 #include "node/import/readers.h"
 
 struct geojson_reading {
     struct import_places *places;
     struct place_fields fields;
-    unsigned shapes; /* lines, areas, and features without a place */
+    struct position link; /* of the current feature's first map link that has a position */
 };
+
+/* Like tree_member(), but returns NULL for a null value, and accepts a NULL map. */
+static const struct tree_node *find(const struct tree_node *map, const char *key)
+{
+    const struct tree_node *member = map != NULL ? tree_member(map, key) : NULL;
+    return member != NULL && !tree_is_null(member) ? member : NULL;
+}
+
+static const char *text_of(const struct tree_node *node)
+{
+    return node != NULL && node->kind == TREE_SCALAR && !tree_is_null(node) ? node->text : "";
+}
 
 static bool has_type(const struct tree_node *node, const char *type)
 {
-    const struct tree_node *member = tree_member(node, "type");
-    return member != NULL && member->kind == TREE_SCALAR && strcmp(member->text, type) == 0;
+    return strcasecmp(text_of(find(node, "type")), type) == 0;
 }
 
-static unsigned length_of(const struct tree_node *list)
+/* --- Geometry --------------------------------------------------------------------------------- */
+
+/* Reads [longitude, latitude], which a height and a measure may follow. */
+static struct position read_point(const struct tree_node *list)
 {
-    unsigned length = 0;
-    for (const struct tree_node *item = list->first; item != NULL; item = item->next)
-        length++;
-    return length;
+    const char *numbers[4] = {"", "", "", ""};
+    const struct tree_node *item = list != NULL && list->kind == TREE_LIST ? list->first : NULL;
+    for (unsigned i = 0; i < 4 && item != NULL; i++, item = item->next)
+        numbers[i] = text_of(item);
+    if (numbers[3][0] != '\0' && strchr(numbers[0], '.') == NULL && strchr(numbers[1], '.') == NULL)
+        return position_invalid(POSITION_DECIMAL_COMMAS);
+    const struct position position = position_read_angles(numbers[1], numbers[0], NULL);
+    return position.state != POSITION_ABSENT
+               ? position
+               : position_invalid(
+                     "the point has no coordinates: write them like [13.3777, 52.5163]");
 }
 
-/* Returns [longitude, latitude, height] of a Point, or of a MultiPoint with one point. Returns NULL
- * for any other shape. */
-static const struct tree_node *find_point(const struct tree_node *geometry)
+static struct position read_simple(const struct tree_node *geometry)
 {
-    const struct tree_node *coordinates =
-        geometry != NULL ? tree_member(geometry, "coordinates") : NULL;
-    if (coordinates == NULL || coordinates->kind != TREE_LIST)
-        return NULL;
+    const struct tree_node *coordinates = find(geometry, "coordinates");
     if (has_type(geometry, "Point"))
-        return coordinates;
+        return read_point(coordinates);
+    if (coordinates == NULL)
+        return (struct position){0};
+    if (!has_type(geometry, "MultiPoint"))
+        return (struct position){.state = POSITION_SHAPE};
     /* Map programs save a whole layer as MultiPoint if any feature may have several points. */
-    return has_type(geometry, "MultiPoint") && length_of(coordinates) == 1 ? coordinates->first
-                                                                           : NULL;
+    return coordinates->first == coordinates->last ? read_point(coordinates->first)
+                                                   : position_invalid(POSITION_SEVERAL);
 }
 
-static void offer_properties(struct place_fields *fields, const struct tree_node *properties)
+/* A collection counts as a place if it has exactly one point. */
+static struct position read_geometry(struct ignored *ignored, const struct tree_node *geometry)
 {
-    const struct tree_node *member = properties != NULL ? properties->first : NULL;
-    for (; member != NULL && member->key != NULL; member = member->next) {
-        const unsigned rank = heading_rank(member->key);
-        if (rank > 0 && member->kind == TREE_SCALAR && !tree_is_null(member))
-            place_offer(fields, rank, member->text, strlen(member->text));
+    const struct tree_node *parts = find(geometry, "geometries");
+    struct position position = {.state = POSITION_SHAPE};
+    bool shapes = false;
+    if (parts == NULL)
+        return read_simple(geometry);
+    for (const struct tree_node *part = parts->first; part != NULL; part = part->next) {
+        const struct position next = read_simple(part);
+        if (next.state == POSITION_ABSENT || next.state == POSITION_SHAPE)
+            shapes = true;
+        else
+            position = position.state == POSITION_SHAPE ? next : position_invalid(POSITION_SEVERAL);
+    }
+    ignored->counts[IGNORED_SHAPE] += shapes && position.state != POSITION_SHAPE;
+    return position;
+}
+
+/* Reports a `crs` member of the 2008 specification that does not name WGS 84. */
+static bool check_crs(struct import_places *places, const struct tree_node *node)
+{
+    char shown[QUOTED_BYTES];
+    const struct tree_node *crs = find(node, "crs");
+    const char *name = text_of(crs);
+    const char *const keys[] = {"name", "code", "href"};
+    for (unsigned i = 0; i < 3 && name[0] == '\0'; i++)
+        name = text_of(find(find(crs, "properties"), keys[i]));
+    if (crs == NULL || heading_names_wgs84(name))
+        return true;
+    places_report(&places->faults, crs->line, "",
+                  "the crs '%s' is projected or unknown: export the file in WGS 84 (EPSG:4326)",
+                  quoted(shown, name));
+    return false;
+}
+
+/* --- Properties ------------------------------------------------------------------------------- */
+
+/* Google Takeout nests a saved place's name and address. Its older layout has a Title as well. */
+static void offer_location(struct place_fields *fields, const struct tree_node *location)
+{
+    static const char *const names[] = {"name", "Business Name", "address"};
+    for (const struct tree_node *member = location->first; member != NULL; member = member->next) {
+        struct heading heading = {0};
+        (void)quoted(heading.text, member->key);
+        for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++) {
+            if (strcasecmp(member->key, names[i]) != 0)
+                continue;
+            heading.field = PLACE_FIELD_NAME;
+            heading.rank = UINT32_MAX - 3 + i;
+        }
+        fields_offer(fields, &heading, text_of(member), false);
     }
 }
 
-static void set_number(struct place_fields *fields, enum place_field kind,
-                       const struct tree_node *number)
+static void offer_property(struct geojson_reading *reading, const struct tree_node *member)
 {
-    const bool given = number != NULL && number->kind == TREE_SCALAR;
-    place_set(fields, kind, given ? number->text : "", given ? strlen(number->text) : 0);
+    const struct heading heading = heading_read(member->key);
+    if (member->kind == TREE_MAP && strcasecmp(member->key, "location") == 0)
+        offer_location(&reading->fields, member);
+    else if (member->kind != TREE_SCALAR)
+        ignored_add_name(reading->fields.ignored, member->key);
+    else
+        fields_offer(&reading->fields, &heading, text_of(member), member->plain);
+    if (heading.field == PLACE_FIELD_LINK && reading->link.state != POSITION_FOUND)
+        reading->link = link_read(text_of(member));
 }
+
+/* --- Features --------------------------------------------------------------------------------- */
 
 /* Reads a feature or a bare geometry. */
 static enum status read_one(struct geojson_reading *reading, const struct tree_node *node)
 {
-    const bool is_feature = has_type(node, "Feature");
-    const struct tree_node *point = find_point(is_feature ? tree_member(node, "geometry") : node);
-    if (point == NULL) {
-        reading->shapes++;
+    struct place_fields *fields = &reading->fields;
+    const struct tree_node *geometry =
+        tree_member(node, "geometry") != NULL ? find(node, "geometry") : node;
+    const struct tree_node *properties = find(node, "properties");
+    fields_begin(fields, node->line, &reading->places->ignored);
+    fields->position = read_geometry(fields->ignored, geometry);
+    if (fields->position.state == POSITION_SHAPE)
+        return places_take(reading->places, fields);
+    if (!check_crs(reading->places, node) ||
+        (geometry != node && !check_crs(reading->places, geometry)))
         return STATUS_OK;
+    reading->link = (struct position){0};
+    for (const struct tree_node *member = properties != NULL ? properties->first : NULL;
+         member != NULL && member->key != NULL; member = member->next)
+        offer_property(reading, member);
+    /* Takeout writes 0, 0 for a dropped pin, whose position is only in its link. */
+    if ((fields->position.state == POSITION_ABSENT || fields->position.zero) &&
+        reading->link.state == POSITION_FOUND && reading->link.remark == NULL) {
+        fields->position = reading->link;
+        fields->position.remark = "has no position of its own, so that of its map link is used";
     }
-    place_begin(&reading->fields, node->line);
-    offer_properties(&reading->fields, is_feature ? tree_member(node, "properties") : NULL);
-    set_number(&reading->fields, PLACE_FIELD_LONGITUDE, point->first);
-    set_number(&reading->fields, PLACE_FIELD_LATITUDE,
-               point->first != NULL ? point->first->next : NULL);
-    return places_take(reading->places, &reading->fields);
+    if (fields->position.state != POSITION_ABSENT)
+        return places_take(reading->places, fields);
+    places_skip(reading->places, fields);
+    return STATUS_OK;
 }
 
 static enum status read_root(struct geojson_reading *reading, const struct tree_node *root)
 {
-    static const char *const lists[][2] = {{"FeatureCollection", "features"},
-                                           {"GeometryCollection", "geometries"}};
+    const struct tree_node *list = has_type(root, "FeatureCollection")    ? find(root, "features")
+                                   : has_type(root, "GeometryCollection") ? find(root, "geometries")
+                                                                          : NULL;
     enum status status = STATUS_OK;
-    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
-        const struct tree_node *list = tree_member(root, lists[i][1]);
-        if (!has_type(root, lists[i][0]) || list == NULL)
-            continue;
-        for (const struct tree_node *item = list->first; item != NULL && status == STATUS_OK;
-             item = item->next)
-            status = read_one(reading, item);
-        return status;
-    }
-    if (tree_member(root, "coordinates") != NULL || has_type(root, "Feature"))
+    if (list == NULL && (find(root, "coordinates") != NULL || has_type(root, "Feature")))
         return read_one(reading, root);
-    hunt_fault(&reading->places->faults, root->line, "", "this JSON is not GeoJSON");
-    return STATUS_OK;
+    if (list == NULL)
+        hunt_fault(&reading->places->faults, root->line, "",
+                   "this JSON is not GeoJSON: export the places as GeoJSON, CSV, GPX or KML");
+    if (list == NULL || !check_crs(reading->places, root))
+        return STATUS_OK;
+    for (const struct tree_node *item = list->first; item != NULL && status == STATUS_OK;
+         item = item->next)
+        status = read_one(reading, item);
+    return status;
 }
 
 enum status geojson_read(struct import_places *places, const char *text, size_t size)
@@ -103,16 +189,15 @@ enum status geojson_read(struct import_places *places, const char *text, size_t 
         return STATUS_NO_MEMORY;
     enum status status = tree_read(tree, TREE_JSON, text, size, &fault);
     if (status == STATUS_OK) {
-        (void)snprintf(places->form, sizeof places->form, "GeoJSON");
+        places_add_form(places, "GeoJSON");
         status = read_root(&reading, tree->root);
     } else if (status != STATUS_NO_MEMORY) {
-        hunt_fault(&places->faults, fault.line, "", "%s", fault.detail);
+        hunt_fault(&places->faults, fault.line, "", "%s%s", fault.detail,
+                   tree->count == TREE_NODES_MAX
+                       ? ": export only the points, without lines and shapes"
+                       : "");
         status = STATUS_OK;
     }
     tree_free(tree);
-    if (reading.shapes > 0)
-        places_leave_out(places, "%u %s", reading.shapes,
-                         reading.shapes == 1 ? "feature that is not a point"
-                                             : "features that are not points");
     return status;
 }

@@ -1,27 +1,62 @@
-/* node/import/heading.h -- Mapping of an imported file's column, property and element names to
- * fields. Ignores case, units and spaces. Covers English, German and a few other words. */
+/* node/import/heading.h -- Parser of an imported file's column, property and element names. A
+ * heading with an unknown word names no field, because that word could change its meaning. */
 #ifndef CAIRN_NODE_IMPORT_HEADING_H
 #define CAIRN_NODE_IMPORT_HEADING_H
 
-/* The fields of a place. */
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "node/hunts/hunt_file_section.h"
+#include "node/import/angle.h"
+
 enum place_field {
+    PLACE_FIELD_NONE,
     PLACE_FIELD_NAME,
-    PLACE_FIELD_LATITUDE,
-    PLACE_FIELD_LONGITUDE,
-    PLACE_FIELD_BOTH, /* "52.5163, 13.3777" */
     PLACE_FIELD_RADIUS,
     PLACE_FIELD_POINTS,
     PLACE_FIELD_SUPPLY,
     PLACE_FIELD_CODE,
     PLACE_FIELD_HINT,
     PLACE_FIELD_NOTE, /* for organisers; never shown to players */
-    PLACE_FIELD_COUNT,
+    PLACE_FIELD_LATITUDE,
+    PLACE_FIELD_LONGITUDE,
+    PLACE_FIELD_POSITION, /* both coordinates, in any notation */
+    PLACE_FIELD_LINK,     /* a position only if nothing else gives one */
+    PLACE_FIELD_HEMISPHERE,
+    PLACE_FIELD_CRS,
 };
 
-/* Returns the heading's rank, or 0 if unknown. Of two for the same field, the lower rank wins. */
-unsigned heading_rank(const char *heading);
+/* The fields below this one are kept as text; see fields.h. */
+#define PLACE_TEXT_FIELDS PLACE_FIELD_LATITUDE
 
-/* Returns the field for a non-zero rank. */
-enum place_field heading_field(unsigned rank);
+enum heading_certainty {
+    HEADING_SURE,
+    HEADING_WEAK, /* the cells must confirm it: Breite is also a width, and Location a name */
+    HEADING_AXIS, /* X, Y, North, East: degrees, or the axes of a plan or a projection */
+};
+
+struct heading {
+    char text[QUOTED_BYTES]; /* for messages */
+    enum place_field field;
+    enum heading_certainty certainty;
+    unsigned rank;    /* the lower wins a text field; in a position, non-zero if it can be a name */
+    unsigned part;    /* of an angle: 0 for degrees, 1 for minutes, 2 for seconds */
+    enum axis axis;   /* the one that it names first, or AXIS_UNKNOWN */
+    char letters[2];  /* its hemispheres by axis: N, S, E, W, O, COMPASS_AMBIGUOUS or 0 */
+    char letter_o;    /* 'E' or 'W' if it tells what O means */
+    uint32_t unit_um; /* its unit of length, or 0 */
+    bool not_degrees; /* it names a unit of length or another coordinate system */
+    bool partial;     /* it names one axis, but has an unknown word too */
+    bool cartesian;   /* it says X or Y */
+    bool order_needed; /* such columns hold bare pairs in either order */
+};
+
+struct heading heading_read(const char *text);
+
+/* Returns true for a latitude or a longitude. */
+bool heading_is_angle(const struct heading *heading);
+
+/* Returns true if the text names WGS 84 or an equivalent, as "EPSG:4326" and "CRS84" do. */
+bool heading_names_wgs84(const char *text);
 
 #endif

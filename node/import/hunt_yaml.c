@@ -137,7 +137,14 @@ char *hunt_yaml_write(const struct import_places *places, const struct name *hun
     write_remark(file, "", source);
     (void)fputs("hunt: ", file);
     write_id(file, hunt);
-    (void)fputs("\nplane: geo\ntreasures:\n", file);
+    (void)fputs(
+        "\nplane: geo\n"
+        "# To let players join from their phones, uncomment `join` and fill in a code of 12\n"
+        "# or more letters and digits. To lead them to a treasure, give it a `hint` or\n"
+        "# `shown: true`.\n"
+        "# join: { code: \"\", max: 200 }\n"
+        "treasures:\n",
+        file);
     for (uint32_t i = 0; i < places->count; i++)
         write_place(file, &places->list[i]);
     const bool failed = ferror(file) != 0;

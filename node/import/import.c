@@ -1,38 +1,38 @@
 #include "node/import/import.h"
 
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "node/hunts/hunt_file.h"
 #include "node/import/decode.h"
+#include "node/import/hunt_yaml.h"
+#include "node/import/place_ids.h"
 #include "node/import/readers.h"
+#include "node/import/review.h"
 
-/* Binary formats, recognised by their magic number and a string that they contain. */
+/* Binary formats, by their magic number. */
 static const struct {
-    const char *begin;
-    const char *inside; /* NULL matches anything */
-    const char *what;
+    const char *begin, *what;
 } others[] = {
-    {"PK\x03\x04", "xl/", "this is an Excel workbook: save it as CSV"},
-    {"PK\x03\x04", "opendocument", "this is an OpenDocument spreadsheet: save it as CSV"},
-    {"PK\x03\x04", ".kml",
-     "this is a KMZ, a KML in a zip archive: unzip it, and import the .kml in it"},
-    {"PK\x03\x04", NULL, "this is a zip archive: unzip it, and import its contents"},
-    {"\xd0\xcf\x11\xe0", NULL, "this is an Excel workbook: save it as CSV"},
-    {"\x1f\x8b", NULL, "this file is compressed: unpack it with gunzip"},
-    {"%PDF", NULL, "this is a PDF: import the original table instead"},
+    {"\xd0\xcf\x11\xe0", "this is an Excel workbook: save it as CSV"},
+    {"\x1f\x8b", "this file is compressed: unpack it with gunzip"},
+    {"%PDF", "this is a PDF: import the original table instead"},
+    {"SQLite format", "this is a database or a GeoPackage: export its points as GeoJSON or CSV"},
 };
 
-/* Returns the error message for a binary format, or NULL if the file may be text. */
+static bool begins(const char *bytes, size_t size, const char *magic)
+{
+    return size >= strlen(magic) && memcmp(bytes, magic, strlen(magic)) == 0;
+}
+
+/* Returns the error message for a file that is not read, or NULL. */
 static const char *find_other(const char *bytes, size_t size)
 {
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
-        const size_t length = strlen(others[i].begin);
-        const char *inside = others[i].inside;
-        if (size >= length && memcmp(bytes, others[i].begin, length) == 0 &&
-            (inside == NULL || memmem(bytes, size, inside, strlen(inside)) != NULL))
+        if (begins(bytes, size, others[i].begin))
             return others[i].what;
     }
-    return NULL;
+    return size > IMPORT_TEXT_BYTES_MAX ? "the file exceeds 16 MiB: export only the places" : NULL;
 }
 
 /* Blanks out the XML declaration. The encoding is already known, and many files misplace the
@@ -44,12 +44,12 @@ static void blank_declaration(char *text)
         *text = *text == '\n' ? '\n' : ' ';
 }
 
-static enum status read_text(struct import_places *places, struct decoded *decoded)
+static enum status read_text(struct import_places *places, struct decoded *decoded, bool archived)
 {
     char *first = decoded->text + strspn(decoded->text, " \t\n");
     if (*first == '<') {
         blank_declaration(first);
-        return xml_read(places, decoded->text, decoded->size);
+        return xml_read(places, decoded->text, decoded->size, archived);
     }
     if (*first == '{' || (*first == '[' && first[1 + strspn(first + 1, " \t\n")] == '{'))
         return geojson_read(places, decoded->text, decoded->size);
@@ -59,18 +59,11 @@ static enum status read_text(struct import_places *places, struct decoded *decod
     return STATUS_OK;
 }
 
-static void add_form(struct import_places *places, const char *what)
-{
-    const size_t used = strlen(places->form);
-    (void)snprintf(places->form + used, sizeof places->form - used, "%s%s", used > 0 ? ", " : "",
-                   what);
-}
-
-enum status import_read(struct import_places *places, const char *bytes, size_t size)
+static enum status read_file(struct import_places *places, const char *bytes, size_t size,
+                             bool archived)
 {
     struct decoded decoded;
-    const char *other =
-        size <= IMPORT_BYTES_MAX ? find_other(bytes, size) : "the file exceeds 16 MiB";
+    const char *other = find_other(bytes, size);
     if (other != NULL) {
         hunt_fault(&places->faults, 0, "", "%s", other);
         return STATUS_OK;
@@ -78,12 +71,72 @@ enum status import_read(struct import_places *places, const char *bytes, size_t 
     enum status status = decode(&decoded, bytes, size, &places->faults);
     if (status != STATUS_OK)
         return status == STATUS_INVALID ? STATUS_OK : status;
-    status = read_text(places, &decoded);
+    status = read_text(places, &decoded, archived);
     if (places->commas)
-        add_form(places, "decimal commas");
+        places_add_form(places, "decimal commas");
     if (decoded.encoding != NULL)
-        add_form(places, decoded.encoding);
+        places_add_form(places, decoded.encoding);
     decoded_fini(&decoded);
-    places_give_ids(places);
     return status;
+}
+
+/* A file that yields nothing is never rejected without a reason. */
+static void explain_nothing(struct import_places *places)
+{
+    const unsigned *counts = places->ignored.counts;
+    const char *reason = "the file has no points: add the places, and export it again";
+    if (counts[IGNORED_LINK] > 0)
+        reason = "the file only links to a map that is kept elsewhere (a NetworkLink): export it "
+                 "again without \"Keep data up to date\", or import the linked file";
+    else if (counts[IGNORED_ROUTE] + counts[IGNORED_TRACK] + counts[IGNORED_SHAPE] > 0)
+        reason = "only points become treasures, not tracks, routes or shapes: mark each place with "
+                 "a waypoint or a pin";
+    hunt_fault(&places->faults, 0, "", "%s", reason);
+}
+
+enum status import_read(struct import_places *places, const char *bytes, size_t size)
+{
+    const bool zip = begins(bytes, size, "PK\x03\x04") || begins(bytes, size, "PK\x05\x06");
+    const enum status status =
+        zip ? kmz_read(places, bytes, size, read_file) : read_file(places, bytes, size, false);
+    if (status != STATUS_OK || places->count > TREASURES_MAX)
+        return status;
+    review_places(places);
+    place_ids_assign(places);
+    if (places->count == 0 && places->faults.count == 0)
+        explain_nothing(places);
+    return STATUS_OK;
+}
+
+enum status import_write(struct import_hunt *ret_hunt, struct import_places *places,
+                         const struct name *id, const char *source)
+{
+    struct hunt_file file = {.format = HUNT_FILE_YAML};
+    struct hunt_faults faults = {0};
+    struct import_hunt hunt = {.yaml = hunt_yaml_write(places, id, source, &file.size)};
+    if (hunt.yaml == NULL)
+        return STATUS_NO_MEMORY;
+    file.text = hunt.yaml;
+    const enum status status = hunt_file_read(&hunt.definition, &file, &faults);
+    /* The user never sees the generated file, so its line numbers would not help. */
+    if (status == STATUS_TOO_LARGE)
+        hunt_fault(&places->faults, 0, "",
+                   "the hunt file would exceed 1 MiB: shorten the hints and descriptions");
+    for (uint32_t i = 0; i < faults.listed; i++)
+        hunt_fault(&places->faults, 0, faults.list[i].field, "%s", faults.list[i].detail);
+    hunt_faults_fini(&faults);
+    if (status != STATUS_OK) {
+        free(hunt.yaml);
+        return status == STATUS_NO_MEMORY ? status : STATUS_INVALID;
+    }
+    review_hunt(places, hunt.definition);
+    *ret_hunt = hunt;
+    return STATUS_OK;
+}
+
+void import_hunt_fini(struct import_hunt *hunt)
+{
+    definition_free(hunt->definition);
+    free(hunt->yaml);
+    *hunt = (struct import_hunt){0};
 }

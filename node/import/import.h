@@ -1,20 +1,39 @@
 /* node/import/import.h -- Converter behind `cairnctl hunts import`: a list of places (future
- * treasures) to a hunt file. The format (CSV, GPX, KML or GeoJSON) is detected from the content.
+ * treasures) to a hunt file. The format is detected from the content. This folder works on memory
+ * only: it opens no file and prints nothing.
  *
- *   decode                             bytes to text: encodings, line endings
- *   csv_read, xml_read, geojson_read   text to the raw fields of each place
- *   heading, angle, places             raw fields to values
- *   hunt_yaml                          values to the hunt file */
+ *   kmz_read, decode                     bytes to text: archives, encodings, line endings
+ *   csv_read, xml_read, geojson_read     text to the raw fields of each place
+ *   heading, notation, quantity, places  raw fields to values
+ *   review, place_ids                    checks and ids that depend on all places
+ *   hunt_yaml, summary                   values to the hunt file and its description */
 #ifndef CAIRN_NODE_IMPORT_IMPORT_H
 #define CAIRN_NODE_IMPORT_IMPORT_H
 
+#include "cluster/hunt/definition.h"
 #include "node/import/places.h"
 
 /* A track with a point every second takes a few MiB. No list of places comes close. */
-#define IMPORT_BYTES_MAX ((size_t)16 << 20)
+#define IMPORT_TEXT_BYTES_MAX ((size_t)16 << 20)
 
-/* Reads a file into `places`, which supplies the default radius and points, and assigns ids.
- * Unreadable input is recorded in places->faults, with its line. May return STATUS_NO_MEMORY. */
+/* A KMZ may hold photos as well, which are not unpacked. */
+#define IMPORT_BYTES_MAX ((size_t)512 << 20)
+
+/* Reads a file into `places`, which supplies the default radius and points, and assigns ids unless
+ * there are more than TREASURES_MAX places. Unreadable input is recorded in places->faults, with
+ * its line. May return STATUS_NO_MEMORY. */
 MUST_USE enum status import_read(struct import_places *places, const char *bytes, size_t size);
+
+struct import_hunt {
+    char *yaml; /* NUL-terminated */
+    struct definition *definition;
+};
+
+/* Writes 1 to TREASURES_MAX places as a hunt file, validates it as `hunts put` would, and adds
+ * warnings to places->notes. `source` becomes the opening comment. Returns STATUS_INVALID, with the
+ * reason in places->faults, or STATUS_NO_MEMORY. */
+MUST_USE enum status import_write(struct import_hunt *ret_hunt, struct import_places *places,
+                                  const struct name *id, const char *source);
+void import_hunt_fini(struct import_hunt *hunt);
 
 #endif

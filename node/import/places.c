@@ -6,63 +6,23 @@
 #include <string.h>
 
 #include "cluster/hunt/definition.h"
-#include "node/hunts/hunt_file_scalar.h"
 #include "node/hunts/hunt_file_section.h"
-#include "node/import/angle.h"
 #include "node/import/plain.h"
-#include "node/import/slug.h"
+#include "node/import/quantity.h"
 
-/* --- Raw fields ------------------------------------------------------------------------------- */
-
-void place_begin(struct place_fields *fields, uint32_t line)
+void places_report(struct hunt_faults *list, uint32_t line, const char *name, const char *detail,
+                   ...)
 {
-    fields->line = line;
-    for (unsigned i = 0; i < PLACE_FIELD_COUNT; i++) {
-        fields->ranks[i] = 0;
-        fields->texts[i][0] = '\0';
-    }
-}
-
-/* Returns the length of a leading space, including the no-break space that web pages use. */
-static size_t space_at(const char *text, size_t length)
-{
-    if (length > 0 && strchr(" \t\n", text[0]) != NULL)
-        return 1;
-    return length >= 2 && memcmp(text, "\xc2\xa0", 2) == 0 ? 2 : 0;
-}
-
-static size_t space_before(const char *text, size_t length)
-{
-    if (length >= 2 && memcmp(text + length - 2, "\xc2\xa0", 2) == 0)
-        return 2;
-    return length > 0 && strchr(" \t\n", text[length - 1]) != NULL ? 1 : 0;
-}
-
-static void put_text(char out[PLACE_FIELD_BYTES], const char *text, size_t length)
-{
-    const size_t kept =
-        length < PLACE_FIELD_BYTES ? length : utf8_prefix(text, PLACE_FIELD_BYTES - 1);
-    memcpy(out, text, kept);
-    out[kept] = '\0';
-}
-
-void place_offer(struct place_fields *fields, unsigned rank, const char *text, size_t length)
-{
-    const enum place_field kind = heading_field(rank);
-    for (size_t bytes; (bytes = space_at(text, length)) > 0; length -= bytes)
-        text += bytes;
-    for (size_t bytes; (bytes = space_before(text, length)) > 0;)
-        length -= bytes;
-    if (length == 0 || (fields->texts[kind][0] != '\0' && fields->ranks[kind] <= rank))
-        return;
-    put_text(fields->texts[kind], text, length);
-    fields->ranks[kind] = rank;
-}
-
-void place_set(struct place_fields *fields, enum place_field kind, const char *text, size_t length)
-{
-    put_text(fields->texts[kind], text, length);
-    fields->ranks[kind] = 0;
+    char text[sizeof list->list->detail];
+    char shown[QUOTED_BYTES];
+    char field[QUOTED_BYTES + 2] = "";
+    va_list arguments;
+    va_start(arguments, detail);
+    (void)vsnprintf(text, sizeof text, detail, arguments);
+    va_end(arguments);
+    if (name[0] != '\0')
+        (void)snprintf(field, sizeof field, "\"%s\"", quoted(shown, name));
+    hunt_fault(list, line, field, "%.*s", (int)utf8_prefix(text, strlen(text)), text);
 }
 
 /* --- Conversion ------------------------------------------------------------------------------- */
@@ -72,135 +32,77 @@ struct places_reading {
     struct import_places *places;
     const struct place_fields *fields;
     struct import_place place;
-    bool failed;
 };
 
-/* Returns the place's name in quotes, or "". */
-static const char *name_of(const struct places_reading *reading, char field[QUOTED_BYTES + 2])
-{
-    char shown[QUOTED_BYTES];
-    field[0] = '\0';
-    if (reading->place.name[0] != '\0')
-        (void)snprintf(field, QUOTED_BYTES + 2, "\"%s\"", quoted(shown, reading->place.name));
-    return field;
-}
+#define REJECT(reading, ...)                                                                       \
+    places_report(&(reading)->places->faults, (reading)->place.line, (reading)->place.name,        \
+                  __VA_ARGS__)
+#define WARN(reading, ...)                                                                         \
+    places_report(&(reading)->places->notes, (reading)->place.line, (reading)->place.name,         \
+                  __VA_ARGS__)
 
-PRINTF_LIKE(2, 3)
-static void reject(struct places_reading *reading, const char *detail, ...)
+static const char *text_of(const struct places_reading *reading, enum place_field field)
 {
-    char text[sizeof((struct hunt_fault *)0)->detail];
-    char field[QUOTED_BYTES + 2];
-    va_list arguments;
-    va_start(arguments, detail);
-    (void)vsnprintf(text, sizeof text, detail, arguments);
-    va_end(arguments);
-    hunt_fault(&reading->places->faults, reading->fields->line, name_of(reading, field), "%s",
-               text);
-    reading->failed = true;
-}
-
-/* Reports why an angle is invalid. */
-static void reject_angle(struct places_reading *reading, enum status status, const char *what,
-                         const char *text)
-{
-    char shown[QUOTED_BYTES];
-    (void)quoted(shown, text);
-    if (status == STATUS_CONFLICT)
-        reject(
-            reading,
-            "the %s '%s' has an O, which means east or west depending on the language: use E or W",
-            what, shown);
-    else if (status == STATUS_TOO_LARGE)
-        reject(reading,
-               "the %s '%s' is out of range: has a spreadsheet dropped its decimal point, or is it "
-               "in another coordinate system?",
-               what, shown);
-    else
-        reject(reading, "the %s '%s' cannot be parsed", what, shown);
-}
-
-static bool read_angle(struct places_reading *reading, enum place_field kind,
-                       struct angle *ret_angle)
-{
-    const char *text = reading->fields->texts[kind];
-    const char *what = kind == PLACE_FIELD_LATITUDE ? "latitude" : "longitude";
-    if (text[0] == '\0') {
-        reject(reading, "the %s is missing", what);
-        return false;
-    }
-    const enum status status = angle_read(text, ret_angle);
-    if (status != STATUS_OK)
-        reject_angle(reading, status, what, text);
-    return status == STATUS_OK;
-}
-
-/* Reads two angles: latitude and longitude, unless their compass letters say otherwise. */
-static bool read_angles(struct places_reading *reading, struct angle angles[2])
-{
-    const char *latitude = reading->fields->texts[PLACE_FIELD_LATITUDE];
-    const char *longitude = reading->fields->texts[PLACE_FIELD_LONGITUDE];
-    const char *both = reading->fields->texts[PLACE_FIELD_BOTH];
-    if (latitude[0] == '\0' && longitude[0] == '\0') {
-        const enum status status = both[0] != '\0' ? angle_read_pair(both, angles) : STATUS_OK;
-        if (both[0] == '\0')
-            reject(reading, "latitude and longitude are missing");
-        else if (status != STATUS_OK)
-            reject_angle(reading, status, "place", both);
-        return !reading->failed;
-    }
-    const bool north = read_angle(reading, PLACE_FIELD_LATITUDE, &angles[0]);
-    return read_angle(reading, PLACE_FIELD_LONGITUDE, &angles[1]) && north;
+    return reading->fields->texts[field].text;
 }
 
 static void read_position(struct places_reading *reading)
 {
-    struct angle angles[2] = {0};
-    char field[QUOTED_BYTES + 2];
-    if (!read_angles(reading, angles))
-        return;
-    if (angles[0].axis != AXIS_UNKNOWN && angles[0].axis == angles[1].axis) {
-        reject(reading, "has two %s", angles[0].axis == AXIS_LATITUDE ? "latitudes" : "longitudes");
-        return;
+    const struct position *position = &reading->fields->position;
+    reading->places->at_zero += position->zero;
+    reading->places->too_large += position->too_large;
+    if (position->state == POSITION_INVALID) {
+        REJECT(reading, "%s", position->problem);
+    } else if (position->state == POSITION_FOUND) {
+        reading->place.latitude = position->latitude;
+        reading->place.longitude = position->longitude;
+        reading->places->commas |= position->comma;
+        if (position->remark != NULL)
+            WARN(reading, "%s", position->remark);
+        if (position->decimals == 0)
+            WARN(reading, "has whole-degree coordinates: were the decimals lost?");
+    } else if (text_of(reading, PLACE_FIELD_CODE)[0] != '\0') {
+        reading->place.placeless = true;
+    } else {
+        REJECT(reading, "has neither a position nor a code: enter one of them");
     }
-    const bool turned = angles[0].axis == AXIS_LONGITUDE || angles[1].axis == AXIS_LATITUDE;
-    reading->place.latitude = angles[turned ? 1 : 0].value;
-    reading->place.longitude = angles[turned ? 0 : 1].value;
-    reading->places->commas |= angles[0].comma || angles[1].comma;
-    if (abs(reading->place.latitude) > LATITUDE_MAX)
-        reject(reading, abs(reading->place.longitude) <= LATITUDE_MAX
-                            ? "latitude and longitude are swapped"
-                            : "the latitude is beyond 90 degrees");
-    else if (angles[0].whole && angles[1].whole)
-        hunt_fault(&reading->places->notes, reading->fields->line, name_of(reading, field),
-                   "has whole-degree coordinates: were the decimals lost?");
 }
 
-/* Accepts "30", "30 m" and "30,0". An empty field leaves the value unchanged. */
-static void read_number(struct places_reading *reading, enum place_field kind, struct limits limits,
-                        uint32_t *ret_value)
+/* An empty field leaves the value unchanged. */
+static void read_number(struct places_reading *reading, enum place_field field,
+                        struct limits limits, uint32_t *ret_value)
 {
-    static const char *const names[PLACE_FIELD_COUNT] = {[PLACE_FIELD_RADIUS] = "radius",
+    static const char *const names[PLACE_TEXT_FIELDS] = {[PLACE_FIELD_RADIUS] = "radius",
                                                          [PLACE_FIELD_POINTS] = "points",
                                                          [PLACE_FIELD_SUPPLY] = "supply"};
-    char plain[PLAIN_BYTES];
+    const struct field_text *raw = &reading->fields->texts[field];
+    const struct quantity_style style = {.decimal_mark =
+                                             reading->fields->position.comma ? ',' : '.',
+                                         .literal = raw->literal,
+                                         .unit_um = raw->heading.unit_um};
+    const bool length = field == PLACE_FIELD_RADIUS;
     char shown[QUOTED_BYTES];
-    int64_t value = 0;
-    plain_text(plain, reading->fields->texts[kind]);
-    if (plain[0] == '\0')
+    struct quantity quantity;
+    if (plain_is_blank(raw->text))
         return;
-    const size_t digits = strspn(plain, "0123456789.,");
-    if (kind == PLACE_FIELD_RADIUS &&
-        strcmp(plain + digits + strspn(plain + digits, " "), "m") == 0)
-        plain[digits] = '\0';
-    char *comma = strchr(plain, ',');
-    if (comma != NULL)
-        *comma = '.';
-    if (scalar_whole(plain, &value) != STATUS_OK || value < limits.low || value > limits.high)
-        reject(reading, "%s must be a whole number from %lld to %lld, got '%s'", names[kind],
-               (long long)limits.low, (long long)limits.high,
-               quoted(shown, reading->fields->texts[kind]));
-    else
-        *ret_value = (uint32_t)value;
+    (void)quoted(shown, raw->text);
+    const enum status status = length ? quantity_read_length(raw->text, &style, &quantity)
+                                      : quantity_read_count(raw->text, &style, &quantity);
+    if (status == STATUS_CONFLICT) {
+        REJECT(reading,
+               "the radius '%s' may have decimals or a thousands separator: write it as a whole "
+               "number without separators",
+               shown);
+    } else if (status != STATUS_OK || quantity.value < limits.low || quantity.value > limits.high) {
+        REJECT(reading, "%s must be %sfrom %lld to %lld%s, got '%s'", names[field],
+               length ? "" : "a whole number ", (long long)limits.low, (long long)limits.high,
+               length ? " metres" : "", shown);
+    } else {
+        *ret_value = (uint32_t)quantity.value;
+        if (quantity.uncertain)
+            WARN(reading, "%s '%s' is read as %u: if those are decimals, remove them", names[field],
+                 shown, (unsigned)*ret_value);
+    }
 }
 
 /* Copies the text, truncated to fit. Control characters become spaces, except those in `kept`. */
@@ -219,31 +121,55 @@ static void copy_clean(char *out, size_t size, const char *text, const char *kep
     out[used] = '\0';
 }
 
+/* Copies one line for a YAML comment, and marks where it is truncated. */
+static void copy_line(char out[PLACE_TEXT_BYTES], const char *text)
+{
+    static const char dots[] = "...";
+    const bool fits = strlen(text) < PLACE_TEXT_BYTES;
+    copy_clean(out, PLACE_TEXT_BYTES - (fits ? 0 : strlen(dots)), text, "");
+    if (!fits)
+        memcpy(out + strlen(out), dots, sizeof dots);
+}
+
+static void read_note(struct places_reading *reading)
+{
+    char text[QUOTED_BYTES + 2 + PLACE_FIELD_BYTES];
+    const char *reference = reading->fields->reference;
+    const char *note = text_of(reading, PLACE_FIELD_NOTE);
+    (void)snprintf(text, sizeof text, "%s%s%s", reference,
+                   reference[0] != '\0' && note[0] != '\0' ? ": " : "", note);
+    copy_line(reading->place.note, text);
+}
+
 static void read_code(struct places_reading *reading)
 {
     char shown[QUOTED_BYTES];
-    const char *text = reading->fields->texts[PLACE_FIELD_CODE];
+    const char *text = text_of(reading, PLACE_FIELD_CODE);
     if (text[0] != '\0' && code_set(&reading->place.code, text, strlen(text)) != STATUS_OK)
-        reject(reading, "the code must be 1 to %d letters A-Z and digits, got '%s'",
+        REJECT(reading, "the code must be 1 to %d letters A-Z and digits, got '%s'",
                CODE_LENGTH_MAX, quoted(shown, text));
 }
 
-/* Returns true for a code without coordinates: a card that can be put anywhere. */
-static bool is_placeless(const struct place_fields *fields)
-{
-    return fields->texts[PLACE_FIELD_CODE][0] != '\0' &&
-           fields->texts[PLACE_FIELD_LATITUDE][0] == '\0' &&
-           fields->texts[PLACE_FIELD_LONGITUDE][0] == '\0' &&
-           fields->texts[PLACE_FIELD_BOTH][0] == '\0';
-}
-
+/* A hint under a heading that may mean something else does not cost the place. */
 static void read_hint(struct places_reading *reading)
 {
-    const char *text = reading->fields->texts[PLACE_FIELD_HINT];
-    if (strlen(text) > HINT_BYTES_MAX)
-        reject(reading, "the hint has more than %d bytes", HINT_BYTES_MAX);
+    const struct field_text *raw = &reading->fields->texts[PLACE_FIELD_HINT];
+    if (strlen(raw->text) <= HINT_BYTES_MAX)
+        copy_clean(reading->place.hint, sizeof reading->place.hint, raw->text, "\n\t");
+    else if (raw->heading.certainty == HEADING_SURE)
+        REJECT(reading, "the hint has more than %d bytes: shorten it", HINT_BYTES_MAX);
     else
-        copy_clean(reading->place.hint, sizeof reading->place.hint, text, "\n\t");
+        WARN(reading, "the hint has more than %d bytes, and is left out", HINT_BYTES_MAX);
+}
+
+/* Detects a total row by its lack of a position; review.c finds those that have one. In a table of
+ * codes, its code is a count. */
+static bool is_bare_total(const struct place_fields *fields)
+{
+    const char *code = fields->texts[PLACE_FIELD_CODE].text;
+    return fields->label != AGGREGATE_NONE && fields->position.state != POSITION_FOUND &&
+           (code[strspn(code, "0123456789")] == '\0' ||
+            fields->texts[PLACE_FIELD_NAME].text[0] == '\0');
 }
 
 static enum status add(struct import_places *places, const struct import_place *place)
@@ -264,20 +190,29 @@ static enum status add(struct import_places *places, const struct import_place *
 
 enum status places_take(struct import_places *places, const struct place_fields *fields)
 {
+    if (fields->position.state == POSITION_SHAPE) {
+        places->ignored.counts[IGNORED_SHAPE]++;
+        return STATUS_OK;
+    }
+    const uint32_t faults = places->faults.count;
     struct places_reading reading = {
         .places = places,
         .fields = fields,
         .place = {.line = fields->line,
                   .number = ++places->seen,
+                  .ordinal = places->count + places->at_zero + 1,
                   .radius = places->radius,
-                  .points = places->points},
+                  .points = places->points,
+                  .label = fields->label},
     };
     struct import_place *place = &reading.place;
-    copy_clean(place->name, sizeof place->name, fields->texts[PLACE_FIELD_NAME], "");
-    copy_clean(place->note, sizeof place->note, fields->texts[PLACE_FIELD_NOTE], "");
-    place->placeless = is_placeless(fields);
-    if (!place->placeless)
-        read_position(&reading);
+    copy_line(place->name, text_of(&reading, PLACE_FIELD_NAME));
+    if (is_bare_total(fields)) {
+        REJECT(&reading, PLACE_IS_TOTAL);
+        return STATUS_OK;
+    }
+    read_note(&reading);
+    read_position(&reading);
     read_code(&reading);
     read_number(&reading, PLACE_FIELD_RADIUS, (struct limits){RADIUS_MIN, RADIUS_MAX},
                 &place->radius);
@@ -285,66 +220,26 @@ enum status places_take(struct import_places *places, const struct place_fields 
     read_number(&reading, PLACE_FIELD_SUPPLY, (struct limits){SUPPLY_MIN, SUPPLY_MAX},
                 &place->supply);
     read_hint(&reading);
-    return reading.failed ? STATUS_OK : add(places, place);
+    return places->faults.count > faults ? STATUS_OK : add(places, place);
 }
 
 /* --- The list --------------------------------------------------------------------------------- */
 
-static bool is_taken(const struct import_places *places, uint32_t before, const struct name *id)
+void places_skip(struct import_places *places, const struct place_fields *fields)
 {
-    for (uint32_t i = 0; i < before; i++) {
-        if (name_equal(&places->list[i].id, id))
-            return true;
-    }
-    return false;
+    places->ignored.counts[IGNORED_UNPLACED]++;
+    places_report(&places->notes, fields->line, fields->texts[PLACE_FIELD_NAME].text,
+                  "has no position, and addresses are not looked up: put a pin on it and export "
+                  "the file again");
 }
 
-/* Appends a suffix such as "-2", shortening the name if necessary. */
-static struct name with_number(const struct name *name, uint32_t number)
+void places_add_form(struct import_places *places, const char *what)
 {
-    char suffix[16];
-    struct name numbered = *name;
-    const size_t length = (size_t)snprintf(suffix, sizeof suffix, "-%u", (unsigned)number);
-    size_t kept = strlen(name->text);
-    if (kept + length > NAME_LENGTH_MAX)
-        kept = NAME_LENGTH_MAX - length;
-    memcpy(numbered.text + kept, suffix, length + 1);
-    return numbered;
-}
-
-void places_give_ids(struct import_places *places)
-{
-    /* `numbers` counts each name's occurrences, so that a thousand equal names need no repeated
-     * probing. */
-    const uint32_t listed = places->count < TREASURES_MAX ? places->count : TREASURES_MAX;
-    struct name names[TREASURES_MAX];
-    uint32_t numbers[TREASURES_MAX];
-    for (uint32_t i = 0; i < listed; i++) {
-        struct import_place *place = &places->list[i];
-        if (places->neutral_ids || slug_write(&names[i], place->name) == 0) {
-            names[i] = (struct name){0};
-            (void)snprintf(names[i].text, sizeof names[i].text, "place-%u",
-                           (unsigned)(places->neutral_ids ? place->number : i + 1));
-        }
-        numbers[i] = 1;
-        for (uint32_t j = i; j-- > 0 && numbers[i] == 1;)
-            numbers[i] = name_equal(&names[i], &names[j]) ? numbers[j] + 1 : 1;
-        place->id = numbers[i] > 1 ? with_number(&names[i], numbers[i]) : names[i];
-        while (is_taken(places, i, &place->id))
-            place->id = with_number(&names[i], ++numbers[i]);
-    }
-}
-
-void places_leave_out(struct import_places *places, const char *what, ...)
-{
-    const size_t used = strlen(places->left_out);
-    char text[sizeof places->left_out];
-    va_list arguments;
-    va_start(arguments, what);
-    (void)vsnprintf(text, sizeof text, what, arguments);
-    va_end(arguments);
-    (void)snprintf(places->left_out + used, sizeof places->left_out - used, "%s%s",
-                   used > 0 ? ", " : "", text);
+    const size_t used = strlen(places->form);
+    if (strstr(places->form, what) != NULL)
+        return;
+    (void)snprintf(places->form + used, sizeof places->form - used, "%s%s", used > 0 ? ", " : "",
+                   what);
 }
 
 void places_fini(struct import_places *places)

@@ -12,39 +12,22 @@
 #include "cluster/base/status.h"
 #include "cluster/values/code.h"
 #include "node/hunts/hunt_file_fault.h"
-#include "node/import/heading.h"
-
-/* The buffer for one raw field. It exceeds the limit of every field. */
-#define PLACE_FIELD_BYTES 1024
-
-/* The raw fields of one place. */
-struct place_fields {
-    uint32_t line;
-    unsigned ranks[PLACE_FIELD_COUNT]; /* of each field's heading */
-    char texts[PLACE_FIELD_COUNT][PLACE_FIELD_BYTES];
-};
-
-/* Clears all fields. */
-void place_begin(struct place_fields *fields, uint32_t line);
-
-/* Offers text found under a heading of this rank (see heading_rank). It is ignored if it is empty,
- * or if a better heading has supplied the field. */
-void place_offer(struct place_fields *fields, unsigned rank, const char *text, size_t length);
-
-/* Sets a field directly, overriding any heading. */
-void place_set(struct place_fields *fields, enum place_field kind, const char *text, size_t length);
+#include "node/import/fields.h"
+#include "node/import/ignored.h"
 
 #define PLACE_TEXT_BYTES 201
 
 struct import_place {
     uint32_t line;
     uint32_t number;             /* its position in the file, from 1, counting invalid places */
-    struct name id;              /* set by places_give_ids */
+    uint32_t ordinal;            /* the same, counting only valid places and those at 0, 0 */
+    struct name id;              /* set by place_ids_assign */
     int32_t latitude, longitude; /* 1e-7 degrees */
     uint32_t radius, points;
     uint32_t supply;             /* 0 for unlimited */
     struct code code;            /* optional */
     bool placeless;              /* has a code but no coordinates */
+    enum aggregate label;        /* see place_fields */
     char name[PLACE_TEXT_BYTES]; /* one line; may be empty */
     char note[PLACE_TEXT_BYTES];
     char hint[HINT_BYTES_MAX + 1];
@@ -53,30 +36,37 @@ struct import_place {
 /* Initialise with zeros, except for radius, points and neutral_ids. */
 struct import_places {
     uint32_t radius, points;   /* defaults */
-    bool neutral_ids;          /* see places_give_ids */
+    bool neutral_ids;          /* see place_ids_assign */
     uint32_t seen;             /* places, valid or not */
     struct import_place *list; /* owned; the first TREASURES_MAX */
     uint32_t count;            /* valid places; may exceed TREASURES_MAX */
     uint32_t capacity;
     struct hunt_faults faults; /* errors; the field is the place's name */
     struct hunt_faults notes;  /* warnings */
+    uint32_t at_zero;          /* places rejected because they are at 0, 0 */
+    uint32_t too_large;        /* places rejected because their numbers cannot be degrees */
+    uint32_t lost_names;       /* places whose id does not carry their whole name */
     bool commas;               /* some numbers have a decimal comma */
     char form[80];             /* the detected format: "semicolons", "GPX" */
-    char left_out[200];        /* ignored content: "the columns Foto, Tag" */
+    struct ignored ignored;
 };
+
+#define PLACE_IS_TOTAL "looks like a row of totals: delete it, or rename it if it is a place"
 
 void places_fini(struct import_places *places);
 
 /* Converts the fields and adds the place, or records errors. May return STATUS_NO_MEMORY. */
 MUST_USE enum status places_take(struct import_places *places, const struct place_fields *fields);
 
-/* Assigns ids after the last place. Duplicate names become hauptbuehne and hauptbuehne-2. Neutral
- * ids are place-1, place-2 and so on, by `number`, so correcting a place changes no id. A hash of
- * the name or position would let players test their guesses against the id. */
-void places_give_ids(struct import_places *places);
+/* Adds an error or a warning about the place with this line and name. */
+PRINTF_LIKE(4, 5)
+void places_report(struct hunt_faults *list, uint32_t line, const char *name, const char *detail,
+                   ...);
 
-/* Appends to the list of ignored content, such as "2 tracks". */
-PRINTF_LIKE(2, 3)
-void places_leave_out(struct import_places *places, const char *what, ...);
+/* Counts a placemark or a feature that has no geometry, and names it in a warning. */
+void places_skip(struct import_places *places, const struct place_fields *fields);
+
+/* Appends to `form`, unless it is there already. */
+void places_add_form(struct import_places *places, const char *what);
 
 #endif

@@ -6,13 +6,27 @@
 
 #include "node/import/places.h"
 
-/* Reads a table separated by commas, semicolons or tabs. Rows above the header are ignored. */
+/* Reads a table separated by commas, semicolons, tabs or bars. Rows above the header are ignored.
+ */
 MUST_USE enum status csv_read(struct import_places *places, const char *text, size_t size);
 
-/* Reads the waypoints of GPX, or the point placemarks of KML. */
-MUST_USE enum status xml_read(struct import_places *places, const char *text, size_t size);
+/* Reads the waypoints of GPX, or the point placemarks of KML. If the file is `archived` with
+ * others, its relative links are taken to lead to them. */
+MUST_USE enum status xml_read(struct import_places *places, const char *text, size_t size,
+                              bool archived);
 
 /* Reads the point features of GeoJSON, or a bare point. */
 MUST_USE enum status geojson_read(struct import_places *places, const char *text, size_t size);
+
+/* The most KML files in one KMZ. GDAL writes one for each layer. */
+#define KMZ_FILES_MAX 64
+
+typedef enum status (*file_reader)(struct import_places *places, const char *bytes, size_t size,
+                                   bool archived);
+
+/* Unpacks the KML files of a zip archive, at most IMPORT_TEXT_BYTES_MAX in all, and passes each to
+ * `read_file`. Unlike the others, this reader takes the file's bytes. */
+MUST_USE enum status kmz_read(struct import_places *places, const char *bytes, size_t size,
+                              file_reader read_file);
 
 #endif

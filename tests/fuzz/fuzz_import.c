@@ -1,8 +1,7 @@
 /* Fuzz target for imports of any format. The output must be a valid hunt file that has every place
  * that was read. */
-#include "node/hunts/hunt_file.h"
-#include "node/import/hunt_yaml.h"
 #include "node/import/import.h"
+#include "node/import/summary.h"
 #include "tests/fuzz/fuzz.h"
 
 static void check_text(const char *text)
@@ -19,25 +18,28 @@ static void check_faults(const struct hunt_faults *faults)
     }
 }
 
-static void check_hunt(const struct import_places *places)
+static void check_summary(char *line)
 {
-    struct name name;
-    struct hunt_faults faults = {0};
-    struct definition *definition = NULL;
-    struct hunt_file file = {.format = HUNT_FILE_YAML};
-    CHECK(name_set(&name, "h", 1) == STATUS_OK);
-    char *yaml = hunt_yaml_write(places, &name, "", &file.size);
-    CHECK(yaml != NULL);
-    file.text = yaml;
-    CHECK(hunt_file_read(&definition, &file, &faults) == STATUS_OK);
+    if (line != NULL)
+        check_text(line);
+    free(line);
+}
+
+static void check_hunt(struct import_places *places)
+{
+    struct import_hunt hunt;
+    CHECK(import_write(&hunt, places, &(struct name){"h"}, "") == STATUS_OK);
+    const struct definition *definition = hunt.definition;
     CHECK(definition->treasure_count == places->count);
     for (uint32_t i = 0; i < places->count; i++) {
         CHECK(definition->treasures[i].x == places->list[i].longitude);
         CHECK(definition->treasures[i].y == places->list[i].latitude);
+        CHECK(places->list[i].placeless || places->list[i].latitude != 0 ||
+              places->list[i].longitude != 0);
         CHECK(name_equal(&definition->treasures[i].id, &places->list[i].id));
     }
-    definition_free(definition);
-    free(yaml);
+    check_summary(summary_of_places(places, definition));
+    import_hunt_fini(&hunt);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -47,11 +49,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     uint8_t *bytes = fuzz_bytes(&input, SIZE_MAX, &size);
     CHECK(import_read(&places, (const char *)bytes, size) == STATUS_OK);
     free(bytes);
-    check_faults(&places.faults);
-    check_faults(&places.notes);
-    check_text(places.left_out);
+    CHECK(places.count > 0 || places.faults.count > 0);
     if (places.count > 0 && places.count <= TREASURES_MAX)
         check_hunt(&places);
+    check_faults(&places.faults);
+    check_faults(&places.notes);
+    check_summary(summary_of_ignored(&places));
     places_fini(&places);
     return 0;
 }

@@ -6,6 +6,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import zipfile
 
 import yaml
 
@@ -86,12 +87,27 @@ def controls_are_escaped_and_keep_their_meaning() -> None:
         expect("error", r'a\u001b\u202e.csv:3: "Barn\u202e": the longitude is missing' in err, True)
 
 
+def a_kmz_with_large_photos_is_read() -> None:
+    with zipfile.ZipFile("map.kmz", "w") as archive:
+        archive.writestr("images/photo.jpg", bytes(20 << 20))
+        with archive.open("doc.kml", "w", force_zip64=True) as kml:
+            kml.write("<kml><Placemark><name>Ворота 2</name><Point><coordinates>37.6194,55.7522</coordinates></Point>"
+                      "</Placemark></kml>".encode())
+    code, out, err = run("map.kmz")
+    expect("exit code", code, 0)
+    expect("place", "  # Ворота 2\n  - { id: place-1, at: { lat: 55.7522, lon: 37.6194 }" in out, True)
+    expect("note", "an id cannot carry this name" in err, True)
+    expect("join", yaml.safe_load(out.replace("# join:", "join:"))["join"], {"code": "", "max": 200})
+    expect("name without comments", "place-1 is Ворота 2" in run("map.kmz", "--json")[2], True)
+
+
 def what_gives_no_hunt_writes_none() -> None:
     many = "Lat;Lon\n" + "52.5;13.4\n" * 1025
     for words, text, want in (
             (("nowhere.csv",), b"", "cairnctl: nowhere.csv: No such file or directory\n"),
-            (("-",), b"PK\3\4 doc.kml", "standard input: this is a KMZ, a KML in a zip archive: unzip it, and import the "
-                                        ".kml in it\ncairnctl: the file has no readable places\n"),
+            (("-",), b"<gpx><rte/></gpx>",
+             "standard input: ignored: 1 route\nstandard input: only points become treasures, not tracks, routes or "
+             "shapes: mark each place with a waypoint or a pin\ncairnctl: the file has no readable places\n"),
             (("-",), many.encode(), "cairnctl: the file has 1025 places; a hunt can have at most 1024\n")):
         expect("what is told", run(*words, text=text), (1, "", want))
     code, out, _ = run("-", "--json", text=b"nothing")
@@ -109,5 +125,6 @@ with tempfile.TemporaryDirectory() as folder:
     exchanged_coordinates_are_noted()
     neutral_ids_say_nothing_and_survive_corrections()
     controls_are_escaped_and_keep_their_meaning()
+    a_kmz_with_large_photos_is_read()
     what_gives_no_hunt_writes_none()
     os.chdir("/")

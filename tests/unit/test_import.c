@@ -10,97 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/hunts/hunt_file.h"
-#include "node/import/hunt_yaml.h"
-#include "node/import/import.h"
-
-/* Uses a buffer of exactly that size, so that a sanitizer detects an overread. */
-static struct import_places read_bytes(const char *bytes, size_t size)
-{
-    struct import_places places = {.radius = 30, .points = 10};
-    char *copy = malloc(size > 0 ? size : 1);
-    assert_non_null(copy);
-    memcpy(copy, bytes, size);
-    assert_int_equal(import_read(&places, copy, size), STATUS_OK);
-    free(copy);
-    return places;
-}
-
-/* The generated file must be a hunt with the same places and hints. */
-static void assert_hunt(const struct import_places *places)
-{
-    struct name hunt = {"park"};
-    struct hunt_faults faults = {0};
-    struct definition *definition = NULL;
-    struct hunt_file file = {.format = HUNT_FILE_YAML};
-    char *yaml = hunt_yaml_write(places, &hunt, "From a test", &file.size);
-    assert_non_null(yaml);
-    file.text = yaml;
-    if (hunt_file_read(&definition, &file, &faults) != STATUS_OK)
-        fail_msg("%s\n%u: %s: %s", yaml, (unsigned)faults.list[0].line, faults.list[0].field,
-                 faults.list[0].detail);
-    assert_int_equal(definition->treasure_count, places->count);
-    for (uint32_t i = 0; i < places->count; i++) {
-        const struct import_place *place = &places->list[i];
-        const struct treasure *treasure = &definition->treasures[i];
-        assert_string_equal(treasure->id.text, place->id.text);
-        assert_int_equal(treasure->x, place->longitude);
-        assert_int_equal(treasure->y, place->latitude);
-        assert_int_equal(treasure->supply, place->supply);
-        assert_string_equal(treasure->hint != NULL ? treasure->hint : "", place->hint);
-    }
-    definition_free(definition);
-    free(yaml);
-}
-
-/* Writes a line for each place, then the format, then the errors and warnings. */
-static void write_all(FILE *file, const struct import_places *places)
-{
-    for (uint32_t i = 0; i < places->count; i++) {
-        const struct import_place *place = &places->list[i];
-        (void)fprintf(file, "%s %.4f %.4f", place->id.text, place->latitude / 1e7,
-                      place->longitude / 1e7);
-        if (place->radius != 30 || place->points != 10 || place->supply != 0)
-            (void)fprintf(file, " %u m %u x%u", (unsigned)place->radius, (unsigned)place->points,
-                          (unsigned)place->supply);
-        if (place->hint[0] != '\0')
-            (void)fprintf(file, " \"%s\"", place->hint);
-        if (place->note[0] != '\0')
-            (void)fprintf(file, " # %s", place->note);
-        (void)fputc('\n', file);
-    }
-    (void)fprintf(file, "(%s)\n", places->form);
-    if (places->left_out[0] != '\0')
-        (void)fprintf(file, "without %s\n", places->left_out);
-    for (uint32_t i = 0; i < places->faults.listed; i++)
-        (void)fprintf(file, "%u %s: %s\n", (unsigned)places->faults.list[i].line,
-                      places->faults.list[i].field, places->faults.list[i].detail);
-    for (uint32_t i = 0; i < places->notes.listed; i++)
-        (void)fprintf(file, "%u? %s\n", (unsigned)places->notes.list[i].line,
-                      places->notes.list[i].detail);
-}
-
-static void assert_read_bytes(const char *bytes, size_t size, const char *expected)
-{
-    char *fields = NULL;
-    size_t length;
-    struct import_places places = read_bytes(bytes, size);
-    FILE *file = open_memstream(&fields, &length);
-    assert_non_null(file);
-    write_all(file, &places);
-    assert_int_equal(fclose(file), 0);
-    if (strcmp(fields, expected) != 0)
-        fail_msg("%.300s\ngives\n%s\nnot\n%s", bytes, fields, expected);
-    if (places.count > 0)
-        assert_hunt(&places);
-    free(fields);
-    places_fini(&places);
-}
-
-static void assert_read(const char *text, const char *expected)
-{
-    assert_read_bytes(text, strlen(text), expected);
-}
+#include "node/import/place_ids.h"
+#include "tests/unit/import_checks.h"
 
 /* --- Tables ----------------------------------------------------------------------------------- */
 
@@ -133,7 +44,7 @@ static void a_title_blanks_and_other_columns_do_no_harm(void **state)
         "20;a.jpg;13,3777;Hauptbühne;52,5163;\n;;;;;\n\n;;13,38;\"Alte\nSchmiede\";52,517;\n",
         "hauptbuehne 52.5163 13.3777 30 m 20 x0\n"
         "alte-schmiede 52.5170 13.3800\n"
-        "(semicolons, decimal commas)\nwithout the column Foto\n");
+        "(semicolons, decimal commas)\nignored: the column Foto\n");
 }
 
 static void all_that_a_treasure_may_have_is_taken(void **state)
@@ -179,21 +90,22 @@ static void each_line_that_cannot_be_read_is_named_with_its_cause(void **state)
                 "M;52;13\n",
                 "a 52.5000 13.4000\nl 52.5000 13.4000\nm 52.0000 13.0000\n(semicolons)\n"
                 "3 \"Alte Schmiede\": the longitude is missing\n"
-                "4 \"C\": latitude and longitude are missing\n"
-                "5 \"D\": the latitude '525163' is out of range: has a spreadsheet dropped its "
-                "decimal point, or is it in another coordinate system?\n"
-                "6 \"E\": the latitude '52.516.300' is out of range: has a spreadsheet dropped its "
-                "decimal point, or is it in another coordinate system?\n"
-                "7 \"F\": the latitude 'hier' cannot be parsed\n"
-                "7 \"F\": the longitude 'dort' cannot be parsed\n"
-                "8 \"G\": radius must be a whole number from 1 to 1000000, got '1.000'\n"
+                "4 \"C\": has neither a position nor a code: enter one of them\n"
+                "5 \"D\": '525163' is not in degrees: if it is projected (UTM, Web Mercator), "
+                "convert it to WGS 84; or restore its decimal point\n"
+                "6 \"E\": '52.516.300' is not in degrees: if it is projected (UTM, Web Mercator), "
+                "convert it to WGS 84; or restore its decimal point\n"
+                "7 \"F\": the latitude 'hier' cannot be parsed: write it like 52.5163\n"
+                "8 \"G\": the radius '1.000' may have decimals or a thousands separator: write it "
+                "as a whole number without separators\n"
                 "9 \"H\": latitude and longitude are swapped\n"
-                "10 \"I\": the longitude '13° 22' O' has an O, which means east or west depending "
+                "10 \"I\": the longitude has an O, which means east or west depending "
                 "on the language: use E or W\n"
                 "11 \"J\": the longitude is missing\n"
                 "12 : has 6 cells for 4 columns: quote any cell that contains the separator, "
                 "including a decimal comma\n"
-                "14? has whole-degree coordinates: were the decimals lost?\n");
+                "14? has whole-degree coordinates: were the decimals lost?\n"
+                "14? is far from the other places (62 km): check its digits and signs\n");
 }
 
 static void quotes_without_an_end_swallow_no_other_line(void **state)
@@ -210,13 +122,11 @@ static void quotes_without_an_end_swallow_no_other_line(void **state)
 
 static void a_table_that_names_no_columns_is_refused(void **state)
 {
-    static const char expected[] = "()\n0 : no header row found: expected the columns name, "
-                                   "latitude and longitude (or Name, Breite and "
-                                   "Länge)\n";
     (void)state;
-    assert_read("Hauptbühne;52,5163;13,3777\n", expected);
-    assert_read("Name;Lat\nHauptbühne;52,5163\n", expected);
-    assert_read("Dear Anna,\nsee you there\n", expected);
+    assert_rejected("Hauptbühne;52,5163;13,3777\n", "no header row found");
+    assert_rejected("Station;52,5163;13,3777\nTor;52,517;13,38\n", "no header row found");
+    assert_rejected("Dear Anna,\nsee you there\n", "no header row found");
+    assert_rejected("Name;Lat\nHauptbühne;52,5163\n", "'Lat' has no longitude column");
 }
 
 static void files_may_be_in_the_encodings_of_spreadsheets(void **state)
@@ -251,6 +161,7 @@ static void encodings_that_would_change_names_are_refused(void **state)
     assert_read("Name;Lat;Lon\nBrücke;52.5;13.4\nSüd;52.5;13.4\nS\xfc"
                 "d;52.5;13.4\n",
                 "()\n4 : this line is not UTF-8, although others are: save the file as UTF-8\n");
+    assert_rejected("Name;Lat;Lon\n\xd4\xee\xed\xf2\xe0\xed;52.5;13.4\n", "neither UTF-8 nor");
     assert_read_bytes("a\0b\0\0c\0", 7, "()\n0 : this is not a text file\n");
 }
 
@@ -259,11 +170,7 @@ static void other_formats_are_named(void **state)
     (void)state;
     assert_read("", "()\n0 : the file is empty\n");
     assert_read(" \n\n", "()\n0 : the file is empty\n");
-    assert_read("PK\x03\x04....xl/workbook.xml",
-                "()\n0 : this is an Excel workbook: save it as CSV\n");
-    assert_read("PK\x03\x04....doc.kml",
-                "()\n0 : this is a KMZ, a KML in a zip archive: unzip it, and "
-                "import the .kml in it\n");
+    assert_rejected("SQLite format 3", "GeoPackage");
     assert_read("\xd0\xcf\x11\xe0", "()\n0 : this is an Excel workbook: save it as CSV\n");
     assert_read("<!DOCTYPE html>\n<html>",
                 "()\n1 : this is a web page: download the file itself\n");
@@ -285,7 +192,7 @@ static void gpx_gives_its_waypoints(void **state)
                 "<rte><rtept lat=\"1\" lon=\"2\"><name>R</name></rtept></rte>\n"
                 "<trk><trkseg><trkpt lat=\"1\" lon=\"2\"/></trkseg></trk><trk/></gpx>",
                 "tor-turm 52.5163 13.3777 # beim Kiosk\nplace-2 52.5170 13.3800\n(GPX)\n"
-                "without 1 route, 2 tracks\n");
+                "ignored: the properties ele, name; 1 route; 2 tracks\n");
     /* Namespace prefixes, white space before the declaration, and a legacy encoding. */
     assert_read("\n <?xml version='1.0' encoding='ISO-8859-1'?><g:gpx xmlns:g='x'>"
                 "<g:wpt lat='52.5' lon='13.4'><g:name>S\xfc"
@@ -307,9 +214,8 @@ static void kml_gives_its_placemarks(void **state)
         "<Placemark><name>Weg</name><LineString><coordinates>1,2 3,4</coordinates>"
         "</LineString></Placemark></Folder></Document></kml>",
         "brunnen 52.5163 13.3777 30 m 20 x0 \"Wasser\" # <b>nass</b>\n(KML)\n"
-        "without 1 placemark that is not a point\n");
-    assert_read("<k:kml xmlns:k='x'><k:NetworkLink/></k:kml>",
-                "(KML)\nwithout 1 link to another file\n");
+        "ignored: 1 line or shape\n");
+    assert_rejected("<k:kml xmlns:k='x'><k:NetworkLink/></k:kml>", "(a NetworkLink)");
 }
 
 static void xml_cannot_reach_outside_or_grow(void **state)
@@ -328,7 +234,7 @@ static void places_before_the_end_of_a_damaged_file_are_read(void **state)
     assert_read("<gpx>\n<wpt lat='1.5' lon='1.5'/>\n<wpt lat='1.5' lon=",
                 "place-1 1.5000 1.5000\n(GPX)\n3 : malformed XML, so the rest of the file is "
                 "ignored: unclosed token\n");
-    assert_read("<svg/>", "(GPX)\n1 : this XML is neither GPX nor KML\n");
+    assert_rejected("<svg/>", "this XML is neither GPX nor KML");
 }
 
 /* --- GeoJSON ---------------------------------------------------------------------------------- */
@@ -348,7 +254,9 @@ static void geojson_gives_its_points(void **state)
         "{\"type\":\"Feature\",\"properties\":{\"name\":\"Y\"},"
         "\"geometry\":{\"type\":\"Point\",\"coordinates\":[13.4]}}]}",
         "tor 52.5163 13.3777 30 m 20 x0\nplace-2 52.5170 13.3800\n(GeoJSON)\n"
-        "without 2 features that are not points\n6 \"Y\": the latitude is missing\n");
+        "ignored: 1 line or shape; 1 entry without a position\n6 \"Y\": the latitude is missing\n"
+        "5? has no position, and addresses are not looked up: put a pin on it and export the file "
+        "again\n");
     assert_read("{\"type\":\"Point\",\"coordinates\":[13.3777,52.5163]}",
                 "place-1 52.5163 13.3777\n(GeoJSON)\n");
     assert_read("{\"type\":\"Feature\",\"properties\":{\"name\":\"A\"},"
@@ -359,18 +267,17 @@ static void geojson_gives_its_points(void **state)
 static void a_feature_may_lack_everything(void **state)
 {
     (void)state;
-    assert_read("{\"type\":\"Feature\"}", "(GeoJSON)\nwithout 1 feature that is not a point\n");
-    assert_read(
+    assert_says("{\"type\":\"Feature\"}", "ignored: 1 entry without a position");
+    assert_rejected(
         "{\"type\":\"FeatureCollection\",\"features\":[7,{\"type\":\"Point\",\"coordinates\":[]}]}",
-        "(GeoJSON)\nwithout 1 feature that is not a point\n1 : latitude and longitude are "
-        "missing\n");
+        "the point has no coordinates");
 }
 
 static void other_json_is_refused(void **state)
 {
     (void)state;
-    assert_read("[{\"lat\":1,\"lon\":2}]", "(GeoJSON)\n1 : this JSON is not GeoJSON\n");
-    assert_read("{\"type\":\"Topology\"}", "(GeoJSON)\n1 : this JSON is not GeoJSON\n");
+    assert_rejected("[{\"lat\":1,\"lon\":2}]", "this JSON is not GeoJSON");
+    assert_rejected("{\"type\":\"Topology\"}", "this JSON is not GeoJSON");
     assert_read("{\"type\":\n", "()\n2 : the file ends too early\n");
 }
 
@@ -381,9 +288,8 @@ static void any_character_survives_in_a_hint(void **state)
     (void)state;
     struct import_places places = {.radius = 30, .points = 10};
     struct place_fields fields;
-    place_begin(&fields, 1);
-    place_set(&fields, PLACE_FIELD_LATITUDE, "52.5", 4);
-    place_set(&fields, PLACE_FIELD_LONGITUDE, "13.4", 4);
+    fields_begin(&fields, 1, &places.ignored);
+    fields.position = position_read_angles("52.5", "13.4", NULL);
     for (uint32_t next = 0x20; next < 0x30000; places_fini(&places), places.radius = 30) {
         for (unsigned i = 0; i < 1000; i++) {
             char text[PLACE_FIELD_BYTES] = "a: ";
@@ -398,14 +304,14 @@ static void any_character_survives_in_a_hint(void **state)
                 text[used] = (char)(first[bytes] | next >> (6 * (bytes - 1)));
                 used += bytes;
             }
-            place_set(&fields, PLACE_FIELD_HINT, text, used);
-            place_set(&fields, PLACE_FIELD_NAME, text, used);
-            place_set(&fields, PLACE_FIELD_NOTE, text, used);
+            fields_set(&fields, PLACE_FIELD_HINT, text);
+            fields_set(&fields, PLACE_FIELD_NAME, text);
+            fields_set(&fields, PLACE_FIELD_NOTE, text);
             assert_int_equal(places_take(&places, &fields), STATUS_OK);
         }
         assert_int_equal(places.count, 1000);
         assert_int_equal(places.faults.count, 0);
-        places_give_ids(&places);
+        place_ids_assign(&places);
         assert_hunt(&places);
     }
 }
@@ -449,7 +355,7 @@ static void columns_beyond_the_limit_are_reported_as_left_out(void **state)
     assert_read(repeating("Name,Lat,Lon", ",", 253, "\nA,52.5,13.4\n"),
                 "a 52.5000 13.4000\n(commas)\n");
     assert_read(repeating("Name,Lat,Lon", ",", 254, "Hint\nA,52.5,13.4\n"),
-                "a 52.5000 13.4000\n(commas)\nwithout the columns after the first 256\n");
+                "a 52.5000 13.4000\n(commas)\nignored: the columns after the first 256\n");
 }
 
 static void title_rows_and_lines_in_a_cell_have_limits(void **state)
@@ -465,15 +371,15 @@ static void files_have_a_limit(void **state)
 {
     (void)state;
     static const char head[] = "Name;Lat;Lon\nA;52.5;13.4\n";
-    char *bytes = malloc(IMPORT_BYTES_MAX + 1);
+    char *bytes = malloc(IMPORT_TEXT_BYTES_MAX + 1);
     assert_non_null(bytes);
-    memset(bytes, ' ', IMPORT_BYTES_MAX + 1);
+    memset(bytes, ' ', IMPORT_TEXT_BYTES_MAX + 1);
     memcpy(bytes, head, sizeof head - 1);
-    for (size_t size = IMPORT_BYTES_MAX - 1; size <= IMPORT_BYTES_MAX + 1; size++) {
+    for (size_t size = IMPORT_TEXT_BYTES_MAX - 1; size <= IMPORT_TEXT_BYTES_MAX + 1; size++) {
         struct import_places places = {.radius = 30, .points = 10};
         assert_int_equal(import_read(&places, bytes, size), STATUS_OK);
-        assert_int_equal(places.count, size <= IMPORT_BYTES_MAX);
-        assert_int_equal(places.faults.count, size > IMPORT_BYTES_MAX);
+        assert_int_equal(places.count, size <= IMPORT_TEXT_BYTES_MAX);
+        assert_int_equal(places.faults.count, size > IMPORT_TEXT_BYTES_MAX);
         places_fini(&places);
     }
     free(bytes);

@@ -15,9 +15,9 @@
 /* Returns "525163000", "525163000 N" if there is a compass letter, or the status on failure. */
 static const char *describe(enum status status, const struct angle *angle, char text[64])
 {
-    static const char *const axes[] = {"", " N", " E"};
     if (status == STATUS_OK)
-        (void)snprintf(text, 64, "%d%s", (int)angle->value, axes[angle->axis]);
+        (void)snprintf(text, 64, angle->letter != '\0' ? "%d %c" : "%d", (int)angle->value,
+                       angle->letter);
     else
         (void)snprintf(text, 64, "%s", status_name(status));
     return text;
@@ -42,8 +42,8 @@ static void angles_are_read_in_every_form(void **state)
         {"52.5163° N", "525163000 N"},
         {"52,5163 °n", "525163000 N"},
         {"N 52.5163", "525163000 N"},
-        {"13.3777 W", "-133777000 E"},
-        {"S52.5163", "-525163000 N"},
+        {"13.3777 W", "133777000 W"},
+        {"S52.5163", "525163000 S"},
         {"52° 30.978' N", "525163000 N"},
         {"N 52° 30.978", "525163000 N"},
         {"N 52 30.978", "525163000 N"},
@@ -62,8 +62,13 @@ static void angles_are_read_in_every_form(void **state)
         {"525163", "too large"},
         {"99999999999999999999999", "too large"},
         {"52.516.300", "too large"},
-        {"52° 30' O", "conflict"},
-        {"-52.5 S", "invalid"},
+        {"52° 30' O", "525000000 O"},
+        {"13,3777° Ouest", "133777000 W"},
+        {"52,5163° s. Br.", "525163000 S"},
+        {"13,3777° з. д.", "133777000 W"},
+        {"北緯52度30分58.68秒", "525163000 N"},
+        {"lat: 52.5163", "525163000"},
+        {"lat: 52.5163 W", "invalid"},
         {"52° 60'", "invalid"},
         {"52.5° 30'", "invalid"},
         {"52.5163 m", "invalid"},
@@ -105,7 +110,10 @@ static void two_angles_may_stand_in_one_cell(void **state)
         {"52 13", "invalid"},
         {"52.5163, 13.3777, 34", "invalid"},
         {"Berlin", "invalid"},
-        {"52.5163, 13° O", "conflict"},
+        {"52.5163 -13.3777", "525163000 -133777000"},
+        {"52.5163 - 13.3777", "invalid"},
+        {"52.5163-13.3777", "invalid"},
+        {"52.5163 W 13.3777", "invalid"},
         {"5819000 390000", "too large"},
     };
     (void)state;
@@ -137,6 +145,12 @@ static void names_become_ids(void **state)
         {"--St. Marien--", "st-marien"},
         {"№ ① ﬁn", "no-1-fin"},
         {"Москва", ""},
+        {"Ворота 2", ""},
+        {"Пётр III", ""},
+        {"🎪 2", ""},
+        {"Кафе Starbucks", "starbucks"},
+        {"🎪 Bar", "bar"},
+        {"2", "2"},
         {"🎪", ""},
         {"\xff\xfe", ""},
     };
@@ -171,7 +185,15 @@ static void headings_ignore_case_units_and_spaces(void **state)
     } table[] = {
         {"name", PLACE_FIELD_NAME},
         {"NAME *", PLACE_FIELD_NAME},
-        {"Ort", PLACE_FIELD_NAME},
+        {"Ort", PLACE_FIELD_POSITION},
+        {"Nom du lieu", PLACE_FIELD_NAME},
+        {"GPSLatitudeRef", PLACE_FIELD_HEMISPHERE},
+        {"decimalLatitude", PLACE_FIELD_LATITUDE},
+        {"POINT_X", PLACE_FIELD_LONGITUDE},
+        {"Γεωγραφικό πλάτος", PLACE_FIELD_LATITUDE},
+        {"Latitude error", -1},
+        {"Postal code", -1},
+        {"Plus Code", PLACE_FIELD_LINK},
         {" Latitude ", PLACE_FIELD_LATITUDE},
         {"Lat.", PLACE_FIELD_LATITUDE},
         {"Breite [°]", PLACE_FIELD_LATITUDE},
@@ -180,12 +202,12 @@ static void headings_ignore_case_units_and_spaces(void **state)
         {"Länge", PLACE_FIELD_LONGITUDE},
         {"LÄNGENGRAD", PLACE_FIELD_LONGITUDE},
         {"lng", PLACE_FIELD_LONGITUDE},
-        {"Lat/Lon", PLACE_FIELD_BOTH},
-        {"GPS-Koordinaten", PLACE_FIELD_BOTH},
-        {"GPS", PLACE_FIELD_BOTH},
+        {"Lat/Lon", PLACE_FIELD_POSITION},
+        {"GPS-Koordinaten", PLACE_FIELD_POSITION},
+        {"GPS", PLACE_FIELD_POSITION},
         {"Radius (m)", PLACE_FIELD_RADIUS},
         {"Radius in Metern", PLACE_FIELD_RADIUS},
-        {"Radius (km)", -1},
+        {"Radius (km)", PLACE_FIELD_RADIUS},
         {"Punkte", PLACE_FIELD_POINTS},
         {"Hinweis", PLACE_FIELD_HINT},
         {"Beschreibung", PLACE_FIELD_NOTE},
@@ -195,8 +217,8 @@ static void headings_ignore_case_units_and_spaces(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
-        const unsigned rank = heading_rank(table[i].heading);
-        const int field = rank > 0 ? (int)heading_field(rank) : -1;
+        const struct heading heading = heading_read(table[i].heading);
+        const int field = heading.field != PLACE_FIELD_NONE ? (int)heading.field : -1;
         if (field != table[i].field)
             fail_msg("%s: %d, not %d", table[i].heading, field, table[i].field);
     }

@@ -1,0 +1,239 @@
+#include <stdio.h>
+#include <string.h>
+
+#include "node/import/csv_table.h"
+#include "node/import/notation.h"
+#include "node/import/plain.h"
+#include "node/import/vocabulary.h"
+#include "node/import/words.h"
+
+/* --- Headers ---------------------------------------------------------------------------------- */
+
+/* Detects half of a heading such as "Position (lat, lon)", split at the wrong separator. */
+static bool is_fragment(const char *cell)
+{
+    const char *first = strpbrk(cell, "()[]");
+    return first != NULL && (*first == ')' || *first == ']') && strpbrk(first, ";|\t") != NULL;
+}
+
+unsigned csv_rate_header(const struct csv_rows *rows)
+{
+    const unsigned count = csv_rows_filled(rows);
+    unsigned known = 0, axes = 0, filled = 0;
+    bool has[PLACE_FIELD_CRS + 1] = {false};
+    for (unsigned i = 0; i < count; i++) {
+        if (rows->cells[i][0] == '\0')
+            continue;
+        const struct heading heading = heading_read(rows->cells[i]);
+        struct angle angle;
+        if ((angle_read(rows->cells[i], &angle) == STATUS_OK && angle.decimals > 2) ||
+            notation_read(rows->cells[i], NULL).state == POSITION_FOUND)
+            return 0;
+        filled++;
+        if (is_fragment(rows->cells[i]))
+            continue;
+        known += heading.field != PLACE_FIELD_NONE;
+        axes += heading.certainty == HEADING_AXIS;
+        has[heading.field] |=
+            heading.field != PLACE_FIELD_POSITION || heading.certainty == HEADING_SURE;
+    }
+    /* A lone "Coordinates" may be a title, or a row that is split at the wrong separator. */
+    const bool certain = (has[PLACE_FIELD_LATITUDE] && has[PLACE_FIELD_LONGITUDE]) ||
+                         (has[PLACE_FIELD_POSITION] && filled > 1);
+    /* One known word among numbers is data, and so is a lone letter such as E. */
+    if (!certain && (known == axes || (known == 1 && !csv_is_wordy(rows))))
+        return 0;
+    const unsigned extra = has[PLACE_FIELD_POSITION] || filled > 1;
+    return (certain ? CSV_HEADER_CERTAIN : extra) + 2 * known;
+}
+
+bool csv_is_wordy(const struct csv_rows *rows)
+{
+    const unsigned count = csv_rows_filled(rows);
+    for (unsigned i = 0; i < count; i++) {
+        if (strspn(rows->cells[i] + strspn(rows->cells[i], "+-("), "0123456789") > 0)
+            return false;
+    }
+    return true;
+}
+
+/* Detects data such as "N 52.5", which starts with a letter. */
+static bool has_coordinates(const struct csv_rows *rows)
+{
+    const unsigned count = csv_rows_filled(rows);
+    for (unsigned i = 0; i < count; i++) {
+        struct angle angle;
+        if (strpbrk(rows->cells[i], "0123456789/") != NULL &&
+            (angle_read(rows->cells[i], &angle) == STATUS_OK ||
+             notation_read(rows->cells[i], NULL).recognised))
+            return true;
+    }
+    return false;
+}
+
+bool csv_is_next_header(const struct csv_table *table, const struct csv_rows *rows)
+{
+    char shown[QUOTED_BYTES];
+    bool same = csv_rows_filled(rows) > 0;
+    for (unsigned i = 0; i < table->count && same; i++)
+        same = strcmp(table->columns[i].heading.text, quoted(shown, csv_rows_cell(rows, i))) == 0;
+    /* The extra 4 stand for two known headings. */
+    return same || (csv_is_wordy(rows) && !has_coordinates(rows) &&
+                    csv_rate_header(rows) >= CSV_HEADER_CERTAIN + 4);
+}
+
+/* Merges a second header row, which has units such as "°N" and "°W", into the headings. Returns
+ * false if the current row is none. */
+static bool merge_units(struct csv_table *table, const struct csv_rows *rows)
+{
+    struct heading merged[CSV_CELLS_MAX];
+    unsigned units = 0;
+    if (!csv_is_wordy(rows) || has_coordinates(rows))
+        return false;
+    for (unsigned i = 0; i < table->count; i++) {
+        char text[2 * QUOTED_BYTES];
+        const struct heading *heading = &table->columns[i].heading;
+        const char *cell = csv_rows_cell(rows, i);
+        const bool angle = heading_is_angle(heading) || (heading->field == PLACE_FIELD_POSITION &&
+                                                         heading->certainty == HEADING_SURE);
+        (void)snprintf(text, sizeof text, "%s %s", heading->text, cell);
+        merged[i] = cell[0] != '\0' ? heading_read(text) : *heading;
+        if (merged[i].field != heading->field && angle)
+            return false;
+        if (merged[i].field != heading->field)
+            merged[i] = *heading;
+        units += angle && cell[0] != '\0';
+    }
+    if (units == 0)
+        return false;
+    for (unsigned i = 0; i < table->count; i++)
+        table->columns[i].heading = merged[i];
+    return true;
+}
+
+/* Joins the halves of an unquoted heading such as Position (lat, lon), if the current row has the
+ * whole position in one cell. */
+static void merge_halves(struct csv_table *table, const struct csv_rows *rows)
+{
+    for (unsigned i = 0; i + 1 < table->count; i++) {
+        char text[2 * QUOTED_BYTES];
+        struct csv_column *column = &table->columns[i];
+        (void)snprintf(text, sizeof text, "%s,%s", column[0].heading.text, column[1].heading.text);
+        const struct heading whole = heading_read(text);
+        if (strchr(column[0].heading.text, '(') == NULL ||
+            strchr(column[0].heading.text, ')') != NULL || whole.axis == AXIS_UNKNOWN ||
+            !notation_read(csv_rows_cell(rows, i), NULL).recognised ||
+            angle_read(csv_rows_cell(rows, i), &(struct angle){0}) == STATUS_OK)
+            continue;
+        column->heading = whole;
+        memmove(column + 1, column + 2, (--table->count - i - 1) * sizeof *column);
+    }
+}
+
+/* --- Cells ------------------------------------------------------------------------------------ */
+
+static bool add_letter(char letters[2], char letter, enum axis axis)
+{
+    const enum axis own = angle_axis(letter);
+    char *slot = &letters[(own != AXIS_UNKNOWN ? own : axis) == AXIS_LATITUDE ? 0 : 1];
+    if (letter == '\0' || *slot != '\0')
+        return false;
+    *slot = letter;
+    return true;
+}
+
+bool csv_read_hemispheres(const char *cell, enum axis axis, char ret_letters[2])
+{
+    struct words words;
+    char letters[2] = {0};
+    if (!words_split(&words, cell, false) || words.count == 0)
+        return false;
+    for (unsigned i = 0; i < words.count; i++) {
+        const char *word = words.list[i];
+        const enum term term = vocabulary_find(word).term;
+        if (words.count > 1 &&
+            (term == TERM_HEMISPHERE || strcmp(word, "ш") == 0 || strcmp(word, "д") == 0))
+            continue;
+        const bool both = strlen(word) == 2 && strchr("ns", word[0]) && strchr("ewo", word[1]);
+        if (both && !add_letter(letters, word[0] == 'n' ? 'N' : 'S', axis))
+            return false;
+        if (!add_letter(letters, vocabulary_compass(word + both), axis))
+            return false;
+    }
+    memcpy(ret_letters, letters, sizeof letters);
+    return letters[0] != '\0' || letters[1] != '\0';
+}
+
+static void count_angle(struct csv_column *column, const struct angle *angle)
+{
+    if (column->angles++ == 0)
+        column->low = column->high = angle->value;
+    column->low = angle->value < column->low ? angle->value : column->low;
+    column->high = angle->value > column->high ? angle->value : column->high;
+    column->decimals = angle->decimals > column->decimals ? angle->decimals : column->decimals;
+}
+
+static void count_position(struct csv_column *column, const struct position *position)
+{
+    column->recognised += position->recognised;
+    column->valid += position->recognised && position->state == POSITION_FOUND;
+    column->links += position->recognised && position->link;
+    column->found += position->recognised && position->state == POSITION_FOUND && !position->link;
+    if (position->decimals > column->decimals)
+        column->decimals = position->decimals;
+}
+
+static void survey_cell(struct csv_column *column, const char *cell)
+{
+    char letters[2];
+    struct angle angle;
+    if (plain_is_blank(cell))
+        return;
+    column->filled++;
+    const enum status status = angle_read(cell, &angle);
+    if (status == STATUS_OK) {
+        count_angle(column, &angle);
+    } else if (status == STATUS_TOO_LARGE) {
+        column->too_large++;
+    } else if (csv_read_hemispheres(cell, column->heading.axis, letters)) {
+        column->letters[0] += letters[0] != '\0';
+        column->letters[1] += letters[1] != '\0';
+        column->negative +=
+            (letters[0] != '\0' && letters[0] != 'N') || (letters[1] != '\0' && letters[1] != 'E');
+    } else {
+        const struct position_context context = {.first = column->heading.axis};
+        const struct position position = notation_read(cell, &context);
+        count_position(column, &position);
+    }
+}
+
+enum status csv_survey(struct csv_table *table, struct csv_rows *rows)
+{
+    struct csv_mark first = csv_rows_mark(rows);
+    table->line = rows->line;
+    table->count = rows->count < CSV_CELLS_MAX ? rows->count : CSV_CELLS_MAX;
+    for (unsigned i = 0; i < table->count; i++)
+        table->columns[i] = (struct csv_column){.heading = heading_read(rows->cells[i])};
+    enum status status = STATUS_OK;
+    for (unsigned surveyed = 0; surveyed < CSV_SURVEY_ROWS_MAX;) {
+        status = csv_rows_next(rows);
+        if (status != STATUS_OK)
+            break;
+        if (csv_rows_filled(rows) == 0)
+            continue;
+        if (surveyed++ == 0 && merge_units(table, rows)) {
+            first = csv_rows_mark(rows);
+            continue;
+        }
+        if (csv_is_next_header(table, rows))
+            break;
+        if (surveyed == 1)
+            merge_halves(table, rows);
+        if (csv_rows_filled(rows) > table->count)
+            continue;
+        for (unsigned i = 0; i < csv_rows_filled(rows); i++)
+            survey_cell(&table->columns[i], rows->cells[i]);
+    }
+    csv_rows_rewind(rows, first);
+    return status == STATUS_NOT_FOUND ? STATUS_OK : status;
+}

@@ -1,0 +1,94 @@
+/* node/import/csv_table.h -- The columns of an imported table, and the role of each. Headings
+ * suggest the roles, and the cells decide: "Location" may hold names or positions, "Breite" degrees
+ * or a width, and a column without a heading the letters N and S.
+ *
+ *   csv_survey        reads the headings, and collects what the cells look like
+ *   csv_hemispheres   chooses the columns that give hemispheres
+ *   csv_roles         chooses the columns that give positions
+ *   csv_position      reads a row's position from them */
+#ifndef CAIRN_NODE_IMPORT_CSV_TABLE_H
+#define CAIRN_NODE_IMPORT_CSV_TABLE_H
+
+#include "node/import/csv_rows.h"
+#include "node/import/places.h"
+
+enum column_role {
+    ROLE_TEXT,     /* offered to fields.h, which may ignore it */
+    ROLE_ANGLE,    /* the degrees of a latitude or a longitude */
+    ROLE_PART,     /* their minutes or seconds */
+    ROLE_POSITION, /* both coordinates */
+    ROLE_SPARE,    /* the same, for rows that have no other position */
+    ROLE_HEMISPHERE,
+    ROLE_UNSURE, /* may be a hemisphere */
+    ROLE_CRS,
+};
+
+struct csv_column {
+    struct heading heading;
+    enum column_role role;
+    enum axis axis; /* of an angle, a part or a hemisphere; unknown if the cells say it */
+
+    /* Numbers of cells, of those that were surveyed. */
+    unsigned filled;
+    unsigned letters[2]; /* compass letters or words, by axis; "SW" counts for both */
+    unsigned negative;   /* those that are, or may be, south or west */
+    unsigned angles;     /* single angles */
+    unsigned too_large;  /* numbers beyond 180 */
+    unsigned recognised; /* meant as a whole position */
+    unsigned found;      /* valid positions, other than links */
+    unsigned valid;      /* the same, with links */
+    unsigned links;      /* links to a map site */
+
+    unsigned decimals; /* of the most precise angle or position */
+    int32_t low, high; /* of the angles */
+};
+
+struct csv_table {
+    uint32_t line; /* of the header */
+    unsigned count;
+    struct csv_column columns[CSV_CELLS_MAX];
+};
+
+const struct csv_column *csv_table_end(const struct csv_table *table);
+
+/* Returns true if these are more than half of the column's filled cells. */
+bool csv_is_most(const struct csv_column *column, unsigned cells);
+
+/* Returns the first column with this role on this axis, or on any if it is unknown; or NULL. */
+struct csv_column *csv_find_role(struct csv_table *table, enum column_role role, enum axis axis);
+
+/* Rates the current row as a header. Returns 0 if it is none, and at least CSV_HEADER_CERTAIN if
+ * it names the columns of a position. */
+#define CSV_HEADER_CERTAIN 1000
+unsigned csv_rate_header(const struct csv_rows *rows);
+
+/* Returns true if no cell of the current row starts like a number. */
+bool csv_is_wordy(const struct csv_rows *rows);
+
+/* Returns true if the current row is the header of another table, or repeats this one's. */
+bool csv_is_next_header(const struct csv_table *table, const struct csv_rows *rows);
+
+/* More rows than this do not change a column's role. */
+#define CSV_SURVEY_ROWS_MAX 4096
+
+/* Takes the current row as the header and surveys the rows below it. Afterwards, the first of them
+ * is read next. May return STATUS_NO_MEMORY. */
+MUST_USE enum status csv_survey(struct csv_table *table, struct csv_rows *rows);
+
+/* Reads a cell such as "S", "West" or "N/E" into letters by axis. A letter of uncertain axis counts
+ * for `axis`, or else for the longitude. Returns false for any other text. */
+bool csv_read_hemispheres(const char *cell, enum axis axis, char ret_letters[2]);
+
+/* Steps of csv_assign_roles(): before the position columns are chosen, and after. */
+void csv_choose_named_hemispheres(struct csv_table *table);
+void csv_choose_unnamed_hemispheres(struct csv_table *table, struct import_places *places);
+
+/* Assigns the roles. Returns false, with the reason in places->faults, if the table gives neither
+ * positions nor codes. */
+bool csv_assign_roles(struct csv_table *table, struct import_places *places);
+
+/* Sets fields->position from the current row. If several columns give one, they must agree. */
+void csv_read_position(const struct csv_table *table, const struct csv_rows *rows,
+                       struct place_fields *fields);
+
+#endif

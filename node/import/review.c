@@ -1,0 +1,153 @@
+#include "node/import/review.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/hunts/hunt_extent.h"
+#include "node/hunts/hunt_file_notes.h"
+
+/* In 1e-7 degrees: a spreadsheet shows a sum with two decimals or more, and a mean with as many as
+ * the places have. */
+#define SUM_TOLERANCE  100000
+#define MEAN_TOLERANCE 1000
+#define DEGREE         10000000
+
+/* --- Totals ----------------------------------------------------------------------------------- */
+
+struct column_sums {
+    int64_t latitude, longitude, count;
+};
+
+static void add_position(struct column_sums *sums, const struct import_place *place, int sign)
+{
+    sums->latitude += (int64_t)sign * place->latitude;
+    sums->longitude += (int64_t)sign * place->longitude;
+    sums->count += sign;
+}
+
+static bool is_near(const struct import_place *place, int64_t latitude, int64_t longitude,
+                    int64_t tolerance)
+{
+    return llabs(place->latitude - latitude) <= tolerance &&
+           llabs(place->longitude - longitude) <= tolerance;
+}
+
+/* Within a degree of 0, 0, a sum cannot be told from a neighbour. */
+static bool is_sum(const struct import_place *place, const struct column_sums *sums)
+{
+    return sums->count >= 2 && !is_near(place, 0, 0, DEGREE) &&
+           is_near(place, sums->latitude, sums->longitude, SUM_TOLERANCE);
+}
+
+static bool is_mean(const struct import_place *place, const struct column_sums *sums)
+{
+    return sums->count >= 2 && is_near(place, sums->latitude / sums->count,
+                                       sums->longitude / sums->count, MEAN_TOLERANCE);
+}
+
+/* A label alone proves nothing, because Total is also a petrol station. `all` sums the places
+ * without a label, and `section` those since the last total. */
+static bool is_total(const struct import_place *place, struct column_sums all,
+                     const struct column_sums *section)
+{
+    if (place->label == AGGREGATE_SUM)
+        return is_sum(place, &all) || is_sum(place, section);
+    if (place->label == AGGREGATE_MEAN)
+        return is_mean(place, &all) || is_mean(place, section);
+    add_position(&all, place, -1);
+    return (place->latitude % DEGREE != 0 || place->longitude % DEGREE != 0) && is_sum(place, &all);
+}
+
+static void remove_totals(struct import_places *places)
+{
+    struct column_sums all = {0}, section = {0};
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < places->count; i++) {
+        if (!places->list[i].placeless && places->list[i].label == AGGREGATE_NONE)
+            add_position(&all, &places->list[i], 1);
+    }
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct import_place *place = &places->list[i];
+        const bool labelled = place->label != AGGREGATE_NONE;
+        const bool outer = i == 0 || i + 1 == places->count;
+        if (!place->placeless && (labelled || outer) && is_total(place, all, &section)) {
+            places_report(&places->faults, place->line, place->name, "%s",
+                          labelled ? PLACE_IS_TOTAL
+                                   : "its coordinates are the sum of all others: delete this "
+                                     "row of totals");
+            section = (struct column_sums){0};
+            continue;
+        }
+        if (!place->placeless)
+            add_position(&section, place, 1);
+        places->list[kept++] = *place;
+    }
+    places->count = kept;
+}
+
+/* --- Codes ------------------------------------------------------------------------------------ */
+
+static void remove_repeated_codes(struct import_places *places)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct import_place *place = &places->list[i];
+        uint32_t first = code_given(&place->code) ? 0 : kept;
+        while (first < kept && strcmp(places->list[first].code.text, place->code.text) != 0)
+            first++;
+        if (first == kept)
+            places->list[kept++] = *place;
+        else
+            places_report(&places->faults, place->line, place->name,
+                          "line %u and line %u have the same code, %s: change one of them",
+                          (unsigned)places->list[first].line, (unsigned)place->line,
+                          place->code.text);
+    }
+    places->count = kept;
+}
+
+void review_places(struct import_places *places)
+{
+    if (places->ignored.table)
+        remove_totals(places);
+    remove_repeated_codes(places);
+}
+
+/* --- Warnings --------------------------------------------------------------------------------- */
+
+static void note_codes(struct import_places *places)
+{
+    for (uint32_t i = 0; i < places->count; i++) {
+        if (!code_given(&places->list[i].code) || places->list[i].placeless)
+            continue;
+        hunt_fault(&places->notes, 0, "",
+                   "standing at a place with a code finds nothing until the player enters the "
+                   "code: if the codes are not secrets, rename their %s",
+                   places->ignored.table ? "column" : "property");
+        return;
+    }
+}
+
+void review_hunt(struct import_places *places, const struct definition *definition)
+{
+    bool swapped[TREASURES_MAX];
+    uint32_t far_km[TREASURES_MAX];
+    hunt_find_swapped(definition, swapped);
+    hunt_extent_find_far(definition, far_km);
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const struct import_place *place = &places->list[i];
+        const char *name = place->name[0] != '\0' ? place->name : place->id.text;
+        if (swapped[i])
+            places_report(&places->notes, place->line, name, HUNT_NOTE_SWAPPED);
+        else if (far_km[i] > 0)
+            places_report(&places->notes, place->line, name,
+                          "is far from the other places (%u km): %s", (unsigned)far_km[i],
+                          place->label == AGGREGATE_SUM ? "is it a row of totals?"
+                                                        : "check its digits and signs");
+    }
+    if (places->too_large > places->count)
+        hunt_fault(&places->notes, 0, "",
+                   "most coordinates in the file are not degrees, so the imported ones may not be "
+                   "either: check them");
+    note_codes(places);
+}

@@ -1,0 +1,20 @@
+/* node/import/words.h -- Splitting of a heading or a short cell into words that can be looked up:
+ * in lower case, and without Latin and Greek accents. No I/O. */
+#ifndef CAIRN_NODE_IMPORT_WORDS_H
+#define CAIRN_NODE_IMPORT_WORDS_H
+
+#include <stdbool.h>
+
+#define WORDS_MAX  16
+#define WORD_BYTES 48
+
+struct words {
+    unsigned count;
+    char list[WORDS_MAX][WORD_BYTES];
+};
+
+/* Splits at spaces and punctuation, and between letters and digits. With `camel_case`, GPSLatitude
+ * is two words too. Returns false if a limit is exceeded; the words before it are kept. */
+bool words_split(struct words *ret_words, const char *text, bool camel_case);
+
+#endif

@@ -1,0 +1,50 @@
+/* node/import/xml_reading.h -- The state that xml_read.c shares with the readers of its two
+ * dialects, GPX and KML. Element names come without their namespace prefix. */
+#ifndef CAIRN_NODE_IMPORT_XML_READING_H
+#define CAIRN_NODE_IMPORT_XML_READING_H
+
+#include "node/import/places.h"
+
+struct gpx_state {
+    unsigned cache_depth; /* of the geocache extension; 0 outside it */
+    bool geocache;
+    char cache_name[PLACE_FIELD_BYTES], link_text[PLACE_FIELD_BYTES];
+};
+
+struct kml_state {
+    unsigned points; /* Point elements in the placemark */
+    bool in_point, in_data, in_link, shape, track;
+    struct heading data; /* of the next value */
+};
+
+struct xml_reading {
+    struct import_places *places;
+    bool archived; /* see xml_read() */
+    uint32_t line;
+    unsigned depth;       /* of the current element; the root has 1 */
+    unsigned place_depth; /* 0 outside a place */
+    struct place_fields fields;
+    struct gpx_state gpx;
+    struct kml_state kml;
+
+    /* At an end tag: the element's text after its last child. */
+    char text[PLACE_FIELD_BYTES];
+    bool truncated;
+};
+
+/* Starts a place at the current element. */
+void xml_begin_place(struct xml_reading *reading);
+
+/* Offers the current text under the element's name. */
+void xml_offer(struct xml_reading *reading, const char *name);
+
+/* Returns the attribute's value, or "". */
+const char *xml_attribute(const char **attributes, const char *name);
+
+/* The handlers of start and end tags. May return STATUS_NO_MEMORY. */
+void gpx_start(struct xml_reading *reading, const char *name, const char **attributes);
+MUST_USE enum status gpx_end(struct xml_reading *reading, const char *name);
+void kml_start(struct xml_reading *reading, const char *name, const char **attributes);
+MUST_USE enum status kml_end(struct xml_reading *reading, const char *name);
+
+#endif
