@@ -25,6 +25,7 @@ cairn_library(cairn_proto
         actions_scan.c
         base64.c
         envelope.c
+        fold.c
         frame_lz4.c
         gossip.c
         gossip_scan.c
@@ -44,4 +45,5 @@ cairn_library(cairn_proto
         proof_tree.c
         request.c
         result_fields.c
+        typed_code.c
         wire.c)

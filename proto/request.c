@@ -7,6 +7,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "proto/typed_code.h"
 
 /* Truncates at the first invalid UTF-8: client input may be binary, or cut within a character. */
 static void end_before_no_text(char *text)
@@ -93,9 +94,9 @@ bool request_check_coordinate(const struct request_reading *reading, const char 
 bool request_check_code(const struct request_reading *reading, const char *text, size_t bytes,
                         struct code *ret_code)
 {
-    _Static_assert(CODE_LENGTH_MAX == 24, "as the fault says");
-    if (code_set(ret_code, text, bytes) != STATUS_OK)
-        return request_refuse_range(reading, "code", "1 to 24 letters A-Z and digits");
+    struct code_fault fault;
+    if (typed_code_read(ret_code, text, bytes, &fault) != STATUS_OK)
+        return request_refuse(reading, 422, "out_of_range", "code", "%s", fault.text);
     return true;
 }
 

@@ -58,7 +58,7 @@ bool request_check_seq(const struct request_reading *reading, uint64_t seq, uint
 /* On flat hunts. */
 bool request_check_coordinate(const struct request_reading *reading, const char *member,
                               int64_t value, int32_t *ret_value);
-/* Accepts a code as people type it (values/code.h). */
+/* Accepts a code as people type it (typed_code.h). */
 bool request_check_code(const struct request_reading *reading, const char *text, size_t bytes,
                         struct code *ret_code);
 /* The text must already be valid UTF-8. */

@@ -7,6 +7,7 @@
 #include "cluster/hunt/geo.h"
 #include "cluster/hunt/places.h"
 #include "node/hunts/hunt_file_scalar.h"
+#include "proto/typed_code.h"
 
 /* Attempts per empty position. Fewer positions are found if treasures cover most of the area. */
 #define EMPTY_TRIES 8
@@ -47,10 +48,11 @@ static bool take_id(struct treasure *treasure, const json_t *item)
 static void take_code(struct treasure *treasure, const json_t *item)
 {
     const json_t *code = json_object_get(item, "code");
-    treasure->placeless =
-        json_is_string(code) &&
-        code_set(&treasure->code, json_string_value(code), json_string_length(code)) == STATUS_OK &&
-        json_object_get(item, "at") == NULL;
+    struct code_fault fault;
+    treasure->placeless = json_is_string(code) &&
+                          typed_code_read(&treasure->code, json_string_value(code),
+                                          json_string_length(code), &fault) == STATUS_OK &&
+                          json_object_get(item, "at") == NULL;
 }
 
 static void take_window(struct treasure *treasure, const json_t *window)

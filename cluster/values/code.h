@@ -21,8 +21,8 @@ struct code {
     char text[CODE_LENGTH_MAX + 1];
 };
 
-/* Normalises a code as typed: ignores case, spaces, hyphens and dots. Returns STATUS_INVALID if the
- * result is empty or too long, or if the text contains any other character. */
+/* Returns STATUS_INVALID unless the text is 1 to CODE_LENGTH_MAX of A-Z and 0-9. Read what people
+ * type with proto/typed_code.h. */
 MUST_USE enum status code_set(struct code *ret_code, const char *text, size_t length);
 
 static inline bool code_given(const struct code *code)
@@ -36,7 +36,7 @@ uint64_t code_hash(const struct code *code);
 size_t code_bytes(const struct code *code);
 void code_encode(const struct code *code, struct writer *writer);
 
-/* Returns false and fails the reader if the code is invalid or not normalised. */
+/* Returns false and fails the reader if the code is invalid. */
 bool code_decode(struct code *ret_code, struct reader *reader);
 
 #endif

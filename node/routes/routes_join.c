@@ -1,4 +1,5 @@
 /* Self-service joining, and replacement of a lost or stolen player token. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,12 +14,14 @@
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
+#include "proto/typed_code.h"
 
 /* --- Parsing */
 
 struct join_request {
     char key[PLAYER_KEY_MAX + 1];
-    struct code code;
+    struct code code;             /* empty if it is malformed, which counts as a wrong code */
+    struct code_fault code_fault; /* set if so */
     struct player_name name;
 };
 
@@ -71,8 +74,8 @@ static bool take_members(const struct call *call, const json_t *body,
         return false;
     }
     memcpy(ret_request->key, key, strlen(key) + 1);
-    /* A malformed code is treated as a wrong one. */
-    if (code_set(&ret_request->code, code, strlen(code)) != STATUS_OK)
+    if (typed_code_read(&ret_request->code, code, strlen(code), &ret_request->code_fault) !=
+        STATUS_OK)
         ret_request->code = (struct code){""};
     return routes_take_name(call, name, &ret_request->name);
 }
@@ -190,19 +193,27 @@ static bool is_code_of(const struct entrance *entrance, const struct code *code)
            sodium_memcmp(entrance->code.text, code->text, sizeof code->text) == 0;
 }
 
+static void refuse_code(const struct call *call, const struct join_request *request)
+{
+    char detail[sizeof request->code_fault.text + 32] = "wrong join code";
+    if (!code_given(&request->code))
+        (void)snprintf(detail, sizeof detail, "wrong join code: it %s", request->code_fault.text);
+    routes_refuse(call->request, 403, "wrong_code", "code", detail);
+}
+
 /* A node with a stale view charges a wrong code too, because its 503 also tells it from the right
  * one. */
 static bool check_code(const struct call *call, const struct join_attempt *attempt,
-                       const struct hunt *hunt, const struct code *code)
+                       const struct hunt *hunt, const struct join_request *request)
 {
-    if (is_code_of(hunt_entrance(hunt), code)) {
+    if (is_code_of(hunt_entrance(hunt), &request->code)) {
         join_budget_note_right(call->routes->join_budget, attempt);
         return true;
     }
     join_budget_note_wrong(call->routes->join_budget, attempt);
     if (cluster_system_current(node_cluster(call->routes->node)) &&
-        !is_code_of(hunt_undecided_entrance(hunt), code))
-        routes_refuse(call->request, 403, "wrong_code", "code", "wrong join code");
+        !is_code_of(hunt_undecided_entrance(hunt), &request->code))
+        refuse_code(call, request);
     else
         routes_refuse_stale(call->request);
     return false;
@@ -224,7 +235,7 @@ static const struct player_keys *open_entrance(const struct call *call, const st
         .now_us = node_monotonic_us(call->routes->node),
     };
     if (!admit_attempt(call, &attempt) || !take_request(call, ret_request) ||
-        !check_code(call, &attempt, hunt, &ret_request->code))
+        !check_code(call, &attempt, hunt, ret_request))
         return NULL;
     const struct player_keys *keys = routes_player_keys(call);
     if (keys == NULL)

@@ -11,18 +11,30 @@
 #include "cluster/hunt/definition.h"
 #include "cluster/values/action.h"
 #include "node/hunts/hunt_file.h"
+#include "proto/typed_code.h"
 
 static struct code code_of(const char *text)
 {
     struct code code = {{0}};
-    assert_int_equal(code_set(&code, text, strlen(text)), STATUS_OK);
+    struct code_fault fault;
+    if (typed_code_read(&code, text, strlen(text), &fault) != STATUS_OK)
+        fail_msg("'%s' %s", text, fault.text);
     return code;
 }
 
-static void assert_no_code(const char *text)
+static void assert_code(const char *text, const char *expected)
 {
-    struct code code;
-    assert_int_equal(code_set(&code, text, strlen(text)), STATUS_INVALID);
+    const struct code code = code_of(text);
+    assert_string_equal(code.text, expected);
+}
+
+static void assert_no_code(const char *text, const char *why)
+{
+    struct code code = {"BEFORE"};
+    struct code_fault fault;
+    assert_int_equal(typed_code_read(&code, text, strlen(text), &fault), STATUS_INVALID);
+    assert_string_equal(fault.text, why);
+    assert_string_equal(code.text, "BEFORE");
 }
 
 static void people_type_codes_as_they_like(void **state)
@@ -42,13 +54,78 @@ static void people_type_codes_as_they_like(void **state)
         assert_string_equal(code.text, "K7QXM2PLRA");
         assert_true(code_hash(&code) == code_hash(&(struct code){"K7QXM2PLRA"}));
     }
-    assert_string_equal(code_of("abcdefghijklmnopqrstuvwx").text, "ABCDEFGHIJKLMNOPQRSTUVWX");
-    assert_no_code("abcdefghijklmnopqrstuvwxy");
-    assert_no_code("");
-    assert_no_code(" - ");
-    assert_no_code("K7QX/M2PL");
-    assert_no_code("GRÖSSE");
-    assert_no_code("k7\xe2\x80");
+}
+
+static void a_code_can_be_typed_on_any_keyboard(void **state)
+{
+    (void)state;
+    static const char *const typed[] = {
+        "KİWİ2026",
+        "kıwı2026",
+        "KIWI２０２６",
+        "ＫＩＷＩ２０２６",
+        "KIWI\u06f2\u06f0\u06f2\u06f6",
+        "KIWI\u0662\u0660\u0662\u0666",
+        "KIWI\u30002026",
+        "KIWI\u200b2026",
+        "\u200fKíwì/2026。",
+    };
+    for (size_t i = 0; i < sizeof typed / sizeof typed[0]; i++)
+        assert_code(typed[i], "KIWI2026");
+    assert_code("Straße", "STRASSE");
+    assert_code("Anna’s Tor", "ANNASTOR");
+}
+
+static void the_length_limit_applies_after_folding(void **state)
+{
+    (void)state;
+    assert_code("ａｂｃｄｅｆｇｈ\u3000ｉｊｋｌｍｎｏｐ\u3000ｑｒｓｔｕｖｗｘ",
+                "ABCDEFGHIJKLMNOPQRSTUVWX");
+    assert_no_code("abcdefghijklmnopqrstuvwxy", "must have at most 24 letters and digits, not 25");
+    assert_no_code("abcdefghijklmnopqrstuvwß", "must have at most 24 letters and digits, not 25");
+}
+
+#define ONLY "must have only letters A-Z and digits, not "
+
+static void a_text_that_is_no_code_is_told_why(void **state)
+{
+    (void)state;
+    assert_no_code("", "must have at least one letter or digit");
+    assert_no_code(" -?\u200b", "must have at least one letter or digit");
+    assert_no_code("K7+QX", ONLY "'+' (U+002B)");
+    assert_no_code("KIWI🥝", ONLY "'🥝' (U+1F95D)");
+    assert_no_code("20℃", ONLY "'℃' (U+2103)");
+    /* Its 26 bytes do not make it too long. */
+    assert_no_code("Калининградка", ONLY "'К' (U+041A)");
+    assert_no_code("k7\xe2\x80", "must be UTF-8");
+}
+
+/* Releases without folding accepted these characters and no others. They upper-cased letters and
+ * skipped separators one by one, so all pairs, inside a code and around it, cover that rule. */
+static void codes_of_earlier_releases_keep_their_meaning(void **state)
+{
+    (void)state;
+    static const char typed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+    static const char meant[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+    static const char *const separators[] = {
+        "",       " ",      "-",      ".",      "_",      "\t",     "\r",     "\n",
+        "\u00a0", "\u202f", "\u2010", "\u2011", "\u2012", "\u2013", "\u2014",
+    };
+    for (size_t s = 0; s < sizeof separators / sizeof separators[0]; s++) {
+        const char *gap = separators[s];
+        for (size_t i = 0; typed[i] != '\0'; i++) {
+            for (size_t j = 0; typed[j] != '\0'; j++) {
+                char text[32];
+                (void)snprintf(text, sizeof text, "%s%c%s%c%s%s", gap, typed[i], gap, typed[j], gap,
+                               gap);
+                assert_code(text, (char[]){meant[i], meant[j], '\0'});
+            }
+        }
+    }
+    /* There was no limit on separators. */
+    char padded[4096];
+    (void)snprintf(padded, sizeof padded, "%4000s", "k7");
+    assert_code(padded, "K7");
 }
 
 /* ---- In the log. */
@@ -100,6 +177,28 @@ static void the_layout_of_a_claim_with_a_code_is_fixed(void **state)
     bytes[31] = 0;
     reader_init(&reader, bytes, 32);
     assert_false(action_decode(&decoded, &reader));
+}
+
+static bool decodes(const uint8_t *bytes)
+{
+    struct code code;
+    struct reader reader;
+    reader_init(&reader, bytes, 1 + (size_t)bytes[0]);
+    return code_decode(&code, &reader);
+}
+
+static void replicas_decode_only_capitals_and_digits(void **state)
+{
+    (void)state;
+    for (unsigned byte = 0; byte <= UINT8_MAX; byte++) {
+        const bool allowed = (byte >= 'A' && byte <= 'Z') || (byte >= '0' && byte <= '9');
+        assert_int_equal(decodes((uint8_t[]){2, 'K', (uint8_t)byte}), allowed);
+        assert_int_equal(decodes((uint8_t[]){2, (uint8_t)byte, 'K'}), allowed);
+    }
+    uint8_t bytes[CODE_LENGTH_MAX + 2];
+    memset(bytes, 'K', sizeof bytes);
+    for (bytes[0] = 0; bytes[0] <= CODE_LENGTH_MAX + 1; bytes[0]++)
+        assert_int_equal(decodes(bytes), bytes[0] >= 1 && bytes[0] <= CODE_LENGTH_MAX);
 }
 
 static void another_code_is_another_content(void **state)
@@ -178,8 +277,13 @@ static void a_treasure_has_a_code_a_place_or_both(void **state)
 static void an_invalid_code_is_reported_at_its_line(void **state)
 {
     (void)state;
-    assert_fault(HEAD "- { id: a, code: 'K7/QX', points: 1 }\n", 5, "treasures[0].code",
-                 "letters A-Z and digits, got 'K7/QX'");
+    assert_fault(HEAD "- { id: a, code: 'K7+QX', points: 1 }\n", 5, "treasures[0].code",
+                 ONLY "'+' (U+002B)");
+    assert_fault(HEAD "- { id: a, code: k7qxm2, points: 1 }\njoin: { code: '?!' }\n", 6,
+                 "join.code", "at least one letter or digit");
+    assert_fault(HEAD "- { id: a, code: STRASSE, points: 1 }\n"
+                      "- { id: b, code: Straße, points: 1 }\n",
+                 6, "treasures[1].code", "the same as treasures[0].code");
     assert_fault(HEAD "- { id: a, points: 1, code: [x] }\n", 5, "treasures[0].code", "a string");
     assert_fault(HEAD "- { id: a, code: k7qxm2, points: 1 }\n"
                       "- { id: b, points: 1, code: K7QX M2 }\n",
@@ -219,6 +323,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(people_type_codes_as_they_like),
+        cmocka_unit_test(a_code_can_be_typed_on_any_keyboard),
+        cmocka_unit_test(the_length_limit_applies_after_folding),
+        cmocka_unit_test(a_text_that_is_no_code_is_told_why),
+        cmocka_unit_test(codes_of_earlier_releases_keep_their_meaning),
+        cmocka_unit_test(replicas_decode_only_capitals_and_digits),
         cmocka_unit_test(the_layout_of_a_claim_with_a_code_is_fixed),
         cmocka_unit_test(another_code_is_another_content),
         cmocka_unit_test(a_treasure_has_a_code_a_place_or_both),

@@ -1,0 +1,20 @@
+/* proto/typed_code.h -- Treasure codes and join codes as people type them. The receiving node folds
+ * the text (fold.h), so peers and the log see only A-Z and 0-9. Any thread. */
+#ifndef CAIRN_PROTO_TYPED_CODE_H
+#define CAIRN_PROTO_TYPED_CODE_H
+
+#include <stddef.h>
+
+#include "cluster/base/status.h"
+#include "cluster/values/code.h"
+
+struct code_fault {
+    char text[80]; /* UTF-8; completes "the code ..." */
+};
+
+/* The length limit applies after folding. Returns STATUS_INVALID with the reason in *ret_fault, and
+ * then leaves *ret_code unchanged. */
+MUST_USE enum status typed_code_read(struct code *ret_code, const char *text, size_t bytes,
+                                     struct code_fault *ret_fault);
+
+#endif
