@@ -1,100 +1,162 @@
 #include "node/hunts/joiners.h"
 
 #include <stddef.h>
+#include <string.h>
 
 #include <utf8proc.h>
 
-#define NON_JOINER 0x200c
-#define JOINER     0x200d
+#include "cluster/base/check.h"
+
+#define VOWEL_SEPARATOR 0x180e
+#define NON_JOINER      0x200c
+#define JOINER          0x200d
+#define EMOJI_STYLE     0xfe0f
+#define BLACK_FLAG      0x1f3f4
+#define TAG_OFFSET      0xe0000 /* from the ASCII character that a tag stands for */
+#define TAG_FIRST       0xe0020
+#define TAG_CANCEL      0xe007f
 
 #define VIRAMA 9 /* a combining class */
 
-struct span {
-    uint16_t first, last;
+/* The length of a region's id, such as "gbsct". */
+#define REGION_LENGTH_MIN 3
+#define REGION_LENGTH_MAX 7
+
+enum shaping {
+    SHAPING_NONE,
+    SHAPING_CLUSTERS, /* joiners select conjuncts and ligatures within a word */
+    SHAPING_CURSIVE,  /* a joiner also changes a letter at either end of a word */
+    SHAPING_MONGOLIAN /* cursive, with a vowel separator */
 };
 
-/* Letters of the Arabic script that join the next letter, and those that join the previous one, by
- * Unicode's Joining_Type. */
-static const struct span join_next[] = {
-    {0x0620, 0x0620}, {0x0626, 0x0626}, {0x0628, 0x0628}, {0x062a, 0x062e}, {0x0633, 0x063f},
-    {0x0641, 0x0647}, {0x0649, 0x064a}, {0x066e, 0x066f}, {0x0678, 0x0687}, {0x069a, 0x06bf},
-    {0x06c1, 0x06c2}, {0x06cc, 0x06cc}, {0x06ce, 0x06ce}, {0x06d0, 0x06d1}, {0x06fa, 0x06fc},
-    {0x06ff, 0x06ff}, {0x0750, 0x0758}, {0x075c, 0x076a}, {0x076d, 0x0770}, {0x0772, 0x0772},
-    {0x0775, 0x0777}, {0x077a, 0x077f},
-};
-static const struct span join_last[] = {
-    {0x0620, 0x0620}, {0x0622, 0x063f}, {0x0641, 0x064a}, {0x066e, 0x066f},
-    {0x0671, 0x0673}, {0x0675, 0x06d3}, {0x06d5, 0x06d5}, {0x06ee, 0x06ef},
-    {0x06fa, 0x06fc}, {0x06ff, 0x06ff}, {0x0750, 0x077f},
+/* Whole blocks, so that letters of later Unicode versions are included. The first match counts. */
+static const struct {
+    int32_t first, last;
+    enum shaping shaping;
+} scripts[] = {
+    {0x0600, 0x08ff, SHAPING_CURSIVE},    /* Arabic, Syriac, N'Ko, Mandaic */
+    {0x1800, 0x18af, SHAPING_MONGOLIAN},  /* with Todo, Sibe and Manchu */
+    {0xfb50, 0xfdff, SHAPING_CURSIVE},    /* Arabic presentation forms */
+    {0xfe70, 0xfefc, SHAPING_CURSIVE},    /* likewise */
+    {0x1e900, 0x1e95f, SHAPING_CURSIVE},  /* Adlam */
+    {0x0590, 0x109f, SHAPING_CLUSTERS},   /* Hebrew; Devanagari to Myanmar */
+    {0x1700, 0x1c4f, SHAPING_CLUSTERS},   /* Tagalog to Lepcha */
+    {0x2d30, 0x2d7f, SHAPING_CLUSTERS},   /* Tifinagh */
+    {0xa800, 0xabff, SHAPING_CLUSTERS},   /* Syloti Nagri to Meetei Mayek */
+    {0x10a00, 0x11fff, SHAPING_CLUSTERS}, /* Kharoshthi to Kawi */
+    {0x16100, 0x1613f, SHAPING_CLUSTERS}, /* Gurung Khema */
 };
 
-static bool is_in(const struct span *spans, size_t count, int32_t character)
+/* The text that has been kept so far. */
+struct joiner_context {
+    int32_t last;
+    int32_t base; /* the last character that does not extend another */
+};
+
+static enum shaping shaping_of(int32_t character)
 {
-    for (size_t i = 0; i < count; i++) {
-        if (character >= spans[i].first && character <= spans[i].last)
-            return true;
+    const utf8proc_category_t category = utf8proc_category(character);
+    const bool letter_or_mark =
+        category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_ME;
+    if (!letter_or_mark && category != UTF8PROC_CATEGORY_CN)
+        return SHAPING_NONE;
+    for (size_t i = 0; i < sizeof scripts / sizeof scripts[0]; i++) {
+        if (character >= scripts[i].first && character <= scripts[i].last)
+            return scripts[i].shaping;
     }
-    return false;
+    return SHAPING_NONE;
 }
 
+/* Includes the code points that Unicode reserves for future emoji, which utf8proc does not know. */
 static bool is_pictograph(int32_t character)
 {
-    return utf8proc_get_property(character)->boundclass ==
-           UTF8PROC_BOUNDCLASS_EXTENDED_PICTOGRAPHIC;
+    const utf8proc_property_t *property = utf8proc_get_property(character);
+    return property->boundclass == UTF8PROC_BOUNDCLASS_EXTENDED_PICTOGRAPHIC ||
+           (property->category == UTF8PROC_CATEGORY_CN && character >= 0x1f000 &&
+            character <= 0x1fffd);
 }
 
-/* Returns true for marks and skin tone modifiers. */
+/* Returns true for marks, variation selectors and skin tone modifiers. */
 static bool extends(int32_t character)
 {
     return !joiner_is(character) &&
            utf8proc_get_property(character)->boundclass == UTF8PROC_BOUNDCLASS_EXTEND;
 }
 
-static bool is_letter(int32_t character)
+static bool is_tag(int32_t character)
 {
-    const utf8proc_category_t category = utf8proc_category(character);
-    return category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_LO;
+    return character >= TAG_FIRST && character <= TAG_CANCEL;
 }
 
-static bool is_mark(int32_t character)
-{
-    const utf8proc_category_t category = utf8proc_category(character);
-    return category >= UTF8PROC_CATEGORY_MN && category <= UTF8PROC_CATEGORY_ME;
-}
-
-/* Returns 0 at the end of the text. */
-static int32_t next_of(const char **text)
+/* Returns 0 at the end of the text, and stays there. */
+static int32_t take_character(const char **text)
 {
     utf8proc_int32_t character = 0;
     const utf8proc_ssize_t bytes =
         utf8proc_iterate((const utf8proc_uint8_t *)*text, -1, &character);
-    if (bytes <= 0)
-        return 0;
-    *text += bytes;
+    CHECK(bytes > 0);
+    if (character != 0)
+        *text += bytes;
     return character;
 }
 
-void joiner_advance(struct joiner_context *context, int32_t character)
+/* Returns the text after the tags of a region, or all of it if it does not start with any. */
+static const char *skip_region(const char *text)
 {
-    context->virama = utf8proc_get_property(character)->combining_class == VIRAMA;
-    if (!extends(character))
-        context->base = character;
+    const char *rest = text;
+    for (size_t length = 0; length <= REGION_LENGTH_MAX; length++) {
+        const int32_t character = take_character(&rest);
+        const int32_t ascii = character - TAG_OFFSET;
+        if (character == TAG_CANCEL && length >= REGION_LENGTH_MIN)
+            return rest;
+        if ((ascii < 'a' || ascii > 'z') && (ascii < '0' || ascii > '9'))
+            break;
+    }
+    return text;
+}
+
+/* Of several joiners in a row, only the first that has a purpose is kept. */
+static bool has_purpose(const struct joiner_context *context, int32_t joiner, const char *rest)
+{
+    if (joiner_is(context->last) || is_tag(joiner))
+        return false;
+    int32_t next = take_character(&rest);
+    while (joiner_is(next))
+        next = take_character(&rest);
+    const enum shaping before = shaping_of(context->base), after = shaping_of(next);
+    if (joiner == VOWEL_SEPARATOR)
+        return before == SHAPING_MONGOLIAN && after == SHAPING_MONGOLIAN;
+    if (before != SHAPING_NONE && after != SHAPING_NONE)
+        return true;
+    return joiner == JOINER && (before >= SHAPING_CURSIVE || after >= SHAPING_CURSIVE ||
+                                utf8proc_get_property(context->last)->combining_class == VIRAMA ||
+                                (is_pictograph(context->base) && is_pictograph(next)));
 }
 
 bool joiner_is(int32_t character)
 {
-    return character == NON_JOINER || character == JOINER;
+    return character == NON_JOINER || character == JOINER || character == VOWEL_SEPARATOR ||
+           is_tag(character);
 }
 
-bool joiner_shows(const struct joiner_context *context, int32_t joiner, const char *rest)
+bool joiners_prune(char *text)
 {
-    int32_t next = next_of(&rest);
-    if (context->virama)
-        return joiner == JOINER ? !is_mark(next) && !joiner_is(next) : is_letter(next);
-    if (joiner == JOINER)
-        return is_pictograph(context->base) && is_pictograph(next);
-    while (next != 0 && extends(next))
-        next = next_of(&rest);
-    return is_in(join_next, sizeof join_next / sizeof join_next[0], context->base) &&
-           is_in(join_last, sizeof join_last / sizeof join_last[0], next);
+    struct joiner_context context = {0};
+    const char *rest = text;
+    char *end = text;
+    while (*rest != '\0') {
+        const char *start = rest;
+        const int32_t character = take_character(&rest);
+        if (joiner_is(character) && !has_purpose(&context, character, rest))
+            continue;
+        if (character == BLACK_FLAG || (character == EMOJI_STYLE && context.last == BLACK_FLAG))
+            rest = skip_region(rest);
+        memmove(end, start, (size_t)(rest - start));
+        end += rest - start;
+        context.last = character;
+        if (!extends(character))
+            context.base = character;
+    }
+    *end = '\0';
+    return end != rest;
 }

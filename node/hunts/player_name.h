@@ -1,7 +1,11 @@
-/* node/hunts/player_name.h -- Validation of player names. A name has 1 to 40 characters, not all
- * invisible, and is normalised to NFC. It must not affect its surroundings when displayed: control
- * characters, formatting characters (including bidirectional controls) and line breaks are
- * rejected. Joiners are allowed where they affect rendering (joiners.h). */
+/* node/hunts/player_name.h -- Validation and normalisation of player names, on the node that
+ * receives them. Stored names are not checked again.
+ *
+ * A name has 1 to 40 code points in NFC, not all invisible, and must not affect its surroundings
+ * when displayed. Invisible formatting characters, including bidirectional controls, are removed:
+ * keyboards and pasting add them, and the player cannot see what to delete. Those that belong to a
+ * spelling or an emoji are kept (joiners.h). Code points that utf8proc does not know are accepted,
+ * because phones have a newer Unicode version than servers. */
 #ifndef CAIRN_NODE_HUNTS_PLAYER_NAME_H
 #define CAIRN_NODE_HUNTS_PLAYER_NAME_H
 
@@ -15,7 +19,8 @@
 #define PLAYER_NAME_INPUT_BYTES_MAX ((size_t)16 * PLAYER_NAME_CHARACTERS_MAX)
 
 struct name_fault {
-    char text[160]; /* completes "the name ..." */
+    const char *why; /* public and stable: "too_long", "nothing_visible" or "forbidden_character" */
+    char text[160];  /* completes "the name ..." */
 };
 
 /* Validates and normalises UTF-8 input; "" means no name. Returns STATUS_INVALID with the reason in

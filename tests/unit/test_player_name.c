@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include <stdio.h>
 #include <string.h>
 
 #include "node/hunts/player_name.h"
@@ -58,64 +59,129 @@ static void a_name_is_kept_in_one_spelling(void **state)
     assert_read(spelled, expected);
 }
 
-static void what_a_name_may_not_have_is_named(void **state)
+#define JOINER     "\u200d"
+#define NON_JOINER "\u200c"
+#define BLACK_FLAG "\U0001f3f4"
+#define TAGS_GB    "\U000e0067\U000e0062"
+#define TAGS_SCT   "\U000e0073\U000e0063\U000e0074"
+#define TAG_CANCEL "\U000e007f"
+#define SCOTLAND   BLACK_FLAG TAGS_GB TAGS_SCT TAG_CANCEL
+
+/* As bytes, because compilers warn of them in a literal. */
+#define LEFT_TO_RIGHT_EMBEDDING "\xe2\x80\xaa"
+#define POP_FORMATTING          "\xe2\x80\xac"
+#define LEFT_TO_RIGHT_OVERRIDE  "\xe2\x80\xad"
+#define RIGHT_TO_LEFT_OVERRIDE  "\xe2\x80\xae"
+#define FIRST_STRONG_ISOLATE    "\xe2\x81\xa8"
+#define POP_ISOLATE             "\xe2\x81\xa9"
+
+static void assert_kept(const char *text)
+{
+    assert_read(text, text);
+}
+
+static void a_forbidden_character_is_named(void **state)
 {
     (void)state;
     assert_refused("An\nna", "has a control character, U+000A, at position 3");
     assert_refused("\x1b[2J", "has a control character, U+001B, at position 1");
-    assert_refused("Anna\xe2\x80\xae",
-                   "has an invisible formatting character, U+202E, at position 5");
-    assert_refused("\xe2\x80\x8b"
-                   "Anna",
-                   "has an invisible formatting character, U+200B, at position 1");
-    assert_refused("Anna\xe2\x80\xa8", "has a line break, U+2028, at position 5");
-    assert_refused("\xcd\xb8", "has an unassigned or private-use character, U+0378, at position 1");
-    assert_refused("\xee\x80\x80",
-                   "has an unassigned or private-use character, U+E000, at position 1");
-    assert_refused("   ", "has no visible characters");
-    assert_refused("\xe3\x85\xa4", "has no visible characters"); /* a blank letter */
+    assert_refused("Anna" RIGHT_TO_LEFT_OVERRIDE POP_FORMATTING,
+                   "has a right-to-left override, U+202E, at position 5");
+    assert_refused("Anna\u2028", "has a line break, U+2028, at position 5");
+    assert_refused("\ue000", "has a private-use character, U+E000, at position 1");
+    assert_refused("A\ufdd0", "has a noncharacter, U+FDD0, at position 2");
+    assert_refused("A\U0001ffff", "has a noncharacter, U+1FFFF, at position 2");
     assert_refused("\xff", "is not UTF-8");
 }
 
-#define JOINER     "\xe2\x80\x8d"
-#define NON_JOINER "\xe2\x80\x8c"
-
-/* A family; a woman astronaut with a skin tone; a heart on fire with its variation selector. Then
- * Persian, Sinhala (Sri) and Malayalam, as they are typed. */
-static void joiners_that_affect_rendering_are_accepted(void **state)
+/* That includes text of which nothing remains, which would otherwise remove the player's name. */
+static void a_name_that_shows_nothing_is_rejected(void **state)
 {
     (void)state;
     static const char *const names[] = {
-        "\xf0\x9f\x91\xa9" JOINER "\xf0\x9f\x91\xa7" JOINER "\xf0\x9f\x91\xa6",
-        "Mia \xf0\x9f\x91\xa9\xf0\x9f\x8f\xbd" JOINER "\xf0\x9f\x9a\x80",
-        "\xe2\x9d\xa4\xef\xb8\x8f" JOINER "\xf0\x9f\x94\xa5",
-        "\xd9\x85\xdb\x8c" NON_JOINER "\xd8\xae\xd9\x88\xd8\xa7\xd9\x87\xd9\x85",
-        "\xe0\xb7\x81\xe0\xb7\x8a" JOINER "\xe0\xb6\xbb\xe0\xb7\x93",
-        "\xe0\xb4\xa8\xe0\xb5\x8d\xe2\x80\x8d",
+        "   ",          "\u3000\u00a0", "\u2800", "\u2800 \u2800", "\u3164",     "\uffa0",
+        "\u115f\u1160", "\u0301\u20dd", "\ufe0f", "\U000e0100",    "\u034f",     "\u17b4",
+        "\u180e",       "\u200b",       JOINER,   "\ufffc",        "\U0001d159", "\U00013441",
+        "\U00013442",   "\U00013430",   "\u2065", "\U000e0fff",    TAG_CANCEL,
     };
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        assert_read(names[i], names[i]);
+        assert_refused(names[i], "has no visible characters");
 }
 
-/* Otherwise two players could have names that look alike. */
-static void other_joiners_are_rejected(void **state)
+static void characters_newer_than_the_library_are_accepted(void **state)
 {
     (void)state;
-    assert_refused("An" JOINER "na",
-                   "has an invisible formatting character, U+200D, at position 3");
-    assert_refused("An" NON_JOINER "na",
-                   "has an invisible formatting character, U+200C, at position 3");
-    assert_refused("\xf0\x9f\x90\xb8" JOINER,
-                   "has an invisible formatting character, U+200D, at position 2");
-    assert_refused("\xf0\x9f\x90\xb8" JOINER "Anna",
-                   "has an invisible formatting character, U+200D, at position 2");
-    /* After a non-joining letter, at the end, and twice. */
-    assert_refused("\xd8\xb1" NON_JOINER "\xd9\x85",
-                   "has an invisible formatting character, U+200C, at position 2");
-    assert_refused("\xd9\x85" NON_JOINER,
-                   "has an invisible formatting character, U+200C, at position 2");
-    assert_refused("\xd9\x85" NON_JOINER NON_JOINER "\xd9\x85",
-                   "has an invisible formatting character, U+200C, at position 2");
+    assert_kept("Jo \U0001fae9");                  /* an emoji of Unicode 16 */
+    assert_kept("\U00010d50\U00010d71");           /* Garay, Unicode 16 */
+    assert_kept("\U0002ebf0\U000323b0");           /* CJK extensions I and J */
+    assert_kept("\U0001fc00" JOINER "\U0001fffd"); /* reserved for emoji */
+}
+
+static void emoji_sequences_are_kept(void **state)
+{
+    (void)state;
+    assert_kept("👩" JOINER "👧" JOINER "👦");
+    assert_kept("Mia 👩🏽" JOINER "🚀");
+    assert_kept("❤\ufe0f" JOINER "🔥");
+    assert_kept("👨🏻" JOINER "\U0001faef" JOINER "👨🏿"); /* wrestlers, Unicode 17 */
+    assert_kept("#\ufe0f\u20e3");
+    assert_kept("🇺🇦");
+    assert_kept("Jo " SCOTLAND SCOTLAND);
+    assert_kept(BLACK_FLAG "\ufe0f" TAGS_GB TAGS_SCT TAG_CANCEL);
+    assert_kept(BLACK_FLAG JOINER "☠\ufe0f");
+}
+
+static void joiners_in_a_spelling_are_kept(void **state)
+{
+    (void)state;
+    assert_kept("\u0639\u0644\u06cc" NON_JOINER "\u0631\u0636\u0627"); /* Persian */
+    assert_kept("\u0647" JOINER ".");                                  /* a Persian initial */
+    assert_kept("\u0710\u0712" NON_JOINER "\u0712");                   /* Syriac */
+    assert_kept("\u09b0" JOINER "\u09cd\u09af");                       /* Bengali */
+    assert_kept("\u0915\u094d" NON_JOINER "\u0937");                   /* Devanagari */
+    assert_kept("\u0dc1\u0dca" JOINER "\u0dbb\u0dd3");                 /* Sinhala */
+    assert_kept("\u0daf" JOINER "\u0dca\u0db0");     /* Sinhala touching letters */
+    assert_kept("\u0d28\u0d4d" JOINER);              /* a Malayalam chillu */
+    assert_kept("\u1798" NON_JOINER "\u17c9\u17b8"); /* Khmer */
+    assert_kept("\u1828\u1820\u1837\u180e\u1820");   /* Mongolian */
+    assert_kept(JOINER "\u1820\u180b" JOINER);       /* its medial form */
+}
+
+static void invisible_characters_are_removed(void **state)
+{
+    (void)state;
+    assert_read("\u0e01\u200b\u0e02", "\u0e01\u0e02");
+    assert_read("\u200f\u05d3\u05df\u200e", "\u05d3\u05df");
+    assert_read(LEFT_TO_RIGHT_EMBEDDING "Jo" POP_FORMATTING, "Jo");
+    assert_read(LEFT_TO_RIGHT_OVERRIDE "Jo" POP_FORMATTING, "Jo");
+    assert_read(FIRST_STRONG_ISOLATE "Jo" POP_ISOLATE, "Jo");
+    assert_read("\ufeffJ\u00ado\u2060\u061c\ufffc", "Jo");
+    assert_read("Zoe\u200b\u0308", "Zoë");
+}
+
+static void stray_joiners_are_removed(void **state)
+{
+    (void)state;
+    assert_read("A" JOINER "n" NON_JOINER "n\u180ea", "Anna");
+    assert_read("🐸" JOINER, "🐸");
+    assert_read("🐸" JOINER "Anna", "🐸Anna");
+    assert_read("\u0646\u0633" NON_JOINER, "\u0646\u0633");
+    assert_read("\u0633" NON_JOINER " \u0645", "\u0633 \u0645");
+    assert_read("\u0645" NON_JOINER NON_JOINER "\u0645", "\u0645" NON_JOINER "\u0645");
+    assert_read("\u0915" JOINER, "\u0915");
+    assert_read("Zoe" JOINER "\u0308", "Zoë");
+}
+
+/* Tags could otherwise hide text in a name. */
+static void tags_are_kept_only_as_the_flag_of_a_region(void **state)
+{
+    (void)state;
+    assert_read("Jo" TAGS_GB TAGS_SCT TAG_CANCEL, "Jo");
+    assert_read(BLACK_FLAG TAGS_GB TAGS_SCT, BLACK_FLAG);
+    assert_read(BLACK_FLAG TAGS_GB TAG_CANCEL, BLACK_FLAG);
+    assert_kept(BLACK_FLAG TAGS_GB TAGS_GB TAGS_SCT TAG_CANCEL);
+    assert_read(BLACK_FLAG TAGS_GB TAGS_SCT TAGS_SCT TAG_CANCEL, BLACK_FLAG);
+    assert_read(SCOTLAND TAGS_GB TAGS_SCT TAG_CANCEL, SCOTLAND);
 }
 
 static void a_name_has_at_most_forty_characters(void **state)
@@ -125,6 +191,9 @@ static void a_name_has_at_most_forty_characters(void **state)
     memset(text, 'a', sizeof text);
     text[40] = '\0';
     assert_read(text, text);
+    char padded[64];
+    (void)snprintf(padded, sizeof padded, "\u200b%.40s" JOINER, text);
+    assert_read(padded, text);
     text[40] = 'a';
     text[41] = '\0';
     assert_refused(text, "has 41 characters; the limit is 40");
@@ -142,9 +211,14 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(people_are_called_as_they_like),
         cmocka_unit_test(a_name_is_kept_in_one_spelling),
-        cmocka_unit_test(what_a_name_may_not_have_is_named),
-        cmocka_unit_test(joiners_that_affect_rendering_are_accepted),
-        cmocka_unit_test(other_joiners_are_rejected),
+        cmocka_unit_test(a_forbidden_character_is_named),
+        cmocka_unit_test(a_name_that_shows_nothing_is_rejected),
+        cmocka_unit_test(characters_newer_than_the_library_are_accepted),
+        cmocka_unit_test(emoji_sequences_are_kept),
+        cmocka_unit_test(joiners_in_a_spelling_are_kept),
+        cmocka_unit_test(invisible_characters_are_removed),
+        cmocka_unit_test(stray_joiners_are_removed),
+        cmocka_unit_test(tags_are_kept_only_as_the_flag_of_a_region),
         cmocka_unit_test(a_name_has_at_most_forty_characters),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
