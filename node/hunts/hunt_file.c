@@ -9,6 +9,7 @@
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_file_section.h"
+#include "proto/typed_code.h"
 
 static uint32_t list_length(const struct tree_node *list)
 {
@@ -71,8 +72,9 @@ static void read_join(const struct section *top)
     if (code == NULL || tree_is_null(code))
         return;
     const char *text = section_word(&section, code);
-    if (text == NULL || code_set(&join->code, text, strlen(text)) != STATUS_OK) {
-        section_fault(&section, code->line, "code", "must be 1 to 24 letters A-Z and digits");
+    struct code_fault fault = {"must be 1 to 24 letters A-Z and digits"};
+    if (text == NULL || typed_code_read(&join->code, text, strlen(text), &fault) != STATUS_OK) {
+        section_fault(&section, code->line, "code", "%s", fault.text);
         return;
     }
     (void)section_get_number(&section, "max", (struct limits){1, PLAYERS_MAX_LIMIT}, &join->max);

@@ -7,6 +7,7 @@
 #include "cluster/base/check.h"
 #include "node/base/suggest.h"
 #include "node/hunts/hunt_file_scalar.h"
+#include "proto/typed_code.h"
 
 const char *quoted(char text[QUOTED_BYTES], const char *from)
 {
@@ -358,10 +359,13 @@ enum got section_get_code(const struct section *section, const char *key, struct
     const struct tree_node *node = find(section, key);
     if (node == NULL)
         return GOT_NOTHING;
-    if (is_text(section, node) && code_set(ret_code, node->word, strlen(node->word)) == STATUS_OK)
+    if (!is_text(section, node))
+        return reject_value(section, node, key, "must be a string");
+    struct code_fault fault;
+    if (typed_code_read(ret_code, node->word, strlen(node->word), &fault) == STATUS_OK)
         return GOT_VALUE;
-    return reject_value(section, node, key, "must be a string of 1 to %d letters A-Z and digits",
-                        CODE_LENGTH_MAX);
+    section_fault(section, node->line, key, "%s", fault.text);
+    return GOT_FAULT;
 }
 
 enum status section_get_prose(const struct section *section, const char *key,

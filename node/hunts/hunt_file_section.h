@@ -81,7 +81,7 @@ void section_get_degrees(const struct section *section, const char *key, int32_t
                          int32_t *ret_value);
 void section_get_name(const struct section *section, const char *key, struct name *ret_name);
 
-/* Reads a code, normalised as in cluster/values/code.h. */
+/* Reads a code, normalised as in proto/typed_code.h. */
 enum got section_get_code(const struct section *section, const char *key, struct code *ret_code);
 
 /* Two required numbers that are meaningful only together. If either is missing or invalid, both

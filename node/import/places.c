@@ -4,11 +4,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "cluster/hunt/definition.h"
 #include "node/hunts/hunt_file_section.h"
 #include "node/import/plain.h"
 #include "node/import/quantity.h"
+#include "proto/typed_code.h"
 
 void places_report(struct hunt_faults *list, uint32_t line, const char *name, const char *detail,
                    ...)
@@ -141,13 +143,25 @@ static void read_note(struct places_reading *reading)
     copy_line(reading->place.note, text);
 }
 
+/* Matches `n/a` and a spreadsheet's errors, such as #N/A, #NV and #REF!, which folding would turn
+ * into codes. */
+static bool is_missing_value(const char *text)
+{
+    return strcasecmp(text, "n/a") == 0 ||
+           (text[0] == '#' && text[1] != '\0' && strpbrk(text, "123456789") == NULL);
+}
+
 static void read_code(struct places_reading *reading)
 {
     char shown[QUOTED_BYTES];
     const char *text = text_of(reading, PLACE_FIELD_CODE);
-    if (text[0] != '\0' && code_set(&reading->place.code, text, strlen(text)) != STATUS_OK)
-        REJECT(reading, "the code must be 1 to %d letters A-Z and digits, got '%s'",
-               CODE_LENGTH_MAX, quoted(shown, text));
+    struct code_fault fault;
+    if (is_missing_value(text))
+        REJECT(reading, "the code '%s' marks a missing value: enter a code, or empty the cell",
+               quoted(shown, text));
+    else if (text[0] != '\0' &&
+             typed_code_read(&reading->place.code, text, strlen(text), &fault) != STATUS_OK)
+        REJECT(reading, "the code '%s' %s", quoted(shown, text), fault.text);
 }
 
 /* A hint under a heading that may mean something else does not cost the place. */

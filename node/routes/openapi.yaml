@@ -397,7 +397,7 @@ paths:
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+            application/problem+json: { schema: { $ref: "#/components/schemas/NameProblem" } }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -458,7 +458,7 @@ paths:
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+            application/problem+json: { schema: { $ref: "#/components/schemas/NameProblem" } }
         "429":
           description: |
             Too many attempts (`too_many_joins`), so the code was not compared. Either this address has sent 300 wrong
@@ -2478,6 +2478,13 @@ components:
       properties:
         missing_ranges: { $ref: "#/components/schemas/MissingRanges" }
       unevaluatedProperties: false
+    NameProblem:
+      allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
+      properties:
+        why:
+          description: The reason for `invalid_name`.
+          enum: [too_long, nothing_visible, forbidden_character]
+      unevaluatedProperties: false
     HuntProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       properties:
@@ -2542,7 +2549,7 @@ components:
         - { required: [code], properties: { x: false, y: false, lat: false, lon: false } }
     TreasureCode:
       type: string
-      description: 1 to 24 letters (A-Z) and digits. Case, spaces and hyphens are ignored.
+      description: 1 to 24 letters (A-Z) and digits. Case, width, accents, spaces and punctuation are ignored, and the digits of other scripts count as 0-9.
       minLength: 1
     Reaction:
       type: object
@@ -2698,9 +2705,9 @@ components:
         name:
           type: string
           description: |
-            At most 40 characters, at least one of them visible. Control and formatting characters (including
-            bidirectional controls), line breaks and unassigned characters are rejected. Joiners between emoji or
-            letters are accepted where they have a visible effect.
+            At most 40 code points, at least one of them visible. Control characters, line breaks, private-use characters,
+            noncharacters and the right-to-left override are rejected. Other invisible formatting characters are removed,
+            unless they are part of a spelling or an emoji.
           maxLength: 40
     Named:
       description: A player's name, after it was set.
@@ -2717,7 +2724,7 @@ components:
       properties:
         key: { type: string, description: "A random secret: anyone who guesses it can act as the player.", pattern: "^[A-Za-z0-9_-]{22,64}$" }
         name: { type: string, description: Follows the same rules as `name` in `NameRequest`., maxLength: 40 }
-        code: { type: string, description: "The hunt's join code. Case, spaces and hyphens are ignored." }
+        code: { type: string, description: "The hunt's join code. It is compared like a `TreasureCode`." }
     Joined:
       type: object
       additionalProperties: false

@@ -29,6 +29,17 @@ void routes_refuse_player_command(struct http_request *request, enum status stat
 
 /* --- Parsing */
 
+static void refuse_name(struct http_request *request, const struct name_fault *fault)
+{
+    json_t *members = json_pack("{s:s}", "why", fault->why);
+    http_reply_problem(request, &(struct http_problem){.status = 422,
+                                                       .code = "invalid_name",
+                                                       .field = "name",
+                                                       .detail = fault->text,
+                                                       .members = members});
+    json_decref(members);
+}
+
 bool routes_take_name(const struct call *call, const char *text, struct player_name *ret_name)
 {
     struct name_fault fault;
@@ -36,7 +47,7 @@ bool routes_take_name(const struct call *call, const char *text, struct player_n
     if (status == STATUS_NO_MEMORY)
         routes_refuse_memory(call->request);
     else if (status != STATUS_OK)
-        routes_refuse(call->request, 422, "invalid_name", "name", fault.text);
+        refuse_name(call->request, &fault);
     return status == STATUS_OK;
 }
 

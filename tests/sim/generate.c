@@ -125,7 +125,7 @@ static void draw_features(struct rng *rng, const struct generate_hunt *hunt, uin
 static void draw_code(struct rng *rng, uint16_t at, struct treasure *treasure)
 {
     char text[16];
-    const int length = snprintf(text, sizeof text, "code-%u", (unsigned)at);
+    const int length = snprintf(text, sizeof text, "CODE%u", (unsigned)at);
     CHECK(code_set(&treasure->code, text, (size_t)length) == STATUS_OK);
     treasure->placeless = rng_chance(rng, 1, 2);
     if (!treasure->placeless)

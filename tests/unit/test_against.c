@@ -386,7 +386,7 @@ static void a_claim_is_a_line_of_nine_fields(void **state)
     struct action placed = click(1, 7, -133777000), coded = click(2, 1, 0);
     placed.y = 5;
     coded.placeless = true;
-    assert_int_equal(code_set(&coded.code, "frog", 4), STATUS_OK);
+    assert_int_equal(code_set(&coded.code, "FROG", 4), STATUS_OK);
     play_one(&lab, 0, 10, placed);
     play_one(&lab, 1, 20, coded);
     struct output *output = run(&lab, "tr '\\t' ' '");

@@ -219,6 +219,16 @@ static void a_code_at_a_position_is_pointed_out(void **state)
     assert_says("Código,lat,lon\nGC1,52.5,13.4", "ignored: the column Código");
 }
 
+static void a_code_is_folded_unless_it_marks_a_missing_value(void **state)
+{
+    (void)state;
+    assert_says("name,code\nA,Straße\nB,STRASSE", "line 2 and line 3 have the same code");
+    assert_says("name,code\nA,#12", "1 needs a code");
+    assert_says("name,code\nA,#N/A", "the code '#N/A' marks a missing value");
+    assert_says("name,code\nA,#DIV/0!", "marks a missing value");
+    assert_says("name,code\nA,n/a", "marks a missing value");
+}
+
 static void a_repeated_code_names_both_lines(void **state)
 {
     (void)state;
@@ -375,6 +385,7 @@ int main(void)
         cmocka_unit_test(a_column_that_is_empty_throughout_the_survey_is_reported),
         cmocka_unit_test(a_table_may_have_only_codes),
         cmocka_unit_test(a_code_at_a_position_is_pointed_out),
+        cmocka_unit_test(a_code_is_folded_unless_it_marks_a_missing_value),
         cmocka_unit_test(a_repeated_code_names_both_lines),
         cmocka_unit_test(zero_is_no_position_and_shifts_no_id),
         cmocka_unit_test(a_row_of_totals_is_no_place),

@@ -83,7 +83,7 @@ static void a_code_with_a_position_needs_both(void **state)
 static void codes_of_another_form_are_refused(void **state)
 {
     struct stage *stage = *state;
-    claim(stage, PLAYER, 1, CODED("K7/QX"));
+    claim(stage, PLAYER, 1, CODED("K7+QX"));
     assert_problem(422, "out_of_range", "claims[0].code");
     claim(stage, PLAYER, 1, CODED(""));
     assert_problem(422, "out_of_range", "claims[0].code");

@@ -391,7 +391,7 @@ static void what_cannot_be_judged_is_refused(void **state)
     text->plane = PLANE_GEO;
     what_if_free(judge(&memory_log, 0, text, WHAT_IF_PLANE));
     text->plane = PLANE_FLAT;
-    assert_int_equal(code_set(&text->treasures[0].code, "abcdef", 6), STATUS_OK);
+    assert_int_equal(code_set(&text->treasures[0].code, "ABCDEF", 6), STATUS_OK);
     what_if_free(judge(&memory_log, 0, text, WHAT_IF_TOO_NEW));
     text->treasures[0].code = (struct code){0};
     memory_log.end = STATUS_IO;

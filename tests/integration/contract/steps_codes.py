@@ -42,7 +42,7 @@ def protobuf_has_them_too(contract):
     """A place at 0, 0 is one only where `placed` says so."""
     request = contract.messages.HuntRequest(hunt="quiz")
     for seq, placed in ((1, False), (2, True)):
-        request.claims.add(player=uuid.UUID(player(3)).bytes, seq=seq, code="W8QX M2PL RA",
+        request.claims.add(player=uuid.UUID(player(3)).bytes, seq=seq, code="Ｗ８ＱＸ M2PL RA",
                            placed=placed, time_ms=now_ms())
     answer = contract.ask("POST", "/hunt", 200, [PROTOBUF], request.SerializeToString())
     expect([one["outcome"] for one in answer.value["results"]], ["nothing", "found"])
