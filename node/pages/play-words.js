@@ -16,8 +16,8 @@ export const en = {
   joining: "Joining…",
   wrongCode: "Incorrect code.",
   badName: /** @type {Record<string, string>} */ ({
-    too_long: "That name is too long. Use at most 40 characters.",
-    blank: "That name has no visible characters.",
+    too_long: "That name is too long. Use at most 40 characters; some emoji count as several.",
+    nothing_visible: "That name has no visible characters.",
     other: "That name contains a character that cannot be shown. Please type it again, or choose another.",
   }),
   tooMany: "There are too many attempts to join right now. Check the code, and try again shortly.",
@@ -177,8 +177,8 @@ export const de = {
   joining: "Einen Moment …",
   wrongCode: "Dieser Code stimmt nicht.",
   badName: {
-    too_long: "Dieser Name ist zu lang. Erlaubt sind höchstens 40 Zeichen.",
-    blank: "Dieser Name hat keine sichtbaren Zeichen.",
+    too_long: "Dieser Name ist zu lang. Erlaubt sind höchstens 40 Zeichen; manche Emojis zählen mehrfach.",
+    nothing_visible: "Dieser Name hat keine sichtbaren Zeichen.",
     other:
       "Dieser Name enthält ein Zeichen, das nicht angezeigt werden kann. Gib ihn neu ein oder wähle einen anderen.",
   },

@@ -3443,7 +3443,9 @@ components:
             unevaluatedProperties: false
     HuntInfo:
       allOf: [{ $ref: "#/components/schemas/HuntEntry" }]
+      required: [placed_codes]
       properties:
+        placed_codes: { type: boolean, description: "Some treasure has both a code and a place, so a claim with a code may need a position." }
         reactions: { type: array, minItems: 1, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
         rate:
           type: object

@@ -100,6 +100,15 @@ void routes_get_hunts(const struct call *call)
     routes_reply_cached(call->request, &text, routes_hunt_list_cache(call));
 }
 
+static bool has_placed_code(const struct definition *definition)
+{
+    for (uint32_t i = 0; i < definition->treasure_count; i++) {
+        if (code_given(&definition->treasures[i].code) && !definition->treasures[i].placeless)
+            return true;
+    }
+    return false;
+}
+
 /* Writes the rules that a client must follow when it sends actions. */
 static void write_rules(struct json_text *text, const struct definition *definition)
 {
@@ -119,6 +128,7 @@ static void write_rules(struct json_text *text, const struct definition *definit
         json_text_add_string(text, "timing", "player");
     if (definition->max_speed > 0)
         json_text_add_number(text, "max_speed", definition->max_speed);
+    json_text_add_bool(text, "placed_codes", has_placed_code(definition));
 }
 
 void routes_get_hunt_info(const struct call *call)

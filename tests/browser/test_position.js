@@ -137,6 +137,15 @@ export const tests = {
     await scoreIs(page, "90");
   },
 
+  async "a hunt in which no code has a place never asks for a position with one"(stage) {
+    await stage.cluster.play(geoHunt("cards", [{ ...WELL, shown: false }, CELLAR]));
+    const { context, page } = await phoneWithPrompt(stage, "cards");
+    await context.setOffline(true);
+    await sendCode(page, "CELLAR");
+    await said(page, "Saved. It will be sent");
+    assert.equal(await page.evaluate(() => window.watches), 0);
+  },
+
   async "without HTTPS the page names the cause"(stage) {
     await stage.cluster.play(geoHunt("plain", [WELL]));
     const context = await stage.profile();
