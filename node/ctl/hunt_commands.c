@@ -186,6 +186,9 @@ static void show_join(const json_t *object)
         (void)printf(", at most %lld players", print_integer(join, "max"));
     (void)puts(json_is_true(json_object_get(join, "reuse")) ? "; bans and erasures free places"
                                                             : "");
+    /* Not a warning, since most hunts with `join` have an end. */
+    if (json_object_get(object, "closes_at") != NULL)
+        (void)puts("offline   finds made offline count only if they arrive before closes_at");
 }
 
 static void show_changed_keys(const json_t *object)

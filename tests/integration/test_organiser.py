@@ -96,6 +96,10 @@ def the_dry_run_shows_the_keys_for_joining(node):
     assert "speed     misses count for max_speed\n" in done.stdout, done
     assert "settings  changed: max_speed, max_speed_misses, join.code, join.reuse\n" in done.stdout, done
     assert "standard input:3: join.code: can be guessed" in done.stderr, done
+    late, closes = "finds made offline count only if they arrive before closes_at", "closes_at: 2036-01-01T00:00:00Z\n"
+    for keys, expected in ((JOIN + closes, True), (JOIN, False), (closes, False)):
+        done = put(node, "late", keys, "--dry-run")
+        assert (late in done.stdout) == expected and late not in done.stderr, done
 
 
 def removing_join_warns_with_and_without_a_dry_run(node):
