@@ -11,7 +11,7 @@ const MARGIN = 0.15;
 const FLATTEST = 0.6;
 
 /**
- * The part of the map that holds all places.
+ * The part of the map that holds all places. node/hunts/hunt_file_play_notes.c mirrors this geometry.
  *
  * @param {(Point & { radius: number })[]} places at least one
  */

@@ -63,15 +63,15 @@ const QUIET_MS = 15000;
 /** While something is being decided. */
 const BUSY_MS = 2000;
 const RETRY_MS = 2000;
-/** Who saves his proof gets the newest that comes within this time. */
+/** How long saving a proof waits for newer receipts. */
 const SAVE_MS = 3000;
 
 /**
- * Does something again and again: after the pause that it asks for, or at once when it is called for.
+ * Runs `work` repeatedly: after the delay that it returns, or at once when triggered.
  *
  * @param {() => Promise<number>} work
  * @param {boolean} [whileHidden] otherwise nothing is done while nobody sees the page
- * @returns {() => void} calls for it
+ * @returns {() => void} triggers it
  */
 function repeat(work, whileHidden = false) {
   let called = false;
@@ -114,7 +114,7 @@ export class Game {
     /** @type {Around | undefined} */
     this.around = readLocal(hunt, "around");
     /**
-     * Places that were shown: those of treasures that are found are not told any more.
+     * Places that were shown. The player's page omits those of found treasures.
      *
      * @type {Record<string, Open>}
      */
@@ -192,7 +192,7 @@ export class Game {
     outbox.reload();
   }
 
-  // --- Coming in
+  // --- Joining
 
   /** Takes over the player that another tab has stored or forgotten. Returns whether the token has changed. */
   followOtherTabs() {
@@ -205,7 +205,7 @@ export class Game {
   }
 
   /**
-   * Only the player calls for this, by pressing Start: the page never joins by itself.
+   * Only the Start button calls this: the page never joins by itself.
    *
    * @param {string} name
    * @param {string} code
@@ -383,7 +383,7 @@ export class Game {
     this.changed();
   }
 
-  // --- What proves them
+  // --- Proofs
 
   /** @returns {Promise<number>} when to go on */
   async keepProof() {
@@ -400,7 +400,7 @@ export class Game {
     return this.proof.text();
   }
 
-  // --- What is new
+  // --- Polling
 
   /** @param {unknown} error */
   missed(error) {

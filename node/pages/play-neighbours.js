@@ -6,9 +6,23 @@ import { isFrozen, phaseOf } from "./screen-state.js";
 import { html, useState } from "./vendor/preact.js";
 import { count } from "./words.js";
 
+/**
+ * The neighbours' scores are current, but their ranks are from the last board. Until the next one, this keeps a lower
+ * score from showing the same rank as a higher one.
+ */
+function neighbours() {
+  const entries = (game.around?.entries ?? []).map((entry) => ({ ...entry }));
+  entries.forEach((entry, at) => {
+    const above = entries[at - 1];
+    if (entry.rank === undefined || above?.rank === undefined) return;
+    entry.rank = Math.max(entry.rank, entry.score === above.score ? above.rank : (entries[0].rank ?? 1) + at);
+  });
+  return entries;
+}
+
 function describeRank() {
   const { info, around, page } = game;
-  const rank = around?.rank ?? page?.rank;
+  const rank = neighbours().find(({ player }) => player === game.me.player)?.rank ?? page?.rank;
   const frozen = around?.frozen_epoch !== undefined || (info !== undefined && isFrozen(info, game.now()));
   if (rank === undefined) return frozen ? "" : words.unranked;
   const standing = words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
@@ -58,7 +72,7 @@ function Reactions({ player, name, emoji }) {
 }
 
 export function Neighbours() {
-  const entries = game.around?.entries ?? [];
+  const entries = neighbours();
   const names = namesOf(entries);
   const playing = game.info !== undefined && phaseOf(game.info, game.now()) === "open";
   const emoji = (playing && game.info?.reactions) || [];

@@ -13,7 +13,7 @@
 
 /** Good enough for any radius that a hunt should have. */
 const GOOD_M = 15;
-/** The first fix is often the worst: so long it may take to get a better one. */
+/** How long to wait for a better fix, since the first is often the worst. */
 const BETTER_MS = 6000;
 /** For the first fix. The browser does not count the time for which it asks for permission. */
 const PATIENCE_MS = 20000;

@@ -46,6 +46,22 @@ export const tests = {
     await stage.picture(nora, "play-received");
   },
 
+  async "a lower score never shows the rank of a higher one, although ranks lag"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("lagging"));
+    await (await Player.join(home, "lagging", "Ben")).find("lighthouse");
+    const context = await stage.profile();
+    // Until the next board, both new scores have the best rank of the last one.
+    await context.addInitScript(() => {
+      const { parse } = JSON;
+      JSON.parse = (text) => parse(text, (key, value) => (key === "rank" ? 1 : value));
+    });
+    const page = await visit(stage, context, "/play/lagging");
+    await join(page, "Anna", "TENT");
+    await eventually(page, page.getByText("Rank 2 of 2"));
+    assert.deepEqual(await page.locator(".neighbours .place").allTextContents(), ["1", "2"]);
+  },
+
   async "an announcement is pinned until dismissed, and a sold-out treasure leaves the list"(stage) {
     const [home] = stage.cluster.nodes;
     const treasures = huntOf().treasures.map((treasure) => ({ ...treasure, shown: true }));
