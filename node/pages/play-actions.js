@@ -86,7 +86,7 @@ function sayReply(reply, trouble) {
   if (unplaced || entry.rejection?.field?.endsWith(".code")) view.codeForm = entry.action.code;
   if (unplaced && trouble !== undefined) say(`${describe(entry)} ${trouble}`);
   else sayResult(entry);
-  outbox?.acknowledge([entry]);
+  if (!document.hidden) outbox?.acknowledge([entry]);
 }
 
 /**

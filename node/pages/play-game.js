@@ -373,14 +373,30 @@ export class Game {
 
   /** @param {Entry[]} ended */
   take(ended) {
-    for (const entry of ended.filter(isAccepted)) {
-      const { outcome, treasure, score } = entry.result ?? {};
-      if (outcome === "pending") this.undecided.add(treasure);
-      if (this.page !== undefined && Number(score) > Number(this.page.score))
-        this.page = { ...this.page, score: String(score) };
+    for (const { result } of ended.filter(isAccepted)) {
+      if (result?.outcome === "pending") this.undecided.add(result.treasure);
+      if (result !== undefined) this.addFind(result);
     }
     if (this.outbox?.late().length) this.tell({ kind: "late" });
     this.changed();
+  }
+
+  /**
+   * Shows a find at once, since the network may be gone before the next poll.
+   *
+   * @param {import("./play-rules.js").Result} result of an accepted claim
+   */
+  addFind({ outcome, treasure = "", score }) {
+    const { page } = this;
+    const kind = /** @type {"found" | "pending" | "won" | "lost"} */ (outcome);
+    if (page === undefined || [page.found, page.pending, page.won, page.lost].flat().includes(treasure)) return;
+    this.page = {
+      ...page,
+      score: score ?? page.score,
+      open: page.open.filter(({ id }) => id !== treasure),
+      [kind]: [...page[kind], treasure],
+    };
+    writeLocal(this.hunt, "page", this.page);
   }
 
   // --- Proofs

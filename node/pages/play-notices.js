@@ -1,5 +1,5 @@
 /** The notices of /play: announcements, the hunt's times and state, and what became of finds that had to wait. */
-import { describe, draw, game, hunt, isFind, say, words } from "./play-session.js";
+import { describe, draw, game, hunt, isFind, isMiss, say, words } from "./play-session.js";
 import { readLocal, writeLocal } from "./play-store.js";
 import { duration, isFrozen, phaseOf } from "./screen-state.js";
 import { html, useEffect, useState } from "./vendor/preact.js";
@@ -141,7 +141,7 @@ export function Waiting() {
 export function LateResults() {
   const { outbox } = game;
   const late = outbox?.late() ?? [];
-  if (late.every(isFind)) return null;
+  if (!late.some(isMiss)) return null;
   const onClick = () => {
     say("");
     outbox?.acknowledge(late);

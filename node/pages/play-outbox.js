@@ -6,13 +6,16 @@ import { Queue } from "./play-queue.js";
 import { heldMs, isClaim, isWaiting } from "./play-rules.js";
 
 /** @typedef {import("./play-rules.js").Entry} Entry */
-/** @typedef {import("./play-rules.js").Delay | "offline" | "busy" | "denied"} Obstacle */
+/** @typedef {import("./play-rules.js").Delay | "offline" | "busy" | "denied" | "slow"} Obstacle */
 
 /**
  * The first news of an action: its entry once it has ended, or why it has to wait.
  *
  * @typedef {{ entry: Entry } | { obstacle: Obstacle }} Reply
  */
+
+/** A player who acts again while a result is this overdue could not read both results. */
+const SLOW_MS = 2000;
 
 export class Outbox {
   /**
@@ -27,6 +30,7 @@ export class Outbox {
     this.entries = [];
     /** @type {Map<number, (reply: Reply) => void>} */
     this.expected = new Map();
+    this.expectedSince = 0;
     /** Entries whose result went to their submitter, which may not have marked them as told yet. */
     this.replied = new Set();
     this.persisted = false;
@@ -60,7 +64,10 @@ export class Outbox {
    * @returns {Promise<Reply>}
    */
   expect(id) {
-    return new Promise((resolve) => this.expected.set(id, resolve));
+    if (this.expected.size === 0) this.expectedSince = Date.now();
+    const reply = new Promise((resolve) => this.expected.set(id, resolve));
+    if (Date.now() - this.expectedSince > SLOW_MS) this.stall("slow");
+    return reply;
   }
 
   /** Reads the queue, which another tab may have changed too. */

@@ -84,6 +84,15 @@ export function isFind(entry) {
   return isAccepted(entry) && entry.result?.outcome !== "lost";
 }
 
+/**
+ * Whether the claim has earned nothing, so that the player needs to know why.
+ *
+ * @param {Entry} entry
+ */
+export function isMiss(entry) {
+  return !isFind(entry) && !["tap", "already"].includes(entry.result?.outcome ?? "");
+}
+
 /** @param {Entry} entry */
 export function sayResult(entry) {
   say(describe(entry), isFind(entry) || entry.result?.outcome === "tap");
@@ -92,7 +101,7 @@ export function sayResult(entry) {
 /** The late results that were announced last. */
 let announced = "";
 
-/** Announces late results. If they are all finds there is nothing to explain, and the player need not dismiss them. */
+/** Announces late results. Without a miss among them there is nothing to explain, and the player need not dismiss them. */
 function tellLate() {
   const { outbox } = game;
   const late = outbox?.late() ?? [];
@@ -101,7 +110,7 @@ function tellLate() {
   if (ids !== announced && late.length === 1) sayResult(late[0]);
   else if (ids !== announced) say(words.lateSummary(finds, late.length), finds > 0);
   announced = ids;
-  if (finds === late.length && outbox?.waiting().length === 0 && !document.hidden) outbox.acknowledge(late);
+  if (!late.some(isMiss) && outbox?.waiting().length === 0 && !document.hidden) outbox.acknowledge(late);
 }
 
 /** @param {import("./play-game.js").News} news */

@@ -6,7 +6,7 @@ import { CodeInput, Entrance, Replaced, Restored } from "./play-entrance.js";
 import { playerOf } from "./play-identity.js";
 import { Neighbours, Score } from "./play-neighbours.js";
 import { Announcement, Dropped, Freeze, LateResults, Notices, Sanction, Schedule, Waiting } from "./play-notices.js";
-import { draw, game, hunt, isFind, say, view, words } from "./play-session.js";
+import { draw, game, hunt, isMiss, say, view, words } from "./play-session.js";
 import { Transfer } from "./play-transfer.js";
 import { Finds, PlanOfPlaces, Treasures } from "./play-treasures.js";
 import { phaseOf } from "./screen-state.js";
@@ -115,7 +115,7 @@ let drawn = { standing: "", missed: false };
 view.render = () => {
   // A notice at the top explains each change of it.
   const standing = [game.access, game.isIn(), game.page?.banned].join();
-  const missed = !(game.outbox?.late() ?? []).every(isFind);
+  const missed = game.outbox?.late().some(isMiss) ?? false;
   if ((drawn.standing !== "" && drawn.standing !== standing) || (missed && !drawn.missed)) scrollTo(0, 0);
   drawn = { standing, missed };
   document.title = `${game.info?.title ?? titleOf(hunt)} · ${words.title}`;

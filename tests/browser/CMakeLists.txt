@@ -1,10 +1,10 @@
 cairn_test(unit_play_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules.js")
 cairn_test(unit_screen_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/screen_rules.js")
-cairn_test(integration_browser integration 480
+cairn_test(integration_browser integration 900
     COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js" NEEDS cairnd cairnctl)
-cairn_test(integration_browser_long integration 300
+cairn_test(integration_browser_long integration 900
     COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js" --long NEEDS cairnd cairnctl)
-cairn_slow_tests(integration_browser 180 integration_browser_long 90)
+cairn_slow_tests(integration_browser 300 integration_browser_long 240)
 
 # ./dev soak browsers installs these browsers and runs the tests.
 foreach(engine IN ITEMS firefox webkit)

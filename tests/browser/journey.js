@@ -110,16 +110,6 @@ class Phone {
  */
 async function expectScore(page, node, score) {
   await scoreIs(page, String(score));
-  await expectLeaderboard(node, score);
-}
-
-/**
- * Waits until the leaderboard has that score, and checks that it has no second player.
- *
- * @param {Node} node
- * @param {number} score
- */
-async function expectLeaderboard(node, score) {
   const entries = await waitUntil(`the score ${score} on the leaderboard`, async () => {
     const board = await node.ask("GET", `/v1/hunts/${HUNT.hunt}/leaderboard`);
     return board.entries[0]?.score === String(score) && board.entries;
@@ -170,7 +160,7 @@ function stepsOf(phone, node, proxy) {
       await page.getByText("2 finds to send").waitFor();
       await phone.claimAt(OAK);
       await page.getByText("3 finds to send").waitFor();
-      await expectLeaderboard(node, 7);
+      await expectScore(page, node, 7);
     },
     async "deliver the finds"() {
       await proxy.start();

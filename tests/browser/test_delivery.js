@@ -216,6 +216,28 @@ export const longTests = {
     await lateResults(page).getByText("You moved too fast").waitFor();
   },
 
+  async "on a slow network no result hides another, and a find is remembered without a poll"(stage) {
+    await stage.cluster.play(huntOf("slow"));
+    const context = await stage.profile();
+    await context.addInitScript("delete Navigator.prototype.serviceWorker"); // its requests would bypass the routes
+    const page = await visit(stage, context, "/play/slow");
+    await join(page, "Kim", "TENT");
+    await page.getByRole("button", { name: "Claim: Crane" }).waitFor();
+    let release;
+    const released = new Promise((resolve) => (release = resolve));
+    await context.route(/\/claims$/, (route) => released.then(() => route.continue()));
+    await context.route(/\/players\//, (route) => route.abort());
+    await sendCode(page, "WRONG");
+    await page.waitForTimeout(2500); // the player's patience
+    await claim(page, "Lighthouse");
+    await said(page, "The connection is slow");
+    release();
+    await said(page, "1 of 2 were finds");
+    await page.reload();
+    await scoreIs(page, "30");
+    assert.equal(await page.getByRole("button", { name: "Claim: Lighthouse" }).count(), 0);
+  },
+
   async "a proxy's error page drops no find"(stage) {
     await stage.cluster.play(huntOf("proxied"));
     const context = await stage.profile();
