@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "node/hunts/hunt_extent.h"
 #include "node/hunts/hunt_file_play_notes.h"
 
 static void note_remark(const struct tree_node *map, const char *key, const char *path,
@@ -108,13 +109,17 @@ void hunt_note_places(const struct tree *tree, const struct definition *definiti
                       struct hunt_faults *notes)
 {
     bool swapped[TREASURES_MAX];
+    uint32_t far_km[TREASURES_MAX];
     hunt_find_swapped(definition, swapped);
+    hunt_extent_find_far(definition, far_km);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         char field[32];
-        if (!swapped[i])
+        if (!swapped[i] && far_km[i] == 0)
             continue;
         (void)snprintf(field, sizeof field, "treasures[%u].at", (unsigned)i);
-        hunt_fault(notes, tree_line(tree, field), field, HUNT_NOTE_SWAPPED);
+        hunt_fault(notes, tree_line(tree, field), field, "%s",
+                   swapped[i] ? HUNT_NOTE_SWAPPED
+                              : "is far from the other places: check its digits and signs");
     }
     note_locked(tree, definition, notes);
 }

@@ -17,8 +17,8 @@ void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes);
 void hunt_find_swapped(const struct definition *definition, bool ret_swapped[TREASURES_MAX]);
 #define HUNT_NOTE_SWAPPED "is far from the other places: are latitude and longitude swapped?"
 
-/* Warns about treasures that nobody will reach: those that hunt_find_swapped marks, and those with
- * `unlock` in a hunt without `reactions`. */
+/* Warns about treasures that nobody will reach: those that are swapped or far from the others, and
+ * those with `unlock` in a hunt without `reactions`. */
 void hunt_note_places(const struct tree *tree, const struct definition *definition,
                       struct hunt_faults *notes);
 

@@ -1,38 +1,14 @@
 #include "node/hunts/hunt_summary.h"
 
-#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "cluster/hunt/definition_index.h"
+#include "node/hunts/hunt_extent.h"
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/hunts/hunt_json.h"
 
-/* Along a great circle, at the earth's mean radius. Precise enough for a summary. */
-#define METRES_PER_DEGREE 111195.0
-
-struct extent {
-    int32_t west, south, east, north; /* on a flat plane, the bounds of x and y */
-};
-
-static struct extent measure(const struct definition *definition)
-{
-    CHECK(definition->treasure_count > 0);
-    struct extent extent = {INT32_MAX, INT32_MAX, INT32_MIN, INT32_MIN};
-    for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct treasure *treasure = &definition->treasures[i];
-        if (treasure->placeless)
-            continue;
-        extent.west = treasure->x < extent.west ? treasure->x : extent.west;
-        extent.east = treasure->x > extent.east ? treasure->x : extent.east;
-        extent.south = treasure->y < extent.south ? treasure->y : extent.south;
-        extent.north = treasure->y > extent.north ? treasure->y : extent.north;
-    }
-    return extent;
-}
-
-static void write_flat(struct json_text *text, const struct extent *extent)
+static void write_flat(struct json_text *text, const struct hunt_extent *extent)
 {
     json_text_add_signed(text, "x_min", extent->west);
     json_text_add_signed(text, "y_min", extent->south);
@@ -40,30 +16,14 @@ static void write_flat(struct json_text *text, const struct extent *extent)
     json_text_add_signed(text, "y_max", extent->north);
 }
 
-struct hunt_size hunt_size(const struct definition *definition)
-{
-    const struct extent extent = measure(definition);
-    const double height = ((double)extent.north - extent.south) / 1e7;
-    const double width = ((double)extent.east - extent.west) / 1e7;
-    const double middle = ((double)extent.north + extent.south) / 2e7;
-    return (struct hunt_size){
-        .latitude = (int32_t)(((int64_t)extent.north + extent.south) / 2),
-        .longitude = (int32_t)(((int64_t)extent.east + extent.west) / 2),
-        .height_m = (uint64_t)(height * METRES_PER_DEGREE + 0.5),
-        .width_m =
-            (uint64_t)(width * METRES_PER_DEGREE * cos(middle * 3.14159265358979 / 180) + 0.5),
-    };
-}
-
-static void write_geo(struct json_text *text, const struct extent *extent,
-                      const struct hunt_size *size)
+static void write_geo(struct json_text *text, const struct hunt_extent *extent)
 {
     json_text_add_degrees(text, "south", extent->south);
     json_text_add_degrees(text, "west", extent->west);
     json_text_add_degrees(text, "north", extent->north);
     json_text_add_degrees(text, "east", extent->east);
-    json_text_add_number(text, "height_m", size->height_m);
-    json_text_add_number(text, "width_m", size->width_m);
+    json_text_add_number(text, "height_m", extent->height_m);
+    json_text_add_number(text, "width_m", extent->width_m);
 }
 
 static void write_time(struct json_text *text, const char *key, int64_t time_ms)
@@ -75,16 +35,14 @@ static void write_time(struct json_text *text, const char *key, int64_t time_ms)
 
 static void write_extent(struct json_text *text, const struct definition *definition)
 {
-    const struct extent extent = measure(definition);
-    if (extent.west > extent.east)
-        return; /* no treasure has a place */
+    const struct hunt_extent extent = hunt_extent_measure(definition);
+    if (extent.placed == 0)
+        return;
     json_text_add_object(text, "extent");
-    if (definition->plane == PLANE_GEO) {
-        const struct hunt_size size = hunt_size(definition);
-        write_geo(text, &extent, &size);
-    } else {
+    if (definition->plane == PLANE_GEO)
+        write_geo(text, &extent);
+    else
         write_flat(text, &extent);
-    }
     json_text_object_end(text);
 }
 

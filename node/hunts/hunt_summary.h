@@ -8,13 +8,6 @@
 #include "node/base/json_text.h"
 #include "node/hunts/hunt_file_fault.h"
 
-/* The centre and size of a geo hunt's bounding box. */
-struct hunt_size {
-    int32_t latitude, longitude; /* 1e-7 degrees */
-    uint64_t height_m, width_m;  /* north to south, west to east */
-};
-struct hunt_size hunt_size(const struct definition *definition);
-
 /* Writes the title, the times, `join` (without its code) and `max_speed_misses` if they are set,
  * `treasures` (a count), and `extent` (the bounding box) if any treasure has a place. The
  * definition must pass definition_check. */

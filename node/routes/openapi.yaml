@@ -3375,7 +3375,9 @@ components:
         listed: { const: false }
         treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
         extent:
-          description: The bounding box of all treasures that have a position. Absent if none has one.
+          description: >-
+            The bounding box of all treasures that have a position. Absent if none has one. Across the date line,
+            `west` is greater than `east`.
           oneOf:
             - type: object
               additionalProperties: false

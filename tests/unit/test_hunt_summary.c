@@ -78,10 +78,10 @@ static void a_geo_hunt_reports_degrees_and_metres(void **state)
                    "\"south\":59.5,\"west\":7.25,\"north\":60.5,\"east\":8.25,"
                    "\"height_m\":111195,\"width_m\":55598}}");
     assert_summary("hunt: h\nplane: geo\ntreasures:\n"
-                   "- {id: a, at: {lat: -90, lon: -180}, radius: 1, points: 1}\n"
-                   "- {id: b, at: {lat: 90, lon: 180}, radius: 1, points: 1}\n",
-                   "{\"treasures\":2,\"extent\":{\"south\":-90,\"west\":-180,\"north\":90,"
-                   "\"east\":180,\"height_m\":20015100,\"width_m\":40030200}}");
+                   "- {id: a, at: {lat: -90, lon: -179}, radius: 1, points: 1}\n"
+                   "- {id: b, at: {lat: 90, lon: 179}, radius: 1, points: 1}\n",
+                   "{\"treasures\":2,\"extent\":{\"south\":-90,\"west\":179,\"north\":90,"
+                   "\"east\":-179,\"height_m\":20015100,\"width_m\":222390}}");
 }
 
 static void a_first_version_adds_everything(void **state)
