@@ -232,7 +232,7 @@ export const longTests = {
     await claim(page, "Lighthouse");
     await said(page, "The connection is slow");
     release();
-    await said(page, "1 of 2 were finds");
+    await said(page, "1 of 2 was a find");
     await page.reload();
     await scoreIs(page, "30");
     assert.equal(await page.getByRole("button", { name: "Claim: Lighthouse" }).count(), 0);
