@@ -97,6 +97,7 @@ static const struct {
      "gcj bd ed rad radians radian gon px pixel pixels "},
     {{.term = TERM_FILLER},
      " in en em im of the and und et or oder ou de du des der del di do da la greenwich qr secret "
+     "word wort "
      "optional dezimal dezimalgrad decimal decimals decimaux decimales decimale decimali decimais "
      "dec dd dms ddm dmm wgs etrs geogr geog geographische geografische geographic geographical "
      "geographique geographiques geografica geograficas geografiche geograficzna geograficzne "

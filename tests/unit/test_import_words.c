@@ -193,6 +193,7 @@ static void headings_ignore_case_units_and_spaces(void **state)
         {"Γεωγραφικό πλάτος", PLACE_FIELD_LATITUDE},
         {"Latitude error", -1},
         {"Postal code", -1},
+        {"Code word", PLACE_FIELD_CODE},
         {"Plus Code", PLACE_FIELD_LINK},
         {" Latitude ", PLACE_FIELD_LATITUDE},
         {"Lat.", PLACE_FIELD_LATITUDE},
