@@ -125,45 +125,38 @@ async function claimCodeWithPosition(code) {
   else await claim({ action: { code, lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy });
 }
 
-/**
- * Adds the position to a code that has to wait anyway. The player can go on meanwhile.
- *
- * @param {import("./play-outbox.js").Outbox} outbox
- * @param {number} id
- * @param {Promise<Reply>} first
- */
-async function placeInBackground(outbox, id, first) {
-  const position = usablePosition(() => {}).then(async ({ fix, trouble }) => {
-    if (fix !== undefined) await outbox.queue.addPlace(id, { lat: fix.lat, lon: fix.lon }, fix.accuracy);
-    game.deliver();
-    return trouble;
-  });
-  const reply = await first;
-  if ("entry" in reply) return sayReply(reply);
-  say(words.addingPosition, true);
-  const trouble = await position;
-  if (view.said.text === words.addingPosition) sayReply(reply, trouble);
+/** @param {Reply} reply to a code without a position */
+function mayNeedPosition(reply) {
+  return "obstacle" in reply || (reply.entry.unplaced && reply.entry.result?.outcome === "nothing");
 }
 
 /**
  * For a code that may or may not need a position: it is sent alone at once, and with a position if that finds nothing.
  *
  * @param {string} code
- * @param {boolean} placed a treasure that is open may need a position with its code
  */
-async function claimCodeAloneFirst(code, placed) {
+async function claimCodeAloneFirst(code) {
   const { outbox } = game;
   const id = await submit({ action: { code }, unplaced: true });
   if (id === undefined || outbox === undefined) return;
   const first = game.follow(id);
-  const reply = await Promise.race([first, sleep(CODE_ALONE_MS)]);
-  if (reply === undefined || "obstacle" in reply) return placeInBackground(outbox, id, first);
-  if (!placed || reply.entry.result?.outcome !== "nothing")
-    return sayReply({ entry: { ...reply.entry, unplaced: undefined } });
-  const { fix, trouble } = await findPosition();
-  if (fix === undefined) return sayReply(reply, trouble);
-  await outbox.queue.addPlace(id, { lat: fix.lat, lon: fix.lon }, fix.accuracy);
-  sayReply(await game.follow(id));
+  const prompt = await Promise.race([first, sleep(CODE_ALONE_MS)]);
+  if (prompt !== undefined && !mayNeedPosition(prompt)) return sayReply(prompt);
+  const placed = usablePosition(() => {}).then(async ({ fix, trouble }) => {
+    if (fix !== undefined) await outbox.queue.addPlace(id, { lat: fix.lat, lon: fix.lon }, fix.accuracy);
+    return trouble;
+  });
+  const reply = await first;
+  if (!mayNeedPosition(reply)) return sayReply(reply);
+  if ("entry" in reply) {
+    say(words.locating);
+    const trouble = await placed;
+    return sayReply(trouble === undefined ? await game.follow(id) : reply, trouble);
+  }
+  say(words.addingPosition, true);
+  const trouble = await placed;
+  if (view.said.text === words.addingPosition) sayReply(reply, trouble);
+  game.deliver();
 }
 
 /** @param {string} code */
@@ -175,11 +168,10 @@ export async function claimCode(code) {
   }
   holdCode("");
   if (game.info.plane !== "geo" || game.info.placed_codes === false) return claim({ action: { code } });
+  // The list may be out of date, so it decides only the order of the attempts.
   const coded = (game.page?.open ?? []).filter((open) => open.by_code);
-  const placed = coded.some((open) => !open.placeless);
-  if (placed && coded.every((open) => !open.placeless)) return claimCodeWithPosition(code);
-  // The list is missing just after joining.
-  return claimCodeAloneFirst(code, placed || coded.length === 0);
+  const allPlaced = coded.length > 0 && !coded.some((open) => open.placeless);
+  return allPlaced ? claimCodeWithPosition(code) : claimCodeAloneFirst(code);
 }
 
 /** Claims a code that came before its player did. */

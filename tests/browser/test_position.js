@@ -137,6 +137,22 @@ export const tests = {
     await scoreIs(page, "90");
   },
 
+  async "a code with a place is found although the page does not list its treasure yet"(stage) {
+    const treasures = [CELLAR, { ...CELLAR, id: "attic", code: "ATTIC" }, { ...TOWER, requires: ["cellar"] }];
+    await stage.cluster.play(geoHunt("chained", treasures));
+    const { page, answer } = await phoneWithPrompt(stage, "chained");
+    await page.getByText("A treasure with a code").first().waitFor();
+    await page.evaluate(() => {
+      const { fetch } = window;
+      window.fetch = (url, options) => (url.includes("/players/") ? new Promise(() => {}) : fetch(url, options));
+    });
+    await sendCode(page, "CELLAR");
+    await said(page, "Found: Cellar.");
+    await sendCode(page, "TOWER");
+    await answer(AT);
+    await said(page, "Found: Tower.");
+  },
+
   async "a hunt in which no code has a place never asks for a position with one"(stage) {
     await stage.cluster.play(geoHunt("cards", [{ ...WELL, shown: false }, CELLAR]));
     const { context, page } = await phoneWithPrompt(stage, "cards");
