@@ -468,7 +468,7 @@ static void a_text_that_ends_at_a_comment_is_noted(void **state)
 #undef ENDS
 }
 
-static void swapped_coordinates_are_noted(void **state)
+static void swapped_or_distant_coordinates_are_noted(void **state)
 {
     (void)state;
 #define PLACE(id, lat, lon)                                                                        \
@@ -478,7 +478,8 @@ static void swapped_coordinates_are_noted(void **state)
         "hunt: h\nplane: geo\ntreasures:\n" OTHERS PLACE("d", "7.27", "43.69"),
         "7 treasures[3].at: is far from the other places: are latitude and longitude swapped?\n");
     /* Far away, whichever way it is read. */
-    assert_notes("hunt: h\nplane: geo\ntreasures:\n" OTHERS PLACE("d", "-33.9", "18.4"), "");
+    assert_notes("hunt: h\nplane: geo\ntreasures:\n" OTHERS PLACE("d", "0", "0"),
+                 "7 treasures[3].at: is far from the other places: check its digits and signs\n");
     assert_notes("hunt: h\nplane: flat\ntreasures:\n"
                  "- {id: a, at: {x: 900000000, y: 0}, radius: 1, points: 1}\n"
                  "- {id: b, at: {x: 900000000, y: 0}, radius: 1, points: 1}\n"
@@ -509,7 +510,7 @@ int main(void)
         cmocka_unit_test(what_was_copied_from_a_page_is_named),
         cmocka_unit_test(a_fault_quotes_whole_characters),
         cmocka_unit_test(a_text_that_ends_at_a_comment_is_noted),
-        cmocka_unit_test(swapped_coordinates_are_noted),
+        cmocka_unit_test(swapped_or_distant_coordinates_are_noted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
