@@ -233,6 +233,7 @@ export const tests = {
     await said(old, "Found: Fountain.");
 
     const { player } = await old.evaluate(() => JSON.parse(localStorage.getItem("cairn-play-park-me")));
+    await old.context().setOffline(true); // or a poll might notice the new token first
     const { token } = await home.ask("PUT", `/v1/hunts/park/players/${player}/token`);
     const next = await (await stage.profile()).newPage();
     await next.goto(`${other.url}/play/park#t=${token}`);
@@ -242,6 +243,8 @@ export const tests = {
     await said(next, "You already have this one.");
 
     await old.getByRole("button", { name: "I am here" }).tap();
+    await old.getByText("1 find to send").waitFor();
+    await old.context().setOffline(false);
     await old.getByText("This phone no longer has access.").waitFor();
     await stage.picture(old, "play-refused");
     await stage.accessible(old);

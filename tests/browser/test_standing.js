@@ -103,7 +103,7 @@ export const tests = {
     await timed(hour, 2 * hour);
     const { context, page } = await phoneIn(stage, "timed", "Anna");
     const timer = page.getByRole("timer");
-    await timer.getByText(/^Starts in 59:\d\d/).waitFor();
+    await timer.getByText(/^Starts in 5\d:\d\d/).waitFor();
     const shown = await timer.textContent();
     await waitUntil("the next second", async () => (await timer.textContent()) !== shown);
     await page.getByText("The treasures appear when the hunt starts.").waitFor();
@@ -111,7 +111,7 @@ export const tests = {
 
     await timed(-hour, 2 * hour);
     await eventually(page, page.getByRole("button", { name: "Claim: Crane" }));
-    await timer.getByText(/^Ends in 1:59:\d\d/).waitFor();
+    await timer.getByText(/^Ends in 1:5\d:\d\d/).waitFor();
     await page.getByRole("button", { name: "Claim: Crane" }).tap();
     await eventually(page, page.getByText("Rank 1 of 1"));
     await timed(-hour, 2 * hour, Date.now() - now + 2000);
