@@ -244,7 +244,10 @@ static void a_node_starts_on_a_disk_that_is_nearly_full(void **state)
 static void a_purge_waits_for_free_space(void **state)
 {
     struct test *test = *state;
-    start(test);
+    /* With a reserve, the node would reject the deletion once it noticed the lack of space. */
+    process_launch(&test->single.process,
+                   (const char *const[]){"--set=disk.reserve_bytes=0", NULL});
+    process_wait_ready(&test->single.process);
     load_put_hunt(&test->single.process);
     leave_free(test, STORE_MEMTABLE_BYTES);
     assert_int_equal(ask(test, "DELETE", "/v1/hunts/field", "").status, 200);
