@@ -285,23 +285,26 @@ static void a_torn_end_is_gone_for_good_before_the_store_opens(void **state)
 
 static const char *const snapping[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
-/* Runs the node under load with a failing call, until it exits. */
+/* Runs the node under load with a failing call, until it exits. The call may come before the node
+ * is ready. */
 static void run_until_it_stops(struct single *test, const char *inject, const char *says)
 {
     char injection[96];
     (void)snprintf(injection, sizeof injection, "inject=%s", inject);
     /* With -D, the traced process stays our child. */
     const char *const strace[] = {"strace", "-D", "-f", "-o", "/dev/null", "-e", injection, NULL};
+    const uint32_t said_before = process_count_said(&test->process, says);
     test->process.before = strace;
     process_launch(&test->process, snapping);
-    process_wait_ready(&test->process);
     test->process.before = NULL;
-    load_run(&test->load, &test->process, WITHIN_MS);
-    if (!process_ended(&test->process))
-        fail_msg("%s: it goes on; it said: %s", inject, process_said(&test->process));
+    if (process_ready_or_exited(&test->process)) {
+        load_run(&test->load, &test->process, WITHIN_MS);
+        if (!process_ended(&test->process))
+            fail_msg("%s: it goes on; it said: %s", inject, process_said(&test->process));
+    }
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), EXIT_DISK);
     load_take_rest(&test->load);
-    if (strstr(process_said(&test->process), says) == NULL)
+    if (process_count_said(&test->process, says) == said_before)
         fail_msg("%s: not '%s' in: %s", inject, says, process_said(&test->process));
 }
 
@@ -364,9 +367,11 @@ static void a_snapshot_that_cannot_be_stored_stops_the_node_and_loses_nothing(vo
     process_start(&test->process);
     load_put_hunt(&test->process);
     process_kill(&test->process);
-    for (uint32_t i = 1; i <= 3; i++) {
+    /* Each of the nine groups may have a snapshot due at startup; later ones need the load. */
+    static const unsigned failing[] = {1, 2, 10};
+    for (size_t i = 0; i < sizeof failing / sizeof failing[0]; i++) {
         char inject[64];
-        (void)snprintf(inject, sizeof inject, "renameat,renameat2:error=EIO:when=%u", i);
+        (void)snprintf(inject, sizeof inject, "renameat,renameat2:error=EIO:when=%u", failing[i]);
         run_until_it_stops(test, inject, "the disk refused a snapshot");
         check_that_nothing_is_lost(test);
     }

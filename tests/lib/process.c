@@ -221,13 +221,15 @@ static void read_line(const struct process *process, char *line)
     line[used] = '\0';
 }
 
-void process_wait_ready(struct process *process)
+bool process_ready_or_exited(struct process *process)
 {
     char line[LINE_BYTES];
     char right[2 * LINE_BYTES];
     char http[64] = "";
     unsigned int port = 0;
     read_line(process, line);
+    if (line[0] == '\0')
+        return false;
     const int found =
         sscanf(line, "ready node=%*63s http=%63[0-9.]:%5u peer=%127s", http, &port, process->peer);
     /* Formatting the parsed fields must reproduce the line. */
@@ -238,6 +240,15 @@ void process_wait_ready(struct process *process)
         fail_msg("no ready line, but '%s'; it %s; it said: %s", line,
                  process_ended(process) ? "has ended" : "still runs", process_said(process));
     process->port = (uint16_t)port;
+    return true;
+}
+
+void process_wait_ready(struct process *process)
+{
+    if (process_ready_or_exited(process))
+        return;
+    (void)fprintf(stderr, "%s\n", process_said(process)); /* more than fail_msg shows */
+    fail_msg("it exited before it was ready");
 }
 
 void process_start(struct process *process)

@@ -71,6 +71,9 @@ void process_launch(struct process *process, const char *const *arguments);
  * exactly. */
 void process_wait_ready(struct process *process);
 
+/* The same, but returns false if the process closes its output first, as it does when it exits. */
+bool process_ready_or_exited(struct process *process);
+
 /* Launches the process and waits until it is ready. */
 void process_start(struct process *process);
 
