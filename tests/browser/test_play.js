@@ -210,9 +210,17 @@ export const tests = {
     await page.getByRole("button", { name: "Send" }).tap();
     await said(page, "Found: Tower. 70 points!");
 
-    await page.locator("li", { hasText: "Tower" }).waitFor(); // a poll during the pause would empty the list
-    await home.ask("PUT", "/v1/hunts/quay/pause", {});
+    // A poll during the pause empties the list, so the claim is made before it, and sent during it.
+    await page.context().setOffline(true);
     await page.getByRole("button", { name: "Claim: Crane" }).tap();
+    await page.getByText("1 find to send").waitFor();
+    await home.ask("PUT", "/v1/hunts/quay/pause", {});
+    const rejected = page.waitForResponse(
+      async (response) => response.url().endsWith("/claims") && (await response.text()).includes('"paused"'),
+    );
+    await page.context().setOffline(false);
+    await rejected;
+    await page.getByText("The hunt is paused.").waitFor();
     await page.getByText("1 find to send").waitFor();
     await home.ask("DELETE", "/v1/hunts/quay/pause");
     await said(page, "Found: Crane.");
