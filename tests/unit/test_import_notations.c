@@ -105,6 +105,16 @@ static void other_links_say_what_to_paste(void **state)
     assert_notation(longest, "more than 4096 bytes");
 }
 
+static void a_host_name_has_at_most_253_bytes(void **state)
+{
+    (void)state;
+    char link[400];
+    (void)snprintf(link, sizeof link, "https://%0240d.osm.org/#map=17/52.5163/13.3777", 0);
+    assert_notation(link, VIEW);
+    (void)snprintf(link, sizeof link, "https://%0253d.osm.org/#map=17/52.5163/13.3777", 0);
+    assert_notation(link, "is not to a known map site");
+}
+
 static void geo_uris_are_read(void **state)
 {
     (void)state;
@@ -124,6 +134,7 @@ static void only_full_plus_codes_are_read(void **state)
     assert_notation("G98H+G3 Berlin", "is a short plus code: paste the full code");
     assert_notation("9F4MG900+", "covers a large area");
     assert_notation("XF4MG98H+G3", "not on the map");
+    assert_notation("9F4MG98H+G3GGGGGGGGGGGGGGGGGGGGGGGGGGGGGG", BERLIN); /* 15 digits are read */
 }
 
 int main(void)
@@ -134,6 +145,7 @@ int main(void)
         cmocka_unit_test(a_view_alone_is_used_with_a_warning),
         cmocka_unit_test(searches_for_coordinates_are_read),
         cmocka_unit_test(other_links_say_what_to_paste),
+        cmocka_unit_test(a_host_name_has_at_most_253_bytes),
         cmocka_unit_test(geo_uris_are_read),
         cmocka_unit_test(only_full_plus_codes_are_read),
     };

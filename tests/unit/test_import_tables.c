@@ -295,6 +295,8 @@ static void whole_numbers_may_have_digit_grouping(void **state)
     assert_number("Points", "1 50", "must be a whole number");
     assert_number("Points", "10%", "must be a whole number");
     assert_number("Points", "1.000.001", "must be a whole number from 0 to 1000000");
+    assert_number("Points", "18446744073709551626", "must be a whole number"); /* 2^64 + 10 */
+    assert_number("Points", "1e400", "must be a whole number");
 }
 
 static void a_radius_is_rounded_to_metres(void **state)

@@ -11,6 +11,7 @@
 #include "node/import/angle.h"
 #include "node/import/heading.h"
 #include "node/import/slug.h"
+#include "node/import/words.h"
 
 /* Returns "525163000", "525163000 N" if there is a compass letter, or the status on failure. */
 static const char *describe(enum status status, const struct angle *angle, char text[64])
@@ -177,6 +178,33 @@ static void an_id_is_never_too_long(void **state)
     }
 }
 
+static void only_512_bytes_of_a_name_are_read(void **state)
+{
+    (void)state;
+    char name[600];
+    struct name id;
+    (void)snprintf(name, sizeof name, "a%509sü", "");
+    assert_int_equal(slug_write(&id, name), 4);
+    assert_string_equal(id.text, "a-ue");
+    (void)snprintf(name, sizeof name, "a%510sü", ""); /* the limit is inside the character */
+    assert_int_equal(slug_write(&id, name), 1);
+    assert_string_equal(id.text, "a");
+}
+
+static void the_number_and_length_of_words_are_limited(void **state)
+{
+    (void)state;
+    char word[WORD_BYTES + 1] = "";
+    struct words words;
+    assert_true(words_split(&words, "a b c d e f g h i j k l m n o p", false));
+    assert_false(words_split(&words, "a b c d e f g h i j k l m n o p q", false));
+    assert_int_equal(words.count, WORDS_MAX);
+    assert_string_equal(words.list[WORDS_MAX - 1], "p");
+    memset(word, 'a', WORD_BYTES);
+    assert_false(words_split(&words, word, false));
+    assert_true(words_split(&words, "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", false));
+}
+
 static void headings_ignore_case_units_and_spaces(void **state)
 {
     static const struct {
@@ -232,6 +260,8 @@ int main(void)
         cmocka_unit_test(two_angles_may_stand_in_one_cell),
         cmocka_unit_test(names_become_ids),
         cmocka_unit_test(an_id_is_never_too_long),
+        cmocka_unit_test(only_512_bytes_of_a_name_are_read),
+        cmocka_unit_test(the_number_and_length_of_words_are_limited),
         cmocka_unit_test(headings_ignore_case_units_and_spaces),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
