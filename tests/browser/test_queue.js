@@ -144,7 +144,9 @@ async function playSeeds(stage, seeds) {
     assert.ok(surely <= received && received <= atMost, `${what}: ${received} reactions, not ${surely} to ${atMost}`);
   }
   const total = (key) => runs.reduce((sum, run) => sum + run[key], 0);
-  assert.ok(total("retried") > 0 && total("resent") > 0, "no fault was injected");
+  assert.ok(total("resent") > 0, "no fault was injected");
+  // A single seed may play the hunt without a rate limit.
+  assert.ok(total("retried") > 0 || runs.length === 1, "no action was retried under a new number");
   console.log(`        ${runs.length} seeds: ${total("retried")} actions renumbered, ${total("resent")} resent`);
 }
 
