@@ -166,9 +166,12 @@ class Connections(Case):
         descriptors, idle, batches = size((400, 430, 20), (1024, 1100, 500))
         node = self.node({"disk.snapshot_bytes": 16384}, prefix=["prlimit", f"--nofile={descriptors}:{descriptors}"])
         players = player_ids(1000)
+        # The back end connects first: its address may hash to the same slot as one of the 250, and find no room.
+        backend = self.enterContext(closing(Client(node.path(Y))))
+        self.assertEqual(player.claim_label(await backend.ask(claims(players[:1], 1, BACKEND))), "200")
         with greedy(Idle(node.path("127.0.1.1"), idle, addresses=250)):
-            sent = (claims(players, seq + 1, BACKEND) for seq in range(batches))
-            self.assertEqual(await claim_labels(node.path(Y), sent), {"200": batches})
+            sent = (claims(players, seq + 2, BACKEND) for seq in range(batches))
+            self.assertEqual(Counter([player.claim_label(await backend.ask(one)) for one in sent]), {"200": batches})
             await self.assert_healthy(node.path(Y))
             self.assertEqual([line for line in node.whole_log().splitlines() if "snapshot" in line], [])
             self.assertGreater(node.metric("cairn_snapshots_stored_total"), 0)
