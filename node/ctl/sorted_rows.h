@@ -29,8 +29,7 @@ struct sorted_rows {
 MUST_USE bool sorted_rows_open(struct sorted_rows *rows, const char *path);
 /* Ends the row that was written since the last call. sorted_rows_copy() reports failures. */
 void sorted_rows_add(struct sorted_rows *rows, uint32_t key);
-/* Appends all rows to `out`, lowest key first. Returns false if out of memory or on an I/O error.
- */
+/* Appends all rows to `out`, lowest key first. Returns false on an I/O or memory error. */
 MUST_USE bool sorted_rows_copy(struct sorted_rows *rows, FILE *out);
 /* Accepts a zeroed struct. */
 void sorted_rows_close(struct sorted_rows *rows);

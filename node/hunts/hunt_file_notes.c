@@ -157,8 +157,7 @@ static const char *rate_advice(const struct definition *definition)
         return ": add it with `timing: player` and `claim_ttl_ms`. It will not stop someone who "
                "joins many times";
     return ": add it with `timing: player` and `claim_ttl_ms`, so that it does not delay finds "
-           "made "
-           "offline";
+           "made offline";
 }
 
 void hunt_note_codes(const struct tree *tree, const struct definition *definition,

@@ -30,8 +30,7 @@ const char *routes_hunt_list_cache(const struct call *call)
 }
 
 /* Writes `play`, and `paused_since_ms` if the hunt is paused. */
-static void routes_write_play(struct json_text *text, const struct call *call,
-                              const struct hunt *hunt)
+static void write_play(struct json_text *text, const struct call *call, const struct hunt *hunt)
 {
     const bool paused = routes_hunt_paused(call, hunt);
     json_text_add_string(text, "play", paused ? "paused" : "open");
@@ -73,7 +72,7 @@ static void write_entry(struct json_text *text, const struct call *call, const s
     routes_write_flag(text, "join", hunt_entrance(hunt) != NULL);
     routes_write_flag(text, "join_closed",
                       hunt_entrance(hunt) != NULL && hunt_entrance(hunt)->closed);
-    routes_write_play(text, call, hunt);
+    write_play(text, call, hunt);
     routes_write_message(text, hunt);
     if (version->definition->unlisted)
         json_text_add_bool(text, "listed", false);
