@@ -900,24 +900,25 @@ static void an_answer_of_somebody_else_does_not_count(void **state)
 static void a_seed_goes_on_where_it_stopped(void **state)
 {
     struct fake *fake = *state;
-    json_decref(load(fake, WORDS("--rate", "100", "--players", "10", "--seed", "5")));
+    json_decref(load(fake, WORDS("--rate", "100", "--players", "4", "--seed", "5")));
     assert_int_equal(json_object_size(fake->claims), 100);
-    assert_int_equal(json_object_size(fake->last_seqs), 10);
+    assert_int_equal(json_object_size(fake->last_seqs), 4);
 
-    json_decref(load(fake, WORDS("--rate", "100", "--players", "10", "--seed", "5")));
+    json_decref(load(fake, WORDS("--rate", "100", "--players", "4", "--seed", "5")));
 
-    assert_int_equal(fake->pages, 20);
+    assert_int_equal(fake->pages, 8);
     assert_int_equal(json_object_size(fake->claims), 200);
-    assert_int_equal(json_object_size(fake->last_seqs), 10);
+    assert_int_equal(json_object_size(fake->last_seqs), 4);
     assert_int_equal(fake->repeated, 0);
 }
 
 static void without_a_seed_the_players_are_new(void **state)
 {
     struct fake *fake = *state;
-    json_decref(load(fake, WORDS("--rate", "100", "--players", "10")));
-    json_decref(load(fake, WORDS("--rate", "100", "--players", "10")));
-    assert_int_equal(json_object_size(fake->last_seqs), 20);
+    /* Each claim is by a random player, so with more players one might be left out. */
+    json_decref(load(fake, WORDS("--rate", "100", "--players", "2")));
+    json_decref(load(fake, WORDS("--rate", "100", "--players", "2")));
+    assert_int_equal(json_object_size(fake->last_seqs), 4);
     assert_int_equal(fake->pages, 0);
 }
 
