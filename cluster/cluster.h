@@ -296,6 +296,8 @@ uint32_t cluster_in_flight(const struct cluster *cluster);
 /* The system group's state. The settings are NULL until they are known. */
 const struct system_state *cluster_system(const struct cluster *cluster);
 const struct settings *cluster_settings(const struct cluster *cluster);
+/* The settings that can change. Never NULL; all values are zero until they are known. */
+const struct live_settings *cluster_live_settings(const struct cluster *cluster);
 
 /* The cluster level, which selects the record version that this node writes as a leader and the
  * rules that judge it (values/record.h). A request that needs a higher level is rejected with that

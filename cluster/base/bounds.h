@@ -57,6 +57,7 @@
 #define SPREAD_AFTER_MS     3000 /* a leader elected after a failure may fail too */
 #define EPOCH_MS_MIN        100
 #define EPOCH_MS_MAX        600000
+#define ROUND_TRIP_MS_MAX   500
 #define PLAYERS_MAX_LIMIT   100000000
 #define RECEIPTS_PER_PLAYER 16 /* average capacity; memory is touched only as it fills */
 

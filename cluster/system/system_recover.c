@@ -16,6 +16,7 @@ struct system_state *system_recover_new(const struct settings *settings, uint32_
     if (state == NULL)
         return NULL;
     state->settings = *settings;
+    state->live.players_max = settings->players_max;
     state->rules = rules;
     state->founded = true;
     return state;

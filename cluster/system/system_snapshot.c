@@ -14,7 +14,7 @@
 #define HEAD_BYTES_MAX                                                                             \
     (SNAPSHOT_HEAD_BYTES_MAX + 8 + 2 + 2 + NODES_MAX * MEMBER_BYTES_MAX + PLACEMENT_BYTES_MAX +    \
      LEFT_OUT_BYTES_MAX + NODES_MAX * (ZONE_BYTES_MAX + 1) + 2 + REMOVED_KEPT * 8 + 8 +            \
-     NODES_MAX * PUBLIC_BYTES_MAX + 1 + SECRET_BYTES)
+     NODES_MAX * PUBLIC_BYTES_MAX + 1 + SECRET_BYTES + LIVE_SETTINGS_BYTES_MAX)
 #define HUNT_BYTES_MAX                                                                             \
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
@@ -65,6 +65,8 @@ static enum status add_head(const struct system_state *state, const struct snaps
         put_u8(&writer, state->has_secret);
         put_bytes(&writer, state->secret, state->has_secret ? sizeof state->secret : 0);
     }
+    if (state->rules >= LEVEL_SETTINGS)
+        live_settings_encode(&state->live, &writer);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_HEAD, bytes, writer.used, NULL);
 }
@@ -286,6 +288,14 @@ static bool take_secret(struct system_state *state, struct reader *reader)
     return true;
 }
 
+static bool take_live_settings(struct system_state *state, struct reader *reader)
+{
+    state->live.players_max = state->settings.players_max;
+    return state->rules < LEVEL_SETTINGS ||
+           (live_settings_decode(&state->live, reader) &&
+            state->live.players_max >= state->settings.players_max);
+}
+
 static enum status restore_head(struct system_restore *restore, const struct snapshot_item *item)
 {
     struct reader reader;
@@ -320,6 +330,8 @@ static enum status restore_head(struct system_restore *restore, const struct sna
         state->backed_up = take_u64(&reader);
     if (state->rules >= LEVEL_TOKENS &&
         (!take_public_addresses(state, &reader) || !take_secret(state, &reader)))
+        return STATUS_CORRUPT;
+    if (!take_live_settings(state, &reader))
         return STATUS_CORRUPT;
     return reader_done(&reader) ? STATUS_OK : STATUS_CORRUPT;
 }

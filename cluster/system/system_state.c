@@ -41,6 +41,11 @@ const struct settings *system_state_settings(const struct system_state *state)
     return state->founded ? &state->settings : NULL;
 }
 
+const struct live_settings *system_state_live_settings(const struct system_state *state)
+{
+    return &state->live;
+}
+
 uint32_t system_state_level(const struct system_state *state)
 {
     return state->rules;
@@ -202,6 +207,7 @@ static bool apply_found(struct system_state *state, const struct record *record)
     for (uint32_t i = 0; i < state->member_count; i++)
         nodes[i] = state->members[i].id;
     placement_bootstrap(&state->placement, state->settings.ranges, nodes, state->member_count);
+    state->live.players_max = state->settings.players_max;
     state->founded = true;
     return true;
 }
@@ -362,6 +368,18 @@ static bool apply_secret(struct system_state *state, const struct record *record
         return false;
     memcpy(state->secret, record->body, sizeof state->secret);
     state->has_secret = true;
+    return true;
+}
+
+static bool apply_settings(struct system_state *state, const struct record *record)
+{
+    struct reader reader;
+    struct settings_change change;
+    reader_init(&reader, record->body, record->body_bytes);
+    if (!state->founded || !settings_change_decode(&change, &reader) || !reader_done(&reader) ||
+        !settings_change_allowed(&change, &state->live))
+        return false;
+    settings_change_apply(&change, &state->live);
     return true;
 }
 
@@ -596,6 +614,9 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
         break;
     case RECORD_SECRET:
         ret_change->status = apply_secret(state, &record) ? STATUS_OK : STATUS_INVALID;
+        break;
+    case RECORD_SETTINGS:
+        ret_change->status = apply_settings(state, &record) ? STATUS_OK : STATUS_INVALID;
         break;
     case RECORD_JOIN_QUOTA:
         ret_change->status = hunt_quota_apply(state, &record) ? STATUS_OK : STATUS_INVALID;

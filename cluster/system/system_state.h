@@ -17,6 +17,7 @@
 #include "cluster/base/status.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/system/placement.h"
+#include "cluster/values/live_settings.h"
 #include "cluster/values/settings.h"
 #include "cluster/values/record.h"
 
@@ -82,6 +83,8 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
 
 /* Returns NULL until the cluster is founded. */
 const struct settings *system_state_settings(const struct system_state *state);
+/* Never returns NULL. All values are zero until the cluster is founded. */
+const struct live_settings *system_state_live_settings(const struct system_state *state);
 
 /* Returns the cluster's level: the version of new records in all logs, and the rules for this log's
  * next record (values/record.h). It is RULES_FIRST until the cluster is founded. */

@@ -20,6 +20,7 @@ struct system_state {
     struct left_out left_out;
     struct removed removed;
     struct settings settings;
+    struct live_settings live;
     uint32_t member_count;
     struct member members[NODES_MAX];
     struct placement placement;

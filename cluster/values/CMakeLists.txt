@@ -5,6 +5,7 @@ cairn_sources(cairn_cluster
     effects.c
     gossip.c
     hunt_event.c
+    live_settings.c
     player_command.c
     record.c
     result.c

@@ -9,7 +9,7 @@
 
 /* The level at which every log starts, and the highest that this program supports. */
 #define RULES_FIRST  1
-#define RULES_NEWEST 8
+#define RULES_NEWEST 9
 
 /* Level 2. */
 #define LEVEL_UPGRADES       2 /* RECORD_LEVEL; members that an upgrade left out */
@@ -53,5 +53,11 @@
 #define LEVEL_HUNT_INSTANCE 8 /* a new hunt gets an id that no other creation of it has */
 #define LEVEL_UNLISTED      8 /* `listed: false` */
 #define LEVEL_AROUND_NAMES  8 /* ranges report the names of a player's neighbours */
+
+/* Level 9. */
+#define LEVEL_SETTINGS        9 /* settings change on a running cluster */
+#define LEVEL_CAPACITY        9 /* a range's capacity follows `players_max` */
+#define LEVEL_SUMMARY_DIGESTS 9 /* epoch summaries omit hunts that have not changed */
+#define LEVEL_SYSTEM_CHANGES  9 /* copies of the system state omit what the receiver has */
 
 #endif

@@ -80,6 +80,7 @@ enum record_kind {
     RECORD_JOIN_QUOTA = 35,  /* LEVEL_TOKENS; hunt; body: u32 range, u32 its join quota */
     RECORD_JOIN_COUNTS = 38, /* LEVEL_JOIN_CONTROL; hunt; body: u32 range, u32 places taken, u32
                               * places released there (system/hunt_quota.c) */
+    RECORD_SETTINGS = 39,    /* LEVEL_SETTINGS; body: values/live_settings.h */
 };
 
 struct record {

@@ -10,7 +10,7 @@
 #include "cluster/base/bytes.h"
 #include "cluster/base/ids.h"
 
-/* Fixed when the cluster is founded. */
+/* Fixed when the cluster is founded. `players_max` is its initial value (live_settings.h). */
 struct settings {
     uint64_t cluster_id;
     uint64_t first_epoch; /* no epoch before it exists */

@@ -56,7 +56,7 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     NUMBER(cluster, epoch_ms, "10000", EPOCH_MS_MIN, EPOCH_MS_MAX),
     NUMBER(cluster, replace_after_ms, "30000", 1000, 86400000),
     NUMBER(cluster, players_max, "1000000", 1, PLAYERS_MAX_LIMIT),
-    NUMBER(cluster, level, "8", RULES_FIRST, RULES_NEWEST),
+    NUMBER(cluster, level, "9", RULES_FIRST, RULES_NEWEST),
     NUMBER(limits, body_bytes, "1048576", 1, 64 << 20),
     NUMBER(limits, header_bytes, "8192", 256, 65000),
     NUMBER(limits, request_ms, "10000", 1, 600000),

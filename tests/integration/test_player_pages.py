@@ -81,7 +81,7 @@ def level_7_has_names_from_the_board_and_no_new_keys(node):
 
 def an_older_hunt_gets_no_instance(nodes):
     park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
-    contract.wait_until("level 8", lambda: all(one.get("/v1/cluster/level")[1]["level"] == 8 for one in nodes))
+    contract.wait_until("level 8", lambda: all(one.get("/v1/cluster/level")[1]["level"] >= 8 for one in nodes))
     put(nodes[1], "party-k7qx", UNLISTED)
     put(nodes[1], "old", HUNT % "old" + "title: Again\n")
     assert instance_of(nodes[0], "party-k7qx") == instance_of(nodes[1], "party-k7qx")

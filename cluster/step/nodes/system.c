@@ -21,6 +21,11 @@ const struct settings *cluster_settings(const struct cluster *cluster)
     return system_state_settings(cluster->system);
 }
 
+const struct live_settings *cluster_live_settings(const struct cluster *cluster)
+{
+    return system_state_live_settings(cluster->system);
+}
+
 uint32_t cluster_level(const struct cluster *cluster)
 {
     return system_state_level(cluster->system);

@@ -26,7 +26,7 @@ class Node:
     joins by the peer address of one that runs. `more`: other sections of its configuration."""
 
     def __init__(self, ranges=4, epoch_ms=100, players_max=1000, request_ms=10000, connections=1000,
-                 body_bytes=1 << 20, token=None, backend=None, name="n1", replicas=3, join=None, level=8,
+                 body_bytes=1 << 20, token=None, backend=None, name="n1", replicas=3, join=None, level=9,
                  readers=100, more=""):
         self.folder = tempfile.mkdtemp(prefix="cairn-test-contract-")
         origin = "join: ['%s']" % join if join else "found: true"

@@ -175,7 +175,7 @@ def the_cluster_is_told(contract):
 def the_level_rises_when_told_to(contract):
     """The crowded node founded its cluster with the first level."""
     level, node = "/v1/cluster/level", contract.crowded
-    expect(contract.get(level).value, {"level": 8, "known": 8, "held": False})
+    expect(contract.get(level).value, {"level": 9, "known": 9, "held": False})
     contract.refused("POST", level + "/raise", 409, "newest_level", body=b"")
     contract.refused("POST", level + "/hold?minutes=0", 422, "out_of_range", body=b"")
     contract.refused("POST", level + "/hold?minutes=x", 400, "malformed", body=b"")
