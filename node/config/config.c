@@ -27,7 +27,7 @@
     }
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-_Static_assert(RULES_NEWEST == 8,
+_Static_assert(RULES_NEWEST == 9,
                "update the default of cluster.level, which must be the newest level");
 
 /* Grouped by section. docs/configuration.md has a row for each key, in this order. */
