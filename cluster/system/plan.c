@@ -15,6 +15,9 @@ struct plan {
     uint64_t living;                        /* nodes that are not absent */
     uint64_t there;                         /* nodes that are up */
     uint64_t returns;                       /* nodes that are down but may return */
+    uint64_t able;                          /* usable nodes that are not passive */
+    uint64_t home;                          /* able nodes in the preferred zone */
+    uint64_t steady;                        /* nodes that are not unsteady */
     uint32_t wanted;                        /* desired replicas per group */
     uint32_t whole;                         /* the same if all nodes were usable */
     uint32_t zone_most;                     /* limit of a group's replicas per zone */
@@ -111,6 +114,9 @@ static bool plan_init(struct plan *plan, const struct placement *placement,
         plan->living |= node->absent ? 0 : bit(i);
         plan->there |= node->away ? 0 : bit(i);
         plan->returns |= node->away && !node->absent ? bit(i) : 0;
+        plan->able |= node->passive ? 0 : plan->usable & bit(i);
+        plan->steady |= node->unsteady ? 0 : bit(i);
+        plan->home |= node->preferred ? plan->able & bit(i) : 0;
     }
     if (plan->usable == 0)
         return false;
@@ -124,18 +130,25 @@ static bool plan_init(struct plan *plan, const struct placement *placement,
 
 /* --- Replica counts --------------------------------------------------------------------------- */
 
+static bool is_last_at_home(const struct plan *plan, uint32_t place, uint32_t node)
+{
+    return (plan->staying[place] & plan->home) == bit(node);
+}
+
 /* Picks the node for a new replica. Prefers one with a leaving replica, which already has the data;
- * then the zone with the fewest of the group's replicas; then the least loaded node. Returns
- * NODES_MAX if there is none. */
+ * then the zone with the fewest of the group's replicas; then a home node, if the group lacks one;
+ * then the least loaded node. Returns NODES_MAX if there is none. */
 static uint32_t choose_node(const struct plan *plan, uint32_t place)
 {
     const uint64_t back = plan->placed[place] & ~plan->staying[place] & plan->usable;
     const bool full = plan->placement->groups[place].count == PLACED_MAX;
     const uint64_t free = full ? back : back != 0 ? back : plan->usable & ~plan->placed[place];
+    const uint64_t sought = (plan->staying[place] & plan->home) == 0 ? plan->home : 0;
     uint32_t chosen = NODES_MAX, least = UINT32_MAX;
     for (uint32_t i = 0; i < plan->nodes->count; i++) {
         const uint32_t in_zone = count(plan->staying[place] & plan->usable & plan->zones[i]);
-        const uint32_t weight = in_zone * (RANGES_MAX + 1) + plan->load[i];
+        const uint32_t rank = 2 * in_zone + ((sought & bit(i)) == 0);
+        const uint32_t weight = rank * (RANGES_MAX + 1) + plan->load[i];
         if ((free & bit(i)) != 0 && weight < least) {
             least = weight;
             chosen = i;
@@ -192,7 +205,7 @@ static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
             return placed->list[i].number;
         const uint32_t in_zone = count(plan->staying[place] & plan->zones[at]);
         const uint32_t weight = in_zone * (RANGES_MAX + 1) + plan->load[at];
-        if (weight > most) {
+        if (weight > most && !is_last_at_home(plan, place, at)) {
             most = weight;
             chosen = placed->list[i].number;
         }
@@ -301,7 +314,8 @@ static bool is_at_rest(const struct plan *plan, uint32_t place)
 static uint64_t other_nodes(const struct plan *plan, uint32_t place, uint32_t from)
 {
     const uint64_t others = plan->staying[place] & ~bit(from);
-    uint64_t free = plan->usable & ~plan->staying[place];
+    const uint64_t allowed = is_last_at_home(plan, place, from) ? plan->home : plan->usable;
+    uint64_t free = allowed & plan->steady & ~plan->staying[place];
     for (uint32_t i = 0; i < plan->nodes->count; i++) {
         if ((others & bit(i)) != 0 && count(others & plan->zones[i]) >= plan->zone_most)
             free &= ~plan->zones[i];
@@ -323,6 +337,17 @@ static void move(const struct plan *plan, uint32_t place, uint32_t from, uint32_
         .kind = PLAN_PLACE, .place = place, .what = plan->nodes->list[to].id, .leaves = leaves};
 }
 
+/* Returns NODES_MAX for the empty set. */
+static uint32_t least_loaded(const struct plan *plan, uint64_t set)
+{
+    uint32_t least = NODES_MAX;
+    for (uint32_t i = 0; i < plan->nodes->count; i++) {
+        if ((set & bit(i)) != 0 && (least == NODES_MAX || plan->load[i] < plan->load[least]))
+            least = i;
+    }
+    return least;
+}
+
 static bool next_out_of_zone(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
     if (!is_at_rest(plan, place))
@@ -331,18 +356,31 @@ static bool next_out_of_zone(const struct plan *plan, uint32_t place, struct pla
         if ((plan->staying[place] & bit(from)) == 0 ||
             count(plan->staying[place] & plan->zones[from]) <= plan->zone_most)
             continue;
-        const uint64_t free = other_nodes(plan, place, from);
-        uint32_t to = NODES_MAX;
-        for (uint32_t i = 0; i < plan->nodes->count; i++) {
-            if ((free & bit(i)) != 0 && (to == NODES_MAX || plan->load[i] < plan->load[to]))
-                to = i;
-        }
+        const uint32_t to = least_loaded(plan, other_nodes(plan, place, from));
         if (to == NODES_MAX)
             continue;
         move(plan, place, from, to, ret_step);
         return true;
     }
     return false;
+}
+
+/* Moves a replica to a home node if the group has none there, from the fullest node that can. */
+static bool next_home(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
+{
+    if (plan->home == 0 || (plan->staying[place] & plan->home) != 0 || !is_at_rest(plan, place))
+        return false;
+    uint32_t from = NODES_MAX;
+    for (uint32_t i = 0; i < plan->nodes->count; i++) {
+        if ((plan->staying[place] & bit(i)) != 0 &&
+            (other_nodes(plan, place, i) & plan->home) != 0 &&
+            (from == NODES_MAX || plan->load[i] > plan->load[from]))
+            from = i;
+    }
+    if (from == NODES_MAX)
+        return false;
+    move(plan, place, from, least_loaded(plan, plan->home & plan->steady), ret_step);
+    return true;
 }
 
 static bool leads(const struct plan *plan, uint32_t place, uint32_t node)
@@ -401,16 +439,23 @@ static bool is_even(const struct plan *plan)
 /* --- Leaders ---------------------------------------------------------------------------------- */
 
 struct leading {
-    uint64_t able;            /* nodes that may lead */
+    uint64_t able;            /* nodes that may lead now */
     uint32_t load[NODES_MAX]; /* ranges for which each is the preferred leader */
 };
 
-/* Returns NODES_MAX if there is no preferred leader, or its node may not lead. */
+/* Returns the nodes among which the range's leader is chosen, whether or not they hold it. */
+static uint64_t peers_of(const struct plan *plan, const struct leading *leading, uint32_t place)
+{
+    const uint64_t home = leading->able & plan->home;
+    return (plan->staying[place] & home) != 0 ? home : leading->able & ~home;
+}
+
+/* Returns NODES_MAX if there is no preferred leader, or its node should not lead the range. */
 static uint32_t leader_of(const struct plan *plan, const struct leading *leading, uint32_t place)
 {
     const struct placed_replica *leader = placement_leader(plan->placement, place);
     const uint32_t at = leader != NULL ? find_node(plan->nodes, leader->node) : NODES_MAX;
-    return at < NODES_MAX && (leading->able & bit(at)) != 0 ? at : NODES_MAX;
+    return at < NODES_MAX && (peers_of(plan, leading, place) & bit(at)) != 0 ? at : NODES_MAX;
 }
 
 static void lead(const struct plan *plan, uint32_t place, uint32_t node, struct plan_step *ret_step)
@@ -426,15 +471,16 @@ static bool is_in_share(const struct plan *plan, const struct leading *leading, 
                         uint32_t node)
 {
     const uint32_t ranges = plan->placement->group_count - 1;
-    const uint32_t turn = (uint32_t)((uint64_t)place * count(leading->able) / ranges);
-    return (leading->able & bit(node)) != 0 && count(leading->able & (bit(node) - 1)) == turn;
+    const uint64_t peers = peers_of(plan, leading, place);
+    const uint32_t turn = (uint32_t)((uint64_t)place * count(peers) / ranges);
+    return (peers & bit(node)) != 0 && count(peers & (bit(node) - 1)) == turn;
 }
 
 /* Prefers the node whose contiguous share includes the range, or else the one that leads fewest. */
 static uint32_t choose_leader(const struct plan *plan, const struct leading *leading,
                               uint32_t place)
 {
-    const uint64_t able = leading->able & plan->staying[place];
+    const uint64_t able = peers_of(plan, leading, place) & plan->staying[place];
     uint32_t chosen = NODES_MAX;
     for (uint32_t i = 0; i < plan->nodes->count; i++) {
         if ((able & bit(i)) == 0)
@@ -466,17 +512,15 @@ static uint32_t choose_led(const struct plan *plan, const struct leading *leadin
 
 static bool next_lead(const struct plan *plan, struct plan_step *ret_step)
 {
-    struct leading leading = {0};
+    struct leading leading = {.able = plan->able & plan->steady};
     struct move_graph move_graph = {.load = leading.load};
-    for (uint32_t i = 0; i < plan->nodes->count; i++)
-        leading.able |= plan->nodes->list[i].passive ? 0 : plan->usable & bit(i);
     const uint32_t ranges = plan->placement->group_count - 1;
     for (uint32_t place = 0; place < ranges; place++) {
         const uint32_t leader = leader_of(plan, &leading, place);
         if (leader == NODES_MAX)
             continue;
         leading.load[leader]++;
-        move_graph.next[leader] |= plan->staying[place] & leading.able;
+        move_graph.next[leader] |= plan->staying[place] & peers_of(plan, &leading, place);
     }
     for (uint32_t place = 0; place < ranges; place++) {
         const uint32_t node = leader_of(plan, &leading, place) == NODES_MAX
@@ -514,8 +558,9 @@ static bool next_step(const struct plan *plan, struct plan_step *ret_step)
 {
     if (next_of_any(plan, next_place, ret_step) || next_of_any(plan, next_leave, ret_step))
         return true;
-    if (plan->may_move && (next_of_any(plan, next_out_of_zone, ret_step) ||
-                           (!is_even(plan) && next_even(plan, ret_step))))
+    if (plan->may_move &&
+        (next_of_any(plan, next_out_of_zone, ret_step) || next_of_any(plan, next_home, ret_step) ||
+         (!is_even(plan) && next_even(plan, ret_step))))
         return true;
     return next_lead(plan, ret_step);
 }

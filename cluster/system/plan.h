@@ -6,9 +6,13 @@
  *
  *   1. A group has too few replicas on usable nodes: add one on another node.
  *   2. It has enough, plus one on an absent or draining node: remove that one.
- *   3. It has too many in one zone, or a node has two more range replicas than another: move one.
+ *   3. It has too many in one zone or none on a home node, or a node has two more range replicas
+ *      than another: move one.
  *   4. A range has no preferred leader, or a node leads two more ranges than another: choose
  *      another preferred leader.
+ *
+ * Home nodes are those of the preferred zone that may lead. A range with a replica on one is led
+ * from there, and no move takes a group's last such replica elsewhere.
  *
  * If no node is free, a replica stays, and counts again when its node returns. Moves are not
  * urgent: only a few groups move at a time, and none starts while a node that may return is down.
@@ -42,11 +46,13 @@ struct plan_nodes {
     uint32_t count;
     struct plan_node {
         uint64_t id;
-        uint32_t zone; /* equal numbers share a zone; 0: a zone of its own */
-        bool away;     /* down */
-        bool absent;   /* down for long enough to be replaced */
-        bool drains;   /* should hold no replicas */
-        bool passive;  /* should lead no groups */
+        uint32_t zone;  /* equal numbers share a zone; 0: a zone of its own */
+        bool preferred; /* in the preferred zone */
+        bool unsteady;  /* keeps its replicas, but neither leads nor receives moves */
+        bool away;      /* down */
+        bool absent;    /* down for long enough to be replaced */
+        bool drains;    /* should hold no replicas */
+        bool passive;   /* should lead no groups */
     } list[NODES_MAX];
 };
 

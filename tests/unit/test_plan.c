@@ -444,12 +444,114 @@ static void no_two_replicas_are_in_one_zone_where_there_are_enough(void **state)
         assert_int_equal(2, most_in_a_zone(place));
 }
 
+/* --- The preferred zone ----------------------------------------------------------------------- */
+
+/* Creates a balanced cluster whose nodes take turns in the zones 1 to `zones`. */
+static void begin_in_zones(uint32_t count, uint32_t zones)
+{
+    begin(count, 3);
+    for (uint32_t i = 0; i < count; i++)
+        nodes.list[i].zone = i % zones + 1;
+    (void)settle();
+}
+
+/* 0: none. */
+static void prefer(uint32_t zone)
+{
+    for (uint32_t i = 0; i < nodes.count; i++)
+        nodes.list[i].preferred = zone != 0 && nodes.list[i].zone == zone;
+}
+
+static void leaders_follow_the_preferred_zone_without_moving_replicas(void **state)
+{
+    (void)state;
+    begin_in_zones(6, 3);
+    for (uint32_t zone = 1; zone <= 3; zone++) {
+        prefer(zone);
+        assert_int_equal(0, settle());
+        assert_int_equal(RANGES / 2, led_by(zone));
+        assert_int_equal(RANGES / 2, led_by(zone + 3));
+    }
+    prefer(0);
+    assert_int_equal(0, settle());
+    assert_even();
+}
+
+static void every_group_gets_a_replica_in_the_preferred_zone(void **state)
+{
+    (void)state;
+    struct plan_wait wait;
+    uint64_t number;
+    begin_in_zones(10, 5);
+    prefer(5);
+    nodes.list[0].away = true;
+    assert_int_equal(0, carry_out());
+    assert_int_equal(PLAN_AWAY, obstacle(&wait));
+    nodes.list[0].away = false;
+    (void)settle();
+    assert_int_equal(PLAN_FREE, obstacle(&wait));
+    assert_int_equal(RANGES / 2, led_by(5));
+    assert_int_equal(RANGES / 2, led_by(10));
+    assert_true(placement_find(&placement, RANGES, 5, &number) ||
+                placement_find(&placement, RANGES, 10, &number));
+    for (uint32_t place = 0; place <= RANGES; place++)
+        assert_int_equal(1, most_in_a_zone(place));
+    /* A lost replica is replaced in the zone at once, not by way of another. */
+    const uint32_t lost = RANGES / 2 + placement_find(&placement, RANGES, 5, &number);
+    lose(5, true);
+    assert_int_equal(lost, settle());
+    assert_int_equal(RANGES, led_by(10));
+    lose(5, false);
+    prefer(0);
+    (void)settle();
+    assert_even();
+}
+
+static void the_other_zones_share_the_leaders_while_the_preferred_one_cannot_lead(void **state)
+{
+    (void)state;
+    begin_in_zones(3, 3);
+    prefer(1);
+    bool *const causes[] = {&nodes.list[0].unsteady, &nodes.list[0].passive, &nodes.list[0].drains,
+                            &nodes.list[0].absent};
+    for (uint32_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
+        *causes[i] = true;
+        assert_int_equal(0, settle());
+        assert_int_equal(RANGES / 2, led_by(2));
+        assert_int_equal(RANGES / 2, led_by(3));
+        *causes[i] = false;
+        assert_int_equal(0, settle());
+        assert_int_equal(RANGES, led_by(1));
+    }
+}
+
+static void a_passive_node_of_the_preferred_zone_gives_way_to_its_neighbour(void **state)
+{
+    (void)state;
+    begin_in_zones(6, 3);
+    prefer(1);
+    nodes.list[0].unsteady = true;
+    assert_int_equal(0, settle());
+    assert_int_equal(0, led_by(1));
+    assert_int_equal(RANGES / 2, led_by(4));
+    nodes.list[0].unsteady = false;
+    nodes.list[0].passive = true;
+    (void)settle();
+    assert_int_equal(RANGES, led_by(4));
+}
+
 /* --- Randomised ------------------------------------------------------------------------------- */
 
 static void shake(struct rng *rng, bool zones)
 {
     struct plan_node *node = &nodes.list[rng_below(rng, nodes.count)];
-    switch (rng_below(rng, 4)) {
+    switch (rng_below(rng, 6)) {
+    case 4:
+        prefer((uint32_t)rng_below(rng, 5));
+        break;
+    case 5:
+        node->unsteady = !node->unsteady;
+        break;
     case 0:
         node->away = node->absent = !node->absent;
         break;
@@ -482,7 +584,7 @@ static void planning_terminates_after_random_changes(void **state)
         }
         for (uint32_t i = 0; i < nodes.count; i++)
             nodes.list[i].away = nodes.list[i].absent = nodes.list[i].drains =
-                nodes.list[i].passive = false;
+                nodes.list[i].passive = nodes.list[i].unsteady = false;
         (void)settle();
         assert_copies(placement_copies(replicas, nodes.count));
         if (run % 2 == 1)
@@ -539,6 +641,10 @@ int main(void)
         cmocka_unit_test(a_full_node_that_can_give_nothing_away_hides_no_other),
         cmocka_unit_test(the_plan_reports_its_obstacle),
         cmocka_unit_test(no_two_replicas_are_in_one_zone_where_there_are_enough),
+        cmocka_unit_test(leaders_follow_the_preferred_zone_without_moving_replicas),
+        cmocka_unit_test(every_group_gets_a_replica_in_the_preferred_zone),
+        cmocka_unit_test(the_other_zones_share_the_leaders_while_the_preferred_one_cannot_lead),
+        cmocka_unit_test(a_passive_node_of_the_preferred_zone_gives_way_to_its_neighbour),
         cmocka_unit_test(planning_terminates_after_random_changes),
         cmocka_unit_test(the_stored_form_has_who_leaves_and_leads_from_level_3_on),
     };

@@ -7,6 +7,7 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/moves.h"
+#include "cluster/step/replicas/planning.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/system/reshape.h"
@@ -274,6 +275,29 @@ static void spread(struct cluster *cluster, struct range_replica *local,
     hand_to(cluster, local->replica.group, preferred->number);
 }
 
+/* Transfers the system group's leadership to the preferred zone, once no request waits for it. */
+static void lead_system_from_zone(struct cluster *cluster, struct group *group,
+                                  const struct group_view *view)
+{
+    struct growing *growing = &cluster->growing;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (growing->system_term != view->term) {
+        growing->system_term = view->term;
+        growing->system_after_ms = now_ms + cluster->config.spread_after_ms;
+    }
+    if (cluster->config.spread_after_ms == 0 || now_ms < growing->system_after_ms ||
+        planning_prefers(cluster, cluster->config.node) || !rollout_finished(cluster))
+        return;
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        const struct replica *replica = &view->replicas[i];
+        if (planning_prefers(cluster, replica->node) && can_lead(cluster, group, view, replica)) {
+            growing->system_after_ms = now_ms + SPREAD_AGAIN_MS;
+            hand_to(cluster, group, replica->number);
+            return;
+        }
+    }
+}
+
 void grow_lead(struct cluster *cluster, struct range_replica *local)
 {
     local->spread_after_ms = cluster_now_ms(cluster) + cluster->config.spread_after_ms;
@@ -292,7 +316,9 @@ void grow_tick_group(struct cluster *cluster, const struct local_replica *replic
         reconfigure(cluster, group, &view, replicas_placement_index(cluster, replica->number));
     if (done && is_passive(cluster, cluster->config.node))
         stand_aside(cluster, group, &view);
-    else if (done && replica->number != GROUP_SYSTEM)
+    else if (done && replica->number == GROUP_SYSTEM)
+        lead_system_from_zone(cluster, group, &view);
+    else if (done)
         spread(cluster, cluster->range_replicas[replica->number], &view);
 }
 

@@ -21,7 +21,9 @@ struct local_replica;
 struct range_replica;
 
 struct growing {
-    bool replicas_due; /* the placement needs checking */
+    bool replicas_due;        /* the placement needs checking */
+    uint64_t system_term;     /* the last in which this node led the system group */
+    uint64_t system_after_ms; /* the earliest transfer of that leadership to the preferred zone */
 };
 
 void grow_replicas_due(struct cluster *cluster);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/step/nodes/clocks.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/moves.h"
 #include "cluster/step/state.h"
@@ -36,40 +37,57 @@ static bool log_step(struct cluster *cluster, const struct plan_step *step)
            (step->leaves == 0 || moves_log(cluster, RECORD_LEAVE, group, step->leaves, index));
 }
 
-/* Finds the node's absence record, or a free one. */
-static struct absence *absence_of(struct cluster *cluster, uint64_t node)
+/* Finds the node's record, or reuses that of a removed member. */
+static struct sighting *sighting_of(struct cluster *cluster, uint64_t node)
 {
-    struct absence *absences = cluster->planning.absences;
-    struct absence *free = NULL;
+    struct sighting *sightings = cluster->planning.sightings;
     for (uint32_t i = 0; i < NODES_MAX; i++) {
-        if (absences[i].node == node)
-            return &absences[i];
-        if (free == NULL && (absences[i].node == 0 ||
-                             system_state_find_member(cluster->system, absences[i].node) == NULL))
-            free = &absences[i];
+        if (sightings[i].node == node)
+            return &sightings[i];
     }
-    CHECK(free != NULL);
-    return free;
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        if (system_state_find_member(cluster->system, sightings[i].node) == NULL) {
+            sightings[i] = (struct sighting){.node = node};
+            return &sightings[i];
+        }
+    }
+    UNREACHABLE();
 }
 
-static bool is_over(const struct cluster *cluster, const struct absence *absence)
+/* Returns NULL if this leader has not looked at the node yet. */
+static const struct sighting *find_sighting(const struct cluster *cluster, uint64_t node)
 {
-    return cluster_now_ms(cluster) - absence->since_ms >=
-           cluster_settings(cluster)->replace_after_ms;
+    for (uint32_t i = 0; i < NODES_MAX; i++) {
+        if (cluster->planning.sightings[i].node == node)
+            return &cluster->planning.sightings[i];
+    }
+    return NULL;
 }
 
-/* Records whether the node is down. Returns true if it has been down for too long. */
-static bool is_absent(struct cluster *cluster, uint64_t node, bool away)
+static const struct sighting *observe(struct cluster *cluster, uint64_t node)
 {
-    struct absence *absence = absence_of(cluster, node);
-    if (!away) {
-        if (absence->node == node)
-            *absence = (struct absence){0};
-        return false;
-    }
-    if (absence->node != node)
-        *absence = (struct absence){.node = node, .since_ms = cluster_now_ms(cluster)};
-    return is_over(cluster, absence);
+    struct sighting *sighting = sighting_of(cluster, node);
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (!sighting->away)
+        sighting->away_ms = now_ms;
+    if (!sighting->skewed)
+        sighting->skewed_ms = now_ms;
+    sighting->away = membership_gone(cluster, node);
+    sighting->skewed = clocks_skewed_node(cluster, node);
+    if (sighting->away || sighting->skewed)
+        sighting->steady_ms = now_ms + PLANNING_STEADY_MS;
+    return sighting;
+}
+
+static bool is_overdue(const struct cluster *cluster, uint64_t since_ms)
+{
+    return cluster_now_ms(cluster) - since_ms >= cluster_settings(cluster)->replace_after_ms;
+}
+
+static bool is_in_preferred_zone(const struct cluster *cluster, const struct member *member)
+{
+    return member->zone.text[0] != '\0' &&
+           name_equal(&member->zone, &cluster_live_settings(cluster)->preferred_zone);
 }
 
 /* Returns the 1-based index of the first member in the same zone, or 0 without a zone. */
@@ -104,14 +122,18 @@ static void look_around(struct cluster *cluster, struct plan_nodes *nodes)
         const struct member *member = system_state_member(cluster->system, i);
         if (system_state_left_out(cluster->system, member->id))
             continue;
-        const bool away = membership_gone(cluster, member->id);
+        const struct sighting *seen = observe(cluster, member->id);
+        const bool preferred = is_in_preferred_zone(cluster, member);
         nodes->list[nodes->count++] = (struct plan_node){
             .id = member->id,
             .zone = zone_number(cluster, member),
-            .away = away,
-            .absent = is_absent(cluster, member->id, away),
+            .preferred = preferred,
+            .unsteady = preferred && cluster_now_ms(cluster) < seen->steady_ms,
+            .away = seen->away,
+            .absent = seen->away && is_overdue(cluster, seen->away_ms),
             .drains = member->member_state == MEMBER_STATE_DRAINING,
-            .passive = member->member_state == MEMBER_STATE_PASSIVE,
+            .passive = member->member_state == MEMBER_STATE_PASSIVE ||
+                       (preferred && seen->skewed && is_overdue(cluster, seen->skewed_ms)),
         };
     }
 }
@@ -246,7 +268,7 @@ static bool plans(struct cluster *cluster)
     struct planning *planning = &cluster->planning;
     const bool leads = cluster_settings(cluster) != NULL && system_leads(cluster);
     if (leads && !planning->leads) {
-        memset(planning->absences, 0, sizeof planning->absences);
+        memset(planning->sightings, 0, sizeof planning->sightings);
         for (uint32_t range = 0; range < RANGES_MAX; range++)
             planning->led_ms[range] = cluster_now_ms(cluster);
         planning->warn_ms = 0;
@@ -286,10 +308,16 @@ void planning_tick(struct cluster *cluster)
 
 bool planning_given_up(const struct cluster *cluster, uint64_t node)
 {
-    for (uint32_t i = 0; i < NODES_MAX; i++) {
-        const struct absence *absence = &cluster->planning.absences[i];
-        if (absence->node == node)
-            return is_over(cluster, absence);
-    }
-    return false;
+    const struct sighting *sighting = find_sighting(cluster, node);
+    return sighting != NULL && sighting->away && is_overdue(cluster, sighting->away_ms);
+}
+
+bool planning_prefers(const struct cluster *cluster, uint64_t node)
+{
+    const struct member *member = system_state_find_member(cluster->system, node);
+    if (member == NULL || member->member_state != MEMBER_STATE_FULL ||
+        !is_in_preferred_zone(cluster, member))
+        return false;
+    const struct sighting *sighting = find_sighting(cluster, node);
+    return sighting != NULL && cluster_now_ms(cluster) >= sighting->steady_ms;
 }

@@ -5,6 +5,9 @@
  *   LEAVE  remove a replica (from level 3)
  *   LEAD   choose the preferred leader (from level 3)
  *
+ * Leaders gather in the preferred zone, if one is set. A node there that is down or has a skewed
+ * clock leads again only after it has been healthy for a while, so that leaders do not flap.
+ *
  * A replica on a long-dead node is replaced; up to level 2 it also stays in the group. Moves that
  * are stalled for long are reported in the log. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_PLANNING_H
@@ -17,15 +20,20 @@
 
 struct cluster;
 
-/* A dead member, and when this leader first saw it dead. */
-struct absence {
+/* How long a node of the preferred zone must be healthy before it leads again. */
+#define PLANNING_STEADY_MS 5000
+
+/* A member's health, as this leader has seen it. */
+struct sighting {
     uint64_t node; /* 0: none */
-    uint64_t since_ms;
+    bool away, skewed;
+    uint64_t away_ms, skewed_ms; /* since when */
+    uint64_t steady_ms;          /* when it will have been healthy for long enough to lead */
 };
 
 struct planning {
     uint64_t index; /* of the last record proposed */
-    struct absence absences[NODES_MAX];
+    struct sighting sightings[NODES_MAX];
     uint64_t led_ms[RANGES_MAX]; /* when each range was last seen with a leader */
     bool leads;                  /* this node leads the system group */
     uint64_t next_ms;            /* when to plan next */
@@ -39,5 +47,10 @@ void planning_tick(struct cluster *cluster);
 
 /* Returns true if the member has been dead long enough for its replicas to be replaced. */
 bool planning_given_up(const struct cluster *cluster, uint64_t node);
+
+/* On the system group's leader: returns true if the member is in the preferred zone and fit to
+ * lead.
+ */
+bool planning_prefers(const struct cluster *cluster, uint64_t node);
 
 #endif
