@@ -12,6 +12,7 @@ cairn_sources(cairn_node
     log_limit.c
     loop.c
     metrics_text.c
+    peak.c
     suggest.c
     supervisor.c
     token_file.c

@@ -198,6 +198,10 @@ static void write_queues(const struct metrics_response *page)
                   "Time that the latest request waited for the event loop.");
     durations(page, "cairn_tick_late_seconds", &page->metrics->tick_late,
               "Delay of the node's periodic tick, which drives heartbeats.");
+    gauge_seconds(page, "cairn_tick_cpu_max_seconds",
+                  peak_read(&page->metrics->tick_cpu, page->now.monotonic_us),
+                  "Most CPU time that the event loop used between two ticks in the last 15 "
+                  "seconds: a bound on its longest stall.");
     gauge(page, "cairn_forwards_waiting", cluster_forwards(node_cluster(page->node)),
           "Actions forwarded to leaders on other nodes and not yet answered.");
 }

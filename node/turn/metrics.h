@@ -9,6 +9,7 @@
 #include "cluster/values/now.h"
 #include "cluster/values/result.h"
 #include "node/base/histogram.h"
+#include "node/base/peak.h"
 
 struct metrics {
     struct now started;
@@ -33,6 +34,9 @@ struct metrics {
     uint64_t epochs_completed; /* complete boards published */
     uint64_t completed_us;     /* monotonic time of the latest; 0: none */
     uint64_t completing_us;    /* interval between the last two; 0: fewer than two */
+
+    uint64_t loop_cpu_us; /* the event-loop thread's CPU time at the latest tick */
+    struct peak tick_cpu; /* its growth from one tick to the next, which bounds any stall */
 
     /* Memory use when the node became ready, as a baseline for growth. */
     uint64_t resident_at_ready_bytes;

@@ -71,6 +71,9 @@ static void on_tick(void *context)
     const uint64_t now_us = clock_monotonic_us();
     const uint64_t late_us = now_us > node->tick_at_us ? now_us - node->tick_at_us : 0;
     histogram_add(&node->metrics.tick_late, late_us, 1);
+    const uint64_t cpu_us = clock_system_us(CLOCK_THREAD_CPUTIME_ID);
+    peak_add(&node->metrics.tick_cpu, cpu_us - node->metrics.loop_cpu_us, now_us);
+    node->metrics.loop_cpu_us = cpu_us;
     const uint64_t timeout_us = (uint64_t)NODE_REQUEST_MS * 1000;
     const uint32_t expired =
         requests_expire(node->requests, now_us > timeout_us ? now_us - timeout_us : 0);

@@ -121,6 +121,11 @@ class Node:
 
     def start(self):
         """Starts it, or starts it again at the same addresses."""
+        self.launch()
+        self.wait_ready()
+
+    def launch(self):
+        """Like start, without waiting until it is ready."""
         path = os.path.join(self.folder, "n.yaml")
         with open(path, "w", encoding="utf-8") as file:
             file.write(CONFIG.format(folder=self.folder, name=self.name, http=self.http, tls=self._tls(),
@@ -130,6 +135,8 @@ class Node:
                 [*self.prefix, os.path.join(self.bin, "cairnd"), "--config", path,
                  *(f"--set={key}={value}" for key, value in self.settings.items())],
                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors)
+
+    def wait_ready(self):
         if not select.select([self.process.stdout], [], [], READY_S)[0]:
             raise Failure("the node is not ready: " + self.said())
         line = self.process.stdout.readline().decode()
