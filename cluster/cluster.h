@@ -65,6 +65,7 @@ struct cluster_config {
     uint32_t level_marked; /* the data directory's level (EFFECT_MARK); 0: none */
     uint32_t level_wait_ms; /* time without member restarts before the level rises; LEVEL_WAIT_MS,
                                shorter in tests */
+    uint32_t round_trip_ms; /* applies until the cluster has a setting: cluster_round_trip_ms() */
     struct member self;     /* this node's member record, including id and boot */
     struct cluster_directory directory;
     struct caps caps;
@@ -94,6 +95,7 @@ enum event_kind {
     EVENT_DEFINE,         /* a new version of a hunt */
     EVENT_LEVEL,          /* hold, release or raise the next level */
     EVENT_MEMBER_STATE,   /* drain, restore or remove a member */
+    EVENT_SETTINGS,       /* change the live settings */
     EVENT_PLAYER_COMMAND, /* a write to one player */
     EVENT_HUNT,           /* pause, resume, message or delete a hunt */
     EVENT_FOUND,          /* found a cluster with this node as a member */
@@ -133,6 +135,14 @@ struct member_command {
     uint64_t node;
     enum member_state member_state; /* FULL, DRAINING or REMOVED */
     bool forced;                    /* DRAINING: with too few nodes, move only the leaders */
+};
+
+/* An operator's change of settings, handled by the system group's leader. The reply is DEFINED,
+ * with OK; NOT_LEADER; UNSUPPORTED (the level is too low); or INVALID (it would lower
+ * `players_max`, or a value is above its limit). */
+struct settings_command {
+    uint64_t token;
+    struct settings_change change;
 };
 
 /* An organiser's command for a hunt, handled by the system group's leader. The reply is DEFINED,
@@ -192,6 +202,7 @@ struct cluster_event {
         } define;
         struct level_command level_command; /* without its stamp */
         struct member_command member_state;
+        struct settings_command settings_command;
         struct hunt_command hunt_command;
         uint64_t purge_epoch; /* BACKUP: it is waiting for the removals through this epoch to be
                                  purged; 0: it is not */
@@ -210,6 +221,7 @@ struct cluster_event {
             const struct member *members; /* the same list on every founding node */
             uint32_t count;               /* odd; each holds a voter of every group */
             uint32_t level;               /* 0: the newest; 1 lets level-1 programs join */
+            struct settings_change live;  /* initial values; ignored below LEVEL_SETTINGS */
         } found;
         struct {
             const uint64_t *contacts;     /* handles for EFFECT_SEND in place of node ids; copied */
@@ -298,6 +310,9 @@ const struct system_state *cluster_system(const struct cluster *cluster);
 const struct settings *cluster_settings(const struct cluster *cluster);
 /* The settings that can change. Never NULL; all values are zero until they are known. */
 const struct live_settings *cluster_live_settings(const struct cluster *cluster);
+/* Returns the round trip that timeouts allow for: the cluster's setting, or this node's configured
+ * value while that setting is unknown or 0, as it is after an upgrade. */
+uint32_t cluster_round_trip_ms(const struct cluster *cluster);
 
 /* The cluster level, which selects the record version that this node writes as a leader and the
  * rules that judge it (values/record.h). A request that needs a higher level is rejected with that

@@ -208,7 +208,6 @@ static void note_changed_settings(const struct program *program)
         {"cluster.replicas", &config->cluster.replicas, settings->replicas},
         {"cluster.epoch_ms", &config->cluster.epoch_ms, settings->epoch_ms},
         {"cluster.replace_after_ms", &config->cluster.replace_after_ms, settings->replace_after_ms},
-        {"cluster.players_max", &config->cluster.players_max, settings->players_max},
     };
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (config_is_given(config, keys[i].given) && *keys[i].given != keys[i].valid)
@@ -220,10 +219,35 @@ static void note_changed_settings(const struct program *program)
     }
 }
 
+static void note_live_setting(const char *key)
+{
+    log_write(LOG_LEVEL_WARNING,
+              "a setting is ignored: the cluster has another value, which cairnctl settings shows "
+              "and changes",
+              LOG_FIELDS(log_text("key", key)));
+}
+
+static void note_live_settings(const struct program *program)
+{
+    const struct config *config = &program->config;
+    const struct cluster *cluster = node_cluster(program->node);
+    const struct live_settings *live = cluster_live_settings(cluster);
+    if (config_is_given(config, &config->cluster.players_max) &&
+        config->cluster.players_max != live->players_max)
+        note_live_setting("cluster.players_max");
+    if (config_is_given(config, &config->cluster.round_trip_ms) &&
+        config->cluster.round_trip_ms != cluster_round_trip_ms(cluster))
+        note_live_setting("cluster.round_trip_ms");
+    if (config_is_given(config, &config->cluster.preferred_zone) &&
+        strcmp(config->cluster.preferred_zone, live->preferred_zone.text) != 0)
+        note_live_setting("cluster.preferred_zone");
+}
+
 static void on_ready(void *context)
 {
     const struct program *program = context;
     note_changed_settings(program);
+    note_live_settings(program);
     (void)printf("ready node=%s http=%s peer=%s pid=%ld\n", program->config.node.name,
                  http_server_address(program->http), node_peer_address(program->node),
                  (long)getpid());

@@ -34,6 +34,7 @@
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/nodes/member_states.h"
 #include "cluster/step/nodes/starting.h"
+#include "cluster/step/nodes/settings_commands.h"
 #include "cluster/step/state.h"
 #include "cluster/step/snapshots/snapshot_send.h"
 #include "cluster/step/hunts/summary_parts.h"
@@ -221,6 +222,9 @@ static void take_request(struct cluster *cluster, const struct cluster_event *ev
     case EVENT_MEMBER_STATE:
         member_states_command(cluster, event);
         return;
+    case EVENT_SETTINGS:
+        settings_commands_take(cluster, &event->settings_command);
+        return;
     case EVENT_PLAYER_COMMAND:
         player_commands_take(cluster, event);
         return;
@@ -270,6 +274,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
     case EVENT_DEFINE:
     case EVENT_LEVEL:
     case EVENT_MEMBER_STATE:
+    case EVENT_SETTINGS:
     case EVENT_PLAYER_COMMAND:
     case EVENT_HUNT:
         take_request(cluster, event);

@@ -189,13 +189,34 @@ bool hunt_finds_public(const struct hunt *hunt, uint64_t epoch)
     return version != NULL && version->definition != NULL && version->definition->public_finds;
 }
 
+/* Applies an encoded change that fills the rest of the reader. */
+static bool change_settings(struct live_settings *live, struct reader *reader)
+{
+    struct settings_change change;
+    if (!settings_change_decode(&change, reader) || !reader_done(reader) ||
+        !settings_change_allowed(&change, live))
+        return false;
+    settings_change_apply(&change, live);
+    return true;
+}
+
+static bool take_initial_settings(const struct system_state *state, struct reader *reader,
+                                  struct live_settings *ret_live)
+{
+    *ret_live = (struct live_settings){.players_max = state->settings.players_max};
+    return reader_done(reader) ||
+           (state->rules >= LEVEL_SETTINGS && change_settings(ret_live, reader));
+}
+
 static bool apply_found(struct system_state *state, const struct record *record)
 {
     if (state->founded)
         return false;
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    if (!found_decode(&state->settings, state->members, &state->member_count, &reader)) {
+    struct live_settings live;
+    if (!found_decode(&state->settings, state->members, &state->member_count, &reader) ||
+        !take_initial_settings(state, &reader, &live)) {
         state->member_count = 0;
         return false;
     }
@@ -207,7 +228,7 @@ static bool apply_found(struct system_state *state, const struct record *record)
     for (uint32_t i = 0; i < state->member_count; i++)
         nodes[i] = state->members[i].id;
     placement_bootstrap(&state->placement, state->settings.ranges, nodes, state->member_count);
-    state->live.players_max = state->settings.players_max;
+    state->live = live;
     state->founded = true;
     return true;
 }
@@ -374,13 +395,8 @@ static bool apply_secret(struct system_state *state, const struct record *record
 static bool apply_settings(struct system_state *state, const struct record *record)
 {
     struct reader reader;
-    struct settings_change change;
     reader_init(&reader, record->body, record->body_bytes);
-    if (!state->founded || !settings_change_decode(&change, &reader) || !reader_done(&reader) ||
-        !settings_change_allowed(&change, &state->live))
-        return false;
-    settings_change_apply(&change, &state->live);
-    return true;
+    return state->founded && change_settings(&state->live, &reader);
 }
 
 /* A new version is checked against the newest active or scheduled one. */

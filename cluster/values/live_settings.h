@@ -12,7 +12,7 @@
 
 struct live_settings {
     uint32_t players_max;       /* starts as in `struct settings`, and only rises */
-    uint32_t round_trip_ms;     /* the longest between any two nodes; 0: the shortest timeouts */
+    uint32_t round_trip_ms;     /* the longest between any two nodes; 0: not set */
     struct name preferred_zone; /* of the groups' leaders; "": none */
 };
 

@@ -195,5 +195,5 @@ bool found_decode(struct settings *settings, struct member *members, uint32_t *r
     }
     *settings = decoded;
     *ret_count = count;
-    return reader_done(reader);
+    return reader_ok(reader);
 }

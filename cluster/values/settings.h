@@ -9,6 +9,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/bytes.h"
 #include "cluster/base/ids.h"
+#include "cluster/values/live_settings.h"
 
 /* Fixed when the cluster is founded. `players_max` is its initial value (live_settings.h). */
 struct settings {
@@ -52,9 +53,10 @@ void settings_encode(const struct settings *settings, struct writer *writer);
 bool settings_decode(struct settings *settings, struct reader *reader);
 
 /* A member is u64 id, u64 boot, then name, http and peer, each with a u8 length. "found" is the
- * body of RECORD_FOUND, which bootstraps a cluster: its settings and first members. */
+ * body of RECORD_FOUND, which bootstraps a cluster: its settings and first members. From
+ * LEVEL_SETTINGS, a `struct settings_change` with initial values may follow it. */
 #define MEMBER_BYTES_MAX (16 + 3 + NAME_LENGTH_MAX + 2 * ADDRESS_LENGTH_MAX)
-#define FOUND_BYTES_MAX  (64 + NODES_MAX * MEMBER_BYTES_MAX)
+#define FOUND_BYTES_MAX  (64 + NODES_MAX * MEMBER_BYTES_MAX + SETTINGS_CHANGE_BYTES_MAX)
 
 /* From LEVEL_MOVES, the zone follows an encoded member in records and messages. */
 #define ZONE_BYTES_MAX (1 + NAME_LENGTH_MAX)
@@ -93,7 +95,7 @@ void found_encode(const struct settings *settings, const struct member *members,
                   struct writer *writer);
 
 /* These return false if the input is malformed, and may leave their outputs partly written.
- * `members` must hold NODES_MAX entries. found_decode requires the input to be consumed exactly. */
+ * `members` must hold NODES_MAX entries. */
 bool member_decode(struct member *member, struct reader *reader);
 bool found_decode(struct settings *settings, struct member *members, uint32_t *ret_count,
                   struct reader *reader);

@@ -56,6 +56,8 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     NUMBER(cluster, epoch_ms, "10000", EPOCH_MS_MIN, EPOCH_MS_MAX),
     NUMBER(cluster, replace_after_ms, "30000", 1000, 86400000),
     NUMBER(cluster, players_max, "1000000", 1, PLAYERS_MAX_LIMIT),
+    NUMBER(cluster, round_trip_ms, "0", 0, ROUND_TRIP_MS_MAX),
+    TEXT(cluster, preferred_zone, ""),
     NUMBER(cluster, level, "9", RULES_FIRST, RULES_NEWEST),
     NUMBER(limits, body_bytes, "1048576", 1, 64 << 20),
     NUMBER(limits, header_bytes, "8192", 256, 65000),

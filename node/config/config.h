@@ -47,6 +47,8 @@ struct config {
         bool found;      /* may bootstrap a new cluster */
         uint32_t expect; /* empty nodes that bootstrap together, or 0. Implies `found` */
         uint32_t ranges, replicas, epoch_ms, replace_after_ms, players_max;
+        uint32_t round_trip_ms;
+        char *preferred_zone;
         uint32_t level; /* of a new cluster */
     } cluster;
     struct {

@@ -215,6 +215,11 @@ static void check_cluster(struct config_loader *loader)
     if (config->cluster.replicas % 2 == 0)
         config_fail(loader, FIELD(cluster, replicas), -1, "must be odd, got %u",
                     config->cluster.replicas);
+    struct name zone;
+    const char *preferred = config->cluster.preferred_zone;
+    if (preferred[0] != '\0' && name_set(&zone, preferred, strlen(preferred)) != STATUS_OK)
+        config_fail(loader, FIELD(cluster, preferred_zone), -1,
+                    "must be 1 to %d of a-z 0-9 -, got '%.80s'", NAME_LENGTH_MAX, preferred);
 }
 
 void config_check(struct config_loader *loader)

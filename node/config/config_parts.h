@@ -27,7 +27,7 @@ struct config_field {
     uint32_t min, max;         /* CONFIG_NUMBER */
 };
 
-#define CONFIG_FIELDS 37
+#define CONFIG_FIELDS 39
 extern const struct config_field config_fields[CONFIG_FIELDS];
 
 /* Returns the key's index, or CONFIG_FIELDS if it is unknown. */

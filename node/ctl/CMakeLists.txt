@@ -24,6 +24,7 @@ cairn_library(cairn_ctl SYSTEM
         player_commands.c
         print.c
         screen.c
+        settings_command.c
         sorted_rows.c
         stamp_text.c
         status_command.c

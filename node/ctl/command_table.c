@@ -70,6 +70,10 @@ const struct ctl_command_info ctl_commands[] = {
     {"remove", "NODE", ctl_remove, 1, 1, .summary = "Remove a dead node permanently"},
     {"backup", "FILE", ctl_backup, 1, 1, "Back up the running cluster to a new file",
      .options = TAKES(RATE) | TAKES(VERIFY) | TAKES(NOW)},
+    {"settings", "", ctl_settings, 0, 0, .summary = "Show the cluster's settings"},
+    {"settings set", "KEY VALUE", ctl_set_setting, 2, 2, "Change a setting of the running cluster",
+     .details = "KEY is players_max, which can only be raised, round_trip_ms or preferred_zone. "
+                "An empty VALUE clears the preferred zone."},
     {"level", "", ctl_level, 0, 0, "Show the feature level and what delays the next",
      .details = "The level determines which record types nodes may write."},
     {"level raise", "", ctl_raise_level, 0, 0, "Raise the level without waiting",

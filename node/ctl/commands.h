@@ -44,6 +44,7 @@ typedef int ctl_command(struct ctl *ctl, const struct ctl_arguments *arguments);
 
 ctl_command ctl_status, ctl_members, ctl_ranges, ctl_epoch, ctl_watch;
 ctl_command ctl_drain, ctl_undrain, ctl_remove;
+ctl_command ctl_settings, ctl_set_setting;
 ctl_command ctl_level, ctl_raise_level, ctl_hold_level, ctl_release_level;
 ctl_command ctl_hunts, ctl_put_hunt, ctl_get_hunt, ctl_import_hunt;
 ctl_command ctl_pause, ctl_resume, ctl_message, ctl_delete_hunt;

@@ -37,6 +37,7 @@ cairn_sources(cairn_node
     routes_proof.c
     routes_reading.c
     routes_reply.c
+    routes_settings.c
     routes_site.c
     routes_stream.c
     routes_tokens.c

@@ -1677,6 +1677,61 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/cluster/settings:
+    get:
+      operationId: getSettings
+      tags: [cluster]
+      summary: Get the cluster's settings
+      responses:
+        "200":
+          description: The settings, as the responding node knows them.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/cache_control" }
+            Vary: { $ref: "#/components/headers/vary" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Settings" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+    patch:
+      operationId: changeSettings
+      tags: [cluster]
+      summary: Change settings of the running cluster
+      description: |
+        Changes the settings that the body names, all or none. It is idempotent. `players_max` can only be raised, and a
+        new `preferred_zone` must be the zone of a member; a fixed setting is accepted only with its current value
+        (otherwise 422). Requires level 9.
+      security: [{ admin: [] }, {}]
+      requestBody:
+        required: true
+        content:
+          application/json: { schema: { $ref: "#/components/schemas/SettingsChange" } }
+      responses:
+        "200":
+          description: The settings after the change.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Settings" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422": { $ref: "#/components/responses/Unprocessable" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
   /v1/cluster/level:
     get:
       operationId: getLevel
@@ -3519,6 +3574,31 @@ components:
         certificate_end_ms: { type: integer, minimum: 1, description: When the responding node's certificate expires. Absent without HTTPS. }
         members: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Member" } }
         ranges: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Range" } }
+    Settings:
+      description: The cluster's settings, named as in the `cluster` section of the configuration.
+      type: object
+      additionalProperties: false
+      required: [ranges, replicas, epoch_ms, replace_after_ms, players_max, round_trip_ms, preferred_zone]
+      properties:
+        ranges: { type: integer, minimum: 1, maximum: 1024, description: Fixed. }
+        replicas: { type: integer, minimum: 1, maximum: 7, description: Fixed. }
+        epoch_ms: { type: integer, minimum: 100, maximum: 600000, description: Fixed. }
+        replace_after_ms: { type: integer, minimum: 0, description: Fixed. }
+        players_max: { type: integer, minimum: 1, maximum: 100000000, description: The maximum number of players over all hunts. }
+        round_trip_ms: { type: integer, minimum: 0, maximum: 500, description: "The longest round trip between two nodes that timeouts allow for. With 0, each node uses its configured value." }
+        preferred_zone: { type: string, pattern: "^[a-z0-9-]{0,63}$", description: The zone that holds the leaders while it is alive. Empty for none. }
+    SettingsChange:
+      description: New values for some of the settings.
+      type: object
+      additionalProperties: false
+      properties:
+        ranges: { type: integer, minimum: 1, maximum: 1024, description: Fixed. }
+        replicas: { type: integer, minimum: 1, maximum: 7, description: Fixed. }
+        epoch_ms: { type: integer, minimum: 100, maximum: 600000, description: Fixed. }
+        replace_after_ms: { type: integer, minimum: 0, description: Fixed. }
+        players_max: { type: integer, minimum: 1, maximum: 100000000, description: The maximum number of players over all hunts. }
+        round_trip_ms: { type: integer, minimum: 0, maximum: 500, description: "The longest round trip between two nodes that timeouts allow for. With 0, each node uses its configured value." }
+        preferred_zone: { type: string, pattern: "^[a-z0-9-]{0,63}$", description: The zone that holds the leaders while it is alive. Empty for none. }
     Level:
       description: The cluster's feature level, and its progress to the next one.
       type: object

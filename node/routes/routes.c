@@ -118,6 +118,10 @@ static const struct http_route table[] = {
      .get = {routes_get_epoch, .access = ACCESS_UNTIL_FROZEN, .needs_cluster = true}},
     {"/v1/cluster",
      .get = {routes_get_cluster, .access = ACCESS_PUBLIC, .needs_cluster = true}},
+    {"/v1/cluster/settings",
+     .get = {routes_get_settings, .access = ACCESS_PUBLIC, .needs_cluster = true},
+     .patch = {routes_change_settings, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+               .level = {LEVEL_SETTINGS, "changing settings"}, .needs_cluster = true}},
     {"/v1/cluster/level",
      .get = {routes_get_level, .access = ACCESS_PUBLIC, .needs_cluster = true}},
     {"/v1/cluster/level/raise",
@@ -208,6 +212,8 @@ const struct route_method *routes_find_method(const struct http_route *route, en
         method = &route->post;
     else if (verb == HTTP_VERB_PUT)
         method = &route->put;
+    else if (verb == HTTP_VERB_PATCH)
+        method = &route->patch;
     else if (verb == HTTP_VERB_DELETE)
         method = &route->remove;
     return method != NULL && method->handle != NULL && method->access != ACCESS_UNSET ? method
@@ -259,15 +265,16 @@ static bool check_query(struct http_request *request, const struct route_method 
     return false;
 }
 
-#define ALLOW_ALL "GET, HEAD, POST, PUT, DELETE, OPTIONS"
+#define ALLOW_ALL "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS"
 
 /* Writes the value of the route's Allow header into `text`, and returns `text`. */
 static const char *list_methods(char text[sizeof ALLOW_ALL], const struct http_route *route)
 {
-    (void)snprintf(text, sizeof ALLOW_ALL, "%s%s%s%sOPTIONS",
+    (void)snprintf(text, sizeof ALLOW_ALL, "%s%s%s%s%sOPTIONS",
                    routes_find_method(route, HTTP_VERB_GET) != NULL ? "GET, HEAD, " : "",
                    routes_find_method(route, HTTP_VERB_POST) != NULL ? "POST, " : "",
                    routes_find_method(route, HTTP_VERB_PUT) != NULL ? "PUT, " : "",
+                   routes_find_method(route, HTTP_VERB_PATCH) != NULL ? "PATCH, " : "",
                    routes_find_method(route, HTTP_VERB_DELETE) != NULL ? "DELETE, " : "");
     return text;
 }
@@ -305,12 +312,14 @@ static void reply_options(struct http_request *request, const char *allow)
                             .headers_count = preflight ? sizeof headers / sizeof headers[0] : 1});
 }
 
-/* Returns true for a PUT or DELETE that was queued for too long. Its client has retried, and may
- * since have undone the change. Claims are deduplicated by seq, so they are safe at any time. */
+/* Returns true for a PUT, PATCH or DELETE that was queued for too long. Its client has retried, and
+ * may since have undone the change. Claims are deduplicated by seq, so they are safe at any time.
+ */
 static bool is_too_late(const struct http_request *request)
 {
     const enum http_verb verb = http_request_verb(request);
-    return (verb == HTTP_VERB_PUT || verb == HTTP_VERB_DELETE) && http_request_is_overdue(request);
+    return (verb == HTTP_VERB_PUT || verb == HTTP_VERB_PATCH || verb == HTTP_VERB_DELETE) &&
+           http_request_is_overdue(request);
 }
 
 static bool check_early_flag(const struct call *call)

@@ -34,6 +34,7 @@ route_fn routes_put_message, routes_delete_message, routes_delete_hunt;
 route_fn routes_get_cluster, routes_get_health, routes_get_ready;
 route_fn routes_get_metrics;
 route_fn routes_drain_node, routes_undrain_node, routes_remove_node;
+route_fn routes_get_settings, routes_change_settings;
 route_fn routes_get_level, routes_raise_level, routes_hold_level, routes_release_level;
 route_fn routes_get_backup, routes_get_backup_chunk, routes_note_backup;
 route_fn routes_get_description;
@@ -69,7 +70,7 @@ struct route_method {
 
 struct http_route {
     const char *pattern; /* a segment in braces matches any non-empty text */
-    struct route_method get, post, put, remove;
+    struct route_method get, post, put, patch, remove;
     bool any_query; /* ignore the query, since monitors often append cache busters */
     bool essential; /* served even when the node is out of connections */
 };

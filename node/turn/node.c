@@ -348,6 +348,19 @@ void node_member_command(struct node *node, const struct member_command *command
     turn_schedule(node);
 }
 
+void node_change_settings(struct node *node, const struct settings_change *change,
+                          node_defined_fn *fn, void *context)
+{
+    const struct cluster_event event = {
+        .kind = EVENT_SETTINGS,
+        .settings_command = {.token = expect_defined(node, fn, context), .change = *change},
+    };
+    if (event.settings_command.token == 0)
+        return;
+    turn_step(node, &event);
+    turn_schedule(node);
+}
+
 void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, void *context)
 {
     const struct cluster_event event = {

@@ -82,6 +82,10 @@ void node_define(struct node *node, const struct definition *definition, node_de
 void node_member_command(struct node *node, const struct member_command *command,
                          node_defined_fn *fn, void *context);
 
+/* Proposes a change of the cluster's live settings (cluster.h). */
+void node_change_settings(struct node *node, const struct settings_change *change,
+                          node_defined_fn *fn, void *context);
+
 /* Records that a backup through the end of `epoch` has completed. */
 void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, void *context);
 

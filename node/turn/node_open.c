@@ -159,6 +159,7 @@ static enum status make_core(struct node *node, const struct node_settings *sett
         .spread_after_ms = SPREAD_AFTER_MS,
         .level_marked = store_level(node->store),
         .level_wait_ms = LEVEL_WAIT_MS,
+        .round_trip_ms = config->cluster.round_trip_ms,
         .seed = node->identity.node ^ node->identity.boot * UINT64_C(0x9e3779b97f4a7c15),
         .self = {.id = node->identity.node, .boot = node->identity.boot},
         .directory = node->identity.directory,
@@ -183,6 +184,18 @@ static enum status make_core(struct node *node, const struct node_settings *sett
 
 /* --- Starting --------------------------------------------------------------------------------- */
 
+static struct settings_change initial_settings(const struct config *config)
+{
+    const char *zone = config->cluster.preferred_zone;
+    struct settings_change change = {.which = SETTING_ROUND_TRIP | SETTING_PREFERRED_ZONE,
+                                     .values.round_trip_ms = config->cluster.round_trip_ms};
+    if (zone[0] != '\0') {
+        const enum status named = name_set(&change.values.preferred_zone, zone, strlen(zone));
+        CHECK(named == STATUS_OK); /* validated with the configuration */
+    }
+    return change;
+}
+
 /* Founding takes one turn, and so one atomic write. */
 void node_bootstrap(struct node *node)
 {
@@ -204,7 +217,8 @@ void node_bootstrap(struct node *node)
         .found = {.settings = &settings,
                   .members = &node->self,
                   .count = 1,
-                  .level = config->cluster.level},
+                  .level = config->cluster.level,
+                  .live = initial_settings(config)},
     };
     log_write(LOG_LEVEL_INFO,
               "founding a cluster; remove cluster.found from the configuration afterwards, or this "

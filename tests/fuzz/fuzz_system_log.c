@@ -165,7 +165,7 @@ static void read_found(const uint8_t *data, size_t size)
     struct reader reader;
     struct writer writer;
     reader_init(&reader, data, size);
-    if (!found_decode(&settings, members, &count, &reader))
+    if (!found_decode(&settings, members, &count, &reader) || !reader_done(&reader))
         return;
     CHECK(reader_done(&reader));
     CHECK(settings_valid(&settings));

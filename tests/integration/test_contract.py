@@ -105,6 +105,7 @@ STEPS = [
     steps_pages.the_node_is_well,
     steps_names.players_are_erased,
     steps_names.the_commands_do_the_same,
+    steps_pages.settings_are_shown_and_changed,
     steps_pages.the_level_rises_when_told_to,
     steps_hunts.hunts_are_described_to_anyone,
     steps_hunts.hunts_are_read,

@@ -257,6 +257,16 @@ void node_member_command(struct node *node, const struct member_command *command
     stage_step(node, &event);
 }
 
+void node_change_settings(struct node *node, const struct settings_change *change,
+                          node_defined_fn *fn, void *context)
+{
+    struct asked *asked = stage_ask(node, context);
+    asked->on_defined = fn;
+    const struct cluster_event event = {
+        .kind = EVENT_SETTINGS, .settings_command = {.token = asked->token, .change = *change}};
+    stage_step(node, &event);
+}
+
 void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
                        void *context)
 {

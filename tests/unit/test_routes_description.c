@@ -155,6 +155,7 @@ static void every_route_is_described(void **state)
         assert_operation(&table[i], &table[i].get, path, "get");
         assert_operation(&table[i], &table[i].post, path, "post");
         assert_operation(&table[i], &table[i].put, path, "put");
+        assert_operation(&table[i], &table[i].patch, path, "patch");
         assert_operation(&table[i], &table[i].remove, path, "delete");
     }
 }
@@ -177,7 +178,7 @@ static void everything_described_is_a_route(void **state)
         const yaml_node_t *path = yaml_document_get_node(&document, pair->value);
         for (const yaml_node_pair_t *one = path->data.mapping.pairs.start;
              one < path->data.mapping.pairs.top; one++)
-            assert_non_null(strstr("get post put delete", text_at(one->key)));
+            assert_non_null(strstr("get post put patch delete", text_at(one->key)));
     }
 }
 
@@ -224,8 +225,9 @@ static void for_each_row(struct stage *stage,
         const struct table_row rows[] = {{table[i].pattern, "GET", "get", &table[i].get},
                                          {table[i].pattern, "POST", "post", &table[i].post},
                                          {table[i].pattern, "PUT", "put", &table[i].put},
+                                         {table[i].pattern, "PATCH", "patch", &table[i].patch},
                                          {table[i].pattern, "DELETE", "delete", &table[i].remove}};
-        for (const struct table_row *row = rows; row < rows + 4; row++) {
+        for (const struct table_row *row = rows; row < rows + sizeof rows / sizeof rows[0]; row++) {
             if (row->method->handle == NULL)
                 continue;
             if (row->method->access == ACCESS_UNSET)
@@ -335,10 +337,11 @@ static void check_allowed(struct stage *stage, const struct table_row *row)
 {
     char expected[80];
     const yaml_node_t *path = child(child(root(), "paths"), row->pattern);
-    (void)snprintf(expected, sizeof expected, "\r\nAllow: %s%s%s%sOPTIONS",
+    (void)snprintf(expected, sizeof expected, "\r\nAllow: %s%s%s%s%sOPTIONS",
                    find(path, "get", 3) != NULL ? "GET, HEAD, " : "",
                    find(path, "post", 4) != NULL ? "POST, " : "",
                    find(path, "put", 3) != NULL ? "PUT, " : "",
+                   find(path, "patch", 5) != NULL ? "PATCH, " : "",
                    find(path, "delete", 6) != NULL ? "DELETE, " : "");
     call_row(stage, &(struct table_row){.pattern = row->pattern, .verb = "OPTIONS"}, "harbour",
              NULL);

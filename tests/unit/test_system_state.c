@@ -550,7 +550,7 @@ static bool decode_found(const uint8_t *data, size_t size, uint8_t *ret_again, s
     uint32_t count;
     struct reader reader;
     reader_init(&reader, copy, size);
-    const bool ok = found_decode(&decoded, members, &count, &reader);
+    const bool ok = found_decode(&decoded, members, &count, &reader) && reader_done(&reader);
     if (ok) {
         struct writer writer;
         writer_init(&writer, ret_again, FOUND_BYTES_MAX);
@@ -865,6 +865,71 @@ static void the_newest_backup_is_known_and_in_the_snapshot(void **state)
     system_state_free(system);
 }
 
+static enum status change_settings(struct system_state *system, uint32_t rules,
+                                   const struct settings_change *change)
+{
+    uint8_t body[SETTINGS_CHANGE_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    settings_change_encode(change, &writer);
+    const struct record record = {
+        .kind = RECORD_SETTINGS, .rules = rules, .body = body, .body_bytes = writer.used};
+    return apply(system, &record).status;
+}
+
+static void a_change_sets_the_settings_that_it_names_or_none(void **state)
+{
+    (void)state;
+    struct system_state *system = founded(), *again;
+    const uint32_t more = settings.players_max + 1;
+    const struct settings_change invalid[] = {
+        {SETTINGS_ALL, {.players_max = settings.players_max - 1, .round_trip_ms = 9}},
+        {SETTING_PLAYERS_MAX, {.players_max = PLAYERS_MAX_LIMIT + 1}},
+        {SETTING_ROUND_TRIP, {.round_trip_ms = ROUND_TRIP_MS_MAX + 1}},
+        {SETTINGS_ALL + 1, {.players_max = more}},
+    };
+    for (size_t i = 0; i < sizeof invalid / sizeof invalid[0]; i++)
+        assert_int_equal(change_settings(system, LEVEL_SETTINGS, &invalid[i]), STATUS_INVALID);
+    assert_int_equal(system_state_live_settings(system)->players_max, settings.players_max);
+    assert_int_equal(system_state_live_settings(system)->round_trip_ms, 0);
+
+    struct settings_change change = {SETTINGS_ALL, {.players_max = more, .round_trip_ms = 150}};
+    assert_int_equal(name_set(&change.values.preferred_zone, "eu", 2), STATUS_OK);
+    assert_int_equal(change_settings(system, LEVEL_SETTINGS, &change), STATUS_OK);
+    change = (struct settings_change){SETTING_ROUND_TRIP, {.round_trip_ms = ROUND_TRIP_MS_MAX}};
+    assert_int_equal(change_settings(system, LEVEL_SETTINGS, &change), STATUS_OK);
+    (void)write_and_read(system, &again);
+    assert_int_equal(system_state_live_settings(again)->players_max, more);
+    assert_int_equal(system_state_live_settings(again)->round_trip_ms, ROUND_TRIP_MS_MAX);
+    assert_string_equal(system_state_live_settings(again)->preferred_zone.text, "eu");
+    assert_true(settings_equal(system_state_settings(again), &settings));
+    system_state_free(again);
+    system_state_free(system);
+}
+
+static void initial_settings_follow_the_founding_only_from_their_level(void **state)
+{
+    (void)state;
+    static uint8_t body[FOUND_BYTES_MAX];
+    const size_t used = encode_found(body, 3);
+    struct writer writer;
+    writer_init(&writer, body + used, sizeof body - used);
+    settings_change_encode(&(struct settings_change){SETTING_ROUND_TRIP, {.round_trip_ms = 80}},
+                           &writer);
+    struct record record = {.kind = RECORD_FOUND,
+                            .rules = LEVEL_SETTINGS - 1,
+                            .body = body,
+                            .body_bytes = used + writer.used};
+    struct system_state *system = system_state_new();
+    assert_non_null(system);
+    assert_int_equal(apply(system, &record).status, STATUS_INVALID);
+    record.rules = LEVEL_SETTINGS;
+    assert_int_equal(apply(system, &record).status, STATUS_OK);
+    assert_int_equal(system_state_live_settings(system)->round_trip_ms, 80);
+    assert_int_equal(system_state_live_settings(system)->players_max, settings.players_max);
+    system_state_free(system);
+}
+
 /* A truncated hunt file is uploaded, and then the complete one. */
 static void a_removed_treasure_comes_back_as_what_it_was(void **state)
 {
@@ -935,6 +1000,8 @@ int main(void)
         cmocka_unit_test(a_removed_member_can_begin_a_new_cluster),
         cmocka_unit_test(where_browsers_find_a_member_is_known_and_in_the_snapshot),
         cmocka_unit_test(the_newest_backup_is_known_and_in_the_snapshot),
+        cmocka_unit_test(a_change_sets_the_settings_that_it_names_or_none),
+        cmocka_unit_test(initial_settings_follow_the_founding_only_from_their_level),
         cmocka_unit_test(a_removed_treasure_comes_back_as_what_it_was),
         cmocka_unit_test(the_level_is_in_the_snapshot_and_the_first_one_takes_no_byte),
     };

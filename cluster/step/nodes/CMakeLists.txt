@@ -9,6 +9,7 @@ cairn_sources(cairn_cluster
     member_states.c
     membership.c
     secret.c
+    settings_commands.c
     stalls.c
     start.c
     starting.c

@@ -26,6 +26,12 @@ const struct live_settings *cluster_live_settings(const struct cluster *cluster)
     return system_state_live_settings(cluster->system);
 }
 
+uint32_t cluster_round_trip_ms(const struct cluster *cluster)
+{
+    const uint32_t set = cluster_live_settings(cluster)->round_trip_ms;
+    return set != 0 ? set : cluster->config.round_trip_ms;
+}
+
 uint32_t cluster_level(const struct cluster *cluster)
 {
     return system_state_level(cluster->system);

@@ -156,6 +156,8 @@ static uint8_t *found_record(struct cluster *cluster, const struct cluster_event
     struct writer writer;
     writer_init(&writer, body, FOUND_BYTES_MAX);
     found_encode(event->found.settings, event->found.members, event->found.count, &writer);
+    if (founding_level(event) >= LEVEL_SETTINGS && event->found.live.which != 0)
+        settings_change_encode(&event->found.live, &writer);
     CHECK(writer_ok(&writer));
     const struct record record = {
         .kind = RECORD_FOUND,

@@ -13,21 +13,22 @@ import time
 WAIT_S = 60
 
 CONFIG = """
-node: { name: %(name)s, data: %(folder)s/data }
+node: { name: %(name)s, data: %(folder)s/data, zone: '%(zone)s' }
 http: { listen: '127.0.0.1:0', admin_token_file: '%(token)s', backend_token_file: '%(backend)s', cors: ['https://play.example'] }
 peer: { listen: 'tcp://127.0.0.1:0' }
-cluster: { %(origin)s, ranges: %(ranges)d, replicas: %(replicas)d, epoch_ms: %(epoch_ms)d, players_max: %(players_max)d, level: %(level)d }
+cluster: { %(origin)s, ranges: %(ranges)d, replicas: %(replicas)d, epoch_ms: %(epoch_ms)d, players_max: %(players_max)d, level: %(level)d%(cluster)s }
 limits: { request_ms: %(request_ms)d, connections: %(connections)d, body_bytes: %(body_bytes)d, readers: %(readers)d }
 """
 
 
 class Node:
     """In a folder of its own; a context manager, which kills it at the end. It founds a cluster, or
-    joins by the peer address of one that runs. `more`: other sections of its configuration."""
+    joins by the peer address of one that runs. `more`: other sections of its configuration;
+    `cluster`: further keys of that section."""
 
     def __init__(self, ranges=4, epoch_ms=100, players_max=1000, request_ms=10000, connections=1000,
                  body_bytes=1 << 20, token=None, backend=None, name="n1", replicas=3, join=None, level=9,
-                 readers=100, more=""):
+                 readers=100, more="", zone="", cluster=""):
         self.folder = tempfile.mkdtemp(prefix="cairn-test-contract-")
         origin = "join: ['%s']" % join if join else "found: true"
         settings = dict(locals(), folder=self.folder, token="", backend="")

@@ -172,6 +172,17 @@ def the_cluster_is_told(contract):
     contract.refused("DELETE", drain % "n1", 403, "foreign_origin", [("Origin", "null")])
 
 
+def settings_are_shown_and_changed(contract):
+    target = "/v1/cluster/settings"
+    shown = contract.get(target).value
+    expect(contract.ask("PATCH", target, 200, [JSON], b'{"round_trip_ms":0}').value, shown)
+    contract.refused("PATCH", target, 422, "out_of_range", [JSON], b'{"players_max":1}')
+    contract.refused("PATCH", target, 400, "wrong_type", [JSON], b'{"preferred_zone":7}')
+    contract.refused("PATCH", target, 415, "unsupported_type", [YAML], b"players_max: 1")
+    contract.refused("PATCH", target, 403, "foreign_origin", [("Origin", "null")], b"")
+    contract.refused("PATCH", target, 501, "not_supported", [JSON], b"{}", contract.crowded)
+
+
 def the_level_rises_when_told_to(contract):
     """The crowded node founded its cluster with the first level."""
     level, node = "/v1/cluster/level", contract.crowded
@@ -328,6 +339,7 @@ def the_token_guards_what_it_should(contract):
              ("GET", "/v1/backup", (), None, 200),
              ("GET", "/v1/backup/0", (), None, 200),
              ("POST", "/v1/backup?epoch=1", (), b"", 200),
+             ("PATCH", "/v1/cluster/settings", (JSON,), b"{}", 200),
              ("POST", "/v1/cluster/level/hold", (), b"", 200),
              ("POST", "/v1/cluster/level/release", (), b"", 200),
              ("POST", "/v1/cluster/level/raise", (), b"", 409)]

@@ -13,7 +13,7 @@ def target_of(operation):
 
 
 def has_body(operation):
-    return operation.method in ("post", "put")
+    return operation.method in ("post", "put", "patch")
 
 
 def http_1_0_needs_a_length(contract, method, target):
@@ -129,10 +129,11 @@ def other_methods_are_told_which_are_allowed(contract):
         about = {one.method.upper() for one in description.operations if one.path == path}
         target = next(target_of(one) for one in description.operations if one.path == path)
         expected = about | {"OPTIONS"} | ({"HEAD"} if "GET" in about else set())
-        answer = send(contract.node, "PATCH", target, [("Content-Length", "0")])
+        other = "PUT" if "PATCH" in about else "PATCH"
+        answer = send(contract.node, other, target, [("Content-Length", "0")])
         expect(answer.status, 405)
         described = description.root["components"]["responses"]["MethodNotAllowed"]
-        description.check_response("PATCH " + target, "405", described, answer)
+        description.check_response(other + " " + target, "405", described, answer)
         expect(set(answer.header("Allow").split(", ")), expected)
         asks = [ORIGIN, ("Access-Control-Request-Method", sorted(about)[0])]
         answer = send(contract.node, "OPTIONS", target, asks)
