@@ -58,8 +58,7 @@ def mistakes_change_nothing(node):
                                ("ranges", "8", "cannot be changed"),
                                ("player_max", "2000", "expected one of: players_max")):
         assert reason in ctl(node, "set", key, value, code=1), (key, value)
-    status, problem = park.request(node, "PATCH", SETTINGS, round_trip_ms=90, players_max=1)
-    assert (status, problem["field"]) == (422, "players_max"), problem
+    assert park.request(node, "PATCH", SETTINGS, round_trip_ms=90, players_max=1) == (422, "out_of_range")
     assert settings(node) == before
 
 
