@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/intern.h"
 #include "cluster/hunt/definition_index.h"
 #include "cluster/values/record.h"
 
@@ -38,6 +39,10 @@ void definition_free(struct definition *definition)
 {
     if (definition == NULL)
         return;
+    if (definition->interned != NULL) {
+        intern_release(definition->interned);
+        return;
+    }
     struct definition_texts *block = definition->texts;
     while (block != NULL) {
         struct definition_texts *before = block->before;

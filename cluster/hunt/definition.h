@@ -110,6 +110,7 @@ struct definition {
     bool ends;            /* this version deletes the hunt */
 
     struct definition_texts *texts; /* storage of title and hints */
+    const void *interned;           /* its encoding, if it is shared (definition_share.h) */
 };
 
 /* Returns the lowest level (values/levels.h) that supports the whole definition. */
@@ -125,7 +126,6 @@ struct definition_feature definition_feature(const struct definition *definition
 bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, uint64_t *ret_last);
 
 /* Returns a deep copy, or NULL if out of memory. */
-
 struct definition *definition_copy(const struct definition *definition);
 
 /* Returns a copy for activation at `start_ms`, with any pending shift by the pause applied. All
@@ -196,6 +196,8 @@ void definition_retire(const struct definition *before, const struct definition 
  * definition must have passed definition_check. */
 size_t definition_bytes(const struct definition *definition);
 void definition_encode(const struct definition *definition, struct writer *writer);
+/* Returns the encoding in a block that the caller must free, or NULL if out of memory. */
+uint8_t *definition_encoded(const struct definition *definition, size_t *ret_bytes);
 
 /* Decodes into a new definition that passes definition_check and encodes to the same bytes again.
  * Returns STATUS_INVALID for any other input, or STATUS_NO_MEMORY. */

@@ -202,6 +202,19 @@ void definition_encode(const struct definition *definition, struct writer *write
         put_treasure(writer, &definition->treasures[i]);
 }
 
+uint8_t *definition_encoded(const struct definition *definition, size_t *ret_bytes)
+{
+    *ret_bytes = definition_bytes(definition);
+    uint8_t *data = malloc(*ret_bytes);
+    if (data == NULL)
+        return NULL;
+    struct writer writer;
+    writer_init(&writer, data, *ret_bytes);
+    definition_encode(definition, &writer);
+    CHECK(writer_ok(&writer));
+    return data;
+}
+
 static void take_name(struct reader *reader, struct name *name)
 {
     if (!name_decode(name, reader))

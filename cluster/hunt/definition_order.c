@@ -17,14 +17,10 @@ bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, u
 
 struct definition *definition_copy(const struct definition *definition)
 {
-    const size_t bytes = definition_bytes(definition);
-    uint8_t *data = malloc(bytes);
+    size_t bytes;
+    uint8_t *data = definition_encoded(definition, &bytes);
     if (data == NULL)
         return NULL;
-    struct writer writer;
-    writer_init(&writer, data, bytes);
-    definition_encode(definition, &writer);
-    CHECK(writer_ok(&writer));
     struct definition *copy = NULL;
     const enum status status = definition_decode(&copy, data, bytes);
     free(data);

@@ -184,9 +184,10 @@ static void take_hunts(struct engine *to, struct engine *from, const struct rema
             continue;
         to->hunts[i] = hunt;
         from->hunts[i] = NULL;
-        for (uint32_t number = 0; number < hunt->names_count; number++) {
-            hunt->awards[number].first = remap->awards[hunt->awards[number].first];
-            hunt->awards[number].last = remap->awards[hunt->awards[number].last];
+        for (uint32_t number = 0; number < hunt->awards_count; number++) {
+            struct award_chain *chain = &hunt->awards[number].chain;
+            chain->first = remap->awards[chain->first];
+            chain->last = remap->awards[chain->last];
         }
     }
     for (uint32_t i = 0; i < from->given.count; i++) {
@@ -204,6 +205,7 @@ static bool take_all(struct engine *to, struct engine *from, struct remap *remap
     to->settled_digest = from->settled_digest;
     to->tally = from->tally;
     to->rules = from->rules;
+    to->pool = from->pool;
     take_players(to, from, remap);
     take_claims(to, from, remap);
     take_awards(to, from, remap);

@@ -3,13 +3,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
+#include "cluster/values/levels.h"
 
-struct hunt_state *hunt_state_new(uint32_t range)
+struct hunt_state *hunt_state_new(uint32_t range, struct intern_pool *pool)
 {
     struct hunt_state *hunt = calloc(1, sizeof *hunt);
     if (hunt == NULL)
         return NULL;
+    hunt->pool = pool;
     hunt->board = board_new(range);
     if (hunt->board == NULL) {
         free(hunt);
@@ -22,10 +25,89 @@ void hunt_state_free(struct hunt_state *hunt)
 {
     if (hunt == NULL)
         return;
-    places_free(hunt->places);
+    places_release(hunt->places);
+    intern_release(hunt->facts);
+    intern_release(hunt->emoji);
+    for (uint32_t i = 0; i < hunt->name_block_count; i++)
+        intern_release(hunt->name_blocks[i]);
+    free(hunt->name_blocks);
+    free(hunt->awards);
     board_free(hunt->board);
     free(hunt);
 }
+
+/* --- Shared data ------------------------------------------------------------------------------ */
+
+/* Returns a private copy of the facts, extended with zeros to `count`, or NULL if out of memory. */
+static struct treasure_facts *copy_facts(const struct hunt_state *hunt, uint16_t count)
+{
+    CHECK(count >= hunt->names_count);
+    struct treasure_facts *facts = calloc((size_t)count + 1, sizeof *facts);
+    if (facts != NULL && hunt->names_count > 0)
+        memcpy(facts, hunt->facts, hunt->names_count * sizeof *facts);
+    return facts;
+}
+
+/* Nothing changes if this runs out of memory. */
+static enum status replace_facts(struct hunt_state *hunt, const struct treasure_facts *facts,
+                                 uint16_t count)
+{
+    const struct treasure_facts *shared = intern(hunt->pool, facts, count * sizeof *facts, NULL);
+    if (shared == NULL)
+        return STATUS_NO_MEMORY;
+    intern_release(hunt->facts);
+    hunt->facts = shared;
+    hunt->names_count = count;
+    return STATUS_OK;
+}
+
+/* Returns a copy of the names that lasts as long as the hunt, or NULL if out of memory. */
+static const struct name *add_name_block(struct hunt_state *hunt, const struct name *names,
+                                         uint32_t count)
+{
+    const struct name **blocks =
+        array_reserve(hunt->name_blocks, sizeof(const struct name *), hunt->name_block_count,
+                      &hunt->name_block_capacity, 1);
+    if (blocks == NULL)
+        return NULL;
+    hunt->name_blocks = blocks;
+    const struct name *block = intern(hunt->pool, names, count * sizeof *names, NULL);
+    if (block != NULL)
+        blocks[hunt->name_block_count++] = block;
+    return block;
+}
+
+/* A private list of emoji, by emoji number. */
+struct emoji_list {
+    uint16_t count;
+    struct emoji emoji[EMOJI_NUMBERS_MAX];
+};
+
+static uint16_t find_emoji(const struct emoji *list, uint16_t count, const struct emoji *emoji)
+{
+    for (uint16_t i = 0; i < count; i++) {
+        if (emoji_equal(&list[i], emoji))
+            return i;
+    }
+    return EMOJI_NUMBER_NONE;
+}
+
+/* Returns false if the list has the emoji already, or is full. */
+static bool add_emoji(struct emoji_list *list, const struct emoji *emoji)
+{
+    if (list->count == EMOJI_NUMBERS_MAX ||
+        find_emoji(list->emoji, list->count, emoji) != EMOJI_NUMBER_NONE)
+        return false;
+    list->emoji[list->count++] = *emoji;
+    return true;
+}
+
+static const struct emoji *share_emoji(const struct hunt_state *hunt, const struct emoji_list *list)
+{
+    return intern(hunt->pool, list->emoji, list->count * sizeof list->emoji[0], NULL);
+}
+
+/* --- Versions --------------------------------------------------------------------------------- */
 
 /* The numbers come from another group's log, so they are validated rather than trusted. */
 static enum status check_numbers(const struct hunt_state *hunt, const struct definition *definition)
@@ -37,44 +119,80 @@ static enum status check_numbers(const struct hunt_state *hunt, const struct def
             return STATUS_INVALID;
         taken[treasure->number] = true;
         const char *known = hunt_state_treasure_id(hunt, treasure->number);
-        if (known != NULL && !name_equal(&hunt->names[treasure->number], &treasure->id))
+        if (known != NULL && !name_equal(hunt->facts[treasure->number].name, &treasure->id))
             return STATUS_CONFLICT;
     }
     return STATUS_OK;
 }
 
+static bool is_new(const struct hunt_state *hunt, const struct treasure *treasure)
+{
+    return hunt_state_treasure_id(hunt, treasure->number) == NULL;
+}
+
+/* Stores the names of the definition's `count` new treasures, in its order. Returns NULL if out of
+ * memory. */
+static const struct name *store_new_names(struct hunt_state *hunt,
+                                          const struct definition *definition, uint32_t count)
+{
+    struct name *names = calloc(count, sizeof *names);
+    if (names == NULL)
+        return NULL;
+    for (uint32_t i = 0, at = 0; i < definition->treasure_count; i++) {
+        if (is_new(hunt, &definition->treasures[i]))
+            names[at++] = definition->treasures[i].id;
+    }
+    const struct name *block = add_name_block(hunt, names, count);
+    free(names);
+    return block;
+}
+
 enum status hunt_state_learn(struct hunt_state *hunt, const struct definition *definition)
 {
-    const enum status status = check_numbers(hunt, definition);
+    enum status status = check_numbers(hunt, definition);
     if (status != STATUS_OK)
         return status;
+    uint32_t added = 0;
+    uint16_t count = hunt->names_count;
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
-        hunt->names[treasure->number] = treasure->id;
-        if (treasure->number >= hunt->names_count)
-            hunt->names_count = (uint16_t)(treasure->number + 1);
+        added += is_new(hunt, treasure);
+        if (treasure->number >= count)
+            count = (uint16_t)(treasure->number + 1);
     }
-    return STATUS_OK;
-}
-
-static void enter_emoji(struct hunt_state *hunt, const struct emoji *emoji)
-{
-    const bool known = hunt_state_emoji(hunt, emoji) != EMOJI_NUMBER_NONE;
-    if (!known && hunt->emoji_count < EMOJI_NUMBERS_MAX)
-        hunt->emoji[hunt->emoji_count++] = *emoji;
-}
-
-static void enter_treasures(struct hunt_state *hunt, const struct definition *definition,
-                            uint64_t epoch)
-{
-    memset(hunt->supply, 0, hunt->names_count * sizeof hunt->supply[0]);
+    if (added == 0)
+        return STATUS_OK;
+    const struct name *name = store_new_names(hunt, definition, added);
+    struct treasure_facts *facts = name != NULL ? copy_facts(hunt, count) : NULL;
+    if (facts == NULL)
+        return STATUS_NO_MEMORY;
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
-        const uint16_t number = definition->treasures[i].number;
-        CHECK(hunt_state_treasure_id(hunt, number) != NULL);
-        hunt->supply[number] = definition->treasures[i].supply;
-        if (hunt->first_epoch_plus_1[number] == 0)
-            hunt->first_epoch_plus_1[number] = epoch + 1;
+        if (is_new(hunt, &definition->treasures[i]))
+            facts[definition->treasures[i].number].name = name++;
     }
+    status = replace_facts(hunt, facts, count);
+    free(facts);
+    return status;
+}
+
+static enum status enter_treasures(struct hunt_state *hunt, const struct definition *definition,
+                                   uint64_t epoch)
+{
+    struct treasure_facts *facts = copy_facts(hunt, hunt->names_count);
+    if (facts == NULL)
+        return STATUS_NO_MEMORY;
+    for (uint32_t number = 0; number < hunt->names_count; number++)
+        facts[number].supply = 0;
+    for (uint32_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        CHECK(!is_new(hunt, treasure));
+        facts[treasure->number].supply = treasure->supply;
+        if (facts[treasure->number].first_epoch_plus_1 == 0)
+            facts[treasure->number].first_epoch_plus_1 = epoch + 1;
+    }
+    const enum status status = replace_facts(hunt, facts, hunt->names_count);
+    free(facts);
+    return status;
 }
 
 enum status hunt_state_activate(struct hunt_state *hunt, uint32_t version,
@@ -82,26 +200,34 @@ enum status hunt_state_activate(struct hunt_state *hunt, uint32_t version,
 {
     if (version == 0 || epoch == UINT64_MAX)
         return STATUS_INVALID;
-    struct places *places = places_new(definition);
-    if (places == NULL)
+    struct emoji_list list = {0};
+    for (; list.count < hunt->emoji_count; list.count++)
+        list.emoji[list.count] = hunt->emoji[list.count];
+    for (uint32_t i = 0; i < definition->emoji_count; i++)
+        (void)add_emoji(&list, &definition->emoji[i]);
+    const struct emoji *emoji = share_emoji(hunt, &list);
+    const struct places *places = places_share(hunt->pool, definition);
+    if (emoji == NULL || places == NULL || enter_treasures(hunt, definition, epoch) != STATUS_OK) {
+        intern_release(emoji);
+        places_release(places);
         return STATUS_NO_MEMORY;
-    places_free(hunt->places);
+    }
+    intern_release(hunt->emoji);
+    hunt->emoji = emoji;
+    hunt->emoji_count = list.count;
+    places_release(hunt->places);
     hunt->places = places;
     hunt->definition = definition;
     hunt->version = version;
-    enter_treasures(hunt, definition, epoch);
-    for (uint32_t i = 0; i < definition->emoji_count; i++)
-        enter_emoji(hunt, &definition->emoji[i]);
     return STATUS_OK;
 }
 
 void hunt_state_end(struct hunt_state *hunt)
 {
-    places_free(hunt->places);
+    places_release(hunt->places);
     hunt->places = NULL;
     hunt->definition = NULL;
     hunt->version = 0;
-    memset(hunt->supply, 0, hunt->names_count * sizeof hunt->supply[0]);
 }
 
 bool hunt_state_knows(const struct hunt_state *hunt, const struct definition *definition)
@@ -109,17 +235,98 @@ bool hunt_state_knows(const struct hunt_state *hunt, const struct definition *de
     if (check_numbers(hunt, definition) != STATUS_OK)
         return false;
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
-        if (hunt_state_treasure_id(hunt, definition->treasures[i].number) == NULL)
+        if (is_new(hunt, &definition->treasures[i]))
             return false;
     }
     return true;
+}
+
+/* --- Snapshots -------------------------------------------------------------------------------- */
+
+static enum status take_emoji(struct hunt_state *hunt, struct reader *reader)
+{
+    struct emoji_list list = {0};
+    const uint16_t count = take_u16(reader);
+    for (uint16_t i = 0; i < count; i++) {
+        struct emoji emoji = {0};
+        if (!emoji_decode(&emoji, reader) || !add_emoji(&list, &emoji))
+            return STATUS_CORRUPT;
+    }
+    hunt->emoji = share_emoji(hunt, &list);
+    hunt->emoji_count = count;
+    return hunt->emoji != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+static bool take_name(struct reader *reader, struct name *name)
+{
+    const uint8_t length = take_u8(reader);
+    const uint8_t *text = take_bytes(reader, length);
+    if (text == NULL)
+        return false;
+    return length == 0 || name_set(name, (const char *)text, length) == STATUS_OK;
+}
+
+static void take_awards(struct hunt_state *hunt, uint16_t number, struct reader *reader,
+                        uint32_t rules)
+{
+    struct treasure_awards awards = {.awarded = take_u32(reader)};
+    awards.returned = rules >= LEVEL_CORRECTIONS ? take_u32(reader) : 0;
+    awards.chain.first = take_u32(reader);
+    awards.chain.last = take_u32(reader);
+    if ((awards.awarded | awards.returned | awards.chain.first | awards.chain.last) != 0)
+        *hunt_state_modify_awards(hunt, number) = awards;
+}
+
+/* Zeroed space for decoding a hunt's treasures. */
+struct restored_treasures {
+    uint16_t count;
+    struct name *names;
+    struct treasure_facts *facts;
+};
+
+static enum status take_treasures(struct hunt_state *hunt, struct reader *reader, uint32_t rules,
+                                  const struct restored_treasures *into)
+{
+    for (uint16_t number = 0; number < into->count; number++) {
+        if (!take_name(reader, &into->names[number]))
+            return STATUS_CORRUPT;
+        take_awards(hunt, number, reader, rules);
+        into->facts[number].first_epoch_plus_1 = take_u64(reader);
+    }
+    /* The last number must have a name. */
+    if (into->names[into->count - 1].text[0] == '\0')
+        return STATUS_CORRUPT;
+    const struct name *names = add_name_block(hunt, into->names, into->count);
+    if (names == NULL)
+        return STATUS_NO_MEMORY;
+    for (uint16_t number = 0; number < into->count; number++)
+        into->facts[number].name = names[number].text[0] != '\0' ? &names[number] : NULL;
+    return replace_facts(hunt, into->facts, into->count);
+}
+
+enum status hunt_state_restore(struct hunt_state *hunt, struct reader *reader, uint32_t rules)
+{
+    CHECK(hunt->names_count == 0 && hunt->emoji == NULL);
+    enum status status = take_emoji(hunt, reader);
+    struct restored_treasures into = {.count = take_u16(reader)};
+    if (status != STATUS_OK || into.count == 0)
+        return status;
+    if (into.count > TREASURE_NUMBERS_MAX)
+        return STATUS_CORRUPT;
+    into.names = calloc(into.count, sizeof *into.names);
+    into.facts = copy_facts(hunt, into.count);
+    status = into.names != NULL && into.facts != NULL ? take_treasures(hunt, reader, rules, &into)
+                                                      : STATUS_NO_MEMORY;
+    free(into.names);
+    free(into.facts);
+    return status;
 }
 
 /* Returns true if everything that activation registers is present. */
 static bool was_activated(const struct hunt_state *hunt, const struct definition *definition)
 {
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
-        if (hunt->first_epoch_plus_1[definition->treasures[i].number] == 0)
+        if (hunt->facts[definition->treasures[i].number].first_epoch_plus_1 == 0)
             return false;
     }
     for (uint32_t i = 0; i < definition->emoji_count; i++) {
@@ -138,32 +345,64 @@ enum status hunt_state_resume(struct hunt_state *hunt, uint32_t version,
     return hunt_state_activate(hunt, version, definition, 0);
 }
 
+/* --- Lookups ---------------------------------------------------------------------------------- */
+
 uint16_t hunt_state_emoji(const struct hunt_state *hunt, const struct emoji *emoji)
 {
-    for (uint16_t i = 0; i < hunt->emoji_count; i++) {
-        if (emoji_equal(&hunt->emoji[i], emoji))
-            return i;
-    }
-    return EMOJI_NUMBER_NONE;
+    return find_emoji(hunt->emoji, hunt->emoji_count, emoji);
 }
 
 const char *hunt_state_treasure_id(const struct hunt_state *hunt, uint16_t number)
 {
-    if (number >= hunt->names_count || hunt->names[number].text[0] == '\0')
+    if (number >= hunt->names_count || hunt->facts[number].name == NULL)
         return NULL;
-    return hunt->names[number].text;
+    return hunt->facts[number].name->text;
+}
+
+const struct name *hunt_state_name(const struct hunt_state *hunt, uint16_t number)
+{
+    static const struct name none;
+    CHECK(number < hunt->names_count);
+    return hunt->facts[number].name != NULL ? hunt->facts[number].name : &none;
+}
+
+uint32_t hunt_state_supply(const struct hunt_state *hunt, uint16_t number)
+{
+    CHECK(number < hunt->names_count);
+    return hunt->definition != NULL ? (uint32_t)hunt->facts[number].supply : 0;
 }
 
 uint32_t hunt_state_left(const struct hunt_state *hunt, uint16_t number)
 {
-    CHECK(number < hunt->names_count);
-    const uint64_t given = (uint64_t)hunt->supply[number] + hunt->returned[number];
-    return given > hunt->awarded[number] ? (uint32_t)(given - hunt->awarded[number]) : 0;
+    const struct treasure_awards *awards = hunt_state_awards(hunt, number);
+    const uint64_t given = (uint64_t)hunt_state_supply(hunt, number) + awards->returned;
+    return given > awards->awarded ? (uint32_t)(given - awards->awarded) : 0;
 }
 
 uint64_t hunt_state_first_epoch(const struct hunt_state *hunt, uint16_t number)
 {
     CHECK(number < hunt->names_count);
-    CHECK(hunt->first_epoch_plus_1[number] > 0);
-    return hunt->first_epoch_plus_1[number] - 1;
+    CHECK(hunt->facts[number].first_epoch_plus_1 > 0);
+    return hunt->facts[number].first_epoch_plus_1 - 1;
+}
+
+const struct treasure_awards *hunt_state_awards(const struct hunt_state *hunt, uint16_t number)
+{
+    static const struct treasure_awards none;
+    return number < hunt->awards_count ? &hunt->awards[number] : &none;
+}
+
+struct treasure_awards *hunt_state_modify_awards(struct hunt_state *hunt, uint16_t number)
+{
+    CHECK(number < TREASURE_NUMBERS_MAX);
+    if (number >= hunt->awards_count) {
+        const uint16_t count = (uint16_t)(number + 1);
+        struct treasure_awards *awards = realloc(hunt->awards, count * sizeof *awards);
+        CHECK(awards != NULL);
+        memset(&awards[hunt->awards_count], 0,
+               (size_t)(count - hunt->awards_count) * sizeof *awards);
+        hunt->awards = awards;
+        hunt->awards_count = count;
+    }
+    return &hunt->awards[number];
 }

@@ -14,6 +14,7 @@ struct places_site {
 _Static_assert(TREASURES_MAX <= UINT16_MAX, "a bucket's start fits 16 bits");
 
 struct places {
+    const void *interned; /* its key, if it is shared */
     uint32_t count;
     int64_t lowest;               /* of the first coordinates */
     unsigned shift;               /* a bucket is 2^shift wide */
@@ -109,6 +110,64 @@ void places_free(struct places *places)
     free(places->firsts);
     free(places->codes);
     free(places);
+}
+
+/* Everything about one treasure that the index depends on. It has no padding. */
+struct places_key {
+    uint64_t code; /* its hash */
+    int32_t x, y;
+    uint32_t radius;
+    uint16_t plane, has_code;
+};
+
+static void free_shared(void *places)
+{
+    places_free(places);
+}
+
+static const void *intern_key(struct intern_pool *pool, const struct definition *definition)
+{
+    struct places_key *keys = calloc((size_t)definition->treasure_count + 1, sizeof *keys);
+    if (keys == NULL)
+        return NULL;
+    for (uint32_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        const bool has_code = code_given(&treasure->code);
+        keys[i] = (struct places_key){
+            .code = has_code ? code_hash(&treasure->code) : 0,
+            .x = treasure->x,
+            .y = treasure->y,
+            .radius = treasure->radius,
+            .plane = (uint16_t)definition->plane,
+            .has_code = has_code,
+        };
+    }
+    const void *key = intern(pool, keys, definition->treasure_count * sizeof *keys, free_shared);
+    free(keys);
+    return key;
+}
+
+const struct places *places_share(struct intern_pool *pool, const struct definition *definition)
+{
+    const void *key = intern_key(pool, definition);
+    if (key == NULL)
+        return NULL;
+    if (*intern_derived(key) != NULL)
+        return *intern_derived(key);
+    struct places *places = places_new(definition);
+    if (places == NULL) {
+        intern_release(key);
+        return NULL;
+    }
+    places->interned = key;
+    *intern_derived(key) = places;
+    return places;
+}
+
+void places_release(const struct places *places)
+{
+    if (places != NULL)
+        intern_release(places->interned);
 }
 
 /* Returns the first site at or after a coordinate. The binary search is branchless, because its

@@ -11,6 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "cluster/base/intern.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/hunt/geo.h"
 
@@ -19,6 +20,10 @@ struct places;
 /* Returns NULL if out of memory. The definition is not retained. */
 struct places *places_new(const struct definition *definition);
 void places_free(struct places *places);
+
+/* The same, but definitions with equal positions, radii and codes share one index in the pool. */
+const struct places *places_share(struct intern_pool *pool, const struct definition *definition);
+void places_release(const struct places *places);
 
 /* An unordered iterator over the treasures without a code whose radius includes a spot (geo.h):
  *

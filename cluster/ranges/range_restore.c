@@ -3,6 +3,7 @@
 #include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/definition_share.h"
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/ranges/range_snapshot_internal.h"
 #include "cluster/ranges/range_state_internal.h"
@@ -11,6 +12,7 @@
 struct range_restore {
     uint32_t range;
     uint64_t index_secret;
+    struct intern_pool *pool;
     struct range_state *state; /* NULL until the head is read */
     struct snapshot_head head;
     struct engine_restore engine;
@@ -26,6 +28,12 @@ struct range_restore *range_restore_new(uint32_t range, uint64_t index_secret)
     restore->range = range;
     restore->index_secret = index_secret;
     return restore;
+}
+
+void range_restore_share(struct range_restore *restore, struct intern_pool *pool)
+{
+    CHECK(restore->state == NULL);
+    restore->pool = pool;
 }
 
 void range_restore_free(struct range_restore *restore)
@@ -81,6 +89,7 @@ static enum status restore_head(struct range_restore *restore, const struct snap
     restore->state = range_state_new(&head->settings, restore->range, restore->index_secret);
     if (restore->state == NULL)
         return STATUS_NO_MEMORY;
+    range_state_share(restore->state, restore->pool);
     restore->state->rules = item->rules;
     restore->engine = (struct engine_restore){
         .engine = restore->state->engine, .rules = item->rules, .ranges = head->settings.ranges};
@@ -157,8 +166,8 @@ static enum status restore_definition(struct range_restore *restore,
     if (!reader_ok(&reader) || version.hunt >= HUNTS_MAX ||
         (role != DEFINITION_ACTIVE && role != DEFINITION_PENDING))
         return STATUS_CORRUPT;
-    enum status status =
-        definition_decode(&version.definition, item->data + reader.at, item->size - reader.at);
+    enum status status = definition_decode_shared(restore->pool, &version.definition,
+                                                  item->data + reader.at, item->size - reader.at);
     if (status != STATUS_OK)
         return status == STATUS_NO_MEMORY ? status : STATUS_CORRUPT;
     status = role == DEFINITION_ACTIVE ? restore_judging(restore, &version)
