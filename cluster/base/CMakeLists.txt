@@ -6,6 +6,7 @@ cairn_sources(cairn_cluster
     hash.c
     hlc.c
     ids.c
+    intern.c
     rng.c
     status.c
     table.c)

@@ -9,6 +9,7 @@ cairn_sources(cairn_cluster
     definition_codec.c
     definition_index.c
     definition_order.c
+    definition_share.c
     engine.c
     engine_as_of.c
     engine_audit.c

@@ -15,7 +15,7 @@
 #define FAN_BITS    6
 #define LEAF_SCORES (UINT32_C(1) << LEAF_BITS)
 #define FAN         (UINT32_C(1) << FAN_BITS)
-#define CHUNK_BITS  6
+#define CHUNK_BITS  3
 #define CHUNK_NODES (UINT32_C(1) << CHUNK_BITS)
 
 struct leaf {
@@ -40,12 +40,9 @@ struct pool {
     uint32_t free; /* head of the free list */
 };
 
-/* The top list's hash index from slot to position has about four cells per top entry. */
+/* The top list grows as it fills, because a node has a board for each range and hunt. Its hash
+ * index from slot to position stays at least half empty. */
 #define CANDIDATES_MAX (2 * BOARD_TOP)
-#define INDEX_BITS     12
-#define INDEX_PLACES   (UINT32_C(1) << INDEX_BITS)
-
-_Static_assert(INDEX_PLACES >= 2 * CANDIDATES_MAX, "the map must stay half empty");
 
 /* A board_entry of this range, packed. */
 struct board_candidate {
@@ -61,16 +58,17 @@ _Static_assert(sizeof(struct board_candidate) == 32, "two candidates share a cac
 struct board {
     uint32_t range;
     uint32_t players, buckets;
-    uint32_t root;
+    uint32_t root;   /* 0 until the first player joins */
     unsigned levels; /* of inner nodes above the leaves */
     struct pool pool;
 
     struct board_entry threshold; /* after pruning: entries that rank after it are not candidates */
     bool was_pruned, sorted;
-    uint32_t candidate_count;
-    uint16_t order[CANDIDATES_MAX]; /* positions, best first; valid if `sorted` */
-    uint16_t index[INDEX_PLACES];   /* position + 1; 0: free */
-    struct board_candidate candidates[CANDIDATES_MAX];
+    uint32_t candidate_count, candidate_capacity;
+    unsigned index_bits;
+    uint16_t *order; /* positions, best first; valid if `sorted` */
+    uint16_t *index; /* position + 1; 0: free */
+    struct board_candidate *candidates;
 };
 
 int board_entry_compare(const struct board_entry *a, const struct board_entry *b)
@@ -126,6 +124,23 @@ static void node_release(struct pool *pool, uint32_t number)
     pool->free = number;
 }
 
+/* Doubles the top list, and leaves its index empty. Returns false if out of memory. */
+static bool grow_top(struct board *board)
+{
+    const uint32_t doubled = UINT32_C(1) << board->index_bits++;
+    board->candidate_capacity = doubled < CANDIDATES_MAX ? doubled : CANDIDATES_MAX;
+    struct board_candidate *candidates =
+        realloc(board->candidates, board->candidate_capacity * sizeof *candidates);
+    if (candidates == NULL)
+        return false;
+    board->candidates = candidates;
+    free(board->order);
+    free(board->index);
+    board->order = calloc(board->candidate_capacity, sizeof *board->order);
+    board->index = calloc((size_t)1 << board->index_bits, sizeof *board->index);
+    return board->order != NULL && board->index != NULL;
+}
+
 struct board *board_new(uint32_t range)
 {
     struct board *board = calloc(1, sizeof *board);
@@ -133,11 +148,10 @@ struct board *board_new(uint32_t range)
         return NULL;
     board->range = range;
     board->sorted = true;
-    if (!pool_grow(&board->pool)) {
+    if (!grow_top(board)) {
         board_free(board);
         return NULL;
     }
-    board->root = node_take(&board->pool);
     return board;
 }
 
@@ -148,6 +162,9 @@ void board_free(struct board *board)
     for (uint32_t i = 0; i < board->pool.chunk_count; i++)
         free(board->pool.chunks[i]);
     free(board->pool.chunks);
+    free(board->candidates);
+    free(board->order);
+    free(board->index);
     free(board);
 }
 
@@ -244,6 +261,8 @@ static struct board_spot find_common_ancestor(const struct board *board, uint64_
 void board_join(struct board *board)
 {
     CHECK(board->players < UINT32_MAX);
+    if (board->root == 0)
+        board->root = node_take(&board->pool);
     count_add(board, (struct board_spot){.number = board->root, .level = board->levels}, 0);
     board->players++;
 }
@@ -251,11 +270,11 @@ void board_join(struct board *board)
 /* Returns the index cell that holds the slot, or the free cell where it belongs. */
 static uint16_t *index_place(struct board *board, uint32_t slot)
 {
-    uint32_t place = (slot * UINT32_C(2654435769)) >> (32 - INDEX_BITS);
+    uint32_t place = (slot * UINT32_C(2654435769)) >> (32 - board->index_bits);
     while (board->index[place] != 0) {
         if (board->candidates[board->index[place] - 1].slot == slot)
             break;
-        place = (place + 1) & (INDEX_PLACES - 1);
+        place = (place + 1) & ((UINT32_C(1) << board->index_bits) - 1);
     }
     return &board->index[place];
 }
@@ -407,7 +426,7 @@ static struct board_entry entry_of(const struct board *board,
 
 static void index_candidates(struct board *board)
 {
-    memset(board->index, 0, sizeof board->index);
+    memset(board->index, 0, sizeof *board->index << board->index_bits);
     for (uint32_t i = 0; i < board->candidate_count; i++) {
         uint16_t *place = index_place(board, board->candidates[i].slot);
         CHECK(*place == 0);
@@ -450,9 +469,15 @@ static void enter_candidate(struct board *board, const struct board_candidate *c
         if (!beats_threshold(board, candidate))
             return;
     }
+    if (board->candidate_count == board->candidate_capacity &&
+        board->candidate_capacity < CANDIDATES_MAX) {
+        const bool out_of_memory = !grow_top(board);
+        CHECK(!out_of_memory);
+        index_candidates(board);
+    }
     uint16_t *place = index_place(board, candidate->slot);
     if (*place == 0) {
-        CHECK(board->candidate_count < CANDIDATES_MAX);
+        CHECK(board->candidate_count < board->candidate_capacity);
         *place = (uint16_t)++board->candidate_count;
     }
     board->candidates[*place - 1] = *candidate;
@@ -624,7 +649,7 @@ uint32_t board_buckets_after(const struct board *board, int64_t after, struct bo
     CHECK(after >= -1);
     uint64_t score = (uint64_t)(after + 1);
     uint32_t count = 0;
-    while (count < capacity && score >> span_bits(board->levels) == 0) {
+    while (board->root != 0 && count < capacity && score >> span_bits(board->levels) == 0) {
         const struct leaf *leaf = seek_leaf(board, &score);
         if (leaf == NULL)
             continue;
@@ -643,6 +668,9 @@ uint32_t board_buckets_after(const struct board *board, int64_t after, struct bo
 uint64_t board_bytes(const struct board *board)
 {
     const struct pool *pool = &board->pool;
-    return sizeof *board + pool->chunk_capacity * sizeof *pool->chunks +
+    const size_t top =
+        board->candidate_capacity * (sizeof *board->candidates + sizeof *board->order) +
+        (sizeof *board->index << board->index_bits);
+    return sizeof *board + top + pool->chunk_capacity * sizeof *pool->chunks +
            (uint64_t)pool->chunk_count * CHUNK_NODES * sizeof(union board_node);
 }

@@ -79,6 +79,11 @@ struct hunt_state *engine_hunt(const struct engine *engine, uint16_t hunt)
     return hunt < HUNTS_MAX ? engine->hunts[hunt] : NULL;
 }
 
+void engine_share(struct engine *engine, struct intern_pool *pool)
+{
+    engine->pool = pool;
+}
+
 enum status engine_learn(struct engine *engine, uint16_t hunt, const struct definition *definition)
 {
     if (hunt >= HUNTS_MAX)
@@ -86,7 +91,7 @@ enum status engine_learn(struct engine *engine, uint16_t hunt, const struct defi
     if (engine->hunts[hunt] != NULL)
         return hunt_state_learn(engine->hunts[hunt], definition);
 
-    struct hunt_state *learned = hunt_state_new(engine->config.range);
+    struct hunt_state *learned = hunt_state_new(engine->config.range, engine->pool);
     if (learned == NULL)
         return STATUS_NO_MEMORY;
     const enum status status = hunt_state_learn(learned, definition);

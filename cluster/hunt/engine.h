@@ -14,6 +14,7 @@
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
+#include "cluster/base/intern.h"
 #include "cluster/base/status.h"
 #include "cluster/hunt/board.h"
 #include "cluster/hunt/definition.h"
@@ -34,6 +35,9 @@ struct engine;
 /* Returns NULL if out of memory. */
 struct engine *engine_new(const struct engine_config *config);
 void engine_free(struct engine *engine);
+
+/* Makes the hunts that are learned from now on share their immutable data through this pool. */
+void engine_share(struct engine *engine, struct intern_pool *pool);
 
 /* Registers the names and numbers of a new version's treasures, so that receipts can always name
  * them. The definition is not retained. Returns STATUS_INVALID if `hunt` is not below HUNTS_MAX or

@@ -31,8 +31,8 @@ static void add_players(struct frozen_view *view, const struct engine *engine, u
 static void count_awards(struct frozen_view *view, const struct engine *engine, uint16_t hunt)
 {
     const struct hunt_state *state = engine_hunt(engine, hunt);
-    for (uint16_t number = 0; number < state->names_count; number++) {
-        const struct award *award = awards_at(&engine->awards, state->awards[number].first);
+    for (uint16_t number = 0; number < state->awards_count; number++) {
+        const struct award *award = awards_at(&engine->awards, state->awards[number].chain.first);
         for (; award != NULL; award = awards_at(&engine->awards, award->next)) {
             const struct receipt *receipt = receipts_at(&engine->receipts, award->receipt);
             view->awards[number] += engine_counts_from(engine, receipt) < view->before &&

@@ -37,6 +37,7 @@ struct engine {
     uint64_t settled_digest;
     struct engine_tally tally;
     struct engine_rank *ranks;
+    struct intern_pool *pool; /* NULL: none */
 };
 
 /* Returns NULL if no version of the hunt has been learned. */

@@ -158,10 +158,10 @@ uint32_t engine_awards(const struct engine *engine, uint16_t hunt,
                        uint32_t capacity)
 {
     const struct hunt_state *found = engine_hunt(engine, hunt);
-    const uint32_t numbers = found != NULL ? found->names_count : 0;
+    const uint32_t numbers = found != NULL ? found->awards_count : 0;
     uint32_t count = 0;
     for (uint32_t number = after.treasure; number < numbers && count < capacity; number++) {
-        const struct award *award = awards_at(&engine->awards, found->awards[number].first);
+        const struct award *award = awards_at(&engine->awards, found->awards[number].chain.first);
         for (; award != NULL && count < capacity; award = awards_at(&engine->awards, award->next)) {
             if (number > after.treasure || award->place > after.place)
                 fill_award(engine, (uint16_t)number, award, &list[count++]);
@@ -174,10 +174,10 @@ uint32_t engine_awarded_through(const struct engine *engine, uint16_t hunt, uint
                                 uint64_t epoch)
 {
     const struct hunt_state *found = engine_hunt(engine, hunt);
-    if (found == NULL || treasure >= found->names_count)
+    if (found == NULL || treasure >= found->awards_count)
         return 0;
     const uint64_t before = epoch_start(epoch + 1, engine->config.epoch_ms);
-    const struct award *award = awards_at(&engine->awards, found->awards[treasure].first);
+    const struct award *award = awards_at(&engine->awards, found->awards[treasure].chain.first);
     uint32_t place = 0;
     while (award != NULL && receipts_at(&engine->receipts, award->receipt)->hlc < before) {
         place = award->place;

@@ -44,47 +44,6 @@ enum status engine_restore_head(struct engine_restore *restore, struct reader *r
     return reader_ok(reader) && fits ? STATUS_OK : STATUS_CORRUPT;
 }
 
-static bool take_all_emoji(struct reader *reader, struct hunt_state *hunt)
-{
-    const uint16_t count = take_u16(reader);
-    if (count > EMOJI_NUMBERS_MAX)
-        return false;
-    for (uint16_t i = 0; i < count; i++) {
-        struct emoji emoji;
-        if (!emoji_decode(&emoji, reader) || hunt_state_emoji(hunt, &emoji) != EMOJI_NUMBER_NONE)
-            return false;
-        hunt->emoji[hunt->emoji_count++] = emoji;
-    }
-    return true;
-}
-
-static bool take_name(struct reader *reader, struct name *name)
-{
-    const uint8_t length = take_u8(reader);
-    const uint8_t *text = take_bytes(reader, length);
-    if (text == NULL)
-        return false;
-    return length == 0 || name_set(name, (const char *)text, length) == STATUS_OK;
-}
-
-static bool take_treasures(struct reader *reader, struct hunt_state *hunt, uint32_t rules)
-{
-    hunt->names_count = take_u16(reader);
-    if (hunt->names_count > TREASURE_NUMBERS_MAX)
-        return false;
-    for (uint16_t i = 0; i < hunt->names_count; i++) {
-        if (!take_name(reader, &hunt->names[i]))
-            return false;
-        hunt->awarded[i] = take_u32(reader);
-        hunt->returned[i] = rules >= LEVEL_CORRECTIONS ? take_u32(reader) : 0;
-        hunt->awards[i].first = take_u32(reader);
-        hunt->awards[i].last = take_u32(reader);
-        hunt->first_epoch_plus_1[i] = take_u64(reader);
-    }
-    /* The last number must have a name. */
-    return hunt->names_count == 0 || hunt->names[hunt->names_count - 1].text[0] != '\0';
-}
-
 enum status engine_restore_hunt(struct engine_restore *restore, struct reader *reader)
 {
     struct engine *engine = restore->engine;
@@ -93,16 +52,14 @@ enum status engine_restore_hunt(struct engine_restore *restore, struct reader *r
     /* Hunts must be in ascending order. */
     if (!reader_ok(reader) || number >= HUNTS_MAX || restore->known_hunts >> number != 0)
         return STATUS_CORRUPT;
-    struct hunt_state *hunt = hunt_state_new(engine->config.range);
+    struct hunt_state *hunt = hunt_state_new(engine->config.range, engine->pool);
     if (hunt == NULL)
         return STATUS_NO_MEMORY;
     engine->hunts[number] = hunt;
     restore->known_hunts |= UINT64_C(1) << number;
     restore->judging[number] = version;
-    if (!take_all_emoji(reader, hunt) || !take_treasures(reader, hunt, restore->rules) ||
-        !reader_done(reader))
-        return STATUS_CORRUPT;
-    return STATUS_OK;
+    const enum status status = hunt_state_restore(hunt, reader, restore->rules);
+    return status == STATUS_OK && !reader_done(reader) ? STATUS_CORRUPT : status;
 }
 
 enum status engine_restore_active(struct engine_restore *restore, uint16_t hunt, uint32_t version,

@@ -284,7 +284,7 @@ static bool award_fits(const struct audit *audit, const struct award *award, uin
 static bool check_chain(struct audit *audit, uint16_t hunt, uint16_t treasure, uint32_t *seen)
 {
     const struct awards *awards = &audit->engine->awards;
-    const struct award_chain *chain = &audit->engine->hunts[hunt]->awards[treasure];
+    const struct award_chain *chain = &audit->engine->hunts[hunt]->awards[treasure].chain;
     uint32_t last = 0, place = 0;
     for (uint32_t at = chain->first; at != 0; at = awards->list[at - 1].next) {
         if (at > awards->count || audit->chained[at - 1])
@@ -313,7 +313,7 @@ static bool check_hunts(struct audit *audit, const struct engine_restore *restor
             continue;
         if ((restore->judging[hunt] != 0) != (known->definition != NULL))
             return false;
-        for (uint16_t number = 0; number < known->names_count; number++) {
+        for (uint16_t number = 0; number < known->awards_count; number++) {
             if (!check_chain(audit, hunt, number, &awards))
                 return false;
         }

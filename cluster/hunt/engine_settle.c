@@ -1,6 +1,5 @@
 /* Collects a range's ledger, and applies settlements. */
 #include <stddef.h>
-#include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
@@ -62,9 +61,10 @@ static bool take_place(const struct engine *engine, const struct pending_view *v
 {
     const uint16_t treasure = view->receipt->treasure;
     const uint32_t left = engine->rules >= LEVEL_CORRECTIONS
-                              ? view->hunt->supply[treasure]
+                              ? hunt_state_supply(view->hunt, treasure)
                               : hunt_state_left(view->hunt, treasure);
-    struct candidate_count *candidates = &view->hunt->candidates[treasure];
+    struct candidate_count *candidates =
+        &hunt_state_modify_awards(view->hunt, treasure)->candidates;
     if (candidates->count >= left)
         return false;
     *ret_at = candidates->first + candidates->count++;
@@ -75,8 +75,8 @@ static uint32_t count_candidates(const struct engine *engine, struct engine_sett
 {
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
         struct hunt_state *hunt = engine->hunts[i];
-        if (hunt != NULL)
-            memset(hunt->candidates, 0, hunt->names_count * sizeof hunt->candidates[0]);
+        for (uint32_t number = 0; hunt != NULL && number < hunt->awards_count; number++)
+            hunt->awards[number].candidates = (struct candidate_count){0};
     }
     uint32_t count = 0;
     for (uint32_t n = stretch.first; n < stretch.end; n++) {
@@ -94,9 +94,9 @@ static void lay_out_candidates(const struct engine *engine)
     uint32_t first = 0;
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
         struct hunt_state *hunt = engine->hunts[i];
-        for (uint32_t number = 0; hunt != NULL && number < hunt->names_count; number++) {
-            const uint32_t count = hunt->candidates[number].count;
-            hunt->candidates[number] = (struct candidate_count){.first = first};
+        for (uint32_t number = 0; hunt != NULL && number < hunt->awards_count; number++) {
+            const uint32_t count = hunt->awards[number].candidates.count;
+            hunt->awards[number].candidates = (struct candidate_count){.first = first};
             first += count;
         }
     }
@@ -119,7 +119,7 @@ uint32_t engine_candidates(const struct engine *engine, uint64_t epoch, struct e
         claims[at] = (struct engine_claim){
             .hunt = view.player->hunt,
             .treasure = view.receipt->treasure,
-            .supply = view.hunt->supply[view.receipt->treasure],
+            .supply = hunt_state_supply(view.hunt, view.receipt->treasure),
             .player = view.player->id,
             .seq = view.receipt->seq,
             .uncertainty_us = view.claim->uncertainty_us,
@@ -162,13 +162,14 @@ static void take_awarded(struct engine *engine, const struct engine_awarded *awa
 {
     struct hunt_state *hunt = engine_hunt(engine, awarded->hunt);
     const bool known = hunt != NULL && hunt_state_treasure_id(hunt, awarded->treasure) != NULL;
-    if (!known || awarded->awarded < hunt->awarded[awarded->treasure]) {
+    if (!known || awarded->awarded < hunt_state_awards(hunt, awarded->treasure)->awarded) {
         engine->tally.ignored++;
         return;
     }
-    hunt->awarded[awarded->treasure] = awarded->awarded;
-    if (awarded->returned > hunt->returned[awarded->treasure])
-        hunt->returned[awarded->treasure] = awarded->returned;
+    struct treasure_awards *awards = hunt_state_modify_awards(hunt, awarded->treasure);
+    awards->awarded = awarded->awarded;
+    if (awarded->returned > awards->returned)
+        awards->returned = awarded->returned;
 }
 
 /* The stamp and log index for the next decision. */
@@ -241,7 +242,7 @@ static void apply_winner(struct engine *engine, const struct engine_settlement *
         .uncertainty_us = winner->uncertainty_us,
     };
     struct hunt_state *hunt = engine_hunt(engine, winner->hunt);
-    awards_add(&engine->awards, &hunt->awards[winner->treasure], &award);
+    awards_add(&engine->awards, &hunt_state_modify_awards(hunt, winner->treasure)->chain, &award);
     enter_decision(engine, place, DECISION_WON, engine->awards.count);
     engine->tally.won++;
 }
@@ -346,13 +347,13 @@ uint64_t engine_settled_digest(const struct engine *engine)
 uint32_t engine_awarded(const struct engine *engine, uint16_t hunt, uint16_t treasure)
 {
     const struct hunt_state *found = engine_hunt(engine, hunt);
-    return found != NULL && treasure < found->names_count ? found->awarded[treasure] : 0;
+    return found != NULL ? hunt_state_awards(found, treasure)->awarded : 0;
 }
 
 uint32_t engine_supply(const struct engine *engine, uint16_t hunt, uint16_t treasure)
 {
     const struct hunt_state *found = engine_hunt(engine, hunt);
-    return found != NULL && treasure < found->names_count ? found->supply[treasure] : 0;
+    return found != NULL && treasure < found->names_count ? hunt_state_supply(found, treasure) : 0;
 }
 
 uint32_t engine_left(const struct engine *engine, uint16_t hunt, uint16_t treasure)
@@ -367,10 +368,11 @@ static uint32_t list_awarded(const struct engine *engine, struct engine_awarded 
     uint32_t count = 0;
     for (uint16_t i = 0; i < HUNTS_MAX; i++) {
         const struct hunt_state *hunt = engine->hunts[i];
-        for (uint16_t number = 0; hunt != NULL && number < hunt->names_count; number++) {
-            const uint32_t awarded = hunt->awarded[number];
+        for (uint16_t number = 0; hunt != NULL && number < hunt->awards_count; number++) {
+            const uint32_t awarded = hunt->awards[number].awarded;
             if (awarded > 0 && list != NULL)
-                list[count] = (struct engine_awarded){i, number, awarded, hunt->returned[number]};
+                list[count] =
+                    (struct engine_awarded){i, number, awarded, hunt->awards[number].returned};
             count += awarded > 0;
         }
     }
@@ -388,8 +390,8 @@ void engine_limit_returned(struct engine *engine, uint16_t hunt, uint16_t treasu
                            uint32_t returned)
 {
     struct hunt_state *found = engine_hunt(engine, hunt);
-    if (found != NULL && treasure < found->names_count && found->returned[treasure] > returned)
-        found->returned[treasure] = returned;
+    if (found != NULL && hunt_state_awards(found, treasure)->returned > returned)
+        hunt_state_modify_awards(found, treasure)->returned = returned;
 }
 
 uint64_t engine_first_epoch(const struct engine *engine, uint16_t hunt)
@@ -397,7 +399,7 @@ uint64_t engine_first_epoch(const struct engine *engine, uint16_t hunt)
     const struct hunt_state *found = engine_hunt(engine, hunt);
     uint64_t first = UINT64_MAX;
     for (uint16_t number = 0; found != NULL && number < found->names_count; number++) {
-        const uint64_t plus_1 = found->first_epoch_plus_1[number];
+        const uint64_t plus_1 = found->facts[number].first_epoch_plus_1;
         if (plus_1 != 0 && plus_1 - 1 < first)
             first = plus_1 - 1;
     }

@@ -150,7 +150,7 @@ size_t engine_hunt_bytes(const struct engine *engine, uint16_t hunt)
     for (uint16_t i = 0; i < known->emoji_count; i++)
         bytes += 1U + known->emoji[i].length;
     for (uint16_t i = 0; i < known->names_count; i++)
-        bytes += 1 + strlen(known->names[i].text) + 4 + 4 + 4 + 8 +
+        bytes += 1 + strlen(hunt_state_name(known, i)->text) + 4 + 4 + 4 + 8 +
                  (engine->rules >= LEVEL_CORRECTIONS ? 4 : 0);
     return bytes;
 }
@@ -166,13 +166,14 @@ void engine_put_hunt(const struct engine *engine, uint16_t hunt, struct writer *
         put_counted(writer, known->emoji[i].text, known->emoji[i].length);
     put_u16(writer, known->names_count);
     for (uint16_t i = 0; i < known->names_count; i++) {
-        put_string(writer, known->names[i].text);
-        put_u32(writer, known->awarded[i]);
+        const struct treasure_awards *awards = hunt_state_awards(known, i);
+        put_string(writer, hunt_state_name(known, i)->text);
+        put_u32(writer, awards->awarded);
         if (engine->rules >= LEVEL_CORRECTIONS)
-            put_u32(writer, known->returned[i]);
-        put_u32(writer, known->awards[i].first);
-        put_u32(writer, known->awards[i].last);
-        put_u64(writer, known->first_epoch_plus_1[i]);
+            put_u32(writer, awards->returned);
+        put_u32(writer, awards->chain.first);
+        put_u32(writer, awards->chain.last);
+        put_u64(writer, known->facts[i].first_epoch_plus_1);
     }
 }
 

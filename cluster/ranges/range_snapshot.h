@@ -39,6 +39,8 @@ struct range_restore;
 /* Returns NULL if out of memory. */
 struct range_restore *range_restore_new(uint32_t range, uint64_t index_secret);
 void range_restore_free(struct range_restore *restore);
+/* Like range_state_share(), before the first item. */
+void range_restore_share(struct range_restore *restore, struct intern_pool *pool);
 
 /* Consumes the next item, which is untrusted. Returns STATUS_CORRUPT if it is not part of a valid
  * snapshot of this range, or STATUS_NO_MEMORY. */

@@ -8,6 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/definition_share.h"
 #include "cluster/ranges/range_player_commands.h"
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/ranges/range_summary.h"
@@ -74,6 +75,13 @@ void range_state_free(struct range_state *state)
     for (uint32_t i = 0; i < HUNTS_MAX; i++)
         definition_free(state->judging[i]);
     free(state);
+}
+
+void range_state_share(struct range_state *state, struct intern_pool *pool)
+{
+    CHECK(state->coming_count == 0);
+    state->pool = pool;
+    engine_share(state->engine, pool);
 }
 
 uint64_t range_state_promise(const struct range_state *state)
@@ -404,7 +412,8 @@ static enum status apply_learn(struct range_state *state, const struct record *r
         return STATUS_OK;
     }
     struct definition *definition;
-    enum status status = definition_decode(&definition, record->body, record->body_bytes);
+    enum status status =
+        definition_decode_shared(state->pool, &definition, record->body, record->body_bytes);
     if (status == STATUS_NO_MEMORY)
         return status;
     if (status != STATUS_OK) {
@@ -434,7 +443,8 @@ static enum status apply_learn(struct range_state *state, const struct record *r
 static bool move_times(struct range_state *state, struct coming *coming)
 {
     const uint64_t start = epoch_start(coming->active_from, state->epoch_ms);
-    struct definition *moved = definition_resumed(coming->definition, hlc_us(start) / 1000);
+    struct definition *moved =
+        definition_resumed_shared(state->pool, coming->definition, hlc_us(start) / 1000);
     if (moved == NULL)
         return false;
     graveyard_take(&state->graveyard, coming->definition);

@@ -41,6 +41,8 @@ struct range_state;
 struct range_state *range_state_new(const struct settings *settings, uint32_t range,
                                     uint64_t index_secret);
 void range_state_free(struct range_state *state);
+/* Makes a new state share its hunts' definitions with the others that use this pool. */
+void range_state_share(struct range_state *state, struct intern_pool *pool);
 
 struct range_applied {
     enum record_kind kind;

@@ -47,6 +47,7 @@ struct range_state {
     uint32_t learned[HUNTS_MAX];           /* newest version learned */
     struct definition *judging[HUNTS_MAX]; /* the active version; NULL: none */
     struct graveyard graveyard;            /* defers freeing definitions during a snapshot */
+    struct intern_pool *pool;              /* NULL: the definitions are not shared */
 };
 
 /* Returns the stamp of the first of n actions in a record stamped `stamp`. */

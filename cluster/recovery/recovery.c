@@ -97,7 +97,8 @@ enum status recovery_chunk(struct recovery *recovery, uint32_t place, const uint
         if (recovery->reads != RECOVERY_PLACES || recovery->logs[place].left)
             return STATUS_CORRUPT;
         const enum status begun =
-            state_reader_begin(&recovery->reader, group_at(place), recovery->config.index_secret);
+            state_reader_begin(&recovery->reader, group_at(place), recovery->config.index_secret,
+                               &recovery->hunt_pool);
         if (begun != STATUS_OK)
             return begun;
         recovery->reads = place;
@@ -129,7 +130,10 @@ static enum status make_range(struct recovery *recovery, uint32_t range)
         return STATUS_CORRUPT;
     recovery->ranges[range] =
         range_state_new(&recovery->settings, range, recovery->config.index_secret);
-    return recovery->ranges[range] != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    if (recovery->ranges[range] == NULL)
+        return STATUS_NO_MEMORY;
+    range_state_share(recovery->ranges[range], &recovery->hunt_pool);
+    return STATUS_OK;
 }
 
 static enum status apply_range(struct recovery *recovery, uint32_t range, uint64_t index,
@@ -359,7 +363,8 @@ static enum status read_back(struct recovery *recovery, uint32_t place, uint8_t 
     if (status != STATUS_OK)
         return status;
     bool ended = false;
-    status = state_reader_begin(&recovery->reader, group_at(place), recovery->config.index_secret);
+    status = state_reader_begin(&recovery->reader, group_at(place), recovery->config.index_secret,
+                                &recovery->hunt_pool);
     while (status == STATUS_OK && !ended) {
         const uint32_t bytes = snapshot_next(writer, chunk);
         if (bytes > 0)

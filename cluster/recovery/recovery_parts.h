@@ -25,6 +25,7 @@ struct recovery {
     struct settings settings; /* 0 ranges: not known yet */
     struct system_state *system;
     struct range_state *ranges[RANGES_MAX];
+    struct intern_pool hunt_pool; /* shared by the ranges */
     struct recovered_log {
         uint64_t index, term;        /* of the last entry */
         struct replica_set replicas; /* latest configuration in the log */

@@ -75,6 +75,7 @@ struct cluster {
     struct range_replica *range_replicas[RANGES_MAX]; /* NULL: no local replica */
     struct sweep sweeps[SWEEP_COUNT];
     struct flow flow;
+    struct intern_pool hunt_pool; /* the data about hunts that the ranges share */
 
     /* Requests. */
     struct router router;

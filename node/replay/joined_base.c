@@ -112,7 +112,7 @@ enum status joined_base_state(const struct joined *joined, const struct joined_b
     struct taking taking = {.state = &reader};
     uint64_t content;
     *ret_fault = status_name(STATUS_NO_MEMORY);
-    enum status status = state_reader_begin(&reader, base->id.group, joined->index_secret);
+    enum status status = state_reader_begin(&reader, base->id.group, joined->index_secret, NULL);
     if (status == STATUS_OK)
         status = read_base(joined, base, &taking, &content, ret_fault);
     if (status == STATUS_OK)

@@ -86,13 +86,13 @@ static uint64_t digest_hunt(const struct engine *engine, uint64_t seed, uint16_t
     uint64_t digest = chunk_digest(seed, &chunk);
     for (uint16_t i = 0; i < hunt->names_count; i++) {
         chunk_init(&chunk);
-        put_bytes(&chunk.writer, hunt->names[i].text, sizeof hunt->names[i].text);
-        put_u32(&chunk.writer, hunt->supply[i]);
-        put_u32(&chunk.writer, hunt->awarded[i]);
-        put_u32(&chunk.writer, hunt->returned[i]);
-        put_u64(&chunk.writer, hunt->first_epoch_plus_1[i]);
+        put_bytes(&chunk.writer, hunt_state_name(hunt, i)->text, sizeof(struct name));
+        put_u32(&chunk.writer, hunt_state_supply(hunt, i));
+        put_u32(&chunk.writer, hunt_state_awards(hunt, i)->awarded);
+        put_u32(&chunk.writer, hunt_state_awards(hunt, i)->returned);
+        put_u64(&chunk.writer, hunt->facts[i].first_epoch_plus_1);
         digest = chunk_digest(digest, &chunk);
-        digest = digest_awards(engine, digest, &hunt->awards[i]);
+        digest = digest_awards(engine, digest, &hunt_state_awards(hunt, i)->chain);
     }
     return digest_emoji(digest, hunt);
 }

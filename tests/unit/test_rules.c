@@ -45,7 +45,7 @@ static void scene_init(struct scene *scene)
     scene->player.id.bytes[0] = 1;
     scene->action = (struct action){.kind = ACTION_CLAIM, .seq = 1, .player = scene->player.id};
     scene->action.time_ms = T_MS;
-    scene->hunt = hunt_state_new(0);
+    scene->hunt = hunt_state_new(0, NULL);
     assert_non_null(scene->hunt);
     assert_int_equal(receipts_init(&scene->receipts, 8), STATUS_OK);
 }
@@ -472,19 +472,19 @@ static void classes_come_before_distance(void **state)
     near->window_to_ms = T_MS;
     far->has_window = false;
     far->supply = 2;
-    scene.hunt->awarded[1] = 2;
+    hunt_state_modify_awards(scene.hunt, 1)->awarded = 2;
     assert_int_equal(outcome(&scene), OUTCOME_SOLD_OUT);
     assert_int_equal(treasure_at(&scene, 6), 1);
 
     near->has_window = false;
     near->supply = 1;
-    scene.hunt->awarded[0] = 1;
-    scene.hunt->awarded[1] = 1;
+    hunt_state_modify_awards(scene.hunt, 0)->awarded = 1;
+    hunt_state_modify_awards(scene.hunt, 1)->awarded = 1;
     assert_int_equal(outcome(&scene), OUTCOME_PENDING);
     assert_int_equal(treasure_at(&scene, 6), 1);
 
     /* All of one class: the nearest again. */
-    scene.hunt->awarded[1] = 2;
+    hunt_state_modify_awards(scene.hunt, 1)->awarded = 2;
     assert_int_equal(outcome(&scene), OUTCOME_SOLD_OUT);
     assert_int_equal(treasure_at(&scene, 6), 0);
     scene.player.own = 3;
@@ -503,7 +503,7 @@ static void a_pending_treasure_gives_already_and_a_lost_one_does_not(void **stat
     assert_int_equal(outcome(&scene), OUTCOME_ALREADY);
     scene.player.pending = 0; /* lost */
     assert_int_equal(outcome(&scene), OUTCOME_PENDING);
-    scene.hunt->awarded[0] = 1;
+    hunt_state_modify_awards(scene.hunt, 0)->awarded = 1;
     assert_int_equal(outcome(&scene), OUTCOME_SOLD_OUT);
     scene_fini(&scene);
 }
@@ -517,7 +517,7 @@ static void supply_is_left_until_settled_awards_reach_it(void **state)
     const enum outcome expected[] = {OUTCOME_PENDING, OUTCOME_PENDING, OUTCOME_PENDING,
                                      OUTCOME_SOLD_OUT, OUTCOME_SOLD_OUT};
     for (uint32_t awarded = 0; awarded < 5; awarded++) {
-        scene.hunt->awarded[0] = awarded;
+        hunt_state_modify_awards(scene.hunt, 0)->awarded = awarded;
         assert_int_equal(outcome(&scene), expected[awarded]);
     }
     scene_fini(&scene);

@@ -84,8 +84,7 @@ static enum status give_state(struct cluster *cluster, struct range_replica *loc
         hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
         return STATUS_OK;
     }
-    local->state = range_state_new(settings, local->replica.number, cluster->config.index_secret);
-    return local->state != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    return replicas_new_state(cluster, local);
 }
 
 enum status system_settings_known(struct cluster *cluster)

@@ -187,7 +187,7 @@ static void begin_reading(struct system_copy *copy, uint64_t node, uint64_t inde
 {
     copy->giver = node;
     copy->asked = 0;
-    const enum status begun = state_reader_begin(&copy->reader, GROUP_SYSTEM, 0);
+    const enum status begun = state_reader_begin(&copy->reader, GROUP_SYSTEM, 0, NULL);
     copy->reading_index = begun == STATUS_OK ? index : 0;
 }
 

@@ -29,13 +29,9 @@ static enum status make_replica(struct cluster *cluster, uint32_t group, uint64_
         return added;
     cluster_note(cluster, NOTE_INFO, "created a replica of %s (number %llu)",
                  cluster_group_name(cluster, group), (unsigned long long)number);
-    if (group != GROUP_SYSTEM) {
-        struct range_replica *local = cluster->range_replicas[group];
-        local->state =
-            range_state_new(cluster_settings(cluster), group, cluster->config.index_secret);
-        if (local->state == NULL)
-            return STATUS_NO_MEMORY;
-    }
+    if (group != GROUP_SYSTEM &&
+        replicas_new_state(cluster, cluster->range_replicas[group]) != STATUS_OK)
+        return STATUS_NO_MEMORY;
     if (group == GROUP_SYSTEM && system_replica_made(cluster) != STATUS_OK)
         return STATUS_NO_MEMORY;
     const struct hard_state nothing = {.replica = number};

@@ -143,6 +143,16 @@ enum status replicas_add(struct cluster *cluster, uint32_t number, uint64_t repl
     return STATUS_OK;
 }
 
+enum status replicas_new_state(struct cluster *cluster, struct range_replica *local)
+{
+    local->state = range_state_new(cluster_settings(cluster), local->replica.number,
+                                   cluster->config.index_secret);
+    if (local->state == NULL)
+        return STATUS_NO_MEMORY;
+    range_state_share(local->state, &cluster->hunt_pool);
+    return STATUS_OK;
+}
+
 static uint32_t founding_level(const struct cluster_event *event)
 {
     return event->found.level != 0 ? event->found.level : RULES_NEWEST;

@@ -69,6 +69,8 @@ void replicas_free(struct cluster *cluster);
 void replicas_free_range(struct range_replica *local);
 void replicas_free_system(struct local_replica *replica);
 MUST_USE enum status replicas_add(struct cluster *cluster, uint32_t number, uint64_t replica);
+/* Gives a range's replica an empty state. Needs settings. */
+MUST_USE enum status replicas_new_state(struct cluster *cluster, struct range_replica *local);
 /* Handles EVENT_FOUND: bootstraps every group of a new cluster. */
 MUST_USE enum status replicas_bootstrap(struct cluster *cluster, const struct cluster_event *event);
 /* Starts a restored group. */

@@ -84,8 +84,8 @@ enum status restore_snapshot(struct cluster *cluster, const struct restored_chun
             return STATUS_CORRUPT;
         restoring->group = chunk->group;
         restoring->bytes = 0;
-        const enum status status =
-            state_reader_begin(&restoring->reader, chunk->group, cluster->config.index_secret);
+        const enum status status = state_reader_begin(
+            &restoring->reader, chunk->group, cluster->config.index_secret, &cluster->hunt_pool);
         if (status != STATUS_OK)
             return status;
     }

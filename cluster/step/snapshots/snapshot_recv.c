@@ -64,8 +64,8 @@ static bool begin(struct cluster *cluster, uint64_t node, const struct snapshot_
     if (!snapshot_file_can_begin(cluster) || !settings)
         return false;
     struct snapshot_recv *recv = &cluster->snapshot_recv;
-    if (state_reader_begin(&recv->reader, message->group, cluster->config.index_secret) !=
-        STATUS_OK)
+    if (state_reader_begin(&recv->reader, message->group, cluster->config.index_secret,
+                           &cluster->hunt_pool) != STATUS_OK)
         return false;
     recv->node = node;
     recv->raft_term = message->raft_term;

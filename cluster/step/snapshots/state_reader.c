@@ -2,7 +2,8 @@
 
 #include "cluster/raft/group.h"
 
-enum status state_reader_begin(struct state_reader *reader, uint32_t group, uint64_t index_secret)
+enum status state_reader_begin(struct state_reader *reader, uint32_t group, uint64_t index_secret,
+                               struct intern_pool *pool)
 {
     state_reader_end(reader);
     snapshot_reader_init(&reader->snapshot);
@@ -10,6 +11,8 @@ enum status state_reader_begin(struct state_reader *reader, uint32_t group, uint
         reader->system = system_restore_new(group);
     else
         reader->range = range_restore_new(group, index_secret);
+    if (reader->range != NULL)
+        range_restore_share(reader->range, pool);
     return state_reader_active(reader) ? STATUS_OK : STATUS_NO_MEMORY;
 }
 

@@ -28,9 +28,10 @@ struct read_state {
     struct system_state *system;
 };
 
-/* Discards any previous read. On STATUS_NO_MEMORY the reader is idle. */
+/* Discards any previous read. A range uses `pool`, which may be NULL, as in range_state_share(). On
+ * STATUS_NO_MEMORY the reader is idle. */
 MUST_USE enum status state_reader_begin(struct state_reader *reader, uint32_t group,
-                                        uint64_t index_secret);
+                                        uint64_t index_secret, struct intern_pool *pool);
 void state_reader_end(struct state_reader *reader);
 bool state_reader_active(const struct state_reader *reader);
 
