@@ -81,7 +81,12 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
         record.kind = RECORD_BACKUP;
         record.rules = 3;
     }
-    if (record.kind == RECORD_FOUND || record.kind == RECORD_DEFINE || record.kind == RECORD_MEMBER)
+    if (how == 0x7d) {
+        record.kind = RECORD_SETTINGS;
+        record.rules = LEVEL_SETTINGS;
+    }
+    if (record.kind == RECORD_FOUND || record.kind == RECORD_DEFINE ||
+        record.kind == RECORD_MEMBER || record.kind == RECORD_SETTINGS)
         body = fuzz_bytes(input, fuzz_u16(input) % 4096, &record.body_bytes);
     record.body = body;
     const size_t bytes = record_bytes(&record);
@@ -147,6 +152,9 @@ static void check_state(const struct system_state *state)
     const struct settings *settings = system_state_settings(state);
     check_placement(system_state_placement(state));
     CHECK(settings == NULL || settings_valid(settings));
+    const struct live_settings *live = system_state_live_settings(state);
+    CHECK(settings == NULL || live->players_max >= settings->players_max);
+    CHECK(live->players_max <= PLAYERS_MAX_LIMIT && live->round_trip_ms <= ROUND_TRIP_MS_MAX);
     CHECK(system_state_members(state) <= NODES_MAX);
     CHECK(system_state_hunts(state) <= HUNTS_MAX);
     for (uint32_t i = 0; i < system_state_hunts(state); i++) {
@@ -167,7 +175,6 @@ static void read_found(const uint8_t *data, size_t size)
     reader_init(&reader, data, size);
     if (!found_decode(&settings, members, &count, &reader) || !reader_done(&reader))
         return;
-    CHECK(reader_done(&reader));
     CHECK(settings_valid(&settings));
     writer_init(&writer, again, sizeof again);
     found_encode(&settings, members, count, &writer);
