@@ -107,6 +107,11 @@ void group_persisted(struct group *group, const struct group_turn *turn, uint64_
     group_leave(group, turn);
 }
 
+bool group_awaits_disk(const struct group *group)
+{
+    return !group->broken && group->write_ticket > group->durable_ticket;
+}
+
 void durable_report(struct group *group, const struct group_turn *turn)
 {
     /* libraft assumes that a candidate has no pending writes, and would return RAFT_SHUTDOWN. The

@@ -160,6 +160,9 @@ static struct follower *take_append(struct group *group, const struct held_messa
     }
     end_run(group, follower);
     follower->running = true;
+    const uint32_t at = (uint32_t)(follower - group->followers);
+    if (at >= group->runs_end)
+        group->runs_end = at + 1;
     follower->from = previous;
     follower->credits = CREDITS_PER_ACK;
     follower->next = *held;
@@ -302,17 +305,30 @@ static bool send_outbox(struct group *group, const struct group_turn *turn)
 void send_flush(struct group *group, const struct group_turn *turn)
 {
     bool sent = send_outbox(group, turn);
-    for (uint32_t i = 0; sent && i < REPLICA_SET_MAX; i++) {
+    for (uint32_t i = 0; sent && i < group->runs_end; i++) {
         if (group->followers[i].running)
             sent = send_run(group, turn, &group->followers[i]);
     }
+    while (group->runs_end > 0 && !group->followers[group->runs_end - 1].running)
+        group->runs_end--;
     group->sends_left = !sent;
+}
+
+bool group_has_unsent(const struct group *group)
+{
+    for (uint32_t i = 0; group->role == GROUP_LEADER && i < group->runs_end; i++) {
+        const struct follower *follower = &group->followers[i];
+        if (follower->running && follower->next.message.append.count > 0 &&
+            !is_away(group, follower))
+            return true;
+    }
+    return false;
 }
 
 bool send_wants(const struct group *group, uint64_t *ret_first, uint64_t *ret_last,
                 uint32_t *ret_bytes_max)
 {
-    for (uint32_t i = 0; group->role == GROUP_LEADER && i < REPLICA_SET_MAX; i++) {
+    for (uint32_t i = 0; group->role == GROUP_LEADER && i < group->runs_end; i++) {
         const struct follower *follower = &group->followers[i];
         const uint64_t first = follower->next.message.append.previous_index + 1;
         if (!is_running(group, follower) || first >= group->tail.first)

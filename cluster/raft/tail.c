@@ -47,12 +47,11 @@ void tail_append(struct tail *tail, const struct log_entry *entry, void *block)
     CHECK(block != NULL);
     if (tail->count == tail->capacity)
         grow(tail);
-    const uint64_t before =
-        tail->count > 0 ? slot_at(tail, tail->count - 1)->end_bytes : tail->gone_bytes;
+    tail->end_bytes += entry->bytes;
     *slot_at(tail, tail->count) = (struct tail_slot){
         .entry = *entry,
         .block = block,
-        .end_bytes = before + entry->bytes,
+        .end_bytes = tail->end_bytes,
     };
     tail->count++;
 }
@@ -72,7 +71,7 @@ uint64_t tail_last(const struct tail *tail)
 
 uint64_t tail_bytes(const struct tail *tail)
 {
-    return tail->count > 0 ? slot_at(tail, tail->count - 1)->end_bytes - tail->gone_bytes : 0;
+    return tail->end_bytes - tail->gone_bytes;
 }
 
 uint64_t tail_bytes_after(const struct tail *tail, uint64_t index)
@@ -96,7 +95,9 @@ void tail_truncate(struct tail *tail, uint64_t from)
 {
     CHECK(from > 0);
     while (tail->count > 0 && tail_last(tail) >= from) {
-        void *block = slot_at(tail, tail->count - 1)->block;
+        const struct tail_slot *slot = slot_at(tail, tail->count - 1);
+        void *block = slot->block;
+        tail->end_bytes -= slot->entry.bytes;
         tail->count--;
         release_unless_shared(tail, block, tail->count > 0 ? tail->count - 1 : 0);
     }

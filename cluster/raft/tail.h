@@ -27,6 +27,7 @@ struct tail {
     uint32_t head, count;
     uint64_t first;      /* index of the oldest entry, or of the next one if empty */
     uint64_t gone_bytes; /* end_bytes of the entry before `first` */
+    uint64_t end_bytes;  /* of the newest entry, or gone_bytes; saves reading a slot */
     void **released;     /* blocks awaiting tail_release() */
     uint32_t released_count, released_capacity;
 };

@@ -58,6 +58,7 @@ struct cluster *cluster_new(const struct cluster_config *config)
     level_begin(cluster);
     watermark_begin(cluster);
     moves_begin(cluster);
+    worklists_begin(cluster);
     cluster->system = system_state_new();
     if (cluster->system == NULL || forward_begin(cluster) != STATUS_OK ||
         membership_begin(cluster) != STATUS_OK) {
@@ -309,6 +310,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
         snapshot_file_written(cluster, event);
         return STATUS_OK;
     case EVENT_SNAPSHOT_STORED:
+        hunt_numbers_changed(cluster, event->snapshot.group); /* it may be installed */
         return snapshot_file_stored(cluster, event);
     }
     UNREACHABLE();
@@ -328,8 +330,9 @@ enum status cluster_step(struct cluster *cluster, const struct now *now,
     /* Batching an action changes no group, and happens thousands of times per turn. */
     const bool gathered = (event->kind == EVENT_ACTIONS || event->kind == EVENT_FORWARD) &&
                           cluster->proposed_bytes == proposed_bytes;
-    if (status == STATUS_OK && cluster->started && !gathered && !quiesce_keeps(cluster, event))
-        status = dispatch_work(cluster);
+    if (status == STATUS_OK && cluster->started && !gathered)
+        status = dispatch_work(cluster, event);
+    worklists_update(cluster);
     /* Mark the directory no later than the first write that older programs cannot read. */
     if (cluster->started) {
         level_mark(cluster, cluster_level(cluster));
@@ -370,12 +373,7 @@ bool cluster_busy(const struct cluster *cluster)
 
 bool cluster_gathered(const struct cluster *cluster)
 {
-    for (uint32_t i = 0; i < cluster->range_end; i++) {
-        const struct range_replica *local = cluster->range_replicas[i];
-        if (local != NULL && local->actions.batch.count > 0)
-            return true;
-    }
-    return cluster->forwards.fresh;
+    return cluster->forwards.fresh || !range_set_empty(&cluster->worklists.batched);
 }
 
 bool cluster_must_forward(const struct cluster *cluster)
@@ -385,12 +383,7 @@ bool cluster_must_forward(const struct cluster *cluster)
 
 uint32_t cluster_in_flight(const struct cluster *cluster)
 {
-    uint32_t in_flight = 0;
-    for (uint32_t i = 0; i < cluster->range_end; i++) {
-        if (cluster->range_replicas[i] != NULL)
-            in_flight += cluster->range_replicas[i]->actions.in_flight;
-    }
-    return in_flight;
+    return cluster->worklists.in_flight;
 }
 
 void cluster_memory(const struct cluster *cluster, struct cluster_memory *ret_memory)

@@ -7,6 +7,7 @@
 #include "cluster/step/hunts/epochs.h"
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/requests/forward.h"
+#include "cluster/step/requests/hunt_numbers.h"
 #include "cluster/step/requests/join_quota.h"
 #include "cluster/step/hunts/frozen.h"
 #include "cluster/step/replicas/grow.h"
@@ -50,11 +51,7 @@ void dispatch_log_read(struct cluster *cluster, const struct cluster_event *even
 
 void dispatch_sweep(struct cluster *cluster, enum sweep_kind kind)
 {
-    struct sweep *sweep = &cluster->sweeps[kind];
-    /* A sweep in progress finishes and then runs once more. */
-    if (sweep->active)
-        sweep->again = true;
-    sweep->active = true;
+    cluster->dispatch.sweeps[kind].wanted = true;
 }
 
 /* Proposals of an earlier term may be lost, so a new term forgets them. */
@@ -79,8 +76,10 @@ void dispatch_node_gone(struct cluster *cluster, uint64_t node)
     quiesce_wake(cluster);
     for (uint32_t place = 0; place <= cluster->range_end; place++) {
         const struct local_replica *replica = replicas_at(cluster, place);
-        if (replica != NULL)
-            group_node_gone(replica->group, cluster_now_ms(cluster), node);
+        if (replica == NULL)
+            continue;
+        group_node_gone(replica->group, cluster_raft_ms(cluster), node);
+        worklists_touch(cluster, replica->number);
     }
 }
 
@@ -88,7 +87,9 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
 {
     tick_group(cluster, local->replica.group);
     enter_term(cluster, local);
-    if (local->state == NULL || !group_leads(local->replica.group))
+    const bool concerned = cluster->dispatch.full_tick ||
+                           range_set_has(&cluster->dispatch.active, local->replica.number);
+    if (!concerned || local->state == NULL || !group_leads(local->replica.group))
         return;
     epochs_tick_range(cluster, local);
     settle_tick_range(cluster, local);
@@ -102,11 +103,35 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
         grow_transfer_leadership(cluster, local->replica.group);
 }
 
+static bool snapshots_busy(const struct cluster *cluster)
+{
+    return cluster->snapshot_file.phase != SNAPSHOT_IDLE || cluster->snapshot_send.active;
+}
+
+/* Finding the next snapshot to take or send means looking at every range. That waits for a full
+ * tick, unless another snapshot may just have finished. */
+static void tick_snapshots(struct cluster *cluster)
+{
+    struct dispatch *dispatch = &cluster->dispatch;
+    const bool look = dispatch->full_tick || dispatch->snapshots_busy;
+    if (look) {
+        purge_tick(cluster);
+        snapshots_tick(cluster);
+    }
+    snapshot_recv_tick(cluster);
+    if (look)
+        snapshot_send_tick(cluster);
+    dispatch->snapshots_busy = snapshots_busy(cluster);
+}
+
 /* Ticks the system group and the node-wide modules, once per sweep. */
 static void tick_node(struct cluster *cluster)
 {
     forward_flush(cluster);
-    stale_reads_tick(cluster);
+    if (cluster->dispatch.full_tick) {
+        stale_reads_tick(cluster);
+        hunt_numbers_tick(cluster);
+    }
     scatter_tick(cluster);
     player_commands_tick(cluster);
     if (cluster->system_replica != NULL) {
@@ -127,57 +152,112 @@ static void tick_node(struct cluster *cluster)
     epochs_tick(cluster);
     frozen_tick(cluster);
     settle_tick(cluster);
-    purge_tick(cluster);
-    snapshots_tick(cluster);
-    snapshot_recv_tick(cluster);
-    snapshot_send_tick(cluster);
+    tick_snapshots(cluster);
 }
 
-/* Sweeps one position: a range or, at range_end, the system group and the node. */
-static void sweep_one(struct cluster *cluster, enum sweep_kind kind, uint32_t place)
+static uint64_t full_tick_ms(const struct cluster *cluster)
+{
+    const uint32_t ranges = cluster->range_end > 0 ? cluster->range_end : 1;
+    return (uint64_t)FULL_TICK_MS * ((ranges + FULL_TICK_RANGES - 1) / FULL_TICK_RANGES);
+}
+
+uint64_t dispatch_next_full_tick_ms(const struct cluster *cluster)
+{
+    return (cluster_raft_ms(cluster) / full_tick_ms(cluster) + 1) * full_tick_ms(cluster);
+}
+
+static struct tick_inputs tick_inputs(const struct cluster *cluster)
+{
+    struct tick_inputs inputs = {
+        .period = cluster_raft_ms(cluster) / full_tick_ms(cluster),
+        .system_index = system_known_index(cluster),
+        .yields = cluster->stopping || clocks_skewed(cluster),
+    };
+    const struct settings *settings = cluster_settings(cluster);
+    if (settings != NULL)
+        inputs.epoch = epoch_of(hlc_from_us(cluster->now.physical_us), settings->epoch_ms);
+    if (cluster_merge(cluster) != NULL)
+        (void)merge_complete(cluster_merge(cluster), &inputs.complete_epoch);
+    return inputs;
+}
+
+static void choose_ticked(struct cluster *cluster, struct range_set *ret_ranges)
+{
+    struct dispatch *dispatch = &cluster->dispatch;
+    const struct tick_inputs last = dispatch->inputs, inputs = tick_inputs(cluster);
+    dispatch->inputs = inputs;
+    dispatch->full_tick = inputs.period != last.period || inputs.epoch != last.epoch ||
+                          inputs.complete_epoch != last.complete_epoch ||
+                          inputs.system_index != last.system_index || inputs.yields || last.yields;
+    dispatch->active = cluster->worklists.active;
+    cluster->worklists.active = (struct range_set){0};
+    *ret_ranges = dispatch->active;
+    worklists_add_due(cluster, dispatch->full_tick ? UINT64_MAX : cluster_raft_ms(cluster),
+                      ret_ranges);
+}
+
+static void begin_sweep(struct cluster *cluster, enum sweep_kind kind)
+{
+    struct sweep *sweep = &cluster->dispatch.sweeps[kind];
+    sweep->wanted = false;
+    sweep->running = true;
+    worklists_update(cluster);
+    if (kind == SWEEP_TICK)
+        choose_ticked(cluster, &sweep->left);
+    else if (kind == SWEEP_PERSISTED)
+        sweep->left = cluster->worklists.unsynced;
+    else
+        sweep->left = cluster->worklists.batched;
+}
+
+static void report_persisted(struct cluster *cluster, struct group *group)
 {
     const struct group_turn turn = cluster_group_turn(cluster);
-    const struct local_replica *replica = replicas_at(cluster, place);
-    const bool last = place == cluster->range_end;
-    if (replica == NULL && !last)
-        return;
-    switch (kind) {
-    case SWEEP_PERSISTED:
-        if (replica != NULL)
-            group_persisted(replica->group, &turn, cluster->persisted_ticket);
-        break;
-    case SWEEP_TICK:
-        if (last)
-            tick_node(cluster);
-        else
-            tick_range(cluster, cluster->range_replicas[place]);
-        break;
-    case SWEEP_FLUSH:
-        if (last)
-            forward_flush(cluster);
-        else
-            actions_flush(cluster, cluster->range_replicas[place]);
-        break;
-    case SWEEP_COUNT:
-        UNREACHABLE();
+    group_persisted(group, &turn, cluster->persisted_ticket);
+}
+
+static void sweep_range(struct cluster *cluster, enum sweep_kind kind, uint32_t range)
+{
+    struct range_replica *local = cluster->range_replicas[range];
+    if (local == NULL)
+        worklists_touch(cluster, range); /* removes a dropped replica from the lists */
+    else if (kind == SWEEP_TICK)
+        tick_range(cluster, local);
+    else if (kind == SWEEP_PERSISTED)
+        report_persisted(cluster, local->replica.group);
+    else
+        actions_flush(cluster, local);
+}
+
+static void sweep_node(struct cluster *cluster, enum sweep_kind kind)
+{
+    if (kind == SWEEP_TICK) {
+        tick_node(cluster);
+        worklists_update(cluster);
+        quiesce_ticked(cluster);
+    } else if (kind == SWEEP_FLUSH) {
+        forward_flush(cluster);
+    } else if (cluster->system_replica != NULL) {
+        report_persisted(cluster, cluster->system_replica->group);
     }
 }
 
 /* Returns false if the turn is full; the sweep resumes in the next one. */
 static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
 {
-    struct sweep *sweep = &cluster->sweeps[kind];
-    while (sweep->active) {
-        for (; sweep->next <= cluster->range_end; sweep->next++) {
-            if (!cluster_has_capacity(cluster))
-                return false;
-            sweep_one(cluster, kind, sweep->next);
+    struct sweep *sweep = &cluster->dispatch.sweeps[kind];
+    for (uint32_t range = 0; sweep->running || sweep->wanted;) {
+        if (!cluster_has_capacity(cluster))
+            return false;
+        if (!sweep->running) {
+            begin_sweep(cluster, kind);
+            range = 0;
         }
-        sweep->next = 0;
-        sweep->active = sweep->again;
-        sweep->again = false;
-        if (kind == SWEEP_TICK)
-            quiesce_ticked(cluster);
+        sweep->running = range_set_take(&sweep->left, &range);
+        if (sweep->running)
+            sweep_range(cluster, kind, range);
+        else
+            sweep_node(cluster, kind);
     }
     return true;
 }
@@ -187,15 +267,20 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
 {
     struct range_applied applied;
     const struct engine *engine = range_state_engine(local->state);
+    const uint64_t open_epoch = range_state_open_epoch(local->state);
     const enum status status =
         range_state_apply(local->state, index, entry, &cluster->arena, &applied);
     if (status != STATUS_OK)
         return status;
     hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
+    if (group_role(local->replica.group) == GROUP_LEADER)
+        range_set_add(&cluster->worklists.active, local->replica.number);
     /* Deleting a hunt replaces the engine (ranges/range_ended.h). */
     if (engine != range_state_engine(local->state) ||
         (applied.kind == RECORD_ERASE && !applied.ignored && applied.done.status == STATUS_OK))
         purge_note(&local->replica, range_state_open_epoch(local->state));
+    if (applied.kind != RECORD_ACTIONS || open_epoch != range_state_open_epoch(local->state))
+        hunt_numbers_changed(cluster, local->replica.number);
     rollout_applied_range(local, index);
     settle_applied(cluster, &applied);
     actions_applied(cluster, local, index, entry->term, &applied);
@@ -233,10 +318,13 @@ static enum status apply_all(struct cluster *cluster)
         if (status != STATUS_OK)
             return status;
     }
+    worklists_update(cluster);
     if (cluster_settings(cluster) == NULL)
         return STATUS_OK;
-    for (uint32_t i = 0; i < cluster->range_end; i++) {
-        struct range_replica *local = cluster->range_replicas[i];
+    for (uint32_t range = 0;
+         cluster_has_capacity(cluster) && range_set_take(&cluster->worklists.ready, &range);) {
+        worklists_touch(cluster, range); /* lists it again if work remains */
+        struct range_replica *local = cluster->range_replicas[range];
         if (local == NULL)
             continue;
         if (group_has_committed(local->replica.group)) {
@@ -253,33 +341,35 @@ static enum status apply_all(struct cluster *cluster)
 static bool work_left(const struct cluster *cluster)
 {
     for (int kind = 0; kind < SWEEP_COUNT; kind++) {
-        if (cluster->sweeps[kind].active)
+        if (cluster->dispatch.sweeps[kind].running || cluster->dispatch.sweeps[kind].wanted)
             return true;
     }
     if (cluster->system_replica != NULL && group_has_committed(cluster->system_replica->group))
         return true;
-    if (cluster_settings(cluster) == NULL)
-        return false;
-    for (uint32_t i = 0; i < cluster->range_end; i++) {
-        if (cluster->range_replicas[i] != NULL &&
-            group_has_committed(cluster->range_replicas[i]->replica.group))
-            return true;
-    }
-    return false;
+    return cluster_settings(cluster) != NULL && !range_set_empty(&cluster->worklists.ready);
 }
 
-enum status dispatch_work(struct cluster *cluster)
+/* Creating and dropping replicas looks at all ranges, and may have to wait for the disk. */
+static bool may_change_replicas(const struct cluster_event *event)
+{
+    const struct message *message = event->kind == EVENT_MESSAGE ? event->received.message : NULL;
+    return message == NULL || message->kind != MESSAGE_GROUP ||
+           message->group.group == GROUP_SYSTEM;
+}
+
+enum status dispatch_work(struct cluster *cluster, const struct cluster_event *event)
 {
     for (int kind = 0; kind < SWEEP_COUNT; kind++) {
         if (!run_sweep(cluster, (enum sweep_kind)kind))
             break;
     }
     const enum status status = apply_all(cluster);
-    if (status == STATUS_OK) {
-        snapshots_work(cluster);
-        snapshot_send_work(cluster);
-    }
+    if (status != STATUS_OK)
+        return status;
+    snapshots_work(cluster);
+    snapshot_send_work(cluster);
+    worklists_update(cluster);
     cluster->effects->more = work_left(cluster);
-    return status == STATUS_OK && cluster->growing.replicas_due ? grow_make_replicas(cluster)
-                                                                : status;
+    return cluster->growing.replicas_due && may_change_replicas(event) ? grow_make_replicas(cluster)
+                                                                       : STATUS_OK;
 }

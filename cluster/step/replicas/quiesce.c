@@ -9,7 +9,7 @@
 /* The tick interval while busy. Ticks drive epochs, rollouts and moves. */
 #define TICK_US UINT64_C(10000)
 
-/* The longest tick interval while idle, and thus the most that periodic work is delayed. */
+/* The longest tick interval while idle. */
 #define QUIESCENT_TICK_US UINT64_C(50000)
 
 /* The idle time before quiescing. A tick that finds work causes activity, here or at a peer. */
@@ -51,19 +51,12 @@ static bool is_quiet(const struct cluster *cluster, const struct cluster_event *
     return !cluster->effects->more;
 }
 
-bool quiesce_keeps(const struct cluster *cluster, const struct cluster_event *event)
-{
-    if (!cluster->quiesce.quiescent || event->kind != EVENT_MESSAGE || !is_quiet(cluster, event))
-        return false;
-    const struct message *message = event->received.message;
-    if (message->kind != MESSAGE_GROUP)
-        return true;
-    const struct range_replica *local = cluster_range_replica(cluster, message->group.group);
-    return local != NULL && !group_has_committed(local->replica.group);
-}
-
 void quiesce_stepped(struct cluster *cluster, const struct cluster_event *event)
 {
+    /* Starting many groups takes long, so the first tick can be late too. */
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (cluster->started && cluster->raft_clock.stops_ms == 0)
+        raft_clock_expect_tick(&cluster->raft_clock, now_ms, now_ms);
     if (!is_quiet(cluster, event))
         quiesce_wake(cluster);
     else if (cluster->started) /* gossip may have updates to relay */
@@ -77,15 +70,13 @@ static bool is_quiescent(const struct cluster *cluster)
            !cluster_has_work(cluster);
 }
 
+/* Returns the monotonic time of the next Raft timer or full tick. */
 static uint64_t next_group_us(const struct cluster *cluster)
 {
-    uint64_t next_ms = UINT64_MAX / 1000;
-    for (uint32_t place = 0; place <= cluster->range_end; place++) {
-        const struct local_replica *replica = replicas_at(cluster, place);
-        if (replica != NULL)
-            next_ms = earlier(next_ms, group_next_tick(replica->group));
-    }
-    return next_ms * 1000;
+    uint64_t next_ms = earlier(dispatch_next_full_tick_ms(cluster), worklists_next_due_ms(cluster));
+    if (cluster->system_replica != NULL)
+        next_ms = earlier(next_ms, group_next_tick(cluster->system_replica->group));
+    return (next_ms + cluster_now_ms(cluster) - cluster_raft_ms(cluster)) * 1000;
 }
 
 bool cluster_quiescent(const struct cluster *cluster)
@@ -103,4 +94,5 @@ void quiesce_ticked(struct cluster *cluster)
         next_us = earlier(next_us, epochs_next_us(cluster));
     }
     cluster->next_tick_us = earlier(next_us, next_group_us(cluster));
+    raft_clock_expect_tick(&cluster->raft_clock, now_us / 1000, cluster->next_tick_us / 1000);
 }

@@ -20,9 +20,6 @@ struct quiesce {
 /* Records activity that needs frequent ticks. */
 void quiesce_wake(struct cluster *cluster);
 
-/* Returns true if the node is idle and the event was a heartbeat that needs no further work. */
-bool quiesce_keeps(const struct cluster *cluster, const struct cluster_event *event);
-
 /* Called after each step, to detect activity in the event or its effects. */
 void quiesce_stepped(struct cluster *cluster, const struct cluster_event *event);
 

@@ -182,6 +182,8 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
     }
     struct action logged = *action;
     spell_emoji(local, &logged);
+    if (batch->count == 0)
+        worklists_touch(cluster, range);
     batch_add(batch, &logged, origin);
     return TAKEN;
 }
@@ -252,6 +254,7 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
     *local->actions.flights_end = flight;
     local->actions.flights_end = &flight->next;
     local->actions.in_flight += flight->count;
+    cluster->worklists.in_flight += flight->count;
     batch->count = 0;
     batch->used = 0;
 }
@@ -285,13 +288,15 @@ static void reply_to_flight(struct cluster *cluster, const struct flight *flight
     forward_answer(cluster, flight, results);
 }
 
-static struct flight *pop_flight(struct range_actions *actions)
+static struct flight *pop_flight(struct cluster *cluster, struct range_replica *local)
 {
+    struct range_actions *actions = &local->actions;
     struct flight *flight = actions->flights;
     actions->flights = flight->next;
     if (actions->flights == NULL)
         actions->flights_end = &actions->flights;
     actions->in_flight -= flight->count;
+    cluster->worklists.in_flight -= flight->count;
     return flight;
 }
 
@@ -299,7 +304,7 @@ void actions_applied(struct cluster *cluster, struct range_replica *local, uint6
                      uint64_t term, const struct range_applied *applied)
 {
     while (local->actions.flights != NULL && local->actions.flights->index <= index) {
-        struct flight *flight = pop_flight(&local->actions);
+        struct flight *flight = pop_flight(cluster, local);
         const bool ours =
             flight->index == index && flight->term == term && applied->count == flight->count;
         membership_count_actions(cluster, flight->count);
@@ -325,12 +330,13 @@ static void drop_batch(struct cluster *cluster, struct range_replica *local)
 
 void actions_check_term(struct cluster *cluster, struct range_replica *local)
 {
+    worklists_touch(cluster, local->replica.number);
     const bool leads = group_role(local->replica.group) == GROUP_LEADER;
     const uint64_t term = group_term(local->replica.group);
     while (local->actions.flights != NULL && (!leads || local->actions.flights->term != term)) {
         if (!cluster_has_capacity(cluster))
             return;
-        struct flight *flight = pop_flight(&local->actions);
+        struct flight *flight = pop_flight(cluster, local);
         reply_to_flight(cluster, flight, NULL);
         free(flight);
     }
@@ -350,8 +356,11 @@ bool actions_finished(const struct range_actions *actions)
 
 void actions_free(struct range_actions *actions)
 {
-    while (actions->flights != NULL)
-        free(pop_flight(actions));
+    while (actions->flights != NULL) {
+        struct flight *flight = actions->flights;
+        actions->flights = flight->next;
+        free(flight);
+    }
     free(actions->batch.bytes);
     free(actions->batch.keys);
     free(actions->batch.origins);
