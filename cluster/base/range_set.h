@@ -30,6 +30,20 @@ static inline void range_set_drop(struct range_set *set, uint32_t range)
         set->words[range / 64] &= ~(UINT64_C(1) << (range % 64));
 }
 
+/* Removes the lowest member from *range on, and stores it there. Returns false if there is none. */
+static inline bool range_set_take(struct range_set *set, uint32_t *range)
+{
+    uint64_t mask = UINT64_MAX << (*range % 64);
+    for (uint32_t i = *range / 64; i < RANGE_SET_WORDS; i++, mask = UINT64_MAX) {
+        if ((set->words[i] & mask) == 0)
+            continue;
+        *range = 64 * i + (uint32_t)__builtin_ctzll(set->words[i] & mask);
+        range_set_drop(set, *range);
+        return true;
+    }
+    return false;
+}
+
 static inline bool range_set_empty(const struct range_set *set)
 {
     uint64_t any = 0;

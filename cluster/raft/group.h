@@ -67,6 +67,7 @@
 
 #include "cluster/base/arena.h"
 #include "cluster/base/bounds.h"
+#include "cluster/base/range_set.h"
 #include "cluster/base/status.h"
 #include "cluster/raft/flow.h"
 #include "cluster/raft/group_base.h"
@@ -98,9 +99,10 @@ struct group_config {
 /* Context of a call: the time, the ticket, and where its effects go. */
 struct group_turn {
     uint64_t now_ms;
-    uint64_t ticket;         /* above 0; increases with each turn */
-    struct effects *effects; /* must have space for GROUP_EFFECTS_MAX at each call */
-    struct arena *arena;     /* lives until the end of the turn */
+    uint64_t ticket;          /* above 0; increases with each turn */
+    struct effects *effects;  /* must have space for GROUP_EFFECTS_MAX at each call */
+    struct arena *arena;      /* lives until the end of the turn */
+    struct range_set *called; /* if not NULL, a range's group adds its number */
 };
 
 /* Maximum effects per call. Excess messages are sent by the next call, and group_next_tick() is due
@@ -170,6 +172,12 @@ void group_receive(struct group *group, const struct group_turn *turn,
 
 /* Reports that all writes through `ticket` are durable. */
 void group_persisted(struct group *group, const struct group_turn *turn, uint64_t ticket);
+
+/* Returns true if a write is pending. Otherwise group_persisted() can be omitted. */
+bool group_awaits_disk(const struct group *group);
+
+/* Returns true if entries for a follower are held back, until a reply or a later tick. */
+bool group_has_unsent(const struct group *group);
 
 /* Delivers the result of READ_LOG: entries from index `first` on, which are copied. A result made
  * obsolete by a truncation is ignored. If there are no entries, or they differ from those written,

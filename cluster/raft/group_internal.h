@@ -117,6 +117,7 @@ struct group {
     uint64_t elected_ms;
     uint64_t heartbeat_ms; /* time of our last heartbeat */
     struct follower followers[REPLICA_SET_MAX];
+    uint32_t runs_end;            /* no follower from this position on is running */
     uint64_t leader, leader_term; /* sender and term of the last AppendEntries */
     uint64_t leader_heard_ms;     /* when it arrived */
     uint64_t leader_node;         /* the sender's node */

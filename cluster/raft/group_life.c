@@ -39,6 +39,8 @@ bool group_enter(struct group *group, const struct group_turn *turn)
     CHECK(effects_have_space(turn->effects, GROUP_EFFECTS_MAX));
     CHECK(turn->ticket > 0);
     CHECK(turn->ticket >= group->turn_ticket);
+    if (turn->called != NULL)
+        range_set_add(turn->called, group->config.group);
     /* A new ticket means a new turn, so the previous turn's effects are no longer referenced. */
     if (turn->ticket > group->turn_ticket) {
         group->turn_ticket = turn->ticket;

@@ -193,10 +193,17 @@ enum status replica_set_decode(struct replica_set *set, const uint8_t *data, siz
 
 void replica_address_format(char text[REPLICA_ADDRESS_BYTES], uint64_t number, uint64_t node)
 {
-    const int length =
-        snprintf(text, REPLICA_ADDRESS_BYTES, "%" PRIu64 "@%016" PRIx64, number, node);
-    CHECK(length > 0);
-    CHECK(length < REPLICA_ADDRESS_BYTES);
+    /* This runs for every Raft message, where snprintf() would be a tenth of the cost. */
+    size_t digits = 1;
+    for (uint64_t rest = number; rest >= 10; rest /= 10)
+        digits++;
+    CHECK(digits + 1 + 16 < REPLICA_ADDRESS_BYTES);
+    for (size_t i = digits; i-- > 0; number /= 10)
+        text[i] = (char)('0' + number % 10);
+    text[digits] = '@';
+    for (size_t i = 16; i > 0; i--, node >>= 4)
+        text[digits + i] = "0123456789abcdef"[node & 15];
+    text[digits + 1 + 16] = '\0';
 }
 
 static bool parse_decimal(const char *text, size_t length, uint64_t *ret)
@@ -213,13 +220,12 @@ static bool parse_decimal(const char *text, size_t length, uint64_t *ret)
 
 static bool parse_hex(const char *text, size_t length, uint64_t *ret)
 {
-    static const char digits[] = "0123456789abcdef";
     uint64_t value = 0;
     for (size_t i = 0; i < length; i++) {
-        const char *digit = text[i] != 0 ? strchr(digits, text[i]) : NULL;
-        if (digit == NULL)
+        const bool decimal = text[i] >= '0' && text[i] <= '9';
+        if (!decimal && (text[i] < 'a' || text[i] > 'f'))
             return false;
-        value = value << 4 | (uint64_t)(digit - digits);
+        value = value << 4 | (uint64_t)(decimal ? text[i] - '0' : text[i] - 'a' + 10);
     }
     *ret = value;
     return length == 16;

@@ -15,13 +15,19 @@ uint64_t cluster_now_ms(const struct cluster *cluster)
     return cluster->now.monotonic_us / 1000;
 }
 
+uint64_t cluster_raft_ms(const struct cluster *cluster)
+{
+    return raft_clock_read(&cluster->raft_clock, cluster_now_ms(cluster));
+}
+
 struct group_turn cluster_group_turn(struct cluster *cluster)
 {
     return (struct group_turn){
-        .now_ms = cluster_now_ms(cluster),
+        .now_ms = cluster_raft_ms(cluster),
         .ticket = cluster->ticket,
         .effects = cluster->effects,
         .arena = &cluster->arena,
+        .called = &cluster->worklists.touched,
     };
 }
 
@@ -39,15 +45,9 @@ bool cluster_has_work(const struct cluster *cluster)
 {
     if (!cluster->started)
         return false;
-    for (uint32_t i = 0; i < cluster->range_end; i++) {
-        const struct range_replica *local = cluster->range_replicas[i];
-        if (local != NULL && (local->actions.batch.count > 0 || local->actions.flights != NULL ||
-                              local->waiters != NULL))
-            return true;
-    }
-    return !rollout_finished(cluster) || cluster->forwards.count > 0 ||
-           cluster->scatters.count > 0 || cluster->player_commands.count > 0 ||
-           grow_handing_over(cluster);
+    return !range_set_empty(&cluster->worklists.serving) || !rollout_finished(cluster) ||
+           cluster->forwards.count > 0 || cluster->scatters.count > 0 ||
+           cluster->player_commands.count > 0 || grow_handing_over(cluster);
 }
 
 struct effect *cluster_send(struct cluster *cluster, uint64_t node, const struct message *message)

@@ -35,8 +35,11 @@
 #include "cluster/step/reads/scatter.h"
 #include "cluster/step/replicas/planning.h"
 #include "cluster/step/replicas/quiesce.h"
+#include "cluster/step/replicas/raft_clock.h"
 #include "cluster/step/replicas/restore.h"
+#include "cluster/step/replicas/worklists.h"
 #include "cluster/step/hunts/rollout.h"
+#include "cluster/step/requests/hunt_numbers.h"
 #include "cluster/step/requests/router.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/snapshots/purge.h"
@@ -61,6 +64,7 @@ struct cluster {
     size_t proposed_bytes; /* proposed in this turn */
     uint64_t next_tick_us;
     struct quiesce quiesce;
+    struct raft_clock raft_clock;
     uint64_t skewed_messages; /* dropped for stamps too far ahead */
     bool started, stopping;
     uint64_t stopping_ms; /* when stopping began */
@@ -73,12 +77,14 @@ struct cluster {
     uint64_t system_term;                 /* the last term as the system group's leader */
     uint32_t range_end;                   /* highest range + 1 */
     struct range_replica *range_replicas[RANGES_MAX]; /* NULL: no local replica */
-    struct sweep sweeps[SWEEP_COUNT];
+    struct worklists worklists;
+    struct dispatch dispatch;
     struct flow flow;
     struct intern_pool hunt_pool; /* the data about hunts that the ranges share */
 
     /* Requests. */
     struct router router;
+    struct hunt_numbers hunt_numbers;
     struct stale_reads stale_reads;
     struct forwards forwards;
     struct scatters scatters;
@@ -120,6 +126,8 @@ struct cluster {
 };
 
 uint64_t cluster_now_ms(const struct cluster *cluster);
+/* The time of the local groups, and of group_heard_ms() (replicas/raft_clock.h). */
+uint64_t cluster_raft_ms(const struct cluster *cluster);
 struct group_turn cluster_group_turn(struct cluster *cluster);
 
 /* Returns true if the effect list, the arena and the turn's write batch have capacity for one more

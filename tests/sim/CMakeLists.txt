@@ -28,6 +28,7 @@ cairn_library(cairn_sim SYSTEM
         range_play.c
         recover_disks.c
         rig.c
+        worklists_check.c
         world.c
         world_caps.c
         world_check.c
@@ -131,6 +132,7 @@ cairn_sim_test(stalls cairn_node)
 cairn_sim_test(tokens)
 cairn_sim_test(unled)
 cairn_sim_test(what_if)
+cairn_sim_test(worklists)
 cairn_sim_test(world)
 
 cairn_slow_tests(sim_world 40 sim_more_three_nodes 30 sim_members 20 sim_differential 20)

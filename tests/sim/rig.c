@@ -9,6 +9,7 @@
 #include "cluster/purge.h"
 #include "tests/sim/disk_snapshot.h"
 #include "tests/sim/mail.h"
+#include "tests/sim/worklists_check.h"
 
 #define STEP_US       1000
 #define LATE_US       5000
@@ -17,6 +18,9 @@
 #define FIRST_NODE_ID 500
 #define STRANGER_ID   400
 #define REDIAL_US     100000
+
+/* With more ranges, checking the work lists after every step would dominate a test. */
+#define CHECKED_RANGES_MAX 16
 
 struct rig_letter {
     struct rig_letter *next; /* in the order of sending */
@@ -341,6 +345,8 @@ static void step(struct rig *rig, uint32_t node, const struct cluster_event *eve
         }
         const struct now now = now_of(rig, node);
         CHECK(cluster_step(it->core, &now, &next, &rig->effects) == STATUS_OK);
+        if (rig->settings.ranges <= CHECKED_RANGES_MAX || next.kind == EVENT_TICK)
+            CHECK(worklists_check(it->core) == NULL);
         for (uint32_t i = 0; i < rig->effects.count; i++) {
             const struct effect *effect = &rig->effects.list[i];
             carry_out(rig, node, effect);

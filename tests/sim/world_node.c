@@ -4,6 +4,7 @@
 
 #include "cluster/base/check.h"
 #include "tests/sim/disk_snapshot.h"
+#include "tests/sim/worklists_check.h"
 #include "tests/sim/world_internal.h"
 
 /* Entries per RESTORE event. */
@@ -32,6 +33,9 @@ static void must_step(struct world *world, struct node *node, const struct clust
     if (status != STATUS_OK)
         world_fail(world, "node %u: step %d: %s", node->number, (int)event->kind,
                    status_name(status));
+    const char *missed = status == STATUS_OK ? worklists_check(node->core) : NULL;
+    if (missed != NULL)
+        world_fail(world, "node %u: step %d: %s", node->number, (int)event->kind, missed);
 }
 
 /* Log reads that the core requested. They are answered after the step's effects are performed. */

@@ -287,7 +287,7 @@ static void wait_for_barrier(struct cluster *cluster, struct range_replica *loca
         .waiter = {.kind = WAITER_READ, .token = query->token, .proposal = proposal},
         .query = *query,
     };
-    proposals_wait(local, &waiting->waiter);
+    proposals_wait(cluster, local, &waiting->waiter);
 }
 
 void query_take(struct cluster *cluster, const struct query *query)

@@ -4,5 +4,7 @@ cairn_sources(cairn_cluster
     moves.c
     planning.c
     quiesce.c
+    raft_clock.c
     replicas.c
-    restore.c)
+    restore.c
+    worklists.c)

@@ -72,7 +72,7 @@ enum status grow_make_replicas(struct cluster *cluster)
 static bool is_heard(const struct cluster *cluster, const struct group *group, uint64_t replica)
 {
     const uint64_t heard_ms = group_heard_ms(group, replica);
-    return heard_ms != 0 && cluster_now_ms(cluster) - heard_ms <= HEARD_MS;
+    return heard_ms != 0 && cluster_raft_ms(cluster) - heard_ms <= HEARD_MS;
 }
 
 /* Returns true for a reachable, caught-up voter on another node whose clock is not skewed. */

@@ -91,7 +91,7 @@ void corrections_take(struct cluster *cluster, const struct cluster_event *event
         .correction = *event->correct.correction,
         .since_ms = cluster_now_ms(cluster),
     };
-    proposals_wait(local, &waiting->waiter);
+    proposals_wait(cluster, local, &waiting->waiter);
     corrections_tick_range(cluster, local);
 }
 

@@ -2,6 +2,7 @@
 
 #include "cluster/base/hash.h"
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/requests/hunt_numbers.h"
 #include "cluster/step/state.h"
 
 #define CURRENT_MS 1000
@@ -21,6 +22,8 @@ static bool has_lease(const struct cluster *cluster)
 /* A replica that merely lags behind the system state proves nothing. */
 static bool contradicts(const struct range_state *range, const struct hunt *hunt)
 {
+    if (range == NULL)
+        return false;
     const uint32_t learned = range_state_learned(range, hunt->number);
     if (learned < hunt->newest || (learned == hunt->newest && hunt_undecided(hunt) == NULL))
         return false;
@@ -28,11 +31,53 @@ static bool contradicts(const struct range_state *range, const struct hunt *hunt
     return id == NULL || !name_equal(id, &hunt->name);
 }
 
+bool hunt_numbers_agree(const struct cluster *cluster, uint32_t range)
+{
+    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
+        const struct hunt *hunt = system_state_hunt(cluster->system, i);
+        if (hunt->ended_from == 0 && contradicts(cluster_range_state(cluster, range), hunt))
+            return false;
+    }
+    return true;
+}
+
+void hunt_numbers_changed(struct cluster *cluster, uint32_t range)
+{
+    range_set_add(&cluster->hunt_numbers.unverified, range);
+}
+
+static bool is_compared(const struct cluster *cluster)
+{
+    const uint64_t index = cluster->hunt_numbers.system_index;
+    return index != 0 && index == system_known_index(cluster);
+}
+
+static struct range_set all_ranges(const struct cluster *cluster)
+{
+    struct range_set ranges = {0};
+    for (uint32_t range = 0; range < cluster->range_end; range++)
+        range_set_add(&ranges, range);
+    return ranges;
+}
+
+void hunt_numbers_tick(struct cluster *cluster)
+{
+    struct hunt_numbers *numbers = &cluster->hunt_numbers;
+    struct range_set left = is_compared(cluster) ? numbers->unverified : all_ranges(cluster);
+    *numbers = (struct hunt_numbers){.system_index = system_known_index(cluster)};
+    for (uint32_t range = 0; range_set_take(&left, &range);) {
+        if (!hunt_numbers_agree(cluster, range))
+            range_set_add(&numbers->unverified, range);
+    }
+}
+
 bool cluster_hunt_outdated(const struct cluster *cluster, const struct hunt *hunt)
 {
-    for (uint32_t range = 0; range < cluster->range_end; range++) {
-        const struct range_replica *local = cluster->range_replicas[range];
-        if (local != NULL && local->state != NULL && contradicts(local->state, hunt))
+    struct range_set left = is_compared(cluster) && hunt->ended_from == 0
+                                ? cluster->hunt_numbers.unverified
+                                : all_ranges(cluster);
+    for (uint32_t range = 0; range_set_take(&left, &range);) {
+        if (contradicts(cluster_range_state(cluster, range), hunt))
             return true;
     }
     return !has_lease(cluster) && stale_reads_reconnected(cluster);

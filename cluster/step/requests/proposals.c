@@ -36,8 +36,9 @@ bool proposal_matches(const struct proposal *proposal, uint64_t index, uint64_t 
     return proposal->index == index && proposal->term == term;
 }
 
-void proposals_wait(struct range_replica *local, struct waiter *waiter)
+void proposals_wait(struct cluster *cluster, struct range_replica *local, struct waiter *waiter)
 {
+    worklists_touch(cluster, local->replica.number);
     /* Corrections are proposed in list order, so they go last. Reads need no order. */
     struct waiter **link = &local->waiters;
     while (waiter->kind == WAITER_CORRECTION && *link != NULL)

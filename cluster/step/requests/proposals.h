@@ -50,7 +50,7 @@ struct waiter {
 };
 
 /* Adds the waiter to the replica's list, which takes ownership. */
-void proposals_wait(struct range_replica *local, struct waiter *waiter);
+void proposals_wait(struct cluster *cluster, struct range_replica *local, struct waiter *waiter);
 uint32_t proposals_waiting(const struct range_replica *local, enum waiter_kind kinds);
 
 /* Completes the requests that wait for the entry at `index`. */

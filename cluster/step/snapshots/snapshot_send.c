@@ -110,7 +110,7 @@ static const struct replica *next_receiver(const struct cluster *cluster,
         const struct replica *replica = &view->replicas[at];
         const uint64_t heard_ms = group_heard_ms(group, replica->number);
         if (group_stranded(group, replica->number) && heard_ms != 0 &&
-            cluster_now_ms(cluster) - heard_ms <= HEARD_MS)
+            cluster_raft_ms(cluster) - heard_ms <= HEARD_MS)
             return replica;
     }
     return NULL;
