@@ -15,5 +15,9 @@ set_property(TEST integration_bench_scale PROPERTY SKIP_REGULAR_EXPRESSION "node
 cairn_python_test(integration_bench_greedy integration 240 bench/greedy.py --short
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_greedy" NEEDS programs)
 
+cairn_python_test(integration_bench_envelope integration 600 bench/envelope --short all
+    --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_envelope" NEEDS programs)
+set_property(TEST integration_bench_envelope PROPERTY RUN_SERIAL ON)
+
 # Fails if memory grows without an explanation.
 cairn_bench_test(soak soak 1 --players 5000 --growth-max 2)

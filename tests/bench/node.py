@@ -133,7 +133,8 @@ class Node:
         with open(self.errors, "wb") as errors:
             self.process = subprocess.Popen(
                 [*self.prefix, os.path.join(self.bin, "cairnd"), "--config", path,
-                 *(f"--set={key}={value}" for key, value in self.settings.items())],
+                 *(f"--set={key}={one}" for key, value in self.settings.items()
+                   for one in (value if isinstance(value, list) else [value]))],
                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors)
 
     def wait_ready(self):

@@ -1,0 +1,183 @@
+"""A cluster of up to 64 nodes in zones, which start in parallel. Each has a loopback address of its own, so no
+outgoing connection can take its port while it is down."""
+
+import json
+import shutil
+import signal
+import time
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import Any, Self, TypeVar
+
+from asking import ask
+from envelope.links import Links
+from envelope.run import Run, require
+from guarded import GuardedNode
+from node import Failure
+from stage.network import Network, Place
+from waiting import wait_for
+
+Json = dict[str, Any]
+T = TypeVar("T")
+
+PATIENCE_S = 180
+LOOK_S = 0.15  # added to the rig's pause, because polling large clusters costs CPU time
+NODES_MAX = 64
+
+
+class Member(GuardedNode):
+    """It has an admin token, so that a request without one is a player's."""
+
+    def __init__(self, run: Run, name: str, place: Place, zone: str, settings: Json) -> None:
+        super().__init__(run.bin, str(run.out), name=name, backend=False,
+                         settings={**settings, **({"node.zone": zone} if zone else {})})
+        self.zone, self.http, self.peer, self.log = zone, place.http, place.peer, "info"
+        self.place = place
+
+    def wait_ready(self) -> None:
+        super().wait_ready()
+        self.peer = self.place.peer  # the ready line has the advertised address
+
+    @property
+    def advertised(self) -> str:
+        return self.settings.get("peer.advertise", self.peer)
+
+    def page(self, path: str) -> Any:
+        """None unless the status is 200."""
+        answer = ask(self.http, "GET", path, token=self.token, wait_s=30)
+        return answer.value if answer is not None and answer.status == 200 else None
+
+
+class Fleet:
+    """with Fleet(run, ranges=16) as fleet: an empty cluster, which ends with the block. Further keywords are keys of
+    the configuration's `cluster` section, and `settings` are for --set. The nodes take the zones in turn."""
+
+    def __init__(self, run: Run, zones: Sequence[str] = ("",), links: Links | None = None,
+                 settings: Json | None = None, **cluster: Any) -> None:
+        self.run, self.zones, self.links, self.settings = run, zones, links, settings or {}
+        self.cluster = {"epoch_ms": 1000 * run.epoch_s, **cluster}
+        self.places = Network(NODES_MAX).places
+        self.nodes: list[Member] = []
+        self.live: list[Member] = []
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
+        exited = [node for node in self.live if node.process.poll() is not None]
+        problems = [f"{node.name} exited with code {node.process.returncode}: {node.said()}" for node in exited]
+        self.lose([node for node in self.nodes if node.process is not None])
+        for node in self.nodes:
+            if kind is not None or exited:
+                self.run.logs.mkdir(exist_ok=True)
+                shutil.copy(node.errors, self.run.logs / f"{node.name}.log")
+            node.close()
+        require(not exited, "\n".join(problems))
+
+    @property
+    def first(self) -> Member:
+        return self.live[0]
+
+    @property
+    def epoch_s(self) -> float:
+        return self.cluster["epoch_ms"] / 1000
+
+    def in_zone(self, zone: str) -> list[Member]:
+        return [node for node in self.nodes if node.zone == zone]
+
+    def new_member(self, **role: Any) -> Member:
+        """role: the keys that tell it how to find the cluster."""
+        number = len(self.nodes)
+        place = self.places[number]
+        node = Member(self.run, f"n{number + 1}", place, self.zones[number % len(self.zones)], self.settings)
+        node.cluster = json.dumps({**self.cluster, **role})[1:-1]
+        if self.links is not None:
+            node.settings["peer.advertise"] = replace(place, shift=1).peer
+        self.nodes.append(node)
+        return node
+
+    def start(self, nodes: Sequence[Member]) -> None:
+        """Also restarts nodes that were lost."""
+        for node in nodes:
+            if node.process is not None:
+                node.kill()
+            node.launch()
+            self.live.append(node)
+            if self.links is not None:
+                self.links.add(node.process.pid, node.zone, node.advertised, node.peer)
+        for node in nodes:
+            node.wait_ready()
+
+    def lose(self, nodes: Sequence[Member], fault: signal.Signals = signal.SIGKILL) -> None:
+        for node in nodes:
+            node.process.send_signal(fault)
+        self.live = [node for node in self.live if node not in nodes]
+
+    def grow(self, size: int) -> None:
+        """Returns when the cluster is balanced."""
+        if not self.nodes:
+            self.start([self.new_member(found=True)])
+        self.start([self.new_member(join=[self.first.advertised]) for _ in range(size - len(self.nodes))])
+        self.wait_balanced()
+
+    def wait(self, what: str, condition: Callable[[], T], seconds: float = PATIENCE_S) -> T:
+        """The time allowed is in addition to two epochs."""
+        def attempt() -> T:
+            require(all(node.process.poll() is None for node in self.live), f"a node exited before {what}")
+            if not (value := condition()):
+                time.sleep(LOOK_S)
+            return value
+
+        return wait_for(what, attempt, seconds + 2 * self.epoch_s)
+
+    def leaders(self) -> dict[int, Member]:
+        """By range, as the leaders themselves report it."""
+        return {one["range"]: node for node in self.live for one in node.view()["ranges"]
+                if one.get("leader") == node.name}
+
+    def terms(self) -> int:
+        """The sum of the ranges' terms, which every election raises."""
+        highest: Counter[int] = Counter()
+        for node in self.live:
+            highest |= Counter({one["range"]: one.get("term", 0) for one in node.view()["ranges"]})
+        return highest.total()
+
+    def _is_placed(self, view: Json) -> bool:
+        """Zones of different sizes hold the same number of replicas, so shares are compared within a zone."""
+        members, voters = view["members"], min(self.cluster.get("replicas", 3), len(self.nodes))
+        return (sum(member["state"] == "alive" for member in members) == len(self.nodes)
+                and view["ranges_moving"] == 0 and all(len(one["voters"]) == voters for one in view["ranges"])
+                and all(is_even([member["replicas"] for member in members if member.get("zone", "") == zone])
+                        for zone in self.zones))
+
+    def is_balanced(self) -> bool:
+        view = self.first.view()
+        if not self._is_placed(view):
+            return False
+        led, zone = Counter(self.leaders().values()), self.cluster.get("preferred_zone")
+        shares = [led[node] for node in (self.in_zone(zone) if zone else self.nodes)]
+        return sum(shares) == len(view["ranges"]) and is_even(shares)
+
+    def wait_balanced(self) -> None:
+        self.wait(f"{len(self.nodes)} nodes to balance", self.is_balanced)
+
+    def put_hunts(self, definitions: Sequence[Json]) -> None:
+        """Returns when all are active."""
+        def put(definition: Json) -> Json | None:
+            answer = ask(self.first.http, "PUT", f"/v1/hunts/{definition['hunt']}", definition, self.first.token, 30)
+            if answer is None or answer.status in (409, 503, 504):
+                return None
+            if answer.status != 200:
+                raise Failure(f"a hunt was rejected: {answer.value}")
+            return answer.value
+
+        active = max(int(self.wait("a hunt's upload", lambda: put(one))["active_from_epoch"]) for one in definitions)
+        self.wait("the hunts' first epoch", lambda: self.epoch() >= active)
+
+    def epoch(self) -> int:
+        return int(self.first.metric("cairn_epoch"))
+
+
+def is_even(shares: Sequence[int]) -> bool:
+    return max(shares) - min(shares) <= 1

@@ -1,0 +1,88 @@
+"""A node whose `limits` section has the largest values, used as far as this machine allows."""
+
+import asyncio
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, closing, contextmanager
+
+from crowd.link import Link, ask_once, bearer, request
+from crowd.player import stream
+from envelope.boards import agreed_board
+from envelope.fleet import Fleet, Member
+from envelope.meter import Claims
+from envelope.players import claim_text, line_hunt, submit
+from envelope.run import Run, require
+from guarded import X
+from node import HUNT
+
+BODY_BYTES = 64 << 20
+HEADER_BYTES = 65000
+LARGEST = {"limits.body_bytes": BODY_BYTES, "limits.header_bytes": HEADER_BYTES, "limits.connections": 1000000,
+           "limits.readers": 1000000, "limits.waiting_actions": 1000000, "disk.snapshot_bytes": 1 << 30}
+ADDRESSES = 250
+OWN_CONNECTIONS = 10  # left free for the benchmark's other requests
+
+
+@contextmanager
+def largest(run: Run, size: int = 1) -> Iterator[Fleet]:
+    with Fleet(run, settings=LARGEST, epoch_ms=1000, players_max=100000000, replace_after_ms=86400000) as fleet:
+        fleet.grow(size)
+        fleet.put_hunts([{**line_hunt(), "public": ["finds"]}])
+        yield fleet
+
+
+def request_sizes(run: Run) -> None:
+    with largest(run) as fleet:
+        def status(body_bytes: int, header_bytes: int) -> int:
+            body = f'{{"claims":[{claim_text(0, 1, 0)}]}}'.encode().ljust(body_bytes)
+            target, headers = f"/v1/hunts/{HUNT}/claims", {"X-Padding": "", **bearer(fleet.first.token)}
+            headers["X-Padding"] = "x" * (header_bytes + len(body) - len(request("POST", target, body, headers)))
+            return asyncio.run(ask_once(fleet.first.path(X), request("POST", target, body, headers))).status
+
+        statuses = [status(BODY_BYTES, HEADER_BYTES), status(BODY_BYTES + 1, 1000), status(1000, HEADER_BYTES + 1)]
+    require(statuses == [200, 413, 431], f"requests at and above the limits got {statuses}")
+    run.figure(f"largest claim, with {HEADER_BYTES} bytes of headers", BODY_BYTES >> 20, "MiB")
+
+
+async def open_all(stack: ExitStack, node: Member, count: int, data: bytes) -> list[Link]:
+    links = []
+    for number in range(count):
+        link = stack.enter_context(closing(Link(node.path(X).neighbour(number % ADDRESSES))))
+        await link.connect()
+        require((response := await link.exchange(data)).status == 200, f"connection {number} got {response.label}")
+        links.append(link)
+    return links
+
+
+async def hold_connections(run: Run, fleet: Fleet) -> None:
+    node = fleet.first
+    count = min(run.size(300, 50000), int(node.metric("cairn_http_connections_limit")) - OWN_CONNECTIONS)
+    with ExitStack() as stack:
+        await open_all(stack, node, count, request("GET", f"/v1/hunts/{HUNT}/info"))
+        require(node.metric("cairn_http_connections") > count, "connections were closed")
+        run.figure("open connections, up to the descriptor limit", count)
+    with ExitStack() as stack:
+        streams = await open_all(stack, node, count := count * 7 // 8, stream(HUNT))  # the rest is for back ends
+        submit(fleet, node, HUNT, [claim_text(0, 1, 0)])
+        for link in streams:
+            await asyncio.wait_for(link.receive_until(b'"t0"'), 60)
+        run.figure("  event streams that all get a find", count)
+
+
+def connections(run: Run) -> None:
+    with largest(run) as fleet:
+        asyncio.run(hold_connections(run, fleet))
+
+
+def waiting_actions(run: Run) -> None:
+    """A closed loop of full requests."""
+    actions, most = run.size(20000, 1000000), 0.0
+    with largest(run, 3) as fleet:
+        with Claims([fleet.first], 0, run.size(1, 10), batch=1000, connections=actions // 1000,
+                    players=actions) as claims:
+            while claims.process.poll() is None:
+                most = max(most, fleet.first.metric("cairn_actions_waiting"))
+                time.sleep(0.1)
+            claims.report(60)
+        agreed_board(fleet)
+    run.figure(f"most actions in flight, of {actions} offered at once", most)

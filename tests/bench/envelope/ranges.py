@@ -1,0 +1,42 @@
+"""The cost of many ranges: CPU time per claim, and the time to rebalance."""
+
+import time
+
+from envelope.boards import agreed_board, require_scores
+from envelope.fleet import Fleet
+from envelope.meter import cost_of, idle_cost, offer
+from envelope.players import line_hunt, populate
+from envelope.run import Run
+
+
+def cpu_per_claim(run: Run, ranges: int, rate: int) -> tuple[float, int]:
+    """Returns the CPU time above idle in us, on three nodes together, and the number of elections."""
+    with Fleet(run, ranges=ranges) as fleet:
+        fleet.grow(3)
+        fleet.put_hunts([line_hunt()])
+        idle = idle_cost(fleet, 1)
+        busy = cost_of(fleet, lambda: offer(fleet.live, rate, 2 * run.epoch_s, players=20000, connections=512))
+        agreed_board(fleet)
+    cpu_us = 1e6 * busy.cpu_above_s(idle) / busy.result["acknowledged"]
+    run.figure(f"CPU above idle per claim at {rate} claims/s, {ranges} ranges", cpu_us, "us")
+    return cpu_us, idle.elections + busy.elections
+
+
+def cost(run: Run) -> None:
+    ranges, rate = run.size((128, 200), (1024, 2000))
+    few_us, _ = cpu_per_claim(run, 16, rate)
+    many_us, elections = cpu_per_claim(run, ranges, rate)
+    run.figure("  ratio", many_us / few_us, at_most=1.5, digits=2)
+    run.figure("  elections", elections, at_most=0)
+
+
+def grow(run: Run) -> None:
+    ranges, size = run.size((32, 5), (256, 9))
+    with Fleet(run, ranges=ranges, epoch_ms=2000) as fleet:
+        fleet.grow(3)
+        (scores,) = populate(fleet, [line_hunt()], 1000)
+        began = time.monotonic()
+        fleet.grow(size)
+        took_s = time.monotonic() - began
+        require_scores(agreed_board(fleet), scores)
+    run.figure(f"3 to {size} nodes, {ranges} nearly empty ranges, until balanced", took_s, "s", 20, digits=1)
