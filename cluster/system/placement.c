@@ -19,6 +19,13 @@ void placement_bootstrap(struct placement *placement, uint32_t ranges, const uin
     }
 }
 
+void placement_copy(struct placement *to, const struct placement *from)
+{
+    to->next_number = from->next_number;
+    to->group_count = from->group_count;
+    memcpy(to->groups, from->groups, from->group_count * sizeof from->groups[0]);
+}
+
 bool placement_find(const struct placement *placement, uint32_t place, uint64_t node,
                     uint64_t *ret_number)
 {

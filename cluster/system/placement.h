@@ -49,6 +49,9 @@ struct placement {
 void placement_bootstrap(struct placement *placement, uint32_t ranges, const uint64_t *nodes,
                          uint32_t count);
 
+/* Copies the groups that exist, which are usually a small part of the struct. */
+void placement_copy(struct placement *to, const struct placement *from);
+
 /* Adds a replica of a group on a node. Returns STATUS_INVALID if the group does not exist or the
  * node already has one, or STATUS_FULL at REPLICAS_MAX. */
 MUST_USE enum status placement_add(struct placement *placement, uint32_t place, uint64_t node,

@@ -3,11 +3,9 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/system/move_graph.h"
 
-/* A set of nodes is a bitmap, indexed by position in the node list. */
-_Static_assert(NODES_MAX <= 64, "a set of nodes fits into a word");
-
-/* The planner's derived view of the cluster. */
+/* The planner's derived view of the cluster. Nodes are indices into the node list. */
 struct plan {
     const struct placement *placement;
     const struct plan_nodes *nodes;
@@ -25,21 +23,13 @@ struct plan {
     uint32_t load[NODES_MAX];               /* staying range replicas per node */
     uint64_t staying[PLACEMENT_GROUPS_MAX]; /* nodes with a staying replica of the group */
     uint64_t placed[PLACEMENT_GROUPS_MAX];  /* nodes with any replica of the group */
-    bool may_move;                          /* another group may move just to rebalance */
+    uint8_t leader[PLACEMENT_GROUPS_MAX];   /* the preferred leader's node; NODES_MAX: none */
+    uint64_t moving_bytes;                  /* the weights of the groups that are moving */
+
+    struct placement *changed; /* `placement`, if steps are to be applied to it */
+    struct plan_step *steps;
+    uint32_t step_count, steps_max;
 };
-
-static uint64_t bit(uint32_t at)
-{
-    return UINT64_C(1) << at;
-}
-
-static uint32_t count(uint64_t set)
-{
-    uint32_t bits = 0;
-    for (; set != 0; set &= set - 1)
-        bits++;
-    return bits;
-}
 
 /* Returns NODES_MAX if the node is not listed. */
 static uint32_t find_node(const struct plan_nodes *nodes, uint64_t id)
@@ -58,33 +48,21 @@ static void index_zones(struct plan *plan)
     uint64_t seen = 0;
     uint32_t zones = 0;
     for (uint32_t i = 0; i < plan->nodes->count; i++) {
-        plan->zones[i] = bit(i);
+        plan->zones[i] = node_bit(i);
         for (uint32_t j = 0; j < plan->nodes->count; j++) {
             if (plan->nodes->list[i].zone != 0 &&
                 plan->nodes->list[i].zone == plan->nodes->list[j].zone)
-                plan->zones[i] |= bit(j);
+                plan->zones[i] |= node_bit(j);
         }
-        zones += (plan->usable & bit(i)) != 0 && (seen & bit(i)) == 0;
-        seen |= plan->usable & bit(i) ? plan->zones[i] : 0;
+        zones += (plan->usable & node_bit(i)) != 0 && (seen & node_bit(i)) == 0;
+        seen |= plan->usable & node_bit(i) ? plan->zones[i] : 0;
     }
     plan->zone_most = (plan->wanted + zones - 1) / zones;
 }
 
-static void index_groups(struct plan *plan)
+static bool is_range(const struct plan *plan, uint32_t place)
 {
-    for (uint32_t place = 0; place < plan->placement->group_count; place++) {
-        const struct placed *placed = &plan->placement->groups[place];
-        for (uint32_t i = 0; i < placed->count; i++) {
-            const uint32_t at = find_node(plan->nodes, placed->list[i].node);
-            if (at == NODES_MAX)
-                continue;
-            plan->placed[place] |= bit(at);
-            if (placed->list[i].leaving)
-                continue;
-            plan->staying[place] |= bit(at);
-            plan->load[at] += place + 1 < plan->placement->group_count;
-        }
-    }
+    return place + 1 < plan->placement->group_count;
 }
 
 static bool has_leaving(const struct placement *placement, uint32_t place)
@@ -92,12 +70,48 @@ static bool has_leaving(const struct placement *placement, uint32_t place)
     return placement_staying(placement, place) < placement->groups[place].count;
 }
 
-uint32_t plan_moving(const struct placement *placement, const struct plan_nodes *nodes)
+/* Returns the group's share of PLAN_MOVING_BYTES_MAX, which is 0 unless it is moving. */
+static uint64_t moving_bytes(const struct plan *plan, uint32_t place)
 {
-    uint32_t moving = 0;
-    for (uint32_t place = 0; place < placement->group_count; place++)
-        moving += !nodes->leaderless[place] && has_leaving(placement, place);
-    return moving;
+    const uint64_t least = PLAN_MOVING_BYTES_MAX / PLAN_MOVES_MAX;
+    const uint64_t most = PLAN_MOVING_BYTES_MAX / PLAN_LARGE_MOVES_MAX;
+    const uint64_t bytes = plan->nodes->bytes[place];
+    if (plan->nodes->leaderless[place] || !has_leaving(plan->placement, place))
+        return 0;
+    return bytes == 0 || bytes > most ? most : bytes < least ? least : bytes;
+}
+
+static void index_group(struct plan *plan, uint32_t place)
+{
+    const struct placed *placed = &plan->placement->groups[place];
+    plan->placed[place] = plan->staying[place] = 0;
+    plan->leader[place] = NODES_MAX;
+    plan->moving_bytes += moving_bytes(plan, place);
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const uint32_t at = find_node(plan->nodes, placed->list[i].node);
+        if (at == NODES_MAX)
+            continue;
+        plan->placed[place] |= node_bit(at);
+        if (placed->list[i].leaving)
+            continue;
+        plan->staying[place] |= node_bit(at);
+        plan->load[at] += is_range(plan, place);
+        if (placed->list[i].number == placed->leader)
+            plan->leader[place] = (uint8_t)at;
+    }
+}
+
+static void unindex_group(struct plan *plan, uint32_t place)
+{
+    plan->moving_bytes -= moving_bytes(plan, place);
+    for (uint64_t rest = plan->staying[place]; rest != 0; rest &= rest - 1)
+        plan->load[node_first(rest)] -= is_range(plan, place);
+}
+
+/* Returns true if another group may move just to rebalance. */
+static bool may_move(const struct plan *plan)
+{
+    return plan->returns == 0 && plan->moving_bytes < PLAN_MOVING_BYTES_MAX;
 }
 
 /* Returns false if no node is usable. */
@@ -110,29 +124,63 @@ static bool plan_init(struct plan *plan, const struct placement *placement,
     plan->nodes = nodes;
     for (uint32_t i = 0; i < nodes->count; i++) {
         const struct plan_node *node = &nodes->list[i];
-        plan->usable |= node->absent || node->drains ? 0 : bit(i);
-        plan->living |= node->absent ? 0 : bit(i);
-        plan->there |= node->away ? 0 : bit(i);
-        plan->returns |= node->away && !node->absent ? bit(i) : 0;
-        plan->able |= node->passive ? 0 : plan->usable & bit(i);
-        plan->steady |= node->unsteady ? 0 : bit(i);
-        plan->home |= node->preferred ? plan->able & bit(i) : 0;
+        plan->usable |= node->absent || node->drains ? 0 : node_bit(i);
+        plan->living |= node->absent ? 0 : node_bit(i);
+        plan->there |= node->away ? 0 : node_bit(i);
+        plan->returns |= node->away && !node->absent ? node_bit(i) : 0;
+        plan->able |= node->passive ? 0 : plan->usable & node_bit(i);
+        plan->steady |= node->unsteady ? 0 : node_bit(i);
+        plan->home |= node->preferred ? plan->able & node_bit(i) : 0;
     }
     if (plan->usable == 0)
         return false;
-    plan->wanted = placement_copies(replicas, count(plan->usable));
+    plan->wanted = placement_copies(replicas, node_count(plan->usable));
     plan->whole = placement_copies(replicas, nodes->count);
-    plan->may_move = plan->returns == 0 && plan_moving(placement, nodes) < PLAN_MOVES_MAX;
     index_zones(plan);
-    index_groups(plan);
+    for (uint32_t place = 0; place < placement->group_count; place++)
+        index_group(plan, place);
     return true;
+}
+
+/* --- Taking steps ----------------------------------------------------------------------------- */
+
+static bool is_full(const struct plan *plan)
+{
+    return plan->step_count == plan->steps_max;
+}
+
+static bool apply(struct placement *placement, const struct plan_step *step)
+{
+    uint64_t number;
+    switch (step->kind) {
+    case PLAN_PLACE:
+        return placement_put(placement, step->place, step->what, &number) == STATUS_OK &&
+               (step->leaves == 0 || placement_mark_leaving(placement, step->place, step->leaves));
+    case PLAN_LEAVE:
+        return placement_mark_leaving(placement, step->place, step->what);
+    case PLAN_LEAD:
+        return placement_set_leader(placement, step->place, step->what);
+    }
+    UNREACHABLE();
+}
+
+static void take(struct plan *plan, const struct plan_step *step)
+{
+    CHECK(!is_full(plan));
+    plan->steps[plan->step_count++] = *step;
+    if (plan->changed == NULL)
+        return;
+    unindex_group(plan, step->place);
+    const bool applied = apply(plan->changed, step);
+    CHECK(applied);
+    index_group(plan, step->place);
 }
 
 /* --- Replica counts --------------------------------------------------------------------------- */
 
 static bool is_last_at_home(const struct plan *plan, uint32_t place, uint32_t node)
 {
-    return (plan->staying[place] & plan->home) == bit(node);
+    return (plan->staying[place] & plan->home) == node_bit(node);
 }
 
 /* Picks the node for a new replica. Prefers one with a leaving replica, which already has the data;
@@ -146,10 +194,10 @@ static uint32_t choose_node(const struct plan *plan, uint32_t place)
     const uint64_t sought = (plan->staying[place] & plan->home) == 0 ? plan->home : 0;
     uint32_t chosen = NODES_MAX, least = UINT32_MAX;
     for (uint32_t i = 0; i < plan->nodes->count; i++) {
-        const uint32_t in_zone = count(plan->staying[place] & plan->usable & plan->zones[i]);
-        const uint32_t rank = 2 * in_zone + ((sought & bit(i)) == 0);
+        const uint32_t in_zone = node_count(plan->staying[place] & plan->usable & plan->zones[i]);
+        const uint32_t rank = 2 * in_zone + ((sought & node_bit(i)) == 0);
         const uint32_t weight = rank * (RANGES_MAX + 1) + plan->load[i];
-        if ((free & bit(i)) != 0 && weight < least) {
+        if ((free & node_bit(i)) != 0 && weight < least) {
             least = weight;
             chosen = i;
         }
@@ -164,7 +212,7 @@ static uint64_t find_draining(const struct plan *plan, uint32_t place)
     for (uint32_t i = 0; i < placed->count; i++) {
         const uint32_t at = find_node(plan->nodes, placed->list[i].node);
         if (!placed->list[i].leaving && at < NODES_MAX &&
-            (plan->living & ~plan->usable & bit(at)) != 0)
+            (plan->living & ~plan->usable & node_bit(at)) != 0)
             return placed->list[i].number;
     }
     return 0;
@@ -174,12 +222,12 @@ static bool next_place(const struct plan *plan, uint32_t place, struct plan_step
 {
     /* If all the group's replicas are down, none could add a new one, which would stay empty. */
     if (plan->nodes->leaderless[place] ||
-        count(plan->staying[place] & plan->usable) >= plan->wanted ||
+        node_count(plan->staying[place] & plan->usable) >= plan->wanted ||
         (plan->placed[place] & plan->there) == 0)
         return false;
     /* If a replica on a draining node still serves, this is an ordinary move. */
-    const bool moves = count(plan->staying[place] & plan->living) >= plan->wanted;
-    const uint32_t node = moves && !plan->may_move ? NODES_MAX : choose_node(plan, place);
+    const bool moves = node_count(plan->staying[place] & plan->living) >= plan->wanted;
+    const uint32_t node = moves && !may_move(plan) ? NODES_MAX : choose_node(plan, place);
     if (node == NODES_MAX)
         return false;
     *ret_step = (struct plan_step){
@@ -201,9 +249,9 @@ static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
         const uint32_t at = find_node(plan->nodes, placed->list[i].node);
         if (placed->list[i].leaving)
             continue;
-        if (at == NODES_MAX || (plan->usable & bit(at)) == 0)
+        if (at == NODES_MAX || (plan->usable & node_bit(at)) == 0)
             return placed->list[i].number;
-        const uint32_t in_zone = count(plan->staying[place] & plan->zones[at]);
+        const uint32_t in_zone = node_count(plan->staying[place] & plan->zones[at]);
         const uint32_t weight = in_zone * (RANGES_MAX + 1) + plan->load[at];
         if (weight > most && !is_last_at_home(plan, place, at)) {
             most = weight;
@@ -217,7 +265,7 @@ static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
  * has as many others as the full membership could hold. */
 static bool next_leave(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
-    const uint32_t kept = count(plan->staying[place] & plan->usable);
+    const uint32_t kept = node_count(plan->staying[place] & plan->usable);
     const bool others = placement_staying(plan->placement, place) > kept;
     if (plan->nodes->leaderless[place] || (others ? kept < plan->whole : kept <= plan->whole))
         return false;
@@ -228,79 +276,11 @@ static bool next_leave(const struct plan *plan, uint32_t place, struct plan_step
 
 /* --- Rebalancing ------------------------------------------------------------------------------ */
 
-/* The graph of possible moves between nodes, with their loads. */
-struct move_graph {
-    uint64_t from;            /* participating nodes */
-    const uint32_t *load;     /* per node */
-    uint64_t next[NODES_MAX]; /* possible destinations from each node */
-};
-
-/* Returns the least loaded destination from this node, or NODES_MAX. */
-static uint32_t least_of(const struct move_graph *move_graph, uint32_t from)
-{
-    uint32_t least = NODES_MAX;
-    for (uint32_t to = 0; to < NODES_MAX; to++) {
-        if ((move_graph->next[from] & bit(to)) != 0 &&
-            (least == NODES_MAX || move_graph->load[to] < move_graph->load[least]))
-            least = to;
-    }
-    return least;
-}
-
-/* Finds the last move of the shortest chain from a node with load `most` to one with at least two
- * fewer, by breadth-first search. */
-static bool find_move_from(const struct move_graph *move_graph, uint32_t most, uint32_t *ret_from,
-                           uint32_t *ret_to)
-{
-    uint64_t reached = 0;
-    uint32_t queue[NODES_MAX], queued = 0;
-    for (uint32_t i = 0; i < NODES_MAX; i++) {
-        if ((move_graph->from & bit(i)) != 0 && move_graph->load[i] == most) {
-            queue[queued++] = i;
-            reached |= bit(i);
-        }
-    }
-    for (uint32_t at = 0; at < queued; at++) {
-        const uint32_t least = least_of(move_graph, queue[at]);
-        if (least < NODES_MAX && move_graph->load[least] + 2 <= most) {
-            *ret_from = queue[at];
-            *ret_to = least;
-            return true;
-        }
-        const uint64_t next = move_graph->next[queue[at]] & ~reached;
-        for (uint32_t to = 0; to < NODES_MAX; to++) {
-            if ((next & bit(to)) != 0)
-                queue[queued++] = to;
-        }
-        reached |= next;
-    }
-    return false;
-}
-
-/* Starts from the most loaded nodes, then tries less loaded ones. Moves from those open no path for
- * the former, so this also terminates. */
-static bool find_move(const struct move_graph *move_graph, uint32_t *ret_from, uint32_t *ret_to)
-{
-    for (uint32_t below = UINT32_MAX;;) {
-        uint32_t most = 0;
-        for (uint32_t i = 0; i < NODES_MAX; i++) {
-            if ((move_graph->from & bit(i)) != 0 && move_graph->load[i] < below &&
-                move_graph->load[i] > most)
-                most = move_graph->load[i];
-        }
-        if (most < 2)
-            return false;
-        if (find_move_from(move_graph, most, ret_from, ret_to))
-            return true;
-        below = most;
-    }
-}
-
 /* Returns true if the group is led and has just the desired staying replicas, on usable nodes. */
 static bool is_whole(const struct plan *plan, uint32_t place)
 {
     return !plan->nodes->leaderless[place] && (plan->staying[place] & ~plan->usable) == 0 &&
-           count(plan->staying[place]) == plan->wanted &&
+           node_count(plan->staying[place]) == plan->wanted &&
            placement_staying(plan->placement, place) == plan->wanted;
 }
 
@@ -313,12 +293,13 @@ static bool is_at_rest(const struct plan *plan, uint32_t place)
 /* Returns the nodes to which the group's replica on `from` could move. */
 static uint64_t other_nodes(const struct plan *plan, uint32_t place, uint32_t from)
 {
-    const uint64_t others = plan->staying[place] & ~bit(from);
+    const uint64_t others = plan->staying[place] & ~node_bit(from);
     const uint64_t allowed = is_last_at_home(plan, place, from) ? plan->home : plan->usable;
     uint64_t free = allowed & plan->steady & ~plan->staying[place];
-    for (uint32_t i = 0; i < plan->nodes->count; i++) {
-        if ((others & bit(i)) != 0 && count(others & plan->zones[i]) >= plan->zone_most)
-            free &= ~plan->zones[i];
+    for (uint64_t rest = others; rest != 0; rest &= rest - 1) {
+        const uint64_t zone = plan->zones[node_first(rest)];
+        if (node_count(others & zone) >= plan->zone_most)
+            free &= ~zone;
     }
     return free;
 }
@@ -337,56 +318,40 @@ static void move(const struct plan *plan, uint32_t place, uint32_t from, uint32_
         .kind = PLAN_PLACE, .place = place, .what = plan->nodes->list[to].id, .leaves = leaves};
 }
 
-/* Returns NODES_MAX for the empty set. */
-static uint32_t least_loaded(const struct plan *plan, uint64_t set)
+/* Moves the replica on the fullest of the nodes `from` that can go to one of the nodes `to`. */
+static bool next_between(const struct plan *plan, uint32_t place, uint64_t from, uint64_t to,
+                         struct plan_step *ret_step)
 {
-    uint32_t least = NODES_MAX;
-    for (uint32_t i = 0; i < plan->nodes->count; i++) {
-        if ((set & bit(i)) != 0 && (least == NODES_MAX || plan->load[i] < plan->load[least]))
-            least = i;
+    if (from == 0 || !may_move(plan) || !is_at_rest(plan, place))
+        return false;
+    uint32_t chosen = NODES_MAX;
+    for (; from != 0; from &= from - 1) {
+        const uint32_t node = node_first(from);
+        if ((other_nodes(plan, place, node) & to) != 0 &&
+            (chosen == NODES_MAX || plan->load[node] > plan->load[chosen]))
+            chosen = node;
     }
-    return least;
+    if (chosen == NODES_MAX)
+        return false;
+    const uint64_t free = other_nodes(plan, place, chosen) & to;
+    move(plan, place, chosen, node_least_loaded(free, plan->load), ret_step);
+    return true;
 }
 
 static bool next_out_of_zone(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
-    if (!is_at_rest(plan, place))
-        return false;
-    for (uint32_t from = 0; from < plan->nodes->count; from++) {
-        if ((plan->staying[place] & bit(from)) == 0 ||
-            count(plan->staying[place] & plan->zones[from]) <= plan->zone_most)
-            continue;
-        const uint32_t to = least_loaded(plan, other_nodes(plan, place, from));
-        if (to == NODES_MAX)
-            continue;
-        move(plan, place, from, to, ret_step);
-        return true;
+    uint64_t crowded = 0;
+    for (uint64_t rest = plan->staying[place]; rest != 0; rest &= rest - 1) {
+        const uint64_t in_zone = plan->staying[place] & plan->zones[node_first(rest)];
+        crowded |= node_count(in_zone) > plan->zone_most ? in_zone : 0;
     }
-    return false;
+    return next_between(plan, place, crowded, plan->usable, ret_step);
 }
 
-/* Moves a replica to a home node if the group has none there, from the fullest node that can. */
 static bool next_home(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
-    if (plan->home == 0 || (plan->staying[place] & plan->home) != 0 || !is_at_rest(plan, place))
-        return false;
-    uint32_t from = NODES_MAX;
-    for (uint32_t i = 0; i < plan->nodes->count; i++) {
-        if ((plan->staying[place] & bit(i)) != 0 &&
-            (other_nodes(plan, place, i) & plan->home) != 0 &&
-            (from == NODES_MAX || plan->load[i] > plan->load[from]))
-            from = i;
-    }
-    if (from == NODES_MAX)
-        return false;
-    move(plan, place, from, least_loaded(plan, plan->home & plan->steady), ret_step);
-    return true;
-}
-
-static bool leads(const struct plan *plan, uint32_t place, uint32_t node)
-{
-    const struct placed_replica *leader = placement_leader(plan->placement, place);
-    return leader != NULL && leader->node == plan->nodes->list[node].id;
+    return plan->home != 0 && (plan->staying[place] & plan->home) == 0 &&
+           next_between(plan, place, plan->staying[place], plan->home, ret_step);
 }
 
 /* Picks a range to move, preferably one that `from` does not lead, to avoid a leadership transfer.
@@ -395,40 +360,21 @@ static uint32_t choose_range(const struct plan *plan, uint32_t from, uint32_t to
 {
     uint32_t chosen = plan->placement->group_count;
     for (uint32_t place = 0; place + 1 < plan->placement->group_count; place++) {
-        if ((plan->staying[place] & bit(from)) == 0 || !is_at_rest(plan, place) ||
-            (other_nodes(plan, place, from) & bit(to)) == 0)
+        if ((plan->staying[place] & node_bit(from)) == 0 || !is_at_rest(plan, place) ||
+            (other_nodes(plan, place, from) & node_bit(to)) == 0)
             continue;
         chosen = place;
-        if (!leads(plan, place, from))
+        if (plan->leader[place] != from)
             break;
     }
     return chosen;
-}
-
-static bool next_even(const struct plan *plan, struct plan_step *ret_step)
-{
-    struct move_graph move_graph = {.from = plan->usable, .load = plan->load};
-    for (uint32_t place = 0; place + 1 < plan->placement->group_count; place++) {
-        for (uint32_t i = 0; i < plan->nodes->count && is_whole(plan, place); i++) {
-            if ((plan->staying[place] & bit(i)) != 0)
-                move_graph.next[i] |= other_nodes(plan, place, i);
-        }
-    }
-    uint32_t from, to;
-    if (!find_move(&move_graph, &from, &to))
-        return false;
-    const uint32_t place = choose_range(plan, from, to);
-    if (place == plan->placement->group_count)
-        return false;
-    move(plan, place, from, to, ret_step);
-    return true;
 }
 
 static bool is_even(const struct plan *plan)
 {
     uint32_t least = UINT32_MAX, most = 0;
     for (uint32_t i = 0; i < plan->nodes->count; i++) {
-        if ((plan->usable & bit(i)) == 0)
+        if ((plan->usable & node_bit(i)) == 0)
             continue;
         least = plan->load[i] < least ? plan->load[i] : least;
         most = plan->load[i] > most ? plan->load[i] : most;
@@ -436,140 +382,172 @@ static bool is_even(const struct plan *plan)
     return most <= least + 1;
 }
 
+typedef void graph_fn(struct move_graph *graph, uint32_t from, uint64_t to);
+
+/* Adds the moves of the range's replicas to the graph, or removes them. */
+static void update_replica_moves(const struct plan *plan, uint32_t place, struct move_graph *graph,
+                                 graph_fn *update)
+{
+    if (!is_whole(plan, place))
+        return;
+    for (uint64_t rest = plan->staying[place]; rest != 0; rest &= rest - 1)
+        update(graph, node_first(rest), other_nodes(plan, place, node_first(rest)));
+}
+
+static void balance_replicas(struct plan *plan)
+{
+    if (is_full(plan) || !may_move(plan) || is_even(plan))
+        return;
+    struct move_graph graph = {0};
+    for (uint32_t place = 0; is_range(plan, place); place++)
+        update_replica_moves(plan, place, &graph, move_graph_add);
+    uint32_t from, to;
+    while (!is_full(plan) && may_move(plan) &&
+           move_graph_find(&graph, plan->usable, plan->load, &from, &to)) {
+        const uint32_t place = choose_range(plan, from, to);
+        if (place == plan->placement->group_count)
+            return;
+        struct plan_step step;
+        move(plan, place, from, to, &step);
+        update_replica_moves(plan, place, &graph, move_graph_remove);
+        take(plan, &step);
+        update_replica_moves(plan, place, &graph, move_graph_add);
+    }
+}
+
 /* --- Leaders ---------------------------------------------------------------------------------- */
 
 struct leading {
-    uint64_t able;            /* nodes that may lead now */
     uint32_t load[NODES_MAX]; /* ranges for which each is the preferred leader */
+    struct move_graph graph;
 };
 
 /* Returns the nodes among which the range's leader is chosen, whether or not they hold it. */
-static uint64_t peers_of(const struct plan *plan, const struct leading *leading, uint32_t place)
+static uint64_t peers_of(const struct plan *plan, uint32_t place)
 {
-    const uint64_t home = leading->able & plan->home;
-    return (plan->staying[place] & home) != 0 ? home : leading->able & ~home;
+    const uint64_t able = plan->able & plan->steady, home = able & plan->home;
+    return (plan->staying[place] & home) != 0 ? home : able & ~home;
 }
 
 /* Returns NODES_MAX if there is no preferred leader, or its node should not lead the range. */
-static uint32_t leader_of(const struct plan *plan, const struct leading *leading, uint32_t place)
+static uint32_t leader_of(const struct plan *plan, uint32_t place)
 {
-    const struct placed_replica *leader = placement_leader(plan->placement, place);
-    const uint32_t at = leader != NULL ? find_node(plan->nodes, leader->node) : NODES_MAX;
-    return at < NODES_MAX && (peers_of(plan, leading, place) & bit(at)) != 0 ? at : NODES_MAX;
+    const uint32_t at = plan->leader[place];
+    return at < NODES_MAX && (peers_of(plan, place) & node_bit(at)) != 0 ? at : NODES_MAX;
 }
 
-static void lead(const struct plan *plan, uint32_t place, uint32_t node, struct plan_step *ret_step)
+static void count_leader(const struct plan *plan, struct leading *leading, uint32_t place)
 {
+    const uint32_t leader = leader_of(plan, place);
+    if (leader == NODES_MAX)
+        return;
+    leading->load[leader]++;
+    move_graph_add(&leading->graph, leader, plan->staying[place] & peers_of(plan, place));
+}
+
+static void lead(struct plan *plan, struct leading *leading, uint32_t place, uint32_t node)
+{
+    const uint32_t before = leader_of(plan, place);
+    if (before < NODES_MAX) {
+        leading->load[before]--;
+        move_graph_remove(&leading->graph, before, plan->staying[place] & peers_of(plan, place));
+    }
     uint64_t number;
     const bool there = placement_find(plan->placement, place, plan->nodes->list[node].id, &number);
     CHECK(there);
-    *ret_step = (struct plan_step){.kind = PLAN_LEAD, .place = place, .what = number};
+    take(plan, &(struct plan_step){.kind = PLAN_LEAD, .place = place, .what = number});
+    count_leader(plan, leading, place);
 }
 
 /* Returns true if the node would lead the range if each node led a contiguous share. */
-static bool is_in_share(const struct plan *plan, const struct leading *leading, uint32_t place,
-                        uint32_t node)
+static bool is_in_share(const struct plan *plan, uint32_t place, uint32_t node)
 {
-    const uint32_t ranges = plan->placement->group_count - 1;
-    const uint64_t peers = peers_of(plan, leading, place);
-    const uint32_t turn = (uint32_t)((uint64_t)place * count(peers) / ranges);
-    return (peers & bit(node)) != 0 && count(peers & (bit(node) - 1)) == turn;
+    const uint64_t peers = peers_of(plan, place);
+    const uint32_t turn = place * node_count(peers) / (plan->placement->group_count - 1);
+    return (peers & node_bit(node)) != 0 && node_count(peers & (node_bit(node) - 1)) == turn;
 }
 
 /* Prefers the node whose contiguous share includes the range, or else the one that leads fewest. */
 static uint32_t choose_leader(const struct plan *plan, const struct leading *leading,
                               uint32_t place)
 {
-    const uint64_t able = peers_of(plan, leading, place) & plan->staying[place];
-    uint32_t chosen = NODES_MAX;
-    for (uint32_t i = 0; i < plan->nodes->count; i++) {
-        if ((able & bit(i)) == 0)
-            continue;
-        if (is_in_share(plan, leading, place, i))
-            return i;
-        if (chosen == NODES_MAX || leading->load[i] < leading->load[chosen])
-            chosen = i;
+    const uint64_t able = peers_of(plan, place) & plan->staying[place];
+    for (uint64_t rest = able; rest != 0; rest &= rest - 1) {
+        if (is_in_share(plan, place, node_first(rest)))
+            return node_first(rest);
     }
-    return chosen;
+    return node_least_loaded(able, leading->load);
 }
 
 /* Picks a range whose leadership can move between these nodes, preferably in the share of `to`. */
-static uint32_t choose_led(const struct plan *plan, const struct leading *leading, uint32_t from,
-                           uint32_t to)
+static uint32_t choose_led(const struct plan *plan, uint32_t from, uint32_t to)
 {
     uint32_t chosen = plan->placement->group_count;
-    for (uint32_t place = 0; place + 1 < plan->placement->group_count; place++) {
-        if (leader_of(plan, leading, place) != from || (plan->staying[place] & bit(to)) == 0)
+    for (uint32_t place = 0; is_range(plan, place); place++) {
+        if ((plan->staying[place] & node_bit(to)) == 0 || leader_of(plan, place) != from)
             continue;
-        if (is_in_share(plan, leading, place, to))
+        if (is_in_share(plan, place, to))
             return place;
-        if (chosen == plan->placement->group_count || is_in_share(plan, leading, chosen, from))
+        if (chosen == plan->placement->group_count || is_in_share(plan, chosen, from))
             chosen = place;
     }
     CHECK(chosen < plan->placement->group_count);
     return chosen;
 }
 
-static bool next_lead(const struct plan *plan, struct plan_step *ret_step)
+static void balance_leaders(struct plan *plan)
 {
-    struct leading leading = {.able = plan->able & plan->steady};
-    struct move_graph move_graph = {.load = leading.load};
-    const uint32_t ranges = plan->placement->group_count - 1;
-    for (uint32_t place = 0; place < ranges; place++) {
-        const uint32_t leader = leader_of(plan, &leading, place);
-        if (leader == NODES_MAX)
-            continue;
-        leading.load[leader]++;
-        move_graph.next[leader] |= plan->staying[place] & peers_of(plan, &leading, place);
-    }
-    for (uint32_t place = 0; place < ranges; place++) {
-        const uint32_t node = leader_of(plan, &leading, place) == NODES_MAX
-                                  ? choose_leader(plan, &leading, place)
-                                  : NODES_MAX;
-        if (node == NODES_MAX)
-            continue;
-        lead(plan, place, node, ret_step);
-        return true;
+    struct leading leading = {0};
+    for (uint32_t place = 0; is_range(plan, place); place++)
+        count_leader(plan, &leading, place);
+    for (uint32_t place = 0; is_range(plan, place) && !is_full(plan); place++) {
+        const uint32_t node =
+            leader_of(plan, place) == NODES_MAX ? choose_leader(plan, &leading, place) : NODES_MAX;
+        if (node < NODES_MAX)
+            lead(plan, &leading, place, node);
     }
     uint32_t from, to;
-    move_graph.from = leading.able;
-    if (!find_move(&move_graph, &from, &to))
-        return false;
-    lead(plan, choose_led(plan, &leading, from, to), to, ret_step);
-    return true;
+    while (!is_full(plan) && move_graph_find(&leading.graph, plan->able, leading.load, &from, &to))
+        lead(plan, &leading, choose_led(plan, from, to), to);
 }
 
-/* --- Next step -------------------------------------------------------------------------------- */
+/* --- A round ---------------------------------------------------------------------------------- */
 
 typedef bool next_fn(const struct plan *plan, uint32_t place, struct plan_step *ret_step);
 
 /* The system group goes first, because it holds all other metadata. */
-static bool next_of_any(const struct plan *plan, next_fn *next, struct plan_step *ret_step)
+static void take_in_each(struct plan *plan, next_fn *next)
 {
     const uint32_t groups = plan->placement->group_count;
+    struct plan_step step;
     for (uint32_t i = 0; i < groups; i++) {
-        if (next(plan, (i + groups - 1) % groups, ret_step))
-            return true;
+        while (!is_full(plan) && next(plan, (i + groups - 1) % groups, &step))
+            take(plan, &step);
     }
-    return false;
 }
 
-static bool next_step(const struct plan *plan, struct plan_step *ret_step)
+static uint32_t take_steps(struct plan *plan, struct plan_step *ret_steps, uint32_t steps_max)
 {
-    if (next_of_any(plan, next_place, ret_step) || next_of_any(plan, next_leave, ret_step))
-        return true;
-    if (plan->may_move &&
-        (next_of_any(plan, next_out_of_zone, ret_step) || next_of_any(plan, next_home, ret_step) ||
-         (!is_even(plan) && next_even(plan, ret_step))))
-        return true;
-    return next_lead(plan, ret_step);
+    plan->steps = ret_steps;
+    plan->step_count = 0;
+    plan->steps_max = steps_max;
+    take_in_each(plan, next_place);
+    take_in_each(plan, next_leave);
+    take_in_each(plan, next_out_of_zone);
+    take_in_each(plan, next_home);
+    balance_replicas(plan);
+    balance_leaders(plan);
+    return plan->step_count;
 }
 
-bool plan_next(const struct placement *placement, const struct plan_nodes *nodes, uint32_t replicas,
-               struct plan_step *ret_step)
+uint32_t plan_round(struct placement *placement, const struct plan_nodes *nodes, uint32_t replicas,
+                    struct plan_step *ret_steps, uint32_t steps_max)
 {
     struct plan plan;
-    return plan_init(&plan, placement, nodes, replicas) && next_step(&plan, ret_step);
+    if (!plan_init(&plan, placement, nodes, replicas))
+        return 0;
+    plan.changed = placement;
+    return take_steps(&plan, ret_steps, steps_max);
 }
 
 /* --- Obstacles -------------------------------------------------------------------------------- */
@@ -602,7 +580,7 @@ static uint32_t find_overloaded(const struct plan *plan)
     for (uint32_t place = 0; place < plan->placement->group_count; place++)
         holders |= plan->staying[place];
     uint32_t at = 0;
-    while (at < plan->nodes->count && (holders & plan->living & ~plan->usable & bit(at)) == 0)
+    while (at < plan->nodes->count && (holders & plan->living & ~plan->usable & node_bit(at)) == 0)
         at++;
     return at < plan->nodes->count ? at : NODES_MAX;
 }
@@ -613,7 +591,7 @@ static struct plan_wait move_obstacle(const struct plan *plan)
     if (plan->returns == 0)
         return (struct plan_wait){.obstacle = PLAN_BUSY, .place = find_moving(plan)};
     uint32_t away = 0;
-    while ((plan->returns & bit(away)) == 0)
+    while ((plan->returns & node_bit(away)) == 0)
         away++;
     return (struct plan_wait){.obstacle = PLAN_AWAY, .node = plan->nodes->list[away].id};
 }
@@ -624,13 +602,13 @@ void plan_waits(const struct placement *placement, const struct plan_nodes *node
     struct plan plan;
     struct plan_step step;
     *ret_wait = (struct plan_wait){.obstacle = PLAN_FREE};
-    if (!plan_init(&plan, placement, nodes, replicas) || next_step(&plan, &step))
+    if (!plan_init(&plan, placement, nodes, replicas) || take_steps(&plan, &step, 1) > 0)
         return;
-    const bool held = !plan.may_move;
-    plan.may_move = true;
+    const struct plan_wait held = may_move(&plan) ? *ret_wait : move_obstacle(&plan);
+    plan.returns = plan.moving_bytes = 0;
     const uint32_t leaderless = find_leaderless(&plan), overloaded = find_overloaded(&plan);
-    if (held && next_step(&plan, &step))
-        *ret_wait = move_obstacle(&plan);
+    if (held.obstacle != PLAN_FREE && take_steps(&plan, &step, 1) > 0)
+        *ret_wait = held;
     else if (leaderless < placement->group_count)
         *ret_wait = (struct plan_wait){.obstacle = PLAN_LEADERLESS, .place = leaderless};
     else if (overloaded < NODES_MAX)

@@ -1,8 +1,8 @@
-/* cluster/system/plan.h -- Rebalancing planner: picks the next placement change for the system
+/* cluster/system/plan.h -- Rebalancing planner: picks the next placement changes for the system
  * group's leader to propose.
  *
- * It is pure, and replaces placement_next() from LEVEL_MOVES on. It applies the first matching
- * rule, to the system group before the ranges:
+ * It is pure, and replaces placement_next() from LEVEL_MOVES on. A round applies these rules in
+ * order, to the system group before the ranges:
  *
  *   1. A group has too few replicas on usable nodes: add one on another node.
  *   2. It has enough, plus one on an absent or draining node: remove that one.
@@ -15,15 +15,13 @@
  * from there, and no move takes a group's last such replica elsewhere.
  *
  * If no node is free, a replica stays, and counts again when its node returns. Moves are not
- * urgent: only a few groups move at a time, and none starts while a node that may return is down.
+ * urgent: the bytes in flight are limited, and none starts while a node that may return is down.
  *
  * A leaderless group cannot change. It is skipped until it has a leader and blocks no other: it
  * does not count as moving, and does not hide a path between nodes.
  *
- * A node holds at most one replica of a group, so there may be no direct move from the fullest node
- * to an underloaded one. The planner then finds the shortest chain of moves (an augmenting path, as
- * in bipartite matching) and makes the last one first. Each move evens the loads or shortens the
- * next chain, so this terminates. It is stateless, so a new leader continues from the log. */
+ * The planner is stateless, so a new leader continues from the log. A round's work is linear in the
+ * number of groups. */
 #ifndef CAIRN_CLUSTER_SYSTEM_PLAN_H
 #define CAIRN_CLUSTER_SYSTEM_PLAN_H
 
@@ -33,8 +31,12 @@
 #include "cluster/base/bounds.h"
 #include "cluster/system/placement.h"
 
-/* Limit of concurrently moving groups. Each move copies a state over the network. */
-#define PLAN_MOVES_MAX 4
+/* A move copies a group's state over the network, and starts only while the moving groups are
+ * smaller than this in all. Each counts as at least such a share that PLAN_MOVES_MAX fill the
+ * limit, and at most such that PLAN_LARGE_MOVES_MAX do. */
+#define PLAN_MOVING_BYTES_MAX (UINT32_C(64) << 20)
+#define PLAN_MOVES_MAX        128
+#define PLAN_LARGE_MOVES_MAX  4
 
 /* A sole voter is never moved: that would need a second voter, and a group never shrinks back to
  * one (replica_set_change). */
@@ -43,6 +45,7 @@
 /* The current members. Replicas on other nodes are replaced. For `place`, see placement.h. */
 struct plan_nodes {
     bool leaderless[PLACEMENT_GROUPS_MAX]; /* by place: the group has long been leaderless */
+    uint32_t bytes[PLACEMENT_GROUPS_MAX];  /* by place: the state's size; 0: unknown, so large */
     uint32_t count;
     struct plan_node {
         uint64_t id;
@@ -69,20 +72,18 @@ struct plan_step {
     uint64_t leaves; /* PLACE: the replica that it replaces; 0: none */
 };
 
-/* Returns false if the placement is as good as these nodes allow. `replicas` is the replication
- * factor, at least MOVED_REPLICAS_MIN. */
-bool plan_next(const struct placement *placement, const struct plan_nodes *nodes, uint32_t replicas,
-               struct plan_step *ret_step);
+/* Picks up to `steps_max` steps, and applies them to `placement`, which is the caller's copy.
+ * Returns their number: 0 if the placement is as good as these nodes allow for now. Any prefix of
+ * the steps is valid. `replicas` is the replication factor, at least MOVED_REPLICAS_MIN. */
+uint32_t plan_round(struct placement *placement, const struct plan_nodes *nodes, uint32_t replicas,
+                    struct plan_step *ret_steps, uint32_t steps_max);
 
-/* Counts the groups that have a leader and a leaving replica. */
-uint32_t plan_moving(const struct placement *placement, const struct plan_nodes *nodes);
-
-/* The reason why plan_next() has no step although the placement is not final. The first that
+/* The reason why plan_round() has no step although the placement is not final. The first that
  * applies is reported. */
 enum plan_obstacle {
     PLAN_FREE,       /* no obstacle */
     PLAN_AWAY,       /* a node is down and may return */
-    PLAN_BUSY,       /* PLAN_MOVES_MAX groups are moving, including this one */
+    PLAN_BUSY,       /* as many groups as allowed are moving, including this one */
     PLAN_LEADERLESS, /* this group should change but has no leader */
     PLAN_OVERLOADED, /* this node is draining, and no other can take its replicas */
 };

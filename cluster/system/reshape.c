@@ -53,14 +53,17 @@ static const struct reshape_replica *find_leaving(const struct reshape *group,
     return found;
 }
 
+/* Prefers the placement's leader, which saves a second transfer. */
 static const struct reshape_replica *find_successor(const struct reshape *group)
 {
+    const struct reshape_replica *found = NULL;
     for (uint32_t i = 0; i < group->count; i++) {
         const struct reshape_replica *replica = &group->list[i];
-        if (replica->role == REPLICA_VOTER && replica->stays && replica->can_lead)
-            return replica;
+        if (replica->role == REPLICA_VOTER && replica->stays && replica->can_lead &&
+            (found == NULL || replica->number == group->placed->leader))
+            found = replica;
     }
-    return NULL;
+    return found;
 }
 
 /* Returns the lowest staying replica that was never added, or else the highest such leaving one,

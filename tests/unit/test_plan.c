@@ -15,6 +15,7 @@
 static struct placement placement;
 static struct plan_nodes nodes;
 static uint32_t replicas;
+static uint32_t waves; /* of concurrent moves, in the last settle() */
 
 /* Creates `count` nodes, numbered from 1. The first `founders` hold all replicas. */
 static void begin(uint32_t count, uint32_t founders)
@@ -32,6 +33,22 @@ static void begin(uint32_t count, uint32_t founders)
 static void lose(uint64_t node, bool lost)
 {
     nodes.list[node - 1].away = nodes.list[node - 1].absent = lost;
+}
+
+static bool plan_next(struct plan_step *ret_step)
+{
+    static struct placement copy;
+    placement_copy(&copy, &placement);
+    return plan_round(&copy, &nodes, replicas, ret_step, 1) == 1;
+}
+
+static uint32_t count_moving(void)
+{
+    uint32_t moving = 0;
+    for (uint32_t place = 0; place < placement.group_count; place++)
+        moving += !nodes.leaderless[place] &&
+                  placement_staying(&placement, place) < placement.groups[place].count;
+    return moving;
 }
 
 static void carry_out_one(const struct plan_step *step)
@@ -56,12 +73,17 @@ static void carry_out_one(const struct plan_step *step)
 /* Applies all planned steps. Returns how many replicas were placed or marked as leaving. */
 static uint32_t carry_out(void)
 {
-    struct plan_step step;
-    uint32_t steps = 0, changes = 0;
-    for (; plan_next(&placement, &nodes, replicas, &step); steps++) {
-        assert_true(steps < 10000);
-        carry_out_one(&step);
-        changes += step.kind != PLAN_LEAD;
+    static struct placement copy;
+    struct plan_step steps[64];
+    uint32_t changes = 0;
+    for (uint32_t round = 0, count = 1; count > 0; round++) {
+        assert_true(round < 1000);
+        placement_copy(&copy, &placement);
+        count = plan_round(&copy, &nodes, replicas, steps, sizeof steps / sizeof steps[0]);
+        for (uint32_t i = 0; i < count; i++) {
+            carry_out_one(&steps[i]);
+            changes += steps[i].kind != PLAN_LEAD;
+        }
     }
     return changes;
 }
@@ -82,8 +104,8 @@ static void let_go(void)
 static uint32_t settle(void)
 {
     const uint64_t before = placement.next_number;
-    for (uint32_t round = 0; carry_out() > 0 || plan_moving(&placement, &nodes) > 0; round++) {
-        assert_true(round < 10000);
+    for (waves = 0; carry_out() > 0 || count_moving() > 0; waves++) {
+        assert_true(waves < 10000);
         let_go();
     }
     return (uint32_t)(placement.next_number - before);
@@ -152,7 +174,7 @@ static void another_node_comes_first_and_the_absent_one_leaves_then(void **state
     begin(4, 3);
     lose(2, true);
     struct plan_step step;
-    assert_true(plan_next(&placement, &nodes, 3, &step));
+    assert_true(plan_next(&step));
     assert_int_equal(PLAN_PLACE, step.kind);
     assert_int_equal(RANGES, step.place); /* the system group's */
     assert_int_equal(4, step.what);
@@ -196,7 +218,7 @@ static void one_that_is_to_leave_stays_when_its_node_is_back_and_needed(void **s
     lose(2, false);
     lose(4, true);
     struct plan_step step;
-    assert_true(plan_next(&placement, &nodes, 3, &step));
+    assert_true(plan_next(&step));
     assert_int_equal(PLAN_PLACE, step.kind);
     assert_int_equal(2, step.what);
     const uint64_t next = placement.next_number;
@@ -262,12 +284,12 @@ static void a_sole_founder_shares_with_all_new_nodes(void **state)
     }
 }
 
-static void few_groups_move_at_a_time(void **state)
+static void few_groups_of_unknown_size_move_at_a_time(void **state)
 {
     (void)state;
     begin(6, 3);
-    assert_int_equal(PLAN_MOVES_MAX, carry_out());
-    assert_int_equal(PLAN_MOVES_MAX, plan_moving(&placement, &nodes));
+    assert_int_equal(PLAN_LARGE_MOVES_MAX, carry_out());
+    assert_int_equal(PLAN_LARGE_MOVES_MAX, count_moving());
     /* No move starts while a node that may return is down. */
     let_go();
     nodes.list[0].away = true;
@@ -280,7 +302,7 @@ static void a_node_that_drains_comes_to_hold_nothing(void **state)
     begin(5, 3);
     (void)settle();
     nodes.list[1].drains = true;
-    assert_in_range(carry_out(), 1, 2 * PLAN_MOVES_MAX);
+    assert_in_range(carry_out(), 1, 2 * PLAN_LARGE_MOVES_MAX);
     (void)settle();
     assert_int_equal(0, held_by(2));
     assert_copies(3);
@@ -346,10 +368,10 @@ static void ranges_without_a_leader_hold_up_no_other(void **state)
     nodes.count = 7;
     nodes.list[6] = (struct plan_node){.id = 7};
     nodes.list[0].drains = true;
-    assert_int_equal(2 * PLAN_MOVES_MAX, 2 * carry_out());
-    assert_int_equal(PLAN_MOVES_MAX, plan_moving(&placement, &nodes));
+    assert_int_equal(2 * PLAN_LARGE_MOVES_MAX, 2 * carry_out());
+    assert_int_equal(PLAN_LARGE_MOVES_MAX, count_moving());
     strand(3);
-    for (uint32_t round = 0; carry_out() > 0 || plan_moving(&placement, &nodes) > 0; round++) {
+    for (uint32_t round = 0; carry_out() > 0 || count_moving() > 0; round++) {
         assert_true(round < 100);
         let_led_go();
     }
@@ -540,6 +562,74 @@ static void a_passive_node_of_the_preferred_zone_gives_way_to_its_neighbour(void
     assert_int_equal(RANGES, led_by(4));
 }
 
+/* --- Many ranges ------------------------------------------------------------------------------ */
+
+/* Like begin(), with three founders and the most ranges, each of this size. */
+static void begin_many(uint32_t count, uint32_t bytes)
+{
+    begin(count, 3);
+    placement_bootstrap(&placement, RANGES_MAX, (const uint64_t[]){1, 2, 3}, 3);
+    for (uint32_t place = 0; place <= RANGES_MAX; place++)
+        nodes.bytes[place] = bytes;
+}
+
+static void the_bytes_in_flight_limit_the_moves(void **state)
+{
+    (void)state;
+    static const struct {
+        uint32_t bytes, moves;
+    } cases[] = {
+        {1, PLAN_MOVES_MAX},
+        {PLAN_MOVING_BYTES_MAX / 10 + 1, 10},
+        {PLAN_MOVING_BYTES_MAX / PLAN_LARGE_MOVES_MAX, PLAN_LARGE_MOVES_MAX},
+        {UINT32_MAX, PLAN_LARGE_MOVES_MAX},
+        {0, PLAN_LARGE_MOVES_MAX},
+    };
+    struct plan_wait wait;
+    for (uint32_t i = 0; i < 2 * sizeof cases / sizeof cases[0]; i++) {
+        begin_many(6, cases[i / 2].bytes);
+        nodes.list[0].drains = i % 2 == 1;
+        assert_int_equal(cases[i / 2].moves, carry_out());
+        assert_int_equal(cases[i / 2].moves, count_moving());
+        assert_int_equal(PLAN_BUSY, obstacle(&wait));
+    }
+}
+
+static void small_ranges_spread_in_full_waves_and_move_once(void **state)
+{
+    (void)state;
+    static const uint32_t counts[] = {4, 8, NODES_MAX};
+    for (uint32_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
+        begin_many(counts[i], 1);
+        const uint32_t moves = 3 * (RANGES_MAX - 3 * RANGES_MAX / counts[i]);
+        assert_int_equal(moves, settle());
+        assert_in_range(waves, moves / PLAN_MOVES_MAX, moves / PLAN_MOVES_MAX + 2);
+        assert_even();
+    }
+}
+
+static void a_zone_of_the_largest_cluster_is_lost_and_returns(void **state)
+{
+    (void)state;
+    begin_many(NODES_MAX, 1);
+    for (uint32_t i = 0; i < NODES_MAX; i++)
+        nodes.list[i].zone = i % 3 + 1;
+    prefer(2);
+    (void)settle();
+    for (uint64_t node = 2; node <= NODES_MAX; node += 3)
+        lose(node, true);
+    assert_in_range(settle(), RANGES_MAX + 1, RANGES_MAX + NODES_MAX);
+    assert_even();
+    for (uint64_t node = 2; node <= NODES_MAX; node += 3)
+        lose(node, false);
+    assert_in_range(settle(), RANGES_MAX + 1, RANGES_MAX + RANGES_MAX / 8);
+    assert_in_range(waves, 1, 2 * RANGES_MAX / PLAN_MOVES_MAX);
+    for (uint32_t place = 0; place <= RANGES_MAX; place++)
+        assert_int_equal(1, most_in_a_zone(place));
+    for (uint64_t node = 2; node <= NODES_MAX; node += 3)
+        assert_in_range(led_by(node), RANGES_MAX / 21, RANGES_MAX / 21 + 1);
+}
+
 /* --- Randomised ------------------------------------------------------------------------------- */
 
 static void shake(struct rng *rng, bool zones)
@@ -634,7 +724,7 @@ int main(void)
         cmocka_unit_test(numbers_are_never_used_again),
         cmocka_unit_test(nodes_that_come_take_their_share_and_no_more_moves),
         cmocka_unit_test(a_sole_founder_shares_with_all_new_nodes),
-        cmocka_unit_test(few_groups_move_at_a_time),
+        cmocka_unit_test(few_groups_of_unknown_size_move_at_a_time),
         cmocka_unit_test(a_node_that_drains_comes_to_hold_nothing),
         cmocka_unit_test(a_passive_node_keeps_its_replicas_and_leads_nothing),
         cmocka_unit_test(ranges_without_a_leader_hold_up_no_other),
@@ -645,6 +735,9 @@ int main(void)
         cmocka_unit_test(every_group_gets_a_replica_in_the_preferred_zone),
         cmocka_unit_test(the_other_zones_share_the_leaders_while_the_preferred_one_cannot_lead),
         cmocka_unit_test(a_passive_node_of_the_preferred_zone_gives_way_to_its_neighbour),
+        cmocka_unit_test(the_bytes_in_flight_limit_the_moves),
+        cmocka_unit_test(small_ranges_spread_in_full_waves_and_move_once),
+        cmocka_unit_test(a_zone_of_the_largest_cluster_is_lost_and_returns),
         cmocka_unit_test(planning_terminates_after_random_changes),
         cmocka_unit_test(the_stored_form_has_who_leaves_and_leads_from_level_3_on),
     };

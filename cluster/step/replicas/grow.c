@@ -92,6 +92,16 @@ static void hand_to(struct cluster *cluster, struct group *group, uint64_t repli
     (void)handed; /* a failed transfer is retried */
 }
 
+/* Like hand_to(), and postpones the next attempt, unless this one only lacks an entry of the term.
+ */
+static void hand_to_with_backoff(struct cluster *cluster, struct group *group, uint64_t replica,
+                                 uint64_t *after_ms)
+{
+    const struct group_turn turn = cluster_group_turn(cluster);
+    if (group_transfer(group, &turn, replica) != STATUS_CONFLICT)
+        *after_ms = cluster_now_ms(cluster) + SPREAD_AGAIN_MS;
+}
+
 static void look_at(const struct cluster *cluster, const struct group *group,
                     const struct group_view *view, uint32_t place, struct reshape *ret_reshape)
 {
@@ -267,8 +277,7 @@ static void spread(struct cluster *cluster, struct range_replica *local,
     const struct replica *preferred = preferred_leader(cluster, view, local->replica.number);
     if (preferred == NULL || !can_lead(cluster, local->replica.group, view, preferred))
         return;
-    local->spread_after_ms = now_ms + SPREAD_AGAIN_MS;
-    hand_to(cluster, local->replica.group, preferred->number);
+    hand_to_with_backoff(cluster, local->replica.group, preferred->number, &local->spread_after_ms);
 }
 
 /* Transfers the system group's leadership to the preferred zone, once no request waits for it. */
@@ -287,8 +296,7 @@ static void lead_system_from_zone(struct cluster *cluster, struct group *group,
     for (uint32_t i = 0; i < view->replica_count; i++) {
         const struct replica *replica = &view->replicas[i];
         if (planning_prefers(cluster, replica->node) && can_lead(cluster, group, view, replica)) {
-            growing->system_after_ms = now_ms + SPREAD_AGAIN_MS;
-            hand_to(cluster, group, replica->number);
+            hand_to_with_backoff(cluster, group, replica->number, &growing->system_after_ms);
             return;
         }
     }

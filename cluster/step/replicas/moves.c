@@ -32,14 +32,20 @@ bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, u
 
 /* --- On a group's leader ---------------------------------------------------------------------- */
 
+static void send_left(struct cluster *cluster, uint64_t node, const struct left_message *left)
+{
+    if (node != 0 && node != cluster->config.node)
+        cluster_send(cluster, node, &(struct message){.kind = MESSAGE_LEFT, .left = *left});
+}
+
+/* A node without a system replica does not know the leader. A follower passes the report on. */
 static void report_left(struct cluster *cluster, uint32_t group, uint64_t replica)
 {
     const struct left_message left = {.group = group, .replica = replica};
-    const uint64_t leader = cluster_system_leader(cluster);
     if (system_leads(cluster))
         moves_received(cluster, &left);
-    else if (leader != 0 && leader != cluster->config.node)
-        cluster_send(cluster, leader, &(struct message){.kind = MESSAGE_LEFT, .left = left});
+    else
+        send_left(cluster, cluster_system_leader(cluster), &left);
 }
 
 static void report_group(struct cluster *cluster, const struct local_replica *replica)
@@ -93,10 +99,13 @@ void moves_received(struct cluster *cluster, const struct left_message *message)
     struct moves *moves = &cluster->moves;
     const struct settings *settings = cluster_settings(cluster);
     const struct local_replica *system = cluster->system_replica;
-    if (settings == NULL || system == NULL || !group_leads(system->group) ||
-        cluster_level(cluster) < LEVEL_MOVES ||
+    if (settings == NULL || system == NULL || cluster_level(cluster) < LEVEL_MOVES ||
         (message->group >= settings->ranges && message->group != GROUP_SYSTEM))
         return;
+    if (!group_leads(system->group)) {
+        send_left(cluster, group_leader_node(system->group), message);
+        return;
+    }
     if (moves->gone_index <= group_applied(system->group))
         moves->gone_count = 0;
     const uint32_t place = replicas_placement_index(cluster, message->group);

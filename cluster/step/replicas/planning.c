@@ -7,6 +7,7 @@
 #include "cluster/step/nodes/clocks.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/moves.h"
+#include "cluster/step/replicas/range_sizes.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/system/plan.h"
@@ -15,6 +16,9 @@
 #define STEPS_AT_ONCE 64
 /* The planning interval while there is nothing to do. */
 #define PLAN_MS 100
+
+/* The time without a change of nodes after which moves run at full speed. */
+#define CALM_MS 1000
 
 /* Longer than any leader change. A range that is leaderless for this long cannot move. */
 #define UNLED_MS 3000
@@ -138,46 +142,64 @@ static void look_around(struct cluster *cluster, struct plan_nodes *nodes)
     }
 }
 
-/* Up to level 2, and with single-voter groups, replicas are only ever added. */
-static bool next_place(const struct placement *placement, const struct plan_nodes *nodes,
-                       uint32_t replicas, struct plan_step *ret_step)
+/* Ranges count as large until the usable nodes have been the same for CALM_MS. Nodes often start
+ * one after another, and many early moves would only be undone. */
+static void look_at_sizes(struct cluster *cluster, struct plan_nodes *nodes)
 {
-    uint64_t present[NODES_MAX];
-    uint32_t count = 0;
+    struct planning *planning = &cluster->planning;
+    uint64_t usable = 0;
+    for (uint32_t i = 0; i < nodes->count; i++)
+        usable += nodes->list[i].away || nodes->list[i].drains ? 0 : nodes->list[i].id;
+    if (planning->usable != usable) {
+        planning->usable = usable;
+        planning->calm_ms = cluster_now_ms(cluster) + CALM_MS;
+    }
+    if (cluster_now_ms(cluster) < planning->calm_ms)
+        return;
+    for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++)
+        nodes->bytes[range] = range_sizes_get(cluster, range);
+}
+
+/* Up to level 2, and with single-voter groups, replicas are only ever added. */
+static uint32_t add_replicas(struct placement *placement, const struct plan_nodes *nodes,
+                             uint32_t replicas, struct plan_step *ret_steps, uint32_t steps_max)
+{
+    uint64_t present[NODES_MAX], number;
+    uint32_t count = 0, steps = 0;
     for (uint32_t i = 0; i < nodes->count; i++) {
         if (!nodes->list[i].absent)
             present[count++] = nodes->list[i].id;
     }
     struct placement_step step;
-    if (count == 0 ||
-        !placement_next(placement, present, count, placement_copies(replicas, count), &step))
-        return false;
-    *ret_step = (struct plan_step){.kind = PLAN_PLACE, .place = step.place, .what = step.node};
-    return true;
+    while (count > 0 && steps < steps_max &&
+           placement_next(placement, present, count, placement_copies(replicas, count), &step)) {
+        const enum status placed = placement_put(placement, step.place, step.node, &number);
+        CHECK(placed == STATUS_OK);
+        ret_steps[steps++] =
+            (struct plan_step){.kind = PLAN_PLACE, .place = step.place, .what = step.node};
+    }
+    return steps;
 }
 
-static bool next_step(const struct cluster *cluster, const struct placement *placement,
-                      const struct plan_nodes *nodes, struct plan_step *ret_step)
+static uint32_t next_steps(struct cluster *cluster, const struct plan_nodes *nodes,
+                           struct plan_step ret_steps[STEPS_AT_ONCE])
 {
     const uint32_t replicas = cluster_settings(cluster)->replicas;
-    const bool moves = cluster_level(cluster) >= LEVEL_MOVES && replicas >= MOVED_REPLICAS_MIN;
-    return moves ? plan_next(placement, nodes, replicas, ret_step)
-                 : next_place(placement, nodes, replicas, ret_step);
+    const uint32_t steps_max = caps_or(cluster->config.caps.plan_steps, STEPS_AT_ONCE);
+    struct placement *planned = arena_take(&cluster->arena, sizeof *planned);
+    placement_copy(planned, system_state_placement(cluster->system));
+    return cluster_level(cluster) >= LEVEL_MOVES && replicas >= MOVED_REPLICAS_MIN
+               ? plan_round(planned, nodes, replicas, ret_steps, steps_max)
+               : add_replicas(planned, nodes, replicas, ret_steps, steps_max);
 }
 
-/* Applies the step to a scratch copy of the placement. */
-static void note_step(struct placement *planned, const struct plan_step *step)
+static bool is_moving(const struct placement *placement)
 {
-    uint64_t number;
-    bool noted = false;
-    if (step->kind == PLAN_PLACE)
-        noted = placement_put(planned, step->place, step->what, &number) == STATUS_OK &&
-                (step->leaves == 0 || placement_mark_leaving(planned, step->place, step->leaves));
-    else if (step->kind == PLAN_LEAVE)
-        noted = placement_mark_leaving(planned, step->place, step->what);
-    else
-        noted = placement_set_leader(planned, step->place, step->what);
-    CHECK(noted);
+    for (uint32_t place = 0; place < placement->group_count; place++) {
+        if (placement_staying(placement, place) < placement->groups[place].count)
+            return true;
+    }
+    return false;
 }
 
 /* --- Stalled moves ---------------------------------------------------------------------------- */
@@ -284,25 +306,21 @@ void planning_tick(struct cluster *cluster)
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (!plans(cluster) || now_ms < cluster->planning.next_ms)
         return;
-    struct plan_nodes nodes;
-    look_around(cluster, &nodes);
     /* Plan no further until the previous steps are applied. */
     if (cluster->planning.index > group_applied(cluster->system_replica->group))
         return;
-    const struct placement *present = system_state_placement(cluster->system);
-    struct plan_step step;
-    if (!next_step(cluster, present, &nodes, &step)) {
+    struct plan_nodes nodes;
+    look_around(cluster, &nodes);
+    look_at_sizes(cluster, &nodes);
+    if (is_moving(system_state_placement(cluster->system)))
+        range_sizes_refresh(cluster);
+    struct plan_step steps[STEPS_AT_ONCE];
+    const uint32_t count = next_steps(cluster, &nodes, steps);
+    if (count == 0)
         wait(cluster, &nodes);
-        return;
-    }
-    struct placement *planned = arena_take(&cluster->arena, sizeof *planned);
-    *planned = *present;
-    for (uint32_t i = 0; i < caps_or(cluster->config.caps.plan_steps, STEPS_AT_ONCE) &&
-                         cluster_has_capacity(cluster);
-         i++) {
-        if (!next_step(cluster, planned, &nodes, &step) || !log_step(cluster, &step))
+    for (uint32_t i = 0; i < count; i++) {
+        if (!cluster_has_capacity(cluster) || !log_step(cluster, &steps[i]))
             return;
-        note_step(planned, &step);
     }
 }
 

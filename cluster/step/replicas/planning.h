@@ -37,6 +37,8 @@ struct planning {
     uint64_t led_ms[RANGES_MAX]; /* when each range was last seen with a leader */
     bool leads;                  /* this node leads the system group */
     uint64_t next_ms;            /* when to plan next */
+    uint64_t usable;             /* a fingerprint of the usable nodes */
+    uint64_t calm_ms;            /* when they will have been unchanged for long enough */
     uint64_t seen;               /* a fingerprint of the placement at the last check */
     uint64_t warn_ms;            /* when to warn of stalled moves */
     uint64_t look_ms;            /* when to recompute waits_for */
