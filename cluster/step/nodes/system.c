@@ -103,11 +103,18 @@ enum status system_settings_known(struct cluster *cluster)
 
 /* --- Replica or copy -------------------------------------------------------------------------- */
 
-void system_restored(struct cluster *cluster, struct system_state *state)
+void system_restored(struct cluster *cluster, struct system_state *state, uint64_t index)
 {
     CHECK(!cluster->started);
+    system_changes_restart(cluster, index);
     system_state_free(cluster->system);
     cluster->system = state;
+}
+
+static void members_changed(struct cluster *cluster)
+{
+    join_list_changed(cluster);
+    system_copy_members_changed(cluster);
 }
 
 /* Replaces the state, which may change members' addresses and the local placement. */
@@ -115,7 +122,7 @@ static enum status replace(struct cluster *cluster, struct system_state *state, 
 {
     system_state_free(cluster->system);
     cluster->system = state;
-    join_list_changed(cluster);
+    members_changed(cluster);
     grow_replicas_due(cluster);
     return first ? system_settings_known(cluster) : STATUS_OK;
 }
@@ -132,6 +139,7 @@ enum status system_copied(struct cluster *cluster, struct system_state *state, u
         cluster_note(cluster, NOTE_INFO, "in the cluster now, one of %u members",
                      system_state_members(state));
     cluster->system_index = index;
+    system_changes_restart(cluster, index);
     return replace(cluster, state, first);
 }
 
@@ -154,6 +162,8 @@ void system_replica_dropped(struct cluster *cluster)
 enum status system_replica_adopted(struct cluster *cluster, struct system_state *state,
                                    uint64_t index)
 {
+    if (cluster->system_next == NULL || index > cluster->system_index)
+        system_changes_restart(cluster, index);
     if (cluster->system_next == NULL)
         return replace(cluster, state, cluster_settings(cluster) == NULL);
     system_state_free(cluster->system_next);
@@ -182,21 +192,40 @@ static void apply_to(struct cluster *cluster, struct system_state *state,
         purge_note(cluster->system_replica, ended_from);
 }
 
+/* Tells the modules that depend on a change of `cluster->system`. */
+static void react(struct cluster *cluster, const struct system_change *change)
+{
+    if (change->kind == RECORD_FOUND || change->kind == RECORD_JOIN ||
+        change->kind == RECORD_MEMBER || change->kind == RECORD_MEMBER_STATE)
+        members_changed(cluster);
+    if (change->kind == RECORD_PLACE || change->kind == RECORD_GONE)
+        grow_replicas_due(cluster);
+    if (change->kind == RECORD_LEVEL && change->status == STATUS_OK)
+        cluster_note(cluster, NOTE_INFO, "the cluster's level is %u now", cluster_level(cluster));
+}
+
+void system_advance_copy(struct cluster *cluster, const struct log_entry *entry)
+{
+    CHECK(!system_is_ours(cluster));
+    cluster->system_index++;
+    if (entry->bytes == 0)
+        return;
+    struct system_change change;
+    system_changes_keep(cluster, cluster->system_index, entry);
+    system_state_apply(cluster->system, entry->data, entry->bytes, &change);
+    react(cluster, &change);
+}
+
 enum status system_apply(struct cluster *cluster, uint64_t index, const struct log_entry *entry)
 {
     struct system_change change;
+    system_changes_keep(cluster, index, entry);
     if (cluster->system_next != NULL) {
         apply_to(cluster, cluster->system_next, entry, &change);
         return system_applied(cluster, index);
     }
     apply_to(cluster, cluster->system, entry, &change);
-    if (change.kind == RECORD_FOUND || change.kind == RECORD_JOIN || change.kind == RECORD_MEMBER ||
-        change.kind == RECORD_MEMBER_STATE)
-        join_list_changed(cluster);
-    if (change.kind == RECORD_PLACE || change.kind == RECORD_GONE)
-        grow_replicas_due(cluster);
-    if (change.kind == RECORD_LEVEL && change.status == STATUS_OK)
-        cluster_note(cluster, NOTE_INFO, "the cluster's level is %u now", cluster_level(cluster));
+    react(cluster, &change);
     if (change.kind == RECORD_FOUND && change.status == STATUS_OK)
         return system_settings_known(cluster);
     rollout_applied(cluster, index, entry->term, &change);

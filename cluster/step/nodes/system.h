@@ -1,7 +1,7 @@
 /* cluster/step/nodes/system.h -- This node's view of the system state (members, placement,
  * settings, hunts), from a local replica or a peer's copy. A node without a system replica, or with
- * a new one, uses a copy from a peer (system_copy.h). A new replica applies its log alongside the
- * copy, and takes over when it has caught up. */
+ * a new one, uses a copy from a peer (system_copy.h, system_changes.h). A new replica applies its
+ * log alongside the copy, and takes over when it has caught up. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_SYSTEM_H
 #define CAIRN_CLUSTER_STEP_NODES_SYSTEM_H
 
@@ -25,12 +25,15 @@ void system_enter_term(struct cluster *cluster);
 /* Returns the system log index that `cluster->system` reflects, or 0. */
 uint64_t system_known_index(const struct cluster *cluster);
 
-/* Installs the state from a stored snapshot, before the start. */
-void system_restored(struct cluster *cluster, struct system_state *state);
+/* Installs the state from a stored snapshot as of `index`, before the start. */
+void system_restored(struct cluster *cluster, struct system_state *state, uint64_t index);
 
 /* Installs a complete copy as of `index`. */
 MUST_USE enum status system_copied(struct cluster *cluster, struct system_state *state,
                                    uint64_t index);
+
+/* Applies the log's next entry to the copy. An empty entry only advances the index. */
+void system_advance_copy(struct cluster *cluster, const struct log_entry *entry);
 
 /* Called when an empty system replica is created. */
 MUST_USE enum status system_replica_made(struct cluster *cluster);

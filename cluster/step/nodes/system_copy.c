@@ -19,6 +19,9 @@
 /* The timeout for a sender's next chunk. */
 #define GIVER_SILENT_MS 1000
 
+/* An encoded state is freed after this long without a request. */
+#define UNUSED_MS 10000
+
 /* Transfers that stall are logged at most this often. */
 #define STALLED_NOTE_MS 10000
 
@@ -32,6 +35,9 @@ static void forget(struct system_copy *copy)
     copy->chunks = NULL;
     copy->chunk_count = 0;
     copy->index = 0;
+    copy->members_changed = false;
+    copy->requested = UINT32_MAX;
+    copy->pinned_ms = 0;
 }
 
 static enum status add_chunk(struct system_copy *copy, const uint8_t *data, uint32_t bytes)
@@ -92,30 +98,54 @@ static void send_chunk(struct cluster *cluster, uint64_t node, uint32_t at)
     cluster_send(cluster, node, &message);
 }
 
+/* Returns true if the encoded state can start a transfer to a node with this index, after encoding
+ * the present state if necessary. */
+static bool prepare(struct cluster *cluster, uint64_t have)
+{
+    const struct system_copy *copy = &cluster->system_copy;
+    if (copy->index == system_known_index(cluster))
+        return true;
+    if (cluster_now_ms(cluster) < copy->pinned_ms)
+        return copy->index > have && !copy->members_changed;
+    return !snapshots_is_reading(cluster, GROUP_SYSTEM) &&
+           !snapshot_send_is_reading(cluster, GROUP_SYSTEM) && encode_state(cluster) == STATUS_OK;
+}
+
 void system_copy_send(struct cluster *cluster, uint64_t node,
                       const struct system_pull_message *wanted)
 {
     struct system_copy *copy = &cluster->system_copy;
     /* Only a node whose own replica is authoritative serves copies. */
     if (!system_is_ours(cluster) || cluster_settings(cluster) == NULL ||
-        snapshots_is_reading(cluster, GROUP_SYSTEM) ||
-        snapshot_send_is_reading(cluster, GROUP_SYSTEM))
-        return;
-    const uint64_t present = group_applied(cluster->system_replica->group);
-    if (wanted->have >= present)
+        wanted->have >= system_known_index(cluster))
         return;
     const bool has = wanted->index != 0 && wanted->index == copy->index;
-    if (!has && copy->index != present && encode_state(cluster) != STATUS_OK)
+    if (!has && !prepare(cluster, wanted->have))
         return;
     /* A copy is determined by its index, so a transfer can resume from another sender. */
-    uint32_t at = wanted->index == copy->index ? wanted->chunk : 0;
-    for (uint32_t i = 0; i < caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS) &&
-                         at < copy->chunk_count;
-         i++, at++) {
-        if (!cluster_has_capacity(cluster))
-            return;
+    const uint32_t first = wanted->index == copy->index ? wanted->chunk : 0;
+    const uint32_t most = caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS);
+    uint32_t at = first;
+    for (; at - first < most && at < copy->chunk_count && cluster_has_capacity(cluster); at++)
         send_chunk(cluster, node, at);
-    }
+    copy->used_ms = cluster_now_ms(cluster);
+    /* A receiver that is stuck repeats its request, and must not hold up the others. */
+    if (cluster_level(cluster) >= LEVEL_SYSTEM_CHANGES && at < copy->chunk_count &&
+        first != copy->requested)
+        copy->pinned_ms = copy->used_ms + GIVER_SILENT_MS;
+    copy->requested = first;
+}
+
+void system_copy_members_changed(struct cluster *cluster)
+{
+    cluster->system_copy.members_changed = true;
+}
+
+void system_copy_tick(struct cluster *cluster)
+{
+    struct system_copy *copy = &cluster->system_copy;
+    if (copy->index != 0 && cluster_now_ms(cluster) - copy->used_ms >= UNUSED_MS)
+        forget(copy);
 }
 
 /* --- Receiving -------------------------------------------------------------------------------- */
@@ -128,7 +158,10 @@ void system_copy_ask(struct cluster *cluster, uint64_t node)
         .kind = MESSAGE_SYSTEM_PULL,
         .system_pull = {.have = system_known_index(cluster),
                         .index = copy->reading_index,
-                        .chunk = copy->reader.snapshot.chunks},
+                        .chunk = copy->reader.snapshot.chunks,
+                        /* A replica's own state changes only through its log. */
+                        .changes = cluster_level(cluster) >= LEVEL_SYSTEM_CHANGES &&
+                                   !system_is_ours(cluster)},
     };
     cluster_send(cluster, node, &message);
 }
@@ -136,11 +169,11 @@ void system_copy_ask(struct cluster *cluster, uint64_t node)
 bool system_copy_ask_giver(struct cluster *cluster)
 {
     const struct system_copy *copy = &cluster->system_copy;
-    if (!system_copy_coming(cluster) ||
-        system_state_find_member(cluster->system, copy->giver) != NULL)
+    if (!system_copy_coming(cluster))
         return false;
     const struct member *giver = system_restore_member(copy->reader.system, copy->giver);
-    if (giver != NULL && giver->id != cluster->config.node)
+    if (giver != NULL && giver->id != cluster->config.node &&
+        system_state_find_member(cluster->system, giver->id) == NULL)
         links_dial(cluster, giver->id, giver->peer);
     system_copy_ask(cluster, copy->giver);
     return true;
@@ -165,6 +198,11 @@ static void stop_reading(struct system_copy *copy)
 {
     state_reader_end(&copy->reader);
     copy->reading_index = 0;
+}
+
+void system_copy_abandon(struct cluster *cluster)
+{
+    stop_reading(&cluster->system_copy);
 }
 
 static void note_stalled(struct cluster *cluster)
@@ -211,9 +249,9 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
     if ((system_is_ours(cluster) && !can_do_without_ours(cluster)) ||
         message->index <= system_known_index(cluster))
         return STATUS_OK;
-    /* Chunk 0 of the current or an older copy is a duplicate, unless the transfer has stalled. */
-    if (message->chunk == 0 &&
-        (message->index > copy->reading_index || !system_copy_coming(cluster))) {
+    /* A transfer starts again only if it has stalled, or its sender has replaced the state. */
+    if (message->chunk == 0 && ((node == copy->giver && message->index > copy->reading_index) ||
+                                !system_copy_coming(cluster))) {
         note_stalled(cluster);
         begin_reading(copy, node, message->index);
     }
@@ -225,6 +263,7 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
             join_ask_soon(cluster);
         return STATUS_OK;
     }
+    copy->giver = node;
     copy->taken_ms = cluster_now_ms(cluster);
     bool ended;
     const enum status status =
