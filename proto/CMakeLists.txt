@@ -36,6 +36,7 @@ cairn_library(cairn_proto
         peer_query.c
         peer_results.c
         peer_summary.c
+        peer_system.c
         player_token.c
         proof_check.c
         proof_line.c

@@ -10,6 +10,7 @@
 #include "proto/peer_query.h"
 #include "proto/peer_results.h"
 #include "proto/peer_summary.h"
+#include "proto/peer_system.h"
 
 /* Upper bound for a fixed-size message, including its frame header. */
 #define NUMBERS_BYTES 128
@@ -38,6 +39,9 @@ size_t peer_message_bytes_max(const struct message *message)
         return NUMBERS_BYTES + message->join.bytes;
     case MESSAGE_SNAPSHOT:
         return NUMBERS_BYTES + message->snapshot.bytes;
+    case MESSAGE_SYSTEM_CHANGES:
+    case MESSAGE_RANGE_SIZES:
+        return NUMBERS_BYTES + peer_system_list_bytes(message);
     case MESSAGE_LEVEL:
         return NUMBERS_BYTES + message->level.command->without_count * sizeof(uint64_t);
     case MESSAGE_WATERMARK:
@@ -385,9 +389,9 @@ static void write_content(const struct message *message, struct writer *writer)
         put_u8(writer, (uint8_t)message->refused.status);
         return;
     case MESSAGE_SYSTEM_PULL:
-        put_u64(writer, message->system_pull.have);
-        put_u64(writer, message->system_pull.index);
-        put_u32(writer, message->system_pull.chunk);
+    case MESSAGE_SYSTEM_CHANGES:
+    case MESSAGE_RANGE_SIZES:
+        peer_system_write(message, writer);
         return;
     case MESSAGE_SNAPSHOT:
         write_snapshot(&message->snapshot, writer);
@@ -498,10 +502,9 @@ static bool read_content(struct message *message, struct arena *arena, struct re
     case MESSAGE_REFUSED:
         return read_refused(&message->refused, reader);
     case MESSAGE_SYSTEM_PULL:
-        message->system_pull.have = take_u64(reader);
-        message->system_pull.index = take_u64(reader);
-        message->system_pull.chunk = take_u32(reader);
-        return true;
+    case MESSAGE_SYSTEM_CHANGES:
+    case MESSAGE_RANGE_SIZES:
+        return peer_system_read(message, arena, reader);
     case MESSAGE_SNAPSHOT:
         return read_snapshot(&message->snapshot, reader);
     case MESSAGE_SNAPSHOT_TAKEN:
@@ -527,7 +530,8 @@ static bool read_content(struct message *message, struct arena *arena, struct re
 
 static bool is_known(uint8_t kind)
 {
-    return kind >= MESSAGE_GROUP && kind <= MESSAGE_SUMMARY_PART_PULL;
+    return (kind >= MESSAGE_GROUP && kind <= MESSAGE_SUMMARY_PART_PULL) ||
+           kind == MESSAGE_SYSTEM_CHANGES || kind == MESSAGE_RANGE_SIZES;
 }
 
 enum status peer_message_read(struct message *ret_message, struct arena *arena,

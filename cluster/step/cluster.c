@@ -59,6 +59,7 @@ struct cluster *cluster_new(const struct cluster_config *config)
     watermark_begin(cluster);
     moves_begin(cluster);
     worklists_begin(cluster);
+    system_changes_begin(cluster);
     cluster->system = system_state_new();
     if (cluster->system == NULL || forward_begin(cluster) != STATUS_OK ||
         membership_begin(cluster) != STATUS_OK) {
@@ -83,6 +84,7 @@ void cluster_free(struct cluster *cluster)
     forward_free(cluster);
     membership_free(cluster);
     system_copy_free(cluster);
+    system_changes_free(cluster);
     system_state_free(cluster->system_next);
     rollout_free(cluster);
     pausing_free(cluster);
@@ -120,6 +122,12 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
         break;
     case MESSAGE_SYSTEM_PULL:
         join_pulled(cluster, event->received.node, &message->system_pull);
+        break;
+    case MESSAGE_SYSTEM_CHANGES:
+        system_changes_received(cluster, &message->system_changes);
+        break;
+    case MESSAGE_RANGE_SIZES:
+        range_sizes_received(cluster, event->received.node, &message->range_sizes);
         break;
     case MESSAGE_SNAPSHOT:
         if (message->snapshot.to == 0)

@@ -36,6 +36,7 @@
 #include "cluster/step/replicas/planning.h"
 #include "cluster/step/replicas/quiesce.h"
 #include "cluster/step/replicas/raft_clock.h"
+#include "cluster/step/replicas/range_sizes.h"
 #include "cluster/step/replicas/restore.h"
 #include "cluster/step/replicas/worklists.h"
 #include "cluster/step/hunts/rollout.h"
@@ -50,6 +51,7 @@
 #include "cluster/step/snapshots/snapshot_send.h"
 #include "cluster/step/hunts/summary_parts.h"
 #include "cluster/step/nodes/system.h"
+#include "cluster/step/nodes/system_changes.h"
 #include "cluster/step/nodes/system_copy.h"
 #include "cluster/step/nodes/watermark.h"
 
@@ -107,11 +109,13 @@ struct cluster {
     struct links links;
     struct joining joining;
     struct system_copy system_copy;
+    struct system_changes system_changes;
     struct membership membership;
     struct clocks clocks;
     struct levels levels;
     struct member_commands member_commands;
     struct planning planning;
+    struct range_sizes range_sizes;
     struct growing growing;
     struct moves moves;
 

@@ -2,6 +2,7 @@ cairn_sources(cairn_cluster
     hunt_command.c
     hunt_quota.c
     hunt_versions.c
+    move_graph.c
     placement.c
     plan.c
     reshape.c

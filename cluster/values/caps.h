@@ -23,6 +23,8 @@ struct caps {
     uint32_t summary_pulls;   /* requested in one round */
     uint32_t ledger_fills;    /* taken from a local replica in one round */
     uint32_t system_copy_chunks;   /* in one response of a system state transfer */
+    uint32_t system_changes;       /* system log entries in one response */
+    uint32_t system_changes_kept;  /* for such responses */
     uint32_t snapshot_send_window; /* unacknowledged chunks of a snapshot transfer */
     uint32_t plan_steps;           /* placement records proposed in one round */
     uint32_t moves;                /* replicas reported gone, or deleted, at a time */

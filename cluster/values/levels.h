@@ -58,6 +58,7 @@
 #define LEVEL_SETTINGS        9 /* settings change on a running cluster */
 #define LEVEL_CAPACITY        9 /* a range's capacity follows `players_max` */
 #define LEVEL_SUMMARY_DIGESTS 9 /* epoch summaries omit hunts that have not changed */
-#define LEVEL_SYSTEM_CHANGES  9 /* copies of the system state omit what the receiver has */
+#define LEVEL_SYSTEM_CHANGES  9 /* copies of the system state are updated with log entries */
+#define LEVEL_RANGE_SIZES     9 /* ranges report their sizes, so that small ones move together */
 
 #endif

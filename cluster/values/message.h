@@ -192,6 +192,30 @@ struct system_pull_message {
     uint64_t have;  /* the sender's last applied index; 0: none */
     uint64_t index; /* of the snapshot that the sender is receiving; 0: none */
     uint32_t chunk; /* the next chunk that the sender needs */
+    bool changes;   /* it accepts the entries after `have` instead (LEVEL_SYSTEM_CHANGES) */
+};
+
+#define SYSTEM_CHANGES_MAX 1024
+
+/* Consecutive committed entries of the system log, in response to a pull. Only their data and size
+ * are set, and those that are not records are empty. */
+struct system_changes_message {
+    uint64_t cluster_id;
+    uint64_t after; /* the index before the first */
+    bool more;      /* the sender has later ones */
+    const struct log_entry *entries;
+    uint32_t count; /* 1 to SYSTEM_CHANGES_MAX */
+};
+
+struct range_size {
+    uint32_t range; /* below RANGES_MAX */
+    uint32_t bytes;
+};
+
+/* The sizes of the ranges that the sender leads. An empty list requests the receiver's. */
+struct range_sizes_message {
+    const struct range_size *list;
+    uint32_t count; /* at most RANGES_MAX */
 };
 
 /* One chunk of a snapshot; chunks are sent in order. It carries either the system group's state to
@@ -290,13 +314,16 @@ enum message_kind {
     MESSAGE_QUOTA_REQUEST = 23,
     MESSAGE_SUMMARY_PART = 24,
     MESSAGE_SUMMARY_PART_PULL = 25,
+    MESSAGE_SYSTEM_CHANGES = 30,
+    MESSAGE_RANGE_SIZES = 31,
 };
 
 /* Kinds accepted from a sender that does not know our boot number (count of starts) yet. */
 static inline bool message_is_first_contact(enum message_kind kind)
 {
     return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED || kind == MESSAGE_SNAPSHOT ||
-           kind == MESSAGE_SYSTEM_PULL || kind == MESSAGE_LEVEL || kind == MESSAGE_WATERMARK;
+           kind == MESSAGE_SYSTEM_PULL || kind == MESSAGE_SYSTEM_CHANGES || kind == MESSAGE_LEVEL ||
+           kind == MESSAGE_WATERMARK;
 }
 
 struct message {
@@ -317,6 +344,8 @@ struct message {
         struct join_message join;
         struct refused_message refused;
         struct system_pull_message system_pull;
+        struct system_changes_message system_changes;
+        struct range_sizes_message range_sizes;
         struct snapshot_message snapshot;
         struct snapshot_taken_message snapshot_taken;
         struct watermark_message watermark;

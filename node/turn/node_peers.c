@@ -25,8 +25,8 @@ _Static_assert(SEEDS_MAX >= CONFIG_LIST_MAX, "every entry of cluster.join fits")
 /* Large messages have low priority, so that they do not delay consensus. */
 static bool is_bulk(const struct message *message)
 {
-    return message->kind == MESSAGE_SNAPSHOT || message->kind == MESSAGE_SUMMARY ||
-           message->kind == MESSAGE_SUMMARY_PART;
+    return message->kind == MESSAGE_SNAPSHOT || message->kind == MESSAGE_SYSTEM_CHANGES ||
+           message->kind == MESSAGE_SUMMARY || message->kind == MESSAGE_SUMMARY_PART;
 }
 
 /* Returns a log field with the node's name, or its id if it is not a known member. */

@@ -27,6 +27,12 @@ static void check_limits(const struct message *message)
         CHECK(message->remarks.count >= 1 && message->remarks.count <= FORWARD_ACTIONS_MAX);
     if (message->kind == MESSAGE_SNAPSHOT)
         CHECK(message->snapshot.bytes >= 1 && message->snapshot.bytes <= SNAPSHOT_CHUNK_BYTES_MAX);
+    if (message->kind == MESSAGE_SYSTEM_CHANGES)
+        CHECK(message->system_changes.count >= 1 &&
+              message->system_changes.count <= SYSTEM_CHANGES_MAX);
+    for (uint32_t i = 0; message->kind == MESSAGE_RANGE_SIZES && i < message->range_sizes.count;
+         i++)
+        CHECK(i < RANGES_MAX && message->range_sizes.list[i].range < RANGES_MAX);
     if (message->kind == MESSAGE_QUERY)
         CHECK(message->query->limit >= 1 && message->query->limit <= ASK_LIMIT_MAX);
     if (message->kind == MESSAGE_QUERY_REPLY)

@@ -425,6 +425,8 @@ static void write_peer_groups(void)
 static void write_peer_rest(void)
 {
     static const uint8_t some[] = "some bytes";
+    static const struct log_entry changes[] = {{.data = some, .bytes = 8}, {.bytes = 0}};
+    static const struct range_size sizes[] = {{0, 1}, {RANGES_MAX - 1, UINT32_MAX}};
     const struct message list[] = {
         {.kind = MESSAGE_LEFT, .left = {.group = 1, .replica = 2}},
         {.kind = MESSAGE_LEARNED, .learned = {.range = 1, .version = 2, .promise = 3}},
@@ -438,6 +440,12 @@ static void write_peer_rest(void)
         {.kind = MESSAGE_JOIN, .join = {.member = some, .bytes = 10}},
         {.kind = MESSAGE_REFUSED, .refused = {.status = STATUS_FULL}},
         {.kind = MESSAGE_SYSTEM_PULL, .system_pull = {.have = 1}},
+        {.kind = MESSAGE_SYSTEM_PULL, .system_pull = {.have = 1, .changes = true}},
+        {.kind = MESSAGE_SYSTEM_CHANGES,
+         .system_changes =
+             {.cluster_id = 1, .after = 2, .more = true, .entries = changes, .count = 2}},
+        {.kind = MESSAGE_RANGE_SIZES},
+        {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
         {.kind = MESSAGE_SNAPSHOT, .snapshot = {.group = 1, .data = some, .bytes = 10}},
         {.kind = MESSAGE_SNAPSHOT_TAKEN, .snapshot_taken = {.group = 1, .chunks = 2}},
         {.kind = MESSAGE_WATERMARK,

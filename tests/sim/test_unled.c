@@ -77,7 +77,7 @@ static void drain(uint32_t node)
 /* Starts the maximum number of concurrent moves off the node, and then partitions those ranges. */
 static void silence_those_that_move(void)
 {
-    for (uint32_t ms = 0, moving = 0; moving < PLAN_MOVES_MAX; ms++) {
+    for (uint32_t ms = 0, moving = 0; moving < PLAN_LARGE_MOVES_MAX; ms++) {
         assert_true(ms < MOVED_MS);
         rig_run(&play.rig, 1);
         moving = 0;
@@ -104,7 +104,7 @@ static void a_drain_continues_beside_blocked_ranges(void **state)
     uint32_t node = 0;
     for (uint32_t i = 1; i < NODES; i++)
         node = held_by(i, false) > held_by(node, false) ? i : node;
-    assert_true(held_by(node, false) > PLAN_MOVES_MAX);
+    assert_true(held_by(node, false) > PLAN_LARGE_MOVES_MAX);
     (void)placed();
     drain(node);
     play.rig.fate = fate;
@@ -113,7 +113,7 @@ static void a_drain_continues_beside_blocked_ranges(void **state)
         assert_true(ms < MOVED_MS);
         rig_run(&play.rig, 10);
     }
-    assert_int_equal(PLAN_MOVES_MAX, held_by(node, true));
+    assert_int_equal(PLAN_LARGE_MOVES_MAX, held_by(node, true));
     /* Once reconnected, they move too. */
     play.rig.fate = NULL;
     memset(silent, 0, sizeof silent);

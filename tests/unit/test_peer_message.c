@@ -256,6 +256,9 @@ static const struct forwarded_action with_tokens[] = {
 };
 
 /* One of each. */
+static const struct log_entry changes[] = {{.data = blob, .bytes = 8}, {.bytes = 0}};
+static const struct range_size sizes[] = {{0, 1}, {RANGES_MAX - 1, UINT32_MAX}};
+
 static const struct message samples[] = {
     GROUP(GROUP_APPEND, .append = {.previous_index = 6,
                                    .previous_term = 5,
@@ -282,6 +285,10 @@ static const struct message samples[] = {
     {.kind = MESSAGE_REFUSED, .refused = {.status = STATUS_CONFLICT}},
     {.kind = MESSAGE_REFUSED, .refused = {.status = STATUS_FULL}},
     {.kind = MESSAGE_SYSTEM_PULL, .system_pull = {.have = 1, .index = 2, .chunk = 3}},
+    {.kind = MESSAGE_SYSTEM_CHANGES,
+     .system_changes = {.cluster_id = 1, .after = 2, .more = true, .entries = changes, .count = 2}},
+    {.kind = MESSAGE_RANGE_SIZES},
+    {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
     {.kind = MESSAGE_SNAPSHOT,
      .snapshot = {.group = 1,
                   .to = 2,

@@ -14,5 +14,6 @@ cairn_sources(cairn_cluster
     start.c
     starting.c
     system.c
+    system_changes.c
     system_copy.c
     watermark.c)

@@ -15,6 +15,7 @@
 #include "cluster/step/nodes/starting.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
+#include "cluster/step/nodes/system_changes.h"
 #include "cluster/step/nodes/system_copy.h"
 
 /* A rejection is logged at most this often. */
@@ -42,11 +43,15 @@ static uint32_t write_member(const struct cluster *cluster, const struct member 
     return (uint32_t)writer.used;
 }
 
-static void send_member(struct cluster *cluster, uint64_t node, const struct member *member)
+/* From LEVEL_SYSTEM_CHANGES on, a final byte says that the member needs no copy of the state. */
+static void send_member(struct cluster *cluster, uint64_t node, const struct member *member,
+                        bool needs_copy)
 {
     level_advertise_member(cluster, node, member);
-    uint8_t *body = arena_take(&cluster->arena, BODY_BYTES_MAX);
-    const uint32_t bytes = write_member(cluster, member, body);
+    uint8_t *body = arena_take(&cluster->arena, BODY_BYTES_MAX + 1);
+    uint32_t bytes = write_member(cluster, member, body);
+    if (!needs_copy && cluster_level(cluster) >= LEVEL_SYSTEM_CHANGES)
+        body[bytes++] = 1;
     const struct message message = {
         .kind = MESSAGE_JOIN,
         .join = {.member = body, .bytes = bytes},
@@ -128,21 +133,22 @@ static void announce(struct cluster *cluster)
     const struct member *self = &cluster->config.self;
     if (cluster_needs_contacts(cluster) && cluster->joining.contact_count > 0 &&
         !system_copy_coming(cluster))
-        send_member(cluster, choose_contact(cluster), self);
+        send_member(cluster, choose_contact(cluster), self, true);
     if (cluster_settings(cluster) == NULL || is_listed(cluster, self))
         return;
     const uint64_t node = cluster_system_leader(cluster);
     if (system_leads(cluster))
-        join_member(cluster, cluster->config.node, self);
+        join_member(cluster, cluster->config.node, self, false);
     else if (node != 0 && node != cluster->config.node)
-        send_member(cluster, node, self);
+        send_member(cluster, node, self, moves_system_replica_isolated(cluster));
 }
 
 void join_introduce(struct cluster *cluster, const struct cluster_event *event)
 {
     if (cluster->started && event->link.what == MEMBERS_LINK_UP && cluster_has_capacity(cluster) &&
         cluster_settings(cluster) != NULL)
-        send_member(cluster, event->link.node, &cluster->config.self);
+        send_member(cluster, event->link.node, &cluster->config.self,
+                    moves_system_replica_isolated(cluster));
 }
 
 /* Returns true if no known holder of the system group is reachable. */
@@ -212,6 +218,7 @@ enum status join_begin(struct cluster *cluster, const struct cluster_event *even
 void join_tick(struct cluster *cluster)
 {
     last_addresses_dial(cluster);
+    system_copy_tick(cluster);
     if (!cluster->joining.in_touch && is_in_touch(cluster)) {
         cluster->joining.in_touch = true;
         cluster->joining.dial_due = true; /* switch from contacts to members */
@@ -308,14 +315,15 @@ static void enter(struct cluster *cluster, const struct member *member)
         refuse(cluster, member->id, admitted);
 }
 
-static void pass_on(struct cluster *cluster, const struct member *member)
+static void pass_on(struct cluster *cluster, const struct member *member, bool needs_copy)
 {
     const uint64_t node = cluster_system_leader(cluster);
     if (node != 0 && node != member->id && node != cluster->config.node)
-        send_member(cluster, node, member);
+        send_member(cluster, node, member, needs_copy);
 }
 
-void join_member(struct cluster *cluster, uint64_t from, const struct member *member)
+void join_member(struct cluster *cluster, uint64_t from, const struct member *member,
+                 bool needs_copy)
 {
     const bool own = from == member->id;
     if (own)
@@ -332,7 +340,8 @@ void join_member(struct cluster *cluster, uint64_t from, const struct member *me
     const bool holds = system_is_ours(cluster);
     if (holds && is_listed(cluster, member)) {
         dial(cluster, member); /* for the response */
-        system_copy_send(cluster, member->id, &(struct system_pull_message){0});
+        if (needs_copy)
+            system_copy_send(cluster, member->id, &(struct system_pull_message){0});
     } else if (holds && system_leads(cluster)) {
         dial(cluster, member);
         enter(cluster, member);
@@ -341,7 +350,7 @@ void join_member(struct cluster *cluster, uint64_t from, const struct member *me
          * no leader to record it, so dial it here. */
         if (known != NULL && known->boot < member->boot)
             dial(cluster, member);
-        pass_on(cluster, member);
+        pass_on(cluster, member, needs_copy);
     }
 }
 
@@ -350,15 +359,17 @@ void join_member(struct cluster *cluster, uint64_t from, const struct member *me
 void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pull_message *wanted)
 {
     const struct member *member = system_state_find_member(cluster->system, from);
+    if (wanted->changes && system_changes_send(cluster, from, wanted->have))
+        return;
     if (system_is_ours(cluster))
         system_copy_send(cluster, from, wanted);
     else if (member != NULL && wanted->have < system_known_index(cluster))
-        pass_on(cluster, member);
+        pass_on(cluster, member, true);
 }
 
 /* Fields that the sender omitted, not knowing the level yet, keep their values. */
 static bool read_member(const struct cluster *cluster, const struct join_message *message,
-                        struct member *ret_member)
+                        struct member *ret_member, bool *ret_needs_copy)
 {
     struct reader reader;
     reader_init(&reader, message->member, message->bytes);
@@ -369,15 +380,19 @@ static bool read_member(const struct cluster *cluster, const struct join_message
         ret_member->zone = known->zone;
         memcpy(ret_member->public, known->public, sizeof known->public);
     }
-    return (reader_done(&reader) || zone_decode(&ret_member->zone, &reader)) &&
-           (reader_done(&reader) || public_decode(ret_member, &reader)) && reader_done(&reader);
+    if ((!reader_done(&reader) && !zone_decode(&ret_member->zone, &reader)) ||
+        (!reader_done(&reader) && !public_decode(ret_member, &reader)))
+        return false;
+    *ret_needs_copy = reader_done(&reader);
+    return (*ret_needs_copy || take_u8(&reader) == 1) && reader_done(&reader);
 }
 
 void join_received(struct cluster *cluster, uint64_t from, const struct join_message *message)
 {
     struct member member;
-    if (from != 0 && read_member(cluster, message, &member))
-        join_member(cluster, from, &member);
+    bool needs_copy;
+    if (from != 0 && read_member(cluster, message, &member, &needs_copy))
+        join_member(cluster, from, &member, needs_copy);
 }
 
 void join_refused(struct cluster *cluster, const struct refused_message *message)

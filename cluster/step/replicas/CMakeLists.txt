@@ -5,6 +5,7 @@ cairn_sources(cairn_cluster
     planning.c
     quiesce.c
     raft_clock.c
+    range_sizes.c
     replicas.c
     restore.c
     worklists.c)

@@ -59,7 +59,7 @@ static enum status finish_restoring(struct cluster *cluster, const struct restor
     replica->snapshot.bytes = restoring->bytes;
     purge_restored(cluster, replica, &read);
     if (read.system != NULL) {
-        system_restored(cluster, read.system);
+        system_restored(cluster, read.system, read.base.index);
         last_addresses_snapshot(cluster, read.base.index);
     } else {
         cluster->range_replicas[chunk->group]->restored = read.range;
