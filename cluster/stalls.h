@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
+#include "cluster/values/gossip.h"
 
 struct cluster;
 
@@ -48,6 +49,9 @@ enum join_stall {
     JOIN_STALL_UNANSWERED, /* it was neither admitted nor rejected */
 };
 
+/* A range is low on a resource from this share of its capacity. */
+#define CAPACITY_LOW_PERCENT 80
+
 /* Strings are valid until the next step. */
 struct cluster_stalls {
     struct stall list[STALL_COUNT];
@@ -55,7 +59,8 @@ struct cluster_stalls {
     uint64_t unsettled_epochs; /* STALL_SETTLING */
     enum join_stall join;
     const char *join_detail;
-    const char *moves; /* on the system group's leader, why moves are stalled, or "" */
+    const char *moves;          /* on the system group's leader, why moves are stalled, or "" */
+    struct shortages shortages; /* of any range */
 };
 
 /* Some stalls are normal in the first seconds after a start. */

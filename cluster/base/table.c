@@ -42,6 +42,13 @@ void table_fini(struct table *table)
     *table = (struct table){0};
 }
 
+void table_raise_capacity(struct table *table, uint32_t capacity)
+{
+    CHECK(capacity >= table->capacity);
+    CHECK(capacity <= UINT32_C(1) << 30);
+    table->capacity = capacity;
+}
+
 static uint32_t hash_tag(uint64_t hash)
 {
     return (uint32_t)hash;

@@ -38,6 +38,9 @@ struct table {
 MUST_USE enum status table_init(struct table *table, uint32_t capacity);
 void table_fini(struct table *table);
 
+/* Raises the capacity, to at most 2^30. This allocates nothing. */
+void table_raise_capacity(struct table *table, uint32_t capacity);
+
 void table_prefetch(const struct table *table, uint64_t hash);
 
 /* An iterator over the candidates for a hash, valid until the next insertion:

@@ -6,6 +6,7 @@
 #include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/hunt/list.h"
 
 _Static_assert(sizeof(struct corrected) == 32, "a correction is small and has no hidden padding");
 
@@ -19,24 +20,31 @@ _Static_assert(sizeof(struct corrected) == 32, "a correction is small and has no
 #define ERASURE_TEXT_BYTES (3 + ERASURE_KEY_LENGTH)
 #define RESERVED_MAX       (TEXTS_MAX / ERASURE_TEXT_BYTES)
 
-enum status corrections_init(struct corrections *corrections, uint32_t players)
+static void set_capacity(struct corrections *corrections, uint32_t players)
 {
     const uint64_t wanted = (uint64_t)players * FOR_EACH_PLAYER + AT_LEAST;
     const uint32_t capacity = wanted < CORRECTIONS_MAX ? (uint32_t)wanted : CORRECTIONS_MAX;
     const uint64_t texts = (uint64_t)capacity * TEXT_EACH;
     const uint32_t reserved = players < RESERVED_MAX ? players : RESERVED_MAX;
-    *corrections = (struct corrections){
-        .capacity = capacity + reserved,
-        .text_capacity =
-            (texts < TEXTS_MAX ? (uint32_t)texts : TEXTS_MAX) + reserved * ERASURE_TEXT_BYTES,
-        .reserved = reserved,
-    };
-    corrections->list = calloc(corrections->capacity, sizeof corrections->list[0]);
-    corrections->texts = calloc(corrections->text_capacity, 1);
-    if (corrections->list == NULL || corrections->texts == NULL ||
-        table_init(&corrections->erasures, corrections->capacity) != STATUS_OK)
-        return STATUS_NO_MEMORY;
-    return table_init(&corrections->index, corrections->capacity);
+    corrections->capacity = capacity + reserved;
+    corrections->text_capacity =
+        (texts < TEXTS_MAX ? (uint32_t)texts : TEXTS_MAX) + reserved * ERASURE_TEXT_BYTES;
+    corrections->reserved = reserved;
+}
+
+enum status corrections_init(struct corrections *corrections, uint32_t players)
+{
+    *corrections = (struct corrections){0};
+    set_capacity(corrections, players);
+    const enum status status = table_init(&corrections->erasures, corrections->capacity);
+    return status == STATUS_OK ? table_init(&corrections->index, corrections->capacity) : status;
+}
+
+void corrections_raise_capacity(struct corrections *corrections, uint32_t players)
+{
+    set_capacity(corrections, players);
+    table_raise_capacity(&corrections->erasures, corrections->capacity);
+    table_raise_capacity(&corrections->index, corrections->capacity);
 }
 
 void corrections_fini(struct corrections *corrections)
@@ -80,12 +88,26 @@ bool corrections_fit_erasure(const struct corrections *corrections)
     return has_space(corrections, ERASURE_TEXT_BYTES, 0);
 }
 
+uint32_t corrections_adjustments_max(const struct corrections *corrections)
+{
+    return (corrections->capacity - corrections->reserved) / 4 * 3;
+}
+
+uint32_t corrections_used(const struct corrections *corrections)
+{
+    const uint32_t reserved = corrections->reserved;
+    const uint32_t erasures = reserved - reserve_left(corrections);
+    const uint32_t bytes = corrections->text_bytes - erasures * ERASURE_TEXT_BYTES;
+    const uint32_t bytes_max = (corrections->text_capacity - reserved * ERASURE_TEXT_BYTES) / 4 * 3;
+    const uint32_t by_count = corrections->count - erasures;
+    const uint32_t by_bytes =
+        (uint32_t)((uint64_t)bytes * corrections_adjustments_max(corrections) / bytes_max);
+    return by_count > by_bytes ? by_count : by_bytes;
+}
+
 bool corrections_nearly_full(const struct corrections *corrections)
 {
-    const uint32_t reserved = corrections->reserved, used = reserved - reserve_left(corrections);
-    return corrections->count - used >= (corrections->capacity - reserved) / 4 * 3 ||
-           corrections->text_bytes - used * ERASURE_TEXT_BYTES >=
-               (corrections->text_capacity - reserved * ERASURE_TEXT_BYTES) / 4 * 3;
+    return corrections_used(corrections) >= corrections_adjustments_max(corrections);
 }
 
 /* Fibonacci hashing spreads consecutive slots over the index. */
@@ -112,22 +134,39 @@ struct table_probe corrections_probe_erasures(const struct corrections *correcti
     return table_probe(&corrections->erasures, key_hash(key));
 }
 
+void corrections_append(struct corrections *corrections, const struct corrected *corrected)
+{
+    CHECK(corrections->count < corrections->capacity);
+    corrections->list =
+        list_reserve(corrections->list, sizeof corrections->list[0], corrections->count + 1,
+                     &corrections->allocated, &corrections->cut);
+    corrections->list[corrections->count++] = *corrected;
+}
+
+uint8_t *corrections_extend_texts(struct corrections *corrections, uint32_t bytes)
+{
+    CHECK(bytes <= corrections->text_capacity - corrections->text_bytes);
+    corrections->text_bytes += bytes;
+    corrections->texts = list_reserve(corrections->texts, 1, corrections->text_bytes,
+                                      &corrections->text_allocated, &corrections->text_cut);
+    return corrections->texts + corrections->text_bytes - bytes;
+}
+
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
                          const struct correction *request)
 {
-    CHECK(has_space(corrections, text_bytes(request), 0));
-    struct corrected *added = &corrections->list[corrections->count];
-    *added = *corrected;
-    added->text = corrections->text_bytes;
+    const uint32_t bytes = (uint32_t)text_bytes(request);
+    struct corrected added = *corrected;
+    added.text = corrections->text_bytes;
+    corrections_append(corrections, &added);
     struct writer writer;
-    writer_init(&writer, corrections->texts + corrections->text_bytes, text_bytes(request));
+    writer_init(&writer, corrections_extend_texts(corrections, bytes), bytes);
     put_string(&writer, request->key.text);
     put_counted(&writer, request->reason.text, request->reason.text_bytes);
     put_counted(&writer, request->reason.by, request->reason.by_bytes);
     CHECK(writer_ok(&writer));
-    corrections->text_bytes += (uint32_t)writer.used;
-    add_to_indexes(corrections, corrections->count, &request->key);
-    return ++corrections->count;
+    add_to_indexes(corrections, corrections->count - 1, &request->key);
+    return corrections->count;
 }
 
 const struct corrected *corrections_at(const struct corrections *corrections, uint32_t reference)
@@ -171,7 +210,7 @@ static bool take_texts(const struct corrections *corrections, const struct corre
                        struct name *ret_key, struct reason *ret_reason)
 {
     struct reader reader;
-    if (corrected->text > corrections->text_bytes)
+    if (corrected->text >= corrections->text_bytes)
         return false;
     reader_init(&reader, corrections->texts + corrected->text,
                 corrections->text_bytes - corrected->text);

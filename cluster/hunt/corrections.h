@@ -1,6 +1,6 @@
 /* cluster/hunt/corrections.h -- The permanent history of corrections to a range's players.
  *
- * A fixed-capacity array in log order, a buffer for their texts, and an index by player. Few
+ * A growing array (list.h) in log order, a buffer for their texts, and an index by player. Few
  * players have corrections, so their record holds only a flag. A reference is an index plus 1.
  *
  * From LEVEL_ERASURE_EVENTS, erasures are stored here too. One for each player is reserved, so they
@@ -32,10 +32,10 @@ struct corrected {
 };
 
 struct corrections {
-    struct corrected *list; /* memory is touched as it fills */
-    uint32_t count, capacity;
+    struct corrected *list;
+    uint32_t count, capacity, allocated;
     uint8_t *texts; /* per correction: key, reason and author, each with a u8 length */
-    uint32_t text_bytes, text_capacity;
+    uint32_t text_bytes, text_capacity, text_allocated;
     uint32_t reserved;        /* erasures that are included in both capacities */
     struct table index;       /* by player */
     struct table erasures;    /* by key */
@@ -46,6 +46,8 @@ struct corrections {
 MUST_USE enum status corrections_init(struct corrections *corrections, uint32_t players);
 void corrections_fini(struct corrections *corrections);
 
+void corrections_raise_capacity(struct corrections *corrections, uint32_t players);
+
 /* Returns true if the correction and its texts fit. */
 bool corrections_fit(const struct corrections *corrections, const struct correction *correction);
 
@@ -55,6 +57,11 @@ bool corrections_fit_erasure(const struct corrections *corrections);
 /* Returns true if the remaining space is reserved for bans, voids and withdrawals, since each
  * player can have many adjustments. */
 bool corrections_nearly_full(const struct corrections *corrections);
+
+/* It is nearly full once the first of these has reached the second. Corrections with long texts
+ * count as more than one, and reserved erasures as none. */
+uint32_t corrections_used(const struct corrections *corrections);
+uint32_t corrections_adjustments_max(const struct corrections *corrections);
 
 /* Stores a correction with the texts of `request`, which must fit. Returns its reference. */
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
@@ -85,6 +92,10 @@ struct table_probe corrections_probe_erasures(const struct corrections *correcti
 /* Returns the key, the reason and the author, as they were given. */
 void corrections_texts(const struct corrections *corrections, const struct corrected *corrected,
                        struct name *ret_key, struct reason *ret_reason);
+
+/* These add a correction as it is, and space for at least one byte of texts. Both must fit. */
+void corrections_append(struct corrections *corrections, const struct corrected *corrected);
+uint8_t *corrections_extend_texts(struct corrections *corrections, uint32_t bytes);
 
 /* Validates and indexes a correction read from a snapshot. The texts must be loaded, and all
  * earlier corrections restored. Returns STATUS_CORRUPT if its texts are malformed. */

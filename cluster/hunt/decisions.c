@@ -3,15 +3,21 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/list.h"
 
 _Static_assert(sizeof(struct decision) == 24, "a decision is small and has no hidden padding");
 
-enum status decisions_init(struct decisions *decisions, uint32_t capacity)
+/* Makes space for one more decision. */
+static void reserve(struct decisions *decisions)
 {
-    CHECK(capacity > 0);
-    *decisions = (struct decisions){.capacity = capacity};
-    decisions->list = calloc(capacity, sizeof decisions->list[0]);
-    return decisions->list != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    decisions->list = list_reserve(decisions->list, sizeof decisions->list[0], decisions->count + 1,
+                                   &decisions->allocated, &decisions->cut);
+}
+
+void decisions_init(struct decisions *decisions)
+{
+    *decisions = (struct decisions){0};
+    reserve(decisions);
 }
 
 void decisions_fini(struct decisions *decisions)
@@ -23,8 +29,8 @@ void decisions_fini(struct decisions *decisions)
 
 void decisions_add(struct decisions *decisions, const struct decision *decision)
 {
-    CHECK(decisions->count < decisions->capacity);
     CHECK(decision->of > 0);
     CHECK(decisions->count == 0 || decisions->list[decisions->count - 1].hlc < decision->hlc);
+    reserve(decisions);
     decisions->list[decisions->count++] = *decision;
 }

@@ -1,15 +1,15 @@
 /* cluster/hunt/decisions.h -- A range's decisions: settlement results and corrections, in log
  * order, each with its own stamp. Together with the receipts they form a player's complete history.
  *
- * A fixed-capacity array, used from LEVEL_DECISIONS. Earlier settlements are added when the log
- * reaches that level, so that they appear in the event feed too. */
+ * A growing array (list.h) with at most one element for each receipt and correction. It is used
+ * from LEVEL_DECISIONS. Earlier settlements are added when the log reaches that level, so that they
+ * appear in the event feed too. */
 #ifndef CAIRN_CLUSTER_HUNT_DECISIONS_H
 #define CAIRN_CLUSTER_HUNT_DECISIONS_H
 
 #include <stdint.h>
 
 #include "cluster/base/cut.h"
-#include "cluster/base/status.h"
 
 /* The values are stored in snapshots. */
 enum decision_kind {
@@ -27,17 +27,15 @@ struct decision {
 };
 
 struct decisions {
-    struct decision *list; /* memory is touched as it fills */
+    struct decision *list;
     uint32_t count;
-    uint32_t capacity;
+    uint32_t allocated;
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* May return STATUS_NO_MEMORY. */
-MUST_USE enum status decisions_init(struct decisions *decisions, uint32_t capacity);
+void decisions_init(struct decisions *decisions);
 void decisions_fini(struct decisions *decisions);
 
-/* The array must not be full. */
 void decisions_add(struct decisions *decisions, const struct decision *decision);
 
 #endif

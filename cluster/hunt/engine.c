@@ -14,19 +14,12 @@ static const struct player newcomer;
 static enum status make_lists(struct engine *engine)
 {
     const uint32_t players_max = engine->config.players_max;
-    const uint32_t receipts_max = engine->config.receipts_max;
-    CHECK(players_max <= UINT32_MAX / RECEIVED_PER_PLAYER - 1);
+    CHECK(players_max < UINT32_MAX / RECEIVED_PER_PLAYER);
+    receipts_init(&engine->receipts, engine->config.receipts_max);
+    received_init(&engine->received, players_max * RECEIVED_PER_PLAYER);
+    decisions_init(&engine->decisions);
     if (corrections_init(&engine->corrections, players_max) != STATUS_OK ||
-        decisions_init(&engine->decisions, receipts_max + engine->corrections.capacity) !=
-            STATUS_OK)
-        return STATUS_NO_MEMORY;
-    if (players_init(&engine->players, players_max, engine->config.index_secret) != STATUS_OK ||
-        names_init(&engine->names, players_max) != STATUS_OK ||
-        names_init(&engine->tags, players_max) != STATUS_OK ||
-        receipts_init(&engine->receipts, receipts_max) != STATUS_OK ||
-        claims_init(&engine->claims, receipts_max) != STATUS_OK ||
-        awards_init(&engine->awards, receipts_max) != STATUS_OK ||
-        received_init(&engine->received, players_max * RECEIVED_PER_PLAYER) != STATUS_OK)
+        players_init(&engine->players, players_max, engine->config.index_secret) != STATUS_OK)
         return STATUS_NO_MEMORY;
     return given_init(&engine->given);
 }

@@ -2,8 +2,8 @@
  * boards, and the judging of actions. ranges/range_state.h drives it from the range's log.
  *
  * Everything here is replicated state: it depends only on the sequence of calls, and uses integer
- * arithmetic. Capacities are fixed at creation; memory is touched as it fills. Judging can still
- * allocate: the player index and the boards' pools grow. Not thread-safe.
+ * arithmetic. Capacities are limits that can rise (engine_capacity.h); memory is allocated as it is
+ * needed (list.h). Not thread-safe.
  *
  * A uint16_t `hunt` or `treasure` is a number that the system group assigned to that name. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_H

@@ -32,15 +32,16 @@ enum status engine_restore_head(struct engine_restore *restore, struct reader *r
     if (engine->settled_next == 0 ? engine->settled_digest != 0
                                   : engine->settled_next != restore->settle_next)
         return STATUS_CORRUPT;
-    const bool fits = expected[ENGINE_PLAYERS] <= engine->players.capacity &&
-                      expected[ENGINE_RECEIPTS] <= engine->receipts.capacity &&
-                      expected[ENGINE_CLAIMS] <= engine->claims.capacity &&
-                      expected[ENGINE_AWARDS] <= engine->awards.capacity &&
-                      expected[ENGINE_RECEIVED] <= engine->received.capacity &&
-                      expected[ENGINE_GIVEN] <= GIVEN_MAX &&
-                      expected[ENGINE_DECISIONS] <= engine->decisions.capacity &&
-                      expected[ENGINE_CORRECTIONS] <= engine->corrections.capacity &&
-                      expected[ENGINE_TEXTS] <= engine->corrections.text_capacity;
+    const bool fits =
+        expected[ENGINE_PLAYERS] <= engine->players.capacity &&
+        expected[ENGINE_RECEIPTS] <= engine->receipts.capacity &&
+        expected[ENGINE_CLAIMS] <= engine->receipts.capacity &&
+        expected[ENGINE_AWARDS] <= engine->receipts.capacity &&
+        expected[ENGINE_RECEIVED] <= engine->received.capacity &&
+        expected[ENGINE_GIVEN] <= GIVEN_MAX &&
+        expected[ENGINE_DECISIONS] <= engine->receipts.capacity + engine->corrections.capacity &&
+        expected[ENGINE_CORRECTIONS] <= engine->corrections.capacity &&
+        expected[ENGINE_TEXTS] <= engine->corrections.text_capacity;
     return reader_ok(reader) && fits ? STATUS_OK : STATUS_CORRUPT;
 }
 
@@ -221,7 +222,7 @@ static bool take_player(struct engine_restore *restore, struct reader *reader)
     const uint8_t flags = take_u8(reader);
     struct player_id id;
     if ((flags & ~known_flags(restore->rules)) != 0 || !take_id(reader, &id) ||
-        engine_hunt(engine, hunt) == NULL || players_full(players))
+        engine_hunt(engine, hunt) == NULL)
         return false;
     if (hash_range(hash_player(&id), restore->ranges) != engine->config.range ||
         players_find(players, hunt, &id) != NULL)
@@ -238,10 +239,7 @@ static bool take_player(struct engine_restore *restore, struct reader *reader)
 
 static bool take_receipt(struct engine_restore *restore, struct reader *reader)
 {
-    struct receipts *receipts = &restore->engine->receipts;
-    if (receipts_full(receipts))
-        return false;
-    struct receipt *receipt = &receipts->list[receipts->count++];
+    struct receipt *receipt = receipts_append(&restore->engine->receipts, &(struct receipt){0});
     receipt->hlc = take_u64(reader);
     receipt->log_index = take_u64(reader);
     receipt->seq = take_u32(reader);
@@ -264,7 +262,7 @@ static bool take_claim(struct claims *claims, struct reader *reader)
     claim.receipt = take_u32(reader);
     claim.player = take_u32(reader);
     claim.uncertainty_us = take_u32(reader);
-    if (!reader_ok(reader) || claim.receipt == 0 || claims->end == claims->capacity)
+    if (!reader_ok(reader) || claim.receipt == 0)
         return false;
     claims_push(claims, &claim);
     return true;
@@ -272,9 +270,7 @@ static bool take_claim(struct claims *claims, struct reader *reader)
 
 static bool take_award(struct awards *awards, struct reader *reader)
 {
-    if (awards->count == awards->capacity)
-        return false;
-    struct award *award = &awards->list[awards->count++];
+    struct award *award = awards_append(awards, &(struct award){0});
     award->receipt = take_u32(reader);
     award->player = take_u32(reader);
     award->place = take_u32(reader);
@@ -285,13 +281,11 @@ static bool take_award(struct awards *awards, struct reader *reader)
 
 static bool take_received(struct received *received, struct reader *reader)
 {
-    if (received->count == received->capacity)
-        return false;
-    struct received_emoji *emoji = &received->list[received->count++];
-    emoji->count = take_u32(reader);
-    emoji->next = take_u32(reader);
-    emoji->emoji = take_u16(reader);
-    return reader_ok(reader) && emoji->count > 0;
+    struct received_emoji emoji = {.count = take_u32(reader)};
+    emoji.next = take_u32(reader);
+    emoji.emoji = take_u16(reader);
+    received_append(received, &emoji);
+    return reader_ok(reader) && emoji.count > 0;
 }
 
 static bool take_given(struct engine *engine, struct reader *reader)
@@ -315,9 +309,8 @@ static bool take_decision(struct engine_restore *restore, struct reader *reader)
     decision.of = take_u32(reader);
     decision.kind = take_u8(reader);
     const uint64_t last = decisions->count > 0 ? decisions->list[decisions->count - 1].hlc : 0;
-    if (!reader_ok(reader) || decisions->count == decisions->capacity || decision.of == 0 ||
-        decision.hlc <= last || decision.hlc > restore->last_hlc ||
-        decision.log_index > restore->last_index)
+    if (!reader_ok(reader) || decision.of == 0 || decision.hlc <= last ||
+        decision.hlc > restore->last_hlc || decision.log_index > restore->last_index)
         return false;
     decisions_add(decisions, &decision);
     return true;
@@ -325,27 +318,22 @@ static bool take_decision(struct engine_restore *restore, struct reader *reader)
 
 static bool take_correction(struct engine *engine, struct reader *reader)
 {
-    struct corrections *corrections = &engine->corrections;
-    if (corrections->count == corrections->capacity)
-        return false;
-    struct corrected *corrected = &corrections->list[corrections->count++];
-    corrected->hlc = take_u64(reader);
-    corrected->player = take_u32(reader);
-    corrected->of = take_u32(reader);
-    corrected->points = take_i32(reader);
-    corrected->undone = take_u32(reader);
-    corrected->text = take_u32(reader);
-    corrected->kind = take_u8(reader);
-    if (corrected->kind == CORRECTED_ERASURE)
+    struct corrected corrected = {.hlc = take_u64(reader)};
+    corrected.player = take_u32(reader);
+    corrected.of = take_u32(reader);
+    corrected.points = take_i32(reader);
+    corrected.undone = take_u32(reader);
+    corrected.text = take_u32(reader);
+    corrected.kind = take_u8(reader);
+    corrections_append(&engine->corrections, &corrected);
+    if (corrected.kind == CORRECTED_ERASURE)
         return reader_ok(reader) && engine->rules >= LEVEL_ERASURE_EVENTS;
-    return reader_ok(reader) && corrected->kind > 0 && corrected->kind < CORRECTION_KINDS;
+    return reader_ok(reader) && corrected.kind > 0 && corrected.kind < CORRECTION_KINDS;
 }
 
 static bool take_text(struct corrections *corrections, struct reader *reader)
 {
-    if (corrections->text_bytes == corrections->text_capacity)
-        return false;
-    corrections->texts[corrections->text_bytes++] = take_u8(reader);
+    *corrections_extend_texts(corrections, 1) = take_u8(reader);
     return reader_ok(reader);
 }
 
@@ -382,7 +370,9 @@ enum status engine_restore_block(struct engine_restore *restore, enum engine_lis
                                  struct reader *reader)
 {
     do {
-        if (!take_element(restore, list, reader))
+        /* The expected lengths are within the capacities. */
+        if (restore->taken[list]++ >= restore->expected[list] ||
+            !take_element(restore, list, reader))
             return STATUS_CORRUPT;
     } while (reader_left(reader) > 0);
     return reader_ok(reader) ? STATUS_OK : STATUS_CORRUPT;

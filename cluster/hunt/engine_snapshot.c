@@ -68,8 +68,7 @@ static enum status cut_lists(struct engine *engine)
             STATUS_OK ||
         cut_begin(&players->misses_cut, players->misses, sizeof players->misses[0], 0,
                   players->count) != STATUS_OK ||
-        names_cut(&engine->names, players->count) != STATUS_OK ||
-        names_cut(&engine->tags, players->count) != STATUS_OK ||
+        names_cut(&engine->names) != STATUS_OK || names_cut(&engine->tags) != STATUS_OK ||
         cut_begin(&taps->cut, taps->sets, sizeof taps->sets[0], 0, taps->count) != STATUS_OK ||
         cut_begin(&receipts->cut, receipts->list, sizeof receipts->list[0], 0, receipts->count) !=
             STATUS_OK ||

@@ -99,7 +99,7 @@ struct engine_restore {
     uint32_t ranges;               /* of the cluster */
     uint64_t settle_next;          /* the first epoch that the range has not settled */
     uint64_t last_hlc, last_index; /* the range's; nothing may be later */
-    uint32_t expected[ENGINE_LISTS];
+    uint32_t expected[ENGINE_LISTS], taken[ENGINE_LISTS];
     uint32_t judging[HUNTS_MAX]; /* the active version; 0: none */
     uint64_t known_hunts;        /* bit mask of restored hunts */
 };

@@ -4,24 +4,9 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-
-/* The cells needed for the longest name. */
-#define CELLS_MAX ((PLAYER_NAME_BYTES_MAX + NAME_CELL_BYTES - 1) / NAME_CELL_BYTES)
+#include "cluster/hunt/list.h"
 
 _Static_assert(sizeof(struct name_cell) == 32, "two names share a cache line");
-
-enum status names_init(struct names *names, uint32_t slots)
-{
-    CHECK(slots > 0);
-    CHECK(slots <= UINT32_MAX / CELLS_MAX);
-    *names = (struct names){.slots = slots};
-    names->first = calloc(slots, sizeof names->first[0]);
-    names->cells = calloc((size_t)slots * CELLS_MAX, sizeof names->cells[0]);
-    if (names->first != NULL && names->cells != NULL)
-        return STATUS_OK;
-    names_fini(names);
-    return STATUS_NO_MEMORY;
-}
 
 void names_fini(struct names *names)
 {
@@ -55,7 +40,8 @@ static uint32_t take_cell(struct names *names)
 {
     const uint32_t reference = names->free_list;
     if (reference == 0) {
-        CHECK(names->count < names->slots * CELLS_MAX);
+        names->cells = list_reserve(names->cells, sizeof names->cells[0], names->count + 1,
+                                    &names->cells_allocated, &names->cells_cut);
         return ++names->count;
     }
     names->free_list = open_cell(names, reference)->next;
@@ -78,12 +64,27 @@ static uint32_t write_cells(struct names *names, const char *text, size_t bytes)
     return next;
 }
 
+static uint32_t first_cell(const struct names *names, uint32_t slot)
+{
+    return slot < names->slots ? names->first[slot] : 0;
+}
+
+static void add_slots_through(struct names *names, uint32_t slot)
+{
+    if (slot < names->slots)
+        return;
+    names->first = list_reserve(names->first, sizeof names->first[0], slot + 1,
+                                &names->first_allocated, &names->first_cut);
+    memset(&names->first[names->slots], 0, (slot + 1 - names->slots) * sizeof names->first[0]);
+    names->slots = slot + 1;
+}
+
 void names_set(struct names *names, uint32_t slot, const struct player_name *name)
 {
-    CHECK(slot < names->slots);
     const size_t bytes = strlen(name->text);
-    if (names->first[slot] == 0 && bytes == 0)
+    if (first_cell(names, slot) == 0 && bytes == 0)
         return;
+    add_slots_through(names, slot);
     cut_touch(&names->first_cut, slot);
     names->named -= names->first[slot] != 0;
     names->named += bytes > 0;
@@ -110,16 +111,14 @@ static bool read_cells(const struct name_cell *cells, const struct cut *cut, uin
 
 bool names_get(const struct names *names, uint32_t slot, struct player_name *ret_name)
 {
-    CHECK(slot < names->slots);
-    return read_cells(names->cells, NULL, names->first[slot], ret_name);
+    return read_cells(names->cells, NULL, first_cell(names, slot), ret_name);
 }
 
-enum status names_cut(struct names *names, uint32_t players)
+enum status names_cut(struct names *names)
 {
-    CHECK(players <= names->slots);
     /* Cells allocated later are never read through the cut. */
     const enum status status =
-        cut_begin(&names->first_cut, names->first, sizeof names->first[0], 0, players);
+        cut_begin(&names->first_cut, names->first, sizeof names->first[0], 0, names->slots);
     return status == STATUS_OK
                ? cut_begin(&names->cells_cut, names->cells, sizeof names->cells[0], 0, names->count)
                : status;
@@ -138,6 +137,6 @@ bool names_cut_failed(const struct names *names)
 
 bool names_get_cut(const struct names *names, uint32_t slot, struct player_name *ret_name)
 {
-    const uint32_t *first = cut_at(&names->first_cut, slot);
-    return read_cells(NULL, &names->cells_cut, *first, ret_name);
+    const uint32_t *first = slot < names->first_cut.left ? cut_at(&names->first_cut, slot) : NULL;
+    return read_cells(NULL, &names->cells_cut, first != NULL ? *first : 0, ret_name);
 }

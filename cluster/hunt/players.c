@@ -5,6 +5,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/hunt/list.h"
 
 #define CACHE_LINE 64
 
@@ -21,23 +22,50 @@ uint64_t player_bit(uint16_t treasure)
     return treasure < PLAYER_BITS ? UINT64_C(1) << treasure : 0;
 }
 
+/* Makes space for one more record. The allocation has a spare one, for alignment. */
+static void reserve_record(struct players *players)
+{
+    if (players->count + 2 <= players->records_allocated)
+        return;
+    const size_t skipped = (uintptr_t)players->records - (uintptr_t)players->storage;
+    players->storage = list_reserve(players->storage, sizeof(struct player), players->count + 2,
+                                    &players->records_allocated, NULL);
+    char *storage = players->storage;
+    const size_t skip = (CACHE_LINE - (uintptr_t)storage % CACHE_LINE) % CACHE_LINE;
+    if (skip != skipped)
+        memmove(storage + skip, storage + skipped, players->count * sizeof(struct player));
+    players->records = (void *)(storage + skip);
+    cut_moved(&players->cut, players->records);
+}
+
+/* Makes space for the next slot in all arrays, and zeroes it. */
+static void clear_next_slot(struct players *players)
+{
+    const uint32_t slot = players->count, block = slot / PLAYERS_BLOCK;
+    reserve_record(players);
+    players->misses = list_reserve(players->misses, sizeof players->misses[0], slot + 1,
+                                   &players->misses_allocated, &players->misses_cut);
+    players->hunts = list_reserve(players->hunts, sizeof players->hunts[0], block + 1,
+                                  &players->hunts_allocated, NULL);
+    memset(&players->records[slot], 0, sizeof players->records[slot]);
+    players->misses[slot] = (struct misses){0};
+    if (slot % PLAYERS_BLOCK == 0)
+        players->hunts[block] = 0;
+}
+
 enum status players_init(struct players *players, uint32_t capacity, uint64_t secret)
 {
     *players = (struct players){.capacity = capacity, .secret = secret};
-    /* calloc leaves large allocations untouched until used, but not aligned to a cache line. */
-    players->storage = calloc((size_t)capacity + 1, sizeof(struct player));
-    players->hunts = calloc(capacity / PLAYERS_BLOCK + 1, sizeof players->hunts[0]);
-    players->misses = calloc(capacity, sizeof players->misses[0]);
-    if (players->storage == NULL || players->hunts == NULL || players->misses == NULL ||
-        tap_pool_init(&players->taps, capacity) != STATUS_OK ||
-        table_init(&players->index, capacity) != STATUS_OK) {
-        players_fini(players);
-        return STATUS_NO_MEMORY;
-    }
-    const size_t past = (uintptr_t)players->storage % CACHE_LINE;
-    const size_t skip = past > 0 ? CACHE_LINE - past : 0;
-    players->records = (void *)((char *)players->storage + skip);
-    return STATUS_OK;
+    const enum status status = table_init(&players->index, capacity);
+    if (status == STATUS_OK)
+        reserve_record(players);
+    return status;
+}
+
+void players_raise_capacity(struct players *players, uint32_t capacity)
+{
+    table_raise_capacity(&players->index, capacity);
+    players->capacity = capacity;
 }
 
 void players_fini(struct players *players)
@@ -132,6 +160,7 @@ struct player *players_add(struct players *players, uint16_t hunt, const struct 
     CHECK(!players_full(players));
     const uint64_t hash = secret_hash(players, hunt, id);
     CHECK(find_hashed(players, hunt, id, hash) == NULL);
+    clear_next_slot(players);
     struct player *player = &players->records[players->count];
     player->id = *id;
     player->hunt = hunt;

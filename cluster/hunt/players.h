@@ -1,9 +1,8 @@
 /* cluster/hunt/players.h -- The players of one range: a record for each (hunt, player), and the
  * treasures that each holds.
  *
- * Records are stored in one array in order of arrival, never move, and are found through a hash
- * index. A record's array index is the player's slot. Capacity is fixed at creation; memory is
- * touched as it fills.
+ * Records are stored in one growing array (list.h) in order of arrival, and are found through a
+ * hash index. A record's array index is the player's slot.
  *
  * Players choose their own ids, so the index is keyed with a per-process secret to prevent hash
  * flooding. Neither the secret nor the index is replicated state. */
@@ -80,6 +79,7 @@ struct players {
     uint64_t secret; /* the index's hash key */
     uint32_t count;
     uint32_t capacity;
+    uint32_t records_allocated, hunts_allocated, misses_allocated;
     struct cut cut, misses_cut; /* while a snapshot is being taken */
 };
 
@@ -87,6 +87,7 @@ struct players {
 MUST_USE enum status players_init(struct players *players, uint32_t capacity, uint64_t secret);
 void players_fini(struct players *players);
 
+void players_raise_capacity(struct players *players, uint32_t capacity);
 bool players_full(const struct players *players);
 
 /* Returns NULL if the player is unknown in this hunt. */
@@ -110,7 +111,8 @@ struct player *players_seek_finish(const struct players *players,
                                    const struct players_search *search, uint16_t hunt,
                                    const struct player_id *id);
 
-/* Adds a record, zeroed except for id and hunt. The player must be unknown, the array not full. */
+/* Adds a record, zeroed except for id and hunt. The player must be unknown, the array not full.
+ * The other records may move. */
 struct player *players_add(struct players *players, uint16_t hunt, const struct player_id *id);
 
 /* The new id must be unused in this hunt. */

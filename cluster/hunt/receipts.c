@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/list.h"
 #include "cluster/values/action.h"
 
 _Static_assert(sizeof(struct receipt) == 48, "a receipt is small and has no hidden padding");
@@ -13,14 +14,18 @@ bool receipt_counts(const struct receipt *receipt)
            receipt->voided == 0;
 }
 
-enum status receipts_init(struct receipts *receipts, uint32_t capacity)
+/* Makes space for one more receipt. */
+static void reserve(struct receipts *receipts)
+{
+    receipts->list = list_reserve(receipts->list, sizeof receipts->list[0], receipts->count + 1,
+                                  &receipts->allocated, &receipts->cut);
+}
+
+void receipts_init(struct receipts *receipts, uint32_t capacity)
 {
     CHECK(capacity > 0);
-    CHECK(capacity < UINT32_MAX);
     *receipts = (struct receipts){.capacity = capacity};
-    receipts->list = calloc(capacity, sizeof receipts->list[0]);
-    receipts->marks = calloc(capacity / RECEIPTS_BLOCK + 1, sizeof receipts->marks[0]);
-    return receipts->list != NULL && receipts->marks != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    reserve(receipts);
 }
 
 void receipts_fini(struct receipts *receipts)
@@ -66,17 +71,30 @@ struct receipt *receipts_modify(struct receipts *receipts, uint32_t reference)
     return &receipts->list[reference - 1];
 }
 
-void receipts_push(struct receipts *receipts, uint32_t *head, const struct receipt *receipt)
+struct receipt *receipts_append(struct receipts *receipts, const struct receipt *receipt)
 {
     CHECK(!receipts_full(receipts));
+    reserve(receipts);
+    if (receipts->count % RECEIPTS_BLOCK == 0) {
+        const uint32_t block = receipts->count / RECEIPTS_BLOCK;
+        receipts->marks = list_reserve(receipts->marks, sizeof receipts->marks[0], block + 1,
+                                       &receipts->marks_allocated, NULL);
+        receipts->marks[block] = (struct receipts_marks){0};
+    }
     struct receipt *added = &receipts->list[receipts->count++];
     *added = *receipt;
-    added->next = *head;
+    return added;
+}
+
+void receipts_push(struct receipts *receipts, uint32_t *head, const struct receipt *receipt)
+{
+    receipts_append(receipts, receipt)->next = *head;
     *head = receipts->count;
 }
 
 void receipts_insert(struct receipts *receipts, uint32_t *head, const struct receipt *receipt)
 {
+    reserve(receipts); /* first, because `link` may point into the array */
     uint32_t *link = head;
     while (*link != 0 && receipts_at(receipts, *link)->seq > receipt->seq)
         link = &receipts_modify(receipts, *link)->next;
@@ -101,7 +119,7 @@ bool receipts_may_share(const struct receipts *receipts, uint32_t place,
 {
     const struct receipts_marks *own = &receipts->marks[place / RECEIPTS_BLOCK];
     uint64_t both = 0;
-    CHECK(place < receipts->capacity);
+    CHECK(place < receipts->count);
     for (uint32_t i = 0; i < RECEIPTS_MARKS / 64; i++)
         both |= own->words[i] & marks->words[i];
     return both != 0;
@@ -121,6 +139,6 @@ bool receipts_may_have(const struct receipts *receipts, uint32_t place, uint16_t
                        uint16_t treasure)
 {
     const uint32_t mark = mark_of(hunt, treasure);
-    CHECK(place < receipts->capacity);
+    CHECK(place < receipts->count);
     return (receipts->marks[place / RECEIPTS_BLOCK].words[mark / 64] >> mark % 64 & 1) != 0;
 }

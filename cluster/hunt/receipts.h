@@ -1,7 +1,7 @@
 /* cluster/hunt/receipts.h -- The receipts of accepted claims, kept as long as the hunt.
  *
- * A fixed-capacity array in log order. Each player's receipts form a linked list in it, highest seq
- * first. A reference is an index plus 1; 0 means none.
+ * A growing array (list.h) in log order. Each player's receipts form a linked list in it, highest
+ * seq first. A reference is an index plus 1; 0 means none.
  *
  * Each block has a small filter in which a receipt sets its treasure's bit, so that a scan for one
  * treasure can skip blocks. */
@@ -12,7 +12,6 @@
 #include <stdint.h>
 
 #include "cluster/base/cut.h"
-#include "cluster/base/status.h"
 
 struct receipt {
     uint64_t hlc;
@@ -40,15 +39,15 @@ struct receipts_marks {
 bool receipt_counts(const struct receipt *receipt);
 
 struct receipts {
-    struct receipt *list;         /* memory is touched as it fills */
+    struct receipt *list;
     struct receipts_marks *marks; /* by block */
     uint32_t count;
     uint32_t capacity;
+    uint32_t allocated, marks_allocated;
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* May return STATUS_NO_MEMORY. */
-MUST_USE enum status receipts_init(struct receipts *receipts, uint32_t capacity);
+void receipts_init(struct receipts *receipts, uint32_t capacity);
 void receipts_fini(struct receipts *receipts);
 
 bool receipts_full(const struct receipts *receipts);
@@ -64,6 +63,9 @@ uint32_t receipts_seek(const struct receipts *receipts, uint32_t head, uint32_t 
 
 /* Returns a writable receipt. The reference must not be 0; `seq` and `next` must not change. */
 struct receipt *receipts_modify(struct receipts *receipts, uint32_t reference);
+
+/* Adds a copy as it is, without linking it, and returns it. The array must not be full. */
+struct receipt *receipts_append(struct receipts *receipts, const struct receipt *receipt);
 
 /* These add a copy to a chain; the array must not be full. receipts_push assumes that the seq is
  * the highest in the chain, and receipts_insert only that it is new. */

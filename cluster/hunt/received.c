@@ -3,14 +3,12 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/list.h"
 
-enum status received_init(struct received *received, uint32_t capacity)
+void received_init(struct received *received, uint32_t capacity)
 {
     CHECK(capacity > 0);
-    CHECK(capacity < UINT32_MAX);
     *received = (struct received){.capacity = capacity};
-    received->list = calloc(capacity, sizeof received->list[0]);
-    return received->list != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
 void received_fini(struct received *received)
@@ -34,18 +32,29 @@ static struct received_emoji *received_open(struct received *received, uint32_t 
     return &received->list[reference - 1];
 }
 
+void received_append(struct received *received, const struct received_emoji *emoji)
+{
+    CHECK(received->count < received->capacity);
+    received->list = list_reserve(received->list, sizeof received->list[0], received->count + 1,
+                                  &received->allocated, &received->cut);
+    received->list[received->count++] = *emoji;
+}
+
 bool received_add(struct received *received, uint32_t *head, uint16_t emoji, uint32_t count)
 {
-    uint32_t *link = head;
-    while (*link != 0 && received_at(received, *link)->emoji != emoji)
-        link = &received_open(received, *link)->next;
-    if (*link == 0 && received->count == received->capacity)
-        return false;
-    if (*link == 0) {
-        received->list[received->count++] = (struct received_emoji){.emoji = emoji};
-        *link = received->count;
+    uint32_t last = 0, reference = *head;
+    while (reference != 0 && received_at(received, reference)->emoji != emoji) {
+        last = reference;
+        reference = received_at(received, reference)->next;
     }
-    struct received_emoji *kept = received_open(received, *link);
+    if (reference == 0 && received->count == received->capacity)
+        return false;
+    if (reference == 0) {
+        received_append(received, &(struct received_emoji){.emoji = emoji});
+        reference = received->count;
+        *(last != 0 ? &received_open(received, last)->next : head) = reference;
+    }
+    struct received_emoji *kept = received_open(received, reference);
     kept->count = count < UINT32_MAX - kept->count ? kept->count + count : UINT32_MAX;
     return true;
 }

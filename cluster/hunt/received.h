@@ -1,6 +1,6 @@
 /* cluster/hunt/received.h -- Per-emoji counts of the reactions that a range's players received.
  *
- * A fixed-capacity array in which each player's counts form a linked list, in order of first
+ * A growing array (list.h) in which each player's counts form a linked list, in order of first
  * arrival. A reference is an index plus 1; 0 means none. */
 #ifndef CAIRN_CLUSTER_HUNT_RECEIVED_H
 #define CAIRN_CLUSTER_HUNT_RECEIVED_H
@@ -9,7 +9,6 @@
 #include <stdint.h>
 
 #include "cluster/base/cut.h"
-#include "cluster/base/status.h"
 
 struct received_emoji {
     uint32_t count; /* saturates */
@@ -18,18 +17,20 @@ struct received_emoji {
 };
 
 struct received {
-    struct received_emoji *list; /* memory is touched as it fills */
+    struct received_emoji *list;
     uint32_t count;
-    uint32_t capacity;
+    uint32_t capacity, allocated;
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* May return STATUS_NO_MEMORY. */
-MUST_USE enum status received_init(struct received *received, uint32_t capacity);
+void received_init(struct received *received, uint32_t capacity);
 void received_fini(struct received *received);
 
 /* Returns NULL for reference 0. Follow ->next to walk a chain. */
 const struct received_emoji *received_at(const struct received *received, uint32_t reference);
+
+/* Adds a copy as it is, without linking it. The array must not be full. */
+void received_append(struct received *received, const struct received_emoji *emoji);
 
 /* Adds to a player's count of an emoji. Returns false, changing nothing, if the emoji is new for
  * the player and the array is full. */

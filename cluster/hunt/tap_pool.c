@@ -1,20 +1,13 @@
 #include "cluster/hunt/tap_pool.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/list.h"
 
 /* The field in which a released set stores the free list's link. */
 #define LINK patterns[0].last_us
-
-enum status tap_pool_init(struct tap_pool *pool, uint32_t capacity)
-{
-    CHECK(capacity > 0);
-    CHECK(capacity < UINT32_MAX);
-    *pool = (struct tap_pool){.capacity = capacity};
-    pool->sets = calloc(capacity, sizeof pool->sets[0]);
-    return pool->sets != NULL ? STATUS_OK : STATUS_NO_MEMORY;
-}
 
 void tap_pool_fini(struct tap_pool *pool)
 {
@@ -42,7 +35,9 @@ uint32_t tap_pool_take(struct tap_pool *pool)
 {
     const uint32_t reference = pool->free_list;
     if (reference == 0) {
-        CHECK(pool->count < pool->capacity);
+        pool->sets = list_reserve(pool->sets, sizeof pool->sets[0], pool->count + 1,
+                                  &pool->allocated, &pool->cut);
+        memset(&pool->sets[pool->count], 0, sizeof pool->sets[0]);
         return ++pool->count;
     }
     struct tap_set *set = tap_pool_modify(pool, reference);

@@ -1,7 +1,7 @@
 /* cluster/hunt/tap_pool.h -- A pool of tap patterns for a range's players. Most players have none,
  * and a set of patterns is large compared with a player's record.
  *
- * A fixed-capacity array whose sets never move. A reference is an index plus 1; 0 means none.
+ * A growing array (list.h). A reference is an index plus 1; 0 means none.
  * Released sets form a free list and are reused first. */
 #ifndef CAIRN_CLUSTER_HUNT_TAP_POOL_H
 #define CAIRN_CLUSTER_HUNT_TAP_POOL_H
@@ -9,22 +9,20 @@
 #include <stdint.h>
 
 #include "cluster/base/cut.h"
-#include "cluster/base/status.h"
 #include "cluster/hunt/taps.h"
 
 struct tap_pool {
-    struct tap_set *sets; /* memory is touched as it fills */
-    uint32_t count;       /* high-water mark of allocated sets */
-    uint32_t free_list;   /* head of the free list; 0: empty */
-    uint32_t capacity;
+    struct tap_set *sets;
+    uint32_t count;     /* high-water mark of allocated sets */
+    uint32_t free_list; /* head of the free list; 0: empty */
+    uint32_t allocated;
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* May return STATUS_NO_MEMORY. */
-MUST_USE enum status tap_pool_init(struct tap_pool *pool, uint32_t capacity);
+/* A zeroed pool is empty. */
 void tap_pool_fini(struct tap_pool *pool);
 
-/* Allocates a zeroed set, and returns its reference. At most `capacity` may be in use at a time. */
+/* Allocates a zeroed set, and returns its reference. The other sets may move. */
 uint32_t tap_pool_take(struct tap_pool *pool);
 
 /* The set must be empty. */

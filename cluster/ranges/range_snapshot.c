@@ -4,13 +4,14 @@
 
 #include "cluster/values/levels.h"
 #include "cluster/base/check.h"
+#include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_snapshot_internal.h"
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/snapshot/snapshot_head.h"
 
 #define HEAD_BYTES_MAX                                                                             \
     (SNAPSHOT_HEAD_BYTES_MAX + 6 * 8 + HUNTS_MAX * 4 + 3 * 2 + 2 * 4 + ENGINE_HEAD_BYTES +         \
-     RANGE_PAUSES_BYTES + RANGE_FROZEN_BYTES + RANGE_ENDED_BYTES)
+     RANGE_PAUSES_BYTES + RANGE_FROZEN_BYTES + RANGE_ENDED_BYTES + RANGE_CAPACITY_BYTES)
 
 static uint16_t count_hunts(const struct range_state *state)
 {
@@ -50,6 +51,8 @@ static enum status add_head(const struct range_state *state, const struct snapsh
     put_u16(&writer, (uint16_t)state->coming_count);
     put_u32(&writer, state->settling.count);
     put_u32(&writer, state->kept.count);
+    if (state->rules >= LEVEL_CAPACITY)
+        range_capacity_put(state, &writer);
     engine_put_head(state->engine, &writer);
     if (state->rules >= LEVEL_HUNT_COMMANDS) {
         range_pauses_put(&state->pauses, &writer);

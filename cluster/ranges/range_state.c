@@ -9,6 +9,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/definition_share.h"
+#include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_player_commands.h"
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/ranges/range_summary.h"
@@ -19,14 +20,6 @@ struct range_position {
     struct arena *arena;
 };
 
-/* An equal share, rounded up, plus a sixteenth: players spread over ranges by hash, not evenly. */
-static uint32_t players_share(const struct settings *settings)
-{
-    const uint64_t equal =
-        ((uint64_t)settings->players_max + settings->ranges - 1) / settings->ranges;
-    return (uint32_t)(equal + equal / 16);
-}
-
 struct range_state *range_state_new(const struct settings *settings, uint32_t range,
                                     uint64_t index_secret)
 {
@@ -34,11 +27,12 @@ struct range_state *range_state_new(const struct settings *settings, uint32_t ra
     struct range_state *state = calloc(1, sizeof *state);
     if (state == NULL)
         return NULL;
-    const uint32_t players = players_share(settings);
+    const struct range_capacity capacity =
+        range_capacity_of(settings->players_max, settings->ranges, RULES_FIRST);
     const struct engine_config config = {
         .range = range,
-        .players_max = players,
-        .receipts_max = players * RECEIPTS_PER_PLAYER,
+        .players_max = capacity.players,
+        .receipts_max = capacity.receipts,
         .epoch_ms = settings->epoch_ms,
         .index_secret = index_secret,
     };
@@ -50,6 +44,7 @@ struct range_state *range_state_new(const struct settings *settings, uint32_t ra
     state->range = range;
     state->ranges = settings->ranges;
     state->epoch_ms = settings->epoch_ms;
+    state->players_max = settings->players_max;
     state->rules = RULES_FIRST;
     state->open_epoch = settings->first_epoch;
     state->settle_next = settings->first_epoch;
@@ -586,6 +581,9 @@ static enum status apply_record(struct range_state *state, const struct range_po
         return apply_settle(state, position, record, applied);
     case RECORD_PAUSED:
         return apply_paused(state, record, applied);
+    case RECORD_CAPACITY:
+        applied->ignored = !range_capacity_apply(state, record);
+        return STATUS_OK;
     case RECORD_BAN:
     case RECORD_ADJUST:
     case RECORD_VOID:
@@ -609,7 +607,7 @@ static enum status apply_record(struct range_state *state, const struct range_po
 static bool moves_clock_here(enum record_kind kind)
 {
     return kind == RECORD_LEARN || kind == RECORD_RESOLVE || kind == RECORD_BARRIER ||
-           kind == RECORD_PAUSED;
+           kind == RECORD_PAUSED || kind == RECORD_CAPACITY;
 }
 
 enum status range_state_apply(struct range_state *state, uint64_t index,
@@ -628,6 +626,7 @@ enum status range_state_apply(struct range_state *state, uint64_t index,
         if (state->rules >= LEVEL_FROZEN_FIXED)
             range_frozen_fini(&state->frozen); /* the retained summaries may have erased names */
         state->last_hlc = engine_raise(state->engine, state->rules, state->last_hlc, index);
+        range_capacity_update(state);
     }
     const struct range_position position = {.index = index, .term = entry->term, .arena = arena};
     const enum status status = apply_record(state, &position, &record, ret_applied);

@@ -12,6 +12,7 @@
  *   passes a version's activation closes one run before it and another from it. Runs may differ
  *   between ranges, but each epoch's tie rule does not.
  * - Which rules apply: the highest of any record in this log so far (values/record.h).
+ * - How many players and receipts it can hold (range_capacity.h).
  * - Which version of a hunt is active. All ranges must switch in the same epoch, so this takes two
  *   phases. LEARN stores a version, and promises that no epoch after `promise` opens (a record that
  *   would open one is ignored) until RESOLVE gives its first epoch or cancels it.

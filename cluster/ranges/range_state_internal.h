@@ -1,6 +1,7 @@
 /* cluster/ranges/range_state_internal.h -- Private definition of a range's state.
  *
  *   range_state.c     applies records
+ *   range_capacity.c  raises the capacity
  *   range_snapshot.c  writes snapshots
  *   range_restore.c   reads snapshots
  *   range_backup.c    queries for backups
@@ -31,7 +32,8 @@ struct coming {
 struct range_state {
     uint32_t range, ranges;
     uint32_t epoch_ms;
-    uint32_t rules; /* highest of any record so far */
+    uint32_t players_max; /* of the cluster, as far as this log knows */
+    uint32_t rules;       /* highest of any record so far */
     uint64_t last_hlc;
     uint64_t open_epoch;
     uint64_t digest;

@@ -75,6 +75,8 @@ static unsigned record_parts(unsigned kind, uint32_t rules)
         return rules >= LEVEL_JOIN_CONTROL ? HAS_HUNT | HAS_BODY : 0;
     case RECORD_SETTINGS:
         return rules >= LEVEL_SETTINGS ? HAS_BODY : 0;
+    case RECORD_CAPACITY:
+        return rules >= LEVEL_CAPACITY ? HAS_BODY : 0;
     case RECORD_BAN_JOINED:
         return rules >= LEVEL_JOIN_CONTROL ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
     default:

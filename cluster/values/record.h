@@ -55,6 +55,7 @@ enum record_kind {
     RECORD_PAUSED = 15,
     RECORD_OWN_NAME = 36,   /* LEVEL_FAIR_PLAY; a NAME that the player requested */
     RECORD_BAN_JOINED = 37, /* LEVEL_JOIN_CONTROL; body: values/player_command.h */
+    RECORD_CAPACITY = 40,   /* LEVEL_CAPACITY; body: u32 the cluster's players_max */
     /* In the system group's log. */
     RECORD_FOUND = 16,    /* body: the settings and first members (values/settings.h) */
     RECORD_DEFINE = 17,   /* body: a definition */

@@ -122,6 +122,26 @@ groups:
           description: The /readyz of the system group's leader says what it is waiting for.
           runbook: docs/troubleshoot.md#membership-and-data-directories
 
+      # --- Capacity ---
+      # Each node reports its fullest replica. The resource is players, finds or corrections.
+      - alert: CairnCapacityLow
+        expr: max by (job, resource) (cairn_range_used / cairn_range_capacity) >= 0.8 < 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: A range has used {{ $value | humanizePercentage }} of its capacity for {{ $labels.resource }}
+          description: Raise the limit with cairnctl settings set players_max, or delete a hunt.
+          runbook: docs/troubleshoot.md#the-cluster-is-full
+
+      - alert: CairnCapacityFull
+        expr: max by (job, resource) (cairn_range_used / cairn_range_capacity) >= 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: A range is full and rejects new {{ $labels.resource }}
+          description: Raise the limit with cairnctl settings set players_max, or delete a hunt.
+          runbook: docs/troubleshoot.md#the-cluster-is-full
+
       # --- Epochs ---
       - alert: CairnBoardsLate
         expr: cairn_epoch_lag_seconds > 3 * cairn_epoch_length_seconds

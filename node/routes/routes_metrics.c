@@ -7,6 +7,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/engine_capacity.h"
 #include "cluster/ranges/range_state.h"
 #include "node/base/allocations.h"
 #include "node/base/metrics_text.h"
@@ -435,6 +436,42 @@ static void write_ranges(const struct metrics_response *page, const struct setti
           "Memory for summaries and boards.");
 }
 
+/* Returns the usage of the local replica that has used the largest share, or zeros. */
+static struct usage fullest(const struct cluster *cluster, uint32_t ranges, enum resource resource)
+{
+    struct usage most = {0};
+    for (uint32_t range = 0; range < ranges; range++) {
+        struct range_state *state = cluster_range_state(cluster, range);
+        if (state == NULL)
+            continue;
+        const struct usage usage = engine_usage(range_state_engine(state), resource);
+        if ((uint64_t)usage.used * most.capacity >= (uint64_t)most.used * usage.capacity)
+            most = usage;
+    }
+    return most;
+}
+
+static void write_capacity(const struct metrics_response *page, const struct settings *settings)
+{
+    const struct cluster *cluster = node_cluster(page->node);
+    struct usage usages[RESOURCE_COUNT];
+    struct metrics_label labels[RESOURCE_COUNT];
+    for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++) {
+        usages[resource] = fullest(cluster, settings->ranges, resource);
+        labels[resource] = (struct metrics_label){"resource", resource_name(resource)};
+    }
+    gauge(page, "cairn_players_max", cluster_live_settings(cluster)->players_max,
+          "The cluster's players_max setting.");
+    metrics_text_family(page->text, "cairn_range_used", METRICS_GAUGE,
+                        "Use of each resource in the local replica that has the least of it left.");
+    for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++)
+        metrics_text_number(page->text, &labels[resource], usages[resource].used);
+    metrics_text_family(page->text, "cairn_range_capacity", METRICS_GAUGE,
+                        "Capacity of the same replica, which follows from players_max.");
+    for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++)
+        metrics_text_number(page->text, &labels[resource], usages[resource].capacity);
+}
+
 static void write_store(const struct metrics_response *page)
 {
     struct store_measures store;
@@ -581,6 +618,7 @@ static void write_page(const struct metrics_response *page)
     if (settings != NULL) {
         write_epochs(page, settings);
         write_ranges(page, settings);
+        write_capacity(page, settings);
         write_moves(page, settings);
     }
     write_store(page);

@@ -5,6 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cluster/hunt/engine_capacity.h"
+#include "cluster/values/levels.h"
+
 const char *alarm_cause(enum alarm_kind kind)
 {
     static const char *const causes[ALARM_COUNT] = {
@@ -23,6 +26,9 @@ const char *alarm_cause(enum alarm_kind kind)
         [ALARM_CLOCK_SET] = "clock_set",
         [ALARM_JOINING] = "join_stalled",
         [ALARM_CERTIFICATE] = "certificate_expiring",
+        [ALARM_CAPACITY_LOW] = "capacity_low",
+        [ALARM_CAPACITY_FULL] = "capacity_full",
+        [ALARM_FEW_RANGES] = "few_ranges",
     };
     CHECK(kind < ALARM_COUNT && causes[kind] != NULL);
     return causes[kind];
@@ -173,6 +179,71 @@ static void add_joining(char text[ALARM_BYTES], const struct cluster_stalls *sta
     UNREACHABLE();
 }
 
+/* "players, finds and corrections" */
+static void add_resources(char text[ALARM_BYTES], unsigned set)
+{
+    const char *separator = "";
+    for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++) {
+        if ((set >> resource & 1) == 0)
+            continue;
+        alarm_add(text, "%s%s", separator, resource_name(resource));
+        const unsigned later = set >> (resource + 1);
+        separator = (later & (later - 1)) == 0 ? " and " : ", ";
+    }
+}
+
+static void add_capacity_remedy(char text[ALARM_BYTES], const struct system_state *system)
+{
+    const uint32_t players_max = system_state_live_settings(system)->players_max;
+    if (players_max == PLAYERS_MAX_LIMIT) {
+        alarm_add(text, ": players_max is at its limit, so delete a hunt");
+        return;
+    }
+    alarm_add(text, ": ");
+    if (system_state_level(system) < LEVEL_CAPACITY)
+        alarm_add(text, "upgrade the cluster to level %d, then ", LEVEL_CAPACITY);
+    alarm_add(text,
+              "raise players_max, now %" PRIu32 ", with `cairnctl settings set players_max %" PRIu32
+              "`, or delete a hunt",
+              players_max,
+              players_max < PLAYERS_MAX_LIMIT / 2 ? 2 * players_max : PLAYERS_MAX_LIMIT);
+}
+
+static void add_shortages(struct alarms *alarms, const struct system_state *system,
+                          struct shortages shortages)
+{
+    const unsigned known = (1U << RESOURCE_COUNT) - 1; /* a newer peer may report others */
+    const unsigned full = shortages.full & known, low = shortages.low & known & ~full;
+    if (full != 0) {
+        char *text = alarms->text[ALARM_CAPACITY_FULL];
+        alarm_add(text, "a range is full and rejects new ");
+        add_resources(text, full);
+        add_capacity_remedy(text, system);
+    }
+    if (low != 0) {
+        char *text = alarms->text[ALARM_CAPACITY_LOW];
+        alarm_add(text, "a range has used %d%% or more of its capacity for ", CAPACITY_LOW_PERCENT);
+        add_resources(text, low);
+        add_capacity_remedy(text, system);
+    }
+}
+
+static void add_few_ranges(char text[ALARM_BYTES], const struct system_state *system)
+{
+    const struct settings *settings = system_state_settings(system);
+    uint32_t nodes = 0;
+    for (uint32_t i = 0; settings != NULL && i < system_state_members(system); i++)
+        nodes += system_state_member(system, i)->member_state == MEMBER_STATE_FULL;
+    /* Up to the number of replicas, a node is needed for redundancy. */
+    if (settings == NULL || nodes <= settings->ranges || nodes <= settings->replicas)
+        return;
+    alarm_add(text,
+              "nodes outnumber ranges (%" PRIu32 " to %" PRIu32
+              "), so some nodes lead no range and add no write throughput; cluster.ranges can "
+              "only be chosen when a cluster is founded",
+              nodes, settings->ranges);
+}
+
 void alarms_add_stalls(struct alarms *alarms, const struct system_state *system,
                        const struct cluster_stalls *stalls)
 {
@@ -194,4 +265,6 @@ void alarms_add_stalls(struct alarms *alarms, const struct system_state *system,
         add_settling(alarms->text[ALARM_SETTLING], stalls);
     alarm_add(alarms->text[ALARM_MOVES], "%s", stalls->moves);
     add_joining(alarms->text[ALARM_JOINING], stalls);
+    add_shortages(alarms, system, stalls->shortages);
+    add_few_ranges(alarms->text[ALARM_FEW_RANGES], system);
 }

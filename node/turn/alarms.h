@@ -24,6 +24,9 @@ enum alarm_kind {
     ALARM_CLOCK_SET,      /* the system clock jumped while the node ran */
     ALARM_JOINING,        /* no member admits this node */
     ALARM_CERTIFICATE,    /* the HTTPS certificate expires soon, or has expired */
+    ALARM_CAPACITY_LOW,   /* a range is nearly full */
+    ALARM_CAPACITY_FULL,  /* a range is full */
+    ALARM_FEW_RANGES,     /* nodes outnumber ranges */
     ALARM_COUNT,
 };
 

@@ -132,14 +132,15 @@ void node_alarms(const struct node *node, struct alarms *ret_alarms)
         check_cluster(node, ret_alarms);
 }
 
-/* Replica count, clock and certificate alarms are logged only once: a node may well be alone on
+/* Alarms that may last for days, or be intended, are logged only once: a node may well be alone on
  * purpose. The disk and moves have their own log messages. */
 static void log_alarm(struct logged_alarm *logged, enum alarm_kind kind, const char *text,
                       uint64_t now_us)
 {
     const bool active = *text != '\0';
     const bool repeats = kind != ALARM_COPIES && kind != ALARM_UNSYNCHRONISED &&
-                         kind != ALARM_CLOCK_SET && kind != ALARM_CERTIFICATE;
+                         kind != ALARM_CLOCK_SET && kind != ALARM_CERTIFICATE &&
+                         kind != ALARM_CAPACITY_LOW && kind != ALARM_FEW_RANGES;
     if (kind == ALARM_DISK || kind == ALARM_MOVES || (!active && logged->since_us == 0))
         return;
     if (!active) {

@@ -255,6 +255,29 @@ tests:
         exp_samples:
           - { labels: '{alertname="CairnPurgeStalled", instance="n1"}', value: 1 }
 
+  - name: the fullest range warns from 80% and is critical when full, until the capacity is raised
+    interval: 1m
+    input_series:
+      - { series: 'cairn_range_used{job="cairn", instance="n1", resource="players"}', values: "799+0x4 800+0x4 1000+0x9" }
+      - { series: 'cairn_range_capacity{job="cairn", instance="n1", resource="players"}', values: "1000+0x14 2000+0x4" }
+      - { series: 'cairn_range_used{job="cairn", instance="n1", resource="finds"}', values: "5000+0x19" }
+      - { series: 'cairn_range_capacity{job="cairn", instance="n1", resource="finds"}', values: "100000+0x19" }
+      # n2 holds no replica, and leads nothing.
+      - { series: 'cairn_range_used{job="cairn", instance="n2", resource="players"}', values: "0+0x19" }
+      - { series: 'cairn_range_capacity{job="cairn", instance="n2", resource="players"}', values: "0+0x19" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="few_ranges"}', values: "1+0x19" }
+    promql_expr_test:
+      - { expr: 'ALERTS', eval_time: 4m }
+      - expr: count by (alertname, resource, severity) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples:
+          - { labels: '{alertname="CairnCapacityLow", resource="players", severity="warning"}', value: 1 }
+      - expr: count by (alertname, resource, severity) (ALERTS{alertstate="firing"})
+        eval_time: 14m
+        exp_samples:
+          - { labels: '{alertname="CairnCapacityFull", resource="players", severity="critical"}', value: 1 }
+      - { expr: 'ALERTS', eval_time: 19m }
+
   - name: a stall is reported with its cause, unless it is transient
     interval: 15s
     input_series:

@@ -280,6 +280,62 @@ static void renew_twin(struct range_play *play)
     file_clear(&again);
 }
 
+/* Starts a range that is full, at the level before LEVEL_CAPACITY. */
+static void fill_small_range(struct range_play *play, uint64_t seed)
+{
+    range_play_init_limited(play, seed, 300, 16);
+    play->rules = LEVEL_CAPACITY - 1;
+    play_records(play, 200);
+    assert_int_equal(engine_players(range_state_engine(play->state)), 17);
+}
+
+static void a_raised_capacity_is_restored(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS / 3; seed++) {
+        struct range_play play;
+        fill_small_range(&play, seed);
+        renew_twin(&play);
+        play.rules = LEVEL_CAPACITY;
+        for (uint32_t players_max = 32; players_max <= 128; players_max *= 2) {
+            range_play_raise(&play, players_max);
+            play_records(&play, 5);
+            renew_twin(&play);
+            play_records(&play, 200);
+            assert_false(play.differed);
+            assert_int_equal(engine_players(range_state_engine(play.twin)), players_max / 16 * 17);
+        }
+        range_play_fini(&play);
+    }
+}
+
+/* The arrays move several times while they are being read. */
+static void a_snapshot_is_unaffected_by_a_raise_and_the_growth_after_it(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS / 3; seed++) {
+        struct range_play play;
+        struct file quiet = {0}, busy = {0};
+        struct snapshot_writer *writer;
+        fill_small_range(&play, seed);
+        write_now(&play, &quiet);
+        const struct group_base base = range_play_base(&play);
+        assert_int_equal(range_snapshot_begin(play.state, &play.settings, &base, &writer),
+                         STATUS_OK);
+        play.rules = LEVEL_CAPACITY;
+        range_play_raise(&play, 1000);
+        play_records(&play, 600);
+        assert_true(engine_players(range_state_engine(play.state)) > 256);
+        while (write_chunk(writer, &busy))
+            play_records(&play, 10);
+        range_snapshot_end(play.state, writer);
+        assert_true(same_bytes(&quiet, &busy));
+        file_clear(&quiet);
+        file_clear(&busy);
+        range_play_fini(&play);
+    }
+}
+
 /* Under the first rules these players have no seq left. That state too must be read as the first
  * release wrote it. */
 static void players_whose_seqs_wrapped_around_are_restored(void **state)
@@ -631,6 +687,8 @@ int main(void)
         cmocka_unit_test(with_the_first_rules_the_bytes_are_those_of_version_1),
         cmocka_unit_test(rules_are_raised_by_a_record_and_restored_with_the_state),
         cmocka_unit_test(chunks_of_two_versions_are_rejected),
+        cmocka_unit_test(a_raised_capacity_is_restored),
+        cmocka_unit_test(a_snapshot_is_unaffected_by_a_raise_and_the_growth_after_it),
         cmocka_unit_test(players_whose_seqs_wrapped_around_are_restored),
         cmocka_unit_test(a_board_that_is_built_again_is_the_same_board),
         cmocka_unit_test(a_partial_settlement_is_restored),

@@ -56,7 +56,7 @@ static void await_warning(uint32_t node, enum alarm_kind kind, const char *part)
     }
 }
 
-/* Returns NULL if no running node has a warning. */
+/* Returns NULL if no running node has a warning. Some tests have more nodes than ranges. */
 static const char *any_warning(void)
 {
     for (uint32_t node = 0; node < play.rig.count; node++) {
@@ -64,7 +64,7 @@ static const char *any_warning(void)
             continue;
         (void)warning(node, ALARM_MAJORITY);
         for (int kind = 0; kind < ALARM_COUNT; kind++) {
-            if (alarms.text[kind][0] != '\0')
+            if (alarms.text[kind][0] != '\0' && kind != ALARM_FEW_RANGES)
                 return alarms.text[kind];
         }
     }

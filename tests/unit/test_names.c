@@ -30,8 +30,7 @@ static void assert_called(const struct names *names, uint32_t slot, const char *
 static void names_of_all_lengths_read_back(void **state)
 {
     (void)state;
-    struct names names;
-    assert_int_equal(names_init(&names, PLAYERS), STATUS_OK);
+    struct names names = {0};
     for (uint32_t bytes = 1; bytes <= PLAYER_NAME_BYTES_MAX; bytes++) {
         const struct player_name name = long_name('a', bytes);
         names_set(&names, bytes % PLAYERS, &name);
@@ -44,10 +43,9 @@ static void names_of_all_lengths_read_back(void **state)
 static void everybody_may_have_the_longest_name_and_change_it_for_ever(void **state)
 {
     (void)state;
-    struct names names;
+    struct names names = {0};
     struct rng rng;
     rng_init(&rng, 5);
-    assert_int_equal(names_init(&names, PLAYERS), STATUS_OK);
     struct player_name now[PLAYERS] = {{{0}}};
     for (int round = 0; round < 10000; round++) {
         const uint32_t slot = (uint32_t)rng_below(&rng, PLAYERS);
@@ -63,8 +61,7 @@ static void everybody_may_have_the_longest_name_and_change_it_for_ever(void **st
 static void a_short_name_takes_one_cell_and_no_name_none(void **state)
 {
     (void)state;
-    struct names names;
-    assert_int_equal(names_init(&names, PLAYERS), STATUS_OK);
+    struct names names = {0};
     names_set(&names, 3, &(struct player_name){""});
     assert_int_equal(names.count, 0);
     names_set(&names, 3, &(struct player_name){"Anna"});
@@ -79,16 +76,33 @@ static void a_short_name_takes_one_cell_and_no_name_none(void **state)
     names_fini(&names);
 }
 
+static void a_cut_outlasts_the_growth_of_the_arrays(void **state)
+{
+    (void)state;
+    struct names names = {0};
+    struct player_name name;
+    names_set(&names, 1, &(struct player_name){"Anna"});
+    assert_int_equal(names_cut(&names), STATUS_OK);
+    for (uint32_t slot = 2; slot < 20000; slot += 2)
+        names_set(&names, slot, &(struct player_name){"Bea"});
+    for (uint32_t slot = 2; slot < 20000; slot++) {
+        assert_called(&names, slot, slot % 2 == 0 ? "Bea" : "");
+        assert_false(names_get_cut(&names, slot, &name));
+    }
+    assert_true(names_get_cut(&names, 1, &name));
+    assert_string_equal(name.text, "Anna");
+    names_fini(&names);
+}
+
 static void a_cut_has_the_names_of_its_moment(void **state)
 {
     (void)state;
-    struct names names;
+    struct names names = {0};
     struct player_name name;
     const struct player_name longest = long_name('x', PLAYER_NAME_BYTES_MAX);
-    assert_int_equal(names_init(&names, PLAYERS), STATUS_OK);
     names_set(&names, 0, &(struct player_name){"Anna"});
     names_set(&names, 1, &longest);
-    assert_int_equal(names_cut(&names, 3), STATUS_OK);
+    assert_int_equal(names_cut(&names), STATUS_OK);
     names_set(&names, 0, &longest);
     names_set(&names, 1, &(struct player_name){"Bea"});
     names_set(&names, 2, &(struct player_name){"Cleo"});
@@ -111,6 +125,7 @@ int main(void)
         cmocka_unit_test(names_of_all_lengths_read_back),
         cmocka_unit_test(everybody_may_have_the_longest_name_and_change_it_for_ever),
         cmocka_unit_test(a_short_name_takes_one_cell_and_no_name_none),
+        cmocka_unit_test(a_cut_outlasts_the_growth_of_the_arrays),
         cmocka_unit_test(a_cut_has_the_names_of_its_moment),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

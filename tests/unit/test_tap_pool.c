@@ -9,7 +9,7 @@
 
 #include "cluster/hunt/tap_pool.h"
 
-#define SETS 5
+#define SETS 50 /* more than the first allocation */
 
 static bool is_empty(const struct tap_pool *pool, uint32_t reference)
 {
@@ -23,11 +23,10 @@ static bool is_empty(const struct tap_pool *pool, uint32_t reference)
     return is_zero;
 }
 
-static void as_many_sets_as_the_pool_holds_are_taken_and_all_differ(void **state)
+static void sets_are_empty_when_taken_and_all_differ(void **state)
 {
     (void)state;
-    struct tap_pool pool;
-    assert_int_equal(tap_pool_init(&pool, SETS), STATUS_OK);
+    struct tap_pool pool = {0};
     for (uint32_t i = 1; i <= SETS; i++) {
         assert_int_equal(tap_pool_take(&pool), i);
         assert_true(is_empty(&pool, i));
@@ -41,8 +40,7 @@ static void as_many_sets_as_the_pool_holds_are_taken_and_all_differ(void **state
 static void sets_given_back_are_taken_again_the_newest_first_and_empty(void **state)
 {
     (void)state;
-    struct tap_pool pool;
-    assert_int_equal(tap_pool_init(&pool, SETS), STATUS_OK);
+    struct tap_pool pool = {0};
     for (uint32_t i = 1; i <= SETS; i++)
         assert_int_equal(tap_pool_take(&pool), i);
     tap_pool_release(&pool, 2);
@@ -61,8 +59,7 @@ static void sets_given_back_are_taken_again_the_newest_first_and_empty(void **st
 static void a_set_that_serves_again_knows_nothing_of_its_last_player(void **state)
 {
     (void)state;
-    struct tap_pool pool;
-    assert_int_equal(tap_pool_init(&pool, SETS), STATUS_OK);
+    struct tap_pool pool = {0};
     const uint32_t first = tap_pool_take(&pool);
     taps_click(tap_pool_modify(&pool, first), 7, 1000);
     taps_click(tap_pool_modify(&pool, first), 7, 2000);
@@ -77,7 +74,7 @@ static void a_set_that_serves_again_knows_nothing_of_its_last_player(void **stat
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(as_many_sets_as_the_pool_holds_are_taken_and_all_differ),
+        cmocka_unit_test(sets_are_empty_when_taken_and_all_differ),
         cmocka_unit_test(sets_given_back_are_taken_again_the_newest_first_and_empty),
         cmocka_unit_test(a_set_that_serves_again_knows_nothing_of_its_last_player),
     };

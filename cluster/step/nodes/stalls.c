@@ -1,5 +1,6 @@
 #include "cluster/stalls.h"
 
+#include "cluster/step/replicas/capacity.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/health.h"
 #include "cluster/step/nodes/membership.h"
@@ -193,4 +194,5 @@ void cluster_stalls(const struct cluster *cluster, struct cluster_stalls *ret_st
     look_at_system(cluster, &ret_stalls->list[STALL_SYSTEM_QUORUM]);
     look_at_leaders(cluster, &ret_stalls->list[STALL_NO_LEADER]);
     look_at_settling(cluster, ret_stalls);
+    ret_stalls->shortages = capacity_shortages(cluster);
 }

@@ -1,0 +1,46 @@
+#include "cluster/hunt/engine_capacity.h"
+
+#include "cluster/base/check.h"
+#include "cluster/hunt/engine_internal.h"
+
+void engine_raise_capacity(struct engine *engine, uint32_t players_max, uint32_t receipts_max)
+{
+    CHECK(players_max >= engine->config.players_max);
+    CHECK(receipts_max >= engine->config.receipts_max);
+    CHECK(players_max < UINT32_MAX / RECEIVED_PER_PLAYER);
+    if (players_max > engine->config.players_max)
+        engine_rank_forget(engine->ranks); /* it is sized for the old capacity */
+    engine->config.players_max = players_max;
+    engine->config.receipts_max = receipts_max;
+    players_raise_capacity(&engine->players, players_max);
+    corrections_raise_capacity(&engine->corrections, players_max);
+    engine->receipts.capacity = receipts_max;
+    engine->received.capacity = players_max * RECEIVED_PER_PLAYER;
+}
+
+const char *resource_name(enum resource resource)
+{
+    static const char *const names[RESOURCE_COUNT] = {
+        [RESOURCE_PLAYERS] = "players",
+        [RESOURCE_FINDS] = "finds",
+        [RESOURCE_CORRECTIONS] = "corrections",
+    };
+    CHECK(resource < RESOURCE_COUNT);
+    return names[resource];
+}
+
+struct usage engine_usage(const struct engine *engine, enum resource resource)
+{
+    switch (resource) {
+    case RESOURCE_PLAYERS:
+        return (struct usage){engine->players.count, engine->players.capacity};
+    case RESOURCE_FINDS:
+        return (struct usage){engine->receipts.count, engine->receipts.capacity};
+    case RESOURCE_CORRECTIONS:
+        return (struct usage){corrections_used(&engine->corrections),
+                              corrections_adjustments_max(&engine->corrections)};
+    case RESOURCE_COUNT:
+        break;
+    }
+    UNREACHABLE();
+}

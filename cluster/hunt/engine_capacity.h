@@ -1,0 +1,31 @@
+/* cluster/hunt/engine_capacity.h -- An engine's capacities: raising them, and how much is used. */
+#ifndef CAIRN_CLUSTER_HUNT_ENGINE_CAPACITY_H
+#define CAIRN_CLUSTER_HUNT_ENGINE_CAPACITY_H
+
+#include <stdint.h>
+
+#include "cluster/hunt/engine.h"
+
+/* Raises the limits of engine_config, and those that follow from them. Neither may fall. This
+ * allocates nothing, and is allowed while a snapshot is being written. */
+void engine_raise_capacity(struct engine *engine, uint32_t players_max, uint32_t receipts_max);
+
+/* The resources whose exhaustion makes a range reject requests. The values are sent to peers. */
+enum resource {
+    RESOURCE_PLAYERS = 0,
+    RESOURCE_FINDS = 1, /* receipts */
+    RESOURCE_CORRECTIONS = 2,
+    RESOURCE_COUNT,
+};
+
+/* Returns "players", "finds" or "corrections". */
+const char *resource_name(enum resource resource);
+
+/* Requests are rejected once `used` has reached `capacity`. Only corrections can exceed it: it is
+ * the limit for adjustments, beyond which there is a reserve for bans and voids. */
+struct usage {
+    uint32_t used, capacity;
+};
+struct usage engine_usage(const struct engine *engine, enum resource resource);
+
+#endif
