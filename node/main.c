@@ -606,9 +606,8 @@ int main(int argument_count, char **arguments)
 {
     struct program program = {.config_path = NULL};
     struct config_faults faults;
-    /* Engines allocate for their maximum number of players, and touch the memory as players arrive.
-     * Once a large block has been freed, glibc would by default serve such blocks from its heap and
-     * zero all of their pages. */
+    /* The engines' arrays double as they fill. Once a large block has been freed, glibc would by
+     * default serve such blocks from its heap, where it copies or zeroes all of their pages. */
     (void)mallopt(M_MMAP_THRESHOLD, MMAP_THRESHOLD_BYTES);
     /* A broken connection or a file size limit should fail the write, not kill the process. */
     (void)signal(SIGPIPE, SIG_IGN);

@@ -62,6 +62,7 @@ static Cairn__Peer__V1__MemberHints *write_hints(struct arena *arena,
     message->clock_offset_us = hints->clock_offset_us;
     message->clock_error_us = hints->clock_error_us;
     message->skewed = hints->skewed;
+    message->shortages = (uint32_t)hints->shortages.full << 8 | hints->shortages.low;
     write_leads(message, hints);
     return message;
 }
@@ -155,6 +156,7 @@ static const struct member_hints *read_hints(struct arena *arena,
         .players = message->players,
         .clock_offset_us = message->clock_offset_us,
         .clock_error_us = message->clock_error_us,
+        .shortages = {(uint8_t)message->shortages, (uint8_t)(message->shortages >> 8)},
         .skewed = message->skewed != 0,
     };
     const size_t bytes = message->leads.len;

@@ -59,7 +59,7 @@
 #define EPOCH_MS_MAX        600000
 #define ROUND_TRIP_MS_MAX   500
 #define PLAYERS_MAX_LIMIT   100000000
-#define RECEIPTS_PER_PLAYER 16 /* average capacity; memory is touched only as it fills */
+#define RECEIPTS_PER_PLAYER 16 /* below LEVEL_CAPACITY (ranges/range_capacity.h) */
 
 /* Membership. */
 #define MEMBERS_MAX        1024            /* known to one node; the simulator runs 1000 */

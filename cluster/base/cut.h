@@ -17,7 +17,7 @@
 
 struct cut {
     uint32_t next, left; /* unread elements: `left` of them, starting at `next` */
-    const uint8_t *list; /* the live array, which must not move */
+    const uint8_t *list; /* the live array */
     uint32_t element_bytes;
     uint32_t block_bits; /* log2 of the elements per block */
     uint32_t first_block, block_count;
@@ -29,6 +29,12 @@ struct cut {
 MUST_USE enum status cut_begin(struct cut *cut, const void *list, uint32_t element_bytes,
                                uint32_t first, uint32_t end);
 void cut_end(struct cut *cut);
+
+/* Must be called after the array has moved. */
+static inline void cut_moved(struct cut *cut, const void *list)
+{
+    cut->list = list;
+}
 
 /* The slow path of cut_touch. */
 void cut_copy(struct cut *cut, uint32_t number);

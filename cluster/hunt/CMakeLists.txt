@@ -13,6 +13,7 @@ cairn_sources(cairn_cluster
     engine.c
     engine_as_of.c
     engine_audit.c
+    engine_capacity.c
     engine_correct.c
     engine_delete_hunt.c
     engine_erase.c

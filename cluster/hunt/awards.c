@@ -3,15 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
-
-enum status awards_init(struct awards *awards, uint32_t capacity)
-{
-    CHECK(capacity > 0);
-    CHECK(capacity < UINT32_MAX);
-    *awards = (struct awards){.capacity = capacity};
-    awards->list = calloc(capacity, sizeof awards->list[0]);
-    return awards->list != NULL ? STATUS_OK : STATUS_NO_MEMORY;
-}
+#include "cluster/hunt/list.h"
 
 void awards_fini(struct awards *awards)
 {
@@ -46,13 +38,27 @@ static uint32_t *find_link(struct awards *awards, struct award_chain *chain, uin
     return link;
 }
 
-void awards_add(struct awards *awards, struct award_chain *chain, const struct award *award)
+/* Makes space for one more award. */
+static void reserve(struct awards *awards)
 {
-    CHECK(awards->count < awards->capacity);
-    CHECK(award->receipt > 0);
-    uint32_t *link = find_link(awards, chain, award->place);
+    awards->list = list_reserve(awards->list, sizeof awards->list[0], awards->count + 1,
+                                &awards->allocated, &awards->cut);
+}
+
+struct award *awards_append(struct awards *awards, const struct award *award)
+{
+    reserve(awards);
     struct award *added = &awards->list[awards->count++];
     *added = *award;
+    return added;
+}
+
+void awards_add(struct awards *awards, struct award_chain *chain, const struct award *award)
+{
+    CHECK(award->receipt > 0);
+    reserve(awards); /* first, because `link` may point into the array */
+    uint32_t *link = find_link(awards, chain, award->place);
+    struct award *added = awards_append(awards, award);
     added->next = *link;
     *link = awards->count;
     if (added->next == 0)

@@ -1,6 +1,6 @@
 /* cluster/hunt/awards.h -- The awards won by a range's claims, kept permanently.
  *
- * A fixed-capacity array in which each treasure's awards form a linked list, ascending by `place`
+ * A growing array (list.h) in which each treasure's awards form a linked list, ascending by `place`
  * (1 for its first winner, and so on). A reference is an index plus 1; 0 means none. */
 #ifndef CAIRN_CLUSTER_HUNT_AWARDS_H
 #define CAIRN_CLUSTER_HUNT_AWARDS_H
@@ -8,7 +8,6 @@
 #include <stdint.h>
 
 #include "cluster/base/cut.h"
-#include "cluster/base/status.h"
 
 struct award {
     uint32_t receipt; /* reference, never 0 */
@@ -23,21 +22,23 @@ struct award_chain {
 };
 
 struct awards {
-    struct award *list; /* memory is touched as it fills */
+    struct award *list;
     uint32_t count;
-    uint32_t capacity;
+    uint32_t allocated;
     struct cut cut; /* while a snapshot is being taken */
 };
 
-/* May return STATUS_NO_MEMORY. */
-MUST_USE enum status awards_init(struct awards *awards, uint32_t capacity);
+/* A zeroed struct is empty. */
 void awards_fini(struct awards *awards);
 
 /* Returns NULL for reference 0. Follow award->next to walk a chain. */
 const struct award *awards_at(const struct awards *awards, uint32_t reference);
 
+/* Adds a copy as it is, without linking it, and returns it. */
+struct award *awards_append(struct awards *awards, const struct award *award);
+
 /* Inserts a copy into the chain by place, after any award with the same place. This is an append
- * unless places arrive out of order. The array must not be full. */
+ * unless places arrive out of order. */
 void awards_add(struct awards *awards, struct award_chain *chain, const struct award *award);
 
 #endif

@@ -3,14 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
-
-enum status claims_init(struct claims *claims, uint32_t capacity)
-{
-    CHECK(capacity > 0);
-    *claims = (struct claims){.capacity = capacity};
-    claims->list = calloc(capacity, sizeof claims->list[0]);
-    return claims->list != NULL ? STATUS_OK : STATUS_NO_MEMORY;
-}
+#include "cluster/hunt/list.h"
 
 void claims_fini(struct claims *claims)
 {
@@ -32,8 +25,9 @@ const struct pending_claim *claims_at(const struct claims *claims, uint32_t n)
 
 void claims_push(struct claims *claims, const struct pending_claim *claim)
 {
-    CHECK(claims->end < claims->capacity);
     CHECK(claim->receipt > 0);
+    claims->list = list_reserve(claims->list, sizeof claims->list[0], claims->end + 1,
+                                &claims->allocated, &claims->cut);
     /* Elements are reused after the queue has been emptied. */
     cut_touch(&claims->cut, claims->end);
     claims->list[claims->end++] = *claim;

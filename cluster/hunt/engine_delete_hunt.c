@@ -72,8 +72,7 @@ static void take_claims(struct engine *to, const struct engine *from, const stru
     for (uint32_t at = 1; at <= from->receipts.count; at++) {
         if (remap->receipts[at] == 0)
             continue;
-        struct receipt *receipt = &to->receipts.list[to->receipts.count++];
-        *receipt = from->receipts.list[at - 1];
+        struct receipt *receipt = receipts_append(&to->receipts, &from->receipts.list[at - 1]);
         receipt->next = remap->receipts[receipt->next];
     }
     for (uint32_t slot = 0; slot < to->players.count; slot++) {
@@ -84,9 +83,9 @@ static void take_claims(struct engine *to, const struct engine *from, const stru
     for (uint32_t at = 1; at <= from->received.count; at++) {
         if (remap->received[at] == 0)
             continue;
-        struct received_emoji *received = &to->received.list[to->received.count++];
-        *received = from->received.list[at - 1];
-        received->next = remap->received[received->next];
+        struct received_emoji received = from->received.list[at - 1];
+        received.next = remap->received[received.next];
+        received_append(&to->received, &received);
     }
     for (uint32_t n = from->claims.first; n < from->claims.end; n++) {
         struct pending_claim claim = from->claims.list[n];
@@ -106,8 +105,7 @@ static void take_awards(struct engine *to, const struct engine *from, struct rem
     for (uint32_t at = 1; at <= from->awards.count; at++) {
         if (remap->awards[at] == 0)
             continue;
-        struct award *award = &to->awards.list[to->awards.count++];
-        *award = from->awards.list[at - 1];
+        struct award *award = awards_append(&to->awards, &from->awards.list[at - 1]);
         award->receipt = remap->receipts[award->receipt];
         award->player = remap->slots[award->player] - 1;
         award->next = remap->awards[award->next];

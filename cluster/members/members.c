@@ -250,6 +250,7 @@ static bool hints_equal(const struct member_hints *a, const struct member_hints 
 {
     return a->actions_per_s == b->actions_per_s && a->players == b->players &&
            a->clock_offset_us == b->clock_offset_us && a->clock_error_us == b->clock_error_us &&
+           a->shortages.low == b->shortages.low && a->shortages.full == b->shortages.full &&
            a->skewed == b->skewed && memcmp(a->leads, b->leads, sizeof a->leads) == 0;
 }
 

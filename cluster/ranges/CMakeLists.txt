@@ -1,5 +1,6 @@
 cairn_sources(cairn_cluster
     range_backup.c
+    range_capacity.c
     range_ended.c
     range_frozen.c
     range_kept.c

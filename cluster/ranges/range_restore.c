@@ -4,6 +4,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/definition_share.h"
+#include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/ranges/range_snapshot_internal.h"
 #include "cluster/ranges/range_state_internal.h"
@@ -98,6 +99,8 @@ static enum status restore_head(struct range_restore *restore, const struct snap
     restore->engine.last_hlc = restore->state->last_hlc;
     restore->engine.last_index = head->base.index;
     take_counts(restore, &reader);
+    if (item->rules >= LEVEL_CAPACITY && !range_capacity_take(restore->state, &reader))
+        return STATUS_CORRUPT;
     const enum status status = engine_restore_head(&restore->engine, &reader);
     if (status != STATUS_OK)
         return status;

@@ -6,6 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/raft/group.h"
 #include "cluster/ranges/range_backup.h"
+#include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/recovery/recovery_parts.h"
 #include "cluster/system/system_recover.h"
@@ -405,6 +406,9 @@ enum status recovery_finish(struct recovery *recovery,
     if (status != STATUS_OK)
         return status;
     recovery_reconcile_pauses(recovery);
+    for (uint32_t range = 0; range < recovery->settings.ranges; range++)
+        system_recover_players_max(recovery->system,
+                                   range_capacity_players_max(recovery->ranges[range]));
     advance_logs(recovery, above);
     recovery->settings.cluster_id = recovery->config.cluster;
     recovery->settings.first_epoch = recovery->first_epoch;

@@ -28,6 +28,12 @@ void system_recover_level(struct system_state *state, uint32_t level)
         state->rules = level;
 }
 
+void system_recover_players_max(struct system_state *state, uint32_t players_max)
+{
+    if (players_max > state->live.players_max)
+        state->live.players_max = players_max;
+}
+
 /* Makes a placeholder name for something of which only the number is known. */
 static void name_lost(struct name *name, uint32_t number)
 {

@@ -11,6 +11,8 @@ struct system_state *system_recover_new(const struct settings *settings, uint32_
 
 /* Raises the level. A stale system group may have missed an increase that ranges have logged. */
 void system_recover_level(struct system_state *state, uint32_t level);
+/* Raises `players_max`, likewise. */
+void system_recover_players_max(struct system_state *state, uint32_t players_max);
 
 /* Frees the id and number of a hunt that was deleted after the end of this log. */
 void system_recover_delete(struct system_state *state, uint16_t hunt);

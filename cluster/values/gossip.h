@@ -43,6 +43,11 @@ struct member_details {
     char http[ADDRESS_LENGTH_MAX + 1];
 };
 
+/* Sets of enum resource (hunt/engine_capacity.h) of which some range has little or nothing left. */
+struct shortages {
+    uint8_t low, full;
+};
+
 /* A node's self-reported load and clock. Advisory only: used for routing and planning. */
 struct member_hints {
     uint32_t version; /* incremented with each change; 0 at boot, meaning no hints */
@@ -50,6 +55,7 @@ struct member_hints {
     uint32_t players;
     int32_t clock_offset_us; /* of the majority's clocks from its own, as it measures them */
     uint32_t clock_error_us;
+    struct shortages shortages;    /* of its replicas */
     bool skewed;                   /* its own clock is the one that is off */
     uint8_t leads[RANGES_MAX / 8]; /* bit (range % 8) of byte (range / 8): it leads the range */
 };

@@ -93,10 +93,10 @@ void routes_write_message(struct json_text *text, const struct hunt *hunt);
 /* Writes an object with the cluster's level and what the next level is waiting for. */
 void routes_write_level(struct json_text *text, const struct cluster *cluster);
 
-/* The detail of an error. */
+/* Details of errors. */
+#define ROUTES_CAPACITY_REMEDY "an operator can raise it with `cairnctl settings set players_max N`"
 #define ROUTES_CORRECTIONS_FULL                                                                    \
-    "a range's table of corrections is full; its size depends on cluster.players_max, and "        \
-    "deleting "                                                                                    \
-    "a hunt frees space"
+    "a range's table of corrections is full; its size depends on cluster.players_max. Delete a "   \
+    "hunt, or run `cairnctl settings set players_max N`"
 
 #endif

@@ -113,7 +113,8 @@ static void named(void *context, const struct query_reply *reply)
         routes_refuse_token(request);
     else if (request != NULL && done == STATUS_FULL)
         routes_refuse(request, 422, "full", NULL,
-                      "the cluster has reached its player limit (cluster.players_max)");
+                      "the cluster has reached its player limit "
+                      "(cluster.players_max); " ROUTES_CAPACITY_REMEDY);
     else if (request != NULL && done == STATUS_FORBIDDEN)
         routes_refuse(request, 403, "banned", "player", "a banned player cannot change their name");
     else if (request != NULL && done == STATUS_LOCKED)

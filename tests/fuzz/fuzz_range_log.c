@@ -4,6 +4,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/ledgers.h"
 #include "cluster/epochs/settle.h"
+#include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/fuzz/fuzz_range.h"
 #include "tests/lib/engine_checks.h"
@@ -338,6 +339,22 @@ static void step_fair_play(struct lab *lab, struct fuzz_input *input)
     free(raw);
 }
 
+/* The body is a small value, which players can reach, or raw. */
+static void step_capacity(struct lab *lab, struct fuzz_input *input)
+{
+    const uint8_t how = fuzz_u8(input);
+    const uint32_t left = engine_players_left(range_state_engine(lab->states[0]));
+    uint8_t body[RANGE_CAPACITY_BYTES], *raw = NULL;
+    struct record record = range_capacity_record(how, body);
+    if (how >= 128)
+        record.body = raw = fuzz_bytes(input, how % 8, &record.body_bytes);
+    record.rules = LEVEL_CAPACITY;
+    record.stamp = stamp_after(lab, 1);
+    apply_record(lab, &record);
+    CHECK(engine_players_left(range_state_engine(lab->states[0])) >= left);
+    free(raw);
+}
+
 static void take_step(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t step = fuzz_u8(input);
@@ -349,6 +366,10 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
     }
     if (step >= 0xec) {
         step_fair_play(lab, input);
+        return;
+    }
+    if (step >= 0xe8) {
+        step_capacity(lab, input);
         return;
     }
     switch (step % 8) {

@@ -11,7 +11,6 @@
 
 #define ITEMS_MAX   64
 #define CHANGES_MAX 16
-#define PLAYERS_FEW 100000
 
 struct items {
     struct snapshot_item list[ITEMS_MAX];
@@ -132,16 +131,6 @@ static void write_items(struct range_state *state, const struct settings *settin
     range_snapshot_end(state, writer);
 }
 
-/* A range reserves address space for its share of up to 100 million players, which would exceed the
- * fuzzer's memory limit. */
-static bool is_for_few(const struct snapshot_item *first)
-{
-    struct snapshot_head head;
-    struct reader reader;
-    reader_init(&reader, first->data, first->size);
-    return !snapshot_head_take(&head, &reader) || head.settings.players_max <= PLAYERS_FEW;
-}
-
 /* Returns NULL if the items are rejected. Checks that the head describes the restored state. */
 static struct range_state *read_items(const struct items *items)
 {
@@ -220,7 +209,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct items items = {0};
     write_items(state, &settings, &items);
     change_items(&items, &input);
-    struct range_state *made = is_for_few(&items.list[0]) ? read_items(&items) : NULL;
+    struct range_state *made = read_items(&items);
     if (made != NULL)
         use(made, &settings);
     range_state_free(made);

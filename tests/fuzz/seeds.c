@@ -216,6 +216,8 @@ static void write_range_script(uint8_t rules)
     /* Level 7: a bulk ban, an unban that needs a place, and a player's own name. */
     put_bytes(&out, (const uint8_t[]){0xec, 0, 0, 0, 0, 0xec, 0x61, 1, 0, 0}, 10);
     put_bytes(&out, (const uint8_t[]){0xec, 3, 1, 0, 0, 2, 'B', 'o'}, 8);
+    /* Level 9: a raise of the capacity, and one to the limit with a raw body. */
+    put_bytes(&out, (const uint8_t[]){0xe8, 14, 0xe8, 132, 0x00, 0xe1, 0xf5, 0x05}, 8);
     (void)snprintf(name, sizeof name, "rules_%02x", rules);
     end("range_log", name);
 }

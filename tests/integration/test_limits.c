@@ -198,12 +198,12 @@ static void a_cluster_holds_64_hunts_and_no_more(void **state)
     json_decref(json);
 }
 
-/* With players_max 8 and 8 ranges, each range accepts one player; all others get `full`. */
+/* With players_max 1, each range accepts one player; all others get `full`. */
 static void players_beyond_the_share_of_a_range_get_full(void **state)
 {
     struct test *test = *state;
     size_t all;
-    process_launch(&test->process, (const char *const[]){"--set", "cluster.players_max=8", NULL});
+    process_launch(&test->process, (const char *const[]){"--set", "cluster.players_max=1", NULL});
     process_wait_ready(&test->process);
     put(test, BAD_FLAT_HUNT, bad_flat_hunt, 200);
     char *text = many_claims(200, 1);

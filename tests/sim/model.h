@@ -34,7 +34,7 @@ struct model *model_new(uint32_t ranges, uint32_t epoch_ms);
 void model_free(struct model *model);
 
 /* Makes a range answer `full` once it holds its share of `players`. Off (0) by default, because
- * `full` is not logged. */
+ * `full` is not logged. Call it again to raise the limit. */
 void model_limit_players(struct model *model, uint32_t players);
 
 /* ---- Time: stamps are 52 bits of microseconds and 12 of counter. */

@@ -25,6 +25,15 @@ static bool same_content(const struct action *a, const struct action *b)
            strcmp(a->emoji.text, b->emoji.text) == 0;
 }
 
+static uint64_t range_capacity(const struct model *model, uint32_t range)
+{
+    const double all = model->players_max, equal = ceil(all / model->ranges);
+    const double plain = equal + floor(equal / 16);
+    const double mean = ceil(all * ceil(65536.0 / model->ranges) / 65536);
+    const double safe = fmin(mean + 8 * ceil(sqrt(mean)) + 20, all);
+    return (uint64_t)(model->logs[range].rules >= 9 ? fmax(plain, safe) : plain);
+}
+
 static bool no_capacity(const struct trial *trial)
 {
     const struct model *model = trial->model;
@@ -33,8 +42,7 @@ static bool no_capacity(const struct trial *trial)
     uint64_t held = 0;
     for (uint32_t i = 0; i < model->record_count; i++)
         held += model->records[i].range == trial->place->range;
-    const uint64_t share = ((uint64_t)model->players_max + model->ranges - 1) / model->ranges;
-    return held >= share + share / 16;
+    return held >= range_capacity(model, trial->place->range);
 }
 
 static enum outcome line_window(struct trial *trial)

@@ -7,6 +7,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/settle.h"
+#include "cluster/ranges/range_capacity.h"
 
 #define START_US  UINT64_C(1790000000000000)
 #define EPOCH_MS  1000
@@ -14,6 +15,12 @@
 #define BATCH_MAX 40
 
 void range_play_init(struct range_play *play, uint64_t seed, uint32_t players)
+{
+    range_play_init_limited(play, seed, players, RANGE_PLAY_HUNTS * players + 100);
+}
+
+void range_play_init_limited(struct range_play *play, uint64_t seed, uint32_t players,
+                             uint32_t players_max)
 {
     memset(play, 0, sizeof *play);
     rng_init(&play->rng, seed);
@@ -25,7 +32,7 @@ void range_play_init(struct range_play *play, uint64_t seed, uint32_t players)
         .replicas = 1,
         .epoch_ms = EPOCH_MS,
         .replace_after_ms = 1000,
-        .players_max = RANGE_PLAY_HUNTS * players + 100,
+        .players_max = players_max,
     };
     play->now_us = START_US;
     play->state = range_state_new(&play->settings, 0, seed);
@@ -312,6 +319,15 @@ static void close_epochs(struct range_play *play)
     struct record record = {.kind = RECORD_CLOSE, .epoch = epoch};
     struct range_applied applied;
     write_record(play, &record, &applied);
+}
+
+void range_play_raise(struct range_play *play, uint32_t players_max)
+{
+    uint8_t body[RANGE_CAPACITY_BYTES];
+    struct record record = range_capacity_record(players_max, body);
+    struct range_applied applied;
+    write_record(play, &record, &applied);
+    CHECK(!applied.ignored);
 }
 
 void range_play_next(struct range_play *play)

@@ -33,10 +33,16 @@ struct range_play {
 };
 
 void range_play_init(struct range_play *play, uint64_t seed, uint32_t players);
+/* Like range_play_init, in a range that may not have the capacity for all players. */
+void range_play_init_limited(struct range_play *play, uint64_t seed, uint32_t players,
+                             uint32_t players_max);
 void range_play_fini(struct range_play *play);
 
 /* Writes and applies the next record. */
 void range_play_next(struct range_play *play);
+
+/* Writes a CAPACITY record, which needs its level in `rules`. */
+void range_play_raise(struct range_play *play, uint32_t players_max);
 
 /* Writes part of a settlement that is never finished. */
 void range_play_half_settle(struct range_play *play);

@@ -18,6 +18,8 @@
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/merge.h"
 #include "cluster/hunt/engine.h"
+#include "cluster/hunt/engine_capacity.h"
+#include "cluster/ranges/range_capacity.h"
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/values/levels.h"
 #include "tests/lib/engine_checks.h"
@@ -368,6 +370,14 @@ static void compare_everything(const struct game *game)
     compare_misses(game);
 }
 
+static void raise_capacity(struct game *game)
+{
+    game->players_max += 3;
+    const struct range_capacity capacity = range_capacity_of(game->players_max, 1, LEVEL_CAPACITY);
+    engine_raise_capacity(game->engine, capacity.players, RANGE_RECEIPTS_MAX);
+    model_limit_players(game->model, game->players_max);
+}
+
 /* Plays one seed's hunt to its end and past it, while players are corrected. */
 static uint64_t play_corrected_game(uint64_t seed)
 {
@@ -402,6 +412,8 @@ static uint64_t play_game(uint64_t seed, bool high, uint32_t outcomes[OUTCOME_CO
             game.rules = 2;
             model_rules(game.model, 0, 2);
         }
+        if (game.log_index % 16 == 0)
+            raise_capacity(&game);
         play_entry(&game, gap_us);
     }
     compare_everything(&game);

@@ -88,6 +88,8 @@ static void assert_rumour(const struct rumour *a, const struct rumour *b)
         assert_int_equal(a->hints->players, b->hints->players);
         assert_int_equal(a->hints->clock_offset_us, b->hints->clock_offset_us);
         assert_int_equal(a->hints->clock_error_us, b->hints->clock_error_us);
+        assert_int_equal(a->hints->shortages.low, b->hints->shortages.low);
+        assert_int_equal(a->hints->shortages.full, b->hints->shortages.full);
         assert_int_equal(a->hints->skewed, b->hints->skewed);
         assert_memory_equal(a->hints->leads, b->hints->leads, sizeof a->hints->leads);
     }

@@ -124,6 +124,7 @@ static void a_rejected_adjustment_names_the_limit_that_was_reached(void **state)
     }
     assert_problem(409, "full", "key");
     assert_says("cluster.players_max");
+    assert_says("cairnctl settings set players_max");
 }
 
 /* The place is never given twice. */

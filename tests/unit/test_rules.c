@@ -47,7 +47,7 @@ static void scene_init(struct scene *scene)
     scene->action.time_ms = T_MS;
     scene->hunt = hunt_state_new(0, NULL);
     assert_non_null(scene->hunt);
-    assert_int_equal(receipts_init(&scene->receipts, 8), STATUS_OK);
+    receipts_init(&scene->receipts, 8);
 }
 
 static void scene_fini(struct scene *scene)

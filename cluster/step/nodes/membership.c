@@ -10,6 +10,7 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/links.h"
+#include "cluster/step/replicas/capacity.h"
 #include "cluster/step/state.h"
 
 /* A stopping node gossips its departure for LEAVE_US: five rounds, to four members each. It begins
@@ -268,6 +269,7 @@ static void measure_work(struct cluster *cluster)
     const uint64_t actions = membership->actions - membership->actions_before;
     membership->actions_before = membership->actions;
     membership->actions_per_s = (uint32_t)(actions * 1000000 / elapsed_us);
+    membership->shortages = capacity_local_shortages(cluster);
     membership->players = 0;
     for (uint32_t i = 0; i < cluster->range_end; i++) {
         const struct range_replica *local = cluster->range_replicas[i];
@@ -282,6 +284,7 @@ static void publish_hints(struct cluster *cluster)
     struct member_hints hints = {
         .actions_per_s = membership->actions_per_s,
         .players = membership->players,
+        .shortages = membership->shortages,
     };
     clocks_hint(cluster, &hints);
     for (uint32_t i = 0; i < cluster->range_end; i++) {

@@ -38,6 +38,7 @@ struct membership {
     uint64_t measured_us;             /* when the load was last sampled */
     uint64_t actions, actions_before; /* judged as leader: in total, and at the last sample */
     uint32_t actions_per_s, players;
+    struct shortages shortages;
 };
 
 MUST_USE enum status membership_begin(struct cluster *cluster);

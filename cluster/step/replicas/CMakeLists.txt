@@ -1,4 +1,5 @@
 cairn_sources(cairn_cluster
+    capacity.c
     dispatch.c
     grow.c
     moves.c

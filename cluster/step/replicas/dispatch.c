@@ -10,6 +10,7 @@
 #include "cluster/step/requests/hunt_numbers.h"
 #include "cluster/step/requests/join_quota.h"
 #include "cluster/step/hunts/frozen.h"
+#include "cluster/step/replicas/capacity.h"
 #include "cluster/step/replicas/grow.h"
 #include "cluster/step/snapshots/snapshot_recv.h"
 #include "cluster/step/nodes/join.h"
@@ -95,6 +96,7 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
     settle_tick_range(cluster, local);
     rollout_tick_range(cluster, local);
     pausing_tick_range(cluster, local);
+    capacity_tick_range(cluster, local);
     corrections_tick_range(cluster, local);
     join_quota_tick_range(cluster, local);
     grow_tick_group(cluster, &local->replica);

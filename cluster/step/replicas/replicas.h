@@ -46,6 +46,7 @@ struct range_replica {
     struct range_term {
         uint64_t term;
         uint64_t close_through; /* the last CLOSE */
+        uint32_t players_max;   /* of the last CAPACITY */
         struct settle_run settle_run;
         struct range_rollout rollout;
         uint32_t pauses[HUNTS_MAX]; /* the newest per hunt */

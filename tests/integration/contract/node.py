@@ -41,6 +41,9 @@ class Node:
         with open(self.folder + "/n1.yaml", "w") as file:
             file.write(CONFIG % settings + more)
         self.said = open(self.folder + "/err", "wb")
+        self.start()
+
+    def start(self):
         self.process = subprocess.Popen(
             [os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnd"),
              "--config", self.folder + "/n1.yaml"],
@@ -61,6 +64,14 @@ class Node:
         self.process.stdout.close()
         self.said.close()
         shutil.rmtree(self.folder)
+
+    def restart(self):
+        """Kills the node, and starts it with the same data directory. Its ports change."""
+        self.process.send_signal(signal.SIGKILL)
+        self.process.wait()
+        self.process.stdout.close()
+        self.start()
+        self.__enter__()
 
     def connect(self):
         return socket.create_connection(("127.0.0.1", self.port), timeout=WAIT_S)
