@@ -44,26 +44,34 @@ ALL = {
     "sizing": [sizing.measure],
     "timers": [timers.measure],
 }
+Part = Callable[[Run], None]
+
+
+def name_of(part: Part) -> str:
+    return f"{part.__module__.rpartition('.')[2]}.{part.__name__}"
 
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="./dev bench envelope", description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("rows", nargs="*", metavar="ROW", help=f"{', '.join(ALL)}, or all")
+    parser.add_argument("rows", nargs="*", metavar="ROW",
+                        help=f"{', '.join(ALL)}, all, or a part as the log names it")
     parser.add_argument("--bin", required=True, help="the folder of the programs")
     parser.add_argument("--out", required=True, type=Path)
     parser.add_argument("--short", action="store_true")
     given = parser.parse_intermixed_args()
-    given.rows = list(ALL) if given.rows == ["all"] else given.rows or list(DEFAULT)
+    every = [part for parts in ALL.values() for part in parts]
+    choices = {**ALL, "all": every, **{name_of(part): [part] for part in every}}
     for name in given.rows:
-        if name not in ALL:
+        if name not in choices:
             parser.error(f"unknown row {name}; choose from {', '.join(ALL)}")
+    given.parts = [part for name in given.rows or DEFAULT for part in choices[name]]
     return given
 
 
-def measure(run: Run, part: Callable[[Run], None]) -> bool:
+def measure(run: Run, part: Part) -> bool:
     """A part that fails says so in the table, and the others still run."""
-    name = f"{part.__module__.rpartition('.')[2]}.{part.__name__}"
+    name = name_of(part)
     bench.say(name)
     try:
         part(run)
@@ -80,7 +88,7 @@ def main() -> int:
     run, about, began = Run(given.bin, given.out.resolve(), given.short), bench.machine(), time.monotonic()
     shutil.rmtree(run.logs, ignore_errors=True)
     raise_descriptor_limit()
-    failed = sum(not measure(run, part) for name in given.rows for part in ALL[name])
+    failed = sum(not measure(run, part) for part in given.parts)
     seconds, results = round(time.monotonic() - began), run.out / "envelope-results.json"
     results.write_text(json.dumps({"short": run.short, "machine": about, "seconds": seconds, "failed": failed,
                                    "rows": [row.to_json() for row in run.rows]}, indent=1), encoding="utf-8")

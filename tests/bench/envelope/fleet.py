@@ -14,7 +14,6 @@ from asking import ask
 from envelope.links import Links
 from envelope.run import Run, require
 from guarded import GuardedNode
-from node import Failure
 from stage.network import Network, Place
 from waiting import wait_for
 
@@ -162,17 +161,20 @@ class Fleet:
     def wait_balanced(self) -> None:
         self.wait(f"{len(self.nodes)} nodes to balance", self.is_balanced)
 
-    def put_hunts(self, definitions: Sequence[Json]) -> None:
-        """Returns when all are active."""
-        def put(definition: Json) -> Json | None:
-            answer = ask(self.first.http, "PUT", f"/v1/hunts/{definition['hunt']}", definition, self.first.token, 30)
+    def put(self, path: str, body: Json) -> Json:
+        """Retries while the cluster cannot take it yet."""
+        def attempt() -> Json | None:
+            answer = ask(self.first.http, "PUT", path, body, self.first.token, wait_s=30)
             if answer is None or answer.status in (409, 503, 504):
                 return None
-            if answer.status != 200:
-                raise Failure(f"a hunt was rejected: {answer.value}")
+            require(answer.status == 200, f"PUT {path} was rejected: {answer.value}")
             return answer.value
 
-        active = max(int(self.wait("a hunt's upload", lambda: put(one))["active_from_epoch"]) for one in definitions)
+        return self.wait(f"PUT {path}", attempt)
+
+    def put_hunts(self, definitions: Sequence[Json]) -> None:
+        """Returns when all are active."""
+        active = max(int(self.put(f"/v1/hunts/{one['hunt']}", one)["active_from_epoch"]) for one in definitions)
         self.wait("the hunts' first epoch", lambda: self.epoch() >= active)
 
     def epoch(self) -> int:

@@ -14,6 +14,7 @@ MILLION = 1000000
 DAY_MS = 86400000
 CORNER = {"x": 2**31 - 1, "y": 1 - 2**31}
 TAPS = REQUIRES = EMOJI = 16
+ADJUSTMENTS = 64
 FILE_BYTES = 1 << 20
 
 
@@ -30,7 +31,7 @@ def largest_hunt(count: int) -> Json:
 
 
 def keys(run: Run) -> None:
-    """One player finds everything, with claims that are almost a day old."""
+    """One player finds everything, with claims that are almost a day old, and gets the largest adjustments."""
     hunt = largest_hunt(run.size(20, 1024))
     with Fleet(run, epoch_ms=1000) as fleet:
         fleet.grow(3)
@@ -42,7 +43,9 @@ def keys(run: Run) -> None:
                     for tap in range(TAPS)]
             text = submit(fleet, fleet.first, hunt["hunt"], taps)
             require(text.count('"tap"') == TAPS - 1 and '"found"' in text, f"the taps found nothing: {text}")
-        score = MILLION * len(hunt["treasures"])
+        for key in range(ADJUSTMENTS):
+            fleet.put(f"/v1/hunts/{hunt['hunt']}/players/{player_id(0)}/adjustments/key-{key}", {"points": MILLION})
+        score = MILLION * (len(hunt["treasures"]) + ADJUSTMENTS)
         require_scores(agreed_board(fleet, hunt["hunt"]), [score])
     run.figure("a hunt with the largest value of each key: a player's score", score)
 
