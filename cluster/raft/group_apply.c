@@ -3,9 +3,6 @@
 #include "cluster/base/check.h"
 #include "cluster/raft/group_internal.h"
 
-/* Limit of applied entries cached by a sole replica, which has nobody to send them to. */
-#define SOLE_TAIL_BYTES (UINT64_C(64) << 10)
-
 static bool entry_to_apply(const struct group *group, uint64_t index, struct log_entry *ret_entry)
 {
     if (index > group->commit)
@@ -71,16 +68,21 @@ bool group_next_committed(struct group *group, const struct group_turn *turn, ui
 
 void apply_evict(struct group *group)
 {
+    if (group->tail.count == 0)
+        return;
     /* Only durable entries are evicted. A leader also keeps uncommitted ones, which followers may
-     * need soon. Unapplied entries are kept up to twice the limit. */
+     * need soon. Applied entries are kept only while another replica lacks them, or a node would
+     * fill a tail for each of its ranges. Unapplied ones are kept up to twice the limit. */
     uint64_t through = group->durable_index;
     if (group->role == GROUP_LEADER && group->commit < through)
         through = group->commit;
     const uint64_t applied = group->applied < through ? group->applied : through;
     const uint64_t bytes_max = group->config.tail_bytes_max;
-    const bool alone = group->replicas.count <= 1;
-    const uint64_t kept = alone && SOLE_TAIL_BYTES < bytes_max ? SOLE_TAIL_BYTES : bytes_max;
-    tail_evict(&group->tail, applied, kept, GROUP_TAIL_ENTRIES_MAX);
+    if (applied >= group->tail.first) {
+        const uint64_t everywhere = compact_everywhere(group);
+        tail_evict(&group->tail, everywhere < applied ? everywhere : applied, 0, 0);
+    }
+    tail_evict(&group->tail, applied, bytes_max, GROUP_TAIL_ENTRIES_MAX);
     tail_evict(&group->tail, through, 2 * bytes_max, 2 * GROUP_TAIL_ENTRIES_MAX);
 }
 
