@@ -68,7 +68,7 @@ struct node_purge {
     bool marked;        /* cluster_directory.purging, including pending writes */
     bool has_aside;     /* the directory holds expiring old data (rejoin.h) */
     bool deletes_aside; /* the current rewrite deletes that too */
-    uint64_t opened_us, began_us, next_us;
+    uint64_t opened_us, looked_us, began_us, next_us;
 
     struct worker worker; /* one thread per rewrite; its mutex guards the fields below */
     bool finished;

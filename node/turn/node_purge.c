@@ -16,6 +16,9 @@
  * erased since, in any range. */
 #define ASIDE_US UINT64_C(180000000)
 
+/* The progress of a purge is the sum over all ranges, so it is not computed at every tick. */
+#define LOOK_US UINT64_C(50000)
+
 /* --- The thread ------------------------------------------------------------------------------- */
 
 static void run(void *context)
@@ -143,8 +146,9 @@ static void collect(struct node *node, uint64_t now_us)
 void node_purge_tick(struct node *node, uint64_t now_us)
 {
     struct node_purge *purge = &node->purge;
-    if (!node->running)
+    if (!node->running || now_us / LOOK_US == purge->looked_us / LOOK_US)
         return;
+    purge->looked_us = now_us;
     const struct cluster_purge core = cluster_purge(node->cluster);
     if (purge->opened_us == 0)
         purge->opened_us = now_us;

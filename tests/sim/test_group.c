@@ -244,12 +244,12 @@ static void submit_large(uint64_t node, uint64_t count)
 }
 
 /* Entries that it evicts are read back from disk for replicas that join later. */
-static void a_replica_without_others_keeps_hardly_a_tail(void **state)
+static void entries_that_all_replicas_have_are_not_cached(void **state)
 {
     (void)state;
     group_world_found(&world, 1);
     submit_large(1, 100);
-    assert_true(group_tail_bytes(world.nodes[1].group) <= 64 << 10);
+    assert_int_equal(group_tail_bytes(world.nodes[1].group), 0);
 
     group_world_join(&world, 2);
     change(1, one_and_learner, 2);
@@ -257,8 +257,10 @@ static void a_replica_without_others_keeps_hardly_a_tail(void **state)
     assert_int_equal(world.nodes[2].last_value, 100);
     assert_true(world.log_reads > 0);
     submit_large(1, 100);
-    assert_true(group_tail_bytes(world.nodes[1].group) >= 400000);
+    group_world_run(&world, 200);
     assert_int_equal(world.nodes[2].last_value, 200);
+    assert_int_equal(group_tail_bytes(world.nodes[1].group), 0);
+    assert_int_equal(group_tail_bytes(world.nodes[2].group), 0);
 }
 
 static void a_group_never_shrinks_to_one_voter(void **state)
@@ -886,7 +888,7 @@ int main(void)
         STORY(the_change_that_ends_a_sole_voter_waits_for_its_disk),
         STORY(a_sole_voter_killed_between_send_and_sync_reuses_no_index_and_term),
         STORY(one_voter_grows_to_three_back_to_back),
-        STORY(a_replica_without_others_keeps_hardly_a_tail),
+        STORY(entries_that_all_replicas_have_are_not_cached),
         STORY(a_group_never_shrinks_to_one_voter),
         STORY(a_learner_votes_for_a_leader_that_knows_it_as_a_voter),
         STORY(a_replica_becomes_a_voter_only_when_it_has_what_is_committed),

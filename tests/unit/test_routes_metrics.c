@@ -284,7 +284,7 @@ static void core_memory_is_reported(void **state)
     claim_at(stage, PLAYER, 1, 1000, 0);
     const char *page = scrape(stage);
     assert_true(page_value(page, "cairn_turn_memory_bytes") >= 1 << 18);
-    assert_true(page_value(page, "cairn_log_tail_bytes") > 0);
+    assert_true(page_value(page, "cairn_log_tail_bytes") == 0); /* no replica lacks anything */
     (void)page_value(page, "cairn_ledgers_bytes");
 }
 
