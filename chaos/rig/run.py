@@ -2,6 +2,7 @@
 
 import json
 import shutil
+from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
@@ -11,6 +12,7 @@ from clock import moved_ms, now_us
 from crowd.player import open_hunt
 from failure import Failure
 from faults import KINDS, MIX, greedy
+from faults.distances import Distances
 from faults.injector import Injector
 from faults.scarcity import remove_leftovers
 from play.ageing import FULL_LEVEL, Ageing, Facts, differences, level_of
@@ -43,6 +45,7 @@ class Run:
     def __init__(self, scenario: Scenario, options: Options) -> None:
         self.scenario, self.options = scenario, options
         self.facts = Facts({}, {})  # of the ageing
+        self.layout: dict[str, Any] = {}  # for judge/zones.py
 
     def say(self, text: str) -> None:
         if not self.options.quiet:
@@ -70,7 +73,7 @@ class Run:
             "scenario": self.scenario.name, "title": self.scenario.title, "seed": self.options.seed,
             "again": self.options.again, **game.rules.settings, "hunt": game.hunt, "begun_us": game.begun_us,
             "level": game.level, "healed_us": game.healed_us, "ended_us": now_us(), "late": game.late,
-            "stuck": game.stuck, "clock_moved_ms": moved_ms(), **more},
+            "stuck": game.stuck, "clock_moved_ms": moved_ms(), **self.layout, **more},
             indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
 
     def _age(self, cluster: Cluster) -> None:
@@ -120,8 +123,13 @@ class Run:
                      {key: settings[key] for key in ("ranges", "epoch_ms")},
                      own_disks=any(kind.needs_disk for kind in kinds),
                      upgrades=any(kind.needs_earlier for kind in kinds),
-                     joiners=settings["joiners"], limits=limits,
-                     archives=folder / "archive" if self.options.archive else None) as cluster:
+                     joiners=settings["joiners"], limits=limits, zoned=bool(settings["zones"]),
+                     archives=folder / "archive" if self.options.archive else None) as cluster, ExitStack() as undo:
+            if settings["zones"]:
+                distances = Distances(cluster.nodes)
+                undo.callback(distances.stop)
+                distances.start()
+                self.layout = {"layout": {"preferred": cluster.preferred, "skipped": distances.skipped}}
             if settings["aged"]:
                 self._age(cluster)
             cluster.wait_spread()
@@ -139,6 +147,8 @@ class Run:
         if not programs_are_there():
             raise Failure("redis-server and redis-cli are not installed")
         steps = self.scenario.plan(self.options.seed, MIX)
+        if self.scenario.settings["zones"]:
+            raise Failure("a scenario with zones cannot be run against Redis")
         strange = {step.kind for step in steps} - ALIKE
         if strange:
             raise Failure(f"only {', '.join(sorted(ALIKE))} can be injected into Redis, not "

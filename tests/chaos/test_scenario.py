@@ -54,6 +54,7 @@ class Scenarios(unittest.TestCase):
                 ("kill any from 3 from 4", "'from' is repeated"),
                 ("kill from 3", "kill needs a target: one of any"),
                 ("kill n6 from 3", "there is no node n6"),
+                ("kill zone-a from 3", "zone-a needs the setting 'zones 1'"),
                 ("joiners 2\njoin n8 from 3", "there is no node n8"),
                 ("nodes 6\njoiners 4", "there are at most 9 nodes")):
             with self.subTest(text), self.assertRaises(Failure) as raised:

@@ -59,10 +59,10 @@ class Fault:
     def _choose(self) -> list[Node]:
         running = [node for node in self.cluster.nodes
                    if node.runs and node.name not in self.cluster.troubled]
-        named = [node for node in running if node.name == self.step.whom]
+        named = [node for node in running if self.step.whom in (node.name, f"zone-{node.zone}")]
         if self.step.whom == "all" or not running:
             return running
-        if named or self.step.whom.startswith("n"):
+        if named or self.step.whom.startswith(("n", "zone-")):
             return named
         members = self.cluster.members()
         # Who has a copy of nothing would not feel much.

@@ -3,10 +3,9 @@ that is cut off from its peers must not be believed by its players."""
 
 import socket
 import subprocess
-import sys
 import time
-from pathlib import Path
 
+from faults.delay_queue import OUTPUT, DelayQueue
 from faults.fault import Cannot, Fault, await_start
 from faults.firewall import Rules
 from stage.network import CLIENTS
@@ -187,46 +186,23 @@ class SlowLink(Fault):
 class Delay(Fault):
     """What the node sends to its peers arrives 30 ms later."""
 
-    QUEUE = "7"
+    QUEUE = 7
     how = ("30", "0", "ordered")  # as delayer.py takes it: ms, further ms at most, the order
     words = "{held} packets delayed by 30 ms"
 
     def __init__(self, *given: object) -> None:
         super().__init__(*given)  # type: ignore[arg-type]
-        self.delayers: list[subprocess.Popen[str]] = []
-
-    def _queue(self, node: Node, how: str) -> None:
-        for other in self.cluster.nodes:
-            if other is node:
-                continue
-            command = ["iptables", how, "OUTPUT", "-d", other.place.host, "-j", "NFQUEUE",
-                       "--queue-num", self.QUEUE, "--queue-bypass"]
-            done = subprocess.run([*node.place.prefix, *command], capture_output=True, text=True,
-                                  check=False)
-            if done.returncode != 0 and how == "-A":
-                raise Cannot(f"iptables: {done.stderr.strip()}")
+        self.queues: list[DelayQueue] = []
 
     def begin(self) -> None:
         for node in self.nodes:
-            if not node.place.prefix:
-                raise Cannot("needs root, for network namespaces")
-            delayer = subprocess.Popen(
-                [*node.place.prefix, sys.executable, "-B",
-                 str(Path(__file__).with_name("delayer.py")), self.QUEUE, *self.how],
-                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True)
-            self.delayers.append(delayer)
-            if delayer.stdout is None or delayer.stdout.readline() != "ready\n":
-                raise Cannot("packets cannot be queued")
-            self._queue(node, "-A")
+            peers = [other for other in self.cluster.nodes if other is not node]
+            self.queues.append(DelayQueue(node, peers, self.QUEUE, OUTPUT))
+            self.queues[-1].start(self.how)
 
     def end(self) -> None:
-        for node in self.nodes:
-            self._queue(node, "-D")
-        held = overtook = 0
-        for delayer in self.delayers:
-            delayer.terminate()
-            counts = (delayer.communicate()[0] or "0 0").split()
-            held, overtook = held + int(counts[0]), overtook + int(counts[1])
+        counts = [queue.stop() for queue in self.queues]
+        held, overtook = sum(one[0] for one in counts), sum(one[1] for one in counts)
         if self.was_felt(held, overtook):
             self.effect = self.words.format(held=held, overtook=overtook)
 

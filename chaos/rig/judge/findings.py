@@ -15,6 +15,7 @@ PROMISES = {
     "leader": "There is one cluster, and at most one leader per range and term",
     "back": "Service recovers after the faults",
     "served": "One client cannot deny service to others",
+    "zone": "Leaders are in the preferred zone while it is healthy",
     "alive": "No node exits unexpectedly",
 }
 
@@ -34,6 +35,7 @@ BROKEN = {
     "leader": "there were two clusters, or two leaders in a term",
     "back": "service did not recover",
     "served": "a greedy client denied service to others",
+    "zone": "leaders stayed outside the preferred zone",
     "alive": "a node exited unexpectedly",
 }
 

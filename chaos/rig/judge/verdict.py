@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from judge import answers, erasures, fairness, frozen, hand as by_hand, views
+from judge import answers, erasures, fairness, frozen, hand as by_hand, views, zones
 from judge.evidence import Action, Evidence, Json, gather
 from judge.findings import BROKEN, PROMISES, Findings
 from judge.replay import Replay
@@ -32,7 +32,7 @@ def answered_share(evidence: Evidence) -> float:
 
 
 def proves_little(evidence: Evidence, replay: Replay) -> list[str]:
-    reasons = []
+    reasons = zones.proves_little(evidence.run)
     share = answered_share(evidence)
     if share < ANSWERED_SHARE:
         reasons.append(f"only {100 * share:.0f} % of the actions were answered during play")
@@ -94,6 +94,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     actions = gather(evidence.history)
     boards = views.check(evidence, findings)
     fairness.check(evidence.run, findings)
+    zones.check(evidence.run, evidence.shown("cluster"), findings)
     moved_ms = abs(evidence.run["clock_moved_ms"])
     answers.check(actions, moved_ms < MOVED_MS, findings)
     answers.check_reads(actions, evidence.shown("read"), findings)

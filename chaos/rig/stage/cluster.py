@@ -10,6 +10,7 @@ from types import TracebackType
 from typing import Any
 
 from failure import Failure
+from stage import zones
 from stage.disk import Disk
 from stage.network import Network
 from stage.node import Node
@@ -27,10 +28,11 @@ class Cluster:
 
     def __init__(self, folder: Path, programs: Programs, nodes: int, settings: dict[str, int],
                  own_disks: bool = False, upgrades: bool = False, joiners: int = 0,
-                 archives: Path | None = None, limits: dict[str, int] | None = None) -> None:
+                 archives: Path | None = None, limits: dict[str, int] | None = None,
+                 zoned: bool = False) -> None:
         """upgrades: the nodes begin with the first release, if it is there. joiners: so many more
         are there, and come in later. archives: a directory that is made for theirs. limits: settings of
-        every node."""
+        every node. zoned: the nodes are laid out as in stage/zones.py."""
         self.network = Network(nodes + joiners)
         self.programs = programs
         first = programs.earlier if upgrades else None
@@ -45,9 +47,13 @@ class Cluster:
             self._make_disks()
         if archives is not None:
             archives.mkdir()
-        for node in self.nodes:
+        for at, node in enumerate(self.nodes):
             node.settings = {**(limits or {}), **({"archive.directory": archives} if archives else {})}
             node.earlier = programs.earlier
+            if zoned:
+                node.zone = zones.zone_of(at)
+                node.settings.update(zones.node_settings(node.zone))
+        self.preferred = [node.name for node in self.nodes if node.zone == zones.PREFERRED]
 
         self.outside = {node.name for node in self.nodes[nodes:]}  # not yet members, or no more
 
@@ -167,8 +173,8 @@ class Cluster:
             if view is None or view["ranges_moving"] or {
                     member["name"] for member in view["members"]} != names:
                 return False
-            for key in ("leads", "replicas"):
-                shares = [member[key] for member in view["members"]]
+            leaders = [member for member in view["members"] if member["name"] in (self.preferred or names)]
+            for shares in ([member["leads"] for member in leaders], [member["replicas"] for member in view["members"]]):
                 if max(shares) > min(shares) + 1:
                     return False
         return True
@@ -177,15 +183,18 @@ class Cluster:
         wait_for("the same share of the ranges on each node", self.is_even)
 
     def wait_spread(self) -> None:
-        """Until no node leads much more than its share."""
+        """Until no node leads much more than its share, or until the preferred zone leads all ranges."""
         def spread() -> bool:
             view = self.nodes[0].page("/v1/cluster")
             if view is None:
                 return False
+            if self.preferred:
+                return bool(sum(member["leads"] for member in view["members"]
+                                if member["name"] in self.preferred) == len(view["ranges"]))
             led = [member["leads"] for member in view["members"]]
             return bool(max(led) <= len(view["ranges"]) // min(3, len(led)) + 2)
 
-        wait_for("leaders on all nodes", spread)
+        wait_for("leaders in the preferred zone" if self.preferred else "leaders on all nodes", spread)
 
     def stop(self, exits: dict[str, int]) -> None:
         """Puts the exit codes there."""

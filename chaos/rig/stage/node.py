@@ -34,6 +34,7 @@ class Node(Server):
         self._said = 0  # bytes of its log before this start
         self.disk: Disk | None = None
         self.environment: dict[str, str] = {}
+        self.zone = ""
         self.settings: dict[str, Any] = {}  # for --set
         self.earlier: Path | None = None  # a program that does not know them
 
