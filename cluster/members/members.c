@@ -42,6 +42,7 @@ struct members *members_new(const struct members_config *config)
         members_free(members);
         return NULL;
     }
+    members->timeouts = timeouts_for(0);
     rng_init(&members->rng, config->seed);
     enter_self(members, config);
     return members;
@@ -244,6 +245,11 @@ enum status members_list(struct members *members, const struct now *now,
     }
     drop_unknown(members);
     return status;
+}
+
+void members_set_timeouts(struct members *members, const struct timeouts *timeouts)
+{
+    members->timeouts = *timeouts;
 }
 
 static bool hints_equal(const struct member_hints *a, const struct member_hints *b)

@@ -42,6 +42,9 @@
  * Local pauses. If its own tick is late, a node cancels its outstanding probe and extends all
  * suspicion timeouts by the gap, so that it does not blame others for its own pause.
  *
+ * Distance. The timeouts above are the base values, which grow with the round trip between nodes
+ * (values/timeouts.h). A probe waits for the previous one, so long round trips also slow the pace.
+ *
  * Time and the random seed are arguments, and members_new() allocates all memory. Not thread-safe.
  * No peer message can cause an abort. */
 #ifndef CAIRN_CLUSTER_MEMBERS_MEMBERS_H
@@ -55,6 +58,7 @@
 #include "cluster/members/skew.h"
 #include "cluster/values/gossip.h"
 #include "cluster/values/now.h"
+#include "cluster/values/timeouts.h"
 
 #define MEMBERS_PERIOD_US UINT64_C(200000)
 
@@ -101,6 +105,9 @@ struct members_output {
 /* Returns NULL if out of memory. */
 struct members *members_new(const struct members_config *config);
 void members_free(struct members *members);
+
+/* Replaces the base timeouts, for later probes and suspicions. */
+void members_set_timeouts(struct members *members, const struct timeouts *timeouts);
 
 void members_tick(struct members *members, const struct now *now, struct members_output *output);
 
@@ -150,6 +157,7 @@ struct members_view {
     int64_t clock_offset_us;
     uint64_t clock_error_us; /* at the time of measurement */
     uint64_t measured_us;    /* monotonic */
+    uint64_t round_trip_us;  /* of its fastest recent ping, even if that timed out; 0: unknown */
 };
 
 /* This node is at index 0. The order of the others is arbitrary. */

@@ -8,9 +8,9 @@
 
 #include "cluster/base/rng.h"
 #include "cluster/members/members.h"
+#include "cluster/members/ping_times.h"
 
-/* Timeout of a direct ping before indirect probing starts; number of recent pings remembered. */
-#define DIRECT_US UINT64_C(80000)
+/* Number of recent pings remembered. */
 #define PINGS_MAX 64
 
 /* Number of indirect probes, and of confirmations that shorten a suspicion to its minimum. */
@@ -50,6 +50,7 @@ struct entry {
     bool measured;
     int64_t clock_offset_us;
     uint64_t clock_error_us, measured_us;
+    struct ping_times ping_times;
 
     uint32_t echo; /* last pull in which a peer's view matched this entry */
 };
@@ -94,6 +95,7 @@ struct members {
     uint64_t buckets[GOSSIP_BUCKETS];
     uint64_t changed_us; /* when the digest last changed */
 
+    struct timeouts timeouts;
     struct rng rng;
     uint64_t last_us; /* of the last event */
     uint32_t health;

@@ -1,9 +1,6 @@
 /* cluster/members/members_probe.c -- Direct and indirect probes: pings, acks and nacks. */
 #include "cluster/members/members_internal.h"
 
-/* A helper's delay before a nack; short enough that the requester is still waiting. */
-#define NACK_US UINT64_C(70000)
-
 /* The error of a measured clock offset grows by 2% of its age, the maximum combined slew rate. A
  * more accurate or fresher measurement replaces it. */
 #define DRIFT_PARTS  50
@@ -122,14 +119,17 @@ static void start(struct members *members, const struct now *now, struct members
     members->next_probe_us = now->monotonic_us + MEMBERS_PERIOD_US;
     if (target == 0)
         return;
-    const uint64_t times = members->health + 1;
+    /* Poor health means slow processing, which does not grow with distance. */
+    const struct timeouts base = timeouts_for(0);
+    const uint64_t ping_ms = members->timeouts.ping_ms + members->health * base.ping_ms;
+    const uint64_t probe_ms = members->timeouts.probe_ms + members->health * base.probe_ms;
     const struct ping *ping = new_ping(members, now, PING_PROBE, target);
     members->probe = (struct probe){
         .active = true,
         .number = ping->number,
         .target = target,
-        .indirect_us = now->monotonic_us + DIRECT_US * times,
-        .end_us = now->monotonic_us + MEMBERS_PERIOD_US * times,
+        .indirect_us = now->monotonic_us + 1000 * ping_ms,
+        .end_us = now->monotonic_us + 1000 * probe_ms,
     };
     send_ping(members, ping, output);
 }
@@ -251,6 +251,8 @@ void probe_ack(struct members *members, const struct now *now, uint64_t from,
     const uint32_t place = roster_place(members, from);
     if (ping != NULL && place != PLACE_NONE) {
         members->entries[place].answered = true;
+        ping_times_add(&members->entries[place].ping_times, now->monotonic_us,
+                       now->monotonic_us - ping->sent_us);
         measure(&members->entries[place], now, ping, message->physical_us);
         if (ping->purpose == PING_RELAY)
             relay_ack(members, ping, output);
@@ -268,7 +270,7 @@ void probe_request(struct members *members, const struct now *now, uint64_t from
     struct ping *ping = new_ping(members, now, PING_RELAY, message->target);
     ping->requester = from;
     ping->requester_probe = message->probe;
-    ping->nack_us = now->monotonic_us + NACK_US;
+    ping->nack_us = now->monotonic_us + UINT64_C(1000) * members->timeouts.nack_ms;
     members->relays++;
     send_ping(members, ping, output);
 }

@@ -22,6 +22,7 @@ struct members_view members_at(const struct members *members, uint32_t place)
         .clock_offset_us = entry->clock_offset_us,
         .clock_error_us = entry->clock_error_us,
         .measured_us = entry->measured_us,
+        .round_trip_us = ping_times_shortest_us(&entry->ping_times, members->last_us),
     };
 }
 

@@ -7,13 +7,8 @@
 #include "cluster/base/check.h"
 #include "cluster/members/members_internal.h"
 
-/* The minimum timeout. It is scaled up in larger clusters, where gossip takes more hops. */
-#define SHORTEST_US   UINT64_C(1000000)
+/* The longest timeout, as a multiple of the shortest's base value. */
 #define LONGEST_TIMES 6
-
-/* The timeout after two observations that include a refused connection. It allows for the
- * accusation to reach the member and for the refutation to return. */
-#define REFUTATION_US UINT64_C(100000)
 
 /* 1000 * log(further + 1) / log(expected + 1), by expected (from 1) and further. */
 static const uint16_t shortened[HELPERS][HELPERS + 1] = {
@@ -22,12 +17,13 @@ static const uint16_t shortened[HELPERS][HELPERS + 1] = {
     {0, 500, 792, 1000},
 };
 
-static uint64_t shortest_us(const struct members *members)
+/* The minimum is scaled up in larger clusters, where gossip takes more hops. */
+static uint64_t shortest_us(const struct members *members, const struct timeouts *timeouts)
 {
     uint64_t digits = 1;
     for (uint32_t n = members->live; n > 10; n /= 10)
         digits++;
-    return SHORTEST_US * digits;
+    return digits * 1000 * timeouts->suspicion_ms;
 }
 
 /* Counts the possible observers of a suspect, excluding this node. */
@@ -38,12 +34,13 @@ static uint32_t others(const struct members *members)
 
 static uint64_t suspicion_timeout_us(const struct members *members, const struct entry *entry)
 {
-    const uint64_t shortest = shortest_us(members);
+    const uint64_t shortest = shortest_us(members, &members->timeouts);
     const uint32_t expected = others(members) < HELPERS ? others(members) : HELPERS;
     if (expected == 0)
         return shortest;
     const uint32_t further = entry->accusation_count > 0 ? entry->accusation_count - 1u : 0;
-    const uint64_t longest = shortest * LONGEST_TIMES;
+    const struct timeouts base = timeouts_for(0);
+    const uint64_t longest = shortest + (LONGEST_TIMES - 1) * shortest_us(members, &base);
     const uint16_t part = shortened[expected - 1][further < HELPERS ? further : HELPERS];
     return longest - (longest - shortest) * part / 1000;
 }
@@ -64,8 +61,9 @@ static void set_deadline(const struct members *members, struct entry *entry)
     const bool twice =
         entry->accusation_count >= 2 || (others(members) == 0 && entry->own_evidence >= 2);
     uint64_t due_us = entry->since_us + suspicion_timeout_us(members, entry);
-    if (twice && is_refused(entry) && due_us > members->last_us + REFUTATION_US)
-        due_us = members->last_us + REFUTATION_US;
+    const uint64_t refuted_us = members->last_us + UINT64_C(1000) * members->timeouts.refutation_ms;
+    if (twice && is_refused(entry) && due_us > refuted_us)
+        due_us = refuted_us;
     if (due_us < entry->deadline_us)
         entry->deadline_us = due_us;
 }

@@ -37,6 +37,10 @@
  * - A learner votes when asked, because the candidate's newer configuration makes it a voter.
  *   libraft would refuse for ever.
  *
+ * Split votes. Voters that start a pre-vote less than half a round trip apart would grant each
+ * other's, and then split the vote. Between regions that is likely, so the one with the shorter
+ * log, or else the higher number, abandons its round.
+ *
  * Snapshots. The caller writes its state as of an applied entry (group_snapshot_point) and, once
  * that is stored, makes it the group's base (group_compact). The reference to the snapshot and the
  * compaction are one write. Compaction keeps the entries that another replica may still need: the
@@ -75,25 +79,25 @@
 #include "cluster/values/effects.h"
 #include "cluster/values/log_entry.h"
 #include "cluster/values/message.h"
+#include "cluster/values/timeouts.h"
 
 /* The system group's number. A range's group has the range's number. */
 #define GROUP_SYSTEM UINT32_C(0xffffffff)
 
-#define GROUP_ELECTION_MS  300
-#define GROUP_HEARTBEAT_MS 50
-
 /* A replica is in sync once it is less than GROUP_SYNCED_MS behind its leader, and until it is
- * GROUP_LAGGING_MS behind. The gap keeps load peaks from changing the verdict. */
+ * GROUP_LAGGING_MS behind. The gap keeps load peaks from changing the verdict. Both are base
+ * values (values/timeouts.h). */
 #define GROUP_SYNCED_MS  500
 #define GROUP_LAGGING_MS 3000
 
 struct group_config {
     uint32_t group;
-    uint64_t replica;        /* this replica's number; above 0 */
-    uint32_t seed;           /* unique per node and group, to avoid split votes */
-    uint32_t tail_bytes_max; /* TAIL_BYTES_MAX; smaller in tests */
-    uint32_t whole_log_max;  /* most log bytes to send to an empty replica; 0: no limit */
-    struct flow *flow;       /* shared by the node's groups; outlives them */
+    uint64_t replica;                /* this replica's number; above 0 */
+    uint32_t seed;                   /* unique per node and group, to avoid split votes */
+    uint32_t tail_bytes_max;         /* TAIL_BYTES_MAX; smaller in tests */
+    uint32_t whole_log_max;          /* most log bytes to send to an empty replica; 0: no limit */
+    struct flow *flow;               /* shared by the node's groups; outlives them */
+    const struct timeouts *timeouts; /* likewise, and may change between calls; NULL: the base */
 };
 
 /* Context of a call: the time, the ticket, and where its effects go. */
@@ -200,7 +204,7 @@ MUST_USE enum status group_propose(struct group *group, const struct group_turn 
 
 /* Proposes a configuration that adds, removes or promotes one replica (replica_set_change). Errors:
  * - STATUS_CONFLICT: a change is in progress or not yet applied, nothing is committed in this term,
- *   or the new voter lacks committed entries (so it must be a learner first). Retry later.
+ *   or the new voter has not caught up (so it must be a learner first). Retry later.
  * - STATUS_INVALID: it is not a single such change, or would reduce the group to one voter.
  * - STATUS_NOT_LEADER. */
 MUST_USE enum status group_change(struct group *group, const struct group_turn *turn,
@@ -285,6 +289,11 @@ bool group_broken(const struct group *group);
 
 /* Returns another replica's match index, or 0 if we are not the leader. */
 uint64_t group_match(const struct group *group, uint64_t replica);
+
+/* Returns true if we lead and the replica has acknowledged all committed entries, or lacks only
+ * those of the last round trip. Under steady load, a replica that is further away than the quorum
+ * always lacks these. */
+bool group_caught_up(const struct group *group, uint64_t replica);
 
 /* Returns true if we lead and the replica needs a snapshot, because the entries it lacks are
  * compacted or too many. */

@@ -45,16 +45,29 @@ uint64_t group_heard_ms(const struct group *group, uint64_t replica)
 
 /* --- Lag -------------------------------------------------------------------------------------- */
 
-/* The replica is at index `reached`, and its leader at `goal`. */
-static void lag_update(struct lag *lag, uint64_t reached, uint64_t goal, uint64_t now_ms)
+/* A follower can apply an entry a round trip after receiving it, at the earliest. */
+static uint32_t synced_ms(const struct group *group)
 {
+    return timeouts_extend(&group->timeouts, GROUP_SYNCED_MS, 2);
+}
+
+static uint32_t lagging_ms(const struct group *group)
+{
+    return timeouts_extend(&group->timeouts, GROUP_LAGGING_MS, 2);
+}
+
+/* The replica is at index `reached`, and its leader at `goal`. */
+static void lag_update(const struct group *group, struct lag *lag, uint64_t reached, uint64_t goal)
+{
+    const uint64_t now_ms = group->now_ms;
     const uint64_t waited_ms = now_ms - lag->target_ms;
     if (reached < lag->target && reached < goal) {
-        lag->behind |= waited_ms >= GROUP_LAGGING_MS;
+        lag->behind |= waited_ms >= lagging_ms(group);
         return;
     }
-    if (waited_ms < GROUP_SYNCED_MS || reached >= goal)
+    if (waited_ms < synced_ms(group) || reached >= goal)
         lag->behind = false;
+    lag->close = lag->target > 0 && waited_ms <= group->timeouts.ping_ms;
     lag->target = goal;
     lag->target_ms = now_ms;
 }
@@ -64,9 +77,22 @@ void lag_watch_followers(struct group *group)
     for (uint32_t i = 0; group->role == GROUP_LEADER && i < group->replicas.count; i++) {
         const uint64_t replica = group->replicas.list[i].number;
         if (replica != group->config.replica)
-            lag_update(&follower_of(group, replica)->lag, libraft_match(group, replica),
-                       group->commit, group->now_ms);
+            lag_update(group, &follower_of(group, replica)->lag, libraft_match(group, replica),
+                       group->commit);
     }
+}
+
+bool group_caught_up(const struct group *group, uint64_t replica)
+{
+    if (group_role(group) != GROUP_LEADER)
+        return false;
+    if (libraft_match(group, replica) >= group->commit)
+        return true;
+    const uint32_t at = place_of(group, replica);
+    if (group->timeouts.round_trip_ms == 0 || at == REPLICA_SET_MAX)
+        return false;
+    const struct lag *lag = &group->followers[at].lag;
+    return lag->close && group->now_ms - lag->target_ms <= group->timeouts.ping_ms;
 }
 
 bool group_lags(const struct group *group, uint64_t replica)
@@ -75,8 +101,8 @@ bool group_lags(const struct group *group, uint64_t replica)
     if (group_role(group) != GROUP_LEADER || at == REPLICA_SET_MAX)
         return false;
     const struct follower *follower = &group->followers[at];
-    return follower->lag.behind || (group->now_ms - follower->heard_ms >= GROUP_LAGGING_MS &&
-                                    group->now_ms - follower->known_ms >= GROUP_LAGGING_MS);
+    return follower->lag.behind || (group->now_ms - follower->heard_ms >= lagging_ms(group) &&
+                                    group->now_ms - follower->known_ms >= lagging_ms(group));
 }
 
 void lag_heard_leader(struct group *group, const struct group_message *append)
@@ -90,18 +116,18 @@ void lag_heard_leader(struct group *group, const struct group_message *append)
     if (group->now_ms >= group->contact_until_ms)
         group->lag =
             (struct lag){.behind = true, .target = group->leader_index, .target_ms = group->now_ms};
-    group->contact_until_ms = group->now_ms + GROUP_CONTACT_MS;
+    group->contact_until_ms = group->now_ms + group_contact_ms(group);
 }
 
 void lag_watch_own(struct group *group)
 {
     if (group->role == GROUP_LEADER) {
         group->leader_index = group->commit;
-        group->contact_until_ms = group->now_ms + GROUP_CONTACT_MS;
+        group->contact_until_ms = group->now_ms + group_contact_ms(group);
     }
     const uint64_t reached =
         group->applied < group->durable_index ? group->applied : group->durable_index;
-    lag_update(&group->lag, reached, group->leader_index, group->now_ms);
+    lag_update(group, &group->lag, reached, group->leader_index);
 }
 
 bool group_in_sync(const struct group *group)

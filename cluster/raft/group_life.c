@@ -14,6 +14,7 @@ struct group *group_new(const struct group_config *config)
     if (group == NULL)
         return NULL;
     group->config = *config;
+    group->timeouts = timeouts_for(0);
     terms_init(&group->terms);
     tail_init(&group->tail, 1);
     outbox_init(&group->outbox);
@@ -34,6 +35,15 @@ void group_free(struct group *group)
     free(group);
 }
 
+static void follow_timeouts(struct group *group)
+{
+    const struct timeouts *wanted = group->config.timeouts;
+    if (wanted == NULL || wanted->round_trip_ms == group->timeouts.round_trip_ms)
+        return;
+    group->timeouts = *wanted;
+    libraft_set_timeouts(group);
+}
+
 bool group_enter(struct group *group, const struct group_turn *turn)
 {
     CHECK(effects_have_space(turn->effects, GROUP_EFFECTS_MAX));
@@ -48,6 +58,7 @@ bool group_enter(struct group *group, const struct group_turn *turn)
     }
     if (turn->now_ms > group->now_ms)
         group->now_ms = turn->now_ms;
+    follow_timeouts(group);
     group->effects_limit = turn->effects->count + GROUP_EFFECTS_MAX;
     return group->started && !group->broken;
 }
@@ -308,7 +319,7 @@ static uint64_t deadline(const struct group *group)
     if (is_passive(group))
         return UINT64_MAX;
     const uint64_t due_ms = libraft_deadline(group);
-    const uint64_t beat_ms = on_grid(due_ms - GROUP_QUIET_MS, GROUP_HEARTBEAT_MS);
+    const uint64_t beat_ms = on_grid(due_ms - group_quiet_ms(group), group->timeouts.heartbeat_ms);
     /* A heartbeat can leave work that is due slightly later. */
     if (group->role == GROUP_LEADER && beat_ms > group->heartbeat_ms)
         return beat_ms;
@@ -389,7 +400,7 @@ static uint64_t known_leader(const struct group *group)
     if (group->role == GROUP_LEADER)
         return group->config.replica;
     /* A learner has no election timeout that would make it forget its leader. */
-    if (group->now_ms - group->leader_heard_ms > GROUP_CONTACT_MS)
+    if (group->now_ms - group->leader_heard_ms > group_contact_ms(group))
         return 0;
     return group->leader_term == libraft_term(group) ? group->leader : 0;
 }

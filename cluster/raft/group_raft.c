@@ -16,6 +16,12 @@ _Static_assert((int)ENTRY_CHANGE == (int)RAFT_CHANGE, "stored numbers");
 _Static_assert((int)REPLICA_LEARNER == (int)RAFT_STANDBY, "stored numbers");
 _Static_assert((int)REPLICA_VOTER == (int)RAFT_VOTER, "stored numbers");
 
+void libraft_set_timeouts(struct group *group)
+{
+    raft_set_election_timeout(&group->raft, group->timeouts.election_ms);
+    raft_set_heartbeat_timeout(&group->raft, group->timeouts.heartbeat_ms);
+}
+
 void libraft_open(struct group *group)
 {
     char address[REPLICA_ADDRESS_BYTES];
@@ -24,8 +30,7 @@ void libraft_open(struct group *group)
     /* libraft formats every trace line even if nothing reads it. */
     group->raft.tracer = NULL;
     raft_seed(&group->raft, group->config.seed);
-    raft_set_election_timeout(&group->raft, GROUP_ELECTION_MS);
-    raft_set_heartbeat_timeout(&group->raft, GROUP_HEARTBEAT_MS);
+    libraft_set_timeouts(group);
     raft_set_pre_vote(&group->raft, true);
     raft_set_max_inflight_entries(&group->raft, INFLIGHT_MAX);
 }
@@ -326,9 +331,10 @@ void libraft_start(struct group *group, const struct group_turn *turn,
 void libraft_timeout(struct group *group, const struct group_turn *turn)
 {
     struct raft_event event = {.type = RAFT_TIMEOUT};
-    raft_set_heartbeat_timeout(&group->raft, GROUP_QUIET_MS);
+    group->yields = false;
+    raft_set_heartbeat_timeout(&group->raft, group_quiet_ms(group));
     (void)step_and_confirm(group, turn, &event);
-    raft_set_heartbeat_timeout(&group->raft, GROUP_HEARTBEAT_MS);
+    raft_set_heartbeat_timeout(&group->raft, group->timeouts.heartbeat_ms);
 }
 
 void libraft_persisted(struct group *group, const struct group_turn *turn, uint64_t index)
@@ -382,19 +388,46 @@ static void step_message(struct group *group, const struct group_turn *turn,
 void libraft_receive(struct group *group, const struct group_turn *turn,
                      const struct group_message *message, uint64_t node)
 {
+    if (group->yields && message->type == GROUP_VOTE_RESULT && message->vote_result.pre_vote &&
+        message->vote_result.granted)
+        return;
     struct raft_message raft = {0};
     translate_back(message, &raft);
     step_message(group, turn, &raft, message->from, node);
 }
 
+/* See "Split votes" in group.h. */
+static bool outranks_us(const struct group *group, const struct group_message *request)
+{
+    if (request->term <= libraft_term(group))
+        return false;
+    if (request->vote.last_term != terms_last(&group->terms))
+        return request->vote.last_term > terms_last(&group->terms);
+    if (request->vote.last_index != group->terms.last_index)
+        return request->vote.last_index > group->terms.last_index;
+    return request->from < group->config.replica;
+}
+
+/* libraft refuses votes while it has a leader, which it forgets only on an election timeout.
+ * Learners and passive replicas never time out, and a voter does so long after the failure detector
+ * has reported the leader dead.
+ *
+ * That a quorum must time out keeps short stalls from causing elections. Timeouts that are extended
+ * for distance outlast such stalls anyway, and waiting for the slowest voter would take seconds. */
+static bool has_lost_leader(const struct group *group, bool campaigns)
+{
+    const uint64_t silent_ms = group->now_ms - group->leader_heard_ms;
+    if (group->leader_gone)
+        return true;
+    if (silent_ms < group->timeouts.election_ms)
+        return false;
+    return !campaigns || (group->role == GROUP_FOLLOWER && silent_ms > 2 * GROUP_ELECTION_MS);
+}
+
 /* A candidate asks only the voters of its own configuration, which may be newer than ours. For
  * example, a sole voter that crashed while promoting us needs our vote to lead again. Safety
  * depends on whose votes are counted, not on who grants them (Ongaro, 2014, section 4.1), but
- * libraft refuses to vote as a learner.
- *
- * libraft also refuses while it has a leader, which it forgets only on an election timeout.
- * Learners and passive replicas never time out, and a voter does so long after the failure detector
- * has reported the leader dead. */
+ * libraft refuses to vote as a learner. */
 void libraft_vote(struct group *group, const struct group_turn *turn,
                   const struct group_message *message, uint64_t node)
 {
@@ -403,10 +436,11 @@ void libraft_vote(struct group *group, const struct group_turn *turn,
         if (group->raft.configuration.servers[i].id == group->config.replica)
             own = &group->raft.configuration.servers[i];
     }
+    if (group->role == GROUP_CANDIDATE && message->vote.pre_vote && outranks_us(group, message))
+        group->yields = true;
     const bool votes = own == NULL || own->role == RAFT_VOTER;
     struct group_message asked = *message;
-    const bool silent = group->now_ms - group->leader_heard_ms >= GROUP_ELECTION_MS;
-    if (group->leader_gone || ((!votes || group->passive) && silent))
+    if (has_lost_leader(group, votes && !group->passive))
         asked.vote.disrupt_leader = true;
     if (votes) {
         libraft_receive(group, turn, &asked, node);

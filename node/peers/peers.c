@@ -563,6 +563,11 @@ void peers_set_cluster(struct peers *peers, uint64_t cluster)
     peers->settings.cluster = cluster;
 }
 
+void peers_set_timeouts(struct peers *peers, const struct timeouts *timeouts)
+{
+    peers->timeouts = *timeouts;
+}
+
 void peers_speak_as(struct peers *peers, uint64_t node)
 {
     CHECK(node != 0);

@@ -37,6 +37,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
+#include "cluster/values/timeouts.h"
 #include "node/peers/peer_listener.h"
 #include "proto/envelope.h"
 
@@ -108,6 +109,10 @@ uint16_t peers_port(const struct peers *peers);
 
 /* Sets the cluster id, once this node has one. */
 void peers_set_cluster(struct peers *peers, uint64_t cluster);
+
+/* Extends the base values of the transport's timeouts, such as PEERS_SILENT_MS, for distant peers.
+ */
+void peers_set_timeouts(struct peers *peers, const struct timeouts *timeouts);
 
 /* Sends under another node id from here on, because another process may be using ours. */
 void peers_speak_as(struct peers *peers, uint64_t node);

@@ -20,6 +20,12 @@
 /* Set in the sequence number of a message on the separate bulk connection. */
 #define NUMBER_BULK (UINT64_C(1) << 63)
 
+/* Round trips until a connection is up: TCP's handshake and the greeting. */
+#define CONNECT_TRIPS 2
+
+/* Round trips until a new connection has carried PEERS_BULK_BYTES, in TCP's slow start. */
+#define BULK_TRIPS (CONNECT_TRIPS + 6)
+
 /* Contiguous frames, each with the time at which it was queued. */
 struct frame_queue {
     uint8_t *data; /* allocated on first use; grows to PEERS_QUEUE_BYTES */
@@ -95,12 +101,13 @@ struct link {
     uint64_t bulk_sent[2]; /* numbers of the last messages with bulk, newest first */
     uint64_t bulk_ms;      /* when the newest was sent */
     uint64_t since_ms;     /* start of the wait for an acknowledgement, or 0 */
-    uint64_t patience_ms;  /* its timeout; grows with each futile reconnect */
+    uint64_t patience_ms;  /* its base timeout; grows with each futile reconnect */
     uint64_t owes_ms;      /* when our acknowledgement is due; 0: none owed */
 };
 
 struct peers {
     struct peers_settings settings;
+    struct timeouts timeouts;
     struct event_base *base;
     struct peer_listener *listener;
     struct bulk *bulk;

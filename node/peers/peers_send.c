@@ -113,7 +113,8 @@ static bool is_bulk_conn_idle(struct peers *peers, struct link *link, uint64_t n
     const uint64_t passed_ms = now_ms - link->bulk_conn_ms;
     if (link->apart != NULL) {
         const enum bulk_state state = bulk_state(link->apart);
-        if (state == BULK_IDLE || (state == BULK_BUSY && passed_ms < BULK_STALL_MS))
+        const uint32_t stall_ms = timeouts_extend(&peers->timeouts, BULK_STALL_MS, BULK_TRIPS);
+        if (state == BULK_IDLE || (state == BULK_BUSY && passed_ms < stall_ms))
             return state == BULK_IDLE;
         bulk_hang_up(link->apart);
         link->apart = NULL;
@@ -192,8 +193,10 @@ void peers_send_link(struct peers *peers, struct link *link)
         return;
     }
     const uint64_t now_ms = peers_now_ms();
-    drop_stale(link, &link->queue, PEERS_STALE_MS, now_ms);
-    drop_stale(link, &link->bulk, PEERS_BULK_STALE_MS, now_ms);
+    drop_stale(link, &link->queue, timeouts_extend(&peers->timeouts, PEERS_STALE_MS, CONNECT_TRIPS),
+               now_ms);
+    drop_stale(link, &link->bulk,
+               timeouts_extend(&peers->timeouts, PEERS_BULK_STALE_MS, BULK_TRIPS), now_ms);
     const bool behind = link->bulk.count > 0 && !has_bulk_conn(peers, link);
     while (link->up && peer_conn_idle(link->conn)) {
         if (link->queue.count == 0 && !(behind && may_send_bulk(link, now_ms)) &&

@@ -76,6 +76,12 @@ static void dial(struct peers *peers, struct link *link, uint64_t now_ms)
     link->dial_ms = now_ms + REDIAL_MS_MAX; /* retry if out of memory */
 }
 
+/* One round trip for the acknowledgement, and two for a retransmission. */
+static uint64_t ack_timeout_ms(const struct link *link)
+{
+    return link->patience_ms + timeouts_extend(&link->peers->timeouts, 0, 3);
+}
+
 static void extend_ack_timeout(struct link *link)
 {
     link->patience_ms =
@@ -152,7 +158,7 @@ static void replace(struct peers *peers, struct link *link, uint64_t now_ms)
 
 static void watch_greeting(struct peers *peers, struct link *link, uint64_t now_ms)
 {
-    if (now_ms - link->dialled_ms < link->patience_ms)
+    if (now_ms - link->dialled_ms < ack_timeout_ms(link))
         return;
     extend_ack_timeout(link); /* it may still be starting */
     miss(peers, link, ETIMEDOUT, now_ms);
@@ -186,7 +192,7 @@ static void watch_open_conn(struct peers *peers, struct link *link, uint64_t now
         leave_other_node(peers, link, now_ms);
     else if (!link->up)
         come_up(peers, link, now_ms);
-    else if (link->since_ms != 0 && now_ms - link->since_ms >= link->patience_ms)
+    else if (link->since_ms != 0 && now_ms - link->since_ms >= ack_timeout_ms(link))
         replace(peers, link, now_ms);
     else if (!identified && where_has_moved(&link->where, link->dialled))
         lose(peers, link, now_ms);
@@ -202,7 +208,7 @@ void peers_watch(struct peers *peers, struct link *link)
     }
     switch (peer_conn_state(link->conn)) {
     case PEER_CONN_CONNECTING:
-        if (now_ms - link->dialled_ms >= CONNECT_MS_MAX)
+        if (now_ms - link->dialled_ms >= timeouts_extend(&peers->timeouts, CONNECT_MS_MAX, 1))
             miss(peers, link, ETIMEDOUT, now_ms);
         return;
     case PEER_CONN_GREETING:

@@ -257,6 +257,11 @@ void rpc_peer_gone(struct rpc *rpc, uint64_t node)
         rpc_client_expire(rpc, known, true);
 }
 
+void rpc_set_timeouts(struct rpc *rpc, const struct timeouts *timeouts)
+{
+    rpc->timeouts = *timeouts;
+}
+
 void rpc_tick(struct rpc *rpc, uint64_t now_ms)
 {
     rpc->now_ms = now_ms;

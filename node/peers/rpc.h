@@ -35,6 +35,7 @@
 #include <stdint.h>
 
 #include "cluster/base/status.h"
+#include "cluster/values/timeouts.h"
 #include "proto/peer_message.h"
 
 /* Frame kinds. Those up to RPC_FRAME_LAST are reserved for RPC. */
@@ -59,8 +60,10 @@ enum rpc_frame {
 /* Memory limit for all calls and buffered payloads. */
 #define RPC_HELD_BYTES_MAX ((size_t)64 << 20)
 
-/* Timeout for receiving a whole request, and for sending a response. */
-#define RPC_TRANSFER_MS 5000
+/* Timeout for receiving a whole request, and for sending a response: its base value, and the round
+ * trips of the largest payload. */
+#define RPC_TRANSFER_MS    5000
+#define RPC_TRANSFER_TRIPS (RPC_FRAMES_MAX / RPC_WINDOW)
 
 struct rpc;
 struct rpc_request; /* an incoming request that needs a response */
@@ -100,6 +103,9 @@ void rpc_greet(struct rpc *rpc, uint64_t node);
 /* Expires overdue calls and retries blocked sends. Call it every RPC_TICK_MS. */
 #define RPC_TICK_MS 50
 void rpc_tick(struct rpc *rpc, uint64_t now_ms);
+
+/* Extends RPC_TRANSFER_MS for distant peers. */
+void rpc_set_timeouts(struct rpc *rpc, const struct timeouts *timeouts);
 
 /* Ends the calls to a node that is gone. */
 void rpc_peer_gone(struct rpc *rpc, uint64_t node);

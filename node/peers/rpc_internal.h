@@ -127,6 +127,7 @@ struct rpc {
     struct rpc_request_list whole; /* complete requests, in arrival order */
     uint64_t number;               /* of our newest call */
     uint64_t now_ms;               /* as last passed in */
+    struct timeouts timeouts;
     size_t held_bytes;
     uint64_t lost, passed_by; /* see struct rpc_stats */
     struct drop_log drops;

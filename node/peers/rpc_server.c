@@ -4,6 +4,11 @@
 #include "cluster/base/check.h"
 #include "node/peers/rpc_internal.h"
 
+static uint64_t transfer_deadline_ms(const struct rpc *rpc)
+{
+    return rpc->now_ms + timeouts_extend(&rpc->timeouts, RPC_TRANSFER_MS, RPC_TRANSFER_TRIPS);
+}
+
 static struct rpc_request *find(const struct rpc_node *node, uint64_t number)
 {
     struct rpc_request *request;
@@ -59,7 +64,7 @@ static struct rpc_request *begin(struct rpc *rpc, struct rpc_node *node, uint64_
     request->node = node;
     request->number = number;
     request->state = RPC_REQUEST_RECEIVING;
-    request->until_ms = rpc->now_ms + RPC_TRANSFER_MS;
+    request->until_ms = transfer_deadline_ms(rpc);
     TAILQ_INSERT_TAIL(&node->requests, request, entry);
     node->request_count++;
     return request;
@@ -169,7 +174,7 @@ void rpc_respond(struct rpc_request *request, const struct rpc_payload *answer)
     }
     incoming_fini(request->rpc, &request->call);
     request->state = RPC_REQUEST_RESPONDING;
-    request->until_ms = request->rpc->now_ms + RPC_TRANSFER_MS;
+    request->until_ms = transfer_deadline_ms(request->rpc);
     (void)send_answer(request);
 }
 

@@ -40,7 +40,10 @@ enum status membership_begin(struct cluster *cluster)
     memcpy(config.details.http, self->http, sizeof config.details.http);
     membership->members = members_new(&config);
     membership->output = malloc(sizeof *membership->output);
-    return membership->members != NULL && membership->output != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    if (membership->members == NULL || membership->output == NULL)
+        return STATUS_NO_MEMORY;
+    round_trip_begin(cluster);
+    return STATUS_OK;
 }
 
 void membership_free(struct cluster *cluster)
@@ -302,7 +305,8 @@ static void leave(struct cluster *cluster)
 {
     struct membership *membership = &cluster->membership;
     const uint64_t stopping_ms = cluster_now_ms(cluster) - cluster->stopping_ms;
-    if (membership->left_us != 0 || (cluster_has_work(cluster) && stopping_ms < LEAVE_LATEST_MS))
+    const uint32_t latest_ms = timeouts_extend(&cluster->timeouts, LEAVE_LATEST_MS, 6);
+    if (membership->left_us != 0 || (cluster_has_work(cluster) && stopping_ms < latest_ms))
         return;
     membership->left_us = cluster->now.monotonic_us;
     members_leave(membership->members);
@@ -322,6 +326,7 @@ void membership_tick(struct cluster *cluster)
 {
     struct membership *membership = &cluster->membership;
     const uint64_t now_us = cluster->now.monotonic_us;
+    round_trip_tick(cluster);
     if (!cluster->started || now_us < membership->tick_us)
         return;
     membership->tick_us = now_us + MEMBERS_TICK_US;

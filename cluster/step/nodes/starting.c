@@ -30,6 +30,9 @@
 /* The delay before rejoining: peers may have been rolled back too, and not have noticed yet. */
 #define REJOIN_AFTER_MS 3000
 
+/* Round trips until a peer's first response: each side connects and is greeted, and one asks. */
+#define FIRST_RESPONSE_TRIPS 5
+
 /* The delay before logging what start-up waits for, and between repeats. */
 #define LOG_AFTER_MS 1000
 #define LOG_AGAIN_MS 60000
@@ -48,6 +51,14 @@ bool cluster_listens(const struct cluster *cluster)
 {
     const struct starting *starting = &cluster->starting;
     return starting->asks ? !starting->checked : starting->founds && !starting->decided;
+}
+
+/* Time that distant peers need to be reached does not count as waiting for them. */
+static uint64_t waited_since(const struct cluster *cluster, uint64_t since_ms)
+{
+    const uint64_t from_ms =
+        since_ms + timeouts_extend(&cluster->timeouts, 0, FIRST_RESPONSE_TRIPS);
+    return cluster_now_ms(cluster) > from_ms ? cluster_now_ms(cluster) - from_ms : 0;
 }
 
 static struct start_view view_of(const struct cluster *cluster)
@@ -70,7 +81,7 @@ static struct start_view view_of(const struct cluster *cluster)
         /* A member may have admitted this node before responding to the probe. */
         .overheard =
             starting->overheard != 0 || (starting->joins && cluster_settings(cluster) != NULL),
-        .waited_ms = cluster_now_ms(cluster) - starting->began_ms,
+        .waited_ms = waited_since(cluster, starting->began_ms),
         .peers = cluster->inquiry.peers,
         .count = cluster->inquiry.count,
     };
@@ -96,7 +107,7 @@ static void log_reason(struct cluster *cluster)
 {
     struct starting *starting = &cluster->starting;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms - starting->began_ms < LOG_AFTER_MS ||
+    if (waited_since(cluster, starting->began_ms) < LOG_AFTER_MS ||
         (starting->logged_ms != 0 && now_ms - starting->logged_ms < LOG_AGAIN_MS))
         return;
     starting->logged_ms = now_ms;
@@ -211,7 +222,7 @@ static bool was_here(const struct cluster *cluster)
 bool cluster_rejoins(const struct cluster *cluster)
 {
     const struct starting *starting = &cluster->starting;
-    if (!starting->out || cluster_now_ms(cluster) - starting->out_ms < REJOIN_AFTER_MS ||
+    if (!starting->out || waited_since(cluster, starting->out_ms) < REJOIN_AFTER_MS ||
         starting->replaced_by != 0 || cluster->levels.marked < LEVEL_MOVES || !was_here(cluster))
         return false;
     const struct start_view view = view_of(cluster);

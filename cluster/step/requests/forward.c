@@ -114,7 +114,7 @@ bool forward_take(struct cluster *cluster, uint32_t range, const struct action *
         return false;
     forward->range = range;
     forward->node = 0;
-    forward->deadline_ms = cluster_now_ms(cluster) + HOLD_MS;
+    forward->deadline_ms = cluster_now_ms(cluster) + cluster->timeouts.request_ms;
     forward->not_before_ms = 0;
     forward->attempts = 0;
     forward->origin = origin;

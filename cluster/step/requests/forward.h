@@ -4,11 +4,11 @@
  *   accepted -> [ waiting ] -- leader known --> [ sent ] -- judged --> replied
  *                  |  ^                            |
  *                  |  '--- redirect or timeout ----'
- *                  '-- after HOLD_MS --> unavailable
+ *                  '-- after request_ms --> unavailable
  *
  * Retries are safe: the leader recognises the seq and returns the stored result. A client therefore
- * sees a lost message or an election only as latency, up to HOLD_MS. Forwarding takes one hop: a
- * node that does not lead the range responds with a leader hint. */
+ * sees a lost message or an election only as latency, up to `request_ms`. Forwarding takes one hop:
+ * a node that does not lead the range responds with a leader hint. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 

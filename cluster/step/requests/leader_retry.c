@@ -13,7 +13,8 @@ uint64_t leader_retry_peer(const struct cluster *cluster, uint32_t range)
 
 bool leader_retry_overdue(const struct cluster *cluster, uint64_t node, uint64_t sent_ms)
 {
-    return cluster_now_ms(cluster) - sent_ms >= RESEND_MS || membership_gone(cluster, node);
+    return cluster_now_ms(cluster) - sent_ms >= cluster->timeouts.attempt_ms ||
+           membership_gone(cluster, node);
 }
 
 void leader_retry_redirect(struct cluster *cluster, uint32_t range, uint64_t node, uint64_t leader,

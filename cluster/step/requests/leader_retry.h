@@ -1,7 +1,8 @@
 /* cluster/step/requests/leader_retry.h -- The retry policy for requests to a range's leader.
  *
  * Forwarded actions, player commands and scatter queries are idempotent. Each is sent to the
- * presumed leader, retried after a redirect or a timeout, and fails after HOLD_MS. */
+ * presumed leader, retried after a redirect or `attempt_ms`, and fails after `request_ms`
+ * (values/timeouts.h). */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_LEADER_RETRY_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_LEADER_RETRY_H
 
@@ -9,12 +10,6 @@
 #include <stdint.h>
 
 struct cluster;
-
-/* The deadline of a request: long enough for two elections. */
-#define HOLD_MS 3000
-
-/* The timeout of one attempt. */
-#define RESEND_MS 1000
 
 /* Returns the peer to send to, or 0 if the presumed leader is unknown, dead or this node. */
 uint64_t leader_retry_peer(const struct cluster *cluster, uint32_t range);

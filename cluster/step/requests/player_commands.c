@@ -23,7 +23,7 @@ struct waiting_player_command {
     uint32_t range;
     uint64_t requester; /* the forwarding node; 0: a local request */
     uint64_t number;    /* the forwarder's request id, or the local token */
-    uint64_t deadline_ms, not_before_ms;
+    uint64_t since_ms, not_before_ms;
     uint64_t node, sent_ms, sent_number; /* the current attempt; node 0: none */
     struct proposal proposal;
 };
@@ -134,8 +134,8 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
     }
     enum join_quota quota = JOIN_QUOTA_GRANTED;
     if (command->kind == RECORD_ENTER)
-        quota = join_quota_check(cluster, local, command,
-                                 cluster_now_ms(cluster) + HOLD_MS - waiting->deadline_ms);
+        quota =
+            join_quota_check(cluster, local, command, cluster_now_ms(cluster) - waiting->since_ms);
     if (command->generation != 0 &&
         command->generation != engine_generation(engine, command->hunt, &command->player))
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_CONFLICT});
@@ -238,7 +238,7 @@ void player_commands_tick(struct cluster *cluster)
         struct waiting_player_command *next = waiting->next;
         if (waiting->node != 0)
             requeue_if_overdue(cluster, waiting);
-        if (cluster_now_ms(cluster) >= waiting->deadline_ms)
+        if (cluster_now_ms(cluster) - waiting->since_ms >= cluster->timeouts.request_ms)
             give_up(cluster, waiting);
         else if (waiting->node == 0 && waiting->proposal.index == 0)
             advance(cluster, waiting);
@@ -278,7 +278,7 @@ static struct waiting_player_command *add(struct cluster *cluster,
         return NULL;
     waiting->command = *command;
     waiting->range = hash_range(hash_player(&command->player), cluster_settings(cluster)->ranges);
-    waiting->deadline_ms = cluster_now_ms(cluster) + HOLD_MS;
+    waiting->since_ms = cluster_now_ms(cluster);
     waiting->next = cluster->player_commands.first;
     cluster->player_commands.first = waiting;
     cluster->player_commands.count++;

@@ -5,8 +5,8 @@
  *                           -- another node leads -> [ sent ] ----- response --> replied
  *
  * A command returns to waiting if its entry is overwritten or has no effect, or after a redirect or
- * timeout. Commands are idempotent, so they are retried like actions; after HOLD_MS the outcome is
- * unknown. Forwarding takes one hop. Commands are rare, so one list suffices. */
+ * timeout. Commands are idempotent, so they are retried like actions; at the deadline the outcome
+ * is unknown. Forwarding takes one hop. Commands are rare, so one list suffices. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 
