@@ -313,6 +313,8 @@ const struct live_settings *cluster_live_settings(const struct cluster *cluster)
 /* Returns the round trip that timeouts allow for: the cluster's setting, or this node's configured
  * value while that setting is unknown or 0, as it is after an upgrade. */
 uint32_t cluster_round_trip_ms(const struct cluster *cluster);
+/* The timeouts in effect on this node. They may allow for more while it starts. */
+const struct timeouts *cluster_timeouts(const struct cluster *cluster);
 
 /* The cluster level, which selects the record version that this node writes as a leader and the
  * rules that judge it (values/record.h). A request that needs a higher level is rejected with that

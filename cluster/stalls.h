@@ -52,11 +52,18 @@ enum join_stall {
 /* A range is low on a resource from this share of its capacity. */
 #define CAPACITY_LOW_PERCENT 80
 
+/* The member that is furthest away, if even its fastest pings take longer than timeouts allow. */
+struct slow_pings {
+    uint64_t node; /* 0: none */
+    uint32_t measured_ms, allowed_ms;
+};
+
 /* Strings are valid until the next step. */
 struct cluster_stalls {
     struct stall list[STALL_COUNT];
     enum settling_cause settling_cause;
     uint64_t unsettled_epochs; /* STALL_SETTLING */
+    struct slow_pings slow_pings;
     enum join_stall join;
     const char *join_detail;
     const char *moves;          /* on the system group's leader, why moves are stalled, or "" */

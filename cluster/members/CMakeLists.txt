@@ -7,4 +7,5 @@ cairn_sources(cairn_cluster
     members_roster.c
     members_suspect.c
     members_sync.c
+    ping_times.c
     skew.c)

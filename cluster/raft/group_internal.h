@@ -31,11 +31,7 @@
  * interval, so an idle node sends each peer one message for all the groups that it leads,
  * regardless of when each was elected or last active. A follower is skipped only if it was sent
  * something in the last half interval. */
-#define GROUP_GRID_MS  10
-#define GROUP_QUIET_MS (GROUP_HEARTBEAT_MS / 2)
-
-/* A replica has lost contact if its leader is silent for longer than this. */
-#define GROUP_CONTACT_MS (UINT64_C(2) * GROUP_ELECTION_MS)
+#define GROUP_GRID_MS 10
 
 /* Limit of entries awaiting the disk or replication. The byte limit is twice the tail's. */
 #define GROUP_PENDING_ENTRIES_MAX 4096
@@ -62,6 +58,7 @@ struct log_part {
 /* Replication lag, measured as the time taken to reach an index that the leader had. */
 struct lag {
     uint64_t target, target_ms;
+    bool close; /* the previous target took at most a round trip */
     bool behind;
 };
 
@@ -90,8 +87,10 @@ struct follower {
 struct group {
     struct group_config config;
     struct raft raft;
+    struct timeouts timeouts; /* as libraft has them */
     bool started, broken;
     bool passive;                /* it never campaigns */
+    bool yields;                 /* it has abandoned its current pre-vote */
     struct replica_set replicas; /* newest in the log, even if uncommitted */
     struct terms terms;
     struct tail tail;
@@ -156,6 +155,7 @@ bool group_capacity(const struct group *group, const struct group_turn *turn, ui
 /* group_raft.c */
 void libraft_open(struct group *group);
 void libraft_close(struct group *group); /* it can be reopened */
+void libraft_set_timeouts(struct group *group);
 void libraft_start(struct group *group, const struct group_turn *turn,
                    const struct hard_state *hard_state);
 void libraft_timeout(struct group *group, const struct group_turn *turn);
@@ -237,6 +237,17 @@ void compact_strand(struct group *group, uint64_t replica);
 void compact_unstrand(struct group *group, uint64_t replica);
 /* Returns true if the message starts an empty replica's log, and a snapshot would be cheaper. */
 bool compact_prefers_snapshot(const struct group *group, const struct group_message *append);
+
+static inline uint32_t group_quiet_ms(const struct group *group)
+{
+    return group->timeouts.heartbeat_ms / 2;
+}
+
+/* A replica has lost contact if its leader is silent for longer than this. */
+static inline uint64_t group_contact_ms(const struct group *group)
+{
+    return UINT64_C(2) * group->timeouts.election_ms;
+}
 
 /* Returns true if the log has an entry with this index and term. */
 static inline bool group_has(const struct group *group, uint64_t index, uint64_t term)

@@ -68,7 +68,7 @@ static bool new_voters_are_up_to_date(const struct group *group, const struct re
         const struct replica *present = replica_set_find(&group->replicas, replica->number);
         const bool was_voter = present != NULL && present->role == REPLICA_VOTER;
         if (replica->role == REPLICA_VOTER && !was_voter &&
-            (present == NULL || libraft_match(group, replica->number) < group->commit))
+            (present == NULL || !group_caught_up(group, replica->number)))
             return false;
     }
     return true;

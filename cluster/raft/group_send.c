@@ -27,7 +27,7 @@ static bool is_away(const struct group *group, const struct follower *follower)
 {
     const uint64_t last_ms =
         follower->heard_ms > group->elected_ms ? follower->heard_ms : group->elected_ms;
-    return group->now_ms - last_ms >= GROUP_ELECTION_MS;
+    return group->now_ms - last_ms >= group->timeouts.election_ms;
 }
 
 void send_hold(struct group *group, const struct group_message *message, uint64_t node)

@@ -41,6 +41,7 @@
 #include "cluster/step/replicas/worklists.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/requests/hunt_numbers.h"
+#include "cluster/step/nodes/round_trip.h"
 #include "cluster/step/requests/router.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/snapshots/purge.h"
@@ -57,6 +58,7 @@
 
 struct cluster {
     struct cluster_config config;
+    struct timeouts timeouts; /* written by round_trip.c */
     struct hlc hlc;
     struct now now;          /* of this step */
     struct effects *effects; /* of this step */
@@ -111,6 +113,7 @@ struct cluster {
     struct system_copy system_copy;
     struct system_changes system_changes;
     struct membership membership;
+    struct round_trip round_trip;
     struct clocks clocks;
     struct levels levels;
     struct member_commands member_commands;

@@ -9,4 +9,5 @@ cairn_sources(cairn_cluster
     player_command.c
     record.c
     result.c
-    settings.c)
+    settings.c
+    timeouts.c)

@@ -113,6 +113,15 @@ groups:
           description: The leader's /readyz names the node. Until it has caught up, one more failure may stop claims.
           runbook: docs/troubleshoot.md#health-warnings
 
+      - alert: CairnSlowPings
+        expr: cairn_warning{cause="slow_pings"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A peer of {{ $labels.instance }} is further away than timeouts allow for
+          description: Failover may be slow or impossible. Its /readyz names the peer and the round_trip_ms to set.
+          runbook: docs/troubleshoot.md#nodes-are-far-apart
+
       - alert: CairnMovesStalled
         expr: max by (job) (cairn_warning{cause="moves_stalled"}) == 1
         for: 15m

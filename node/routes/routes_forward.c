@@ -31,6 +31,9 @@
 #define READ_MS   5000
 #define CHANGE_MS (2 * READ_MS)
 
+/* Round trips in an attempt: two hops, a failover behind them, and the largest payload. */
+#define CALL_TRIPS (2 + TIMEOUTS_FAILOVER_TRIPS + RPC_TRANSFER_TRIPS)
+
 /* Peers are greeted and health-checked every LOOK_TICKS, and on each of the first NEW_TICKS. */
 #define LOOK_TICKS 5
 #define NEW_TICKS  60
@@ -192,7 +195,9 @@ static void start_rpc(const struct call *call, uint64_t node)
                                             .node = node,
                                             .again = forwarder->again == request};
     outgoing.text.head = head;
-    outgoing.until_ms = now_ms + (is_idempotent(request) ? READ_MS : CHANGE_MS);
+    outgoing.until_ms =
+        now_ms + timeouts_extend(cluster_timeouts(core_of(call)),
+                                 is_idempotent(request) ? READ_MS : CHANGE_MS, CALL_TRIPS);
     outgoing.context = forwarded;
     forwarded->number = rpc_start(forwarder->rpc, &outgoing);
     if (forwarded->number != 0) {
@@ -384,6 +389,7 @@ static void on_tick(void *context)
         check_peers(forwarder);
     forwarder->ticks++;
     const uint64_t now_ms = node_monotonic_us(forwarder->routes->node) / 1000;
+    rpc_set_timeouts(forwarder->rpc, cluster_timeouts(node_cluster(forwarder->routes->node)));
     rpc_tick(forwarder->rpc, now_ms);
     proxy_tick(forwarder->routes->proxy, now_ms);
     loop_timer_aligned(forwarder->tick, RPC_TICK_MS * 1000);

@@ -18,6 +18,7 @@ const char *alarm_cause(enum alarm_kind kind)
         [ALARM_REPLICA_FAILED] = "replica_failed",
         [ALARM_COPIES] = "few_copies",
         [ALARM_VOTER_LAGS] = "voter_lagging",
+        [ALARM_SLOW_PINGS] = "slow_pings",
         [ALARM_SETTLING] = "settling_stalled",
         [ALARM_MOVES] = "moves_stalled",
         [ALARM_OTHER_CLUSTER] = "other_cluster",
@@ -244,6 +245,25 @@ static void add_few_ranges(char text[ALARM_BYTES], const struct system_state *sy
               nodes, settings->ranges);
 }
 
+static void add_slow_pings(char text[ALARM_BYTES], const struct system_state *system,
+                           const struct slow_pings *slow)
+{
+    const uint32_t wanted_ms = timeouts_recommend(slow->measured_ms);
+    alarm_add(text, "pings to ");
+    add_nodes(text, system, &slow->node, 1, "");
+    alarm_add(text,
+              " take at least %" PRIu32 " ms, but timeouts allow for %" PRIu32
+              " ms, so failover may be slow or impossible: ",
+              slow->measured_ms, slow->allowed_ms);
+    if (wanted_ms == 0)
+        alarm_add(text, "check the network, or move the node; round_trip_ms is at most %d",
+                  ROUND_TRIP_MS_MAX);
+    else if (system_state_level(system) >= LEVEL_SETTINGS)
+        alarm_add(text, "run `cairnctl settings set round_trip_ms %" PRIu32 "`", wanted_ms);
+    else
+        alarm_add(text, "set cluster.round_trip_ms to %" PRIu32 " on every node", wanted_ms);
+}
+
 void alarms_add_stalls(struct alarms *alarms, const struct system_state *system,
                        const struct cluster_stalls *stalls)
 {
@@ -263,6 +283,8 @@ void alarms_add_stalls(struct alarms *alarms, const struct system_state *system,
     }
     if (stalls->list[STALL_SETTLING].present)
         add_settling(alarms->text[ALARM_SETTLING], stalls);
+    if (stalls->slow_pings.node != 0)
+        add_slow_pings(alarms->text[ALARM_SLOW_PINGS], system, &stalls->slow_pings);
     alarm_add(alarms->text[ALARM_MOVES], "%s", stalls->moves);
     add_joining(alarms->text[ALARM_JOINING], stalls);
     add_shortages(alarms, system, stalls->shortages);

@@ -16,6 +16,7 @@ enum alarm_kind {
     ALARM_REPLICA_FAILED,
     ALARM_COPIES, /* ranges are under-replicated */
     ALARM_VOTER_LAGS,
+    ALARM_SLOW_PINGS,     /* a peer is further away than timeouts allow for */
     ALARM_SETTLING,       /* settlement of epochs has stalled */
     ALARM_MOVES,          /* rebalancing has stalled */
     ALARM_OTHER_CLUSTER,  /* nodes of another cluster send messages to this one */

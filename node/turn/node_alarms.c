@@ -10,8 +10,9 @@
 #define CHECK_INTERVAL_US UINT64_C(1000000)
 #define REPEAT_US         UINT64_C(60000000)
 
-/* A start or a join may take this long before it counts as stalled. */
-#define JOINING_US UINT64_C(3000000)
+/* A start or a join may take this long, with this many round trips, before it counts as stalled. */
+#define JOINING_MS    3000
+#define JOINING_TRIPS 12
 
 /* Another cluster is reported for this long after its last message. */
 #define OTHER_CLUSTER_MS 30000
@@ -66,10 +67,16 @@ static void check_certificate(const struct node *node, char text[ALARM_BYTES])
               day);
 }
 
+static uint64_t joining_us(const struct node *node)
+{
+    return UINT64_C(1000) *
+           timeouts_extend(cluster_timeouts(node->cluster), JOINING_MS, JOINING_TRIPS);
+}
+
 /* Explains a stalled join. A peer that cannot decrypt this node's messages does not reply. */
 static void check_joining(const struct node *node, char text[ALARM_BYTES])
 {
-    if (node->contact_count == 0 || clock_monotonic_us() - node->contacts_us < JOINING_US)
+    if (node->contact_count == 0 || clock_monotonic_us() - node->contacts_us < joining_us(node))
         return;
     struct peers_measures measures;
     peers_measure(node->peers, &measures);
@@ -110,7 +117,7 @@ static void check_cluster(const struct node *node, struct alarms *alarms)
         cluster_health(node->cluster, &health);
         alarms_add_health(alarms, system, &health);
     }
-    if (clock_monotonic_us() - node->metrics.started.monotonic_us < JOINING_US)
+    if (clock_monotonic_us() - node->metrics.started.monotonic_us < joining_us(node))
         return;
     struct cluster_stalls stalls;
     cluster_stalls(node->cluster, &stalls);

@@ -291,6 +291,8 @@ tests:
       - { series: 'cairn_warning{job="cairn", instance="n2", cause="replica_failed"}', values: "1+0x3 0+0x107" }
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="voter_lagging"}', values: "0+0x10 1+0x100" }
       - { series: 'cairn_warning{job="cairn", instance="n2", cause="voter_lagging"}', values: "1+0x3 0+0x107" }
+      - { series: 'cairn_warning{job="cairn", instance="n1", cause="slow_pings"}', values: "0+0x10 1+0x100" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="slow_pings"}', values: "1+0x3 0+0x107" }
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="moves_stalled"}', values: "0+0x10 1+0x100" }
       - { series: 'cairn_warning{job="cairn", instance="n2", cause="moves_stalled"}', values: "1+0x3 0+0x107" }
       - { series: 'cairn_warning{job="cairn", instance="n1", cause="settling_stalled"}', values: "0+0x10 1+0x100" }
@@ -305,6 +307,7 @@ tests:
           - { labels: '{alertname="CairnReplicaNotRunning", instance="n1", cause="replica_not_started", severity="warning"}', value: 1 }
           - { labels: '{alertname="CairnReplicaNotRunning", instance="n1", cause="replica_failed", severity="warning"}', value: 1 }
           - { labels: '{alertname="CairnVoterLagging", instance="n1", cause="voter_lagging", severity="warning"}', value: 1 }
+          - { labels: '{alertname="CairnSlowPings", instance="n1", cause="slow_pings", severity="warning"}', value: 1 }
           - { labels: '{alertname="CairnSettlingStalled", instance="n1", cause="settling_stalled", severity="warning"}', value: 1 }
           - { labels: '{alertname="CairnMovesStalled", severity="warning"}', value: 1 }
 

@@ -49,6 +49,7 @@ cairn_library(cairn_sim SYSTEM
         world_outages.c
         world_play.c
         world_player_commands.c
+        world_regions.c
         world_snapshot.c
         world_thief.c
         world_what_if.c)
@@ -123,6 +124,7 @@ cairn_sim_test(recover)
 cairn_sim_test(recover_hunts)
 cairn_sim_test(recover_random)
 cairn_sim_test(recover_stale)
+cairn_sim_test(regions cairn_node)
 cairn_sim_test(rejoin)
 cairn_sim_test(replace)
 cairn_sim_test(settle_faults)

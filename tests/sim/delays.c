@@ -23,6 +23,9 @@
  * applied, or at most until its leader is known to be deposed. */
 #define WAIT_US_MAX UINT64_C(8000000)
 
+/* Between regions, both bounds allow for this many round trips. */
+#define BOUND_TRIPS (3 * TIMEOUTS_FAILOVER_TRIPS)
+
 #define NEVER UINT64_MAX
 
 /* Hash buckets: hundreds of requests may be open, and each reply looks up its own. */
@@ -184,7 +187,7 @@ static void look_at_leaders(struct world *world)
             delays->led_us[range] = world->now_us;
         const uint64_t us = passed(world, later(since_us, delays->led_us[range]));
         world->report->leaderless_us = later(world->report->leaderless_us, us);
-        if (us > LEADERLESS_US_MAX)
+        if (us > regions_extend_us(world, LEADERLESS_US_MAX, BOUND_TRIPS))
             world_fail(world,
                        "delays: range %u has had no leader for %llu ms despite a healthy quorum",
                        range, (unsigned long long)(us / 1000));
@@ -209,7 +212,7 @@ static void note_wait(struct world *world, const struct timed_query *timed)
     const uint64_t since_us = majority_since(world, UINT32_C(1) << timed->node);
     const uint64_t us = passed(world, later(since_us, timed->asked_us));
     world->report->waited_us = later(world->report->waited_us, us);
-    if (us > WAIT_US_MAX)
+    if (us > regions_extend_us(world, WAIT_US_MAX, BOUND_TRIPS))
         world_fail(world, "delays: n%u has not answered an action for %llu ms", timed->node + 1,
                    (unsigned long long)(us / 1000));
 }
@@ -247,7 +250,7 @@ static void look_at_queries(struct world *world, struct timed_query **link)
         struct timed_query *timed = *link;
         const struct node *node = &world->nodes[timed->node];
         if (timed->left > 0 && node->core != NULL && node->boot == timed->boot) {
-            if (passed(world, timed->asked_us) > WAIT_US_MAX)
+            if (passed(world, timed->asked_us) > regions_extend_us(world, WAIT_US_MAX, BOUND_TRIPS))
                 note_wait(world, timed);
             link = &timed->next;
             continue;

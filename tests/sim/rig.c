@@ -125,13 +125,18 @@ static const char *address_of(const struct rig *rig, uint32_t from, const struct
                                               : effect->send.address;
 }
 
+static uint64_t one_way_us(const struct rig *rig, uint32_t from, uint32_t to)
+{
+    return UINT64_C(500) * rig->trips_ms[from][to];
+}
+
 static void put_letter(struct rig *rig, uint32_t from, uint32_t to, const struct effect *effect,
                        enum rig_fate fate)
 {
     struct rig_letter *letter = calloc(1, sizeof *letter);
     CHECK(letter != NULL);
     *letter = (struct rig_letter){
-        .sent_us = rig->now_us + (fate == RIG_LATE ? LATE_US : 0),
+        .sent_us = rig->now_us + one_way_us(rig, from, to) + (fate == RIG_LATE ? LATE_US : 0),
         .stamp = rig->effects.stamp,
         .boot = rig->nodes[from].boot,
         .to_boot = address_of(rig, from, effect) == NULL ? rig->nodes[from].heard[to] : 0,
@@ -238,6 +243,7 @@ static void take_note(struct rig *rig, uint32_t node, const struct effect *effec
 {
     if (effect->note.level == NOTE_WARNING && strstr(effect->note.text, "clock") != NULL)
         rig->nodes[node].clock_notes++;
+    rig->nodes[node].suspicions += strstr(effect->note.text, "is suspected") != NULL;
     if (effect->note.level == NOTE_WARNING)
         (void)snprintf(rig->warning, sizeof rig->warning, "%s", effect->note.text);
     if (effect->note.level != NOTE_ERROR)
@@ -412,6 +418,7 @@ static void boot(struct rig *rig, uint32_t node)
         .level_known = it->knows,
         .level_marked = it->disk.level,
         .level_wait_ms = rig->level_wait_ms,
+        .round_trip_ms = rig->round_trip_ms,
         .self = rig->members[node],
     };
     config.self.boot = it->boot;
@@ -459,6 +466,12 @@ static void lay_out(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t e
     }
 }
 
+static struct settings_change founding_settings(const struct rig *rig)
+{
+    return (struct settings_change){.which = rig->round_trip_ms != 0 ? SETTING_ROUND_TRIP : 0,
+                                    .values.round_trip_ms = rig->round_trip_ms};
+}
+
 void rig_found(struct rig *rig, uint32_t founders)
 {
     const struct cluster_event event = {
@@ -466,7 +479,8 @@ void rig_found(struct rig *rig, uint32_t founders)
         .found = {.settings = &rig->settings,
                   .members = rig->members,
                   .count = founders,
-                  .level = rig->nodes[0].knows},
+                  .level = rig->nodes[0].knows,
+                  .live = founding_settings(rig)},
     };
     for (uint32_t i = 0; i < founders; i++) {
         boot(rig, i);
@@ -619,7 +633,10 @@ static void found_if_due(struct rig *rig, uint32_t node)
         return;
     const struct cluster_event event = {
         .kind = EVENT_FOUND,
-        .found = {.settings = &rig->settings, .members = &rig->members[node], .count = 1},
+        .found = {.settings = &rig->settings,
+                  .members = &rig->members[node],
+                  .count = 1,
+                  .live = founding_settings(rig)},
     };
     rig->founded++;
     rig->nodes[node].founds = false;
@@ -723,7 +740,7 @@ static void watch_link(struct rig *rig, uint32_t from, uint32_t to)
     const uint64_t present = other->off || !reaches(rig, from, to) ? 0 : other->boot;
     if (it->linked[to] != 0 && it->linked[to] != present) {
         it->linked[to] = 0;
-        it->redial_us[to] = rig->now_us;
+        it->redial_us[to] = rig->now_us + 3 * one_way_us(rig, from, to);
         link_event(rig, from, to, MEMBERS_LINK_DOWN);
     }
     if (it->linked[to] != 0 || rig->now_us < it->redial_us[to])

@@ -1,7 +1,9 @@
 /* tests/sim/rig.h -- Harness for scripted tests: one to six cores, whose clock, disks and network
  * the test controls.
  *
- * Every message takes a millisecond. Nodes learn at once when a link comes up or goes down. A node
+ * Every message takes a millisecond, plus half of `trips_ms`. Nodes learn at once when a link goes
+ * down, and reconnect after one and a half round trips.
+ * A node
  * that is off refuses connections, every 100 ms, unless it is deaf. Every write is durable a
  * millisecond later, unless the disk is stuck. As on real nodes, a message needs a link and must
  * fit into an envelope, and a node without the cluster's settings has links only to addresses.
@@ -38,6 +40,7 @@ struct rig_node {
     bool founds;                       /* it has decided to found a cluster */
     uint64_t refused;                  /* the node because of which it refused to found */
     uint32_t clock_notes;              /* warnings about clocks */
+    uint32_t suspicions;               /* of other nodes */
     uint32_t knows;     /* highest level supported from its next boot; 0: the newest */
     uint64_t ticks;     /* received */
     uint64_t continued; /* steps that overflowed one effect list */
@@ -84,8 +87,10 @@ struct rig {
     uint32_t founded;         /* clusters founded through rig_start_founder */
     uint32_t spread_after_ms; /* for later boots; 0: no leader rebalancing */
     uint32_t level_wait_ms;   /* for later boots */
-    uint32_t silent_group;    /* all its messages are lost; or RIG_NO_GROUP */
-    bool pushes_lost;         /* summaries arrive only when pulled */
+    uint32_t round_trip_ms;   /* cluster_config, for later boots, and the founding value */
+    uint32_t trips_ms[RIG_NODES_MAX][RIG_NODES_MAX]; /* added round trip between two nodes */
+    uint32_t silent_group; /* all its messages are lost; or RIG_NO_GROUP */
+    bool pushes_lost;      /* summaries arrive only when pulled */
     /* Unanswered pulls, by the node that must answer and the node that asked. */
     uint32_t pulls[RIG_NODES_MAX][RIG_NODES_MAX];
     uint32_t snapshot_bytes; /* cluster_config; 0: no snapshots */

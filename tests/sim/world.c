@@ -107,6 +107,7 @@ static void start(struct world *world)
     moves_draw(world);
     caps_draw(world);
     outages_draw(world);
+    regions_draw(world);
     hunt_commands_draw(world);
     directories_draw(world);
     organiser_draw(world);
@@ -155,7 +156,7 @@ static uint64_t next_moment(const struct world *world)
     if (!world->quiet) {
         next = earliest(next, directories_next_us(world));
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
-        next = earliest(next, hunts_next_us(world));
+        next = earliest(next, earliest(hunts_next_us(world), world->regions.next_us));
     }
     if (!world->quiet && !directories_hold(world)) {
         next = earliest(next, earliest(world->next_crash_us, faults_next_us(world)));
@@ -180,6 +181,7 @@ static void advance(struct world *world)
     if (!world->quiet) {
         hunt_commands_wake(world);
         hunts_wake(world);
+        regions_wake(world);
     }
     if (!world->quiet && !directories_hold(world)) {
         maybe_crash(world);

@@ -96,7 +96,8 @@ static struct node *any_node(struct world *world)
 static void send_request(struct world *world, struct request *request)
 {
     struct node *node = any_node(world);
-    request->retry_us = world->now_us + PATIENCE_US + rng_below(&world->rng, 200000);
+    request->retry_us =
+        world->now_us + regions_extend_us(world, PATIENCE_US, 2) + rng_below(&world->rng, 200000);
     if (node->core == NULL || faults_paused(world, node))
         return;
     struct action actions[REQUEST_ACTIONS_MAX];

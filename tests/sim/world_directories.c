@@ -105,7 +105,7 @@ static void put_back(struct world *world, struct node *node)
     exchange(&node->disk, &directories->copy);
     node->restart_us = world->now_us + LOOK_US;
     directories->phase = DIRECTORIES_PUT_BACK;
-    directories->next_us = world->now_us + LOOK_US + JUDGED_US;
+    directories->next_us = world->now_us + LOOK_US + regions_extend_us(world, JUDGED_US, 3);
     world->report->put_back++;
 }
 

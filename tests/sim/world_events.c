@@ -84,7 +84,8 @@ void follower_wake(struct world *world)
     if (world->now_us < events->next_us)
         return;
     events->next_us = world->now_us + (events->last ? 1000 : events->every_us);
-    if (events->waits && world->now_us < events->asked_us + PATIENCE_US)
+    if (events->waits &&
+        world->now_us < events->asked_us + regions_extend_us(world, PATIENCE_US, 2))
         return;
     events->asked_us = world->now_us;
     ask(world);

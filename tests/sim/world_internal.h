@@ -6,6 +6,7 @@
  *   world_links.c            links and contacts: which peers a node can reach
  *   world_caps.c             small internal caps and batch sizes
  *   world_outages.c          restarts of all nodes, and long outages
+ *   world_regions.c          distant nodes, and changes of the round trip setting
  *   world_faults.c           partitions, pauses, clock and disk faults, late joins
  *   world_levels.c           rolling upgrades
  *   world_directories.c      data directory rollback
@@ -58,6 +59,17 @@ struct world_climate {
     int32_t clock_offset_us_max;
     uint32_t features; /* of hunts */
     uint32_t hunts;    /* at the start */
+};
+
+#define WORLD_REGIONS 3
+
+/* Node i is in region i % WORLD_REGIONS. */
+struct world_regions {
+    struct rng rng;
+    bool varies;                      /* the setting `round_trip_ms` */
+    uint64_t next_us;                 /* of its next change */
+    uint32_t trips_ms[WORLD_REGIONS]; /* between the other two regions */
+    uint32_t longest_ms;              /* of those */
 };
 
 /* A connection that the core asked for, as the transport sees it. */
@@ -339,6 +351,7 @@ struct world {
     struct world_frozen frozen;
     struct world_report *report;
     struct delays *delays;
+    struct world_regions regions;
     struct rng rng;
     uint64_t now_us;   /* true time, since the start */
     bool quiet;        /* faults are over */
@@ -435,6 +448,13 @@ void caps_draw(struct world *world);
 void outages_draw(struct world *world);
 void outages_wake(struct world *world);
 uint64_t outages_next_us(const struct world *world);
+
+/* world_regions.c */
+void regions_draw(struct world *world);
+void regions_wake(struct world *world);
+uint64_t regions_one_way_us(const struct world *world, uint32_t from, uint32_t to);
+/* Extends a time for the longest setting that the world may have. */
+uint64_t regions_extend_us(const struct world *world, uint64_t base_us, uint32_t round_trips);
 
 /* world_faults.c */
 void faults_draw(struct world *world);

@@ -37,7 +37,8 @@ static void post(struct world *world, const struct envelope *addressed,
     if (!world->quiet && rng_chance(&world->rng, 1, 200))
         delay *= 50;
     *envelope = *addressed;
-    envelope->at_us = world->now_us + delay;
+    envelope->at_us =
+        world->now_us + delay + regions_one_way_us(world, envelope->sender, envelope->to);
     uint64_t *last_us = &world->arrives_us[envelope->sender][envelope->to];
     if (world->quiet && envelope->at_us < *last_us)
         envelope->at_us = *last_us;

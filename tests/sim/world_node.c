@@ -325,6 +325,7 @@ void node_boot(struct world *world, struct node *node)
         .level_known = node->knows,
         .level_wait_ms = world->levels.wait_ms,
         .level_marked = node->disk.level,
+        .round_trip_ms = world->regions.longest_ms,
         .self = world->members[node->number],
         .caps = world->caps.core,
     };

@@ -131,7 +131,8 @@ static void ask(struct world *world)
 {
     struct world_player_commands *commands = &world->player_commands;
     struct node *node = &world->nodes[rng_below(&commands->rng, world->options.nodes)];
-    commands->retry_us = world->now_us + PATIENCE_US;
+    commands->retry_us =
+        world->now_us + regions_extend_us(world, PATIENCE_US, TIMEOUTS_FAILOVER_TRIPS);
     commands->token = ++world->next_token;
     commands->node = node->number;
     if (node->core == NULL || faults_paused(world, node)) {

@@ -8,7 +8,7 @@
 
 /* How long after an epoch's end its board waits for the last range (at most half an epoch) before
  * it is published as partial. */
-#define PARTIAL_AFTER_US 1000000
+#define PARTIAL_AFTER_MS 1000
 
 enum status epochs_begin(struct cluster *cluster)
 {
@@ -183,8 +183,9 @@ void epochs_tick(struct cluster *cluster)
     const uint64_t length_us = UINT64_C(1000) * settings->epoch_ms;
     const uint64_t now = cluster->now.physical_us / length_us;
     const uint64_t since_us = cluster->now.physical_us % length_us;
-    const uint64_t patience_us =
-        PARTIAL_AFTER_US < length_us / 2 ? PARTIAL_AFTER_US : length_us / 2;
+    const uint64_t after_us =
+        UINT64_C(1000) * timeouts_extend(&cluster->timeouts, PARTIAL_AFTER_MS, 2);
+    const uint64_t patience_us = after_us < length_us / 2 ? after_us : length_us / 2;
     if (now <= settings->first_epoch || since_us < patience_us)
         return;
     uint64_t complete = 0;

@@ -17,7 +17,7 @@
 #define FILL_MAX 256
 
 /* How long after an epoch's end to wait for pushes before pulling. */
-#define PUSH_US UINT64_C(300000)
+#define PUSH_MS 300
 
 /* The range's state holds a reference until settlement, so the summary outlives this turn. */
 void exchange_push(struct cluster *cluster, const struct range_replica *local,
@@ -122,7 +122,8 @@ static bool epochs_due(const struct cluster *cluster, uint64_t *ret_oldest, uint
 {
     const struct settings *settings = cluster_settings(cluster);
     const uint64_t length_us = UINT64_C(1000) * settings->epoch_ms;
-    const uint64_t patience_us = PUSH_US < length_us / 2 ? PUSH_US : length_us / 2;
+    const uint64_t push_us = UINT64_C(1000) * timeouts_extend(&cluster->timeouts, PUSH_MS, 2);
+    const uint64_t patience_us = push_us < length_us / 2 ? push_us : length_us / 2;
     const uint64_t over_us =
         cluster->now.physical_us > patience_us ? cluster->now.physical_us - patience_us : 0;
     const uint64_t present = over_us / length_us;

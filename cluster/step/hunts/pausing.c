@@ -100,7 +100,8 @@ bool pausing_done(struct cluster *cluster, uint16_t number, uint64_t since_ms,
     uint32_t count = 0;
     for (uint32_t i = 0; i < ranges; i++)
         count += is_missing(cluster, hunt, i);
-    if (count > 0 && cluster_now_ms(cluster) - since_ms < ANSWER_MS)
+    if (count > 0 &&
+        cluster_now_ms(cluster) - since_ms < timeouts_extend(&cluster->timeouts, ANSWER_MS, 4))
         return false;
     uint32_t *missing = arena_take(&cluster->arena, (count + 1) * sizeof *missing);
     ret_what->defined.missing = missing;

@@ -400,7 +400,8 @@ static void tick_hunt(struct cluster *cluster, const struct hunt *hunt)
         return;
     if (rollout_promises->reported_count == cluster_settings(cluster)->ranges)
         decide(cluster, hunt, rollout_promises, RECORD_ACTIVATE);
-    else if (cluster_now_ms(cluster) - rollout_promises->since_ms >= DECIDE_MS)
+    else if (cluster_now_ms(cluster) - rollout_promises->since_ms >=
+             timeouts_extend(&cluster->timeouts, DECIDE_MS, 4))
         decide(cluster, hunt, rollout_promises, RECORD_CANCEL);
 }
 

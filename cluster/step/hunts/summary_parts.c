@@ -167,7 +167,8 @@ static void watch(struct cluster *cluster, struct summary_transfer **slot)
     struct summary_transfer *transfer = *slot;
     if (transfer == NULL)
         return;
-    const bool late = cluster_now_ms(cluster) - transfer->asked_ms >= RETRY_MS;
+    const bool late = cluster_now_ms(cluster) - transfer->asked_ms >=
+                      timeouts_extend(&cluster->timeouts, RETRY_MS, 6);
     if (membership_gone(cluster, transfer->node) || (late && transfer->retries == RETRIES_MAX)) {
         drop(slot);
     } else if (late && cluster_has_capacity(cluster)) {

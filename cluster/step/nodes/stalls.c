@@ -195,4 +195,5 @@ void cluster_stalls(const struct cluster *cluster, struct cluster_stalls *ret_st
     look_at_leaders(cluster, &ret_stalls->list[STALL_NO_LEADER]);
     look_at_settling(cluster, ret_stalls);
     ret_stalls->shortages = capacity_shortages(cluster);
+    round_trip_find_slow(cluster, &ret_stalls->slow_pings);
 }

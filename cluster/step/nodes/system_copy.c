@@ -232,7 +232,8 @@ static void begin_reading(struct system_copy *copy, uint64_t node, uint64_t inde
 bool system_copy_coming(const struct cluster *cluster)
 {
     const struct system_copy *copy = &cluster->system_copy;
-    return copy->reading_index != 0 && cluster_now_ms(cluster) - copy->taken_ms < GIVER_SILENT_MS;
+    return copy->reading_index != 0 && cluster_now_ms(cluster) - copy->taken_ms <
+                                           timeouts_extend(&cluster->timeouts, GIVER_SILENT_MS, 4);
 }
 
 /* Returns true if the local replica may have been removed and no snapshot is reading its state. */

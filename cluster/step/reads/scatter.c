@@ -346,7 +346,9 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
         return STATUS_FULL;
     }
     scatter->deadline_ms =
-        cluster_now_ms(cluster) + (query->kind == QUERY_EVENTS ? EVENTS_HOLD_MS : HOLD_MS);
+        cluster_now_ms(cluster) + (query->kind == QUERY_EVENTS
+                                       ? timeouts_extend(&cluster->timeouts, EVENTS_HOLD_MS, 1)
+                                       : cluster->timeouts.request_ms);
     scatter->settled_next = UINT64_MAX;
     scatter->next = scatters->open;
     scatters->open = scatter;

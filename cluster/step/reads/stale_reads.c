@@ -12,10 +12,15 @@
 #define STALE_AFTER_MS 3000
 
 /* A follower may trust a dead leader for up to two election timeouts. */
-#define BELIEF_MS (3 * GROUP_ELECTION_MS)
+#define BELIEF_ELECTIONS 3
 
 /* The time to catch up with the system group after reconnecting. */
 #define CATCH_UP_MS 1000
+
+static uint32_t stale_after_ms(const struct cluster *cluster)
+{
+    return timeouts_extend(&cluster->timeouts, STALE_AFTER_MS, TIMEOUTS_FAILOVER_TRIPS);
+}
 
 /* Returns true if the process was suspended, so that its view of the leaders may be stale. */
 static bool was_paused(const struct cluster *cluster)
@@ -56,9 +61,9 @@ static void watch_system(struct cluster *cluster)
     if (follows_system(cluster))
         stale_reads->system_ms = now_ms;
     if (was_paused(cluster))
-        stale_reads->pause_due_ms = now_ms + CATCH_UP_MS;
+        stale_reads->pause_due_ms = now_ms + timeouts_extend(&cluster->timeouts, CATCH_UP_MS, 4);
     if (stale_reads->system_ms != 0 && !reaches_system_quorum(cluster))
-        stale_reads->quorum_due_ms = now_ms + CATCH_UP_MS;
+        stale_reads->quorum_due_ms = now_ms + timeouts_extend(&cluster->timeouts, CATCH_UP_MS, 4);
 }
 
 void stale_reads_tick(struct cluster *cluster)
@@ -90,14 +95,14 @@ bool stale_reads_system_within(const struct cluster *cluster, uint64_t ms)
 bool stale_reads_cut_off(const struct cluster *cluster, uint32_t range)
 {
     const uint64_t led_ms = cluster->stale_reads.led[range].ms;
-    return led_ms == 0 || cluster_now_ms(cluster) - led_ms >= STALE_AFTER_MS;
+    return led_ms == 0 || cluster_now_ms(cluster) - led_ms >= stale_after_ms(cluster);
 }
 
 bool stale_reads_reconnected(const struct cluster *cluster)
 {
     const uint64_t reconnected_ms = cluster->stale_reads.reconnected_ms;
-    return was_paused(cluster) ||
-           (reconnected_ms != 0 && cluster_now_ms(cluster) - reconnected_ms < STALE_AFTER_MS);
+    return was_paused(cluster) || (reconnected_ms != 0 && cluster_now_ms(cluster) - reconnected_ms <
+                                                              stale_after_ms(cluster));
 }
 
 /* If no leader was seen since boot, falls back to the last applied stamp or the newest board. */
@@ -105,7 +110,7 @@ static uint64_t last_known_ms(const struct cluster *cluster, uint32_t range)
 {
     const struct led *led = &cluster->stale_reads.led[range];
     if (led->us > 0)
-        return led->us / 1000 - BELIEF_MS;
+        return led->us / 1000 - (uint64_t)BELIEF_ELECTIONS * cluster->timeouts.election_ms;
     const struct range_replica *local = cluster_range_replica(cluster, range);
     const uint64_t stamp =
         local != NULL && local->state != NULL ? range_state_last_hlc(local->state) : 0;
@@ -123,7 +128,8 @@ uint64_t cluster_behind_since_ms(const struct cluster *cluster, uint32_t range)
     const uint64_t seen_ms =
         stale_reads->led[range].ms > 0 ? stale_reads->led[range].ms : stale_reads->since_ms;
     /* A node that is not participating cannot tell whether the range has a leader. */
-    if (!cluster->started || seen_ms == 0 || cluster_now_ms(cluster) < seen_ms + STALE_AFTER_MS)
+    if (!cluster->started || seen_ms == 0 ||
+        cluster_now_ms(cluster) < seen_ms + stale_after_ms(cluster))
         return 0;
     return last_known_ms(cluster, range);
 }

@@ -14,8 +14,8 @@
 
 /* The backoff after a failed leadership transfer. */
 #define SPREAD_AGAIN_MS 5000
-/* A replica counts as reachable if it responded within three heartbeats. */
-#define HEARD_MS (3 * GROUP_HEARTBEAT_MS)
+/* A replica counts as reachable if it responded within this many heartbeats. */
+#define HEARD_HEARTBEATS 3
 
 /* How long a stopping node waits for its leadership transfers. */
 #define HAND_OVER_MS 2000
@@ -72,17 +72,17 @@ enum status grow_make_replicas(struct cluster *cluster)
 static bool is_heard(const struct cluster *cluster, const struct group *group, uint64_t replica)
 {
     const uint64_t heard_ms = group_heard_ms(group, replica);
-    return heard_ms != 0 && cluster_raft_ms(cluster) - heard_ms <= HEARD_MS;
+    return heard_ms != 0 && cluster_raft_ms(cluster) - heard_ms <=
+                                (uint64_t)HEARD_HEARTBEATS * cluster->timeouts.heartbeat_ms;
 }
 
 /* Returns true for a reachable, caught-up voter on another node whose clock is not skewed. */
 static bool can_lead(const struct cluster *cluster, const struct group *group,
-                     const struct group_view *view, const struct replica *replica)
+                     const struct replica *replica)
 {
     return replica->role == REPLICA_VOTER && replica->node != cluster->config.node &&
            !clocks_skewed_node(cluster, replica->node) &&
-           is_heard(cluster, group, replica->number) &&
-           group_match(group, replica->number) >= view->commit_index;
+           is_heard(cluster, group, replica->number) && group_caught_up(group, replica->number);
 }
 
 static void hand_to(struct cluster *cluster, struct group *group, uint64_t replica)
@@ -123,11 +123,11 @@ static void look_at(const struct cluster *cluster, const struct group *group,
             .role = replica->role,
             .stays =
                 placed != NULL ? !placed->leaving : !placement_was_allocated(placement, number),
-            .current = leads || (is_heard(cluster, group, number) &&
-                                 group_match(group, number) >= view->commit_index),
+            .current =
+                leads || (is_heard(cluster, group, number) && group_caught_up(group, number)),
             .dead = membership_gone(cluster, replica->node),
             .leads = leads,
-            .can_lead = can_lead(cluster, group, view, replica),
+            .can_lead = can_lead(cluster, group, replica),
         };
     }
 }
@@ -261,7 +261,7 @@ static void stand_aside(struct cluster *cluster, struct group *group, const stru
 {
     for (uint32_t i = 0; i < view->replica_count; i++) {
         const struct replica *replica = &view->replicas[i];
-        if (!is_passive(cluster, replica->node) && can_lead(cluster, group, view, replica)) {
+        if (!is_passive(cluster, replica->node) && can_lead(cluster, group, replica)) {
             hand_to(cluster, group, replica->number);
             return;
         }
@@ -275,7 +275,7 @@ static void spread(struct cluster *cluster, struct range_replica *local,
     if (cluster->config.spread_after_ms == 0 || now_ms < local->spread_after_ms)
         return;
     const struct replica *preferred = preferred_leader(cluster, view, local->replica.number);
-    if (preferred == NULL || !can_lead(cluster, local->replica.group, view, preferred))
+    if (preferred == NULL || !can_lead(cluster, local->replica.group, preferred))
         return;
     hand_to_with_backoff(cluster, local->replica.group, preferred->number, &local->spread_after_ms);
 }
@@ -295,7 +295,7 @@ static void lead_system_from_zone(struct cluster *cluster, struct group *group,
         return;
     for (uint32_t i = 0; i < view->replica_count; i++) {
         const struct replica *replica = &view->replicas[i];
-        if (planning_prefers(cluster, replica->node) && can_lead(cluster, group, view, replica)) {
+        if (planning_prefers(cluster, replica->node) && can_lead(cluster, group, replica)) {
             hand_to_with_backoff(cluster, group, replica->number, &growing->system_after_ms);
             return;
         }
@@ -333,7 +333,7 @@ static const struct replica *successor(const struct cluster *cluster, const stru
                                        const struct group_view *view)
 {
     for (uint32_t i = 0; i < view->replica_count; i++) {
-        if (can_lead(cluster, group, view, &view->replicas[i]))
+        if (can_lead(cluster, group, &view->replicas[i]))
             return &view->replicas[i];
     }
     return NULL;
@@ -361,7 +361,8 @@ static bool leads_with_successor(const struct cluster *cluster, const struct gro
 
 bool grow_handing_over(const struct cluster *cluster)
 {
-    if (!cluster->stopping || cluster_now_ms(cluster) - cluster->stopping_ms >= HAND_OVER_MS)
+    if (!cluster->stopping || cluster_now_ms(cluster) - cluster->stopping_ms >=
+                                  timeouts_extend(&cluster->timeouts, HAND_OVER_MS, 4))
         return false;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = replicas_at(cluster, i);

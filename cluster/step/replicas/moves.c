@@ -222,7 +222,9 @@ bool moves_system_replica_isolated(const struct cluster *cluster)
     const struct moves *moves = &cluster->moves;
     return cluster->system_replica != NULL &&
            (cluster->levels.marked >= LEVEL_MOVES || cluster_settings(cluster) == NULL) &&
-           moves->led_ms != 0 && cluster_now_ms(cluster) - moves->led_ms >= LOST_MS;
+           moves->led_ms != 0 &&
+           cluster_now_ms(cluster) - moves->led_ms >=
+               timeouts_extend(&cluster->timeouts, LOST_MS, TIMEOUTS_FAILOVER_TRIPS);
 }
 
 uint64_t moves_state_source(const struct cluster *cluster)

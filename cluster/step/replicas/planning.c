@@ -113,7 +113,8 @@ static bool is_unled(struct cluster *cluster, uint32_t range)
     uint64_t *led_ms = &cluster->planning.led_ms[range];
     if (membership_hint(cluster, range) != 0 || cluster_leads(cluster, range, &term))
         *led_ms = now_ms;
-    return now_ms - *led_ms >= UNLED_MS;
+    return now_ms - *led_ms >=
+           timeouts_extend(&cluster->timeouts, UNLED_MS, TIMEOUTS_FAILOVER_TRIPS);
 }
 
 /* Collects the planner's input: eligible members, their liveness, and leaderless ranges. */

@@ -129,6 +129,7 @@ enum status replicas_add(struct cluster *cluster, uint32_t number, uint64_t repl
         .tail_bytes_max = cluster->config.tail_bytes_max,
         .whole_log_max = cluster->config.tail_bytes_max / WHOLE_LOG_PART,
         .flow = &cluster->flow,
+        .timeouts = &cluster->timeouts,
     };
     struct group *group = group_new(&config);
     if (group == NULL)

@@ -122,8 +122,10 @@ enum status restore_group(struct cluster *cluster, const struct restored_group *
         if (entry->type == ENTRY_COMMAND &&
             record_decode(&record, entry->data, entry->bytes) == STATUS_OK) {
             note_stamp(cluster, record.stamp);
-            if (restored->group == GROUP_SYSTEM)
+            if (restored->group == GROUP_SYSTEM) {
                 last_addresses_note(cluster, restored->first + i, &record);
+                round_trip_restored(cluster, &record);
+            }
         }
         status = group_restore(group, entry);
     }

@@ -4,7 +4,6 @@
 
 #include "cluster/base/hash.h"
 #include "cluster/step/requests/join_quota.h"
-#include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query.h"
@@ -32,7 +31,8 @@ static bool awaits_place(struct cluster *cluster, struct range_replica *local,
     const enum join_quota quota =
         join_quota_obtain(cluster, local, waiting->correction.hunt, waited_ms(cluster, waiting));
     waiting->exhausted = quota == JOIN_QUOTA_EXHAUSTED;
-    return quota == JOIN_QUOTA_PENDING && waited_ms(cluster, waiting) < HOLD_MS;
+    return quota == JOIN_QUOTA_PENDING &&
+           waited_ms(cluster, waiting) < cluster->timeouts.request_ms;
 }
 
 /* Returns false if the correction cannot be proposed yet. */
@@ -103,7 +103,7 @@ bool corrections_applied(struct cluster *cluster, struct waiter *waiter,
         return false;
     if (applied->corrected->status == STATUS_TOO_LARGE && !waiting->exhausted) {
         waiting->lacks_place = true;
-        if (waited_ms(cluster, waiting) < HOLD_MS)
+        if (waited_ms(cluster, waiting) < cluster->timeouts.request_ms)
             return false;
         query_reject(cluster, waiter->token, STATUS_NOT_LEADER); /* of the system group */
         return true;

@@ -12,11 +12,13 @@ bool cluster_system_current(const struct cluster *cluster)
     return stale_reads_system_within(cluster, CURRENT_MS);
 }
 
-/* Half the delay before reuse; the rest is the margin for detecting a partition. */
+/* Half the delay before reuse; the rest is the margin for detecting a partition. Detection takes
+ * longer between regions, which shortens the lease. */
 static bool has_lease(const struct cluster *cluster)
 {
-    const uint64_t epoch_ms = cluster_settings(cluster)->epoch_ms;
-    return stale_reads_system_within(cluster, epoch_ms * BOARDS_KEPT / 2);
+    const uint64_t half_ms = (uint64_t)cluster_settings(cluster)->epoch_ms * BOARDS_KEPT / 2;
+    const uint64_t slower_ms = timeouts_extend(&cluster->timeouts, 0, TIMEOUTS_FAILOVER_TRIPS);
+    return stale_reads_system_within(cluster, half_ms > slower_ms ? half_ms - slower_ms : 0);
 }
 
 /* A replica that merely lags behind the system state proves nothing. */

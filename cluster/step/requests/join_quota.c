@@ -72,7 +72,8 @@ enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica 
     const struct quota_request_message request = {
         .range = local->replica.number, .hunt = number, .entered = count_used(local, hunt)};
     if (hunt_quota_due(cluster->system, hunt, request.range, request.entered) == 0) {
-        const bool waits = hunt_quota_reused(hunt) && waited_ms < RELEASE_MS &&
+        const bool waits = hunt_quota_reused(hunt) &&
+                           waited_ms < timeouts_extend(&cluster->timeouts, RELEASE_MS, 3) &&
                            cluster->player_commands.count <= RELEASE_WAITING_MAX;
         return waits ? JOIN_QUOTA_PENDING : JOIN_QUOTA_EXHAUSTED;
     }

@@ -137,7 +137,7 @@ static void begin(struct cluster *cluster, const struct local_replica *ours,
         .base = base,
         .writer = writer,
         .moved_ms = cluster_now_ms(cluster),
-        .timeout_ms = AGAIN_MS,
+        .timeout_ms = timeouts_extend(&cluster->timeouts, AGAIN_MS, 2),
         .in_turn = send->in_turn,
         .rotation = send->rotation,
     };
@@ -180,9 +180,11 @@ static bool leads_still(const struct cluster *cluster)
     return group_role(group) == GROUP_LEADER && group_term(group) == cluster->snapshot_send.term;
 }
 
-static void set_timeout(struct snapshot_send *send, uint64_t ms)
+static void set_timeout(struct cluster *cluster, uint64_t ms)
 {
-    send->timeout_ms = ms < AGAIN_MS ? AGAIN_MS : ms > AGAIN_MS_MAX ? AGAIN_MS_MAX : ms;
+    const uint64_t min_ms = timeouts_extend(&cluster->timeouts, AGAIN_MS, 2);
+    const uint64_t max_ms = timeouts_extend(&cluster->timeouts, AGAIN_MS_MAX, 8);
+    cluster->snapshot_send.timeout_ms = ms < min_ms ? min_ms : ms > max_ms ? max_ms : ms;
 }
 
 void snapshot_send_tick(struct cluster *cluster)
@@ -203,7 +205,7 @@ void snapshot_send_tick(struct cluster *cluster)
     if (send->active && send->sent > send->taken && now_ms - send->sent_ms >= send->timeout_ms &&
         now_ms - send->moved_ms >= send->timeout_ms) {
         send->sent = send->taken;
-        set_timeout(send, 2 * send->timeout_ms);
+        set_timeout(cluster, 2 * send->timeout_ms);
     }
     if (!send->active && !cluster->stopping && now_ms >= send->rotation.after_ms)
         look_for_one(cluster);
@@ -293,7 +295,7 @@ void snapshot_send_acked(struct cluster *cluster, uint64_t node,
     forget_chunks(send, message->chunks);
     if (send->sent < send->taken)
         send->sent = send->taken;
-    set_timeout(send, 3 * (cluster_now_ms(cluster) - send->moved_ms));
+    set_timeout(cluster, 3 * (cluster_now_ms(cluster) - send->moved_ms));
     send->moved_ms = cluster_now_ms(cluster);
 }
 
