@@ -20,6 +20,16 @@ static void write_part(const struct summary_part_message *part, struct writer *w
         put_bytes(writer, part->data, part->bytes);
 }
 
+static void write_pull(const struct pull_message *pull, struct writer *writer)
+{
+    put_u32(writer, pull->range);
+    put_u64(writer, pull->epoch);
+    if (!pull->has_base)
+        return;
+    put_u64(writer, pull->base_epoch);
+    put_u64(writer, pull->base_digest);
+}
+
 void peer_summary_write(const struct message *message, struct writer *writer)
 {
     switch (message->kind) {
@@ -28,8 +38,7 @@ void peer_summary_write(const struct message *message, struct writer *writer)
         put_bytes(writer, message->summary.data, message->summary.bytes);
         return;
     case MESSAGE_PULL:
-        put_u32(writer, message->pull.range);
-        put_u64(writer, message->pull.epoch);
+        write_pull(&message->pull, writer);
         return;
     case MESSAGE_SUMMARY_PART:
         write_part(&message->summary_part, writer);
@@ -49,6 +58,15 @@ static void read_place(struct summary_place *place, struct reader *reader)
     place->through = take_u64(reader);
     place->digest = take_u64(reader);
     place->offset = take_u32(reader);
+}
+
+static void read_pull(struct pull_message *pull, struct reader *reader)
+{
+    pull->range = take_u32(reader);
+    pull->epoch = take_u64(reader);
+    pull->has_base = reader_left(reader) > 0;
+    pull->base_epoch = pull->has_base ? take_u64(reader) : 0;
+    pull->base_digest = pull->has_base ? take_u64(reader) : 0;
 }
 
 static bool read_summary(struct summary_message *summary, struct reader *reader)
@@ -81,8 +99,7 @@ bool peer_summary_read(struct message *message, struct reader *reader)
     case MESSAGE_SUMMARY:
         return read_summary(&message->summary, reader);
     case MESSAGE_PULL:
-        message->pull.range = take_u32(reader);
-        message->pull.epoch = take_u64(reader);
+        read_pull(&message->pull, reader);
         return true;
     case MESSAGE_SUMMARY_PART:
         return read_part(&message->summary_part, reader);

@@ -2,7 +2,7 @@
  * is 0 if only the ledger is left.
  *
  *    SUMMARY            u8 whole, the summary's bytes
- *    PULL               u32 range, u64 epoch
+ *    PULL               u32 range, u64 epoch; optionally u64 base epoch, u64 base digest
  *    SUMMARY_PART_PULL  u32 range, u64 first epoch, u64 last epoch, u64 digest, u32 offset
  *    SUMMARY_PART       the same, u8 whole, u32 size of the summary, its bytes from the offset */
 #ifndef CAIRN_PROTO_PEER_SUMMARY_H

@@ -1,8 +1,11 @@
 cairn_sources(cairn_cluster
     global_board.c
+    global_hunt.c
     ledger.c
     ledgers.c
     merge.c
     settle.c
     settle_part.c
-    summary.c)
+    summary.c
+    summary_codec.c
+    summary_section.c)

@@ -1,80 +1,26 @@
 #include "cluster/epochs/global_board.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/base/hash.h"
+#include "cluster/epochs/digest.h"
 
-_Static_assert(GLOBAL_PLACES >= 2 * BOARD_TOP, "the map of players must stay half empty");
-_Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "scores are kept in 32 bits");
+#define HUNT_NUMBERS (UINT16_MAX + 1)
 
-/* A portable digest of integers. They are hashed as little-endian bytes, in blocks; each block's
- * digest seeds the next. */
-struct digest {
-    uint64_t value;
-    size_t used;
-    uint8_t block[4096];
+struct global_build {
+    struct global_board *board, *base;
+    /* The board that hunts are added to, first `board` and then its frozen one, and the hunts that
+     * it still lacks. */
+    struct global_board *target;
+    uint64_t lacking[HUNT_NUMBERS / 64];
+    uint32_t word; /* the words of `lacking` before this one are zero */
+    struct global_hunt_merge merge;
+    const struct summary_section **sections; /* of the hunt being merged, by range */
+    uint32_t changed_count;
+    uint32_t changed[]; /* the ranges whose boards differ from those in the base */
 };
 
-static void digest_flush(struct digest *digest)
-{
-    digest->value = hash_chain(digest->value, digest->block, digest->used);
-    digest->used = 0;
-}
-
-/* Unrolled so that compilers emit a single store: this runs for up to a million buckets. */
-static void digest_u64(struct digest *digest, uint64_t value)
-{
-    CHECK(digest->used + 8 <= sizeof digest->block);
-    uint8_t *place = digest->block + digest->used;
-    place[0] = (uint8_t)value;
-    place[1] = (uint8_t)(value >> 8);
-    place[2] = (uint8_t)(value >> 16);
-    place[3] = (uint8_t)(value >> 24);
-    place[4] = (uint8_t)(value >> 32);
-    place[5] = (uint8_t)(value >> 40);
-    place[6] = (uint8_t)(value >> 48);
-    place[7] = (uint8_t)(value >> 56);
-    digest->used += 8;
-    if (digest->used == sizeof digest->block)
-        digest_flush(digest);
-}
-
-static void digest_player(struct digest *digest, const struct player_id *player)
-{
-    for (unsigned half = 0; half < 2; half++) {
-        uint64_t value = 0;
-        for (unsigned i = 0; i < 8; i++)
-            value |= (uint64_t)player->bytes[8 * half + i] << (8 * i);
-        digest_u64(digest, value);
-    }
-}
-
-static uint64_t hunt_digest(const struct global_hunt *hunt)
-{
-    struct digest digest = {.value = 0};
-    digest_u64(&digest, hunt->hunt);
-    digest_u64(&digest, (uint64_t)hunt->ties);
-    digest_u64(&digest, hunt->players);
-    digest_u64(&digest, hunt->bucket_count);
-    for (uint32_t i = 0; i < hunt->bucket_count; i++)
-        digest_u64(&digest, (uint64_t)hunt->scores[i] << 32 | hunt->above[i]);
-    digest_u64(&digest, hunt->entry_count);
-    for (uint32_t i = 0; i < hunt->entry_count; i++) {
-        const struct global_entry *entry = &hunt->entries[i];
-        digest_u64(&digest, entry->rank);
-        digest_u64(&digest, (uint64_t)entry->entry.score);
-        digest_u64(&digest, entry->entry.hlc);
-        digest_u64(&digest, entry->entry.range);
-        digest_player(&digest, &entry->entry.player);
-    }
-    for (uint32_t i = 0; hunt->names != NULL && i < hunt->entry_count; i++)
-        digest_u64(&digest, hunt->entries[i].name);
-    digest_flush(&digest);
-    return hunt->names != NULL ? hash_chain(digest.value, hunt->names, hunt->names_bytes)
-                               : digest.value;
-}
+/* --- Boards ----------------------------------------------------------------------------------- */
 
 static uint64_t board_digest(const struct global_board *board)
 {
@@ -84,342 +30,19 @@ static uint64_t board_digest(const struct global_board *board)
     for (uint32_t i = 0; i < board->ranges - board->ranges_in; i++)
         digest_u64(&digest, board->missing[i]);
     for (uint32_t i = 0; i < board->hunt_count; i++) {
-        digest_u64(&digest, board->hunts[i].hunt);
-        digest_u64(&digest, board->hunts[i].digest);
+        digest_u64(&digest, board->hunts[i]->hunt);
+        digest_u64(&digest, board->hunts[i]->digest);
     }
     digest_flush(&digest);
     return digest.value;
 }
 
-/* Radix sort by the upper 32 bits (the score), in three passes of 11 bits. For the histograms of
- * many ranges this is faster than a comparison merge. `spare` is as long as `pairs`. Returns
- * whichever of the two holds the result. */
-#define DIGIT_BITS 11
-#define DIGITS     (1U << DIGIT_BITS)
-
-static uint64_t *sort_pairs(uint64_t *pairs, uint64_t *spare, size_t count)
+static void list_ranges(const struct global_input *input, struct global_board *board)
 {
-    for (unsigned shift = 32; shift < 64; shift += DIGIT_BITS) {
-        size_t starts[DIGITS] = {0};
-        for (size_t i = 0; i < count; i++)
-            starts[(pairs[i] >> shift) & (DIGITS - 1)]++;
-        size_t start = 0;
-        for (unsigned digit = 0; digit < DIGITS; digit++) {
-            const size_t size = starts[digit];
-            starts[digit] = start;
-            start += size;
-        }
-        for (size_t i = 0; i < count; i++)
-            spare[starts[(pairs[i] >> shift) & (DIGITS - 1)]++] = pairs[i];
-        uint64_t *sorted = spare;
-        spare = pairs;
-        pairs = sorted;
-    }
-    return pairs;
-}
-
-/* Selects a hunt's live or frozen board in the summaries. */
-struct section_key {
-    uint16_t hunt;
-    bool frozen;
-};
-
-/* Returns NULL if the summary is NULL or has no such section. */
-static const struct summary_hunt *section_of(const struct summary *summary, struct section_key key)
-{
-    if (summary == NULL)
-        return NULL;
-    if (!key.frozen)
-        return summary_hunt(summary, key.hunt);
-    const struct summary_freeze *freeze = summary_freeze(summary, key.hunt);
-    return freeze != NULL && freeze->has_board ? &freeze->board : NULL;
-}
-
-static struct section_key key_of(const struct global_hunt *hunt)
-{
-    return (struct section_key){.hunt = hunt->hunt, .frozen = hunt->awards != NULL};
-}
-
-/* A hunt's totals over all ranges. */
-struct sizes {
-    size_t buckets, entries;
-};
-
-static struct sizes add_sizes(const struct global_input *input, struct section_key key)
-{
-    struct sizes sizes = {.buckets = 0};
-    for (uint32_t range = 0; range < input->ranges; range++) {
-        const struct summary *summary = input->summaries[range];
-        const struct summary_hunt *part = section_of(summary, key);
-        if (part == NULL)
-            continue;
-        sizes.buckets += part->buckets;
-        sizes.entries += part->entries;
-    }
-    return sizes;
-}
-
-/* Collects the buckets of all ranges as score << 32 | players. */
-static void gather_pairs(const struct global_input *input, struct section_key key, uint64_t *pairs)
-{
-    size_t count = 0;
-    for (uint32_t range = 0; range < input->ranges; range++) {
-        const struct summary *summary = input->summaries[range];
-        const struct summary_hunt *part = section_of(summary, key);
-        if (part == NULL)
-            continue;
-        struct summary_cursor cursor;
-        struct board_bucket bucket;
-        summary_buckets(&cursor, summary, part);
-        while (summary_next_bucket(&cursor, &bucket))
-            pairs[count++] = (uint64_t)bucket.score << 32 | bucket.players;
-    }
-}
-
-/* Sums the pairs with equal scores, in place. */
-static uint32_t combine_pairs(uint64_t *pairs, size_t count)
-{
-    size_t combined = 0;
-    for (size_t i = 0; i < count; i++) {
-        if (combined > 0 && pairs[combined - 1] >> 32 == pairs[i] >> 32)
-            pairs[combined - 1] += pairs[i] & UINT32_MAX;
-        else
-            pairs[combined++] = pairs[i];
-    }
-    CHECK(combined <= UINT32_MAX);
-    return (uint32_t)combined;
-}
-
-static bool fill_histogram(struct global_hunt *hunt, const uint64_t *pairs, uint32_t count)
-{
-    hunt->scores = malloc(count * sizeof *hunt->scores + 1);
-    hunt->above = malloc(count * sizeof *hunt->above + 1);
-    if (hunt->scores == NULL || hunt->above == NULL)
-        return false;
-    hunt->bucket_count = count;
-    uint64_t above = 0;
-    for (uint32_t i = count; i-- > 0;) {
-        hunt->scores[i] = (uint32_t)(pairs[i] >> 32);
-        hunt->above[i] = (uint32_t)above;
-        above += pairs[i] & UINT32_MAX;
-    }
-    CHECK(above <= UINT32_MAX);
-    hunt->players = above;
-    return true;
-}
-
-static bool merge_histograms(const struct global_input *input, struct global_hunt *hunt,
-                             size_t count)
-{
-    uint64_t *pairs = calloc(2 * count + 1, sizeof *pairs);
-    if (pairs == NULL)
-        return false;
-    gather_pairs(input, key_of(hunt), pairs);
-    uint64_t *sorted = sort_pairs(pairs, pairs + count, count);
-    const bool filled = fill_histogram(hunt, sorted, combine_pairs(sorted, count));
-    free(pairs);
-    return filled;
-}
-
-/* One input of the k-way merge: a range's top list. */
-struct global_board_lane {
-    struct summary_cursor cursor;
-    struct board_entry entry;
-};
-
-/* Restores the heap property (best first) below `at`. */
-static void sift_down(struct global_board_lane *heap, uint32_t at, uint32_t count)
-{
-    const struct global_board_lane moving = heap[at];
-    for (;;) {
-        uint32_t child = 2 * at + 1;
-        if (child >= count)
-            break;
-        if (child + 1 < count &&
-            board_entry_compare(&heap[child + 1].entry, &heap[child].entry) < 0)
-            child++;
-        if (board_entry_compare(&heap[child].entry, &moving.entry) >= 0)
-            break;
-        heap[at] = heap[child];
-        at = child;
-    }
-    heap[at] = moving;
-}
-
-static uint32_t open_lanes(const struct global_input *input, struct section_key key,
-                           struct global_board_lane *lanes)
-{
-    uint32_t count = 0;
-    for (uint32_t range = 0; range < input->ranges; range++) {
-        const struct summary *summary = input->summaries[range];
-        const struct summary_hunt *part = section_of(summary, key);
-        if (part == NULL)
-            continue;
-        summary_entries(&lanes[count].cursor, summary, part);
-        if (summary_next_entry(&lanes[count].cursor, &lanes[count].entry))
-            count++;
-    }
-    for (uint32_t i = count / 2; i-- > 0;)
-        sift_down(lanes, i, count);
-    return count;
-}
-
-static void place_player(struct global_hunt *hunt, const struct player_id *player, uint32_t at)
-{
-    uint64_t place = hash_player(player) % GLOBAL_PLACES;
-    while (hunt->places[place] != 0)
-        place = (place + 1) % GLOBAL_PLACES;
-    hunt->places[place] = (uint16_t)(at + 1);
-}
-
-static void add_entry(struct global_hunt *hunt, const struct board_entry *entry)
-{
-    const uint32_t at = hunt->entry_count++;
-    uint64_t rank = at + UINT64_C(1);
-    if (hunt->ties == TIES_SHARED && at > 0 && hunt->entries[at - 1].entry.score == entry->score)
-        rank = hunt->entries[at - 1].rank;
-    hunt->entries[at] = (struct global_entry){.rank = rank, .entry = *entry};
-    place_player(hunt, &entry->player, at);
-}
-
-/* Copies the cursor's name to the last entry. The buffer grows by doubling; offset 0 is reserved
- * for "no name". Returns false if out of memory. */
-static bool add_name(struct global_hunt *hunt, const struct summary_cursor *cursor,
-                     size_t *capacity)
-{
-    const size_t needed = hunt->names_bytes + cursor->name_bytes + 2U;
-    if (cursor->name_bytes == 0)
-        return true;
-    if (needed > *capacity) {
-        const size_t grown = 2 * needed + 1024;
-        char *names = realloc(hunt->names, grown);
-        if (names == NULL)
-            return false;
-        hunt->names = names;
-        *capacity = grown;
-    }
-    if (hunt->names_bytes == 0)
-        hunt->names[hunt->names_bytes++] = '\0';
-    hunt->entries[hunt->entry_count - 1].name = (uint32_t)hunt->names_bytes;
-    memcpy(hunt->names + hunt->names_bytes, cursor->name, cursor->name_bytes);
-    hunt->names_bytes += cursor->name_bytes;
-    hunt->names[hunt->names_bytes++] = '\0';
-    return true;
-}
-
-static bool merge_entries(const struct global_input *input, struct global_hunt *hunt,
-                          size_t capacity)
-{
-    struct global_board_lane *lanes = malloc(input->ranges * sizeof *lanes);
-    hunt->entries = calloc(capacity + 1, sizeof *hunt->entries);
-    if (lanes == NULL || hunt->entries == NULL) {
-        free(lanes);
-        return false;
-    }
-    uint32_t count = open_lanes(input, key_of(hunt), lanes);
-    size_t names_capacity = 0;
-    bool fits = true;
-    while (count > 0 && hunt->entry_count < capacity && fits) {
-        add_entry(hunt, &lanes[0].entry);
-        fits = add_name(hunt, &lanes[0].cursor, &names_capacity);
-        if (!summary_next_entry(&lanes[0].cursor, &lanes[0].entry))
-            lanes[0] = lanes[--count];
-        if (count > 0)
-            sift_down(lanes, 0, count);
-    }
-    free(lanes);
-    return fits;
-}
-
-/* Finds the hunt's tie rule. Returns false if the ranges disagree. */
-static bool find_ties(const struct global_input *input, struct section_key key, enum ties *ret_ties)
-{
-    const struct summary_hunt *first = NULL;
-    for (uint32_t range = 0; range < input->ranges; range++) {
-        const struct summary *summary = input->summaries[range];
-        const struct summary_hunt *part = section_of(summary, key);
-        if (part == NULL)
-            continue;
-        if (first == NULL)
-            first = part;
-        if (part->ties != first->ties)
-            return false;
-    }
-    CHECK(first != NULL);
-    *ret_ties = first->ties;
-    return true;
-}
-
-/* Bitmap of the hunt numbers that occur in any summary. */
-struct hunt_set {
-    uint64_t bits[65536 / 64];
-};
-
-static uint32_t find_hunts(const struct global_input *input, struct hunt_set *set)
-{
-    memset(set, 0, sizeof *set);
-    uint32_t count = 0;
-    for (uint32_t range = 0; range < input->ranges; range++) {
-        const struct summary *summary = input->summaries[range];
-        for (uint32_t i = 0; summary != NULL && i < summary->hunt_count; i++) {
-            const uint16_t number = summary->hunts[i].hunt;
-            const uint64_t bit = UINT64_C(1) << (number % 64);
-            count += (set->bits[number / 64] & bit) == 0;
-            set->bits[number / 64] |= bit;
-        }
-    }
-    return count;
-}
-
-static struct global_hunt *add_hunt(struct global_board *board, uint16_t number)
-{
-    struct global_hunt *hunt = &board->hunts[board->hunt_count++];
-    hunt->hunt = number;
-    return hunt;
-}
-
-static enum status merge_hunt(const struct global_input *input, struct global_board *board,
-                              struct global_hunt *hunt)
-{
-    if (!find_ties(input, key_of(hunt), &hunt->ties))
-        return STATUS_CORRUPT;
-    const struct sizes sizes = add_sizes(input, key_of(hunt));
-    const size_t capacity = sizes.entries < BOARD_TOP ? sizes.entries : BOARD_TOP;
-    if (!merge_histograms(input, hunt, sizes.buckets) || !merge_entries(input, hunt, capacity))
-        return STATUS_NO_MEMORY;
-    hunt->digest = hunt_digest(hunt);
-    board->bytes += sizeof *hunt + capacity * sizeof *hunt->entries + hunt->names_bytes +
-                    hunt->bucket_count * (sizeof *hunt->scores + sizeof *hunt->above);
-    return STATUS_OK;
-}
-
-static enum status merge_hunts(const struct global_input *input, struct global_board *board)
-{
-    struct hunt_set set;
-    const uint32_t count = find_hunts(input, &set);
-    board->hunts = calloc(count + 1, sizeof *board->hunts);
-    if (board->hunts == NULL)
-        return STATUS_NO_MEMORY;
-    for (uint32_t number = 0; number < 65536; number++) {
-        if ((set.bits[number / 64] >> (number % 64) & 1) == 0)
-            continue;
-        const enum status status = merge_hunt(input, board, add_hunt(board, (uint16_t)number));
-        if (status != STATUS_OK)
-            return status;
-    }
-    return STATUS_OK;
-}
-
-static bool list_ranges(const struct global_input *input, struct global_board *board)
-{
-    board->missing = calloc(input->ranges, sizeof *board->missing);
-    board->summaries = calloc(input->ranges, sizeof *board->summaries);
-    if (board->missing == NULL || board->summaries == NULL)
-        return false;
     uint32_t missing = 0;
     board->settled_next = UINT64_MAX;
     for (uint32_t range = 0; range < input->ranges; range++) {
-        const struct summary *summary = input->summaries[range];
+        struct summary *summary = input->summaries[range];
         if (summary == NULL) {
             board->missing[missing++] = range;
             continue;
@@ -428,113 +51,42 @@ static bool list_ranges(const struct global_input *input, struct global_board *b
         const uint64_t settled_next = summary->settled_any ? summary->settled_through + 1 : 0;
         if (settled_next < board->settled_next)
             board->settled_next = settled_next;
-        board->summaries[board->ranges_in++] = (struct global_summary){
-            .range = range, .bytes = summary->size, .digest = summary->digest};
+        board->summaries[range] = summary_hold(summary);
     }
+    board->ranges_in = input->ranges - missing;
     board->complete = missing == 0;
-    board->bytes =
-        sizeof *board + input->ranges * (sizeof *board->missing + sizeof *board->summaries);
-    return true;
 }
 
-static void board_destroy(struct global_board *board)
+static size_t board_size(uint32_t ranges, uint32_t hunts)
 {
-    for (uint32_t i = 0; i < board->hunt_count; i++) {
-        free(board->hunts[i].scores);
-        free(board->hunts[i].above);
-        free(board->hunts[i].entries);
-        free(board->hunts[i].names);
-        free(board->hunts[i].awards);
-    }
-    free(board->hunts);
-    free(board->missing);
-    free(board->summaries);
-    free(board);
+    return sizeof(struct global_board) + hunts * sizeof(struct global_hunt *) +
+           ranges * (sizeof(struct summary *) + sizeof(uint32_t));
 }
 
-/* Returns a board without hunts, or NULL if out of memory. */
-static struct global_board *board_begin(const struct global_input *input)
+/* Returns a board with space for its hunts, and its lists in the same block, or NULL. */
+static struct global_board *board_begin(const struct global_input *input, uint32_t hunts)
 {
-    struct global_board *board = calloc(1, sizeof *board);
+    struct global_board *board = calloc(1, board_size(input->ranges, hunts));
     if (board == NULL)
         return NULL;
     atomic_init(&board->references, 1);
     board->from = input->from;
     board->through = input->through;
     board->ranges = input->ranges;
-    if (list_ranges(input, board))
-        return board;
-    board_destroy(board);
-    return NULL;
+    board->hunts = (struct global_hunt **)(board + 1);
+    board->summaries = (struct summary **)(board->hunts + hunts);
+    board->missing = (uint32_t *)(board->summaries + input->ranges);
+    list_ranges(input, board);
+    return board;
 }
 
-/* Ranges reach LEVEL_FROZEN_FIXED at different times, so only some may have a frozen board. */
-static bool all_have_frozen(const struct global_input *input, const struct summary_freeze *wanted)
+static void board_destroy(struct global_board *board)
 {
-    for (uint32_t range = 0; range < input->ranges; range++) {
-        const struct summary_freeze *freeze = summary_freeze(input->summaries[range], wanted->hunt);
-        if (freeze == NULL || !freeze->has_board || freeze->last != wanted->last)
-            return false;
-    }
-    return true;
-}
-
-static enum status merge_frozen_hunt(const struct global_input *input, struct global_board *frozen,
-                                     const struct summary_freeze *freeze)
-{
-    struct global_hunt *hunt = add_hunt(frozen, freeze->hunt);
-    hunt->frozen_last = freeze->last;
-    hunt->awards = calloc(TREASURE_NUMBERS_MAX, sizeof *hunt->awards);
-    if (hunt->awards == NULL)
-        return STATUS_NO_MEMORY;
-    frozen->bytes += TREASURE_NUMBERS_MAX * sizeof *hunt->awards;
-    for (uint32_t range = 0; range < input->ranges; range++) {
-        const struct summary *summary = input->summaries[range];
-        summary_add_awards(summary, summary_freeze(summary, hunt->hunt), hunt->awards);
-    }
-    return merge_hunt(input, frozen, hunt);
-}
-
-static enum status merge_frozen(const struct global_input *input, struct global_board *board)
-{
-    const struct summary *first = input->summaries[0];
-    const struct summary_freeze *freezes[HUNTS_MAX];
-    uint32_t count = 0;
-    for (uint32_t i = 0; board->complete && i < first->freeze_count; i++) {
-        if (all_have_frozen(input, &first->freezes[i]))
-            freezes[count++] = &first->freezes[i];
-    }
-    if (count == 0)
-        return STATUS_OK;
-    struct global_board *frozen = board->frozen = board_begin(input);
-    if (frozen == NULL)
-        return STATUS_NO_MEMORY;
-    frozen->hunts = calloc(count, sizeof *frozen->hunts);
-    enum status status = frozen->hunts != NULL ? STATUS_OK : STATUS_NO_MEMORY;
-    for (uint32_t i = 0; i < count && status == STATUS_OK; i++)
-        status = merge_frozen_hunt(input, frozen, freezes[i]);
-    board->bytes += frozen->bytes;
-    return status;
-}
-
-enum status global_board_new(const struct global_input *input, struct global_board **ret_board)
-{
-    CHECK(input->ranges > 0);
-    CHECK(input->ranges <= RANGES_MAX);
-    CHECK(input->from <= input->through);
-    struct global_board *board = board_begin(input);
-    if (board == NULL)
-        return STATUS_NO_MEMORY;
-    enum status status = merge_hunts(input, board);
-    if (status == STATUS_OK)
-        status = merge_frozen(input, board);
-    if (status != STATUS_OK) {
-        global_board_release(board);
-        return status;
-    }
-    board->digest = board_digest(board);
-    *ret_board = board;
-    return STATUS_OK;
+    for (uint32_t i = 0; i < board->hunt_count; i++)
+        global_hunt_release(board->hunts[i]);
+    for (uint32_t range = 0; range < board->ranges; range++)
+        summary_release(board->summaries[range]);
+    free(board);
 }
 
 struct global_board *global_board_hold(struct global_board *board)
@@ -558,46 +110,31 @@ void global_board_release(struct global_board *board)
     }
 }
 
+static struct global_hunt *find_hunt(const struct global_board *board, uint16_t hunt)
+{
+    for (uint32_t i = 0; board != NULL && i < board->hunt_count; i++) {
+        if (board->hunts[i]->hunt == hunt)
+            return board->hunts[i];
+    }
+    return NULL;
+}
+
 const struct global_hunt *global_board_hunt(const struct global_board *board, uint16_t hunt)
 {
-    for (uint32_t i = 0; i < board->hunt_count; i++) {
-        if (board->hunts[i].hunt == hunt)
-            return &board->hunts[i];
-    }
-    return NULL;
+    return find_hunt(board, hunt);
 }
 
-const struct global_entry *global_hunt_entry(const struct global_hunt *hunt,
-                                             const struct player_id *player)
+size_t global_board_memory(const struct global_board *board, const struct global_board *other)
 {
-    uint64_t place = hash_player(player) % GLOBAL_PLACES;
-    for (; hunt->places[place] != 0; place = (place + 1) % GLOBAL_PLACES) {
-        const struct global_entry *entry = &hunt->entries[hunt->places[place] - 1];
-        if (player_id_equal(&entry->entry.player, player))
-            return entry;
+    size_t bytes = 0;
+    for (; board != NULL; board = board->frozen, other = other != NULL ? other->frozen : NULL) {
+        bytes += board_size(board->ranges, board->hunt_count);
+        for (uint32_t i = 0; i < board->hunt_count; i++) {
+            const struct global_hunt *hunt = board->hunts[i];
+            bytes += hunt != find_hunt(other, hunt->hunt) ? hunt->bytes : 0;
+        }
     }
-    return NULL;
-}
-
-const char *global_entry_name(const struct global_hunt *hunt, const struct global_entry *entry)
-{
-    return entry->name != 0 ? hunt->names + entry->name : NULL;
-}
-
-/* Counts the players with a higher score. Accepts any score. */
-static uint64_t count_above(const struct global_hunt *hunt, int64_t score)
-{
-    uint32_t low = 0, high = hunt->bucket_count; /* find the first higher bucket */
-    while (low < high) {
-        const uint32_t middle = low + (high - low) / 2;
-        if ((int64_t)hunt->scores[middle] > score)
-            high = middle;
-        else
-            low = middle + 1;
-    }
-    if (low == 0)
-        return hunt->players;
-    return hunt->above[low - 1];
+    return bytes;
 }
 
 uint64_t global_board_rank(const struct global_board *board, uint16_t hunt, int64_t score,
@@ -607,5 +144,221 @@ uint64_t global_board_rank(const struct global_board *board, uint16_t hunt, int6
     if (found == NULL)
         return 0;
     const struct global_entry *entry = player != NULL ? global_hunt_entry(found, player) : NULL;
-    return entry != NULL ? entry->rank : count_above(found, score) + 1;
+    return entry != NULL ? entry->rank : global_hunt_above(found, score) + 1;
+}
+
+/* --- Building --------------------------------------------------------------------------------- */
+
+static void find_changed(struct global_build *build, const struct global_input *input)
+{
+    for (uint32_t range = 0; range < input->ranges; range++) {
+        const struct summary *now = input->summaries[range];
+        const struct summary *before = input->base != NULL ? input->base->summaries[range] : NULL;
+        const bool both = now != NULL && before != NULL;
+        if (both ? !summary_boards_equal(now->boards, before->boards) : now != before)
+            build->changed[build->changed_count++] = range;
+    }
+}
+
+/* Returns false if the hunt was noted before. */
+static bool note_lacking(struct global_build *build, uint16_t hunt)
+{
+    const uint64_t bit = UINT64_C(1) << (hunt % 64);
+    const bool first = (build->lacking[hunt / 64] & bit) == 0;
+    build->lacking[hunt / 64] |= bit;
+    return first;
+}
+
+/* Notes the hunts that can occur in a summary, and returns their count. Those of the unchanged
+ * ranges are all in the base. */
+static uint32_t note_live_hunts(struct global_build *build, const struct global_input *input)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; input->base != NULL && i < input->base->hunt_count; i++)
+        count += note_lacking(build, input->base->hunts[i]->hunt);
+    for (uint32_t i = 0; i < build->changed_count; i++) {
+        const struct summary *summary = input->summaries[build->changed[i]];
+        for (uint32_t n = 0; summary != NULL && n < summary->boards->hunt_count; n++)
+            count += note_lacking(build, summary->boards->hunts[n]->hunt);
+    }
+    return count;
+}
+
+struct global_build *global_build_new(const struct global_input *input)
+{
+    CHECK(input->ranges > 0);
+    CHECK(input->ranges <= RANGES_MAX);
+    CHECK(input->from <= input->through);
+    CHECK(input->base == NULL || input->base->ranges == input->ranges);
+    struct global_build *build = calloc(1, sizeof *build + input->ranges * sizeof(uint32_t));
+    if (build == NULL)
+        return NULL;
+    build->base = input->base != NULL ? global_board_hold(input->base) : NULL;
+    find_changed(build, input);
+    build->board = build->target = board_begin(input, note_live_hunts(build, input));
+    build->sections = calloc(input->ranges, sizeof(struct summary_section *));
+    if (build->board != NULL && build->sections != NULL)
+        return build;
+    global_build_free(build);
+    return NULL;
+}
+
+void global_build_free(struct global_build *build)
+{
+    if (build == NULL)
+        return;
+    global_hunt_merge_fini(&build->merge);
+    global_board_release(build->board);
+    global_board_release(build->base);
+    free(build->sections);
+    free(build);
+}
+
+/* Ranges reach LEVEL_FROZEN_FIXED at different times, so only some may have a frozen board. */
+static bool all_have_frozen(const struct global_board *board, const struct summary_freeze *wanted)
+{
+    for (uint32_t range = 0; range < board->ranges; range++) {
+        const struct summary_freeze *freeze = summary_freeze(board->summaries[range], wanted->hunt);
+        if (freeze == NULL || freeze->board == NULL || freeze->last != wanted->last)
+            return false;
+    }
+    return true;
+}
+
+/* Makes the frozen board the target, unless there is none. Returns false if out of memory. */
+static bool begin_frozen(struct global_build *build)
+{
+    struct global_board *board = build->board;
+    if (!board->complete)
+        return true;
+    const struct summary_boards *first = board->summaries[0]->boards;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < first->freeze_count; i++) {
+        if (all_have_frozen(board, &first->freezes[i]))
+            count += note_lacking(build, first->freezes[i].hunt);
+    }
+    if (count == 0)
+        return true;
+    const struct global_input input = {.from = board->from,
+                                       .through = board->through,
+                                       .ranges = board->ranges,
+                                       .summaries = board->summaries};
+    build->word = 0;
+    build->target = board->frozen = board_begin(&input, count);
+    return board->frozen != NULL;
+}
+
+/* Takes the lowest of the target's lacking hunts. Returns false if there is none. */
+static bool next_lacking(struct global_build *build, uint16_t *ret_hunt)
+{
+    for (; build->word < HUNT_NUMBERS / 64; build->word++) {
+        uint64_t *bits = &build->lacking[build->word];
+        if (*bits == 0)
+            continue;
+        *ret_hunt = (uint16_t)(64 * build->word + (uint32_t)__builtin_ctzll(*bits));
+        *bits &= *bits - 1;
+        return true;
+    }
+    return false;
+}
+
+static const struct summary_section *section_of(const struct summary *summary, uint16_t hunt,
+                                                bool frozen)
+{
+    return frozen ? summary_frozen_hunt(summary, hunt) : summary_hunt(summary, hunt);
+}
+
+/* Returns the base's board of the hunt if it was merged from the same sections, or else NULL. */
+static struct global_hunt *find_unchanged(const struct global_build *build, uint16_t number,
+                                          const struct global_hunt_input *input)
+{
+    const struct global_board *base = build->base;
+    if (base == NULL)
+        return NULL;
+    struct global_hunt *hunt = find_hunt(input->frozen ? base->frozen : base, number);
+    if (hunt == NULL || hunt->frozen_last != input->frozen_last)
+        return NULL;
+    for (uint32_t i = 0; i < build->changed_count; i++) {
+        const uint32_t range = build->changed[i];
+        if (!summary_section_equal(
+                section_of(build->board->summaries[range], number, input->frozen),
+                section_of(base->summaries[range], number, input->frozen)))
+            return NULL;
+    }
+    return hunt;
+}
+
+/* Shares the hunt with the base, starts its merge, or skips it if it has been deleted. */
+static enum status begin_hunt(struct global_build *build, uint16_t number, size_t *work)
+{
+    struct global_board *target = build->target;
+    const bool frozen = target != build->board;
+    const struct global_hunt_input input = {
+        .sections = build->sections,
+        .ranges = target->ranges,
+        .frozen = frozen,
+        .frozen_last = frozen ? summary_freeze(target->summaries[0], number)->last : 0,
+    };
+    *work += build->changed_count;
+    struct global_hunt *unchanged = find_unchanged(build, number, &input);
+    if (unchanged != NULL) {
+        target->hunts[target->hunt_count++] = global_hunt_hold(unchanged);
+        return STATUS_OK;
+    }
+    bool any = false;
+    for (uint32_t range = 0; range < target->ranges; range++) {
+        build->sections[range] = section_of(target->summaries[range], number, frozen);
+        any |= build->sections[range] != NULL;
+    }
+    return any ? global_hunt_merge_init(&build->merge, &input) : STATUS_OK;
+}
+
+static enum status continue_hunt(struct global_build *build, size_t *work)
+{
+    struct global_hunt *hunt;
+    const enum status status = global_hunt_merge_step(&build->merge, work, &hunt);
+    if (hunt != NULL) {
+        build->target->hunts[build->target->hunt_count++] = hunt;
+        global_hunt_merge_fini(&build->merge);
+    }
+    return status;
+}
+
+/* Takes the next hunt of the live board, or else of the frozen one. STATUS_NOT_FOUND: none is left.
+ */
+static enum status begin_next(struct global_build *build, size_t *work)
+{
+    uint16_t number;
+    if (next_lacking(build, &number))
+        return begin_hunt(build, number, work);
+    if (build->target != build->board)
+        return STATUS_NOT_FOUND;
+    if (!begin_frozen(build))
+        return STATUS_NO_MEMORY;
+    return build->target != build->board ? STATUS_OK : STATUS_NOT_FOUND;
+}
+
+enum status global_build_step(struct global_build *build, size_t *work, size_t work_max,
+                              struct global_board **ret_board)
+{
+    *ret_board = NULL;
+    enum status status = STATUS_OK;
+    while (status == STATUS_OK && *work < work_max)
+        status = build->merge.hunt != NULL ? continue_hunt(build, work) : begin_next(build, work);
+    if (status != STATUS_NOT_FOUND)
+        return status;
+    build->board->digest = board_digest(build->board);
+    *ret_board = global_board_hold(build->board);
+    return STATUS_OK;
+}
+
+enum status global_board_new(const struct global_input *input, struct global_board **ret_board)
+{
+    struct global_build *build = global_build_new(input);
+    if (build == NULL)
+        return STATUS_NO_MEMORY;
+    size_t work = 0;
+    const enum status status = global_build_step(build, &work, SIZE_MAX, ret_board);
+    global_build_free(build);
+    return status;
 }

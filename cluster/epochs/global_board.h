@@ -11,6 +11,9 @@
  * From LEVEL_FROZEN_FIXED on, a complete board holds a second one with the frozen boards of the
  * hunts that are frozen by then.
  *
+ * Only the hunts whose sections differ from those of a base board are merged; the others are shared
+ * with it. The result does not depend on the base.
+ *
  * A board is immutable and its reference count is atomic, so any thread may read it. */
 #ifndef CAIRN_CLUSTER_EPOCHS_GLOBAL_BOARD_H
 #define CAIRN_CLUSTER_EPOCHS_GLOBAL_BOARD_H
@@ -23,56 +26,23 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/ids.h"
 #include "cluster/base/status.h"
+#include "cluster/epochs/global_hunt.h"
 #include "cluster/epochs/summary.h"
 #include "cluster/hunt/board.h"
 #include "cluster/hunt/definition.h"
-
-struct global_entry {
-    uint64_t rank;
-    struct board_entry entry;
-    uint32_t name; /* offset into the hunt's `names`; 0: no name */
-};
-
-#define GLOBAL_PLACES 2048
-
-struct global_hunt {
-    uint16_t hunt;
-    enum ties ties;
-    uint64_t players;
-    uint32_t bucket_count;
-    uint32_t *scores; /* distinct scores, ascending */
-    uint32_t *above;  /* number of players above each score */
-    uint32_t entry_count;
-    struct global_entry *entries; /* the best BOARD_TOP, best first */
-    char *names; /* NUL-terminated, as of the epoch's end; NULL: no entry has a name */
-    size_t names_bytes;
-    /* Hashes number, ties, players, histogram, and entries with ranks and names; not the epoch. */
-    uint64_t digest;
-    /* Frozen boards only: the last public epoch, and the awards up to then by treasure number. */
-    uint64_t frozen_last;
-    uint32_t *awards;
-    uint16_t places[GLOBAL_PLACES]; /* hash table by player: entry index + 1; 0: free */
-};
-
-struct global_summary {
-    uint32_t range;
-    uint64_t bytes;
-    uint64_t digest;
-};
 
 struct global_board {
     atomic_uint references;
     uint64_t from, through; /* epochs covered; a partial board covers one */
     bool complete;
     uint32_t ranges, ranges_in;
-    uint32_t *missing;                /* ranges - ranges_in elements, ascending */
-    struct global_summary *summaries; /* ranges_in elements, sorted by range */
+    uint32_t *missing;          /* ranges - ranges_in elements, ascending */
+    struct summary **summaries; /* indexed by range, and held; NULL: missing */
     uint32_t hunt_count;
-    struct global_hunt *hunts;   /* sorted by number */
+    struct global_hunt **hunts;  /* sorted by number */
     uint64_t settled_next;       /* it counts the awards of all earlier epochs' claims */
     struct global_board *frozen; /* NULL: none */
     uint64_t digest;             /* covers the missing ranges and hunt digests, not the epoch */
-    size_t bytes;                /* memory used, for metrics */
 };
 
 struct global_input {
@@ -80,12 +50,25 @@ struct global_input {
     uint32_t ranges;
     /* Indexed by range; NULL if missing. Each has at most UINT32_MAX / ranges players. */
     struct summary *const *summaries;
+    struct global_board *base; /* of the same cluster, not a frozen one; NULL: none */
 };
 
-/* Builds a board with one reference, owned by the caller. Does not retain the input. Returns
+/* Builds a board with one reference, owned by the caller. Returns
  * STATUS_CORRUPT if two ranges disagree on a hunt's tie rule, or STATUS_NO_MEMORY. */
 MUST_USE enum status global_board_new(const struct global_input *input,
                                       struct global_board **ret_board);
+
+/* The same in steps. The build holds the input's summaries and base. global_build_new() returns
+ * NULL if out of memory.
+ *
+ * A step adds its cost to *work, in units of one pass over one bucket (about 5 ns). It ends once
+ * *work has reached `work_max`, and sets *ret_board to NULL, or else with the finished board. After
+ * a board or an error, only free the build. */
+struct global_build;
+struct global_build *global_build_new(const struct global_input *input);
+void global_build_free(struct global_build *build);
+MUST_USE enum status global_build_step(struct global_build *build, size_t *work, size_t work_max,
+                                       struct global_board **ret_board);
 
 struct global_board *global_board_hold(struct global_board *board);
 void global_board_release(struct global_board *board);
@@ -93,12 +76,8 @@ void global_board_release(struct global_board *board);
 /* Returns NULL if nobody has played the hunt. */
 const struct global_hunt *global_board_hunt(const struct global_board *board, uint16_t hunt);
 
-/* Returns the player's entry in the top list, or NULL. */
-const struct global_entry *global_hunt_entry(const struct global_hunt *hunt,
-                                             const struct player_id *player);
-
-/* Returns the name of the entry's player, or NULL. */
-const char *global_entry_name(const struct global_hunt *hunt, const struct global_entry *entry);
+/* Returns the memory that the board does not share with `other` (optional), without summaries. */
+size_t global_board_memory(const struct global_board *board, const struct global_board *other);
 
 /* Returns the rank for this score. If `player` (optional) is in the top list, returns the listed
  * rank regardless of the score. Returns 0 if the board does not include the hunt. */

@@ -39,6 +39,11 @@ struct ledgers {
     struct digest_report reports[REPORTS_KEPT]; /* sorted by epoch */
     uint32_t report_count;
     struct ledgers_settled differing; /* only the mismatch fields are set */
+    /* The last result of ledgers_have_all(), which every local leader asks for on every tick. */
+    struct {
+        bool valid;
+        uint64_t from, unknown;
+    } known;
     struct ledgers_shelf shelves[];
 };
 
@@ -117,7 +122,7 @@ static struct addition addition_of(const struct ledgers *ledgers, const struct s
     };
     addition.ledger = summary->ledger_hunts > 0 && addition.from == summary->from;
     if (addition.ledger) {
-        addition.digest = hash_bytes(summary->bytes + SUMMARY_HEADER_BYTES, summary->ledger_bytes);
+        addition.digest = hash_bytes(summary->head + SUMMARY_HEADER_BYTES, summary->ledger_bytes);
         addition.bytes += summary->ledger_memory;
     }
     return addition;
@@ -285,6 +290,7 @@ enum status ledgers_fill(struct ledgers *ledgers, const struct summary *summary)
 {
     if (summary->range >= ledgers->ranges)
         return STATUS_INVALID;
+    ledgers->known.valid = false;
     return summary->through < ledgers->floor ? STATUS_OK : shelf_fill(ledgers, summary);
 }
 
@@ -336,6 +342,7 @@ enum status ledgers_add(struct ledgers *ledgers, const struct summary *summary)
 {
     if (summary->range >= ledgers->ranges)
         return STATUS_INVALID;
+    ledgers->known.valid = false;
     const enum status status =
         summary->through < ledgers->floor ? STATUS_OK : shelf_add(ledgers, summary);
     /* Settlement progress is recorded even if the ledger does not fit. */
@@ -364,17 +371,27 @@ uint64_t ledgers_unknown(const struct ledgers *ledgers, uint32_t range, uint64_t
     return from;
 }
 
-bool ledgers_have_all(const struct ledgers *ledgers, uint64_t from, uint64_t *ret_through)
+/* Returns the first epoch at or after `from` that is unknown for any range. */
+static uint64_t first_unknown(const struct ledgers *ledgers, uint64_t from)
 {
     uint64_t unknown = UINT64_MAX;
-    for (uint32_t range = 0; range < ledgers->ranges; range++) {
+    for (uint32_t range = 0; range < ledgers->ranges && unknown > from; range++) {
         const uint64_t next = ledgers_unknown(ledgers, range, from);
-        if (next == from)
-            return false;
         unknown = next < unknown ? next : unknown;
     }
-    CHECK(unknown > from);
-    *ret_through = unknown - 1;
+    return unknown;
+}
+
+bool ledgers_have_all(struct ledgers *ledgers, uint64_t from, uint64_t *ret_through)
+{
+    if (!ledgers->known.valid || from < ledgers->known.from || from > ledgers->known.unknown) {
+        ledgers->known.valid = true;
+        ledgers->known.from = from;
+        ledgers->known.unknown = first_unknown(ledgers, from);
+    }
+    if (ledgers->known.unknown == from)
+        return false;
+    *ret_through = ledgers->known.unknown - 1;
     return true;
 }
 
@@ -434,6 +451,7 @@ void ledgers_drop_before(struct ledgers *ledgers, uint64_t epoch)
     if (epoch <= ledgers->floor)
         return;
     ledgers->floor = epoch;
+    ledgers->known.valid = false;
     for (uint32_t range = 0; range < ledgers->ranges; range++) {
         struct ledgers_shelf *shelf = &ledgers->shelves[range];
         while (shelf->first != NULL && shelf->first->through < epoch)

@@ -51,8 +51,8 @@ MUST_USE enum status ledgers_fill(struct ledgers *ledgers, const struct summary 
 uint64_t ledgers_unknown(const struct ledgers *ledgers, uint32_t range, uint64_t from);
 
 /* Finds the newest epoch such that all epochs from `from` through it are known for every range.
- * Returns false if there is none. */
-bool ledgers_have_all(const struct ledgers *ledgers, uint64_t from, uint64_t *ret_through);
+ * Returns false if there is none. The result is cached until the next change. */
+bool ledgers_have_all(struct ledgers *ledgers, uint64_t from, uint64_t *ret_through);
 
 /* Lists the non-empty ledgers of epochs from..through, in the order that settle_compute() expects.
  * Release the list with free(); the ledgers stay valid until the next ledgers_add() or

@@ -2,16 +2,17 @@
  * global boards. One summary covers an epoch and any idle epochs that were closed with it.
  *
  * Summaries may be lost, reordered, duplicated or delayed. The newest BOARDS_KEPT of each range are
- * kept. An epoch is complete when every range has a summary that covers it; the caller pulls the
- * missing ones. Boards are cumulative, so an epoch can be complete even if an older one never will
- * be: a range that was unreachable for an hour blocks only that hour's boards.
+ * kept. An epoch is covered when every range has a summary of it, and complete once merge_advance()
+ * has built its board. The caller pulls the missing summaries. Boards are cumulative, so an epoch
+ * can be complete even if an older one never will be: a range that was unreachable for an hour
+ * blocks only that hour's boards.
  *
  * The caller must reject a summary whose last epoch, by the local clock, is not over yet. Otherwise
  * a peer whose clock is ahead would evict summaries that are still needed.
  *
- * Boards are built on first use, and the newest BOARDS_KEPT are cached. Request a board as soon as
- * it is complete, before its summaries are evicted. Epochs covered by the same summaries share one
- * board. Not thread-safe, but any thread may read the boards. */
+ * Other boards are built on first use, and the newest BOARDS_KEPT are cached. Epochs covered by the
+ * same summaries share one board, and boards share the hunts that have not changed. Not
+ * thread-safe, but any thread may read the boards. */
 #ifndef CAIRN_CLUSTER_EPOCHS_MERGE_H
 #define CAIRN_CLUSTER_EPOCHS_MERGE_H
 
@@ -36,6 +37,12 @@ void merge_free(struct merge *merge);
  *   last epoch. It is kept. Replicas have diverged: raise an alarm that names the range. */
 MUST_USE enum status merge_add(struct merge *merge, struct summary *summary);
 
+/* Builds the board of the newest covered epoch, until it is complete or *work has reached
+ * `work_max` (global_build_step). Call it after adding summaries, before they can be evicted.
+ * Returns true if it must be called again. An epoch completes even if its board cannot be built;
+ * merge_board() then says why. */
+bool merge_advance(struct merge *merge, size_t *work, size_t work_max);
+
 /* Gets the newest complete epoch, which never decreases. Returns false if there is none yet. */
 bool merge_complete(const struct merge *merge, uint64_t *ret_epoch);
 
@@ -45,6 +52,9 @@ bool merge_newest(const struct merge *merge, uint64_t *ret_epoch);
 /* Lists, in ascending order, the ranges whose summary of the epoch is still expected, and returns
  * their count. None is expected if it was already evicted, or before `first_epoch`. */
 uint32_t merge_missing(const struct merge *merge, uint64_t epoch, uint32_t missing[RANGES_MAX]);
+
+/* Returns the range's newest summary, or NULL. No reference is taken. */
+struct summary *merge_newest_summary(const struct merge *merge, uint32_t range);
 
 /* Returns the range's summary that covers the epoch, or NULL. Used to answer pulls. No reference is
  * taken, so the next merge_add() may free it. */

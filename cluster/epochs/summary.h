@@ -34,6 +34,10 @@
  *                the frozen board (hunt/engine_frozen.h), laid out as a hunt is above
  *                varint treasures, each: u16 number (rising), varint awards, above 0
  *
+ * In memory the bytes are not contiguous. Each board is a section of its own, and a summary shares
+ * with its predecessor the sections that have not changed, or the whole list of them.
+ * summary_codec.h reads and writes the canonical layout, and a delta that omits those sections.
+ *
  * A summary is immutable and its reference count is atomic, so any thread may hold one. */
 #ifndef CAIRN_CLUSTER_EPOCHS_SUMMARY_H
 #define CAIRN_CLUSTER_EPOCHS_SUMMARY_H
@@ -43,35 +47,33 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "cluster/base/arena.h"
 #include "cluster/base/bounds.h"
-#include "cluster/base/bytes.h"
 #include "cluster/base/status.h"
 #include "cluster/epochs/ledger.h"
-#include "cluster/hunt/board.h"
-#include "cluster/hunt/definition.h"
+#include "cluster/epochs/summary_section.h"
 
 #define SUMMARY_VERSION      1
 #define SUMMARY_NAMED        2 /* names require LEVEL_PLAYER_COMMANDS */
 #define SUMMARY_HEADER_BYTES 36
 
-/* Location of one hunt's section. */
-struct summary_hunt {
-    uint16_t hunt;
-    enum ties ties;
-    uint32_t players, entries, buckets;
-    size_t entries_at, buckets_at; /* offsets into `bytes` */
-};
-
 /* A hunt whose active version has `frozen_at`. */
 struct summary_freeze {
     uint16_t hunt;
     uint32_t version;
-    uint64_t last;  /* the last public epoch */
-    bool has_board; /* that epoch is closed; otherwise the rest is zero */
-    struct summary_hunt board;
-    uint32_t treasures; /* with awards on that board */
-    size_t treasures_at;
+    uint64_t last;                 /* the last public epoch */
+    struct summary_section *board; /* NULL until that epoch is closed */
+};
+
+/* Everything after the ledger. */
+struct summary_boards {
+    atomic_uint references;
+    bool named;
+    uint32_t hunt_count, freeze_count;
+    struct summary_section **hunts; /* sorted by number */
+    struct summary_freeze *freezes; /* sorted by hunt */
+    uint32_t players_max;           /* of any one section */
+    uint64_t digest;                /* of the freezes and the sections' digests */
+    size_t size;                    /* in the canonical layout */
 };
 
 struct summary {
@@ -79,33 +81,23 @@ struct summary {
     uint32_t range;
     uint64_t from, through; /* epochs, inclusive */
     uint64_t last_hlc;
-    bool named;
     bool settled_any; /* these three are copied from the ledger */
     uint64_t settled_through, settled_digest;
-    uint32_t ledger_bytes; /* encoded size; starts at SUMMARY_HEADER_BYTES */
+    uint32_t ledger_bytes; /* encoded size; starts at SUMMARY_HEADER_BYTES in `head` */
     uint32_t ledger_hunts; /* 0: no claims or reactions */
     size_t ledger_memory;  /* bytes that summary_ledger() allocates */
-    uint32_t hunt_count;
-    struct summary_hunt hunts[HUNTS_MAX]; /* sorted by number */
-    size_t hunts_end;                     /* offset after the last of them */
-    uint32_t freeze_count;
-    struct summary_freeze *freezes; /* sorted by hunt */
-    uint64_t digest;                /* hash_bytes() of `bytes` */
-    size_t size;
-    uint8_t *bytes; /* the canonical encoding */
-};
-
-struct summary_source {
-    uint16_t hunt;
-    enum ties ties;
-    struct board *board;
+    struct summary_boards *boards;
+    uint64_t digest;                   /* of `head` and the boards' digest */
+    _Atomic uint64_t canonical_digest; /* cache of summary_canonical_digest(); 0: empty */
+    size_t size;                       /* in the canonical layout */
+    size_t encoded_bytes;              /* of the sections that summary_build() had to encode */
+    uint8_t *head;                     /* the encoded header and ledger */
 };
 
 struct summary_freeze_source {
     uint32_t version;
     uint64_t last;
-    struct summary_source source; /* its board is NULL until `last` is closed */
-    const uint32_t *awards;       /* with a board: TREASURE_NUMBERS_MAX counts, by number */
+    struct summary_source source; /* its board and awards are NULL until `last` is closed */
 };
 
 struct summary_input {
@@ -116,52 +108,35 @@ struct summary_input {
     uint32_t count;                              /* of sources, at most HUNTS_MAX */
     const struct summary_freeze_source *freezes; /* sorted */
     uint32_t freeze_count;
-    const struct ledger *ledger; /* of `from`; NULL: empty, nothing settled */
-    const struct engine *engine; /* source of player names; NULL: none */
-    struct arena *scratch;       /* for the scratch buffer; NULL: the heap */
+    const struct ledger *ledger;    /* of `from`; NULL: empty, nothing settled */
+    const struct engine *engine;    /* source of player names; NULL: none */
+    const struct summary *previous; /* of the range, to share sections with; NULL: none */
 };
 
 /* Builds a summary with one reference, owned by the caller. Sorts the boards' top lists in place
  * and otherwise leaves them unchanged. Returns NULL if out of memory. */
 struct summary *summary_build(const struct summary_input *input);
 
-/* Decodes a copy of untrusted bytes into a summary with one reference. Before allocating, checks
- * every rule of the layout and that the top list matches the top of the histogram. Returns
- * STATUS_INVALID or STATUS_NO_MEMORY. */
-MUST_USE enum status summary_decode(struct summary **ret_summary, const void *data, size_t size);
-
 struct summary *summary_hold(struct summary *summary);
 void summary_release(struct summary *summary);
+
+/* Returns true if both have the same canonical bytes. */
+bool summary_equal(const struct summary *a, const struct summary *b);
+bool summary_boards_equal(const struct summary_boards *a, const struct summary_boards *b);
+
+/* Returns the memory that the summary does not share with `previous`, which may be NULL. */
+size_t summary_memory(const struct summary *summary, const struct summary *previous);
 
 /* Decodes the first epoch's ledger into one heap block; release it with free(). Can return
  * STATUS_NO_MEMORY. */
 MUST_USE enum status summary_ledger(const struct summary *summary, struct ledger **ret_ledger);
 
-/* Returns the hunt's section, or NULL. */
-const struct summary_hunt *summary_hunt(const struct summary *summary, uint16_t hunt);
-
 /* Returns NULL if the hunt has no `frozen_at`, or the range is below LEVEL_FROZEN_FIXED. */
 const struct summary_freeze *summary_freeze(const struct summary *summary, uint16_t hunt);
-/* Adds the awards that the frozen board counts to `awards`, which is indexed by treasure number. */
-void summary_add_awards(const struct summary *summary, const struct summary_freeze *freeze,
-                        uint32_t awards[TREASURE_NUMBERS_MAX]);
 
-/* Iterator over a hunt's buckets (ascending score) or entries (best first). Hold the summary while
- * using the cursor or its `name`. The summary_next_ functions return false at the end. */
-struct summary_cursor {
-    struct reader reader;
-    uint32_t range;
-    uint32_t left;
-    int64_t score; /* of the previous bucket */
-    bool named;
-    uint8_t name_bytes; /* length of the last entry's name; 0: none */
-    const char *name;   /* not NUL-terminated */
-};
-void summary_buckets(struct summary_cursor *cursor, const struct summary *summary,
-                     const struct summary_hunt *hunt);
-bool summary_next_bucket(struct summary_cursor *cursor, struct board_bucket *ret_bucket);
-void summary_entries(struct summary_cursor *cursor, const struct summary *summary,
-                     const struct summary_hunt *hunt);
-bool summary_next_entry(struct summary_cursor *cursor, struct board_entry *ret_entry);
+/* These return the section of the hunt's live or frozen board. They return NULL if there is none,
+ * or if `summary` is NULL. */
+struct summary_section *summary_hunt(const struct summary *summary, uint16_t hunt);
+struct summary_section *summary_frozen_hunt(const struct summary *summary, uint16_t hunt);
 
 #endif

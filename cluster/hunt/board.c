@@ -61,6 +61,8 @@ struct board {
     uint32_t root;   /* 0 until the first player joins */
     unsigned levels; /* of inner nodes above the leaves */
     struct pool pool;
+    bool changed; /* since board_take_changed() */
+    uint64_t renames;
 
     struct board_entry threshold; /* after pruning: entries that rank after it are not candidates */
     bool was_pruned, sorted;
@@ -147,6 +149,7 @@ struct board *board_new(uint32_t range)
     if (board == NULL)
         return NULL;
     board->range = range;
+    board->changed = true;
     board->sorted = true;
     if (!grow_top(board)) {
         board_free(board);
@@ -265,6 +268,7 @@ void board_join(struct board *board)
         board->root = node_take(&board->pool);
     count_add(board, (struct board_spot){.number = board->root, .level = board->levels}, 0);
     board->players++;
+    board->changed = true;
 }
 
 /* Returns the index cell that holds the slot, or the free cell where it belongs. */
@@ -500,6 +504,7 @@ void board_score(struct board *board, const struct board_change *change)
     CHECK(change->after > change->before);
     CHECK(change->after <= BOARD_SCORE_MAX);
     CHECK(board->players > 0);
+    board->changed = true;
     const uint64_t before = (uint64_t)change->before, after = (uint64_t)change->after;
     grow_to_fit(board, after);
     const struct board_spot fork = find_common_ancestor(board, before, after);
@@ -528,6 +533,7 @@ void board_correct(struct board *board, const struct board_change *change)
     CHECK(change->after >= 0);
     CHECK(change->after <= BOARD_SCORE_MAX);
     CHECK(board->players > 0);
+    board->changed = true;
     const uint64_t before = (uint64_t)change->before, after = (uint64_t)change->after;
     if (after != before) {
         grow_to_fit(board, after);
@@ -549,6 +555,7 @@ void board_leave(struct board *board, const struct board_change *change)
     const struct board_spot root = {.number = board->root, .level = board->levels};
     count_remove(board, root, (uint64_t)change->before);
     board->players--;
+    board->changed = true;
     drop_candidate(board, change->slot);
 }
 
@@ -559,6 +566,7 @@ bool board_needs_refill(const struct board *board)
 
 void board_empty_top(struct board *board)
 {
+    board->changed = true;
     board->was_pruned = false;
     board->sorted = true;
     board->candidate_count = 0;
@@ -568,6 +576,7 @@ void board_empty_top(struct board *board)
 void board_offer(struct board *board, const struct board_change *change)
 {
     CHECK(change->after > 0);
+    board->changed = true;
     const struct board_candidate candidate = candidate_of(change);
     enter_candidate(board, &candidate);
 }
@@ -577,6 +586,25 @@ void board_change_id(struct board *board, uint32_t slot, const struct player_id 
     const uint16_t position = *index_place(board, slot);
     if (position != 0)
         board->candidates[position - 1].player = *player;
+    board_renamed(board);
+}
+
+void board_renamed(struct board *board)
+{
+    board->changed = true;
+    board->renames++;
+}
+
+uint64_t board_renames(const struct board *board)
+{
+    return board->renames;
+}
+
+bool board_take_changed(struct board *board)
+{
+    const bool changed = board->changed;
+    board->changed = false;
+    return changed;
 }
 
 uint64_t board_players(const struct board *board)

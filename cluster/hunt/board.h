@@ -73,6 +73,14 @@ bool board_needs_refill(const struct board *board);
 void board_empty_top(struct board *board);
 void board_offer(struct board *board, const struct board_change *change);
 
+/* Notes that a player's name has changed, which summaries list with the top entries. */
+void board_renamed(struct board *board);
+/* Returns the number of changes of names and ids so far. */
+uint64_t board_renames(const struct board *board);
+
+/* Returns true if the board is new, or may have changed since the last call. */
+bool board_take_changed(struct board *board);
+
 uint64_t board_players(const struct board *board);
 
 /* Returns the number of distinct scores. */

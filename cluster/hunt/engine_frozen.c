@@ -91,7 +91,12 @@ bool frozen_view_update(struct frozen_view **view, const struct engine *engine, 
     if (*view == NULL)
         return false;
     (*view)->corrections = engine->corrections.count;
-    update_ids((*view)->board, engine);
+    const uint64_t renames = board_renames(engine_hunt(engine, hunt)->board);
+    if (renames != (*view)->renames) {
+        (*view)->renames = renames;
+        update_ids((*view)->board, engine);
+        board_renamed((*view)->board);
+    }
     return true;
 }
 

@@ -15,6 +15,7 @@
 struct frozen_view {
     uint64_t before;      /* the first stamp that it does not count */
     uint32_t corrections; /* the number of the engine's corrections that it has seen */
+    uint64_t renames;     /* board_renames() of the live board, when it was last seen */
     struct board *board;
     uint32_t
         awards[TREASURE_NUMBERS_MAX]; /* won in this range and not voided, by treasure number */

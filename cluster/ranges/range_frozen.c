@@ -49,7 +49,8 @@ bool range_frozen_sources(struct range_frozen *frozen, const struct engine *engi
                 return false;
             freeze.source.ties = definition->ties;
             freeze.source.board = (*view)->board;
-            freeze.awards = (*view)->awards;
+            freeze.source.awards = (*view)->awards;
+            freeze.source.unchanged = !board_take_changed((*view)->board);
         }
         list[(*ret_count)++] = freeze;
     }
@@ -82,10 +83,10 @@ void range_frozen_closed(struct range_frozen *frozen, struct summary *summary)
     }
 }
 
-const struct summary *range_frozen_find(const struct range_frozen *frozen, uint64_t epoch)
+struct summary *range_frozen_find(const struct range_frozen *frozen, uint64_t epoch)
 {
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
-        const struct summary *summary = frozen->hunts[hunt].summary;
+        struct summary *summary = frozen->hunts[hunt].summary;
         if (summary != NULL && covers(summary, epoch))
             return summary;
     }

@@ -38,7 +38,8 @@ void range_frozen_drop(struct range_frozen *frozen, uint16_t hunt);
 void range_frozen_drop_views(struct range_frozen *frozen);
 
 /* Lists the hunts with `frozen_at` for the summary of a run that ends with epoch `through`. The
- * list is valid until the next change. Returns false if out of memory. */
+ * list is valid until the next change, and marks the boards that are as in the last one. Returns
+ * false if out of memory. */
 bool range_frozen_sources(struct range_frozen *frozen, const struct engine *engine,
                           uint32_t epoch_ms, uint64_t through,
                           struct summary_freeze_source list[HUNTS_MAX], uint32_t *ret_count);
@@ -53,7 +54,7 @@ void range_frozen_from(struct range_frozen *frozen, uint16_t hunt, uint64_t last
 void range_frozen_closed(struct range_frozen *frozen, struct summary *summary);
 
 /* Returns the retained summary that covers the epoch, or NULL. */
-const struct summary *range_frozen_find(const struct range_frozen *frozen, uint64_t epoch);
+struct summary *range_frozen_find(const struct range_frozen *frozen, uint64_t epoch);
 
 /* Snapshot encoding, from rules 3 on: u64 bitmap of the frozen hunts, u64 bitmap of those with a
  * summary, then u64 `last` for each frozen hunt. The summaries follow in hunt order. */

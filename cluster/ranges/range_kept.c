@@ -19,6 +19,11 @@ uint32_t range_kept_first_with_boards(const struct range_kept *kept)
     return kept->count > BOARDS_KEPT ? kept->count - BOARDS_KEPT : 0;
 }
 
+const struct summary *range_kept_newest(const struct range_kept *kept)
+{
+    return kept->count > 0 ? kept->list[kept->count - 1] : NULL;
+}
+
 static size_t unsettled_bytes(const struct range_kept *kept, const struct summary *summary)
 {
     const bool unsettled = summary->ledger_hunts > 0 && summary->from >= kept->all_settled_next;

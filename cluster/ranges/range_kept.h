@@ -31,6 +31,9 @@ void range_kept_settled(struct range_kept *kept, uint64_t next);
 /* Returns the index of the first summary that has boards. */
 uint32_t range_kept_first_with_boards(const struct range_kept *kept);
 
+/* Returns the newest summary, or NULL. */
+const struct summary *range_kept_newest(const struct range_kept *kept);
+
 /* Adds the next summary from a snapshot, and takes over the reference on success. Returns
  * STATUS_CORRUPT if it is another range's or out of order, or STATUS_NO_MEMORY. */
 MUST_USE enum status range_kept_restore(struct range_kept *kept, uint32_t range,

@@ -16,7 +16,9 @@ static void read_engine(const struct engine *engine, uint64_t epoch, struct aren
                         struct range_ledger_lists *lists)
 {
     *lists = (struct range_ledger_lists){0};
-    lists->claim_count = engine_candidates(engine, epoch, NULL, 0);
+    /* Counting candidates visits every treasure of every hunt. */
+    if (engine_pending(engine) > 0)
+        lists->claim_count = engine_candidates(engine, epoch, NULL, 0);
     if (lists->claim_count > 0) {
         struct engine_claim *claims = arena_take(arena, lists->claim_count * sizeof *claims);
         (void)engine_candidates(engine, epoch, claims, lists->claim_count);

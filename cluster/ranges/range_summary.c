@@ -18,8 +18,10 @@ static uint32_t list_sources(struct engine *engine, struct summary_source source
         struct board *board = engine_board(engine, hunt);
         if (board == NULL)
             continue;
-        sources[count++] =
-            (struct summary_source){.hunt = hunt, .ties = ties_now(engine, hunt), .board = board};
+        sources[count++] = (struct summary_source){.hunt = hunt,
+                                                   .ties = ties_now(engine, hunt),
+                                                   .board = board,
+                                                   .unchanged = !board_take_changed(board)};
     }
     return count;
 }
@@ -41,7 +43,7 @@ struct summary *range_summary(struct engine *engine, const struct range_run *run
         .freeze_count = run->freeze_count,
         .ledger = &ledger,
         .engine = engine,
-        .scratch = arena,
+        .previous = run->previous,
     };
     return summary_build(&input);
 }

@@ -15,10 +15,12 @@ struct range_run {
     uint64_t last_hlc;
     const struct summary_freeze_source *freezes;
     uint32_t freeze_count;
+    const struct summary *previous; /* the last one built; NULL: none */
 };
 
-/* Builds the summary of all the range's hunts, with one reference owned by the caller. The arena is
- * for scratch space. Returns NULL if out of memory. */
+/* Builds the summary of all the range's hunts, with one reference owned by the caller. Only the
+ * boards that have changed since the last call are encoded. The arena is for scratch space. Returns
+ * NULL if out of memory. */
 struct summary *range_summary(struct engine *engine, const struct range_run *run,
                               struct arena *arena);
 

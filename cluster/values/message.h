@@ -141,7 +141,8 @@ struct remarks_message {
     uint32_t count; /* 1 to FORWARD_ACTIONS_MAX */
 };
 
-/* An epoch summary in its canonical encoding: pushed when its epochs close, or pulled. */
+/* An encoded epoch summary (cluster/epochs/summary_codec.h): pushed when its epochs close, or
+ * pulled. */
 struct summary_message {
     bool whole; /* false: only the ledger is left, without boards */
     const uint8_t *data;
@@ -152,6 +153,9 @@ struct summary_message {
 struct pull_message {
     uint32_t range;
     uint64_t epoch;
+    /* From LEVEL_SUMMARY_DIGESTS on: a summary that the sender has, as the base for a delta. */
+    bool has_base;
+    uint64_t base_epoch, base_digest;
 };
 
 /* A summary above this size is sent in parts to nodes that support LEVEL_SUMMARY_PARTS
@@ -162,7 +166,7 @@ struct pull_message {
 struct summary_place {
     uint32_t range;
     uint64_t from, through; /* the summary's epochs */
-    uint64_t digest;        /* of all its bytes */
+    uint64_t digest;        /* identifies the summary and its encoding to the sender */
     uint32_t offset;
 };
 

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "cluster/system/placement.h"
+#include "tests/lib/summary_bytes.h"
 #include "tests/sim/play.h"
 
 #define NODES    5
@@ -598,17 +599,16 @@ static uint8_t *altered_summary(uint32_t node, uint32_t range, uint32_t *ret_byt
         range_state_kept(cluster_range_state(core(node), range), &count, &whole);
     assert_true(count > 0);
     const struct summary *right = kept[count - 1];
-    const struct summary_hunt *hunt = summary_hunt(right, PLAY_HUNT);
+    const struct summary_section *hunt = summary_hunt(right, PLAY_HUNT);
     assert_non_null(hunt);
-    uint8_t *bytes = malloc(right->size);
-    assert_non_null(bytes);
-    memcpy(bytes, right->bytes, right->size);
-    assert_int_equal(PLAY_OWN_POINTS, bytes[hunt->entries_at]);
-    assert_int_equal(PLAY_OWN_POINTS, bytes[hunt->buckets_at]);
-    bytes[hunt->entries_at]++;
-    bytes[hunt->buckets_at]++;
+    uint8_t *bytes = summary_bytes(right, NULL);
+    uint8_t *section = bytes + SUMMARY_HEADER_BYTES + right->ledger_bytes;
+    assert_int_equal(PLAY_OWN_POINTS, section[hunt->entries_at]);
+    assert_int_equal(PLAY_OWN_POINTS, section[hunt->buckets_at]);
+    section[hunt->entries_at]++;
+    section[hunt->buckets_at]++;
     struct summary *wrong;
-    assert_int_equal(STATUS_OK, summary_decode(&wrong, bytes, right->size));
+    assert_int_equal(STATUS_OK, summary_decode(&wrong, NULL, bytes, right->size));
     summary_release(wrong);
     *ret_bytes = (uint32_t)right->size;
     return bytes;

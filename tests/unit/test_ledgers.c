@@ -390,7 +390,7 @@ static void story_free(struct story *story)
     free(story);
 }
 
-static void assert_knows(const struct ledgers *ledgers, const struct story *story,
+static void assert_knows(struct ledgers *ledgers, const struct story *story,
                          bool known[RANGES][EPOCHS + 1])
 {
     for (uint64_t from = 0; from < EPOCHS; from++) {

@@ -91,6 +91,8 @@ static struct summary *plain(uint32_t range, uint64_t from, uint64_t through, ui
 static enum status add(struct merge *merge, struct summary *summary)
 {
     const enum status status = merge_add(merge, summary);
+    size_t work = 0;
+    assert_false(merge_advance(merge, &work, SIZE_MAX));
     summary_release(summary);
     return status;
 }
@@ -210,7 +212,7 @@ static void check_world(uint32_t ranges, uint32_t players, int64_t score_max, en
     assert_int_equal(board->ranges_in, ranges);
     assert_ranks_match_model(board, &world);
     assert_int_equal(board->digest, other->digest);
-    assert_int_equal(board->hunts[0].digest, other->hunts[0].digest);
+    assert_int_equal(board->hunts[0]->digest, other->hunts[0]->digest);
     global_board_release(board);
     global_board_release(other);
     merge_free(here);
@@ -251,9 +253,9 @@ static void hunts_that_only_some_ranges_know_are_merged(void **state)
     add_ok(merge, summary_build(&input));
     struct global_board *merged = board_of(merge, 1);
     assert_int_equal(merged->hunt_count, 2);
-    assert_int_equal(merged->hunts[0].hunt, HUNT - 1);
-    assert_int_equal(merged->hunts[0].players, 1);
-    assert_int_equal(merged->hunts[1].players, 3);
+    assert_int_equal(merged->hunts[0]->hunt, HUNT - 1);
+    assert_int_equal(merged->hunts[0]->players, 1);
+    assert_int_equal(merged->hunts[1]->players, 3);
     global_board_release(merged);
     board_free(board);
     merge_free(merge);
@@ -269,8 +271,8 @@ static void ties_are_part_of_the_digest(void **state)
         add_ok(merges[i], plain_with(0, 1, 1, 3, i == 0 ? TIES_FIRST : TIES_SHARED));
         boards[i] = board_of(merges[i], 1);
     }
-    assert_int_equal(boards[0]->hunts[0].ties, TIES_FIRST);
-    assert_int_equal(boards[1]->hunts[0].ties, TIES_SHARED);
+    assert_int_equal(boards[0]->hunts[0]->ties, TIES_FIRST);
+    assert_int_equal(boards[1]->hunts[0]->ties, TIES_SHARED);
     assert_true(boards[0]->digest != boards[1]->digest);
     for (unsigned i = 0; i < 2; i++) {
         global_board_release(boards[i]);
@@ -292,7 +294,7 @@ static void ties_may_change_from_one_run_to_the_next(void **state)
     for (uint64_t epoch = 1; epoch <= 6; epoch++) {
         struct global_board *board = board_of(merge, epoch);
         assert_true(board->complete);
-        assert_int_equal(board->hunts[0].ties, epoch < 4 ? TIES_FIRST : TIES_SHARED);
+        assert_int_equal(board->hunts[0]->ties, epoch < 4 ? TIES_FIRST : TIES_SHARED);
         global_board_release(board);
     }
     merge_free(merge);
@@ -327,7 +329,7 @@ static void a_range_without_the_hunt_has_no_say_in_its_ties(void **state)
     add_ok(merge, plain_with(1, 1, 1, 3, TIES_SHARED));
     struct global_board *board = board_of(merge, 1);
     assert_true(board->complete);
-    assert_int_equal(board->hunts[0].ties, TIES_SHARED);
+    assert_int_equal(board->hunts[0]->ties, TIES_SHARED);
     global_board_release(board);
     merge_free(merge);
 }
@@ -346,8 +348,8 @@ static void a_partial_board_names_the_missing_ranges(void **state)
     assert_int_equal(partial->ranges_in, 2);
     assert_int_equal(partial->missing[0], 1);
     assert_int_equal(partial->missing[1], 3);
-    assert_int_equal(partial->summaries[0].range, 0);
-    assert_int_equal(partial->summaries[1].range, 2);
+    assert_ptr_equal(partial->summaries[1], NULL);
+    assert_int_equal(partial->summaries[2]->range, 2);
     assert_int_equal(global_board_hunt(partial, HUNT)->players, 13);
 
     uint32_t missing[RANGES_MAX];
@@ -409,7 +411,7 @@ static void a_run_of_epochs_has_one_board(void **state)
     assert_ptr_equal(newest, oldest);
     assert_int_equal(newest->from, 4);
     assert_int_equal(newest->through, 21599);
-    assert_int_equal(newest->summaries[1].bytes, merge_summary(merge, 100, 1)->size);
+    assert_ptr_equal(newest->summaries[1], merge_summary(merge, 100, 1));
     assert_no_board(merge, 21599 - BOARDS_KEPT);
     global_board_release(newest);
     global_board_release(oldest);
@@ -450,17 +452,43 @@ static void an_epoch_whose_summaries_were_pushed_out_has_no_board(void **state)
 {
     (void)state;
     struct merge *merge = new_merge(2, 1);
-    add_ok(merge, plain(1, 1, 1, 2));
     for (uint64_t epoch = 1; epoch <= BOARDS_KEPT + 1; epoch++)
         add_ok(merge, plain(0, epoch, epoch, 1));
+    add_ok(merge, plain(1, 1, 1, 2));
     uint32_t missing[RANGES_MAX];
     assert_no_board(merge, 1);
-    assert_complete(merge, 1);
+    assert_nothing_complete(merge);
     assert_int_equal(merge_missing(merge, 1, missing), 0);
     assert_null(merge_summary(merge, 1, 0));
     assert_non_null(merge_summary(merge, 2, 0));
     add_ok(merge, plain(0, 1, 1, 1));
     assert_null(merge_summary(merge, 1, 0));
+    merge_free(merge);
+}
+
+static void a_build_outlasts_its_summaries_and_leaves_readers_the_partial_board(void **state)
+{
+    (void)state;
+    struct merge *merge = new_merge(2, 1);
+    add_ok(merge, plain(0, 1, 1, 1));
+    struct global_board *partial = board_of(merge, 1);
+    size_t work = 0;
+    for (uint64_t epoch = 1; epoch <= BOARDS_KEPT + 1; epoch++) {
+        struct summary *summary = plain(1, epoch, epoch, 2);
+        assert_int_equal(merge_add(merge, summary), STATUS_OK);
+        summary_release(summary);
+        assert_true(merge_advance(merge, &work, 1));
+    }
+    assert_nothing_complete(merge);
+    struct global_board *board = board_of(merge, 1);
+    assert_ptr_equal(board, partial);
+    global_board_release(board);
+    assert_false(merge_advance(merge, &work, SIZE_MAX));
+    assert_complete(merge, 1);
+    board = board_of(merge, 1);
+    assert_int_equal(global_board_hunt(board, HUNT)->players, 3);
+    global_board_release(board);
+    global_board_release(partial);
     merge_free(merge);
 }
 
@@ -566,10 +594,11 @@ static void summaries_that_cannot_be_of_this_cluster_are_refused(void **state)
     assert_int_equal(add(merge, plain(RANGES_MAX / 2, 1, 1, 1)), STATUS_INVALID);
 
     struct summary *crowded = plain(0, 1, 1, 1);
-    crowded->hunts[0].players = UINT32_MAX / (RANGES_MAX / 2);
+    assert_int_equal(crowded->boards->players_max, 1);
+    crowded->boards->players_max = UINT32_MAX / (RANGES_MAX / 2);
     assert_int_equal(merge_add(merge, crowded), STATUS_OK);
     crowded->range = 1;
-    crowded->hunts[0].players++;
+    crowded->boards->players_max++;
     assert_int_equal(merge_add(merge, crowded), STATUS_INVALID);
     summary_release(crowded);
     merge_free(merge);
@@ -644,6 +673,7 @@ int main(void)
         cmocka_unit_test(a_run_of_epochs_has_one_board),
         cmocka_unit_test(the_newest_boards_are_kept_and_older_ones_go),
         cmocka_unit_test(an_epoch_whose_summaries_were_pushed_out_has_no_board),
+        cmocka_unit_test(a_build_outlasts_its_summaries_and_leaves_readers_the_partial_board),
         cmocka_unit_test(a_board_that_was_made_stays_while_others_run_ahead),
         cmocka_unit_test(a_lost_epoch_does_not_hold_up_the_next_ones),
         cmocka_unit_test(the_newest_common_epoch_is_found_among_gaps),

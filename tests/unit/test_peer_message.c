@@ -356,6 +356,7 @@ static const struct message samples[] = {
          {.place = {1, 2, 3, 4, 5}, .whole = true, .size = 69, .data = blob, .bytes = 64}},
     {.kind = MESSAGE_SUMMARY_PART, .summary_part = {.place = {1, 2, 3, 4, 5}}},
     {.kind = MESSAGE_SUMMARY_PART_PULL, .summary_part_pull = {1, 2, 3, 4, 5}},
+    {.kind = MESSAGE_PULL, .pull = {7, 8, true, 9, 10}},
     {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.range = 1, .hunt = 2, .entered = 3}},
     {.kind = MESSAGE_LEFT, .left = {.group = 1, .replica = UINT64_MAX}},
     {.kind = MESSAGE_SNAPSHOT_TAKEN,
@@ -624,7 +625,8 @@ static void what_is_cut_is_refused(void **state)
                 for (unsigned k = 0; k < 4; k++)
                     cut.data[1 + k] = (uint8_t)(left >> (8 * k));
                 const enum status status = read_body(&cut, &arena, &read);
-                assert_true(status == STATUS_INVALID || may_be_shorter(samples[i].kind));
+                assert_true(status == STATUS_INVALID || may_be_shorter(samples[i].kind) ||
+                            (read.kind == MESSAGE_PULL && !read.pull.has_base && left == 12));
             }
             arena_fini(&arena);
             free(cut.data);

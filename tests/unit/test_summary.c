@@ -12,6 +12,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/rng.h"
 #include "cluster/epochs/summary.h"
+#include "tests/lib/summary_bytes.h"
 #include "tests/unit/made_ledger.h"
 
 #define RANGE 5
@@ -70,13 +71,13 @@ static struct summary *build(const struct summary_source *sources, uint32_t coun
 static void assert_says_what_the_board_says(const struct summary *summary, uint16_t number,
                                             struct board *board)
 {
-    const struct summary_hunt *hunt = summary_hunt(summary, number);
+    const struct summary_section *hunt = summary_hunt(summary, number);
     assert_non_null(hunt);
     assert_int_equal(hunt->players, board_players(board));
 
     struct summary_cursor cursor;
     struct board_bucket said, meant = {.score = -1};
-    summary_buckets(&cursor, summary, hunt);
+    summary_buckets(&cursor, hunt);
     while (board_buckets_after(board, meant.score, &meant, 1) > 0) {
         assert_true(summary_next_bucket(&cursor, &said));
         assert_int_equal(said.score, meant.score);
@@ -87,7 +88,7 @@ static void assert_says_what_the_board_says(const struct summary *summary, uint1
     static struct board_entry top[BOARD_TOP];
     const uint32_t count = board_top(board, top);
     struct board_entry entry;
-    summary_entries(&cursor, summary, hunt);
+    summary_entries(&cursor, hunt, summary->range);
     for (uint32_t i = 0; i < count; i++) {
         assert_true(summary_next_entry(&cursor, &entry));
         assert_int_equal(board_entry_compare(&entry, &top[i]), 0);
@@ -107,20 +108,17 @@ static void a_summary_comes_back_as_it_was_made(void **state)
             struct board *board = some_board(&rng, sizes[i], points[j]);
             const struct summary_source source = {.hunt = 9, .board = board};
             struct summary *made = build(&source, 1);
-            struct summary *read = NULL;
-            assert_int_equal(summary_decode(&read, made->bytes, made->size), STATUS_OK);
-            assert_int_equal(read->size, made->size);
-            assert_memory_equal(read->bytes, made->bytes, made->size);
+            struct summary *read = summary_round_trip(made, NULL);
             assert_int_equal(read->digest, made->digest);
             assert_says_what_the_board_says(read, 9, board);
             /* The counts recorded during encoding equal those found by decoding. */
-            assert_int_equal(read->hunts[0].players, made->hunts[0].players);
-            assert_int_equal(read->hunts[0].entries, made->hunts[0].entries);
-            assert_int_equal(read->hunts[0].buckets, made->hunts[0].buckets);
-            assert_int_equal(read->hunts[0].entries_at, made->hunts[0].entries_at);
-            assert_int_equal(read->hunts[0].buckets_at, made->hunts[0].buckets_at);
-            assert_int_equal(read->hunts[0].ties, made->hunts[0].ties);
-            assert_int_equal(read->hunt_count, made->hunt_count);
+            assert_int_equal(summary_hunt(read, 9)->players, summary_hunt(made, 9)->players);
+            assert_int_equal(summary_hunt(read, 9)->entries, summary_hunt(made, 9)->entries);
+            assert_int_equal(summary_hunt(read, 9)->buckets, summary_hunt(made, 9)->buckets);
+            assert_int_equal(summary_hunt(read, 9)->entries_at, summary_hunt(made, 9)->entries_at);
+            assert_int_equal(summary_hunt(read, 9)->buckets_at, summary_hunt(made, 9)->buckets_at);
+            assert_int_equal(summary_hunt(read, 9)->ties, summary_hunt(made, 9)->ties);
+            assert_int_equal(read->boards->hunt_count, made->boards->hunt_count);
             assert_int_equal(read->range, made->range);
             assert_int_equal(read->last_hlc, made->last_hlc);
             summary_release(read);
@@ -137,15 +135,14 @@ static void the_header_names_range_run_and_last_hlc(void **state)
         .range = RANGES_MAX - 1, .from = 100, .through = 21700, .last_hlc = UINT64_MAX};
     struct summary *made = summary_build(&input);
     assert_non_null(made);
-    struct summary *read = NULL;
-    assert_int_equal(summary_decode(&read, made->bytes, made->size), STATUS_OK);
+    struct summary *read = summary_round_trip(made, NULL);
     assert_int_equal(read->range, RANGES_MAX - 1);
     assert_int_equal(read->from, 100);
     assert_int_equal(read->through, 21700);
     assert_int_equal(read->last_hlc, UINT64_MAX);
-    assert_int_equal(read->hunt_count, 0);
+    assert_int_equal(read->boards->hunt_count, 0);
     assert_int_equal(read->size, SUMMARY_HEADER_BYTES);
-    assert_int_equal(read->digest, hash_bytes(read->bytes, read->size));
+    assert_int_equal(summary_canonical_digest(read), hash_bytes(read->head, read->size));
     assert_null(summary_hunt(read, 0));
     summary_release(read);
     summary_release(made);
@@ -161,7 +158,7 @@ static void every_hunt_keeps_its_own_board(void **state)
         sources[i] =
             (struct summary_source){.hunt = (uint16_t)(3 * i), .board = some_board(&rng, i, 100)};
     struct summary *summary = build(sources, HUNTS_MAX);
-    assert_int_equal(summary->hunt_count, HUNTS_MAX);
+    assert_int_equal(summary->boards->hunt_count, HUNTS_MAX);
     for (uint16_t i = 0; i < HUNTS_MAX; i++)
         assert_says_what_the_board_says(summary, sources[i].hunt, sources[i].board);
     assert_null(summary_hunt(summary, 1));
@@ -201,7 +198,7 @@ static void a_ledger_comes_back_beside_the_boards(void **state)
 
     struct ledger *ledger = ledger_in(summary);
     assert_int_equal(made_digest(ledger), made_digest(&made.ledger));
-    assert_int_equal(hash_bytes(summary->bytes + SUMMARY_HEADER_BYTES, summary->ledger_bytes),
+    assert_int_equal(hash_bytes(summary->head + SUMMARY_HEADER_BYTES, summary->ledger_bytes),
                      made_digest(&made.ledger));
     free(ledger);
     summary_release(summary);
@@ -262,7 +259,7 @@ static void the_same_scores_have_the_same_bytes(void **state)
     struct summary *one = build(&a, 1), *other = build(&b, 1);
     assert_int_equal(one->digest, other->digest);
     assert_int_equal(one->size, other->size);
-    assert_memory_equal(one->bytes, other->bytes, one->size);
+    assert_true(summary_equal(one, other));
     summary_release(one);
     summary_release(other);
     board_free(steps);
@@ -290,7 +287,7 @@ static enum status decode_exact(struct summary **ret_summary, const uint8_t *byt
     uint8_t *copy = malloc(size + (size == 0));
     assert_non_null(copy);
     memcpy(copy, bytes, size);
-    const enum status status = summary_decode(ret_summary, copy, size);
+    const enum status status = summary_decode(ret_summary, NULL, copy, size);
     free(copy);
     return status;
 }
@@ -299,11 +296,13 @@ static void every_shortened_summary_is_refused(void **state)
 {
     (void)state;
     struct summary *whole = small_summary();
+    uint8_t *bytes = summary_bytes(whole, NULL);
     for (size_t size = 0; size < whole->size; size++) {
         struct summary *read = NULL;
-        assert_int_equal(decode_exact(&read, whole->bytes, size), STATUS_INVALID);
+        assert_int_equal(decode_exact(&read, bytes, size), STATUS_INVALID);
         assert_null(read);
     }
+    free(bytes);
     summary_release(whole);
 }
 
@@ -311,7 +310,7 @@ static void every_shortened_summary_is_refused(void **state)
 static struct summary *frozen_summary(struct board *frozen, const uint32_t *awards)
 {
     const struct summary_freeze_source freezes[] = {
-        {.version = 3, .last = 60, .source = {.hunt = 2, .board = frozen}, .awards = awards},
+        {.version = 3, .last = 60, .source = {.hunt = 2, .board = frozen, .awards = awards}},
         {.version = 9, .last = 80, .source = {.hunt = 4}}};
     const struct summary_input input = {
         .range = RANGE, .from = 70, .through = 70, .freezes = freezes, .freeze_count = 2};
@@ -329,15 +328,14 @@ static void freezes_come_back_with_their_boards_and_awards(void **state)
     for (uint32_t i = 0; i < TREASURE_NUMBERS_MAX; i++)
         awards[i] = UINT32_MAX - i;
     struct board *board = some_board(&rng, 3 * BOARD_TOP, POINTS_MAX);
-    struct summary *built = frozen_summary(board, awards), *read = NULL;
-    assert_int_equal(decode_exact(&read, built->bytes, built->size), STATUS_OK);
+    struct summary *built = frozen_summary(board, awards), *read = summary_round_trip(built, NULL);
     const struct summary_freeze *begun = summary_freeze(read, 2), *due = summary_freeze(read, 4);
     assert_null(summary_freeze(read, 3));
-    assert_true(begun->has_board && begun->version == 3 && begun->last == 60);
-    assert_true(!due->has_board && due->version == 9 && due->last == 80);
-    assert_int_equal(begun->board.players, 3 * BOARD_TOP);
-    assert_int_equal(begun->board.entries, BOARD_TOP);
-    summary_add_awards(read, begun, added);
+    assert_true(begun->board != NULL && begun->version == 3 && begun->last == 60);
+    assert_true(due->board == NULL && due->version == 9 && due->last == 80);
+    assert_int_equal(begun->board->players, 3 * BOARD_TOP);
+    assert_int_equal(begun->board->entries, BOARD_TOP);
+    summary_add_awards(begun->board, added);
     assert_memory_equal(added, awards, sizeof awards);
     summary_release(read);
     summary_release(built);
@@ -350,8 +348,9 @@ static void freezes_against_the_rules_are_refused(void **state)
     static const uint32_t awards[TREASURE_NUMBERS_MAX] = {[1] = 1, [2] = 1};
     struct board *board = board_new(RANGE);
     struct summary *whole = frozen_summary(board, awards), *read = NULL;
-    const size_t first = whole->hunts_end + 1, second = whole->size - 14;
-    const size_t treasures = whole->freezes[0].treasures_at;
+    uint8_t *bytes = summary_bytes(whole, NULL);
+    const size_t first = SUMMARY_HEADER_BYTES + 1, second = whole->size - 14;
+    const size_t treasures = first + 14 + summary_frozen_hunt(whole, 2)->treasures_at;
     const struct {
         size_t at;
         uint8_t value;
@@ -368,13 +367,14 @@ static void freezes_against_the_rules_are_refused(void **state)
         {second + 13, 1},      /* after the year 9999 */
     };
     for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++) {
-        const uint8_t right = whole->bytes[faults[i].at];
-        whole->bytes[faults[i].at] = faults[i].value;
-        assert_int_equal(decode_exact(&read, whole->bytes, whole->size), STATUS_INVALID);
-        whole->bytes[faults[i].at] = right;
+        const uint8_t right = bytes[faults[i].at];
+        bytes[faults[i].at] = faults[i].value;
+        assert_int_equal(decode_exact(&read, bytes, whole->size), STATUS_INVALID);
+        bytes[faults[i].at] = right;
     }
     for (size_t size = first; size < whole->size; size++)
-        assert_int_equal(decode_exact(&read, whole->bytes, size), STATUS_INVALID);
+        assert_int_equal(decode_exact(&read, bytes, size), STATUS_INVALID);
+    free(bytes);
     summary_release(whole);
     board_free(board);
 }
@@ -386,12 +386,12 @@ static void assert_is_consistent(const struct summary *summary)
     assert_int_equal(ledger->settled_through, summary->settled_through);
     assert_true(!summary->settled_any || summary->settled_through < summary->from);
     free(ledger);
-    for (uint32_t i = 0; i < summary->hunt_count; i++) {
-        const struct summary_hunt *hunt = &summary->hunts[i];
+    for (uint32_t i = 0; i < summary->boards->hunt_count; i++) {
+        const struct summary_section *hunt = summary->boards->hunts[i];
         struct summary_cursor cursor;
         struct board_bucket bucket;
         uint64_t players = 0, scored = 0;
-        summary_buckets(&cursor, summary, hunt);
+        summary_buckets(&cursor, hunt);
         while (summary_next_bucket(&cursor, &bucket)) {
             players += bucket.players;
             scored += bucket.score > 0 ? bucket.players : 0;
@@ -406,13 +406,12 @@ static void a_changed_byte_never_gets_past_the_rules(void **state)
 {
     (void)state;
     struct summary *whole = small_summary();
-    uint8_t *bytes = malloc(whole->size);
-    assert_non_null(bytes);
-    memcpy(bytes, whole->bytes, whole->size);
+    uint8_t *bytes = summary_bytes(whole, NULL);
     uint32_t refused = 0, accepted = 0;
     for (size_t at = 0; at < whole->size; at++) {
+        const uint8_t right = bytes[at];
         for (unsigned change = 1; change < 256; change++) {
-            bytes[at] = (uint8_t)(whole->bytes[at] ^ change);
+            bytes[at] = (uint8_t)(right ^ change);
             struct summary *read = NULL;
             if (decode_exact(&read, bytes, whole->size) != STATUS_OK) {
                 refused++;
@@ -423,7 +422,7 @@ static void a_changed_byte_never_gets_past_the_rules(void **state)
             assert_is_consistent(read);
             summary_release(read);
         }
-        bytes[at] = whole->bytes[at];
+        bytes[at] = right;
     }
     assert_true(refused > 0);
     assert_true(accepted > 0);
@@ -743,7 +742,9 @@ static void a_held_summary_outlives_its_first_holder(void **state)
     struct summary *summary = small_summary();
     struct summary *second = summary_hold(summary);
     summary_release(summary);
-    assert_int_equal(second->digest, hash_bytes(second->bytes, second->size));
+    uint8_t *bytes = summary_bytes(second, NULL);
+    assert_int_equal(summary_canonical_digest(second), hash_bytes(bytes, second->size));
+    free(bytes);
     summary_release(second);
     summary_release(NULL);
 }

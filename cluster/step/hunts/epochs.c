@@ -1,6 +1,8 @@
 #include "cluster/step/hunts/epochs.h"
 
 #include "cluster/step/hunts/exchange.h"
+#include "cluster/step/hunts/frozen.h"
+#include "cluster/step/replicas/quiesce.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
@@ -9,6 +11,12 @@
 /* How long after an epoch's end its board waits for the last range (at most half an epoch) before
  * it is published as partial. */
 #define PARTIAL_AFTER_MS 1000
+
+/* The work between two ticks. Encoding a byte of a summary costs about one unit. */
+#define WORK_MAX (UINT32_C(1) << 20)
+
+/* The wait for the next tick once that is used up. */
+#define RESUME_US 1000
 
 enum status epochs_begin(struct cluster *cluster)
 {
@@ -72,9 +80,15 @@ static void publish(struct cluster *cluster, uint64_t epoch)
     effects_add(cluster->effects, EFFECT_PUBLISH)->publish.board = board;
 }
 
+static enum status add_to_merge(struct cluster *cluster, struct summary *summary)
+{
+    frozen_note_summary(cluster, summary);
+    return merge_add(cluster->boards.merge, summary);
+}
+
 static enum status take_summary(struct cluster *cluster, struct summary *summary)
 {
-    const enum status added = merge_add(cluster->boards.merge, summary);
+    const enum status added = add_to_merge(cluster, summary);
     /* Different boards imply different claims, so settlement is unsafe too. */
     if (added == STATUS_CONFLICT)
         settle_diverged(cluster, summary->range, summary->from);
@@ -82,44 +96,68 @@ static enum status take_summary(struct cluster *cluster, struct summary *summary
     return added == STATUS_NO_MEMORY ? added : settled;
 }
 
-/* Returns the epoch after the newest complete one, or 0. */
-static uint64_t complete_next(const struct cluster *cluster)
+static size_t work_max(const struct cluster *cluster)
 {
-    uint64_t complete;
-    return merge_complete(cluster->boards.merge, &complete) ? complete + 1 : 0;
+    return caps_or(cluster->config.caps.epoch_work, WORK_MAX);
 }
 
-static void publish_news(struct cluster *cluster, uint64_t before)
+/* Continues the merge, and publishes the board if an epoch has become complete. */
+static void advance(struct cluster *cluster, size_t limit)
 {
-    const uint64_t next = complete_next(cluster);
-    if (next > before)
-        publish(cluster, next - 1);
+    struct epoch_boards *boards = &cluster->boards;
+    boards->merging = merge_advance(boards->merge, &boards->work, limit);
+    if (boards->merging)
+        quiesce_wake(cluster);
+    uint64_t complete;
+    if (!merge_complete(boards->merge, &complete) || complete < boards->complete_next)
+        return;
+    boards->complete_next = complete + 1;
+    publish(cluster, complete);
 }
 
 enum status epochs_received(struct cluster *cluster, struct summary *summary, bool whole)
 {
     if (!whole)
         return settle_fill(cluster, summary);
-    const uint64_t before = complete_next(cluster);
     const enum status status = take_summary(cluster, summary);
     if (status == STATUS_OK)
-        publish_news(cluster, before);
+        advance(cluster, work_max(cluster));
     return status;
+}
+
+bool epochs_defer_applying(const struct cluster *cluster)
+{
+    return cluster->boards.deferring;
+}
+
+static void count_closing(struct cluster *cluster, const struct summary *summary)
+{
+    cluster->boards.work += summary->encoded_bytes;
+    if (summary->encoded_bytes == 0 || cluster->boards.work < work_max(cluster))
+        return;
+    cluster->boards.deferring = true;
+    const uint64_t resume_us = cluster->now.monotonic_us + RESUME_US;
+    if (resume_us < cluster->next_tick_us)
+        cluster->next_tick_us = resume_us;
 }
 
 enum status epochs_applied(struct cluster *cluster, const struct range_replica *local,
                            const struct range_applied *applied)
 {
-    const uint64_t before = complete_next(cluster);
-    exchange_push(cluster, local, applied);
+    if (applied->summary_count > 0 || applied->kind == RECORD_RESOLVE)
+        frozen_note_replica(cluster, local);
+    if (applied->summary_count == 0)
+        return STATUS_OK;
+    exchange_closed(cluster, local, applied);
     enum status status = STATUS_OK;
     for (uint32_t i = 0; i < applied->summary_count; i++) {
+        count_closing(cluster, applied->summaries[i]);
         if (status == STATUS_OK)
             status = take_summary(cluster, applied->summaries[i]);
         summary_release(applied->summaries[i]);
     }
     if (status == STATUS_OK)
-        publish_news(cluster, before);
+        advance(cluster, work_max(cluster));
     return status;
 }
 
@@ -131,7 +169,7 @@ static enum status take_kept(struct cluster *cluster, const struct range_state *
     for (uint32_t i = 0; i < count; i++) {
         enum status status = settle_summary(cluster, kept[i]);
         if (status == STATUS_OK && i >= whole)
-            status = merge_add(cluster->boards.merge, kept[i]);
+            status = add_to_merge(cluster, kept[i]);
         if (status != STATUS_OK)
             return status == STATUS_NO_MEMORY ? status : STATUS_CORRUPT;
     }
@@ -148,19 +186,18 @@ enum status epochs_restored(struct cluster *cluster)
     for (uint32_t i = 0; i < cluster->range_end; i++) {
         if (cluster->range_replicas[i] == NULL)
             continue;
+        frozen_note_replica(cluster, cluster->range_replicas[i]);
         const enum status status = take_kept(cluster, cluster->range_replicas[i]->state);
         if (status != STATUS_OK)
             return status;
     }
-    uint64_t complete;
-    if (merge_complete(cluster->boards.merge, &complete))
-        publish(cluster, complete);
+    advance(cluster, SIZE_MAX); /* no group is running yet */
     return STATUS_OK;
 }
 
 enum status epochs_adopted(struct cluster *cluster, const struct range_replica *local)
 {
-    const uint64_t before = complete_next(cluster);
+    frozen_note_replica(cluster, local);
     settle_forget_before(cluster, range_state_all_settled_next(local->state));
     uint32_t count, whole;
     struct summary *const *kept = range_state_kept(local->state, &count, &whole);
@@ -171,14 +208,13 @@ enum status epochs_adopted(struct cluster *cluster, const struct range_replica *
         if (status != STATUS_OK)
             return status;
     }
-    publish_news(cluster, before);
+    advance(cluster, work_max(cluster));
     return STATUS_OK;
 }
 
-void epochs_tick(struct cluster *cluster)
+/* Publishes the last epoch as partial if it is overdue. */
+static void publish_late(struct cluster *cluster)
 {
-    if (cluster->boards.merge == NULL)
-        return;
     const struct settings *settings = cluster_settings(cluster);
     const uint64_t length_us = UINT64_C(1000) * settings->epoch_ms;
     const uint64_t now = cluster->now.physical_us / length_us;
@@ -194,6 +230,19 @@ void epochs_tick(struct cluster *cluster)
         return;
     cluster->boards.partial_epoch = now - 1;
     publish(cluster, now - 1);
+}
+
+void epochs_tick(struct cluster *cluster)
+{
+    struct epoch_boards *boards = &cluster->boards;
+    if (boards->merge == NULL)
+        return;
+    const bool was_closing = boards->deferring;
+    boards->work = 0;
+    boards->deferring = false;
+    advance(cluster, work_max(cluster));
+    if (!boards->merging && !was_closing)
+        publish_late(cluster);
 }
 
 struct global_board *cluster_board(const struct cluster *cluster, uint64_t epoch)

@@ -1,5 +1,9 @@
 /* cluster/step/hunts/epochs.h -- Epochs: each range's leader proposes CLOSE when an epoch ends, and
- * every node merges the resulting summaries into the cluster-wide boards and publishes them. */
+ * every node merges the resulting summaries into the cluster-wide boards and publishes them.
+ *
+ * Both take time in proportion to the boards that have changed, and all ranges close at the same
+ * moment. So only about 5 ms of this work is done between two ticks, and heartbeats and requests
+ * are served in between. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H
 
@@ -19,6 +23,10 @@ struct epoch_boards {
     uint64_t published_epoch;
     bool published_any;
     uint64_t partial_epoch; /* the last epoch published as partial */
+    uint64_t complete_next; /* the epoch after the last one published as complete; 0: none */
+    size_t work;            /* since the last tick, in the units of global_build_step() */
+    bool merging;           /* a board is unfinished */
+    bool deferring;         /* see epochs_defer_applying() */
 };
 
 MUST_USE enum status epochs_begin(struct cluster *cluster);
@@ -27,6 +35,10 @@ void epochs_tick(struct cluster *cluster);
 void epochs_tick_range(struct cluster *cluster, struct range_replica *local);
 /* The monotonic time at which the current epoch ends; UINT64_MAX until the settings are known. */
 uint64_t epochs_next_us(const struct cluster *cluster);
+
+/* Returns true if closing epochs has used up the work of this tick. Ranges then apply no entries
+ * until the next one, which is due at once. */
+bool epochs_defer_applying(const struct cluster *cluster);
 
 /* Takes ownership of the references to the summaries. */
 MUST_USE enum status epochs_applied(struct cluster *cluster, const struct range_replica *local,

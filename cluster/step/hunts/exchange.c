@@ -1,7 +1,9 @@
 #include "cluster/step/hunts/exchange.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "cluster/epochs/summary_codec.h"
 #include "cluster/step/hunts/epochs.h"
 #include "cluster/step/hunts/frozen.h"
 #include "cluster/step/replicas/replicas.h"
@@ -19,43 +21,102 @@
 /* How long after an epoch's end to wait for pushes before pulling. */
 #define PUSH_MS 300
 
-/* The range's state holds a reference until settlement, so the summary outlives this turn. */
-void exchange_push(struct cluster *cluster, const struct range_replica *local,
-                   const struct range_applied *applied)
+/* A larger delta is only announced to the nodes that compute the summary themselves. A smaller one
+ * reaches them before they learn that the epoch's last entry is committed. */
+#define REPLICA_PUSH_BYTES_MAX ((size_t)64 << 10)
+
+static bool sends_deltas(const struct cluster *cluster)
 {
-    if (!group_leads(local->replica.group))
-        return;
+    return cluster_level(cluster) >= LEVEL_SUMMARY_DIGESTS;
+}
+
+/* --- Finding summaries ------------------------------------------------------------------------ */
+
+/* Finds the local replica's summary that covers the epoch. One that is retained for a frozen hunt
+ * may have been merged with others, so settlement may trust only its ledger. */
+static struct summary *find_kept(const struct cluster *cluster, uint32_t range, uint64_t epoch,
+                                 bool *ret_whole)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    if (local == NULL || local->state == NULL)
+        return NULL;
+    uint32_t end, whole;
+    struct summary *const *kept = range_state_kept(local->state, &end, &whole);
+    while (end > 0 && kept[end - 1]->from > epoch)
+        end--;
+    const bool found = end > 0 && epoch <= kept[end - 1]->through;
+    *ret_whole = found && end > whole;
+    struct summary *frozen = *ret_whole ? NULL : range_state_frozen(local->state, epoch);
+    return frozen == NULL && found ? kept[end - 1] : frozen;
+}
+
+/* Finds the summary with boards that ends with the epoch. It prefers the local replica's, so that
+ * the summaries that are decoded against it share the replica's sections. */
+static const struct summary *find_base(const struct cluster *cluster, uint32_t range,
+                                       uint64_t epoch)
+{
+    bool whole = false;
+    const struct summary *base = find_kept(cluster, range, epoch, &whole);
+    if (!whole)
+        base = merge_summary(cluster->boards.merge, epoch, range);
+    return base != NULL && base->through == epoch ? base : NULL;
+}
+
+/* --- Pushing ---------------------------------------------------------------------------------- */
+
+static bool holds_replica(const struct cluster *cluster, uint64_t node, uint32_t range)
+{
+    const struct placed *placed = &system_state_placement(cluster->system)->groups[range];
+    for (uint32_t i = 0; i < placed->count; i++) {
+        if (placed->list[i].node == node)
+            return true;
+    }
+    return false;
+}
+
+static void push(struct cluster *cluster, struct summary *summary)
+{
+    struct summary_offer offer = {.summary = summary, .whole = true};
+    struct summary_offer announcement = {.summary = summary, .base = summary, .whole = true};
+    if (sends_deltas(cluster) && summary->from > 0)
+        offer.base = find_base(cluster, summary->range, summary->from - 1);
+    const bool announces = sends_deltas(cluster) &&
+                           summary_encoded_size(summary, offer.base) >
+                               summary_encoded_size(summary, summary) + REPLICA_PUSH_BYTES_MAX;
+    for (uint32_t at = 0; at < system_state_members(cluster->system); at++) {
+        const uint64_t node = system_state_member(cluster->system, at)->id;
+        /* A push that does not fit is pulled later. */
+        if (node == cluster->config.node ||
+            !effects_have_space(cluster->effects, GROUP_EFFECTS_MAX))
+            continue;
+        const bool computes = announces && holds_replica(cluster, node, summary->range);
+        summary_parts_send(cluster, node, computes ? &announcement : &offer);
+    }
+}
+
+void exchange_closed(struct cluster *cluster, const struct range_replica *local,
+                     const struct range_applied *applied)
+{
     for (uint32_t i = 0; i < applied->summary_count; i++) {
-        for (uint32_t at = 0; at < system_state_members(cluster->system); at++) {
-            const uint64_t node = system_state_member(cluster->system, at)->id;
-            /* A push that does not fit is pulled later. */
-            if (node != cluster->config.node &&
-                effects_have_space(cluster->effects, GROUP_EFFECTS_MAX))
-                summary_parts_send(cluster, node, applied->summaries[i], true);
-        }
+        struct summary *summary = applied->summaries[i];
+        if (cluster->exchange.announced[summary->range].next == summary->through + 1 &&
+            cluster->exchange.announced[summary->range].digest != summary->digest)
+            settle_diverged(cluster, summary->range, summary->from);
+        if (group_leads(local->replica.group))
+            push(cluster, summary);
     }
 }
 
 /* --- Serving pulls ---------------------------------------------------------------------------- */
 
-/* Finds the local replica's summary that covers the epoch. One that is retained for a frozen hunt
- * may have been merged with others, so settlement may trust only its ledger. */
-static const struct summary *find_kept(const struct cluster *cluster,
-                                       const struct pull_message *pull, bool *ret_whole)
+/* Its summary is NULL if this node has none for the epoch. */
+static struct summary_offer offer_for(const struct cluster *cluster, uint32_t range, uint64_t epoch)
 {
-    const struct range_replica *local = cluster_range_replica(cluster, pull->range);
-    if (local == NULL || local->state == NULL)
-        return NULL;
-    uint32_t count, whole;
-    struct summary *const *kept = range_state_kept(local->state, &count, &whole);
-    uint32_t at = 0;
-    while (at < count && (pull->epoch < kept[at]->from || pull->epoch > kept[at]->through))
-        at++;
-    const struct summary *frozen = range_state_frozen(local->state, pull->epoch);
-    *ret_whole = at < count && at >= whole;
-    if (!*ret_whole && frozen != NULL)
-        return frozen;
-    return at < count ? kept[at] : NULL;
+    struct summary_offer offer = {.whole = true};
+    offer.summary = find_kept(cluster, range, epoch, &offer.whole);
+    if (offer.summary == NULL)
+        offer.summary = merge_summary(cluster->boards.merge, epoch, range);
+    return offer;
 }
 
 void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_message *pull)
@@ -63,17 +124,14 @@ void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_m
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL || pull->range >= settings->ranges || node == 0)
         return;
-    bool whole = true;
-    const struct summary *summary = find_kept(cluster, pull, &whole);
-    if (summary == NULL)
-        summary = merge_summary(cluster->boards.merge, pull->epoch, pull->range);
-    if (summary != NULL)
-        summary_parts_send(cluster, node, summary, whole);
-}
-
-static bool is_wanted(const struct summary *summary, const struct summary_place *place)
-{
-    return summary != NULL && summary->digest == place->digest;
+    struct summary_offer offer = offer_for(cluster, pull->range, pull->epoch);
+    if (offer.summary == NULL)
+        return;
+    const struct summary *base =
+        offer.whole && pull->has_base ? find_base(cluster, pull->range, pull->base_epoch) : NULL;
+    if (summary_is_base(base, pull->base_epoch, pull->base_digest))
+        offer.base = base;
+    summary_parts_send(cluster, node, &offer);
 }
 
 void exchange_part_pulled(struct cluster *cluster, uint64_t node, const struct summary_place *place)
@@ -81,12 +139,17 @@ void exchange_part_pulled(struct cluster *cluster, uint64_t node, const struct s
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL || place->range >= settings->ranges || node == 0)
         return;
-    bool whole;
-    const struct pull_message pull = {.range = place->range, .epoch = place->through};
-    const struct summary *summary = find_kept(cluster, &pull, &whole);
-    if (!is_wanted(summary, place))
-        summary = merge_summary(cluster->boards.merge, pull.epoch, pull.range);
-    summary_parts_answer(cluster, node, place, is_wanted(summary, place) ? summary : NULL);
+    struct summary_offer offer = offer_for(cluster, place->range, place->through);
+    /* The replica may have dropped the boards since the first part. */
+    struct summary *merged = merge_summary(cluster->boards.merge, place->through, place->range);
+    if (!offer.whole && merged != NULL &&
+        (offer.summary == NULL || summary_canonical_digest(offer.summary) != place->digest))
+        offer.summary = merged;
+    offer.whole = false; /* only the first part tells */
+    if (offer.summary != NULL)
+        offer.base =
+            find_base(cluster, place->range, summary_parts_base_epoch(place, offer.summary));
+    summary_parts_answer(cluster, node, place, offer.summary != NULL ? &offer : NULL);
 }
 
 /* --- Requests --------------------------------------------------------------------------------- */
@@ -107,14 +170,33 @@ static uint64_t whom_to_ask(const struct cluster *cluster, uint32_t range)
     return node != cluster->config.node ? node : 0;
 }
 
-bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch)
+static bool ask(struct cluster *cluster, uint64_t node, uint32_t range, uint64_t epoch)
 {
-    const uint64_t node = whom_to_ask(cluster, range);
     if (node == 0 || summary_parts_coming(cluster, range, epoch))
         return false;
-    const struct message message = {.kind = MESSAGE_PULL, .pull = {.range = range, .epoch = epoch}};
+    struct message message = {.kind = MESSAGE_PULL, .pull = {.range = range, .epoch = epoch}};
+    const struct summary *base = merge_newest_summary(cluster->boards.merge, range);
+    if (base != NULL && sends_deltas(cluster)) {
+        message.pull.has_base = true;
+        message.pull.base_epoch = base->through;
+        message.pull.base_digest = base->boards->digest;
+    }
     cluster_send(cluster, node, &message);
     return true;
+}
+
+bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch)
+{
+    return ask(cluster, whom_to_ask(cluster, range), range, epoch);
+}
+
+/* Returns true if the local replica is about to close the epoch, and only waits for its turn. */
+static bool closes_soon(const struct cluster *cluster, uint32_t range, uint64_t epoch)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    return epochs_defer_applying(cluster) && local != NULL && local->state != NULL &&
+           range_state_open_epoch(local->state) == epoch &&
+           group_has_committed(local->replica.group);
 }
 
 /* Finds the epochs whose pushes should have arrived by now. Returns false if there are none. */
@@ -150,7 +232,7 @@ static uint32_t pull_boards(struct cluster *cluster)
         const uint32_t count = merge_missing(cluster->boards.merge, epoch, missing);
         for (uint32_t i = 0;
              i < count && asked < caps_or(cluster->config.caps.summary_pulls, PULL_MAX); i++) {
-            if (!seen[missing[i]])
+            if (!seen[missing[i]] && !closes_soon(cluster, missing[i], epoch))
                 asked += exchange_ask(cluster, missing[i], epoch);
             seen[missing[i]] = true;
         }
@@ -158,8 +240,7 @@ static uint32_t pull_boards(struct cluster *cluster)
     return asked;
 }
 
-/* Finds the first epoch that a local range has not settled. Returns false without local ranges. */
-static bool first_unsettled(const struct cluster *cluster, uint64_t *ret_epoch)
+static void find_unsettled(struct cluster *cluster)
 {
     uint64_t first = UINT64_MAX;
     for (uint32_t i = 0; i < cluster->range_end; i++) {
@@ -167,10 +248,18 @@ static bool first_unsettled(const struct cluster *cluster, uint64_t *ret_epoch)
         if (local != NULL && local->state != NULL && range_state_settle_next(local->state) < first)
             first = range_state_settle_next(local->state);
     }
+    cluster->exchange.any_local = first != UINT64_MAX;
+    cluster->exchange.unsettled = first;
+}
+
+/* Finds the first epoch whose ledgers local ranges need. Returns false without local ranges. */
+static bool first_unsettled(const struct cluster *cluster, uint64_t *ret_epoch)
+{
+    const uint64_t first = cluster->exchange.unsettled;
     /* A lagging replica needs no ledger that all ranges have settled: its log has the result. */
     const uint64_t oldest = ledgers_oldest(cluster->settling.ledgers);
     *ret_epoch = first > oldest ? first : oldest;
-    return first != UINT64_MAX;
+    return cluster->exchange.any_local;
 }
 
 /* Fills missing ledgers from the local replica, which retains those that did not fit when they were
@@ -206,6 +295,7 @@ static void pull_ledgers(struct cluster *cluster, uint32_t asked)
     for (uint32_t range = 0; range < ranges; range++) {
         uint64_t unknown = ledgers_unknown(cluster->settling.ledgers, range, from);
         if (unknown <= newest && fill_locally(cluster, range, &unknown) && unknown <= newest &&
+            !closes_soon(cluster, range, unknown) &&
             asked < caps_or(cluster->config.caps.summary_pulls, PULL_MAX))
             asked += exchange_ask(cluster, range, unknown);
     }
@@ -219,17 +309,18 @@ void exchange_tick(struct cluster *cluster)
         return;
     cluster->exchange.pull_ms = now_ms + PULL_MS;
     summary_parts_tick(cluster);
+    find_unsettled(cluster);
     pull_ledgers(cluster, pull_boards(cluster));
 }
 
 /* --- Receiving -------------------------------------------------------------------------------- */
 
 /* False for epochs that cannot have ended yet, allowing HLC_MAX_OFFSET_US of clock error. */
-static bool can_be_over(const struct cluster *cluster, const struct summary *summary)
+static bool can_be_over(const struct cluster *cluster, uint64_t epoch)
 {
     const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;
     const uint64_t latest = hlc_from_us(cluster->now.physical_us + HLC_MAX_OFFSET_US);
-    return summary->through < epoch_of(latest, epoch_ms);
+    return epoch < epoch_of(latest, epoch_ms);
 }
 
 /* Finds the first closed epoch whose ledger of this range is needed here and missing. */
@@ -258,24 +349,74 @@ static enum status take_and_continue(struct cluster *cluster, struct summary *su
 /* Releases the caller's reference. */
 static enum status take(struct cluster *cluster, struct summary *summary, bool whole)
 {
-    const struct settings *settings = cluster_settings(cluster);
     enum status status = STATUS_OK;
-    if (summary->hunt_count > 0 && summary->range < settings->ranges)
+    if (summary->boards->hunt_count > 0)
         frozen_received(cluster, summary);
-    if (summary->range < settings->ranges && can_be_over(cluster, summary))
+    if (can_be_over(cluster, summary->through))
         status = take_and_continue(cluster, summary, whole);
     summary_release(summary);
     return status;
 }
 
-enum status exchange_received(struct cluster *cluster, const struct summary_message *message)
+/* Handles a delta whose base this node lacks. */
+static void miss_base(struct cluster *cluster, uint64_t node, const struct summary_preview *preview)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, preview->range);
+    if (preview->base_epoch == preview->through && local != NULL && local->state != NULL) {
+        cluster->exchange.announced[preview->range].next = preview->through + 1;
+        cluster->exchange.announced[preview->range].digest = preview->digest;
+    } else if (can_be_over(cluster, preview->through) && cluster_has_capacity(cluster)) {
+        (void)ask(cluster, node, preview->range, preview->through);
+    }
+}
+
+/* What the start of an encoded summary shows. */
+struct exchange_triage {
+    bool wanted;                /* the rest is needed */
+    const struct summary *base; /* to decode it with; NULL: none */
+};
+
+/* Deals with the summary at once if its start is enough: if it is invalid, is here already, or is a
+ * delta without a base. */
+static enum status triage(struct cluster *cluster, uint64_t node,
+                          const struct summary_message *start, struct exchange_triage *ret_triage)
+{
+    struct summary_preview preview;
+    *ret_triage = (struct exchange_triage){.wanted = false};
+    if (!summary_preview(&preview, start->data, start->bytes) ||
+        preview.range >= cluster_settings(cluster)->ranges)
+        return STATUS_OK;
+    if (!preview.delta) {
+        ret_triage->wanted = true;
+        ret_triage->base = merge_newest_summary(cluster->boards.merge, preview.range);
+        return STATUS_OK;
+    }
+    struct summary *known = merge_summary(cluster->boards.merge, preview.through, preview.range);
+    if (known != NULL && known->digest == preview.digest)
+        return take(cluster, summary_hold(known), start->whole);
+    ret_triage->base = find_base(cluster, preview.range, preview.base_epoch);
+    if (known != NULL)
+        settle_diverged(cluster, preview.range, preview.from);
+    else if (summary_is_base(ret_triage->base, preview.base_epoch, preview.base_digest))
+        ret_triage->wanted = true;
+    else
+        miss_base(cluster, node, &preview);
+    return STATUS_OK;
+}
+
+enum status exchange_received(struct cluster *cluster, uint64_t node,
+                              const struct summary_message *message)
 {
     if (cluster_settings(cluster) == NULL)
         return STATUS_OK;
+    struct exchange_triage found;
+    enum status status = triage(cluster, node, message, &found);
+    if (status != STATUS_OK || !found.wanted)
+        return status;
     struct summary *summary;
-    const enum status decoded = summary_decode(&summary, message->data, message->bytes);
-    if (decoded != STATUS_OK)
-        return decoded == STATUS_NO_MEMORY ? decoded : STATUS_OK;
+    status = summary_decode(&summary, found.base, message->data, message->bytes);
+    if (status != STATUS_OK)
+        return status == STATUS_NO_MEMORY ? status : STATUS_OK;
     return take(cluster, summary, message->whole);
 }
 
@@ -285,8 +426,18 @@ enum status exchange_part_received(struct cluster *cluster, uint64_t node,
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL || part->place.range >= settings->ranges || node == 0)
         return STATUS_OK;
-    struct summary *summary;
-    bool whole;
-    const enum status status = summary_parts_received(cluster, node, part, &summary, &whole);
-    return status == STATUS_OK && summary != NULL ? take(cluster, summary, whole) : status;
+    struct summary_message message = {
+        .whole = part->whole, .data = part->data, .bytes = part->bytes};
+    struct exchange_triage found = {.wanted = true};
+    enum status status = STATUS_OK;
+    if (part->place.offset == 0 && part->size > 0)
+        status = triage(cluster, node, &message, &found);
+    if (status != STATUS_OK || !found.wanted)
+        return status;
+    uint8_t *data;
+    status = summary_parts_received(cluster, node, part, &message, &data);
+    if (data != NULL)
+        status = exchange_received(cluster, node, &message);
+    free(data);
+    return status;
 }

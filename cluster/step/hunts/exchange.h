@@ -2,8 +2,13 @@
  * pushes each summary when its epochs close. Pushes can be lost, so nodes also pull what they lack.
  * Large summaries travel in parts (summary_parts.h).
  *
- * A node with a replica computes the summary itself and compares it with the pushed one. A
- * difference raises the alarm that the range has diverged. */
+ * From LEVEL_SUMMARY_DIGESTS on, a push is a delta against the range's previous summary
+ * (epochs/summary_codec.h), so a range without changes costs about a hundred bytes. A node that
+ * lacks that base pulls the summary at once. A pull names the newest summary that the node has, and
+ * the response is a delta against it if the responder has it too.
+ *
+ * A node with a replica computes the summary itself, so a large one is only announced to it. It
+ * compares its own with the leader's. A difference raises the alarm that the range has diverged. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_EXCHANGE_H
 #define CAIRN_CLUSTER_STEP_HUNTS_EXCHANGE_H
 
@@ -18,14 +23,23 @@ struct range_replica;
 
 struct exchange {
     uint64_t pull_ms; /* when to pull missing summaries next */
+    /* As of the last round of pulls: the first epoch that a local range has not settled. */
+    bool any_local;
+    uint64_t unsettled;
+    /* By range: the last summary that was announced before the local replica had closed it. */
+    struct {
+        uint64_t next; /* the epoch after it; 0: none */
+        uint64_t digest;
+    } announced[RANGES_MAX];
 };
 
-/* On the range's leader, sends the summaries in `applied` to all other members. */
-void exchange_push(struct cluster *cluster, const struct range_replica *local,
-                   const struct range_applied *applied);
+/* On the range's leader, sends the summaries in `applied` to all other members. Elsewhere, compares
+ * them with what the leader has announced. */
+void exchange_closed(struct cluster *cluster, const struct range_replica *local,
+                     const struct range_applied *applied);
 /* Handlers for a peer's pull request, and for an incoming summary, whether pushed or pulled. */
 void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_message *pull);
-MUST_USE enum status exchange_received(struct cluster *cluster,
+MUST_USE enum status exchange_received(struct cluster *cluster, uint64_t node,
                                        const struct summary_message *message);
 /* The same for one part of a large summary. `place` names the summary and a byte offset in it. */
 void exchange_part_pulled(struct cluster *cluster, uint64_t node,

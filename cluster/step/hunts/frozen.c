@@ -28,6 +28,30 @@ static uint64_t epoch_at(const struct cluster *cluster, uint64_t us)
     return epoch_of(hlc_from_us(us), cluster_settings(cluster)->epoch_ms);
 }
 
+static void note_version(struct cluster *cluster, uint16_t hunt, uint32_t version)
+{
+    if (version > cluster->frozen.newest_version[hunt])
+        cluster->frozen.newest_version[hunt] = version;
+}
+
+void frozen_note_replica(struct cluster *cluster, const struct range_replica *local)
+{
+    for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        uint32_t version;
+        const struct definition *definition =
+            engine_definition(range_state_engine(local->state), hunt, &version);
+        if (definition != NULL && definition->has_frozen_at)
+            note_version(cluster, hunt, version);
+    }
+}
+
+void frozen_note_summary(struct cluster *cluster, const struct summary *summary)
+{
+    for (uint32_t i = 0; i < summary->boards->freeze_count; i++)
+        note_version(cluster, summary->boards->freezes[i].hunt,
+                     summary->boards->freezes[i].version);
+}
+
 /* Returns `frozen_at` of a version after `known` that is active in a local replica. */
 static uint64_t frozen_in_replicas(const struct cluster *cluster, uint16_t hunt, uint32_t known)
 {
@@ -66,8 +90,10 @@ static uint64_t frozen_at_ms(const struct cluster *cluster, const struct hunt *h
 {
     const struct hunt_version *newest = hunt_newest_active(hunt);
     const uint32_t known = newest != NULL ? newest->version : 0;
-    const uint64_t in_ranges = earlier(frozen_in_replicas(cluster, hunt->number, known),
-                                       frozen_in_summaries(cluster, hunt->number, known));
+    const uint64_t in_ranges = cluster->frozen.newest_version[hunt->number] > known
+                                   ? earlier(frozen_in_replicas(cluster, hunt->number, known),
+                                             frozen_in_summaries(cluster, hunt->number, known))
+                                   : NOT_FROZEN;
     int64_t at_ms;
     return hunt_versions_frozen_at(hunt, epoch, &at_ms) ? earlier((uint64_t)at_ms, in_ranges)
                                                         : in_ranges;
@@ -231,13 +257,13 @@ static void gather(struct cluster *cluster, struct frozen_hunt *frozen)
         return;
     for (uint32_t i = 0; i < ranges && frozen->board == NULL; i++) {
         const struct range_replica *local = cluster_range_replica(cluster, i);
-        const struct summary *own = local != NULL && local->state != NULL
-                                        ? range_state_frozen(local->state, frozen->last)
-                                        : NULL;
+        struct summary *own = local != NULL && local->state != NULL
+                                  ? range_state_frozen(local->state, frozen->last)
+                                  : NULL;
         if (frozen->summaries[i] != NULL)
             continue;
         if (own != NULL)
-            take(cluster, frozen, (struct summary *)(uintptr_t)own);
+            take(cluster, frozen, own);
         else if (cluster_has_capacity(cluster))
             (void)exchange_ask(cluster, i, frozen->last);
     }

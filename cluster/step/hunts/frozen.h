@@ -19,6 +19,7 @@
 #include "cluster/epochs/global_board.h"
 
 struct cluster;
+struct range_replica;
 
 struct frozen_hunt {
     uint64_t last;
@@ -31,10 +32,16 @@ struct frozen_hunt {
 struct frozen {
     uint64_t due_ms;
     struct frozen_hunt *hunts[HUNTS_MAX]; /* NULL: not frozen */
+    /* By hunt: the newest version with `frozen_at` that a local replica or a summary has had. The
+     * ranges need to be searched only while the system state is behind it. */
+    uint32_t newest_version[HUNTS_MAX];
 };
 
 void frozen_free(struct cluster *cluster);
 void frozen_tick(struct cluster *cluster);
+/* Call whenever a version may have become active in a replica, and for each summary to merge. */
+void frozen_note_replica(struct cluster *cluster, const struct range_replica *local);
+void frozen_note_summary(struct cluster *cluster, const struct summary *summary);
 /* Offers a received summary that includes boards. */
 void frozen_received(struct cluster *cluster, struct summary *summary);
 

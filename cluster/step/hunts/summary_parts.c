@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/epochs/summary_codec.h"
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
@@ -23,46 +24,79 @@ struct summary_transfer {
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-static void send_part(struct cluster *cluster, uint64_t node, const struct summary *summary,
-                      bool whole, uint32_t offset)
+static const uint8_t *encode(struct cluster *cluster, const struct summary_offer *offer,
+                             size_t offset, size_t bytes)
 {
-    /* The leader's backpressure keeps a ledger below 200 MiB (settle.c). */
-    const uint32_t size = (uint32_t)summary->size;
-    const uint32_t left = size - offset;
-    const struct message message = {
-        .kind = MESSAGE_SUMMARY_PART,
-        .summary_part = {.place = {.range = summary->range,
-                                   .from = summary->from,
-                                   .through = summary->through,
-                                   .digest = summary->digest,
-                                   .offset = offset},
-                         .whole = whole,
-                         .size = size,
-                         .data = summary->bytes + offset,
-                         .bytes = left < SUMMARY_PART_BYTES ? left : SUMMARY_PART_BYTES},
-    };
-    cluster_send(cluster, node, &message);
+    uint8_t *data = arena_take(&cluster->arena, bytes);
+    summary_encode(offer->summary, offer->base, offset, data, bytes);
+    return data;
 }
 
-void summary_parts_send(struct cluster *cluster, uint64_t node, const struct summary *summary,
-                        bool whole)
+/* The receiver echoes this in its requests, so the sender finds the base without keeping state. */
+static uint64_t identify(const struct summary_offer *offer)
 {
-    if (summary->size > SUMMARY_PART_BYTES && level_shared(cluster, node) >= LEVEL_SUMMARY_PARTS) {
-        send_part(cluster, node, summary, whole, 0);
-        return;
-    }
-    const struct message message = {
-        .kind = MESSAGE_SUMMARY,
-        .summary = {.whole = whole, .data = summary->bytes, .bytes = (uint32_t)summary->size},
+    return offer->base != NULL ? offer->summary->digest ^ offer->base->through
+                               : summary_canonical_digest(offer->summary);
+}
+
+uint64_t summary_parts_base_epoch(const struct summary_place *place, const struct summary *summary)
+{
+    return place->digest ^ summary->digest;
+}
+
+/* Fills in all but the data. */
+static struct message part_at(const struct summary_offer *offer, uint32_t size, uint32_t offset)
+{
+    const uint32_t left = size - offset;
+    return (struct message){
+        .kind = MESSAGE_SUMMARY_PART,
+        .summary_part = {.place = {.range = offer->summary->range,
+                                   .from = offer->summary->from,
+                                   .through = offer->summary->through,
+                                   .digest = identify(offer),
+                                   .offset = offset},
+                         .whole = offer->whole,
+                         .size = size,
+                         .bytes = left < SUMMARY_PART_BYTES ? left : SUMMARY_PART_BYTES},
     };
+}
+
+/* The leader's backpressure keeps a ledger below 200 MiB (settle.c). */
+static uint32_t size_of(const struct summary_offer *offer)
+{
+    return (uint32_t)summary_encoded_size(offer->summary, offer->base);
+}
+
+void summary_parts_send(struct cluster *cluster, uint64_t node, struct summary_offer *offer)
+{
+    const uint32_t size = size_of(offer);
+    const bool parts =
+        size > SUMMARY_PART_BYTES && level_shared(cluster, node) >= LEVEL_SUMMARY_PARTS;
+    const uint32_t bytes = parts ? SUMMARY_PART_BYTES : size;
+    if (offer->bytes < bytes) {
+        offer->data = encode(cluster, offer, 0, bytes);
+        offer->bytes = bytes;
+    }
+    struct message message = {
+        .kind = MESSAGE_SUMMARY,
+        .summary = {.whole = offer->whole, .data = offer->data, .bytes = bytes},
+    };
+    if (parts) {
+        message = part_at(offer, size, 0);
+        message.summary_part.data = offer->data;
+    }
     cluster_send(cluster, node, &message);
 }
 
 void summary_parts_answer(struct cluster *cluster, uint64_t node, const struct summary_place *place,
-                          const struct summary *summary)
+                          const struct summary_offer *offer)
 {
-    if (summary != NULL && place->offset > 0 && place->offset < summary->size) {
-        send_part(cluster, node, summary, false, place->offset);
+    const uint32_t size = offer != NULL && identify(offer) == place->digest ? size_of(offer) : 0;
+    if (place->offset > 0 && place->offset < size) {
+        struct message message = part_at(offer, size, place->offset);
+        message.summary_part.data =
+            encode(cluster, offer, place->offset, message.summary_part.bytes);
+        cluster_send(cluster, node, &message);
         return;
     }
     const struct message gone = {.kind = MESSAGE_SUMMARY_PART, .summary_part = {.place = *place}};
@@ -115,9 +149,9 @@ static enum status append(struct summary_transfer *transfer,
     return STATUS_OK;
 }
 
-/* Appends the expected part, then requests the next or decodes the summary. */
+/* Appends the expected part, then requests the next or hands over the bytes. */
 static enum status advance(struct cluster *cluster, struct summary_transfer **slot,
-                           const struct summary_part_message *part, struct summary **ret_summary)
+                           const struct summary_part_message *part, uint8_t **ret_data)
 {
     struct summary_transfer *transfer = *slot;
     enum status status = part->size == transfer->size ? append(transfer, part) : STATUS_INVALID;
@@ -125,19 +159,21 @@ static enum status advance(struct cluster *cluster, struct summary_transfer **sl
         ask(cluster, transfer);
         return STATUS_OK;
     }
-    if (status == STATUS_OK)
-        status = summary_decode(ret_summary, transfer->data, transfer->size);
+    if (status == STATUS_OK) {
+        *ret_data = transfer->data;
+        transfer->data = NULL;
+    }
     drop(slot);
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
 
 enum status summary_parts_received(struct cluster *cluster, uint64_t node,
                                    const struct summary_part_message *part,
-                                   struct summary **ret_summary, bool *ret_whole)
+                                   struct summary_message *ret_summary, uint8_t **ret_data)
 {
     CHECK(part->place.range < RANGES_MAX);
     struct summary_transfer **slots = cluster->summary_parts.transfers[part->place.range];
-    *ret_summary = NULL;
+    *ret_data = NULL;
     if (part->place.offset == 0 && part->size > 0 && slots[part->whole] == NULL) {
         struct summary_transfer *begun = malloc(sizeof *begun);
         if (begun == NULL)
@@ -145,10 +181,12 @@ enum status summary_parts_received(struct cluster *cluster, uint64_t node,
         *begun = (struct summary_transfer){.node = node, .next = part->place, .size = part->size};
         slots[part->whole] = begun;
     }
-    *ret_whole = waits_for(slots[1], node, &part->place);
-    struct summary_transfer **slot = &slots[*ret_whole];
-    return waits_for(*slot, node, &part->place) ? advance(cluster, slot, part, ret_summary)
-                                                : STATUS_OK;
+    const bool whole = waits_for(slots[1], node, &part->place);
+    if (!waits_for(slots[whole], node, &part->place))
+        return STATUS_OK;
+    const enum status status = advance(cluster, &slots[whole], part, ret_data);
+    *ret_summary = (struct summary_message){.whole = whole, .data = *ret_data, .bytes = part->size};
+    return status;
 }
 
 static bool covers(const struct summary_transfer *transfer, uint64_t epoch)

@@ -29,18 +29,33 @@ struct summary_parts {
 
 void summary_parts_free(struct cluster *cluster);
 
-/* Sends the summary, or its first part. The summary must last until the end of the turn. */
-void summary_parts_send(struct cluster *cluster, uint64_t node, const struct summary *summary,
-                        bool whole);
-/* Responds to a request for a further part. `summary` is NULL if this node has dropped it. */
-void summary_parts_answer(struct cluster *cluster, uint64_t node, const struct summary_place *place,
-                          const struct summary *summary);
+/* A summary to send, to one node or to many. */
+struct summary_offer {
+    struct summary *summary;
+    const struct summary *base; /* NULL: the canonical encoding */
+    bool whole;
+    /* Initially zero: the start of the encoding, in the turn's arena. */
+    const uint8_t *data;
+    size_t bytes;
+};
 
-/* Adds a part. After the last one, sets *ret_summary to a new reference and *ret_whole from the
- * first part; otherwise sets *ret_summary to NULL. May return STATUS_NO_MEMORY. */
+/* Sends the summary, or its first part. */
+void summary_parts_send(struct cluster *cluster, uint64_t node, struct summary_offer *offer);
+/* Returns the last epoch of the base, if `place` is in a delta of this summary. Otherwise the
+ * result is arbitrary, and matches no summary. */
+uint64_t summary_parts_base_epoch(const struct summary_place *place, const struct summary *summary);
+/* Responds to a request for a further part. `offer` is NULL if this node has dropped the summary or
+ * its base. */
+void summary_parts_answer(struct cluster *cluster, uint64_t node, const struct summary_place *place,
+                          const struct summary_offer *offer);
+
+/* Adds a part. After the last one, sets *ret_summary to the bytes of all, and returns them in
+ * *ret_data for the caller to free; otherwise sets *ret_data to NULL. May return STATUS_NO_MEMORY.
+ */
 MUST_USE enum status summary_parts_received(struct cluster *cluster, uint64_t node,
                                             const struct summary_part_message *part,
-                                            struct summary **ret_summary, bool *ret_whole);
+                                            struct summary_message *ret_summary,
+                                            uint8_t **ret_data);
 /* Returns true if a summary of the range that covers the epoch is being received. */
 bool summary_parts_coming(const struct cluster *cluster, uint32_t range, uint64_t epoch);
 /* Retries lost requests, and drops transfers that have stalled. */

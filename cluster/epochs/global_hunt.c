@@ -1,0 +1,385 @@
+#include "cluster/epochs/global_hunt.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "cluster/epochs/digest.h"
+
+_Static_assert(GLOBAL_PLACES >= 2 * BOARD_TOP, "the map of players must stay half empty");
+_Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "scores are kept in 32 bits");
+
+/* The cost of listing an entry, relative to that of one pass over a bucket. */
+#define ENTRY_WORK 32
+
+static void digest_player(struct digest *digest, const struct player_id *player)
+{
+    for (unsigned half = 0; half < 2; half++) {
+        uint64_t value = 0;
+        for (unsigned i = 0; i < 8; i++)
+            value |= (uint64_t)player->bytes[8 * half + i] << (8 * i);
+        digest_u64(digest, value);
+    }
+}
+
+static uint64_t hunt_digest(const struct global_hunt *hunt)
+{
+    struct digest digest = {.value = 0};
+    digest_u64(&digest, hunt->hunt);
+    digest_u64(&digest, (uint64_t)hunt->ties);
+    digest_u64(&digest, hunt->players);
+    digest_u64(&digest, hunt->bucket_count);
+    for (uint32_t i = 0; i < hunt->bucket_count; i++)
+        digest_u64(&digest, (uint64_t)hunt->scores[i] << 32 | hunt->above[i]);
+    digest_u64(&digest, hunt->entry_count);
+    for (uint32_t i = 0; i < hunt->entry_count; i++) {
+        const struct global_entry *entry = &hunt->entries[i];
+        digest_u64(&digest, entry->rank);
+        digest_u64(&digest, (uint64_t)entry->entry.score);
+        digest_u64(&digest, entry->entry.hlc);
+        digest_u64(&digest, entry->entry.range);
+        digest_player(&digest, &entry->entry.player);
+    }
+    for (uint32_t i = 0; hunt->names != NULL && i < hunt->entry_count; i++)
+        digest_u64(&digest, hunt->entries[i].name);
+    digest_flush(&digest);
+    return hunt->names != NULL ? hash_chain(digest.value, hunt->names, hunt->names_bytes)
+                               : digest.value;
+}
+
+/* --- The histogram ---------------------------------------------------------------------------- */
+
+static bool gather_pairs(struct global_hunt_merge *merge)
+{
+    merge->block = malloc((2 * merge->buckets + 1) * sizeof *merge->block);
+    if (merge->block == NULL)
+        return false;
+    merge->pairs = merge->block;
+    merge->spare = merge->block + merge->buckets;
+    uint64_t *pair = merge->pairs, bits = 0;
+    for (uint32_t range = 0; range < merge->ranges; range++) {
+        if (merge->sections[range] == NULL)
+            continue;
+        struct summary_cursor cursor;
+        struct board_bucket bucket;
+        summary_buckets(&cursor, merge->sections[range]);
+        for (; summary_next_bucket(&cursor, &bucket); pair++) {
+            *pair = (uint64_t)bucket.score << 32 | bucket.players;
+            bits |= *pair;
+        }
+    }
+    merge->pair_bits = bits;
+    return true;
+}
+
+/* One pass of a radix sort by score. For the histograms of many ranges this is faster than a
+ * comparison merge. */
+#define DIGIT_BITS 11
+#define DIGITS     (1U << DIGIT_BITS)
+
+static void sort_by_digit(struct global_hunt_merge *merge)
+{
+    uint64_t *pairs = merge->pairs, *sorted = merge->spare;
+    const size_t count = merge->buckets;
+    const unsigned shift = merge->shift;
+    size_t starts[DIGITS] = {0};
+    for (size_t i = 0; i < count; i++)
+        starts[(pairs[i] >> shift) & (DIGITS - 1)]++;
+    size_t start = 0;
+    for (unsigned digit = 0; digit < DIGITS; digit++) {
+        const size_t size = starts[digit];
+        starts[digit] = start;
+        start += size;
+    }
+    for (size_t i = 0; i < count; i++)
+        sorted[starts[(pairs[i] >> shift) & (DIGITS - 1)]++] = pairs[i];
+    merge->pairs = sorted;
+    merge->spare = pairs;
+    merge->shift += DIGIT_BITS;
+}
+
+/* Sums the pairs with equal scores, in place. */
+static uint32_t combine_pairs(uint64_t *pairs, size_t count)
+{
+    size_t combined = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (combined > 0 && pairs[combined - 1] >> 32 == pairs[i] >> 32)
+            pairs[combined - 1] += pairs[i] & UINT32_MAX;
+        else
+            pairs[combined++] = pairs[i];
+    }
+    CHECK(combined <= UINT32_MAX);
+    return (uint32_t)combined;
+}
+
+static bool fill_histogram(struct global_hunt *hunt, const uint64_t *pairs, uint32_t count)
+{
+    hunt->scores = malloc(count * sizeof *hunt->scores + 1);
+    hunt->above = malloc(count * sizeof *hunt->above + 1);
+    if (hunt->scores == NULL || hunt->above == NULL)
+        return false;
+    hunt->bucket_count = count;
+    uint64_t above = 0;
+    for (uint32_t i = count; i-- > 0;) {
+        hunt->scores[i] = (uint32_t)(pairs[i] >> 32);
+        hunt->above[i] = (uint32_t)above;
+        above += pairs[i] & UINT32_MAX;
+    }
+    CHECK(above <= UINT32_MAX);
+    hunt->players = above;
+    return true;
+}
+
+/* --- The top list ----------------------------------------------------------------------------- */
+
+/* One input of the k-way merge: a range's top list. */
+struct global_hunt_lane {
+    struct summary_cursor cursor;
+    struct board_entry entry;
+};
+
+/* Restores the heap property (best first) below `at`. */
+static void sift_down(struct global_hunt_lane *heap, uint32_t at, uint32_t count)
+{
+    const struct global_hunt_lane moving = heap[at];
+    for (;;) {
+        uint32_t child = 2 * at + 1;
+        if (child >= count)
+            break;
+        if (child + 1 < count &&
+            board_entry_compare(&heap[child + 1].entry, &heap[child].entry) < 0)
+            child++;
+        if (board_entry_compare(&heap[child].entry, &moving.entry) >= 0)
+            break;
+        heap[at] = heap[child];
+        at = child;
+    }
+    heap[at] = moving;
+}
+
+static uint32_t open_lanes(const struct global_hunt_merge *merge, struct global_hunt_lane *lanes)
+{
+    uint32_t count = 0;
+    for (uint32_t range = 0; range < merge->ranges; range++) {
+        if (merge->sections[range] == NULL)
+            continue;
+        summary_entries(&lanes[count].cursor, merge->sections[range], range);
+        if (summary_next_entry(&lanes[count].cursor, &lanes[count].entry))
+            count++;
+    }
+    for (uint32_t i = count / 2; i-- > 0;)
+        sift_down(lanes, i, count);
+    return count;
+}
+
+static void place_player(struct global_hunt *hunt, const struct player_id *player, uint32_t at)
+{
+    uint64_t place = hash_player(player) % GLOBAL_PLACES;
+    while (hunt->places[place] != 0)
+        place = (place + 1) % GLOBAL_PLACES;
+    hunt->places[place] = (uint16_t)(at + 1);
+}
+
+static void add_entry(struct global_hunt *hunt, const struct board_entry *entry)
+{
+    const uint32_t at = hunt->entry_count++;
+    uint64_t rank = at + UINT64_C(1);
+    if (hunt->ties == TIES_SHARED && at > 0 && hunt->entries[at - 1].entry.score == entry->score)
+        rank = hunt->entries[at - 1].rank;
+    hunt->entries[at] = (struct global_entry){.rank = rank, .entry = *entry};
+    place_player(hunt, &entry->player, at);
+}
+
+/* Copies the cursor's name to the last entry. The buffer grows by doubling; offset 0 is reserved
+ * for "no name". Returns false if out of memory. */
+static bool add_name(struct global_hunt *hunt, const struct summary_cursor *cursor,
+                     size_t *capacity)
+{
+    const size_t needed = hunt->names_bytes + cursor->name_bytes + 2U;
+    if (cursor->name_bytes == 0)
+        return true;
+    if (needed > *capacity) {
+        const size_t grown = 2 * needed + 1024;
+        char *names = realloc(hunt->names, grown);
+        if (names == NULL)
+            return false;
+        hunt->names = names;
+        *capacity = grown;
+    }
+    if (hunt->names_bytes == 0)
+        hunt->names[hunt->names_bytes++] = '\0';
+    hunt->entries[hunt->entry_count - 1].name = (uint32_t)hunt->names_bytes;
+    memcpy(hunt->names + hunt->names_bytes, cursor->name, cursor->name_bytes);
+    hunt->names_bytes += cursor->name_bytes;
+    hunt->names[hunt->names_bytes++] = '\0';
+    return true;
+}
+
+static bool merge_entries(const struct global_hunt_merge *merge)
+{
+    struct global_hunt *hunt = merge->hunt;
+    const size_t capacity = merge->entries < BOARD_TOP ? merge->entries : BOARD_TOP;
+    struct global_hunt_lane *lanes = malloc(merge->ranges * sizeof *lanes);
+    hunt->entries = calloc(capacity + 1, sizeof *hunt->entries);
+    if (lanes == NULL || hunt->entries == NULL) {
+        free(lanes);
+        return false;
+    }
+    uint32_t count = open_lanes(merge, lanes);
+    size_t names_capacity = 0;
+    bool fits = true;
+    while (count > 0 && hunt->entry_count < capacity && fits) {
+        add_entry(hunt, &lanes[0].entry);
+        fits = add_name(hunt, &lanes[0].cursor, &names_capacity);
+        if (!summary_next_entry(&lanes[0].cursor, &lanes[0].entry))
+            lanes[0] = lanes[--count];
+        if (count > 0)
+            sift_down(lanes, 0, count);
+    }
+    free(lanes);
+    return fits;
+}
+
+/* --- Merging ---------------------------------------------------------------------------------- */
+
+enum status global_hunt_merge_init(struct global_hunt_merge *merge,
+                                   const struct global_hunt_input *input)
+{
+    *merge = (struct global_hunt_merge){
+        .sections = input->sections, .ranges = input->ranges, .shift = 32};
+    struct global_hunt *hunt = merge->hunt = calloc(1, sizeof *hunt);
+    if (hunt == NULL)
+        return STATUS_NO_MEMORY;
+    atomic_init(&hunt->references, 1);
+    if (input->frozen) {
+        hunt->frozen_last = input->frozen_last;
+        hunt->awards = calloc(TREASURE_NUMBERS_MAX, sizeof *hunt->awards);
+        if (hunt->awards == NULL)
+            return STATUS_NO_MEMORY;
+    }
+    bool any = false;
+    for (uint32_t range = 0; range < input->ranges; range++) {
+        const struct summary_section *section = input->sections[range];
+        if (section == NULL)
+            continue;
+        if (any && section->ties != hunt->ties)
+            return STATUS_CORRUPT;
+        any = true;
+        hunt->hunt = section->hunt;
+        hunt->ties = section->ties;
+        merge->buckets += section->buckets;
+        merge->entries += section->entries;
+        if (input->frozen)
+            summary_add_awards(section, hunt->awards);
+    }
+    CHECK(any);
+    return STATUS_OK;
+}
+
+void global_hunt_merge_fini(struct global_hunt_merge *merge)
+{
+    global_hunt_release(merge->hunt);
+    free(merge->block);
+    *merge = (struct global_hunt_merge){.hunt = NULL};
+}
+
+static size_t hunt_memory(const struct global_hunt *hunt)
+{
+    return sizeof *hunt + hunt->entry_count * sizeof *hunt->entries + hunt->names_bytes +
+           hunt->bucket_count * (sizeof *hunt->scores + sizeof *hunt->above) +
+           (hunt->awards != NULL ? TREASURE_NUMBERS_MAX * sizeof *hunt->awards : 0);
+}
+
+/* Returns false if out of memory. */
+static bool run_stage(struct global_hunt_merge *merge, size_t *work, struct global_hunt **ret_hunt)
+{
+    struct global_hunt *hunt = merge->hunt;
+    switch (merge->stage) {
+    case HUNT_MERGE_GATHER:
+        merge->stage = HUNT_MERGE_SORT;
+        return gather_pairs(merge);
+    case HUNT_MERGE_SORT:
+        sort_by_digit(merge);
+        if (merge->shift >= 64 || merge->pair_bits >> merge->shift == 0)
+            merge->stage = HUNT_MERGE_COUNT;
+        return true;
+    case HUNT_MERGE_COUNT:
+        merge->stage = HUNT_MERGE_LIST;
+        return fill_histogram(hunt, merge->pairs, combine_pairs(merge->pairs, merge->buckets));
+    case HUNT_MERGE_LIST:
+        if (!merge_entries(merge))
+            return false;
+        *work += (size_t)hunt->entry_count * ENTRY_WORK;
+        hunt->digest = hunt_digest(hunt);
+        hunt->bytes = hunt_memory(hunt);
+        *ret_hunt = global_hunt_hold(hunt);
+        return true;
+    }
+    UNREACHABLE();
+}
+
+enum status global_hunt_merge_step(struct global_hunt_merge *merge, size_t *work,
+                                   struct global_hunt **ret_hunt)
+{
+    *ret_hunt = NULL;
+    *work += merge->ranges + merge->buckets;
+    return run_stage(merge, work, ret_hunt) ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+/* --- Using ------------------------------------------------------------------------------------ */
+
+struct global_hunt *global_hunt_hold(struct global_hunt *hunt)
+{
+    const unsigned before = atomic_fetch_add_explicit(&hunt->references, 1, memory_order_relaxed);
+    CHECK(before > 0);
+    return hunt;
+}
+
+void global_hunt_release(struct global_hunt *hunt)
+{
+    if (hunt == NULL)
+        return;
+    const unsigned before = atomic_fetch_sub_explicit(&hunt->references, 1, memory_order_acq_rel);
+    CHECK(before > 0);
+    if (before > 1)
+        return;
+    free(hunt->scores);
+    free(hunt->above);
+    free(hunt->entries);
+    free(hunt->names);
+    free(hunt->awards);
+    free(hunt);
+}
+
+const struct global_entry *global_hunt_entry(const struct global_hunt *hunt,
+                                             const struct player_id *player)
+{
+    uint64_t place = hash_player(player) % GLOBAL_PLACES;
+    for (; hunt->places[place] != 0; place = (place + 1) % GLOBAL_PLACES) {
+        const struct global_entry *entry = &hunt->entries[hunt->places[place] - 1];
+        if (player_id_equal(&entry->entry.player, player))
+            return entry;
+    }
+    return NULL;
+}
+
+const char *global_entry_name(const struct global_hunt *hunt, const struct global_entry *entry)
+{
+    return entry->name != 0 ? hunt->names + entry->name : NULL;
+}
+
+uint64_t global_hunt_above(const struct global_hunt *hunt, int64_t score)
+{
+    uint32_t low = 0, high = hunt->bucket_count; /* find the first higher bucket */
+    while (low < high) {
+        const uint32_t middle = low + (high - low) / 2;
+        if ((int64_t)hunt->scores[middle] > score)
+            high = middle;
+        else
+            low = middle + 1;
+    }
+    if (low == 0)
+        return hunt->players;
+    return hunt->above[low - 1];
+}
