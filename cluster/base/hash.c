@@ -11,6 +11,16 @@ uint64_t hash_bytes(const void *data, size_t size)
     return XXH3_64bits(data, size);
 }
 
+uint64_t hash_pieces(const struct hash_piece *pieces, size_t count)
+{
+    XXH3_state_t state;
+    XXH3_INITSTATE(&state);
+    (void)XXH3_64bits_reset(&state);
+    for (size_t i = 0; i < count; i++)
+        (void)XXH3_64bits_update(&state, pieces[i].data, pieces[i].size);
+    return XXH3_64bits_digest(&state);
+}
+
 uint64_t hash_chain(uint64_t seed, const void *data, size_t size)
 {
     return XXH3_64bits_withSeed(data, size, seed);

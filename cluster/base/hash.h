@@ -12,6 +12,13 @@
 /* XXH3_64bits, seed 0. */
 uint64_t hash_bytes(const void *data, size_t size);
 
+/* hash_bytes of the concatenation of `count` pieces. */
+struct hash_piece {
+    const uint8_t *data;
+    size_t size;
+};
+uint64_t hash_pieces(const struct hash_piece *pieces, size_t count);
+
 /* XXH3_64bits with a seed: chains digests, `hash_chain(previous, data)`. */
 uint64_t hash_chain(uint64_t seed, const void *data, size_t size);
 

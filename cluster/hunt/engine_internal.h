@@ -47,6 +47,10 @@ struct hunt_state *engine_hunt(const struct engine *engine, uint16_t hunt);
 struct player *engine_add_player(struct engine *engine, uint16_t hunt,
                                  const struct player_id *player, uint64_t hlc);
 
+/* Sets or, with "", removes the name of a player, and notes the change on the board. */
+void engine_set_name(struct engine *engine, const struct player *player,
+                     const struct player_name *name);
+
 /* Returns the index of the first of `count` records whose stamp is at least `from`. The records are
  * sorted by stamp and `stride` bytes apart; `stamp` points to the first one's. */
 uint32_t engine_seek(const uint64_t *stamp, size_t stride, uint32_t count, uint64_t from);

@@ -2,6 +2,13 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
+void engine_set_name(struct engine *engine, const struct player *player,
+                     const struct player_name *name)
+{
+    names_set(&engine->names, players_slot(&engine->players, player), name);
+    board_renamed(engine_hunt(engine, player->hunt)->board);
+}
+
 enum status engine_name_player(struct engine *engine, uint16_t hunt, const struct player_id *player,
                                const struct player_name *name, uint64_t hlc)
 {
@@ -16,7 +23,7 @@ enum status engine_name_player(struct engine *engine, uint16_t hunt, const struc
         named = engine_add_player(engine, hunt, player, hlc);
     if (named->erased)
         return STATUS_INVALID;
-    names_set(&engine->names, players_slot(&engine->players, named), name);
+    engine_set_name(engine, named, name);
     players_touch(&engine->players, named);
     named->name_locked = engine->rules >= LEVEL_FAIR_PLAY && name->text[0] == '\0';
     return STATUS_OK;
@@ -34,7 +41,7 @@ enum status engine_name_self(struct engine *engine, uint16_t hunt, const struct 
         return STATUS_FORBIDDEN;
     if (named->name_locked)
         return STATUS_LOCKED;
-    names_set(&engine->names, players_slot(&engine->players, named), name);
+    engine_set_name(engine, named, name);
     return STATUS_OK;
 }
 

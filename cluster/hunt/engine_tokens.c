@@ -46,7 +46,7 @@ enum status engine_enter_player(struct engine *engine, uint16_t hunt, const stru
     struct player_name name;
     if (entry->name.text[0] != '\0' && may_name_self(engine, player) &&
         !names_get(&engine->names, slot, &name))
-        names_set(&engine->names, slot, &entry->name);
+        engine_set_name(engine, player, &entry->name);
     return STATUS_OK;
 }
 

@@ -1,7 +1,7 @@
 #include "cluster/ranges/range_backup.h"
 
-#include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
+#include "cluster/epochs/summary_codec.h"
 #include "cluster/ranges/range_state_internal.h"
 
 uint64_t range_backup_epoch(const struct range_state *state, const struct log_entry *entry)
@@ -22,8 +22,7 @@ bool range_backup_boards(const struct range_state *state, uint64_t epoch, uint64
         if (epoch < summary->from || epoch > summary->through)
             continue;
         /* Only the hunts: a restore may change run bounds and settlement progress. */
-        const size_t boards_at = SUMMARY_HEADER_BYTES + summary->ledger_bytes;
-        *ret_digest = hash_bytes(summary->bytes + boards_at, summary->hunts_end - boards_at);
+        *ret_digest = summary_hunts_digest(summary);
         return true;
     }
     return false;

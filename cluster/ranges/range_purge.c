@@ -11,12 +11,16 @@ static bool is_gone(const struct engine *engine, const struct summary *summary, 
     return engine_joined(engine, hunt, player) > summary->last_hlc;
 }
 
+/* A board that the previous summary has too has passed the check there. */
 static bool board_is_stale(const struct engine *engine, const struct summary *summary,
-                           const struct summary_hunt *board)
+                           const struct summary_section *board,
+                           const struct summary_section *before)
 {
+    if (board == NULL || board == before)
+        return false;
     struct summary_cursor cursor;
     struct board_entry entry;
-    summary_entries(&cursor, summary, board);
+    summary_entries(&cursor, board, summary->range);
     while (summary_next_entry(&cursor, &entry)) {
         if (is_gone(engine, summary, board->hunt, &entry.player))
             return true;
@@ -24,14 +28,17 @@ static bool board_is_stale(const struct engine *engine, const struct summary *su
     return false;
 }
 
-static bool boards_are_stale(const struct engine *engine, const struct summary *summary)
+static bool boards_are_stale(const struct engine *engine, const struct summary *summary,
+                             const struct summary *previous)
 {
+    const struct summary_boards *boards = summary->boards;
     bool stale = false;
-    for (uint32_t i = 0; i < summary->hunt_count && !stale; i++)
-        stale = board_is_stale(engine, summary, &summary->hunts[i]);
-    for (uint32_t i = 0; i < summary->freeze_count && !stale; i++)
-        stale = summary->freezes[i].has_board &&
-                board_is_stale(engine, summary, &summary->freezes[i].board);
+    for (uint32_t i = 0; i < boards->hunt_count && !stale; i++)
+        stale = board_is_stale(engine, summary, boards->hunts[i],
+                               summary_hunt(previous, boards->hunts[i]->hunt));
+    for (uint32_t i = 0; i < boards->freeze_count && !stale; i++)
+        stale = board_is_stale(engine, summary, boards->freezes[i].board,
+                               summary_frozen_hunt(previous, boards->freezes[i].hunt));
     return stale;
 }
 
@@ -68,7 +75,7 @@ uint64_t range_purge_first_stale(const struct range_state *state, size_t ledger_
 {
     for (uint32_t i = 0; i < state->kept.count; i++) {
         const struct summary *summary = state->kept.list[i];
-        if (boards_are_stale(state->engine, summary) ||
+        if (boards_are_stale(state->engine, summary, i > 0 ? state->kept.list[i - 1] : NULL) ||
             ledger_is_stale(state->engine, summary, ledger_bytes_max))
             return summary->from;
     }

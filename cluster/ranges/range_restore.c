@@ -3,6 +3,7 @@
 #include "cluster/values/levels.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "cluster/epochs/summary_codec.h"
 #include "cluster/hunt/definition_share.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_snapshot.h"
@@ -203,10 +204,11 @@ static enum status restore_part(struct range_restore *restore, const struct snap
 static enum status restore_summary(struct range_restore *restore, const struct snapshot_item *item)
 {
     struct summary *summary;
-    enum status status = summary_decode(&summary, item->data, item->size);
+    struct range_state *state = restore->state;
+    enum status status =
+        summary_decode(&summary, range_kept_newest(&state->kept), item->data, item->size);
     if (status != STATUS_OK)
         return status == STATUS_NO_MEMORY ? status : STATUS_CORRUPT;
-    struct range_state *state = restore->state;
     status = state->kept.count < restore->summaries
                  ? range_kept_restore(&state->kept, restore->range, summary)
                  : range_frozen_restore(&state->frozen, restore->range, summary);

@@ -12,7 +12,9 @@
  *                       from (both 0 if active), the definition's canonical form; active ones
  *                       sorted by hunt, then pending ones in the order learned
  *   SECTION_PART        settle.h; in order
- *   SECTION_SUMMARY     summary.h; sorted by epoch, then those of frozen hunts, sorted by hunt
+ *   SECTION_SUMMARY     summary.h; sorted by epoch, then those of frozen hunts, sorted by hunt;
+ *                       from LEVEL_SUMMARY_DIGESTS on, each but the first is a delta against the
+ *                       one before (summary_codec.h)
  *   SECTION_LIST + n    engine_snapshot.h
  *
  * A restored range is equivalent to the original: further entries produce the same results,

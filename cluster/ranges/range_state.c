@@ -8,6 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
+#include "cluster/epochs/summary_codec.h"
 #include "cluster/hunt/definition_share.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_player_commands.h"
@@ -175,6 +176,7 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
         .through = through,
         .last_hlc = state->last_hlc,
         .freezes = freezes,
+        .previous = range_kept_newest(&state->kept),
     };
     if (state->rules >= LEVEL_FROZEN_FIXED &&
         !range_frozen_sources(&state->frozen, state->engine, state->epoch_ms, through, freezes,
@@ -192,7 +194,9 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
     engine_close_epoch(state->engine);
     range_ended_closed(&state->ended, state->graveyard.open);
     state->open_epoch = through + 1;
-    state->digest = hash_chain(state->digest, &summary->digest, sizeof(uint64_t));
+    const uint64_t digest =
+        state->rules >= LEVEL_SUMMARY_DIGESTS ? summary->digest : summary_canonical_digest(summary);
+    state->digest = hash_chain(state->digest, &digest, sizeof digest);
     return activate_due(state);
 }
 
@@ -731,7 +735,7 @@ uint64_t range_state_all_settled_next(const struct range_state *state)
     return state->kept.all_settled_next;
 }
 
-const struct summary *range_state_frozen(const struct range_state *state, uint64_t epoch)
+struct summary *range_state_frozen(const struct range_state *state, uint64_t epoch)
 {
     return range_frozen_find(&state->frozen, epoch);
 }

@@ -110,7 +110,7 @@ size_t range_state_backlog_bytes(const struct range_state *state);
 uint64_t range_state_all_settled_next(const struct range_state *state);
 
 /* Returns the summary retained for a hunt that was frozen at the end of this epoch, or NULL. */
-const struct summary *range_state_frozen(const struct range_state *state, uint64_t epoch);
+struct summary *range_state_frozen(const struct range_state *state, uint64_t epoch);
 
 struct engine *range_state_engine(struct range_state *state);
 

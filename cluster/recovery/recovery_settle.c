@@ -97,7 +97,7 @@ static enum status add_ledger(struct deciding *deciding, const struct summary *s
     deciding->ledgers[deciding->count++] = (struct settle_ledger){
         .epoch = summary->from,
         .range = summary->range,
-        .digest = hash_bytes(summary->bytes + SUMMARY_HEADER_BYTES, summary->ledger_bytes),
+        .digest = hash_bytes(summary->head + SUMMARY_HEADER_BYTES, summary->ledger_bytes),
         .ledger = ledger,
     };
     return STATUS_OK;

@@ -4,6 +4,7 @@
 #include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/epochs/summary_codec.h"
 #include "cluster/snapshot/snapshot.h"
 
 #define PAYLOAD_BYTES_MAX (SNAPSHOT_CHUNK_BYTES_MAX - SNAPSHOT_HEADER_BYTES)
@@ -15,6 +16,7 @@ struct item {
     size_t size;
     const struct definition *definition; /* NULL: none, or already appended to `bytes` */
     struct summary *summary;             /* NULL: use `bytes` */
+    struct summary *base;                /* of the summary's delta; NULL: it is stored in full */
 };
 
 struct snapshot_writer {
@@ -44,6 +46,8 @@ static void item_clear(struct item *item)
     item->bytes = NULL;
     summary_release(item->summary);
     item->summary = NULL;
+    summary_release(item->base);
+    item->base = NULL;
 }
 
 void snapshot_writer_free(struct snapshot_writer *writer)
@@ -93,7 +97,9 @@ enum status snapshot_add_summary(struct snapshot_writer *writer, struct summary 
     if (item == NULL)
         return STATUS_NO_MEMORY;
     item->summary = summary_hold(summary);
-    item->size = summary->size;
+    if (writer->rules >= LEVEL_SUMMARY_DIGESTS && writer->count > 1 && item[-1].summary != NULL)
+        item->base = summary_hold(item[-1].summary);
+    item->size = summary_encoded_size(summary, item->base);
     return STATUS_OK;
 }
 
@@ -158,11 +164,14 @@ static uint32_t next_of_item(struct snapshot_writer *writer, uint8_t *chunk)
     struct item *item = &writer->items[writer->next];
     if (!append_definition(item) || item->size > SNAPSHOT_ITEM_BYTES_MAX)
         return fail(writer);
-    const uint8_t *bytes = item->summary != NULL ? item->summary->bytes : item->bytes;
     const size_t left = item->size - writer->at;
     const bool ends = left <= PAYLOAD_BYTES_MAX;
     const size_t payload = ends ? left : PAYLOAD_BYTES_MAX;
-    memcpy(chunk + SNAPSHOT_HEADER_BYTES, bytes + writer->at, payload);
+    uint8_t *to = chunk + SNAPSHOT_HEADER_BYTES;
+    if (item->summary != NULL)
+        summary_encode(item->summary, item->base, writer->at, to, payload);
+    else
+        memcpy(to, item->bytes + writer->at, payload);
     writer->at += payload;
     const enum snapshot_section section = item->section;
     if (ends) {

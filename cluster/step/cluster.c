@@ -135,7 +135,7 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
         snapshot_recv_chunk(cluster, event->received.node, &message->snapshot);
         break;
     case MESSAGE_SUMMARY:
-        return exchange_received(cluster, &message->summary);
+        return exchange_received(cluster, event->received.node, &message->summary);
     case MESSAGE_PULL:
         exchange_pulled(cluster, event->received.node, &message->pull);
         break;

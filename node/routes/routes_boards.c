@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/epochs/summary_codec.h"
 #include "cluster/system/hunt_versions.h"
 #include "node/http/gzip.h"
 #include "node/routes/routes_cursor.h"
@@ -415,7 +416,7 @@ static void write_hunts(struct json_text *text, const struct call *call,
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
     json_text_add_array(text, "hunts");
     for (uint32_t i = 0; board != NULL && i < board->hunt_count; i++) {
-        const struct global_hunt *played = &board->hunts[i];
+        const struct global_hunt *played = board->hunts[i];
         const struct hunt *hunt = system_state_hunt(system, played->hunt);
         uint64_t last;
         if (hunt != NULL ? !routes_lists_hunt(call, hunt) ||
@@ -436,11 +437,14 @@ static void write_hunts(struct json_text *text, const struct call *call,
 static void write_summaries(struct json_text *text, const struct global_board *board)
 {
     json_text_add_array(text, "summaries");
-    for (uint32_t i = 0; board != NULL && i < board->ranges_in; i++) {
+    for (uint32_t range = 0; board != NULL && range < board->ranges; range++) {
+        struct summary *summary = board->summaries[range];
+        if (summary == NULL)
+            continue;
         json_text_object(text);
-        json_text_add_number(text, "range", board->summaries[i].range);
-        json_text_add_number(text, "bytes", board->summaries[i].bytes);
-        json_text_add_hex(text, "digest", board->summaries[i].digest);
+        json_text_add_number(text, "range", range);
+        json_text_add_number(text, "bytes", summary->size);
+        json_text_add_hex(text, "digest", summary_canonical_digest(summary));
         json_text_object_end(text);
     }
     json_text_array_end(text);

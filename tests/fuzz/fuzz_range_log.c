@@ -8,6 +8,7 @@
 #include "cluster/ranges/range_state.h"
 #include "tests/fuzz/fuzz_range.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/summary_bytes.h"
 
 #define RECORDS_MAX 200
 
@@ -22,11 +23,9 @@ struct lab {
 
 static void check_summary(const struct summary *summary, struct lab *lab)
 {
-    struct summary *again;
+    struct summary *again = summary_round_trip(summary, NULL);
     struct ledger *ledger;
     CHECK(summary->from <= summary->through);
-    CHECK(summary_decode(&again, summary->bytes, summary->size) == STATUS_OK);
-    CHECK(again->digest == summary->digest);
     CHECK(summary_ledger(again, &ledger) == STATUS_OK);
     free(ledger);
     summary_release(again);

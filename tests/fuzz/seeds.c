@@ -17,6 +17,7 @@
 #include "proto/gossip.h"
 #include "proto/peer_message.h"
 #include "tests/fuzz/fuzz_range.h"
+#include "tests/lib/summary_bytes.h"
 
 #define SEED_BYTES_MAX 8192
 
@@ -332,13 +333,34 @@ static void write_part(struct ledger *ledger)
     settlement_free(settlement);
 }
 
+static void put_summary(const struct summary *summary, const struct summary *base)
+{
+    uint8_t *bytes = summary_bytes(summary, base);
+    put_part(bytes, summary_encoded_size(summary, base));
+    free(bytes);
+}
+
+/* A base, a delta with a changed section and a freeze, and one without changes. */
+static void write_deltas(void)
+{
+    struct summary *base = sample_summary(0, false), *frozen = sample_summary(0, true);
+    begin();
+    put_summary(base, NULL);
+    put_summary(frozen, base);
+    put_summary(frozen, frozen);
+    put_summary(base, frozen);
+    end("summary", "deltas");
+    summary_release(frozen);
+    summary_release(base);
+}
+
 static void write_frozen_summaries(void)
 {
     begin();
     for (uint32_t range = 0; range < 3; range++) {
         struct summary *summary = sample_summary(range, true);
-        CHECK(summary->freeze_count == 1 && summary->freezes[0].has_board);
-        put_part(summary->bytes, summary->size);
+        CHECK(summary->boards->freeze_count == 1 && summary->boards->freezes[0].board != NULL);
+        put_summary(summary, NULL);
         summary_release(summary);
     }
     end("summary", "frozen");
@@ -347,23 +369,24 @@ static void write_frozen_summaries(void)
 static void write_epochs(void)
 {
     write_frozen_summaries();
+    write_deltas();
     struct summary *summaries[3];
     struct ledger *ledger;
     for (uint32_t range = 0; range < 3; range++)
         summaries[range] = sample_summary(range, false);
     begin();
     for (uint32_t range = 0; range < 3; range++)
-        put_part(summaries[range]->bytes, summaries[range]->size);
+        put_summary(summaries[range], NULL);
     end("summary", "three_ranges");
     begin();
-    put_part(summaries[0]->bytes, summaries[0]->size);
-    put_part(summaries[0]->bytes, summaries[0]->size);
+    put_summary(summaries[0], NULL);
+    put_summary(summaries[0], NULL);
     end("summary", "twice");
 
     CHECK(summaries[0]->ledger_bytes > 0);
     begin();
     put_u8(&out, 1);
-    put_bytes(&out, summaries[0]->bytes + SUMMARY_HEADER_BYTES, summaries[0]->ledger_bytes);
+    put_bytes(&out, summaries[0]->head + SUMMARY_HEADER_BYTES, summaries[0]->ledger_bytes);
     end("settle", "ledger");
     CHECK(summary_ledger(summaries[0], &ledger) == STATUS_OK);
     write_part(ledger);
@@ -439,6 +462,7 @@ static void write_peer_rest(void)
          .summary_part = {.place = {1, 2, 3, 4, 5}, .size = 15, .data = some, .bytes = 10}},
         {.kind = MESSAGE_SUMMARY_PART_PULL, .summary_part_pull = {1, 2, 3, 4, 5}},
         {.kind = MESSAGE_PULL, .pull = {.range = 1, .epoch = 2}},
+        {.kind = MESSAGE_PULL, .pull = {1, 2, true, 3, 4}},
         {.kind = MESSAGE_JOIN, .join = {.member = some, .bytes = 10}},
         {.kind = MESSAGE_REFUSED, .refused = {.status = STATUS_FULL}},
         {.kind = MESSAGE_SYSTEM_PULL, .system_pull = {.have = 1}},

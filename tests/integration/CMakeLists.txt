@@ -140,6 +140,9 @@ else()
         set_tests_properties(integration_relay_upgrade PROPERTIES FIXTURES_REQUIRED level_5_relay)
     endif()
 
+    cairn_python_test(integration_upgrade_boards integration 240 integration/test_upgrade_boards.py
+        "${earlier}/bb513f9/bin/cairnd" NEEDS cairnd)
+    set_tests_properties(integration_upgrade_boards PROPERTIES FIXTURES_REQUIRED level_5_release)
     cairn_integration_test(upgrade cairn_process)
     cairn_integration_test(upgrade_five cairn_process)
     set_tests_properties(integration_upgrade PROPERTIES FIXTURES_REQUIRED first_release)

@@ -9,6 +9,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/epochs/summary.h"
 #include "proto/frame_lz4.h"
+#include "tests/lib/summary_bytes.h"
 
 #define FINDS_MAX   20
 #define POINTS_EACH 500
@@ -81,7 +82,9 @@ static uint64_t packed(struct board *board, uint64_t *ret_plain)
     const size_t capacity = frame_lz4_bytes_max(summary->size);
     uint8_t *frame = malloc(capacity);
     CHECK(frame != NULL);
-    const size_t bytes = frame_lz4_encode(frame, capacity, summary->bytes, summary->size);
+    uint8_t *plain = summary_bytes(summary, NULL);
+    const size_t bytes = frame_lz4_encode(frame, capacity, plain, summary->size);
+    free(plain);
     CHECK(bytes > 0);
     *ret_plain = summary->size;
     free(frame);

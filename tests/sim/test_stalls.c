@@ -133,9 +133,12 @@ static enum rig_fate lose_summaries(const struct message *message)
     return message->kind == MESSAGE_SUMMARY ? RIG_LOST : RIG_ARRIVES;
 }
 
-static enum rig_fate lose_pulls(const struct message *message)
+static uint64_t pulls_from; /* the first epoch that can be pulled */
+
+static enum rig_fate lose_old_pulls(const struct message *message)
 {
-    return message->kind == MESSAGE_PULL ? RIG_LOST : RIG_ARRIVES;
+    const bool old = message->kind == MESSAGE_PULL && message->pull.epoch < pulls_from;
+    return old ? RIG_LOST : RIG_ARRIVES;
 }
 
 static void a_leader_that_lacks_a_ledger_names_its_range(void **state)
@@ -148,7 +151,8 @@ static void a_leader_that_lacks_a_ledger_names_its_range(void **state)
         assert_true(++lost_range < RANGES);
     play.rig.fate = lose_summaries;
     rig_run(&play.rig, 2 * EPOCH_MS);
-    play.rig.fate = lose_pulls;
+    pulls_from = rig_epoch(&play.rig);
+    play.rig.fate = lose_old_pulls;
     await_warning(leader, ALARM_SETTLING, "this node lacks the ledgers of ranges ");
     play.rig.fate = NULL;
     await_no_warning();

@@ -177,7 +177,7 @@ static void assert_run(const struct range_applied *applied, uint32_t at, uint64_
 
 static enum ties ties_in(const struct range_applied *applied, uint32_t at, uint16_t hunt)
 {
-    const struct summary_hunt *part = summary_hunt(applied->summaries[at], hunt);
+    const struct summary_section *part = summary_hunt(applied->summaries[at], hunt);
     assert_non_null(part);
     return part->ties;
 }
@@ -323,6 +323,8 @@ static void close_all(struct lab *lab, struct rng *rng, uint32_t range)
 static void check_boards(struct lab *lab, const struct plan *plan, uint64_t seed)
 {
     uint64_t complete = 0;
+    size_t work = 0;
+    assert_false(merge_advance(lab->merge, &work, SIZE_MAX));
     assert_true(merge_complete(lab->merge, &complete));
     assert_true(complete == FIRST + EPOCHS - 1);
     for (uint64_t epoch = 0; epoch < EPOCHS; epoch++) {

@@ -380,11 +380,11 @@ static void a_record_of_a_later_epoch_closes_those_before_it(void **state)
     assert_true(range_state_open_epoch(lab.state) == FIRST_EPOCH + 3);
 
     /* The board excludes the action that closed the epoch. */
-    const struct summary_hunt *hunt = summary_hunt(summary, HUNT);
+    const struct summary_section *hunt = summary_hunt(summary, HUNT);
     assert_non_null(hunt);
     struct summary_cursor cursor;
     struct board_entry entry;
-    summary_entries(&cursor, summary, hunt);
+    summary_entries(&cursor, hunt, summary->range);
     assert_true(summary_next_entry(&cursor, &entry));
     assert_true(entry.score == 10);
     assert_false(summary_next_entry(&cursor, &entry));
@@ -395,14 +395,14 @@ static void a_record_of_a_later_epoch_closes_those_before_it(void **state)
 static uint32_t count_on_board(const struct range_applied *applied, int64_t *ret_best)
 {
     const struct summary *summary = only_summary(applied);
-    const struct summary_hunt *hunt = summary_hunt(summary, HUNT);
+    const struct summary_section *hunt = summary_hunt(summary, HUNT);
     struct summary_cursor cursor;
     struct board_entry entry;
     uint32_t count = 0;
     *ret_best = 0;
     if (hunt == NULL)
         return 0;
-    summary_entries(&cursor, summary, hunt);
+    summary_entries(&cursor, hunt, summary->range);
     while (summary_next_entry(&cursor, &entry)) {
         if (count++ == 0)
             *ret_best = entry.score;

@@ -300,6 +300,7 @@ static enum status apply_group(struct cluster *cluster, const struct local_repli
     uint64_t index;
     struct log_entry entry;
     while (!cluster->page_answered && cluster_has_capacity(cluster) &&
+           (local == NULL || !epochs_defer_applying(cluster)) &&
            group_next_committed(replica->group, &turn, &index, &entry)) {
         quiesce_wake(cluster);
         const enum status status = local != NULL ? apply_to_range(cluster, local, index, &entry)
@@ -348,7 +349,8 @@ static bool work_left(const struct cluster *cluster)
     }
     if (cluster->system_replica != NULL && group_has_committed(cluster->system_replica->group))
         return true;
-    return cluster_settings(cluster) != NULL && !range_set_empty(&cluster->worklists.ready);
+    return cluster_settings(cluster) != NULL && !range_set_empty(&cluster->worklists.ready) &&
+           !epochs_defer_applying(cluster);
 }
 
 /* Creating and dropping replicas looks at all ranges, and may have to wait for the disk. */
