@@ -2,10 +2,11 @@
  * One hunt on one phone: its player, what the cluster says of them, and their queue. Three background tasks deliver the
  * queue, poll the cluster and collect proofs.
  */
-import { ask, backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "./cluster.js";
+import { backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "./cluster.js";
 import { checkAccess, isRejectedToken } from "./play-access.js";
 import { Identity, isBusy, playerOf } from "./play-identity.js";
 import { Outbox } from "./play-outbox.js";
+import { poll } from "./play-poll.js";
 import { clearProof, Proof } from "./play-proof.js";
 import { isAccepted, isClaim, isWaiting } from "./play-rules.js";
 import { clearQueues, localKey, readLocal, writeLocal } from "./play-store.js";
@@ -58,7 +59,6 @@ import { clockAhead } from "./screen-state.js";
  *   { kind: "reactions", emoji: string[] } | { kind: "forgotten" }} News
  */
 
-const NEIGHBOURS = 5;
 const QUIET_MS = 15000;
 /** While something is being decided. */
 const BUSY_MS = 2000;
@@ -437,8 +437,9 @@ export class Game {
     writeLocal(this.hunt, "info", info);
   }
 
-  async lookAtHunt() {
-    const info = await findHunt(this.hunt);
+  /** @param {Hunt} [polled] the description, if a poll has brought it */
+  async lookAtHunt(polled) {
+    const info = polled ?? (await findHunt(this.hunt));
     if (this.isOutOfTouch()) {
       const cluster = await learnNodes();
       this.cluster = cluster.cluster_id;
@@ -452,9 +453,11 @@ export class Game {
   /** @returns {Promise<number>} when to look again */
   async lookAround() {
     try {
-      await this.lookAtHunt();
       if (this.mayPlay()) await this.lookAtMe();
-      else if (this.isIn()) await this.reviewAccess();
+      else {
+        await this.lookAtHunt();
+        if (this.isIn()) await this.reviewAccess();
+      }
       if (!this.online) this.deliver();
       this.online = true;
       this.failedLooks = 0;
@@ -467,21 +470,20 @@ export class Game {
     return this.undecided.size > 0 ? BUSY_MS : QUIET_MS;
   }
 
-  /** One request after the other: in parallel they would hold two of the node's connections. */
   async lookAtMe() {
-    const { player, token } = this.me;
-    const path = `/v1/hunts/${this.hunt}`;
-    let page;
+    const { token } = this.me;
+    let polled;
     try {
-      page = await ask(`${path}/players/${player}`, { token });
+      polled = await poll(this.hunt, this.me);
     } catch (error) {
+      // The description may explain the failure, and its message must arrive without the player's range.
+      if (error instanceof Problem || isBusy(error)) await this.lookAtHunt();
       if (isRejectedToken(error)) return this.reviewAccess();
       throw error;
     }
     // There may be no board yet, which must not keep the treasures from being shown.
-    const around = await ask(`${path}/leaderboard/around/${player}?limit=${NEIGHBOURS}`, { token }).catch(
-      () => this.around,
-    );
+    const { info, neighbours: around = this.around, ...page } = polled;
+    await this.lookAtHunt(info);
     if (this.followOtherTabs() || token !== this.me.token) return;
     const instance = this.info?.instance ?? this.me.instance;
     if (instance !== (this.me.instance ?? instance)) {

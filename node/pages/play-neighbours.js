@@ -1,17 +1,29 @@
 /** The player's standing on /play: score, rank, neighbours on the board, and reactions to and from them. */
+import { backoffMs, sleep } from "./cluster.js";
 import { namesOf } from "./names.js";
 import { react } from "./play-actions.js";
+import { fetchNeighbours } from "./play-poll.js";
 import { game, words } from "./play-session.js";
 import { isFrozen, phaseOf } from "./screen-state.js";
-import { html, useState } from "./vendor/preact.js";
+import { html, useEffect, useState } from "./vendor/preact.js";
 import { count } from "./words.js";
 
+/** @typedef {import("./play-game.js").Around} Around */
+
+/** How long neighbours that were fetched on request are shown. Polls do not update them. */
+const FETCHED_MS = 60000;
+
 /**
- * The neighbours' scores are current, but their ranks are from the last board. Until the next one, this keeps a lower
- * score from showing the same rank as a higher one.
+ * The player's score is current, but the ranks are from the last board. Until the next one, this keeps a lower score
+ * from showing the same rank as a higher one.
+ *
+ * @param {Around | undefined} around
  */
-function neighbours() {
-  const entries = (game.around?.entries ?? []).map((entry) => ({ ...entry }));
+function neighbours(around) {
+  const own = around?.frozen_epoch === undefined ? game.page?.score : undefined;
+  const entries = (around?.entries ?? [])
+    .map((entry) => ({ ...entry, score: (entry.player === game.me.player && own) || entry.score }))
+    .sort((a, b) => Number(b.score) - Number(a.score));
   entries.forEach((entry, at) => {
     const above = entries[at - 1];
     if (entry.rank === undefined || above?.rank === undefined) return;
@@ -22,7 +34,7 @@ function neighbours() {
 
 function describeRank() {
   const { info, around, page } = game;
-  const rank = neighbours().find(({ player }) => player === game.me.player)?.rank ?? page?.rank;
+  const rank = neighbours(around).find(({ player }) => player === game.me.player)?.rank ?? page?.rank;
   const frozen = around?.frozen_epoch !== undefined || (info !== undefined && isFrozen(info, game.now()));
   if (rank === undefined) return frozen ? "" : words.unranked;
   const standing = words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
@@ -71,8 +83,9 @@ function Reactions({ player, name, emoji }) {
     ${open && html`<div class="palette">${emoji.map(button)}</div>`}`;
 }
 
-export function Neighbours() {
-  const entries = neighbours();
+/** @param {{ around: Around | undefined }} props */
+function List({ around }) {
+  const entries = neighbours(around);
   const names = namesOf(entries);
   const playing = game.info !== undefined && phaseOf(game.info, game.now()) === "open";
   const emoji = (playing && game.info?.reactions) || [];
@@ -91,4 +104,39 @@ export function Neighbours() {
       })}
     </ol>
   </section>`;
+}
+
+/** Neighbours that the board does not list are too costly to poll, so they are fetched when the player asks for them. */
+function ListOnRequest() {
+  const [around, setAround] = useState(/** @type {Around | undefined} */ (undefined));
+  const [waiting, setWaiting] = useState(false);
+  const [failures, setFailures] = useState(0);
+  useEffect(() => {
+    const timer = setTimeout(() => setAround(undefined), FETCHED_MS);
+    return () => clearTimeout(timer);
+  }, [around]);
+  const onClick = async () => {
+    setWaiting(true);
+    try {
+      setAround(await fetchNeighbours(game.hunt, game.me));
+      setFailures(0);
+    } catch {
+      setFailures(failures + 1);
+      await sleep(backoffMs(failures + 1));
+    }
+    setWaiting(false);
+  };
+  if (around !== undefined && around.entries.length > 1) return html`<${List} around=${around} />`;
+  return html`<section class="on-request">
+    <h2>${words.neighbours}</h2>
+    <p class="quiet" aria-live="polite">${failures > 0 && words.noNeighbours}</p>
+    <button disabled=${waiting} onClick=${onClick}>${words.showNeighbours}</button>
+  </section>`;
+}
+
+export function Neighbours() {
+  const { around, me } = game;
+  // The board lists only the best 1000 with points. During a freeze nobody else can be identified.
+  const unlisted = around && around.entries.length < 2 && around.players > 1 && around.frozen_epoch === undefined;
+  return unlisted ? html`<${ListOnRequest} key=${me.token} />` : html`<${List} around=${around} />`;
 }

@@ -22,6 +22,7 @@ const FILES = [
   "/pages/play-notices.js",
   "/pages/play-outbox.js",
   "/pages/play-place.js",
+  "/pages/play-poll.js",
   "/pages/play-proof.js",
   "/pages/play-queue.js",
   "/pages/play-rules.js",

@@ -164,11 +164,16 @@ paths:
         An unknown player gets an empty state with score 0; nothing is created. A client that has lost its `seq` resumes
         from `last_seq` + 1. The `ETag` changes whenever the response would. If the player joined through the hunt's
         `join`, other callers see only what the leaderboard shows: name, score and rank.
+
+        With `info` and `neighbours`, one request is enough for a client that polls, and it reaches only the player's
+        range. A node of an earlier release rejects them with 400 `unknown_field`.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
         - { name: consistent, in: query, description: "Linearizable read: reflects every write acknowledged before the request.", schema: { type: boolean, default: false } }
+        - { name: info, in: query, description: Include the hunt's public description., schema: { type: boolean, default: false } }
+        - { name: neighbours, in: query, description: "Include this many entries of the leaderboard around the player, counting the player.", schema: { type: integer, minimum: 1, maximum: 50 } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -194,6 +199,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
     delete:
@@ -874,6 +880,7 @@ paths:
       description: |
         Entries are ordered by current score. Ranks come from the epoch's leaderboard, so they are absent for players
         who are not on it yet. An unknown player has no neighbours. Below level 8, only the top 1000 have names.
+        Each request queries all ranges, so poll the player's page with `neighbours` instead.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -2836,6 +2843,8 @@ components:
         epoch: { $ref: "#/components/schemas/Quoted" }
         settled_through_epoch: { $ref: "#/components/schemas/Quoted", description: Winners are decided up to and including this epoch. }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
+        info: { $ref: "#/components/schemas/HuntInfo", description: On request. Absent while the hunt's first version is being published. }
+        neighbours: { $ref: "#/components/schemas/Around", description: "On request: a part of the newest complete leaderboard that the caller may see, with its scores and names. `entries` is empty unless the player has points and is in its top 1000. Absent if the node has no such leaderboard." }
     Reason:
       description: The reason for a correction, and its author.
       type: object

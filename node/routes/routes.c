@@ -28,7 +28,7 @@ static const struct http_route table[] = {
               .body_bytes_max = ROUTE_BODY_LARGE}},
     {"/v1/hunts/{hunt}/players/{player}",
      .get = {routes_get_player, .access = ACCESS_PLAYER_PAGE, .owner = OWNER_PLAYER, .sheds = true,
-             .parameters = {"consistent"}},
+             .parameters = {"consistent", "info", "neighbours"}},
      .remove = {routes_erase_player, .access = ACCESS_ADMIN,
                 .level = {LEVEL_PLAYER_COMMANDS, "erasing a player", .deferred = true},
                 .sheds = true}},

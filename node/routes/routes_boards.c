@@ -1,5 +1,6 @@
-/* Leaderboards, the entries around a player, and epochs. */
-#include <stdlib.h>
+/* Leaderboards and epochs. */
+#include "node/routes/routes_boards.h"
+
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -8,14 +9,11 @@
 #include "node/http/gzip.h"
 #include "node/routes/routes_cursor.h"
 #include "node/routes/auth.h"
-#include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/routes_frozen.h"
 #include "node/routes/routes_hunt_list.h"
 #include "node/routes/table.h"
-
-#define AROUND_DEFAULT 10
 
 /* A complete board never changes, so a response pinned to its epoch is cacheable indefinitely. */
 #define CACHE_FOREVER "public, max-age=31536000, immutable"
@@ -93,7 +91,7 @@ static void refuse_epoch(const struct call *call, const struct settings *setting
         routes_refuse(call->request, 404, "unknown_epoch", "epoch", "unknown epoch");
 }
 
-static void refuse_boardless(struct http_request *request)
+void routes_refuse_boardless(struct http_request *request)
 {
     routes_refuse(request, 503, "no_board", NULL, "no epoch has been published yet");
 }
@@ -141,12 +139,11 @@ static struct global_board *find_board(const struct call *call, const struct boa
     if (wanted->pinned)
         refuse_epoch(call, settings, wanted->epoch);
     else
-        refuse_boardless(call->request);
+        routes_refuse_boardless(call->request);
     return NULL;
 }
 
-/* `rank` is 0 for an unranked player; `name` is NULL if unknown. */
-static void write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
+void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
                         const char *name)
 {
     json_text_object(text);
@@ -161,13 +158,13 @@ static void write_entry(struct json_text *text, uint64_t rank, const struct boar
     json_text_object_end(text);
 }
 
-static void write_entries(struct json_text *text, const struct global_hunt *hunt, uint32_t from,
+void routes_write_entries(struct json_text *text, const struct global_hunt *hunt, uint32_t from,
                           uint32_t to)
 {
     json_text_add_array(text, "entries");
     for (uint32_t i = from; i < to; i++)
-        write_entry(text, hunt->entries[i].rank, &hunt->entries[i].entry,
-                    global_entry_name(hunt, &hunt->entries[i]));
+        routes_write_entry(text, hunt->entries[i].rank, &hunt->entries[i].entry,
+                           global_entry_name(hunt, &hunt->entries[i]));
     json_text_array_end(text);
 }
 
@@ -181,7 +178,7 @@ static void write_page(struct json_text *text, const struct board_request *wante
     json_text_add_number(text, "players", hunt != NULL ? hunt->players : 0);
     if (hunt != NULL)
         json_text_add_hex(text, "digest", hunt->digest);
-    write_entries(text, hunt, from, to);
+    routes_write_entries(text, hunt, from, to);
     if (to == count)
         return;
     char next[CURSOR_BYTES];
@@ -254,8 +251,8 @@ static void reply_complete(const struct call *call, const struct board_request *
                               .gzip_bytes = page->gzip_bytes});
 }
 
-/* Returns true if a complete board that is settled this far has the hunt's result. */
-static bool is_final(const struct routes *routes, const struct hunt *hunt, uint64_t settled_next)
+bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
+                           uint64_t settled_next)
 {
     const struct settings *settings = cluster_settings(node_cluster(routes->node));
     return settled_next >= hunt_versions_closed_from(hunt, settings->epoch_ms);
@@ -272,8 +269,8 @@ static void describe_board(const struct call *call, const struct board_request *
         immutable ? ROUTES_NOT_FROZEN : routes_frozen_epoch(call->routes, wanted->hunt);
     if (wanted->pinned || (wanted->hidden && shown->epoch >= wanted->last))
         return;
-    shown->final =
-        shown->board->complete && is_final(call->routes, wanted->hunt, shown->board->settled_next);
+    shown->final = shown->board->complete &&
+                   routes_board_is_final(call->routes, wanted->hunt, shown->board->settled_next);
     shown->behind_since_ms = wanted->hidden ? 0 : cluster_all_behind_since_ms(cluster);
 }
 
@@ -294,119 +291,6 @@ void routes_get_leaderboard(const struct call *call)
                             cache_of(&wanted, shown.epoch, ROUTES_CACHE_CHECKED));
     }
     global_board_release(shown.board);
-}
-
-static void reply_around(const struct waiting *waiting, const struct query_reply *reply)
-{
-    const struct around_answer *around = &reply->around;
-    const struct hunt *hunt = routes_waiting_hunt(waiting);
-    struct json_text text = {0};
-    json_text_object(&text);
-    json_text_add_string(&text, "hunt", waiting->name.text);
-    json_text_add_player(&text, "player", &waiting->player);
-    if (around->rank > 0)
-        json_text_add_number(&text, "rank", around->rank);
-    json_text_add_number(&text, "players", around->players);
-    json_text_add_quoted(&text, "epoch", around->epoch);
-    routes_write_frozen(&text, routes_frozen_epoch(waiting->routes, hunt));
-    routes_write_flag(&text, "final",
-                      !waiting->frozen && is_final(waiting->routes, hunt, around->settled_next));
-    routes_write_behind(&text, reply->behind_since_ms);
-    json_text_add_array(&text, "entries");
-    for (uint32_t i = 0; i < around->count; i++)
-        write_entry(&text, around->entries[i].rank, &around->entries[i].entry,
-                    around->entries[i].name.text);
-    json_text_array_end(&text);
-    json_text_object_end(&text);
-    routes_reply_cached(waiting->request, &text, ROUTES_CACHE_CHECKED);
-}
-
-static struct around_entry frozen_entry(const struct global_hunt *played, uint32_t at)
-{
-    const struct global_entry *listed = &played->entries[at];
-    const char *name = global_entry_name(played, listed);
-    struct around_entry entry = {.entry = listed->entry, .rank = listed->rank};
-    if (name != NULL)
-        memcpy(entry.name.text, name, strlen(name) + 1);
-    return entry;
-}
-
-/* Answers from the top entries of the last public board, which does not identify lower players. */
-static void reply_frozen_around(const struct call *call, const struct hunt *hunt,
-                                const struct query *query, uint64_t last)
-{
-    struct global_board *board =
-        cluster_frozen_board(node_cluster(call->routes->node), hunt->number, last);
-    const struct global_hunt *played =
-        board != NULL ? global_board_hunt(board, hunt->number) : NULL;
-    const struct global_entry *own =
-        played != NULL ? global_hunt_entry(played, &query->player) : NULL;
-    const uint32_t place = own != NULL ? (uint32_t)(own - played->entries) : 0;
-    const uint32_t half = query->limit / 2, count = played != NULL ? played->entry_count : 0;
-    const uint32_t from = place > half ? place - half : 0;
-    const uint32_t to = own == NULL ? 0 : count - from > query->limit ? from + query->limit : count;
-    struct around_entry *entries = calloc(query->limit, sizeof *entries);
-    if (board == NULL || entries == NULL) {
-        if (board == NULL)
-            refuse_boardless(call->request);
-        else
-            routes_refuse_memory(call->request);
-    } else {
-        for (uint32_t i = from; i < to; i++)
-            entries[i - from] = frozen_entry(played, i);
-        const struct waiting waiting = {.request = call->request,
-                                        .routes = call->routes,
-                                        .hunt = hunt->number,
-                                        .name = hunt->name,
-                                        .player = query->player,
-                                        .frozen = true};
-        const struct query_reply reply = {
-            .around = {.epoch = last,
-                       .players = played != NULL ? played->players : 0,
-                       .rank = own != NULL ? own->rank : 0,
-                       .entries = entries,
-                       .count = to > from ? to - from : 0}};
-        reply_around(&waiting, &reply);
-    }
-    free(entries);
-    global_board_release(board);
-}
-
-static void around_read(void *context, const struct query_reply *reply)
-{
-    struct waiting *waiting = context;
-    if (waiting->request != NULL && reply->status == STATUS_OK)
-        reply_around(waiting, reply);
-    else if (waiting->request != NULL && reply->status == STATUS_NOT_FOUND)
-        refuse_boardless(waiting->request);
-    else if (waiting->request != NULL)
-        routes_refuse_unanswered(waiting->request, reply);
-    free(waiting);
-}
-
-void routes_get_around(const struct call *call)
-{
-    struct query query = {.kind = QUERY_AROUND, .limit = AROUND_DEFAULT};
-    if (!routes_path_player(call, 5, &query.player) || !routes_limit_parameter(call, &query.limit))
-        return;
-    const struct hunt *hunt = routes_path_hunt(call);
-    uint64_t last;
-    if (hunt == NULL)
-        return;
-    if (routes_frozen(call, hunt, &last) && routes_frozen_since(call, hunt) != 0) {
-        reply_frozen_around(call, hunt, &query, last);
-        return;
-    }
-    if (routes_forward_to_owner(call) || !routes_admit_public_scatter(call))
-        return;
-    struct waiting *waiting = routes_wait(call);
-    if (waiting == NULL)
-        return;
-    query.hunt = hunt->number;
-    waiting->hunt = hunt->number;
-    waiting->name = hunt->name;
-    waiting->player = query.player;
-    node_query(call->routes->node, &query, around_read, waiting);
 }
 
 /* Omits unlisted hunts, and those whose freeze hides this epoch from the caller, or may do so. */

@@ -104,6 +104,17 @@ export function poll(page) {
   return page.evaluate(() => dispatchEvent(new Event("online")));
 }
 
+/** Polls until the page shows what the next boards bring. */
+export function eventually(page, locator) {
+  return waitUntil(`${locator}`, async () => {
+    await poll(page);
+    return locator.waitFor({ timeout: 400 }).then(
+      () => true,
+      () => false,
+    );
+  });
+}
+
 /** Opens a path at the first node. */
 export async function visit(stage, context, path) {
   const page = await context.newPage();

@@ -2,18 +2,7 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./nodes.js";
-import { huntOf, join, phoneIn, Player, poll, said, scoreIs, sendCode, visit } from "./steps.js";
-
-/** Polls until the page shows what the next boards bring. */
-function eventually(page, locator) {
-  return waitUntil(`${locator}`, async () => {
-    await poll(page);
-    return locator.waitFor({ timeout: 400 }).then(
-      () => true,
-      () => false,
-    );
-  });
-}
+import { eventually, huntOf, join, phoneIn, Player, said, scoreIs, sendCode, visit } from "./steps.js";
 
 const timestamp = (ms) => new Date(ms).toISOString();
 
@@ -58,6 +47,7 @@ export const tests = {
     });
     const page = await visit(stage, context, "/play/lagging");
     await join(page, "Anna", "TENT");
+    await page.getByRole("button", { name: "Claim: Crane" }).tap();
     await eventually(page, page.getByText("Rank 2 of 2"));
     assert.deepEqual(await page.locator(".neighbours .place").allTextContents(), ["1", "2"]);
   },

@@ -12,8 +12,8 @@ POLLING = 32  # phones at a time; if the node stalls, the others wait instead of
 
 @dataclass
 class Phones:
-    """Each phone keeps two connections. It reads the list of hunts, and then its player's page and neighbours in
-    parallel. Counts `polls`, and the label of each response."""
+    """Each phone keeps one connection, on which it reads its player's page with the hunt's description and the
+    neighbours. Counts `polls`, and the label of each response."""
 
     path: Path
     hunt: str
@@ -22,24 +22,21 @@ class Phones:
     rounds: int
     addresses: int = 1  # consecutive ones, from the path's source
 
-    async def _poll(self, player: str, first: Client, second: Client, counts: Counter[str]) -> None:
-        hunt = f"/v1/hunts/{self.hunt}"
-        hunts = await first.ask(request("GET", "/v1/hunts"))
-        pages = await asyncio.gather(first.ask(request("GET", f"{hunt}/players/{player}")),
-                                     second.ask(request("GET", f"{hunt}/leaderboard/around/{player}?limit=5")))
-        counts.update(["polls", *(response.label for response in (hunts, *pages))])
+    async def _poll(self, player: str, client: Client, counts: Counter[str]) -> None:
+        response = await client.ask(request("GET", f"/v1/hunts/{self.hunt}/players/{player}?info=true&neighbours=5"))
+        counts.update(["polls", response.label])
 
     async def run(self, counts: Counter[str]) -> None:
         pace, polling = Pace(len(self.players) / self.period_s), asyncio.Semaphore(POLLING)
 
         async def phone(number: int, player: str) -> None:
             path = self.path.neighbour(number % self.addresses)
-            clients = Client(path), Client(path)
-            self.open += clients
+            client = Client(path)
+            self.open.append(client)
             for _ in range(self.rounds):
                 async with polling:
                     await pace.turn()
-                    await self._poll(player, *clients, counts)
+                    await self._poll(player, client, counts)
 
         self.open: list[Client] = []  # they stay connected after the last round
         await asyncio.gather(*(phone(number, player) for number, player in enumerate(self.players)))

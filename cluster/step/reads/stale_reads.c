@@ -66,6 +66,12 @@ static void watch_system(struct cluster *cluster)
         stale_reads->quorum_due_ms = now_ms + timeouts_extend(&cluster->timeouts, CATCH_UP_MS, 4);
 }
 
+/* Returns when the range last had a live leader, or else when tracking began. */
+static uint64_t seen_ms(const struct stale_reads *stale_reads, uint32_t range)
+{
+    return stale_reads->led[range].ms > 0 ? stale_reads->led[range].ms : stale_reads->since_ms;
+}
+
 void stale_reads_tick(struct cluster *cluster)
 {
     struct stale_reads *stale_reads = &cluster->stale_reads;
@@ -76,9 +82,13 @@ void stale_reads_tick(struct cluster *cluster)
     if (settings == NULL)
         return;
     watch_system(cluster);
+    stale_reads->oldest_ms = now_ms;
     for (uint32_t range = 0; range < settings->ranges; range++) {
-        if (cluster_range_live_leader(cluster, range) == 0)
+        if (cluster_range_live_leader(cluster, range) == 0) {
+            stale_reads->oldest_ms =
+                stale_reads_earlier(stale_reads->oldest_ms, seen_ms(stale_reads, range));
             continue;
+        }
         if (stale_reads_cut_off(cluster, range))
             stale_reads->reconnected_ms = now_ms;
         stale_reads->led[range] = (struct led){now_ms, cluster->now.physical_us};
@@ -124,12 +134,10 @@ static uint64_t last_known_ms(const struct cluster *cluster, uint32_t range)
 
 uint64_t cluster_behind_since_ms(const struct cluster *cluster, uint32_t range)
 {
-    const struct stale_reads *stale_reads = &cluster->stale_reads;
-    const uint64_t seen_ms =
-        stale_reads->led[range].ms > 0 ? stale_reads->led[range].ms : stale_reads->since_ms;
+    const uint64_t led_ms = seen_ms(&cluster->stale_reads, range);
     /* A node that is not participating cannot tell whether the range has a leader. */
-    if (!cluster->started || seen_ms == 0 ||
-        cluster_now_ms(cluster) < seen_ms + stale_after_ms(cluster))
+    if (!cluster->started || led_ms == 0 ||
+        cluster_now_ms(cluster) < led_ms + stale_after_ms(cluster))
         return 0;
     return last_known_ms(cluster, range);
 }
@@ -142,7 +150,10 @@ uint64_t stale_reads_earlier(uint64_t a, uint64_t b)
 uint64_t cluster_all_behind_since_ms(const struct cluster *cluster)
 {
     const struct settings *settings = cluster_settings(cluster);
+    const uint64_t oldest_ms = cluster->stale_reads.oldest_ms;
     uint64_t earliest = 0;
+    if (oldest_ms != 0 && cluster_now_ms(cluster) < oldest_ms + STALE_AFTER_MS)
+        return 0;
     for (uint32_t range = 0; settings != NULL && range < settings->ranges; range++)
         earliest = stale_reads_earlier(earliest, cluster_behind_since_ms(cluster, range));
     return earliest;

@@ -19,6 +19,7 @@ struct stale_reads {
         uint64_t ms; /* monotonic */
         uint64_t us; /* wall clock */
     } led[RANGES_MAX];
+    uint64_t oldest_ms;      /* the earliest time at which a range was last seen with a leader */
     uint64_t tick_ms;        /* the latest tick */
     uint64_t reconnected_ms; /* when a cut-off range last regained a leader */
     uint64_t system_ms;      /* when the system state was last current */

@@ -1,0 +1,22 @@
+/* node/routes/routes_boards.h -- Parts of a response that shows a leaderboard or a part of it. */
+#ifndef CAIRN_NODE_ROUTES_ROUTES_BOARDS_H
+#define CAIRN_NODE_ROUTES_ROUTES_BOARDS_H
+
+#include "node/base/json_text.h"
+#include "node/routes/routes_internal.h"
+
+/* 503: there is no board to show yet. */
+void routes_refuse_boardless(struct http_request *request);
+
+/* Returns true if a complete board that is settled this far has the hunt's result. */
+bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
+                           uint64_t settled_next);
+
+/* Writes one entry. `rank` is 0 for an unranked player; `name` is NULL if unknown. */
+void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
+                        const char *name);
+/* Writes `entries`: those of the top list from index `from` up to, but excluding, `to`. */
+void routes_write_entries(struct json_text *text, const struct global_hunt *hunt, uint32_t from,
+                          uint32_t to);
+
+#endif

@@ -1,0 +1,113 @@
+/** The requests with which /play follows its player: one for each poll, and no query of all ranges. */
+import assert from "node:assert/strict";
+
+import { waitUntil } from "./nodes.js";
+import { eventually, huntOf, idOf, join, Player, poll, scoreIs, storedMe, visit } from "./steps.js";
+
+const POLL = /\/players\/[^/]+\?info=true/;
+const AROUND = /\/leaderboard\/around\//;
+
+const problem = (status, code) => (route) =>
+  route.fulfill({ status, json: { status, code, detail: code }, headers: { "Access-Control-Allow-Origin": "*" } });
+
+/** A phone whose API requests are listed in `asked`, except for the proofs, which follow their own schedule. */
+async function watchedPhone(stage, hunt) {
+  const context = await stage.profile();
+  await context.addInitScript("delete Navigator.prototype.serviceWorker"); // its requests would bypass the routes
+  const asked = [];
+  context.on("request", (request) => {
+    const { pathname, search } = new URL(request.url());
+    if (pathname.startsWith("/v1/") && !pathname.endsWith("/proof")) asked.push(pathname + search);
+  });
+  const page = await visit(stage, context, `/play/${hunt}`);
+  await join(page, "Anna", "TENT");
+  return { context, page, asked };
+}
+
+/** Resolves once this many polls have been answered. The page finishes one before it starts the next. */
+async function pollTimes(page, times) {
+  for (let done = 0; done < times; done++) await Promise.all([page.waitForResponse(POLL), poll(page)]);
+}
+
+export const tests = {
+  async "a poll is one request, and brings the message and the neighbours"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("polled"));
+    const { page, asked } = await watchedPhone(stage, "polled");
+    await page.getByRole("button", { name: "Claim: Crane" }).tap();
+    await scoreIs(page, "1");
+    await pollTimes(page, 2);
+    asked.length = 0;
+    await (await Player.join(home, "polled", "Ben")).find("lighthouse");
+    await home.ask("PUT", "/v1/hunts/polled/message", { text: "Rain ahead" });
+    await eventually(page, page.getByRole("alert").getByText("Rain ahead"));
+    await eventually(page, page.locator(".neighbours li", { hasText: "Ben" }).getByText("30"));
+    const { player } = await storedMe(page, "polled");
+    assert.deepEqual([...new Set(asked)], [`/v1/hunts/polled/players/${player}?info=true&neighbours=5`]);
+  },
+
+  async "below the top 1000 the neighbours are fetched only on request, and expire"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("throng", { join: undefined }));
+    const claim = (number) => ({ player: idOf(number), seq: 1, x: 400, y: 100, time_ms: Date.now() });
+    await waitUntil("a thousand finds", async () => {
+      const claims = Array.from({ length: 1000 }, (_, at) => claim(at + 1));
+      const { results } = await home.ask("POST", "/v1/hunts/throng/claims", { claims });
+      return results.every(({ outcome }) => outcome === "found");
+    });
+    await stage.cluster.play(huntOf("throng", { reactions: ["👏"] }));
+    const { context, page, asked } = await watchedPhone(stage, "throng");
+    await page.clock.install();
+    const button = page.getByRole("button", { name: "Show my neighbours" });
+    await eventually(page, page.getByText("Rank 1,001 of 1,001"));
+    await page.getByRole("button", { name: "Claim: Crane" }).tap();
+    await scoreIs(page, "1");
+    await button.scrollIntoViewIfNeeded();
+    await pollTimes(page, 3);
+    assert.equal(asked.filter((path) => AROUND.test(path)).length, 0);
+    await stage.picture(page, "play-below-top");
+    await stage.accessible(page);
+
+    await context.route(AROUND, problem(503, "overloaded"));
+    await button.tap();
+    await page.getByText("Your neighbours could not be loaded").waitFor();
+    await stage.picture(page, "play-below-top-failed");
+    await page.getByText("Rank 1,001 of 1,001").waitFor();
+    await context.unroute(AROUND);
+    await button.tap();
+    await page.locator(".neighbours li.me").getByText("1,001").waitFor();
+    const before = asked.length;
+    await pollTimes(page, 2);
+    assert.equal(await page.locator(".neighbours li").count(), 5);
+    await stage.picture(page, "play-below-top-shown");
+    await page.clock.fastForward(60000);
+    await button.waitFor();
+    assert.equal(asked.slice(before).filter((path) => AROUND.test(path)).length, 0);
+  },
+
+  async "the page polls a node of an older release with separate requests"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("older"));
+    const { context, page } = await watchedPhone(stage, "older");
+    await context.route(POLL, problem(400, "unknown_field"));
+    await context.route(`${home.url}/**`, (route) => route.abort("connectionrefused"));
+    await (await Player.join(home, "older", "Ben")).find("lighthouse");
+    await eventually(page, page.getByText("Rank 2 of 2"));
+    await page.locator(".neighbours li", { hasText: "Ben" }).waitFor();
+
+    await context.route(AROUND, problem(503, "overloaded"));
+    await home.ask("PUT", "/v1/hunts/older/message", { text: "Rain ahead" });
+    const { player } = await storedMe(page, "older");
+    await home.ask("PUT", `/v1/hunts/older/players/${player}/adjustments/bonus`, { points: 7 });
+    await eventually(page, page.locator(".score strong").getByText("7"));
+    await eventually(page, page.getByRole("alert").getByText("Rain ahead"));
+  },
+
+  async "a message arrives although the player's range has no leader"(stage) {
+    await stage.cluster.play(huntOf("leaderless"));
+    const { context, page } = await watchedPhone(stage, "leaderless");
+    await context.route(POLL, problem(503, "no_leader"));
+    await stage.cluster.nodes[0].ask("PUT", "/v1/hunts/leaderless/message", { text: "Rain ahead" });
+    await eventually(page, page.getByRole("alert").getByText("Rain ahead"));
+  },
+};
