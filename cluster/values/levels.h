@@ -60,5 +60,6 @@
 #define LEVEL_SUMMARY_DIGESTS 9 /* epoch summaries omit hunts that have not changed */
 #define LEVEL_SYSTEM_CHANGES  9 /* copies of the system state are updated with log entries */
 #define LEVEL_RANGE_SIZES     9 /* ranges report their sizes, so that small ones move together */
+#define LEVEL_PAGE_EXTRAS     9 /* leaders add `info` and `neighbours` to a player's page */
 
 #endif

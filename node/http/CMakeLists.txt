@@ -2,6 +2,7 @@ cairn_sources(cairn_node
     gzip.c
     handshakes.c
     http.c
+    http_amendment.c
     http_caller.c
     http_chunks.c
     http_client.c

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/http/http.h"
+#include "node/http/http_amendment.h"
 #include "node/http/http_client.h"
 
 #define FORWARDED_HEADER "Cairn-Forwarded"
@@ -22,6 +23,7 @@
 struct proxy_exchange {
     struct proxy_exchange *next;  /* while queued */
     struct http_request *request; /* NULL: cancelled */
+    struct http_amendment amendment;
 };
 
 struct connection {
@@ -132,7 +134,7 @@ static size_t add_header(struct http_header *headers, size_t count, const char *
     return count + 1;
 }
 
-static void pass_back(struct http_request *request, const struct http_response *response)
+static void pass_back(const struct proxy_exchange *exchange, const struct http_response *response)
 {
     struct http_header headers[ANSWER_HEADERS_MAX];
     char retry_after[16] = "";
@@ -154,7 +156,7 @@ static void pass_back(struct http_request *request, const struct http_response *
         .body = response->body,
         .body_bytes = response->body_bytes,
     };
-    http_reply(request, &answer);
+    http_amendment_reply(&exchange->amendment, exchange->request, &answer);
 }
 
 static void begin(struct connection *connection, struct proxy_exchange *exchange);
@@ -167,7 +169,7 @@ static void answered(void *context, const struct http_response *response)
     struct http_request *request = exchange->request;
     connection->exchange = NULL;
     if (request != NULL && response->failure == HTTP_FAILURE_NONE && response->status >= 200)
-        pass_back(request, response);
+        pass_back(exchange, response);
     else if (request != NULL && response->failure == HTTP_FAILURE_TOO_LARGE)
         refuse(request, "no_leader", "the response is too large to forward; try another node");
     else if (request != NULL)
@@ -186,13 +188,14 @@ static void answered(void *context, const struct http_response *response)
 /* --- Requests --------------------------------------------------------------------------------- */
 
 /* Writes the headers to forward. */
-static bool write_headers(const struct http_request *request, char *text, size_t bytes)
+static bool write_headers(const struct proxy_exchange *exchange, char *text, size_t bytes)
 {
     static const char *const names[] = {"Accept-Encoding", "If-None-Match", "Authorization",
                                         "Content-Encoding", "Origin"};
     size_t used = (size_t)snprintf(text, bytes, "%s: 1\r\n", FORWARDED_HEADER);
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        const char *value = http_request_header(request, names[i]);
+        const char *value =
+            http_amendment_header(&exchange->amendment, exchange->request, names[i]);
         if (value == NULL)
             continue;
         const int more = snprintf(text + used, bytes - used, "%s: %s\r\n", names[i], value);
@@ -203,9 +206,10 @@ static bool write_headers(const struct http_request *request, char *text, size_t
     return true;
 }
 
-static bool write_target(const struct http_request *request, char *text, size_t bytes)
+static bool write_target(const struct proxy_exchange *exchange, char *text, size_t bytes)
 {
-    const char *query = http_request_query(request);
+    const struct http_request *request = exchange->request;
+    const char *query = http_amendment_query(&exchange->amendment, request);
     const int used = snprintf(text, bytes, "%s%s%s", http_request_path(request),
                               query[0] != '\0' ? "?" : "", query);
     return used > 0 && (size_t)used < bytes;
@@ -219,8 +223,8 @@ static void begin(struct connection *connection, struct proxy_exchange *exchange
         free(exchange);
         return;
     }
-    if (!write_headers(request, headers, sizeof headers) ||
-        !write_target(request, target, sizeof target)) {
+    if (!write_headers(exchange, headers, sizeof headers) ||
+        !write_target(exchange, target, sizeof target)) {
         refuse(exchange->request, "no_leader", "the request is too large to forward");
         free(exchange);
         return;
@@ -288,7 +292,8 @@ static struct connection *free_connection(struct proxy_upstream *upstream)
     return NULL;
 }
 
-void proxy_forward(struct proxy *proxy, struct http_request *request, const char *address)
+void proxy_forward(struct proxy *proxy, struct http_request *request,
+                   const struct http_amendment *amendment, const char *address)
 {
     struct proxy_upstream *upstream = find_upstream(proxy, address);
     struct proxy_exchange *exchange = calloc(1, sizeof *exchange);
@@ -298,6 +303,7 @@ void proxy_forward(struct proxy *proxy, struct http_request *request, const char
         return;
     }
     exchange->request = request;
+    exchange->amendment = *amendment;
     upstream->used_ms = proxy->now_ms;
     struct connection *connection = free_connection(upstream);
     if (connection == NULL && upstream->waiting == WAITING_MAX) {

@@ -15,6 +15,7 @@
 #define PROXY_IDLE_MS 60000
 
 struct event_base;
+struct http_amendment;
 struct http_request;
 struct proxy;
 
@@ -23,7 +24,8 @@ struct proxy *proxy_new(struct event_base *base); /* NULL: out of memory */
 void proxy_free(struct proxy *proxy);
 
 /* Forwards the request to `address` ("127.0.0.1:7802") and relays the response. */
-void proxy_forward(struct proxy *proxy, struct http_request *request, const char *address);
+void proxy_forward(struct proxy *proxy, struct http_request *request,
+                   const struct http_amendment *amendment, const char *address);
 
 /* Closes the connections to addresses that were not used for PROXY_IDLE_MS, such as those of
  * removed members, and forgets them. To be called regularly, with a monotonic time. */

@@ -54,8 +54,9 @@ enum rpc_frame {
 #define RPC_BYTES_MAX   (UINT32_C(4) << 20) /* per request or response */
 #define RPC_FRAMES_MAX  (RPC_BYTES_MAX / RPC_FRAME_BYTES)
 
-/* Outstanding calls per node, in each direction. */
-#define RPC_WAITING_MAX 256
+/* Outstanding calls per node, in each direction. Each takes a round trip, so this allows 2500 a
+ * second to a node that is 400 ms away. */
+#define RPC_WAITING_MAX 1024
 
 /* Memory limit for all calls and buffered payloads. */
 #define RPC_HELD_BYTES_MAX ((size_t)64 << 20)

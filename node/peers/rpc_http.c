@@ -8,6 +8,7 @@
 #include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
 #include "node/http/http.h"
+#include "node/http/http_amendment.h"
 #include "node/http/http_head.h"
 #include "proto/player_token.h"
 
@@ -40,10 +41,9 @@ static void put_text(struct writer *writer, const char *text)
     put_bytes(writer, text, strlen(text));
 }
 
-static size_t head_capacity(const struct http_request *request)
+static size_t head_capacity(const struct http_request *request, const char *query)
 {
-    size_t bytes =
-        HEAD_BYTES_FIXED + strlen(http_request_path(request)) + strlen(http_request_query(request));
+    size_t bytes = HEAD_BYTES_FIXED + strlen(http_request_path(request)) + strlen(query);
     for (size_t i = 0; i < PASSED_ON_COUNT; i++) {
         const char *value = http_request_header(request, passed_on[i]);
         bytes += value != NULL ? strlen(passed_on[i]) + strlen(value) + 4 : 0;
@@ -53,9 +53,9 @@ static size_t head_capacity(const struct http_request *request)
     return bytes;
 }
 
-static void put_request_line(struct writer *writer, const struct http_request *request)
+static void put_request_line(struct writer *writer, const struct http_request *request,
+                             const char *query)
 {
-    const char *query = http_request_query(request);
     /* For HEAD, this node omits the body when it replies. */
     const bool head = http_request_verb(request) == HTTP_VERB_HEAD;
     put_text(writer, head ? "GET" : http_request_method(request));
@@ -66,18 +66,20 @@ static void put_request_line(struct writer *writer, const struct http_request *r
     put_text(writer, " HTTP/1.1\r\nHost: cairn\r\n");
 }
 
-char *rpc_write_head(const struct http_request *request, bool sees_all, size_t *ret_bytes)
+char *rpc_write_head(const struct http_request *request, const struct http_amendment *amendment,
+                     bool sees_all, size_t *ret_bytes)
 {
     char length[48];
-    const size_t buffer = head_capacity(request);
+    const char *query = http_amendment_query(amendment, request);
+    const size_t buffer = head_capacity(request, query);
     char *text = malloc(buffer);
     if (text == NULL)
         return NULL;
     struct writer writer;
     writer_init(&writer, text, buffer);
-    put_request_line(&writer, request);
+    put_request_line(&writer, request, query);
     for (size_t i = 0; i < PASSED_ON_COUNT; i++) {
-        const char *value = http_request_header(request, passed_on[i]);
+        const char *value = http_amendment_header(amendment, request, passed_on[i]);
         if (value == NULL)
             continue;
         put_text(&writer, passed_on[i]);
@@ -173,7 +175,8 @@ static bool read_head(struct answer_head *head, char *text)
     return head->status != 0;
 }
 
-bool rpc_reply(struct http_request *request, const char *answer, size_t bytes)
+bool rpc_reply(struct http_request *request, const struct http_amendment *amendment,
+               const char *answer, size_t bytes)
 {
     struct http_scan scan = {0};
     struct answer_head head = {0};
@@ -185,12 +188,13 @@ bool rpc_reply(struct http_request *request, const char *answer, size_t bytes)
         return false;
     const bool good = strlen(copy) == head_bytes && read_head(&head, copy);
     if (good)
-        http_reply(request, &(struct http_answer){.status = head.status,
-                                                  .content_type = head.type,
-                                                  .headers = head.headers,
-                                                  .headers_count = head.count,
-                                                  .body = answer + head_bytes,
-                                                  .body_bytes = bytes - head_bytes});
+        http_amendment_reply(amendment, request,
+                             &(struct http_answer){.status = head.status,
+                                                   .content_type = head.type,
+                                                   .headers = head.headers,
+                                                   .headers_count = head.count,
+                                                   .body = answer + head_bytes,
+                                                   .body_bytes = bytes - head_bytes});
     free(copy);
     return good;
 }

@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+struct http_amendment;
 struct http_request;
 
 /* Returns the head of the forwarded request, which the caller frees, or NULL if out of memory. The
@@ -17,10 +18,12 @@ struct http_request;
  * copied from a client's request. */
 #define RPC_SEES_ALL   "Cairn-Sees-All"
 #define RPC_SECOND_HOP "Cairn-Second-Hop" /* marks a request that is forwarded again */
-char *rpc_write_head(const struct http_request *request, bool sees_all, size_t *ret_bytes);
+char *rpc_write_head(const struct http_request *request, const struct http_amendment *amendment,
+                     bool sees_all, size_t *ret_bytes);
 
 /* Replies with another node's response. Returns false if that is malformed; the caller then still
  * owns the request. */
-bool rpc_reply(struct http_request *request, const char *answer, size_t bytes);
+bool rpc_reply(struct http_request *request, const struct http_amendment *amendment,
+               const char *answer, size_t bytes);
 
 #endif

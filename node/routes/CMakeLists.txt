@@ -11,6 +11,7 @@ cairn_sources(cairn_node
     proofs.c
     routes.c
     routes_actions.c
+    routes_around.c
     routes_audit.c
     routes_awards.c
     routes_backup.c

@@ -51,6 +51,7 @@ struct forwarded_request {
     entry; /* in forwarder->lost, until it is retried */
     struct forwarder *forwarder;
     struct http_request *request;
+    struct http_amendment amendment;
     char *head;
     uint64_t node;
     uint64_t number; /* of the RPC; 0 if it was lost */
@@ -168,9 +169,9 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
         return;
     }
     http_request_detach(request);
-    free_forwarded(forwarded);
-    if (end != RPC_ANSWERED || !rpc_reply(request, answer, bytes))
+    if (end != RPC_ANSWERED || !rpc_reply(request, &forwarded->amendment, answer, bytes))
         refuse_failed(request, end);
+    free_forwarded(forwarded);
 }
 
 static void start_rpc(const struct call *call, uint64_t node)
@@ -182,7 +183,8 @@ static void start_rpc(const struct call *call, uint64_t node)
     struct forwarded_request *forwarded = calloc(1, sizeof *forwarded);
     outgoing.text.body = http_request_body(request);
     outgoing.text.body_bytes = http_request_body_bytes(request);
-    char *head = rpc_write_head(request, routes_sees_all(call), &outgoing.text.head_bytes);
+    char *head =
+        rpc_write_head(request, &call->amendment, routes_sees_all(call), &outgoing.text.head_bytes);
     if (forwarded == NULL || head == NULL) {
         free(forwarded);
         free(head);
@@ -191,6 +193,7 @@ static void start_rpc(const struct call *call, uint64_t node)
     }
     *forwarded = (struct forwarded_request){.forwarder = forwarder,
                                             .request = request,
+                                            .amendment = call->amendment,
                                             .head = head,
                                             .node = node,
                                             .again = forwarder->again == request};
@@ -232,7 +235,7 @@ static bool forward_over_http(const struct call *call, uint64_t node)
     if (cluster_level(core_of(call)) != RULES_FIRST || member == NULL ||
         !http_address(member, address, sizeof address))
         return false;
-    proxy_forward(call->routes->proxy, call->request, address);
+    proxy_forward(call->routes->proxy, call->request, &call->amendment, address);
     return true;
 }
 

@@ -130,26 +130,37 @@ static void write_rules(struct json_text *text, const struct definition *definit
     json_text_add_bool(text, "placed_codes", has_placed_code(definition));
 }
 
+bool routes_has_info(const struct hunt *hunt)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    return version != NULL && version->definition != NULL;
+}
+
+void routes_write_info(struct json_text *text, const struct call *call, const struct hunt *hunt)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    json_text_object(text);
+    write_entry(text, call, hunt, version);
+    write_rules(text, version->definition);
+    /* A node that is behind may describe an earlier hunt with this id. A client that already knows
+     * the later one would take that for a change, and discard its data. */
+    if (version->definition->instance != 0 &&
+        cluster_system_current(node_cluster(call->routes->node)))
+        json_text_add_hex(text, "instance", version->definition->instance);
+    json_text_object_end(text);
+}
+
 void routes_get_hunt_info(const struct call *call)
 {
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL)
         return;
-    const struct hunt_version *version = hunt_newest_active(hunt);
-    if (version == NULL || version->definition == NULL) {
+    if (!routes_has_info(hunt)) {
         routes_refuse(call->request, 503, "not_ready", NULL,
                       "the hunt is being published; retry shortly");
         return;
     }
     struct json_text text = {0};
-    json_text_object(&text);
-    write_entry(&text, call, hunt, version);
-    write_rules(&text, version->definition);
-    /* A node that is behind may describe an earlier hunt with this id. A client that already knows
-     * the later one would take that for a change, and discard its data. */
-    if (version->definition->instance != 0 &&
-        cluster_system_current(node_cluster(call->routes->node)))
-        json_text_add_hex(&text, "instance", version->definition->instance);
-    json_text_object_end(&text);
+    routes_write_info(&text, call, hunt);
     routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
 }

@@ -1,10 +1,11 @@
 /* node/routes/routes_hunt_list.h -- The list of hunts, a hunt's public description, and the rule
  * that keeps a hunt with `listed: false` out of every public list.
  *
- * Both functions need the cluster's settings to be known. */
+ * All functions need the cluster's settings to be known. */
 #ifndef CAIRN_NODE_ROUTES_ROUTES_HUNT_LIST_H
 #define CAIRN_NODE_ROUTES_ROUTES_HUNT_LIST_H
 
+#include "node/base/json_text.h"
 #include "node/routes/routes_internal.h"
 
 /* Returns true if a response may name the hunt to a caller who has not asked for it by its id. */
@@ -12,5 +13,10 @@ bool routes_lists_hunt(const struct call *call, const struct hunt *hunt);
 /* Returns the Cache-Control of a response that applies that rule. It keeps unlisted hunts out of
  * shared caches. */
 const char *routes_hunt_list_cache(const struct call *call);
+
+/* Returns false while the hunt's first version is being published. */
+bool routes_has_info(const struct hunt *hunt);
+/* Writes the hunt's public description as an object. Requires routes_has_info(). */
+void routes_write_info(struct json_text *text, const struct call *call, const struct hunt *hunt);
 
 #endif

@@ -10,6 +10,7 @@
 
 #include "cluster/cluster.h"
 #include "node/http/http.h"
+#include "node/http/http_amendment.h"
 #include "node/http/proxy.h"
 #include "node/routes/body_reader.h"
 #include "node/routes/page_cache.h"
@@ -56,6 +57,7 @@ struct call {
     struct http_request *request;
     const struct http_path *path;
     const struct route_method *method; /* the row of the route table; NULL in callbacks */
+    struct http_amendment amendment;   /* applies wherever the request is forwarded to */
 };
 
 /* A request that awaits the core's reply. The callback owns and frees it. `request` becomes NULL

@@ -25,7 +25,7 @@ enum share_kind {
     SHARE_NONE,
     SHARE_QUERIES,    /* queries to all ranges, of which the core runs 256 */
     SHARE_COMMANDS,   /* player commands, of which a node holds 256, its own and forwarded ones */
-    SHARE_FORWARDS,   /* requests forwarded to other nodes, 256 to each */
+    SHARE_FORWARDS,   /* requests forwarded to other nodes, 1024 to each */
     SHARE_BODIES,     /* large bodies for the parser's thread, which queues 32 */
     SHARE_SIGNATURES, /* receipts for the signer's thread, which takes 64 at a time */
     SHARE_ACTIONS,    /* actions; a slot gets a quarter of limits.waiting_actions */
@@ -35,7 +35,7 @@ enum share_kind {
 /* Units that one slot may use at a time. The last request that starts may exceed them. */
 #define SHARE_QUERIES_MAX    128
 #define SHARE_COMMANDS_MAX   64
-#define SHARE_FORWARDS_MAX   128
+#define SHARE_FORWARDS_MAX   512
 #define SHARE_BODIES_MAX     4
 #define SHARE_SIGNATURES_MAX 64
 

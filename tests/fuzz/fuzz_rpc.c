@@ -3,7 +3,7 @@
  * Memory must stay within its limit, every call must end once, and nothing may leak. */
 #include <event2/event.h>
 
-#include "node/http/http.h"
+#include "node/http/http_amendment.h"
 #include "node/peers/rpc.h"
 #include "node/peers/rpc_http.h"
 #include "tests/fuzz/fuzz.h"
@@ -37,7 +37,8 @@ static void handle(struct http_request *request, void *context)
     (void)context;
     CHECK(http_request_is_inside(request));
     CHECK(((const char *)http_request_body(request))[http_request_body_bytes(request)] == '\0');
-    if (play.answer != NULL && rpc_reply(request, play.answer, play.answer_bytes))
+    if (play.answer != NULL &&
+        rpc_reply(request, &(struct http_amendment){0}, play.answer, play.answer_bytes))
         return;
     http_reply(request, &(struct http_answer){.status = 200,
                                               .body = http_request_body(request),

@@ -77,7 +77,7 @@ set_tests_properties(integration_store_flip PROPERTIES TIMEOUT 2400)
 
 cairn_python_test(integration_contract integration 240 integration/test_contract.py NEEDS ${node_programs})
 foreach(name IN ITEMS against backup backup_command capacity clients codes description events_live import late monitoring
-                      organiser player_pages proof public_hunt results settings stored_data typed_text what_if)
+                      organiser player_pages poll proof public_hunt results settings stored_data typed_text what_if)
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS ${all_programs})
 endforeach()
 
@@ -143,6 +143,10 @@ else()
     cairn_python_test(integration_upgrade_boards integration 240 integration/test_upgrade_boards.py
         "${earlier}/bb513f9/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_upgrade_boards PROPERTIES FIXTURES_REQUIRED level_5_release)
+    cairn_python_test(integration_poll_upgrade integration 240 integration/test_poll.py
+        "${earlier}/f6ad2cb/bin/cairnd" "${earlier}/bb513f9/bin/cairnd" NEEDS cairnd)
+    set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")
+
     cairn_integration_test(upgrade cairn_process)
     cairn_integration_test(upgrade_five cairn_process)
     set_tests_properties(integration_upgrade PROPERTIES FIXTURES_REQUIRED first_release)

@@ -190,12 +190,12 @@ class Crowds(Case):
                 self.assertEqual(await claim_labels(node.path(Y), [honest.claim()]), {"200": 1})
                 await self.assert_healthy(node.path(Y))
                 await asyncio.sleep(0.25)
-        self.assertEqual(counts, {"polls": polls, "200": 3 * polls})
+        self.assertEqual(counts, {"polls": polls, "200": polls})
 
     async def test_more_phones_than_connections_behind_one_address_are_served(self) -> None:
         """A node may close a client's connection for its next one only after a second, so the short form keeps new
         connections per second well below the limit, as the full one does."""
-        limit, phones, period_s, rounds = size((150, 100, 2.5, 2), (1000, 2000, 15, 3))
+        limit, phones, period_s, rounds = size((150, 200, 2.5, 2), (1000, 4000, 15, 3))
         node, players = self.node({"limits.connections": limit}), player_ids(phones)
         await self.fill_board(node, players)
         await self.poll(node, [Phones(node.path(X), HUNT, players, period_s, rounds)])
@@ -203,7 +203,7 @@ class Crowds(Case):
 
     @unittest.skipUnless(LONG and not TLS, "the handshakes of this crowd need more cores than a test can assume")
     async def test_a_default_node_serves_twenty_thousand_phones(self) -> None:
-        """In four processes, each of which needs 10 000 descriptors."""
+        """In four processes, each of which needs 5000 descriptors."""
         node, players = self.node(), player_ids(20000)
         await self.fill_board(node, players)
         await self.poll(node, [Phones(node.path(f"127.0.{1 + part}.1"), HUNT, players[part::4], 15, 3, addresses=250)

@@ -60,6 +60,7 @@ class Node:
             self.__exit__()
             raise AssertionError("it is not ready: '%s'\n%s" % (line, self.complaint()))
         self.port = int(line.split("http=127.0.0.1:")[1].split()[0])
+        self.peer = line.split("peer=")[1].split()[0]
         return self
 
     def __exit__(self, *_):

@@ -15,6 +15,7 @@
 #include "cluster/base/bounds.h"
 #include "node/http/http.h"
 #include "node/http/http_client.h"
+#include "node/http/http_amendment.h"
 #include "node/http/proxy.h"
 
 #define CONNECTIONS 8
@@ -40,7 +41,8 @@ struct world {
 static void pass(struct http_request *request, void *context)
 {
     struct world *world = context;
-    proxy_forward(world->proxy, request, http_server_address(world->nodes[world->target]));
+    proxy_forward(world->proxy, request, &(struct http_amendment){0},
+                  http_server_address(world->nodes[world->target]));
 }
 
 static void ignore(void *context)

@@ -8,6 +8,7 @@
 
 #include <fcntl.h>
 #include <poll.h>
+#include <sys/resource.h>
 #include <time.h>
 
 #include "cluster/base/hlc.h"
@@ -20,7 +21,7 @@
 
 #define OTHER_NODE UINT64_C(0xfedcba0987654321)
 #define BOOT       5
-#define FRAMES_MAX 600
+#define FRAMES_MAX (RPC_WAITING_MAX + 100)
 #define TEXT_BYTES 2048
 #define WAIT_S     20
 
@@ -671,5 +672,12 @@ int main(void)
         TEST(a_malformed_frame_is_counted_as_dropped),
         TEST(what_is_no_request_is_refused),
     };
+    /* The tests of the limits hold both ends of more connections than the usual soft limit. */
+    struct rlimit descriptors;
+    if (getrlimit(RLIMIT_NOFILE, &descriptors) != 0)
+        return 1;
+    descriptors.rlim_cur = descriptors.rlim_max;
+    if (setrlimit(RLIMIT_NOFILE, &descriptors) != 0)
+        return 1;
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -18,7 +18,7 @@
 #define FRAME        RPC_FRAME_BYTES
 #define RECORD_BYTES 1024 /* upper bound for a call without its payload */
 #define LETTERS      2048
-#define ENDED_MAX    600
+#define ENDED_MAX    (RPC_WAITING_MAX + 3)
 #define ANSWER_MAX   (3 * FRAME + 1000)
 
 /* A frame in flight. */
@@ -576,19 +576,19 @@ static void incomplete_requests_are_bounded(void **state)
     assert_int_equal(held.answering, RPC_WAITING_MAX);
     assert_true(held.held_bytes <= RPC_WAITING_MAX * ((size_t)FRAME + RECORD_BYTES));
     /* One more is refused on either side. */
-    assert_int_equal(ask(&world->one, 10, &world->endings[500]), 0);
-    assert_false(world->endings[500].over);
+    assert_int_equal(ask(&world->one, 10, &world->endings[RPC_WAITING_MAX]), 0);
+    assert_false(world->endings[RPC_WAITING_MAX].over);
     rpc_peer_gone(world->one.rpc, TWO);
-    assert_true(ask(&world->one, 10, &world->endings[501]) != 0);
+    assert_true(ask(&world->one, 10, &world->endings[RPC_WAITING_MAX + 1]) != 0);
     deliver_all(world);
-    assert_int_equal(world->endings[501].end, RPC_REJECTED);
+    assert_int_equal(world->endings[RPC_WAITING_MAX + 1].end, RPC_REJECTED);
     pass(world, RPC_TRANSFER_MS);
     assert_nothing_is_held(world);
-    assert_true(ask(&world->one, 10, &world->endings[502]) != 0);
+    assert_true(ask(&world->one, 10, &world->endings[RPC_WAITING_MAX + 2]) != 0);
     deliver_all(world);
     answer(&world->two, 10, 10);
     deliver_all(world);
-    assert_answered(&world->endings[502], 10);
+    assert_answered(&world->endings[RPC_WAITING_MAX + 2], 10);
 }
 
 /* Requests beyond the total memory limit are rejected. */

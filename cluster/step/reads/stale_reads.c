@@ -152,7 +152,7 @@ uint64_t cluster_all_behind_since_ms(const struct cluster *cluster)
     const struct settings *settings = cluster_settings(cluster);
     const uint64_t oldest_ms = cluster->stale_reads.oldest_ms;
     uint64_t earliest = 0;
-    if (oldest_ms != 0 && cluster_now_ms(cluster) < oldest_ms + STALE_AFTER_MS)
+    if (oldest_ms != 0 && cluster_now_ms(cluster) < oldest_ms + stale_after_ms(cluster))
         return 0;
     for (uint32_t range = 0; settings != NULL && range < settings->ranges; range++)
         earliest = stale_reads_earlier(earliest, cluster_behind_since_ms(cluster, range));

@@ -87,6 +87,10 @@ def neighbours_are_found(contract):
     contract.refused("GET", target.replace(player(1), "1"), 400, "malformed")
     contract.refused("GET", target.replace("quay", "none"), 404, "unknown_hunt")
     unchanged(contract, target)
+    poll = "/v1/hunts/quay/players/%s?info=true&neighbours=" % player(1)
+    page = contract.get(poll + "50").value
+    expect((page["info"]["hunt"], page["neighbours"]["rank"]), ("quay", 1))
+    contract.refused("GET", poll + "51", 422, "out_of_range")
 
 
 def awards_are_told(contract):
