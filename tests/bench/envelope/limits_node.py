@@ -18,14 +18,15 @@ from node import HUNT
 BODY_BYTES = 64 << 20
 HEADER_BYTES = 65000
 LARGEST = {"limits.body_bytes": BODY_BYTES, "limits.header_bytes": HEADER_BYTES, "limits.connections": 1000000,
-           "limits.readers": 1000000, "limits.waiting_actions": 1000000, "disk.snapshot_bytes": 1 << 30}
+           "limits.waiting_actions": 1000000, "disk.snapshot_bytes": 1 << 30}
 ADDRESSES = 250
 OWN_CONNECTIONS = 10  # left free for the benchmark's other requests
 
 
 @contextmanager
-def largest(run: Run, size: int = 1) -> Iterator[Fleet]:
-    with Fleet(run, settings=LARGEST, epoch_ms=1000, players_max=100000000, replace_after_ms=86400000) as fleet:
+def largest(run: Run, size: int = 1, readers: int = 1000000) -> Iterator[Fleet]:
+    settings = {**LARGEST, "limits.readers": readers}
+    with Fleet(run, settings=settings, epoch_ms=1000, players_max=100000000, replace_after_ms=86400000) as fleet:
         fleet.grow(size)
         fleet.put_hunts([{**line_hunt(), "public": ["finds"]}])
         yield fleet
@@ -54,24 +55,30 @@ async def open_all(stack: ExitStack, node: Member, count: int, data: bytes) -> l
     return links
 
 
-async def hold_connections(run: Run, fleet: Fleet) -> None:
-    node = fleet.first
-    count = min(run.size(300, 50000), int(node.metric("cairn_http_connections_limit")) - OWN_CONNECTIONS)
-    with ExitStack() as stack:
-        await open_all(stack, node, count, request("GET", f"/v1/hunts/{HUNT}/info"))
+def connections(run: Run) -> None:
+    """The node lowers its limit to what its descriptors allow."""
+    with largest(run, readers=0) as fleet, ExitStack() as stack:
+        node = fleet.first
+        count = min(run.size(300, 50000), int(node.metric("cairn_http_connections_limit")) - OWN_CONNECTIONS)
+        asyncio.run(open_all(stack, node, count, request("GET", f"/v1/hunts/{HUNT}/info")))
         require(node.metric("cairn_http_connections") > count, "connections were closed")
-        run.figure("open connections, up to the descriptor limit", count)
+    run.figure("open connections", count)
+
+
+async def follow_one_find(fleet: Fleet, count: int) -> None:
     with ExitStack() as stack:
-        streams = await open_all(stack, node, count := count * 7 // 8, stream(HUNT))  # the rest is for back ends
-        submit(fleet, node, HUNT, [claim_text(0, 1, 0)])
+        streams = await open_all(stack, fleet.first, count, stream(HUNT))
+        submit(fleet, fleet.first, HUNT, [claim_text(0, 1, 0)])
         for link in streams:
             await asyncio.wait_for(link.receive_until(b'"t0"'), 60)
-        run.figure("  event streams that all get a find", count)
 
 
-def connections(run: Run) -> None:
+def readers(run: Run) -> None:
+    """Readers get a quarter of scarce descriptors, and an eighth of those is reserved for back ends."""
     with largest(run) as fleet:
-        asyncio.run(hold_connections(run, fleet))
+        count = min(run.size(300, 50000), int(fleet.first.metric("cairn_descriptors_max")) // 5)
+        asyncio.run(follow_one_find(fleet, count))
+    run.figure("event streams that all get a find", count)
 
 
 def waiting_actions(run: Run) -> None:
