@@ -38,9 +38,9 @@ DEFAULT = {
 }
 ALL = {
     **DEFAULT,
-    "limits": [limits_cluster.hunts_and_ranges, limits_cluster.replicas, limits_cluster.nodes, limits_hunt.keys,
-               limits_hunt.supply_and_unlock, limits_node.request_sizes, limits_node.connections,
-               limits_node.readers, limits_node.waiting_actions],
+    "limits": [limits_cluster.hunts_and_ranges, limits_cluster.replicas, limits_cluster.round_trip,
+               limits_cluster.nodes, limits_hunt.keys, limits_hunt.supply_and_unlock, limits_node.request_sizes,
+               limits_node.connections, limits_node.readers, limits_node.waiting_actions],
     "sizing": [sizing.measure],
     "timers": [timers.measure],
 }

@@ -2,6 +2,7 @@
 
 import base64
 import secrets
+import signal
 import tempfile
 from pathlib import Path
 
@@ -9,6 +10,7 @@ from envelope.boards import agreed_board, require_scores
 from envelope.fleet import Fleet
 from envelope.meter import idle_cost
 from envelope.players import hunt_names, line_hunt, populate
+from envelope.regions import failover_s
 from envelope.run import Run
 
 
@@ -44,6 +46,11 @@ def replicas(run: Run) -> None:
         populate(fleet, [after], players)
         require_scores(agreed_board(fleet), scores)
     run.figure(f"{size} replicas, epochs of 100 ms: nodes lost without harm", size // 2)
+
+
+def round_trip(run: Run) -> None:
+    run.figure("failover at a round trip of 500 ms, after a node goes silent", failover_s(run, 500, signal.SIGSTOP),
+               "s", digits=1)
 
 
 def nodes(run: Run) -> None:
