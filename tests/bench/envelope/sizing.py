@@ -9,7 +9,7 @@ from envelope.fleet import Fleet
 from envelope.players import line_hunt, populate
 from envelope.run import Run
 
-FULL = ((1000, 20), (100000, 2), (100000, 20), (5000000, 2))  # players, and finds of each
+FULL = ((1000, 10), (100000, 10), (5000000, 2))  # players, and finds of each
 SHORT = ((1000, 5),)
 
 
