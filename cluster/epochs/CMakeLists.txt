@@ -6,6 +6,7 @@ cairn_sources(cairn_cluster
     merge.c
     settle.c
     settle_part.c
+    settle_split.c
     summary.c
     summary_codec.c
     summary_section.c)

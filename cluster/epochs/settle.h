@@ -85,6 +85,11 @@ MUST_USE enum status settle_compute(const struct settle_input *input,
                                     struct settlement **ret_settlement);
 void settlement_free(struct settlement *settlement);
 
+/* Returns one settlement for each range, with only that range's winners and reactions, or NULL if
+ * out of memory. A share encodes the same from either, but without a scan of all ranges' items. The
+ * array is a single allocation that does not refer to the original; use settlement_free(). */
+struct settlement *settlement_split(const struct settlement *whole);
+
 /* Log format of a range's share of a settlement, split into parts of at most SETTLE_PART_BYTES_MAX.
  * Concatenating the parts' lists gives the full lists, without duplicates:
  *

@@ -820,6 +820,38 @@ static void an_empty_settlement_is_one_part(void **state)
     big_free(&big);
 }
 
+static void assert_same_parts(const struct settle_share *a, const struct settle_share *b)
+{
+    static uint8_t bytes[2][SETTLE_PART_BYTES_MAX];
+    assert_int_equal(settle_parts(a), settle_parts(b));
+    for (uint32_t part = 1; part <= settle_parts(a); part++) {
+        struct writer writers[2];
+        writer_init(&writers[0], bytes[0], SETTLE_PART_BYTES_MAX);
+        writer_init(&writers[1], bytes[1], SETTLE_PART_BYTES_MAX);
+        settle_encode_part(a, part, &writers[0]);
+        settle_encode_part(b, part, &writers[1]);
+        assert_int_equal(writers[0].used, writers[1].used);
+        assert_memory_equal(bytes[0], bytes[1], writers[0].used);
+    }
+}
+
+static void a_split_settlement_has_only_a_ranges_own_items_and_the_same_parts(void **state)
+{
+    (void)state;
+    struct big big = big_new(7, 20001, 30001);
+    big.settlement.ranges = 3; /* the last has no items */
+    struct settlement *shares = settlement_split(&big.settlement);
+    assert_non_null(shares);
+    assert_int_equal(shares[0].winner_count, 10001);
+    assert_int_equal(shares[1].reaction_count, 15000);
+    assert_int_equal(shares[2].winner_count + shares[2].reaction_count, 0);
+    for (uint32_t range = 0; range < 3; range++)
+        assert_same_parts(&(struct settle_share){.settlement = &big.settlement, .range = range},
+                          &(struct settle_share){.settlement = &shares[range], .range = range});
+    settlement_free(shares);
+    big_free(&big);
+}
+
 /* The header takes 72 bytes, an award 8, a winner 32 and a reaction with one letter 24. */
 static void a_part_is_filled_to_its_last_byte_and_not_beyond(void **state)
 {
@@ -1044,6 +1076,7 @@ int main(void)
         cmocka_unit_test(hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win),
         cmocka_unit_test(sixty_idle_hours_cost_only_their_ledgers),
         cmocka_unit_test(an_empty_settlement_is_one_part),
+        cmocka_unit_test(a_split_settlement_has_only_a_ranges_own_items_and_the_same_parts),
         cmocka_unit_test(a_part_is_filled_to_its_last_byte_and_not_beyond),
         cmocka_unit_test(parts_cover_a_share_exactly_once),
         cmocka_unit_test(a_computed_settlement_goes_through_parts),

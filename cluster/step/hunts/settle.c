@@ -148,7 +148,7 @@ static bool settled_before(const struct cluster *cluster, const struct settle_in
            cluster->settling.last_after == input->settled_digest;
 }
 
-/* Returns NULL if the settlement cannot be computed now. */
+/* Returns the range's share of the settlement, or NULL if that cannot be computed now. */
 static const struct settlement *settlement_for(struct cluster *cluster,
                                                const struct range_replica *local, uint64_t through)
 {
@@ -160,7 +160,7 @@ static const struct settlement *settlement_for(struct cluster *cluster,
         .settled_digest = engine_settled_digest(engine),
     };
     if (settled_before(cluster, &input))
-        return cluster->settling.last;
+        return &cluster->settling.last[local->replica.number];
     struct settle_ledger *ledgers;
     if (ledgers_gather(cluster->settling.ledgers, input.from, through, &ledgers,
                        &input.ledger_count) != STATUS_OK)
@@ -172,12 +172,14 @@ static const struct settlement *settlement_for(struct cluster *cluster,
     free(ledgers);
     if (status == STATUS_CORRUPT)
         settle_diverged(cluster, local->replica.number, input.from);
-    if (status != STATUS_OK)
+    struct settlement *shares = status == STATUS_OK ? settlement_split(computed) : NULL;
+    settlement_free(computed);
+    if (shares == NULL)
         return NULL;
     settlement_free(cluster->settling.last);
-    cluster->settling.last = computed;
+    cluster->settling.last = shares;
     cluster->settling.last_after = input.settled_digest;
-    return computed;
+    return &shares[local->replica.number];
 }
 
 /* Proposes the remaining parts that fit in the turn: a write batch is bounded, a share is not. */

@@ -20,7 +20,7 @@ struct range_replica;
 struct settle_progress {
     struct ledgers *ledgers;                   /* NULL until the settings are known */
     uint8_t *body;                             /* a buffer of SETTLE_PART_BYTES_MAX */
-    struct settlement *last;                   /* the last one computed */
+    struct settlement *last;                   /* the last one computed, split by range */
     uint64_t last_after;                       /* settled_digest before it */
     uint64_t all_settled_next;                 /* all ranges have settled earlier epochs */
     size_t backlog_bytes_max;                  /* per range; see settle_admits */
