@@ -18,14 +18,19 @@ static struct play play;
 static struct rig *const rig = &play.rig;
 
 static struct {
-    uint32_t moving_max; /* ranges at once */
-    uint32_t sizes;      /* RANGE_SIZES messages */
-    uint32_t messages;   /* that may be lost */
-    uint32_t loses;      /* one in so many; 0: none */
+    uint32_t moving_max;          /* ranges at once */
+    uint32_t sizes, left;         /* RANGE_SIZES and LEFT messages */
+    uint32_t snapshots, declined; /* sent to replicas */
+    uint32_t messages;            /* that may be lost */
+    uint32_t loses;               /* one in so many; 0: none */
 } seen;
 
 static enum rig_fate fate(const struct message *message)
 {
+    seen.snapshots +=
+        message->kind == MESSAGE_SNAPSHOT && message->snapshot.to != 0 && message->snapshot.last;
+    seen.declined += message->kind == MESSAGE_SNAPSHOT_TAKEN && message->snapshot_taken.chunks == 0;
+    seen.left += message->kind == MESSAGE_LEFT;
     seen.sizes += message->kind == MESSAGE_RANGE_SIZES;
     if (seen.loses == 0 || (message->kind != MESSAGE_RANGE_SIZES && message->kind != MESSAGE_LEFT &&
                             message->kind != MESSAGE_SYSTEM_CHANGES))
@@ -141,6 +146,58 @@ static void ranges_with_large_hunts_move_fewer_at_a_time(void **state)
     assert_in_range(seen.moving_max, fitting, fitting + 1);
 }
 
+static void senders_of_snapshots_back_off_and_send_each_once(void **state)
+{
+    (void)state;
+    enum { RANGES = 24, SENDERS = 3 };
+    begin(RANGES, 0);
+    play_define(&play, wide_hunt(0, 0));
+    for (uint32_t node = SENDERS; node < NODES; node++)
+        rig->nodes[node].full = true;
+    grow();
+    rig_run(rig, 3000);
+    /* After a failed write, a node declines for some seconds. */
+    seen.declined = 0;
+    rig_run(rig, 1000);
+    assert_in_range(seen.declined, SENDERS * 3, SENDERS * 5);
+    for (uint32_t node = SENDERS; node < NODES; node++)
+        rig->nodes[node].full = false;
+    seen.snapshots = 0;
+    await_balance();
+    assert_int_equal(3 * RANGES / 2, seen.snapshots);
+}
+
+static void a_follower_passes_on_the_report_of_a_removed_replica(void **state)
+{
+    (void)state;
+    begin(1, 0);
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const struct message left = {.kind = MESSAGE_LEFT, .left = {.replica = 1000}};
+    const struct cluster_event event = {
+        .kind = EVENT_MESSAGE,
+        .received = {.node = rig->members[leader].id, .boot = 1, .message = &left}};
+    rig_event(rig, (leader + 1) % 3, &event);
+    rig_run(rig, 100);
+    assert_int_equal(1, seen.left);
+}
+
+/* A new leader of an idle range needs an entry of its term before it can transfer leadership. */
+static void idle_ranges_return_to_a_restarted_node_at_the_first_chance(void **state)
+{
+    (void)state;
+    begin(6, 0);
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    rig_run(rig, 500);
+    rig_off(rig, 1);
+    rig_run(rig, 1000);
+    rig_restart(rig, 1);
+    rig_run(rig, SPREAD_AFTER_MS);
+    uint32_t led = 0;
+    for (uint32_t range = 0; range < 6; range++)
+        led += rig_leader(rig, range) == 1;
+    assert_int_equal(2, led);
+}
+
 static void four_ranges_move_at_a_time_below_the_level(void **state)
 {
     (void)state;
@@ -177,6 +234,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(small_ranges_move_together_up_to_the_limit, end),
         cmocka_unit_test_teardown(ranges_with_large_hunts_move_fewer_at_a_time, end),
+        cmocka_unit_test_teardown(senders_of_snapshots_back_off_and_send_each_once, end),
+        cmocka_unit_test_teardown(a_follower_passes_on_the_report_of_a_removed_replica, end),
+        cmocka_unit_test_teardown(idle_ranges_return_to_a_restarted_node_at_the_first_chance, end),
         cmocka_unit_test_teardown(four_ranges_move_at_a_time_below_the_level, end),
         cmocka_unit_test_teardown(many_moves_finish_despite_losses_and_restarts, end),
     };

@@ -12,6 +12,9 @@
  * fill with duplicates. */
 #define AGAIN_MS     250
 #define AGAIN_MS_MAX 2000
+/* The bounds of the pause after a receiver has declined. */
+#define DECLINED_MS     10
+#define DECLINED_MS_MAX 250
 /* A transfer without progress for this long is aborted. */
 #define PATIENCE_MS 10000
 /* The pause after that, in which the group can take a local snapshot. */
@@ -273,6 +276,15 @@ void snapshot_send_work(struct cluster *cluster)
         send_chunk(cluster);
 }
 
+/* A receiver that declines is usually busy with a small snapshot, so the first pauses are short. */
+static void back_off(struct cluster *cluster)
+{
+    struct snapshot_send_rotation *rotation = &cluster->snapshot_send.rotation;
+    const uint32_t next_ms = rotation->backoff_ms == 0 ? DECLINED_MS : 2 * rotation->backoff_ms;
+    rotation->backoff_ms = next_ms < DECLINED_MS_MAX ? next_ms : DECLINED_MS_MAX;
+    rotation->after_ms = cluster_now_ms(cluster) + rotation->backoff_ms;
+}
+
 void snapshot_send_acked(struct cluster *cluster, uint64_t node,
                          const struct snapshot_taken_message *message)
 {
@@ -286,10 +298,11 @@ void snapshot_send_acked(struct cluster *cluster, uint64_t node,
         return;
     }
     if (message->chunks == 0) {
-        send->rotation.after_ms = cluster_now_ms(cluster) + AGAIN_MS;
+        back_off(cluster);
         end(cluster);
         return;
     }
+    send->rotation.backoff_ms = 0;
     if (message->chunks <= send->taken)
         return;
     forget_chunks(send, message->chunks);

@@ -44,11 +44,12 @@ struct snapshot_send {
     uint64_t moved_ms, sent_ms; /* the last acknowledgement and the last send */
     uint64_t timeout_ms;        /* the retransmission timeout */
     struct snapshot_send_rotation {
-        uint64_t after_ms; /* the earliest next transfer */
-        uint32_t begun;    /* transfers so far */
-        uint32_t range;    /* the first to check */
-        bool was_system;   /* the last one was the system group's */
-    } rotation;            /* round-robin state, kept between transfers */
+        uint64_t after_ms;   /* the earliest next transfer */
+        uint32_t backoff_ms; /* after the last one, if it was declined */
+        uint32_t begun;      /* transfers so far */
+        uint32_t range;      /* the first to check */
+        bool was_system;     /* the last one was the system group's */
+    } rotation;              /* round-robin state, kept between transfers */
 };
 
 void snapshot_send_tick(struct cluster *cluster);
