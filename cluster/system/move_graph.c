@@ -30,8 +30,7 @@ void move_graph_remove(struct move_graph *graph, uint32_t from, uint64_t to)
     }
 }
 
-/* Returns the set's most loaded nodes. */
-static uint64_t most_loaded(uint64_t set, const uint32_t load[NODES_MAX])
+uint64_t node_most_loaded(uint64_t set, const uint32_t load[NODES_MAX])
 {
     uint64_t most = 0;
     for (; set != 0; set &= set - 1) {
@@ -51,7 +50,7 @@ bool move_graph_find(const struct move_graph *graph, uint64_t nodes, const uint3
                      uint32_t *ret_from, uint32_t *ret_to)
 {
     for (uint64_t reached = 0; (nodes & ~reached) != 0;) {
-        uint64_t layer = most_loaded(nodes & ~reached, load);
+        uint64_t layer = node_most_loaded(nodes & ~reached, load);
         const uint32_t most = load[node_first(layer)];
         while (layer != 0) {
             uint64_t next = 0;

@@ -36,6 +36,8 @@ static inline uint32_t node_first(uint64_t set)
 
 /* Returns the first of the set's least loaded nodes, or NODES_MAX if it is empty. */
 uint32_t node_least_loaded(uint64_t set, const uint32_t load[NODES_MAX]);
+/* Returns all of the set's most loaded nodes. */
+uint64_t node_most_loaded(uint64_t set, const uint32_t load[NODES_MAX]);
 
 struct move_graph {
     uint64_t next[NODES_MAX];             /* the destinations from each node */

@@ -5,6 +5,8 @@
 #include "cluster/base/check.h"
 #include "cluster/system/move_graph.h"
 
+#define SWAP_STEPS 2
+
 /* The planner's derived view of the cluster. Nodes are indices into the node list. */
 struct plan {
     const struct placement *placement;
@@ -70,15 +72,19 @@ static bool has_leaving(const struct placement *placement, uint32_t place)
     return placement_staying(placement, place) < placement->groups[place].count;
 }
 
-/* Returns the group's share of PLAN_MOVING_BYTES_MAX, which is 0 unless it is moving. */
-static uint64_t moving_bytes(const struct plan *plan, uint32_t place)
+/* Returns the share of PLAN_MOVING_BYTES_MAX that a move of the group takes. */
+static uint64_t weight_of(const struct plan *plan, uint32_t place)
 {
     const uint64_t least = PLAN_MOVING_BYTES_MAX / PLAN_MOVES_MAX;
     const uint64_t most = PLAN_MOVING_BYTES_MAX / PLAN_LARGE_MOVES_MAX;
     const uint64_t bytes = plan->nodes->bytes[place];
-    if (plan->nodes->leaderless[place] || !has_leaving(plan->placement, place))
-        return 0;
     return bytes == 0 || bytes > most ? most : bytes < least ? least : bytes;
+}
+
+static uint64_t moving_bytes(const struct plan *plan, uint32_t place)
+{
+    const bool moving = !plan->nodes->leaderless[place] && has_leaving(plan->placement, place);
+    return moving ? weight_of(plan, place) : 0;
 }
 
 static void index_group(struct plan *plan, uint32_t place)
@@ -385,33 +391,36 @@ static bool is_even(const struct plan *plan)
 typedef void graph_fn(struct move_graph *graph, uint32_t from, uint64_t to);
 
 /* Adds the moves of the range's replicas to the graph, or removes them. */
-static void update_replica_moves(const struct plan *plan, uint32_t place, struct move_graph *graph,
-                                 graph_fn *update)
+static void update_replica_moves(const struct plan *plan, uint32_t place, bool resting,
+                                 struct move_graph *graph, graph_fn *update)
 {
-    if (!is_whole(plan, place))
+    if (!(resting ? is_at_rest(plan, place) : is_whole(plan, place)))
         return;
     for (uint64_t rest = plan->staying[place]; rest != 0; rest &= rest - 1)
         update(graph, node_first(rest), other_nodes(plan, place, node_first(rest)));
 }
 
-static void balance_replicas(struct plan *plan)
+/* The best move may need a range that is still moving. To avoid waiting for it, a second pass takes
+ * the moves of `resting` ranges that even the loads at once. */
+static void balance_replicas(struct plan *plan, bool resting)
 {
     if (is_full(plan) || !may_move(plan) || is_even(plan))
         return;
     struct move_graph graph = {0};
     for (uint32_t place = 0; is_range(plan, place); place++)
-        update_replica_moves(plan, place, &graph, move_graph_add);
+        update_replica_moves(plan, place, resting, &graph, move_graph_add);
     uint32_t from, to;
     while (!is_full(plan) && may_move(plan) &&
            move_graph_find(&graph, plan->usable, plan->load, &from, &to)) {
         const uint32_t place = choose_range(plan, from, to);
-        if (place == plan->placement->group_count)
+        if (place == plan->placement->group_count ||
+            (resting && plan->load[to] + 2 > plan->load[from]))
             return;
         struct plan_step step;
         move(plan, place, from, to, &step);
-        update_replica_moves(plan, place, &graph, move_graph_remove);
+        update_replica_moves(plan, place, resting, &graph, move_graph_remove);
         take(plan, &step);
-        update_replica_moves(plan, place, &graph, move_graph_add);
+        update_replica_moves(plan, place, resting, &graph, move_graph_add);
     }
 }
 
@@ -495,7 +504,45 @@ static uint32_t choose_led(const struct plan *plan, uint32_t from, uint32_t to)
     return chosen;
 }
 
-static void balance_leaders(struct plan *plan)
+/* Returns a resting range that `holder` holds and `other` does not, and that `holder` does or does
+ * not lead. Returns group_count if there is none. */
+static uint32_t find_swappable(const struct plan *plan, uint32_t holder, uint32_t other, bool leads)
+{
+    for (uint32_t place = 0; is_range(plan, place); place++) {
+        if ((plan->staying[place] & (node_bit(holder) | node_bit(other))) == node_bit(holder) &&
+            (plan->leader[place] == holder) == leads && is_at_rest(plan, place))
+            return place;
+    }
+    return plan->placement->group_count;
+}
+
+/* With few zones, some ranges have one replica at home and others several, so a node may have to
+ * lead all that it holds. It then swaps one for a replica that another home node does not lead,
+ * which changes no node's or zone's count of replicas. Returns false if there is no such swap. */
+static bool swap_at_home(struct plan *plan, const uint32_t leads[NODES_MAX])
+{
+    const uint64_t home = plan->home & plan->steady;
+    if (home == 0 || plan->steps_max - plan->step_count < SWAP_STEPS || !may_move(plan))
+        return false;
+    const uint32_t busy = node_first(node_most_loaded(home, leads));
+    const uint32_t idle = node_least_loaded(home, leads);
+    if (leads[idle] + 2 > leads[busy])
+        return false;
+    const uint32_t led = find_swappable(plan, busy, idle, true);
+    const uint32_t followed = find_swappable(plan, idle, busy, false);
+    if (led == plan->placement->group_count || followed == plan->placement->group_count ||
+        plan->moving_bytes + weight_of(plan, led) >= PLAN_MOVING_BYTES_MAX)
+        return false;
+    struct plan_step step;
+    move(plan, led, busy, idle, &step);
+    take(plan, &step);
+    move(plan, followed, idle, busy, &step);
+    take(plan, &step);
+    return true;
+}
+
+/* Returns true if it has swapped replicas, which need leaders in turn. */
+static bool balance_leaders(struct plan *plan)
 {
     struct leading leading = {0};
     for (uint32_t place = 0; is_range(plan, place); place++)
@@ -509,6 +556,7 @@ static void balance_leaders(struct plan *plan)
     uint32_t from, to;
     while (!is_full(plan) && move_graph_find(&leading.graph, plan->able, leading.load, &from, &to))
         lead(plan, &leading, choose_led(plan, from, to), to);
+    return swap_at_home(plan, leading.load);
 }
 
 /* --- A round ---------------------------------------------------------------------------------- */
@@ -535,8 +583,11 @@ static uint32_t take_steps(struct plan *plan, struct plan_step *ret_steps, uint3
     take_in_each(plan, next_leave);
     take_in_each(plan, next_out_of_zone);
     take_in_each(plan, next_home);
-    balance_replicas(plan);
-    balance_leaders(plan);
+    balance_replicas(plan, false);
+    if (plan->moving_bytes > 0)
+        balance_replicas(plan, true);
+    for (bool swapped = true; swapped && !is_full(plan);)
+        swapped = balance_leaders(plan);
     return plan->step_count;
 }
 
@@ -600,14 +651,14 @@ void plan_waits(const struct placement *placement, const struct plan_nodes *node
                 uint32_t replicas, struct plan_wait *ret_wait)
 {
     struct plan plan;
-    struct plan_step step;
+    struct plan_step steps[SWAP_STEPS];
     *ret_wait = (struct plan_wait){.obstacle = PLAN_FREE};
-    if (!plan_init(&plan, placement, nodes, replicas) || take_steps(&plan, &step, 1) > 0)
+    if (!plan_init(&plan, placement, nodes, replicas) || take_steps(&plan, steps, SWAP_STEPS) > 0)
         return;
     const struct plan_wait held = may_move(&plan) ? *ret_wait : move_obstacle(&plan);
     plan.returns = plan.moving_bytes = 0;
     const uint32_t leaderless = find_leaderless(&plan), overloaded = find_overloaded(&plan);
-    if (held.obstacle != PLAN_FREE && take_steps(&plan, &step, 1) > 0)
+    if (held.obstacle != PLAN_FREE && take_steps(&plan, steps, SWAP_STEPS) > 0)
         *ret_wait = held;
     else if (leaderless < placement->group_count)
         *ret_wait = (struct plan_wait){.obstacle = PLAN_LEADERLESS, .place = leaderless};

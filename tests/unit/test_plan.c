@@ -608,6 +608,36 @@ static void small_ranges_spread_in_full_waves_and_move_once(void **state)
     }
 }
 
+static void zones_of_unequal_size_do_not_shorten_the_waves(void **state)
+{
+    (void)state;
+    for (uint32_t zones = 2; zones <= 5; zones++) {
+        begin_many(12, 1);
+        for (uint32_t i = 0; i < nodes.count; i++)
+            nodes.list[i].zone = i % zones + 1;
+        const uint32_t moves = 3 * (RANGES_MAX - RANGES_MAX / 4);
+        assert_in_range(settle(), moves, moves + moves / 50);
+        assert_in_range(waves, 1, moves / PLAN_MOVES_MAX + 4);
+        assert_even();
+    }
+}
+
+/* A range has one or two replicas in the zone, so even replicas do not imply even leaders. */
+static void one_of_two_zones_shares_the_leaders_evenly(void **state)
+{
+    (void)state;
+    begin_many(12, 1);
+    for (uint32_t i = 0; i < nodes.count; i++)
+        nodes.list[i].zone = i % 2 + 1;
+    (void)settle();
+    prefer(2);
+    (void)settle();
+    for (uint64_t node = 2; node <= nodes.count; node += 2) {
+        assert_in_range(led_by(node), RANGES_MAX / 6, RANGES_MAX / 6 + 1);
+        assert_int_equal(RANGES_MAX / 4, held_by(node));
+    }
+}
+
 static void a_zone_of_the_largest_cluster_is_lost_and_returns(void **state)
 {
     (void)state;
@@ -665,9 +695,13 @@ static void planning_terminates_after_random_changes(void **state)
     (void)state;
     struct rng rng;
     rng_init(&rng, 12);
-    for (uint32_t run = 0; run < 60; run++) {
+    for (uint32_t run = 0; run < 400; run++) {
         begin(5, 3);
         replicas = run % 3 == 0 ? 5 : 3;
+        for (uint32_t place = 0; place <= RANGES; place++)
+            nodes.bytes[place] = (uint32_t)rng_below(&rng, PLAN_MOVING_BYTES_MAX / 4);
+        for (uint32_t i = 0; run % 4 == 0 && i < nodes.count; i++)
+            nodes.list[i].zone = i % 2 + 1;
         for (uint32_t round = 0; round < 30; round++) {
             shake(&rng, run % 2 == 0);
             (void)settle();
@@ -737,6 +771,8 @@ int main(void)
         cmocka_unit_test(a_passive_node_of_the_preferred_zone_gives_way_to_its_neighbour),
         cmocka_unit_test(the_bytes_in_flight_limit_the_moves),
         cmocka_unit_test(small_ranges_spread_in_full_waves_and_move_once),
+        cmocka_unit_test(zones_of_unequal_size_do_not_shorten_the_waves),
+        cmocka_unit_test(one_of_two_zones_shares_the_leaders_evenly),
         cmocka_unit_test(a_zone_of_the_largest_cluster_is_lost_and_returns),
         cmocka_unit_test(planning_terminates_after_random_changes),
         cmocka_unit_test(the_stored_form_has_who_leaves_and_leads_from_level_3_on),

@@ -1,8 +1,8 @@
 /* tests/unit/test_reshape.c -- The choice of a group's next configuration change.
  *
  * A group is written as its replicas, numbered from 1: V is a voter and L a learner, with the
- * suffixes - (leaving), ! (dead), ~ (lagging or silent) and * (leader). Replicas after a plus sign
- * are placed but not in the group. */
+ * suffixes - (leaving), ! (dead), ~ (lagging or silent), * (leader) and ^ (preferred leader).
+ * Replicas after a plus sign are placed but not in the group. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -51,6 +51,9 @@ static void read_group(const char *text, struct reshape *group, struct placed *p
         case '~':
             last->current = last->can_lead = false;
             break;
+        case '^':
+            placed->leader = plan->number;
+            break;
         case '*':
             last->leads = true;
             last->can_lead = false;
@@ -86,6 +89,13 @@ static void a_group_that_is_as_planned_stays(void **state)
     assert_next("V*VV", "done");
     assert_next("V*VV!", "done");
     assert_next("V*VV~L", "done");
+}
+
+static void a_leaving_leader_hands_over_to_the_preferred_one_if_it_can(void **state)
+{
+    (void)state;
+    assert_next("V-*VVV^", "hand to 4");
+    assert_next("V-*VVV^~", "hand to 2");
 }
 
 static void one_voter_becomes_three_when_two_can_follow(void **state)
@@ -188,6 +198,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_group_that_is_as_planned_stays),
+        cmocka_unit_test(a_leaving_leader_hands_over_to_the_preferred_one_if_it_can),
         cmocka_unit_test(one_voter_becomes_three_when_two_can_follow),
         cmocka_unit_test(a_planned_move_never_has_fewer_voters),
         cmocka_unit_test(a_dead_voter_goes_before_another_one_comes),
