@@ -15,11 +15,13 @@
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
+#include "cluster/base/check.h"
 
 _Static_assert(NODES_MAX <= 64, "a set of nodes fits into a word");
 
 static inline uint64_t node_bit(uint32_t node)
 {
+    CHECK(node < NODES_MAX);
     return UINT64_C(1) << node;
 }
 

@@ -25,6 +25,11 @@
 /* Transfers that stall are logged at most this often. */
 #define STALLED_NOTE_MS 10000
 
+static uint64_t silence_ms(const struct cluster *cluster)
+{
+    return timeouts_extend(&cluster->timeouts, GIVER_SILENT_MS, 4);
+}
+
 /* --- Sending ---------------------------------------------------------------------------------- */
 
 static void forget(struct system_copy *copy)
@@ -132,7 +137,7 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
     /* A receiver that is stuck repeats its request, and must not hold up the others. */
     if (cluster_level(cluster) >= LEVEL_SYSTEM_CHANGES && at < copy->chunk_count &&
         first != copy->requested)
-        copy->pinned_ms = copy->used_ms + GIVER_SILENT_MS;
+        copy->pinned_ms = copy->used_ms + silence_ms(cluster);
     copy->requested = first;
 }
 
@@ -232,8 +237,8 @@ static void begin_reading(struct system_copy *copy, uint64_t node, uint64_t inde
 bool system_copy_coming(const struct cluster *cluster)
 {
     const struct system_copy *copy = &cluster->system_copy;
-    return copy->reading_index != 0 && cluster_now_ms(cluster) - copy->taken_ms <
-                                           timeouts_extend(&cluster->timeouts, GIVER_SILENT_MS, 4);
+    return copy->reading_index != 0 &&
+           cluster_now_ms(cluster) - copy->taken_ms < silence_ms(cluster);
 }
 
 /* Returns true if the local replica may have been removed and no snapshot is reading its state. */
