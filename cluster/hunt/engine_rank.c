@@ -3,17 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/rank_index.h"
 
-/* Changes are applied in batches of this size. */
-#define MOVED_MAX 1024
-
-/* The index is dropped after this many batches without a query. */
-#define UNQUERIED_MAX 64
-
-/* Each query indexes at least ADDED_MIN more players, or 1/ADDED_SHARE of the remainder: it reads
- * all of their records anyway. */
+/* Each query indexes at least ADDED_MIN more players, or 1/ADDED_SHARE of the backlog: it reads all
+ * of their records anyway. */
 #define ADDED_MIN   256
 #define ADDED_SHARE 32
 
@@ -24,9 +19,12 @@ _Static_assert(BOARD_SCORE_MAX < INT64_C(1) << HUNT_SHIFT, "a score fits below")
 struct engine_rank {
     struct rank_index ranks;
     uint32_t built; /* players with lower slots are indexed */
-    uint32_t unqueried;
-    uint32_t moved_count;
-    uint32_t moved[MOVED_MAX];
+
+    /* The indexed players whose keys are out of date, as a list of slots and as a bitmap. */
+    uint32_t *moved;
+    uint32_t moved_count, moved_capacity;
+    uint64_t *moved_bits;
+    uint32_t word_capacity;
 };
 
 struct engine_rank *engine_rank_new(void)
@@ -37,9 +35,9 @@ struct engine_rank *engine_rank_new(void)
 void engine_rank_forget(struct engine_rank *ranks)
 {
     rank_index_fini(&ranks->ranks);
-    ranks->built = 0;
-    ranks->unqueried = 0;
-    ranks->moved_count = 0;
+    free(ranks->moved);
+    free(ranks->moved_bits);
+    *ranks = (struct engine_rank){0};
 }
 
 void engine_rank_free(struct engine_rank *ranks)
@@ -61,7 +59,7 @@ static uint64_t group_of(unsigned hunt, int64_t score)
     return (uint64_t)hunt << HUNT_SHIFT | (uint64_t)(BOARD_SCORE_MAX - shown);
 }
 
-/* Returns false, and drops the index, if out of memory. */
+/* Returns false if out of memory. */
 static bool put(const struct engine *engine, uint32_t slot)
 {
     const struct player *player = &engine->players.records[slot];
@@ -71,52 +69,74 @@ static bool put(const struct engine *engine, uint32_t slot)
         .stamp = entry.hlc,
         .player = entry.player,
     };
-    if (rank_index_put(&engine->ranks->ranks, slot, &key) == STATUS_OK)
-        return true;
-    engine_rank_forget(engine->ranks);
-    return false;
+    return rank_index_put(&engine->ranks->ranks, slot, &key) == STATUS_OK;
 }
 
-static void apply_moves(const struct engine *engine)
+static uint64_t slot_bit(uint32_t slot)
 {
-    struct engine_rank *ranks = engine->ranks;
-    const uint32_t count = ranks->moved_count;
-    ranks->moved_count = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        if (!put(engine, ranks->moved[i]))
-            return;
-    }
+    return UINT64_C(1) << slot % 64;
+}
+
+static bool has_moved(const struct engine_rank *ranks, uint32_t slot)
+{
+    return (ranks->moved_bits[slot / 64] & slot_bit(slot)) != 0;
 }
 
 void engine_rank_moved(struct engine *engine, const struct player *player)
 {
     struct engine_rank *ranks = engine->ranks;
     const uint32_t slot = players_slot(&engine->players, player);
-    if (slot >= ranks->built)
+    if (slot >= ranks->built || has_moved(ranks, slot))
         return;
-    ranks->moved[ranks->moved_count++] = slot;
-    if (ranks->moved_count < MOVED_MAX)
-        return;
-    if (++ranks->unqueried > UNQUERIED_MAX)
+    uint32_t *moved =
+        array_reserve(ranks->moved, sizeof *moved, ranks->moved_count, &ranks->moved_capacity, 16);
+    if (moved == NULL) {
         engine_rank_forget(ranks);
-    else
-        apply_moves(engine);
+        return;
+    }
+    ranks->moved = moved;
+    moved[ranks->moved_count++] = slot;
+    ranks->moved_bits[slot / 64] |= slot_bit(slot);
 }
 
-static void extend_index(const struct engine *engine)
+static bool index_moved(const struct engine *engine)
 {
     struct engine_rank *ranks = engine->ranks;
-    const uint32_t left = engine->players.count - ranks->built;
-    const uint32_t share = left / ADDED_SHARE > ADDED_MIN ? left / ADDED_SHARE : ADDED_MIN;
-    const uint32_t end = ranks->built + (share < left ? share : left);
-    if (ranks->ranks.where == NULL &&
-        rank_index_init(&ranks->ranks, engine->players.capacity) != STATUS_OK)
-        return;
-    for (uint32_t slot = ranks->built; slot < end; slot++) {
-        if (!put(engine, slot))
-            return;
-        ranks->built = slot + 1;
+    const uint32_t slot = ranks->moved[--ranks->moved_count];
+    ranks->moved_bits[slot / 64] &= ~slot_bit(slot);
+    return put(engine, slot);
+}
+
+static bool index_new(const struct engine *engine)
+{
+    struct engine_rank *ranks = engine->ranks;
+    const uint32_t slot = ranks->built++;
+    if (slot % 64 == 0) {
+        uint64_t *bits =
+            array_reserve(ranks->moved_bits, sizeof *bits, slot / 64, &ranks->word_capacity, 4);
+        if (bits == NULL)
+            return false;
+        ranks->moved_bits = bits;
+        bits[slot / 64] = 0;
     }
+    return put(engine, slot);
+}
+
+uint32_t engine_rank_backlog(const struct engine *engine)
+{
+    return engine->players.count - engine->ranks->built + engine->ranks->moved_count;
+}
+
+uint32_t engine_rank_update(const struct engine *engine, uint32_t limit)
+{
+    uint32_t done = 0;
+    for (; done < limit && engine_rank_backlog(engine) > 0; done++) {
+        if (!(engine->ranks->moved_count > 0 ? index_moved(engine) : index_new(engine))) {
+            engine_rank_forget(engine->ranks);
+            return done + 1;
+        }
+    }
+    return done;
 }
 
 /* --- Queries ---------------------------------------------------------------------------------- */
@@ -133,53 +153,59 @@ static struct rank_cursor find_place(const struct engine *engine, uint16_t hunt,
     return rank_index_find(&engine->ranks->ranks, &key);
 }
 
-/* Builds the entry from the key, not from the record. Returns false for another hunt's key. */
-static bool offer_key(const struct engine *engine, uint16_t hunt, const struct rank_key *key,
-                      struct nearest *nearest)
+/* Builds the entry from the key, not from the record. */
+static struct board_entry entry_of(const struct engine *engine, const struct rank_key *key)
 {
-    if (key->group >> HUNT_SHIFT != hunt)
-        return false;
-    const struct board_entry entry = {
+    return (struct board_entry){
         .score = BOARD_SCORE_MAX - (int64_t)(key->group & ((UINT64_C(1) << HUNT_SHIFT) - 1)),
         .hlc = key->stamp,
         .range = engine->config.range,
         .player = key->player,
     };
-    nearest_offer(nearest, &entry);
-    return true;
 }
 
-/* Offers one more than the limit, since a player exactly at the place is excluded. */
-static void offer_ordered(const struct engine *engine, uint16_t hunt, struct nearest *nearest)
+/* Offers the indexed players on one side of the place: one more than the limit, since a player
+ * exactly at the place is excluded. Returns the number of keys examined. */
+static uint32_t offer_side(const struct engine *engine, uint16_t hunt, bool above,
+                           struct nearest *nearest)
 {
-    const struct rank_index *ranks = &engine->ranks->ranks;
-    const struct rank_cursor place = find_place(engine, hunt, &nearest->place);
-    struct rank_cursor at = place;
-    for (uint32_t i = 0; i <= nearest->above.limit; i++) {
-        const struct rank_key *key = rank_index_previous(ranks, &at);
-        if (key == NULL || !offer_key(engine, hunt, key, nearest))
+    const struct engine_rank *ranks = engine->ranks;
+    const uint32_t limit = above ? nearest->above.limit : nearest->below.limit;
+    struct rank_cursor at = find_place(engine, hunt, &nearest->place);
+    uint32_t examined = 0, slot;
+    for (uint32_t offered = 0; offered <= limit; examined++) {
+        const struct rank_key *key = above ? rank_index_previous(&ranks->ranks, &at, &slot)
+                                           : rank_index_next(&ranks->ranks, &at, &slot);
+        if (key == NULL || key->group >> HUNT_SHIFT != hunt)
             break;
-    }
-    at = place;
-    for (uint32_t i = 0; i <= nearest->below.limit; i++) {
-        const struct rank_key *key = rank_index_next(ranks, &at);
-        if (key == NULL || !offer_key(engine, hunt, key, nearest))
-            break;
-    }
-}
-
-void engine_rank_offer(const struct engine *engine, uint16_t hunt, struct nearest *nearest)
-{
-    struct engine_rank *ranks = engine->ranks;
-    ranks->unqueried = 0;
-    apply_moves(engine);
-    extend_index(engine);
-    offer_ordered(engine, hunt, nearest);
-    for (uint32_t slot = ranks->built; slot < engine->players.count; slot++) {
-        const struct player *player = &engine->players.records[slot];
-        if (player->hunt != hunt || player->banned)
+        if (has_moved(ranks, slot))
             continue;
-        const struct board_entry entry = engine_place_of(engine, player);
+        const struct board_entry entry = entry_of(engine, key);
         nearest_offer(nearest, &entry);
+        offered++;
     }
+    return examined;
+}
+
+static void offer_slot(const struct engine *engine, uint16_t hunt, uint32_t slot,
+                       struct nearest *nearest)
+{
+    const struct player *player = &engine->players.records[slot];
+    if (player->hunt != hunt || player->banned)
+        return;
+    const struct board_entry entry = engine_place_of(engine, player);
+    nearest_offer(nearest, &entry);
+}
+
+uint32_t engine_rank_offer(const struct engine *engine, uint16_t hunt, struct nearest *nearest)
+{
+    const struct engine_rank *ranks = engine->ranks;
+    const uint32_t backlog = engine_rank_backlog(engine), share = backlog / ADDED_SHARE;
+    (void)engine_rank_update(engine, share > ADDED_MIN ? share : ADDED_MIN);
+    for (uint32_t i = 0; i < ranks->moved_count; i++)
+        offer_slot(engine, hunt, ranks->moved[i], nearest);
+    for (uint32_t slot = ranks->built; slot < engine->players.count; slot++)
+        offer_slot(engine, hunt, slot, nearest);
+    const uint32_t examined = offer_side(engine, hunt, true, nearest);
+    return backlog + examined + offer_side(engine, hunt, false, nearest);
 }

@@ -17,14 +17,6 @@ struct rank_block {
     struct rank_key keys[BLOCK];
 };
 
-enum status rank_index_init(struct rank_index *ranks, uint32_t slots)
-{
-    CHECK(slots > 0);
-    *ranks = (struct rank_index){.slots = slots};
-    ranks->where = calloc(slots, sizeof *ranks->where);
-    return ranks->where != NULL ? STATUS_OK : STATUS_NO_MEMORY;
-}
-
 void rank_index_fini(struct rank_index *ranks)
 {
     for (uint32_t i = 0; i < ranks->count; i++)
@@ -77,7 +69,7 @@ static bool ensure_capacity(struct rank_index *ranks)
 {
     if (ranks->count < ranks->capacity)
         return true;
-    const uint32_t capacity = ranks->capacity > 0 ? 2 * ranks->capacity : 64;
+    const uint32_t capacity = ranks->capacity > 0 ? 2 * ranks->capacity : 4;
     struct rank_block **blocks = realloc(ranks->blocks, capacity * sizeof(struct rank_block *));
     if (blocks == NULL)
         return false;
@@ -192,9 +184,25 @@ static bool put_in(struct rank_index *ranks, uint32_t slot, const struct rank_ke
     return true;
 }
 
+static bool ensure_slot(struct rank_index *ranks, uint32_t slot)
+{
+    if (slot < ranks->slots)
+        return true;
+    CHECK(slot < UINT32_MAX / 2);
+    const uint32_t slots = slot + slot / 2 + BLOCK;
+    struct rank_block **where = realloc(ranks->where, slots * sizeof(struct rank_block *));
+    if (where == NULL)
+        return false;
+    memset(&where[ranks->slots], 0, (slots - ranks->slots) * sizeof(struct rank_block *));
+    ranks->where = where;
+    ranks->slots = slots;
+    return true;
+}
+
 enum status rank_index_put(struct rank_index *ranks, uint32_t slot, const struct rank_key *key)
 {
-    CHECK(slot < ranks->slots);
+    if (!ensure_slot(ranks, slot))
+        return STATUS_NO_MEMORY;
     if (ranks->where[slot] != NULL)
         take_out(ranks, slot);
     return put_in(ranks, slot, key) ? STATUS_OK : STATUS_NO_MEMORY;
@@ -210,17 +218,19 @@ struct rank_cursor rank_index_find(const struct rank_index *ranks, const struct 
     return (struct rank_cursor){.block = block, .at = find_in(ranks->blocks[block], key)};
 }
 
-const struct rank_key *rank_index_next(const struct rank_index *ranks, struct rank_cursor *place)
+const struct rank_key *rank_index_next(const struct rank_index *ranks, struct rank_cursor *place,
+                                       uint32_t *ret_slot)
 {
     while (place->block < ranks->count && place->at == ranks->blocks[place->block]->count)
         *place = (struct rank_cursor){.block = place->block + 1};
     if (place->block >= ranks->count)
         return NULL;
+    *ret_slot = ranks->blocks[place->block]->slots[place->at];
     return &ranks->blocks[place->block]->keys[place->at++];
 }
 
 const struct rank_key *rank_index_previous(const struct rank_index *ranks,
-                                           struct rank_cursor *place)
+                                           struct rank_cursor *place, uint32_t *ret_slot)
 {
     while (place->at == 0 && place->block > 0) {
         place->block--;
@@ -228,5 +238,6 @@ const struct rank_key *rank_index_previous(const struct rank_index *ranks,
     }
     if (place->at == 0)
         return NULL;
-    return &ranks->blocks[place->block]->keys[--place->at];
+    *ret_slot = ranks->blocks[place->block]->slots[--place->at];
+    return &ranks->blocks[place->block]->keys[place->at];
 }

@@ -26,15 +26,14 @@ struct rank_index {
     struct rank_key *firsts;   /* a lower bound for each block's keys, except the first block's */
     uint32_t count, capacity;  /* of blocks */
     struct rank_block **where; /* by slot; NULL: not indexed */
-    uint32_t slots;
+    uint32_t slots;            /* the length of `where` */
 };
 
-/* Supports slots below `slots`. May return STATUS_NO_MEMORY. */
-MUST_USE enum status rank_index_init(struct rank_index *ranks, uint32_t slots);
-/* Accepts a zeroed struct. */
+/* A zeroed index is empty. */
 void rank_index_fini(struct rank_index *ranks);
 
-/* Inserts or moves a player. Keys must be unique. STATUS_NO_MEMORY leaves the player out. */
+/* Inserts or moves a player. Keys must be unique. STATUS_NO_MEMORY leaves the player out. Memory
+ * grows with the highest slot. */
 MUST_USE enum status rank_index_put(struct rank_index *ranks, uint32_t slot,
                                     const struct rank_key *key);
 
@@ -44,9 +43,10 @@ struct rank_cursor {
 };
 /* Returns the position before the first key that is not less than `key`. */
 struct rank_cursor rank_index_find(const struct rank_index *ranks, const struct rank_key *key);
-/* These step over one player and return their key, or NULL at the end. */
-const struct rank_key *rank_index_next(const struct rank_index *ranks, struct rank_cursor *place);
+/* These step over one player and return their key and slot, or NULL at the end. */
+const struct rank_key *rank_index_next(const struct rank_index *ranks, struct rank_cursor *place,
+                                       uint32_t *ret_slot);
 const struct rank_key *rank_index_previous(const struct rank_index *ranks,
-                                           struct rank_cursor *place);
+                                           struct rank_cursor *place, uint32_t *ret_slot);
 
 #endif

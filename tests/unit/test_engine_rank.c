@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/rng.h"
+#include "cluster/hunt/engine_rank.h"
 #include "tests/unit/stage.h"
 
 #define PLAYERS   4000
@@ -116,7 +117,7 @@ static void neighbours_are_right_while_players_come_and_score(void **state)
     stage_fini(&stage);
 }
 
-/* Enough changes occur between the queries for the index to be dropped. */
+/* Between the queries most players move, so the index is full of outdated keys. */
 static void neighbours_are_right_after_a_long_silence(void **state)
 {
     (void)state;
@@ -125,8 +126,10 @@ static void neighbours_are_right_after_a_long_silence(void **state)
         click(PLAYERS);
     for (uint32_t i = 0; i < 40; i++)
         query_neighbours();
+    assert_int_equal(0, engine_rank_backlog(stage.engine));
     for (uint32_t i = 0; i < 160000; i++)
         click(PLAYERS);
+    assert_in_range(engine_rank_backlog(stage.engine), PLAYERS, HUNTS * PLAYERS);
     for (uint32_t i = 0; i < 10; i++)
         query_neighbours();
     stage_fini(&stage);
