@@ -9,7 +9,6 @@
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 
-#define DECIDE_MS 5000
 #define REPORT_MS 100
 
 static void reply_defined(struct cluster *cluster, struct system_request *system_request,
@@ -235,39 +234,6 @@ uint64_t rollout_promise(const struct range_replica *local)
     return promise;
 }
 
-static void put_learn(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt,
-                      const struct hunt_version *version)
-{
-    struct record record = {
-        .kind = RECORD_LEARN,
-        .stamp = hlc_now(&cluster->hlc, cluster->now.physical_us),
-        .hunt = hunt->number,
-        .version = version->version,
-    };
-    record.body = encode_definition(cluster, version->definition, &record.body_bytes);
-    uint64_t index;
-    if (replicas_propose(cluster, local->replica.group, &record, &index) != STATUS_OK)
-        return;
-    local->logged.rollout.learn_version[hunt->number] = version->version;
-    local->logged.rollout.learn_index = index;
-    local->logged.rollout.learn_epoch = epoch_of(record.stamp, cluster_settings(cluster)->epoch_ms);
-}
-
-/* Proposes LEARN for the undecided versions that this range lacks. */
-static void learn_new(struct cluster *cluster, struct range_replica *local)
-{
-    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
-        const struct hunt *hunt = system_state_hunt(cluster->system, i);
-        const struct hunt_version *version = hunt_undecided(hunt);
-        if (version == NULL || local->logged.rollout.learn_index != 0 ||
-            !cluster_has_capacity(cluster))
-            continue;
-        if (range_state_learned(local->state, hunt->number) < version->version &&
-            local->logged.rollout.learn_version[i] < version->version)
-            put_learn(cluster, local, hunt, version);
-    }
-}
-
 static void put_resolve(struct cluster *cluster, struct range_replica *local,
                         const struct range_learned *learned, const struct hunt_version *version)
 {
@@ -319,7 +285,6 @@ static void settle_learned(struct cluster *cluster, struct range_replica *local,
     }
 }
 
-/* RESOLVE goes first: a range that learns a re-created hunt then knows that the old one ended. */
 void rollout_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
@@ -336,7 +301,6 @@ void rollout_tick_range(struct cluster *cluster, struct range_replica *local)
         local->reports_due_ms = now_ms + REPORT_MS;
     else if (!any)
         local->reports_due_ms = 0; /* report the next promise at once */
-    learn_new(cluster, local);
 }
 
 /* Returns the promises for a hunt's undecided version, allocating on first use. */
@@ -374,6 +338,7 @@ void rollout_received(struct cluster *cluster, const struct learned_message *mes
     if (!rollout_promises->reported[message->range]) {
         rollout_promises->reported[message->range] = true;
         rollout_promises->reported_count++;
+        cluster->rollout.progress_ms = cluster_now_ms(cluster);
     }
 }
 
@@ -391,6 +356,36 @@ static void decide(struct cluster *cluster, const struct hunt *hunt,
         rollout_promises->decided = true;
 }
 
+/* Returns true if claims are waiting here because their range has promised not to open this epoch.
+ * Players are spread evenly, so the local ranges are a fair sample. */
+static bool holds_up_claims(const struct cluster *cluster)
+{
+    const uint64_t now = hlc_from_us(cluster->now.physical_us);
+    for (uint32_t range = 0; range < cluster->range_end; range++) {
+        const struct range_replica *local = cluster_range_replica(cluster, range);
+        if (local != NULL && local->state != NULL && local->actions.batch.count > 0 &&
+            proposal_must_hold(cluster, local, now, local->actions.batch.count))
+            return true;
+    }
+    return false;
+}
+
+/* Returns why the version must be cancelled, or NULL if it may wait for more promises. Progress of
+ * any version counts, because they share the window of learning.h. */
+static const char *why_cancelled(const struct cluster *cluster,
+                                 const struct rollout_promises *rollout_promises)
+{
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    const uint64_t patience_ms = timeouts_extend(&cluster->timeouts, ROLLOUT_PATIENCE_MS, 4);
+    if (now_ms - rollout_promises->since_ms < patience_ms)
+        return NULL;
+    if (now_ms - cluster->rollout.progress_ms >= patience_ms)
+        return "the other ranges are unavailable";
+    if (now_ms - rollout_promises->since_ms >= ROLLOUT_MS_MAX)
+        return "it takes too long; make the hunt smaller";
+    return holds_up_claims(cluster) ? "it delays claims; retry, or make the hunt smaller" : NULL;
+}
+
 static void tick_hunt(struct cluster *cluster, const struct hunt *hunt)
 {
     if (hunt_undecided(hunt) == NULL)
@@ -398,11 +393,20 @@ static void tick_hunt(struct cluster *cluster, const struct hunt *hunt)
     struct rollout_promises *rollout_promises = learning_of(cluster, hunt);
     if (rollout_promises == NULL || rollout_promises->decided)
         return;
-    if (rollout_promises->reported_count == cluster_settings(cluster)->ranges)
+    const uint32_t ranges = cluster_settings(cluster)->ranges;
+    if (rollout_promises->reported_count == ranges) {
         decide(cluster, hunt, rollout_promises, RECORD_ACTIVATE);
-    else if (cluster_now_ms(cluster) - rollout_promises->since_ms >=
-             timeouts_extend(&cluster->timeouts, DECIDE_MS, 4))
-        decide(cluster, hunt, rollout_promises, RECORD_CANCEL);
+        return;
+    }
+    const char *why = why_cancelled(cluster, rollout_promises);
+    if (why == NULL)
+        return;
+    decide(cluster, hunt, rollout_promises, RECORD_CANCEL);
+    if (rollout_promises->decided)
+        cluster_note(cluster, NOTE_WARNING,
+                     "cancelled version %u of hunt %s, which reached %u of %u ranges: %s",
+                     (unsigned)rollout_promises->version, hunt->name.text,
+                     (unsigned)rollout_promises->reported_count, (unsigned)ranges, why);
 }
 
 /* Leadership lost: pending DEFINEs have an unknown outcome. Compare the role too, not only the
@@ -440,8 +444,11 @@ bool rollout_finished(const struct cluster *cluster)
     return true;
 }
 
-void rollout_applied_range(struct range_replica *local, uint64_t index)
+void rollout_applied_range(struct range_replica *local, uint64_t index, enum record_kind kind)
 {
+    /* While a replica is down, the log's cache would hold a copy of the definition per range. */
+    if (kind == RECORD_LEARN)
+        group_evict_applied(local->replica.group);
     if (local->logged.rollout.learn_index == index)
         local->logged.rollout.learn_index = 0;
 }

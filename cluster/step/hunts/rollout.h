@@ -2,10 +2,10 @@
  * from the same epoch. It resembles a two-phase commit, coordinated by the system group's leader:
  *
  *   1. DEFINE in the system log numbers the version v, which is undecided.
- *   2. Each range's leader proposes LEARN(v, definition) and reports a promise p: the range will
- *      start no epoch after p until RESOLVE is in its log.
+ *   2. Each range's leader proposes LEARN(v, definition), as learning.h allows, and reports a
+ *      promise p: the range will start no epoch after p until RESOLVE is in its log.
  *   3. With every range's promise, the coordinator proposes ACTIVATE(v, max p + 1), an epoch that
- *      no range has started. After DECIDE_MS without them, it proposes CANCEL.
+ *      no range has started. If they do not arrive in time, it proposes CANCEL.
  *   4. Each range's leader proposes RESOLVE(v, that epoch or none), which ends its promise.
  *
  * A range's replicas act only on their own log. LEARN and RESOLVE are retried once per term, and
@@ -45,6 +45,11 @@ struct system_request {
  * failure here, because that is the status which clients retry. */
 #define SYSTEM_REQUESTS_MAX 64
 
+/* A version has ROLLOUT_PATIENCE_MS to collect its promises. It gets longer, up to ROLLOUT_MS_MAX,
+ * while promises keep arriving within that time, and those already made hold up no claims. */
+#define ROLLOUT_PATIENCE_MS 5000
+#define ROLLOUT_MS_MAX      60000
+
 /* The promises that the system group's leader has collected for an undecided version. */
 struct rollout_promises {
     uint32_t version; /* 0: none */
@@ -59,13 +64,15 @@ struct rollout {
     struct system_request system_request[SYSTEM_REQUESTS_MAX];
     uint64_t term; /* the term that `learning` belongs to */
     struct rollout_promises *rollout_promises[HUNTS_MAX];
-    uint64_t free_index; /* of the last FREE proposed, which releases a deleted hunt's number */
+    uint64_t progress_ms; /* when the last new promise arrived, for any version */
+    uint64_t free_index;  /* of the last FREE proposed, which releases a deleted hunt's number */
 };
 
 /* The rollout records that a range's leader has proposed in its term. */
 struct range_rollout {
     uint64_t learn_index;                /* of an unapplied LEARN, or 0 */
     uint64_t learn_epoch;                /* the epoch of its stamp */
+    size_t learn_bytes;                  /* its size */
     uint32_t learn_version[HUNTS_MAX];   /* the newest LEARN per hunt */
     uint32_t resolve_version[HUNTS_MAX]; /* the newest RESOLVE per hunt */
 };
@@ -90,9 +97,10 @@ void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
 void rollout_tick(struct cluster *cluster);
 void rollout_received(struct cluster *cluster, const struct learned_message *message);
 
-void rollout_applied_range(struct range_replica *local, uint64_t index);
+void rollout_applied_range(struct range_replica *local, uint64_t index, enum record_kind kind);
 /* Called when a range has installed a snapshot. Stops waiting for a LEARN that it superseded. */
 void rollout_range_snapshot_installed(struct range_replica *local);
+/* Reports the range's promises, and proposes RESOLVE for those that are decided. */
 void rollout_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* Returns the last epoch that this range may open, or PROMISE_NONE if there is no limit. */

@@ -1,0 +1,223 @@
+/* tests/sim/test_rollout.c -- Large hunts and many ranges: the pace of a rollout, its deadlines,
+ * and the memory that it leaves in use. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/raft/group_internal.h"
+#include "cluster/step/hunts/learning.h"
+#include "cluster/step/state.h"
+#include "tests/sim/play.h"
+
+#define EPOCH_MS 1000
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+
+static const struct cluster *core(uint32_t node)
+{
+    return rig->nodes[node].core;
+}
+
+/* Every treasure has a hint of the maximum length. */
+static struct definition *hunt_new(uint32_t number, uint16_t treasures)
+{
+    char hint[HINT_BYTES_MAX];
+    memset(hint, 'h', sizeof hint);
+    struct definition *hunt = definition_new(treasures);
+    assert_non_null(hunt);
+    (void)snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "h%u", (unsigned)number);
+    for (uint16_t i = 0; i < treasures; i++) {
+        struct treasure *treasure = &hunt->treasures[i];
+        *treasure = (struct treasure){.x = 100 * i, .radius = 10, .points = 1};
+        (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)i);
+        treasure->hint = definition_text(hunt, hint, sizeof hint);
+    }
+    return hunt;
+}
+
+/* Returns the size of the definition. */
+static size_t start_rollout(uint32_t number, uint16_t treasures)
+{
+    struct definition *hunt = hunt_new(number, treasures);
+    const size_t bytes = definition_bytes(hunt);
+    rig_define(rig, rig_leader(rig, GROUP_SYSTEM), ++play.token, hunt);
+    definition_free(hunt);
+    return bytes;
+}
+
+static void begin(uint32_t nodes, uint32_t ranges, uint32_t learn_bytes)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, nodes, ranges, EPOCH_MS);
+    rig->caps.learn_bytes = learn_bytes;
+    rig_found(rig, nodes);
+    rig_settle(rig);
+}
+
+static const struct definition *active(uint32_t node, uint32_t range, uint16_t hunt)
+{
+    uint32_t version;
+    return engine_definition(play_engine(&play, node, range), hunt, &version);
+}
+
+/* Asserts that the node's ranges have one copy of the hunt, and their logs' caches none. */
+static void assert_one_copy(uint32_t node, size_t bytes)
+{
+    assert_non_null(active(node, 0, 0));
+    assert_in_range(core(node)->hunt_pool.bytes, bytes, 2 * bytes);
+    for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+        const struct group *group = replicas_group(core(node), range);
+        assert_ptr_equal(active(node, 0, 0), active(node, range, 0));
+        assert_true(tail_bytes(&group->tail) < bytes);
+        assert_null(group->kept_block);
+        assert_int_equal(0, group->tail.released_count);
+    }
+}
+
+static void a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders(void **state)
+{
+    (void)state;
+    begin(3, 6, 0);
+    const uint32_t away = (rig_leader(rig, GROUP_SYSTEM) + 1) % 3, other = (away + 1) % 3;
+    rig_off(rig, away);
+    rig_settle(rig);
+    const size_t bytes = start_rollout(0, 100);
+    rig_run(rig, 3 * EPOCH_MS);
+    assert_one_copy(other, bytes);
+
+    rig_restart(rig, other);
+    rig_run(rig, 3 * EPOCH_MS);
+    assert_one_copy(other, bytes);
+
+    /* Two snapshots strand the replicas that are away. */
+    for (uint32_t round = 0; round < 3; round++) {
+        rig_restart_taking(rig, other, 100);
+        rig_restart_taking(rig, 3 - away - other, 100);
+        rig_settle(rig);
+        play_define(&play, hunt_new(0, 100));
+        rig_run(rig, 2 * EPOCH_MS);
+    }
+    assert_true(disk_find(&rig->nodes[other].disk, 0)->snapshot_index > 0);
+    assert_one_copy(other, bytes);
+
+    rig_restart(rig, away);
+    rig_run(rig, 3 * EPOCH_MS);
+    assert_true(rig->nodes[away].disk.adopted >= rig->settings.ranges);
+    assert_one_copy(away, bytes);
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static uint32_t count_learning(void)
+{
+    uint32_t count = 0;
+    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+        count += cluster_range_replica(core(0), range)->logged.rollout.learn_index != 0;
+    return count;
+}
+
+static void a_rollout_waits_for_the_disk_with_one_window_in_flight(void **state)
+{
+    (void)state;
+    begin(1, 32, 0);
+    const size_t bytes = start_rollout(0, 200);
+    while (count_learning() == 0)
+        rig_run(rig, 1);
+    rig->nodes[0].stuck = true;
+    rig_run(rig, 500);
+    assert_int_equal(LEARN_WINDOW_BYTES / bytes + 1, count_learning());
+    rig->nodes[0].stuck = false;
+    rig_run(rig, 500);
+    assert_int_equal(1, rig->defined_count);
+    assert_int_equal(STATUS_OK, rig->defined.status);
+    play_fini(&play);
+}
+
+/* Starts a rollout to 16 ranges, one at a time, on a disk that completes a write every `write_ms`.
+ * A claim arrives after `claim_ms`. Returns the time until the reply. */
+static uint32_t roll_out_slowly(uint32_t write_ms, uint32_t claim_ms)
+{
+    begin(1, 16, 1);
+    play_define(&play, hunt_new(0, 1));
+    rig_run(rig, 2 * EPOCH_MS);
+    start_rollout(1, 1);
+    while (count_learning() == 0)
+        rig_run(rig, 1);
+    struct action claim = {.kind = ACTION_CLAIM, .seq = 1};
+    while (hash_range(hash_player(&claim.player), 16) != 0)
+        claim.player.bytes[0]++;
+    uint32_t ms = 1;
+    for (; rig->defined_count == 1; ms++) {
+        assert_true(ms < 2 * ROLLOUT_MS_MAX);
+        rig->nodes[0].stuck = ms % write_ms != 0;
+        if (ms == claim_ms)
+            rig_send(rig, 0, 1000, &claim, 1);
+        rig_run(rig, 1);
+    }
+    rig->nodes[0].stuck = false;
+    return ms;
+}
+
+static void a_slow_rollout_gets_more_time_while_it_makes_progress(void **state)
+{
+    (void)state;
+    assert_true(roll_out_slowly(500, 0) > ROLLOUT_PATIENCE_MS + 2000);
+    assert_int_equal(STATUS_OK, rig->defined.status);
+    play_fini(&play);
+}
+
+static void a_slow_rollout_is_cancelled_when_it_holds_up_a_claim(void **state)
+{
+    (void)state;
+    assert_in_range(roll_out_slowly(500, 5200), 5200, 6200);
+    assert_int_equal(STATUS_NOT_FOUND, rig->defined.status);
+    assert_in_range(rig->defined.missing_count, 1, 15);
+    assert_non_null(strstr(rig->warning, "cancelled version 1 of hunt h1"));
+    assert_non_null(strstr(rig->warning, "it delays claims"));
+    rig_run(rig, 200);
+    assert_int_equal(OUTCOME_FOUND, rig_result(rig, 1000, 0)->outcome);
+    play_fini(&play);
+}
+
+static void a_slow_rollout_is_cancelled_after_a_minute(void **state)
+{
+    (void)state;
+    assert_in_range(roll_out_slowly(4500, 0), ROLLOUT_MS_MAX, ROLLOUT_MS_MAX + 4600);
+    assert_int_equal(STATUS_NOT_FOUND, rig->defined.status);
+    assert_non_null(strstr(rig->warning, "it takes too long"));
+    play_fini(&play);
+}
+
+static void the_most_hunts_can_be_published_at_once_to_the_most_ranges(void **state)
+{
+    (void)state;
+    begin(1, RANGES_MAX, 0);
+    for (uint32_t i = 0; i < HUNTS_MAX; i++)
+        start_rollout(i, 1);
+    while (rig->defined_count < HUNTS_MAX)
+        rig_run(rig, 1);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    rig_run(rig, 100);
+    for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        assert_non_null(active(0, 0, hunt));
+        assert_ptr_equal(active(0, 0, hunt), active(0, RANGES_MAX - 1, hunt));
+    }
+    assert_in_range(core(0)->hunt_pool.count, HUNTS_MAX, 2 * HUNTS_MAX);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders),
+        cmocka_unit_test(a_rollout_waits_for_the_disk_with_one_window_in_flight),
+        cmocka_unit_test(a_slow_rollout_gets_more_time_while_it_makes_progress),
+        cmocka_unit_test(a_slow_rollout_is_cancelled_when_it_holds_up_a_claim),
+        cmocka_unit_test(a_slow_rollout_is_cancelled_after_a_minute),
+        cmocka_unit_test(the_most_hunts_can_be_published_at_once_to_the_most_ranges),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
