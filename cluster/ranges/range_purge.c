@@ -81,3 +81,8 @@ uint64_t range_purge_first_stale(const struct range_state *state, size_t ledger_
     }
     return UINT64_MAX;
 }
+
+bool range_purge_deletes_hunt(const struct range_state *state, uint64_t through)
+{
+    return range_ended_due(&state->ended, through + 1) != 0;
+}

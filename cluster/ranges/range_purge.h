@@ -4,6 +4,7 @@
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_PURGE_H
 #define CAIRN_CLUSTER_RANGES_RANGE_PURGE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -12,5 +13,8 @@
 /* Returns the first epoch of the oldest summary that names such a player, or UINT64_MAX. A ledger
  * above `ledger_bytes_max` is assumed to name one, which bounds the time taken. */
 uint64_t range_purge_first_stale(const struct range_state *state, size_t ledger_bytes_max);
+
+/* Returns true if settling through this epoch will delete a hunt (range_ended.h). */
+bool range_purge_deletes_hunt(const struct range_state *state, uint64_t through);
 
 #endif

@@ -30,6 +30,30 @@ void purge_note(struct local_replica *replica, uint64_t epoch)
     purge->first_stale = epoch < purge->first_stale ? epoch : purge->first_stale;
 }
 
+bool purge_admit_settlement(struct cluster *cluster, const struct range_replica *local,
+                            uint64_t through)
+{
+    struct purges *purges = &cluster->purges;
+    const uint64_t now_us = cluster->now.monotonic_us, burst_us = PURGE_BURST_MS * UINT64_C(1000);
+    if (!range_purge_deletes_hunt(local->state, through))
+        return true;
+    if (now_us < purges->paced_us)
+        return false;
+    if (now_us - purges->paced_us > burst_us)
+        purges->paced_us = now_us - burst_us;
+    const uint64_t players = engine_players(range_state_engine(local->state));
+    purges->paced_us += players * cluster_settings(cluster)->replicas * 1000 / PURGE_PLAYERS_PER_MS;
+    return true;
+}
+
+void purge_note_deletion(struct range_replica *local, uint32_t players)
+{
+    const uint64_t removed = players - engine_players(range_state_engine(local->state));
+    purge_note(&local->replica, range_state_open_epoch(local->state));
+    if (removed > 0 && removed * PURGE_SHRINK_PART >= players)
+        local->replica.purge.shrink_index = group_applied(local->replica.group);
+}
+
 static bool is_retained(const struct hunt *hunt)
 {
     return hunt->ended_from != 0 && !hunt->freed;
@@ -133,7 +157,8 @@ bool purge_needs_snapshot(struct cluster *cluster, struct local_replica *replica
         return false;
     check_state(cluster, replica);
     if (purge->first_stale <= purge->oldest)
-        return false;
+        return purge->shrink_index != 0 && purge->trim_index == 0 && !backup_holds(cluster) &&
+               !snapshot_send_is_active(cluster, replica->number);
     /* Another snapshot would trim the log early, under a replica that is catching up. */
     const bool resting = now_ms < purge->next_ms || purge->trim_index != 0;
     const bool awaited = backup_awaits_purge(cluster, purge->oldest, purge->first_stale);
@@ -155,12 +180,19 @@ void purge_stored(struct cluster *cluster, struct local_replica *replica, uint64
     purge->overdue_ms = 0;
     if (purge->oldest == 0)
         return;
-    purge->next_ms = period_end_ms(cluster);
-    if (purge->first_stale <= purge->oldest)
-        return;
-    purge->oldest = purge->first_stale != NOTHING_STALE ? purge->first_stale : 0;
-    purge->trim_index = index;
-    purge->trim_ms = purge->next_ms;
+    const bool forgotten = purge->first_stale > purge->oldest;
+    const bool shrunk = purge->shrink_index != 0 && purge->shrink_index <= index;
+    /* A snapshot that only releases space does not postpone the one that purges. */
+    if (forgotten || !shrunk)
+        purge->next_ms = period_end_ms(cluster);
+    if (forgotten)
+        purge->oldest = purge->first_stale != NOTHING_STALE ? purge->first_stale : 0;
+    if (shrunk)
+        purge->shrink_index = 0;
+    if (forgotten || shrunk) {
+        purge->trim_index = index;
+        purge->trim_ms = period_end_ms(cluster);
+    }
 }
 
 /* --- Trimming the log ------------------------------------------------------------------------- */

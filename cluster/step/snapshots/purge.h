@@ -7,6 +7,9 @@
  *   snapshot   at most once per period, so that any number of removals share one
  *   trim       the log through that snapshot, once every replica has the entries, or after a period
  *
+ * A deletion that removes a good part of a range's players also takes a snapshot and trims the log
+ * without the wait, to release the disk space.
+ *
  * A backup or a snapshot transfer defers the snapshot for at most PURGE_PATIENCE_MS, and then has
  * to start again. The next transfer is not interrupted, so a slow replica does catch up.
  *
@@ -21,6 +24,7 @@
 
 struct cluster;
 struct local_replica;
+struct range_replica;
 struct read_state;
 
 /* The period is the shorter of these. */
@@ -32,6 +36,14 @@ struct read_state;
 /* A running replica does not search larger ledgers, which would delay claims. */
 #define PURGE_LEDGER_BYTES_MAX (UINT32_C(64) << 10)
 
+/* The disk space is released early if a range loses at least one in this many of its players. */
+#define PURGE_SHRINK_PART 4
+
+/* Deleting a hunt copies or frees all of a range's players, on every replica's event loop. Leaders
+ * start deletions at this rate, divided by the number of replicas, with a burst of this long. */
+#define PURGE_PLAYERS_PER_MS 1000
+#define PURGE_BURST_MS       50
+
 struct replica_purge {
     uint64_t oldest, newest; /* bounds of the removals that need a snapshot; oldest 0: none */
     uint64_t first_stale;    /* the state has forgotten the removals before this epoch */
@@ -39,16 +51,26 @@ struct replica_purge {
     uint64_t next_ms;        /* the earliest next snapshot */
     uint64_t overdue_ms;     /* when a deferred snapshot stops waiting; 0: none is deferred */
     bool interrupted;        /* the last snapshot aborted a transfer */
+    uint64_t shrink_index;   /* of a deletion whose disk space is to be released; 0: none */
     uint64_t trim_index;     /* the entries through this one must be deleted; 0: none */
     uint64_t trim_ms;        /* when to stop waiting for other replicas; 0: not set yet */
 };
 
 struct purges {
     uint64_t deletions; /* as in cluster/purge.h */
+    uint64_t paced_us;  /* no range led here may delete a hunt before then */
 };
 
 /* Records a removal that the replica has applied. */
 void purge_note(struct local_replica *replica, uint64_t epoch);
+
+/* Returns false if the range's leader must not yet propose a settlement through this epoch, because
+ * it would delete a hunt and other ranges have just done so. Otherwise it must propose it. */
+bool purge_admit_settlement(struct cluster *cluster, const struct range_replica *local,
+                            uint64_t through);
+
+/* Records that the entry just applied has deleted hunts from a range that had `players`. */
+void purge_note_deletion(struct range_replica *local, uint32_t players);
 
 /* Starts again from a snapshot that was read at startup, or that replaces the replica's log. Call
  * before the state and the log change. */
