@@ -214,7 +214,7 @@ void engine_neighbours(const struct engine *engine, uint16_t hunt, const struct 
         .above = {.entries = neighbours->above, .limit = neighbours->limit},
         .below = {.entries = neighbours->below, .limit = neighbours->limit},
     };
-    engine_rank_offer(engine, hunt, &nearest);
+    (void)engine_rank_offer(engine, hunt, &nearest);
     nearest_finish(&nearest);
     neighbours->above_count = nearest.above.count;
     neighbours->below_count = nearest.below.count;

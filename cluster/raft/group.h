@@ -235,6 +235,9 @@ void group_snapshot_point(const struct group *group, struct group_base *ret_base
 void group_compact(struct group *group, const struct group_turn *turn,
                    const struct group_base *base);
 
+/* Drops the entries applied so far from the in-memory tail, once they are durable. */
+void group_evict_applied(struct group *group);
+
 /* Deletes the entries through the base that compaction has kept for other replicas: if all have
  * them, or with `force`, which strands those that do not. Returns true if none is left. */
 bool group_trim(struct group *group, const struct group_turn *turn, bool force);

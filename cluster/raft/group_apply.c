@@ -68,6 +68,11 @@ bool group_next_committed(struct group *group, const struct group_turn *turn, ui
 
 void apply_evict(struct group *group)
 {
+    if (group->kept_block != NULL && group->applied + 1 >= group->kept.first + group->kept.count) {
+        tail_defer_free(&group->tail, group->kept_block);
+        group->kept_block = NULL;
+        group->kept = (struct log_part){0};
+    }
     if (group->tail.count == 0)
         return;
     /* Only durable entries are evicted. A leader also keeps uncommitted ones, which followers may
@@ -84,6 +89,13 @@ void apply_evict(struct group *group)
     }
     tail_evict(&group->tail, applied, bytes_max, GROUP_TAIL_ENTRIES_MAX);
     tail_evict(&group->tail, through, 2 * bytes_max, 2 * GROUP_TAIL_ENTRIES_MAX);
+    tail_evict(&group->tail, group->evict_index < applied ? group->evict_index : applied, 0, 0);
+}
+
+void group_evict_applied(struct group *group)
+{
+    group->evict_index = group->applied;
+    apply_evict(group);
 }
 
 static bool apply_wants(const struct group *group, uint64_t *ret_first, uint64_t *ret_last)

@@ -141,6 +141,7 @@ struct group {
     struct log_part given; /* during group_log_read */
     struct log_part kept;  /* for applying */
     void *kept_block;      /* storage of `kept` */
+    uint64_t evict_index;  /* entries through this one are not cached once they are durable */
 
     uint64_t dropped;
 };

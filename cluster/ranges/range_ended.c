@@ -17,15 +17,21 @@ void range_ended_fini(struct range_ended *ended)
     }
 }
 
+uint64_t range_ended_due(const struct range_ended *ended, uint64_t settled_next)
+{
+    uint64_t due = 0;
+    for (uint32_t i = 0; i < HUNTS_MAX; i++)
+        due |= (uint64_t)(ended->from[i] != 0 && ended->from[i] <= settled_next) << i;
+    return due;
+}
+
 bool range_ended_settled(struct range_ended *ended, uint64_t settled_next, struct engine **engine,
                          bool snapshot_open, uint64_t *ret_gone)
 {
-    uint64_t gone = 0;
+    const uint64_t gone = range_ended_due(ended, settled_next);
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
-        if (ended->from[i] == 0 || ended->from[i] > settled_next)
-            continue;
-        gone |= UINT64_C(1) << i;
-        ended->from[i] = 0;
+        if ((gone >> i & 1) != 0)
+            ended->from[i] = 0;
     }
     *ret_gone = gone;
     if (gone == 0)

@@ -32,6 +32,9 @@ struct range_ended {
 
 void range_ended_fini(struct range_ended *ended);
 
+/* Returns the bitmap of the hunts that range_ended_settled() would purge. */
+uint64_t range_ended_due(const struct range_ended *ended, uint64_t settled_next);
+
 /* Call when all epochs before `settled_next` are settled. Purges the hunts that ended by then (the
  * bitmap *ret_gone), replacing *engine. Returns false if out of memory. */
 bool range_ended_settled(struct range_ended *ended, uint64_t settled_next, struct engine **engine,

@@ -37,6 +37,7 @@
 #include "cluster/step/replicas/quiesce.h"
 #include "cluster/step/replicas/raft_clock.h"
 #include "cluster/step/replicas/range_sizes.h"
+#include "cluster/step/replicas/rank_upkeep.h"
 #include "cluster/step/replicas/restore.h"
 #include "cluster/step/replicas/worklists.h"
 #include "cluster/step/hunts/rollout.h"
@@ -93,6 +94,7 @@ struct cluster {
     struct forwards forwards;
     struct scatters scatters;
     struct player_commands player_commands;
+    struct rank_upkeep rank_upkeep;
 
     /* Epochs. */
     struct epoch_boards boards;

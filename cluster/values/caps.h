@@ -11,6 +11,7 @@
 struct caps {
     uint32_t step_effects;    /* effects per step, above which further work is deferred */
     uint32_t turn_bytes;      /* of entries proposed in one turn */
+    uint32_t learn_bytes;     /* of definitions proposed to ranges and not applied */
     uint32_t entry_actions;   /* in one log entry */
     uint32_t waiting_actions; /* of one range, proposed and not applied */
     uint32_t forwards;        /* actions in flight to other leaders */

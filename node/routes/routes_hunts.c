@@ -98,7 +98,7 @@ static void refuse_missing(struct http_request *request, const struct effect *de
     const struct http_problem problem = {
         .status = 503,
         .code = "ranges_unavailable",
-        .detail = "the new version was cancelled because some ranges were unavailable",
+        .detail = "the new version was cancelled because some ranges did not accept it in time",
     };
     routes_refuse_ranges(request, &problem, defined->defined.missing,
                          defined->defined.missing_count);

@@ -14,6 +14,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
+#include "cluster/step/hunts/learning.h"
 #include "tests/sim/rig.h"
 
 #define HUNT      0 /* the first hunt that is defined */
@@ -744,7 +745,7 @@ static void a_change_at_a_leader_that_is_cut_off_is_answered(void **state)
 
 /* ---- Many ranges. */
 
-/* A thousand LEARNs of a long definition exceed the size limit of one turn. */
+/* A thousand LEARNs of a long definition exceed the window many times. */
 static void a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn(void **state)
 {
     (void)state;
@@ -754,11 +755,10 @@ static void a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn(void **sta
     memset(hint, 'h', sizeof hint);
     for (uint32_t i = 0; i < TREASURES; i++)
         definition->treasures[i].hint = definition_text(definition, hint, sizeof hint);
-    const uint64_t continued = rig.nodes[0].continued;
     put(2, definition);
     (void)run_until_defined(2);
     assert_int_equal(rig.defined.status, STATUS_OK);
-    assert_true(rig.nodes[0].continued > continued);
+    assert_in_range(rig.nodes[0].disk.turn_bytes_max, LEARN_WINDOW_BYTES, 2 * LEARN_WINDOW_BYTES);
     while (rig_epoch(&rig) < rig.defined.active_from_epoch)
         rig_run(&rig, 100);
 

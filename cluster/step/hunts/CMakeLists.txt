@@ -3,6 +3,7 @@ cairn_sources(cairn_cluster
     exchange.c
     frozen.c
     hunt_commands.c
+    learning.c
     pausing.c
     rollout.c
     settle.c

@@ -241,7 +241,8 @@ void settle_tick_range(struct cluster *cluster, struct range_replica *local)
                            decided))
         return;
     const struct settlement *settlement = settlement_for(cluster, local, through);
-    if (settlement == NULL)
+    if (settlement == NULL ||
+        (!half_logged(local) && !purge_admit_settlement(cluster, local, through)))
         return;
     struct settle_share share = {
         .settlement = settlement,

@@ -7,6 +7,7 @@ cairn_sources(cairn_cluster
     quiesce.c
     raft_clock.c
     range_sizes.c
+    rank_upkeep.c
     replicas.c
     restore.c
     worklists.c)

@@ -17,6 +17,7 @@
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/links.h"
 #include "cluster/step/replicas/moves.h"
+#include "cluster/step/hunts/learning.h"
 #include "cluster/step/hunts/pausing.h"
 #include "cluster/step/replicas/planning.h"
 #include "cluster/step/replicas/quiesce.h"
@@ -146,6 +147,8 @@ static void tick_node(struct cluster *cluster)
         if (cluster->stopping || clocks_skewed(cluster))
             grow_transfer_leadership(cluster, cluster->system_replica->group);
     }
+    learning_tick(cluster);
+    rank_upkeep_tick(cluster);
     moves_tick(cluster);
     join_tick(cluster);
     links_tick(cluster);
@@ -270,6 +273,7 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
     struct range_applied applied;
     const struct engine *engine = range_state_engine(local->state);
     const uint64_t open_epoch = range_state_open_epoch(local->state);
+    const uint32_t players = engine_players(engine);
     const enum status status =
         range_state_apply(local->state, index, entry, &cluster->arena, &applied);
     if (status != STATUS_OK)
@@ -278,12 +282,14 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
     if (group_role(local->replica.group) == GROUP_LEADER)
         range_set_add(&cluster->worklists.active, local->replica.number);
     /* Deleting a hunt replaces the engine (ranges/range_ended.h). */
-    if (engine != range_state_engine(local->state) ||
-        (applied.kind == RECORD_ERASE && !applied.ignored && applied.done.status == STATUS_OK))
+    if (engine != range_state_engine(local->state))
+        purge_note_deletion(local, players);
+    else if (applied.kind == RECORD_ERASE && !applied.ignored && applied.done.status == STATUS_OK)
         purge_note(&local->replica, range_state_open_epoch(local->state));
     if (applied.kind != RECORD_ACTIONS || open_epoch != range_state_open_epoch(local->state))
         hunt_numbers_changed(cluster, local->replica.number);
-    rollout_applied_range(local, index);
+    rollout_applied_range(local, index, applied.kind);
+    rank_upkeep_applied(cluster, applied.count);
     settle_applied(cluster, &applied);
     actions_applied(cluster, local, index, entry->term, &applied);
     proposals_applied(cluster, local, index, entry->term, &applied);
