@@ -1404,8 +1404,8 @@ paths:
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504":
           description: |
-            The request was forwarded to the system group's leader, which did not respond, so the new version may or
-            may not exist (`unknown`). Check before you retry.
+            The system group's leader did not respond to the forwarded request, or is still rolling out a large hunt,
+            so the new version may or may not exist (`unknown`). Check before you retry.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:

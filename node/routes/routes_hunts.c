@@ -132,6 +132,22 @@ void routes_refuse_failed_proposal(struct http_request *request, const struct ef
     }
 }
 
+void routes_refuse_failed_rollout(const struct waiting *waiting, const struct hunt *hunt,
+                                  const struct effect *defined)
+{
+    uint64_t term;
+    /* A request expires with this status, and a large hunt's rollout can outlast it. */
+    if (defined->defined.status == STATUS_NOT_LEADER && hunt != NULL &&
+        hunt_undecided(hunt) != NULL &&
+        cluster_leads(node_cluster(waiting->routes->node), GROUP_SYSTEM, &term))
+        routes_refuse(
+            waiting->request, 504, "unknown", NULL,
+            "the change is still being rolled out to the ranges, which can take a minute; "
+            "check the hunt before you retry");
+    else
+        routes_refuse_failed_proposal(waiting->request, defined);
+}
+
 /* Returns the definition of the newest active version before this one, or NULL if there is none or
  * it has been discarded. */
 static const struct definition *definition_before(const struct hunt *hunt, uint32_t version)
@@ -211,10 +227,13 @@ static void reply_new_version(const struct waiting *waiting, const struct effect
 static void decided(void *context, const struct effect *defined)
 {
     struct waiting *waiting = context;
-    if (waiting->request != NULL && defined->defined.status == STATUS_OK)
+    if (waiting->request != NULL && defined->defined.status == STATUS_OK) {
         reply_new_version(waiting, defined);
-    else if (waiting->request != NULL)
-        routes_refuse_failed_proposal(waiting->request, defined);
+    } else if (waiting->request != NULL) {
+        const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+        routes_refuse_failed_rollout(waiting, system_state_find_hunt(system, waiting->name.text),
+                                     defined);
+    }
     free(waiting);
 }
 

@@ -82,6 +82,9 @@ struct waiting {
 struct waiting *routes_wait(const struct call *call);
 /* Returns the hunt numbered `waiting->hunt`, which must exist. */
 const struct hunt *routes_waiting_hunt(const struct waiting *waiting);
+/* Like routes_refuse_failed_proposal(), for publishing or deleting `hunt`, which may be NULL. */
+void routes_refuse_failed_rollout(const struct waiting *waiting, const struct hunt *hunt,
+                                  const struct effect *defined);
 
 /* --- Admission. Each function replies and returns false (or NULL) if it rejects the call. ----- */
 

@@ -299,7 +299,7 @@ static void deleted(void *context, const struct effect *defined)
         json_text_object_end(&text);
         routes_reply(waiting->request, &text);
     } else if (waiting->request != NULL) {
-        routes_refuse_failed_proposal(waiting->request, defined);
+        routes_refuse_failed_rollout(waiting, routes_waiting_hunt(waiting), defined);
     }
     free(waiting);
 }

@@ -314,6 +314,23 @@ static void upload_failures_map_to_problems(void **state)
     assert_non_null(strstr(reply.head, "\r\nRetry-After: 1"));
 }
 
+static void ignore_reply(void *context, const struct effect *defined)
+{
+    (void)context;
+    (void)defined;
+}
+
+static void an_upload_that_expires_during_its_rollout_has_an_unknown_outcome(void **state)
+{
+    struct stage *stage = *state;
+    struct treasure treasure = {.id = {"t"}, .radius = RADIUS_MIN};
+    const struct definition hunt = {.hunt = {"quay"}, .treasure_count = 1, .treasures = &treasure};
+    stage->node.frozen = true; /* without ticks the rollout stays in progress */
+    node_define(&stage->node, &hunt, ignore_reply, NULL);
+    put_and_become(stage, STATUS_NOT_LEADER);
+    assert_problem(504, "unknown", "");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
 
 int main(void)
@@ -331,6 +348,7 @@ int main(void)
         TEST(a_hunt_is_active_at_most_two_epochs_after_the_answer),
         TEST(a_cluster_has_sixty_four_hunts),
         TEST(upload_failures_map_to_problems),
+        TEST(an_upload_that_expires_during_its_rollout_has_an_unknown_outcome),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
