@@ -103,6 +103,35 @@ static void many_idle_ranges_close_their_epoch_at_once(void **state)
     rig_fini(&rig);
 }
 
+static uint32_t heartbeats;
+
+static enum rig_fate count_heartbeats(const struct message *message)
+{
+    heartbeats += message->kind == MESSAGE_GROUP && message->group.group == 0 &&
+                  message->group.type == GROUP_APPEND;
+    return RIG_ARRIVES;
+}
+
+/* Returns how many heartbeats one follower gets in a second. */
+static uint32_t heartbeats_per_s(uint32_t ranges)
+{
+    begin(ranges);
+    const uint64_t terms = sum_of_terms();
+    heartbeats = 0;
+    rig.fate = count_heartbeats;
+    rig_run(&rig, 1000);
+    assert_int_equal(sum_of_terms(), terms);
+    rig_fini(&rig);
+    return heartbeats / (NODES - 1);
+}
+
+static void many_ranges_get_half_as_many_heartbeats(void **state)
+{
+    (void)state;
+    assert_int_equal(heartbeats_per_s(FEW_RANGES), 20);
+    assert_int_equal(heartbeats_per_s(MANY_RANGES), 10);
+}
+
 static void the_check_finds_a_missed_wake_up(void **state)
 {
     (void)state;
@@ -170,6 +199,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_claim_visits_only_its_range),
         cmocka_unit_test(many_idle_ranges_close_their_epoch_at_once),
+        cmocka_unit_test(many_ranges_get_half_as_many_heartbeats),
         cmocka_unit_test(the_check_finds_a_missed_wake_up),
         cmocka_unit_test(stalls_cause_no_elections),
         cmocka_unit_test(a_leader_steps_down_after_a_long_stall),
