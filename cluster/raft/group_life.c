@@ -38,7 +38,8 @@ void group_free(struct group *group)
 static void follow_timeouts(struct group *group)
 {
     const struct timeouts *wanted = group->config.timeouts;
-    if (wanted == NULL || wanted->round_trip_ms == group->timeouts.round_trip_ms)
+    if (wanted == NULL || (wanted->round_trip_ms == group->timeouts.round_trip_ms &&
+                           wanted->heartbeat_ms == group->timeouts.heartbeat_ms))
         return;
     group->timeouts = *wanted;
     libraft_set_timeouts(group);

@@ -4,15 +4,30 @@
 #include "cluster/step/state.h"
 #include "cluster/values/record.h"
 
+/* With more ranges, heartbeats would be most of an idle node's work, and are sent half as often. */
+#define MANY_RANGES              256
+#define MANY_RANGES_HEARTBEAT_MS (2 * GROUP_HEARTBEAT_MS)
+
 static uint32_t longer(uint32_t a, uint32_t b)
 {
     return a > b ? a : b;
+}
+
+/* The election timeout grows too, so that a leader may be late for as long as before. */
+static void allow_for_ranges(struct timeouts *timeouts, const struct settings *settings)
+{
+    if (settings == NULL || settings->ranges <= MANY_RANGES)
+        return;
+    const uint32_t heartbeat_ms = longer(timeouts->heartbeat_ms, MANY_RANGES_HEARTBEAT_MS);
+    timeouts->election_ms += heartbeat_ms - timeouts->heartbeat_ms;
+    timeouts->heartbeat_ms = heartbeat_ms;
 }
 
 static void derive(struct cluster *cluster)
 {
     cluster->timeouts =
         timeouts_for(longer(cluster_round_trip_ms(cluster), cluster->round_trip.starting_ms));
+    allow_for_ranges(&cluster->timeouts, cluster_settings(cluster));
     members_set_timeouts(cluster->membership.members, &cluster->timeouts);
 }
 
