@@ -27,28 +27,23 @@ bool gather_init(struct scatter *scatter)
             lines_init(&scatter->lines, limit, scatter->buffer);
         return scatter->buffer != NULL;
     }
-    const size_t winners = 2 * limit * sizeof(struct award_winner);
-    const size_t neighbours = 4 * limit * sizeof(struct neighbour);
-    scatter->buffer = malloc(scatter->query.kind == QUERY_AWARDS ? winners : neighbours);
+    if (scatter->query.kind == QUERY_AWARDS) {
+        scatter->buffer = malloc(selection_bytes(&winners_order, limit));
+        scatter->winners = selection_make(&winners_order, limit, scatter->buffer);
+        return scatter->buffer != NULL;
+    }
+    const size_t side_bytes = selection_bytes(&above_order, limit);
+    scatter->buffer = malloc(2 * side_bytes);
     if (scatter->buffer == NULL)
         return false;
-    struct award_winner *list = scatter->buffer;
-    struct neighbour *side = scatter->buffer;
-    if (scatter->query.kind == QUERY_AWARDS) {
-        scatter->winners =
-            (struct merged_winners){.capacity = limit, .list = list, .spare = list + limit};
-        return true;
-    }
-    scatter->above =
-        (struct neighbours){.above = true, .capacity = limit, .list = side, .spare = side + limit};
-    scatter->below =
-        (struct neighbours){.capacity = limit, .list = side + 2 * limit, .spare = side + 3 * limit};
+    scatter->above = selection_make(&above_order, limit, scatter->buffer);
+    scatter->below = selection_make(&below_order, limit, (char *)scatter->buffer + side_bytes);
     return true;
 }
 
 static void take_awards(struct scatter *scatter, const struct query_reply_message *response)
 {
-    winners_merge(&scatter->winners, response->winners, response->winner_count);
+    selection_add(&scatter->winners, response->winners, response->winner_count);
     /* Ranges activate a version in the same epoch but not at the same instant. */
     for (uint32_t i = 0; i < response->treasure_count; i++) {
         const struct treasure_report *treasure = &response->treasures[i];
@@ -76,8 +71,8 @@ void gather_add(struct scatter *scatter, const struct query_reply_message *respo
         scatter->self = response->self;
         return;
     case ASK_AROUND:
-        neighbours_merge(&scatter->above, response->above, response->above_count);
-        neighbours_merge(&scatter->below, response->below, response->below_count);
+        selection_add(&scatter->above, response->above, response->above_count);
+        selection_add(&scatter->below, response->below, response->below_count);
         return;
     case ASK_PLAYERS:
     case ASK_FINDERS:
@@ -126,20 +121,23 @@ struct query_reply *gather_awards(struct cluster *cluster, struct scatter *scatt
     const uint64_t settled_next = scatter->ask.settled_next;
     awards->settled = settled_next > cluster_settings(cluster)->first_epoch;
     awards->settled_through = settled_next > 0 ? settled_next - 1 : 0;
+    selection_finish(&scatter->winners);
     awards->more = scatter->winners.count > limit;
-    awards->winners = scatter->winners.list;
+    awards->winners = scatter->winners.rows;
     awards->winner_count = awards->more ? limit : scatter->winners.count;
     list_treasures(cluster, scatter, awards);
     return reply;
 }
 
-/* Removes the player, whose score may have changed between the two rounds. */
-static uint32_t leave_out(struct neighbours *side, const struct player_id *player)
+/* Finishes a side, without the player, whose score may have changed between the two rounds. */
+static uint32_t leave_out(struct selection *side, const struct player_id *player)
 {
+    struct neighbour *list = side->rows;
     uint32_t kept = 0;
+    selection_finish(side);
     for (uint32_t i = 0; i < side->count; i++) {
-        if (!player_id_equal(&side->list[i].entry.player, player))
-            side->list[kept++] = side->list[i];
+        if (!player_id_equal(&list[i].entry.player, player))
+            list[kept++] = list[i];
     }
     side->count = kept;
     return kept;
@@ -178,16 +176,17 @@ static void list_around(struct cluster *cluster, struct scatter *scatter,
     const uint32_t limit = scatter->query.limit;
     const uint32_t above_count = leave_out(&scatter->above, &scatter->query.player);
     const uint32_t below_count = leave_out(&scatter->below, &scatter->query.player);
+    const struct neighbour *higher = scatter->above.rows, *lower = scatter->below.rows;
     struct around_entry *list = arena_take(&cluster->arena, limit * sizeof *list);
     const uint32_t half = least(above_count, limit / 2);
     const uint32_t below = least(below_count, limit - 1 - half);
     const uint32_t above = least(above_count, limit - 1 - below);
     for (uint32_t i = above; i > 0; i--)
-        list[around->count++] = rank_one(scatter, &scatter->above.list[i - 1]);
+        list[around->count++] = rank_one(scatter, &higher[i - 1]);
     list[around->count++] = rank_one(scatter, &scatter->self);
     around->rank = list[above].rank;
     for (uint32_t i = 0; i < below; i++)
-        list[around->count++] = rank_one(scatter, &scatter->below.list[i]);
+        list[around->count++] = rank_one(scatter, &lower[i]);
     CHECK(around->count <= limit);
     for (uint32_t i = 0; cluster_level(cluster) < LEVEL_AROUND_NAMES && i < around->count; i++)
         name_from_board(scatter, &list[i]);

@@ -31,8 +31,8 @@ struct scatter {
     uint64_t settled_next;
     bool known;
     struct neighbour self;
-    struct merged_winners winners;
-    struct neighbours above, below;
+    struct selection winners;
+    struct selection above, below;
     struct lines lines;
     struct events *events;
     uint32_t supply[TREASURE_NUMBERS_MAX], awarded[TREASURE_NUMBERS_MAX];

@@ -5,6 +5,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_events.h"
+#include "cluster/step/reads/query_merge.h"
 #include "cluster/step/state.h"
 
 /* --- Merging ---------------------------------------------------------------------------------- */
@@ -16,45 +17,42 @@ struct mark {
     const struct hunt_event *event;  /* or in a response */
 };
 
-/* The first `capacity` marks added, or the last if `newest`. */
+static int compare_oldest_first(const void *first, const void *second)
+{
+    const struct mark *a = first, *b = second;
+    if (a->place.hlc != b->place.hlc)
+        return a->place.hlc < b->place.hlc ? -1 : 1;
+    return (a->range > b->range) - (a->range < b->range);
+}
+
+static int compare_newest_first(const void *first, const void *second)
+{
+    return -compare_oldest_first(first, second);
+}
+
+static const struct row_order oldest_first = {sizeof(struct mark), compare_oldest_first};
+static const struct row_order newest_first = {sizeof(struct mark), compare_newest_first};
+
+static struct selection select_marks(struct arena *arena, uint32_t capacity, bool newest)
+{
+    return selection_take(newest ? &newest_first : &oldest_first, capacity, arena);
+}
+
+/* The selected marks, oldest first. */
 struct marks {
-    uint32_t capacity, count;
+    uint32_t count;
     bool newest;
-    bool cut;                  /* some were dropped */
-    struct mark *list, *spare; /* 2 * capacity each */
+    bool cut; /* some were dropped */
+    const struct mark *list;
 };
 
-static struct marks make_marks(struct arena *arena, uint32_t capacity, bool newest)
+static struct marks finish_marks(struct selection *selection)
 {
-    struct marks marks = {.capacity = capacity, .newest = newest};
-    marks.list = arena_take(arena, 2 * (size_t)capacity * sizeof *marks.list);
-    marks.spare = arena_take(arena, 2 * (size_t)capacity * sizeof *marks.spare);
-    return marks;
-}
-
-static bool is_earlier(const struct mark *a, const struct mark *b)
-{
-    return a->place.hlc != b->place.hlc ? a->place.hlc < b->place.hlc : a->range < b->range;
-}
-
-/* Both lists must be sorted. */
-static void merge(struct marks *marks, const struct mark *more, uint32_t count)
-{
-    struct mark *merged = marks->spare;
-    uint32_t at = 0, next = 0, made = 0;
-    CHECK(count <= marks->capacity);
-    while (at < marks->count || next < count) {
-        const bool takes_more =
-            next < count && (at == marks->count || is_earlier(&more[next], &marks->list[at]));
-        merged[made++] = takes_more ? more[next++] : marks->list[at++];
-    }
-    const uint32_t left_out = made > marks->capacity ? made - marks->capacity : 0;
-    if (marks->newest && left_out > 0)
-        memmove(merged, merged + left_out, marks->capacity * sizeof *merged);
-    marks->spare = marks->list;
-    marks->list = merged;
-    marks->count = made - left_out;
-    marks->cut = marks->cut || left_out > 0;
+    const bool newest = selection->order == &newest_first;
+    selection_finish(selection);
+    if (newest)
+        qsort(selection->rows, selection->count, sizeof(struct mark), compare_oldest_first);
+    return (struct marks){selection->count, newest, selection->cut, selection->rows};
 }
 
 /* Limits a range's cursor to the last mark of a truncated list. */
@@ -97,36 +95,39 @@ static uint64_t reached(const struct cluster *cluster, const struct query_messag
 }
 
 static void mark_range(struct cluster *cluster, const struct query_message *ask, uint32_t range,
-                       struct engine_events *own, struct mark *scratch)
+                       struct engine_events *own, struct selection *selection)
 {
     own->after = ask->newest ? 0 : ask->cursor->through[range];
+    own->through = UINT64_MAX;
+    /* Of many ranges, most have applied nothing since the previous query. */
+    if (range_state_last_hlc(cluster->range_replicas[range]->state) <= own->after)
+        return;
     own->before = ask->until;
     if (ask->newest)
         engine_last_events(engine_of(cluster, range), own);
     else
         engine_first_events(engine_of(cluster, range), own);
     for (uint32_t i = 0; i < own->count; i++)
-        scratch[i] = (struct mark){.range = range, .place = own->places[i]};
+        selection_add(selection, &(struct mark){.range = range, .place = own->places[i]}, 1);
 }
 
-static void find(struct cluster *cluster, const struct query_message *ask,
-                 struct query_reply_message *response, struct marks *marks,
-                 struct event_positions *positions)
+static struct marks find(struct cluster *cluster, const struct query_message *ask,
+                         struct query_reply_message *response, struct event_positions *positions)
 {
     struct arena *arena = &cluster->arena;
     const uint32_t ranges = count_ranges(&response->ranges);
-    struct mark *scratch = arena_take(arena, ask->limit * sizeof *scratch);
+    struct selection selection = select_marks(arena, ask->limit, ask->newest);
     struct engine_events own = {.hunt = ask->hunt, .types = ask->types, .capacity = ask->limit};
     own.places = arena_take(arena, ask->limit * sizeof *own.places);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(&response->ranges, range))
             continue;
         own.looks = caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / ranges;
-        mark_range(cluster, ask, range, &own, scratch);
-        merge(marks, scratch, own.count);
+        mark_range(cluster, ask, range, &own, &selection);
         response->more = response->more || own.through != UINT64_MAX;
         positions->through[range] = reached(cluster, ask, range, own.through);
     }
+    return finish_marks(&selection);
 }
 
 /* Reads as many marked events as fit in a response, from the end if `newest`. */
@@ -160,10 +161,9 @@ void query_events_read(struct cluster *cluster, const struct query_message *ask,
                        struct query_reply_message *response)
 {
     struct event_positions *positions = arena_take(&cluster->arena, sizeof *positions);
-    struct marks marks = make_marks(&cluster->arena, ask->limit, ask->newest);
     memset(positions, 0, sizeof *positions);
     response->reached = positions;
-    find(cluster, ask, response, &marks, positions);
+    struct marks marks = find(cluster, ask, response, positions);
     read_marked(cluster, ask, &marks, response);
     if (ask->newest || !marks.cut)
         return;
@@ -261,29 +261,28 @@ void events_take(struct events *events, const struct query_reply_message *respon
     }
 }
 
-static void merge_reports(struct arena *arena, const struct events *events, struct marks *marks)
+static struct marks merge_reports(struct arena *arena, const struct events *events)
 {
-    struct mark *scratch = arena_take(arena, events->limit * sizeof *scratch);
+    struct selection selection = select_marks(arena, events->limit, events->newest);
     for (const struct events_report *report = events->report; report != NULL;
          report = report->next) {
-        const uint32_t count = report->count < events->limit ? report->count : events->limit;
-        for (uint32_t i = 0; i < count; i++) {
+        for (uint32_t i = 0; i < report->count; i++) {
             const struct hunt_event *event = &report->list[i];
-            scratch[i] =
-                (struct mark){.range = event->range, .place.hlc = event->hlc, .event = event};
+            const struct mark mark = {
+                .range = event->range, .place.hlc = event->hlc, .event = event};
+            selection_add(&selection, &mark, 1);
         }
-        merge(marks, scratch, count);
     }
+    return finish_marks(&selection);
 }
 
 void events_answer(struct cluster *cluster, const struct events *events,
                    const struct range_set *silent, struct events_answer *ret_answer)
 {
     struct arena *arena = &cluster->arena;
-    struct marks marks = make_marks(arena, events->limit, events->newest);
+    const struct marks marks = merge_reports(arena, events);
     struct event_positions *cursor = arena_take(arena, sizeof *cursor);
     struct hunt_event *list = arena_take(arena, events->limit * sizeof *list);
-    merge_reports(arena, events, &marks);
     for (uint32_t i = 0; i < marks.count; i++)
         list[i] = *marks.list[i].event;
     *cursor = events->reached;

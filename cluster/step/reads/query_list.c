@@ -4,6 +4,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_scan.h"
+#include "cluster/step/reads/query_merge.h"
 #include "cluster/step/state.h"
 
 _Static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "a single row always fits");
@@ -54,7 +55,7 @@ static bool copy_line(struct list_line *to, const struct list_line *from, uint16
     return true;
 }
 
-void lines_merge(struct lines *lines, const struct list_line *more, uint32_t count)
+static void lines_merge(struct lines *lines, const struct list_line *more, uint32_t count)
 {
     struct list_line *merged = lines->spare;
     uint16_t *treasures = lines->spare_treasures;
@@ -130,6 +131,22 @@ static uint32_t count_ranges(const struct cluster *cluster, const struct range_s
     return count;
 }
 
+/* A row, before its contents are read. */
+struct found_line {
+    struct list_place place;
+    uint32_t at; /* in the range's engine */
+};
+
+static int compare_found(const void *first, const void *second)
+{
+    const struct found_line *a = first, *b = second;
+    if (list_place_before(&a->place, &b->place))
+        return -1;
+    return list_place_before(&b->place, &a->place) ? 1 : (a->at > b->at) - (a->at < b->at);
+}
+
+static const struct row_order found_order = {sizeof(struct found_line), compare_found};
+
 /* Finds the rows' positions. Contents are read after the merge; until then `seq` holds the engine's
  * index of the row. */
 static void find_lines(struct cluster *cluster, const struct query_message *ask,
@@ -139,7 +156,7 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
     const uint32_t count = count_ranges(cluster, ranges);
     const uint32_t looks =
         count > 0 ? caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / count : 0;
-    struct list_line *own = arena_take(arena, ask->limit * sizeof *own);
+    struct selection found = selection_take(&found_order, ask->limit, arena);
     struct engine_scan rolled = {.capacity = ask->limit};
     rolled.entries = arena_take(arena, ask->limit * sizeof *rolled.entries);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
@@ -149,11 +166,16 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
         rolled.looks = looks;
         scan_range(cluster, ask, range, &rolled);
         for (uint32_t i = 0; i < rolled.count; i++)
-            own[i] = (struct list_line){.place = {rolled.entries[i].hlc, range},
-                                        .seq = rolled.entries[i].at};
+            selection_add(
+                &found, &(struct found_line){{rolled.entries[i].hlc, range}, rolled.entries[i].at},
+                1);
         lines->through = earlier(lines->through, (struct list_place){rolled.through, RANGES_MAX});
-        lines_merge(lines, own, rolled.count);
     }
+    selection_finish(&found);
+    const struct found_line *rows = found.rows;
+    lines->count = found.count;
+    for (uint32_t i = 0; i < found.count; i++)
+        lines->list[i] = (struct list_line){.place = rows[i].place, .seq = rows[i].at};
 }
 
 static void read_players(struct cluster *cluster, const struct query_message *ask,

@@ -23,7 +23,6 @@ struct lines {
 size_t lines_bytes(uint32_t capacity);
 void lines_init(struct lines *lines, uint32_t capacity, void *memory);
 
-void lines_merge(struct lines *lines, const struct list_line *more, uint32_t count);
 void lines_take(struct lines *lines, const struct query_reply_message *response);
 
 /* Returns up to `limit` rows of the complete prefix, without copying, and the next cursor. */

@@ -1,42 +1,73 @@
 #include "cluster/step/reads/query_merge.h"
 
-static bool stands_before(const struct engine_award *a, const struct engine_award *b)
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+
+size_t selection_bytes(const struct row_order *order, uint32_t capacity)
 {
-    return a->treasure != b->treasure ? a->treasure < b->treasure : a->place < b->place;
+    return 2 * order->bytes * capacity;
 }
 
-void winners_merge(struct merged_winners *winners, const struct award_winner *more, uint32_t count)
+struct selection selection_make(const struct row_order *order, uint32_t capacity, void *memory)
 {
-    struct award_winner *merged = winners->spare;
-    uint32_t at = 0, next = 0, made = 0;
-    while (made < winners->capacity && (at < winners->count || next < count)) {
-        const bool takes_more =
-            next < count &&
-            (at == winners->count || stands_before(&more[next].award, &winners->list[at].award));
-        merged[made++] = takes_more ? more[next++] : winners->list[at++];
+    CHECK(capacity > 0);
+    return (struct selection){.order = order, .capacity = capacity, .rows = memory};
+}
+
+struct selection selection_take(const struct row_order *order, uint32_t capacity,
+                                struct arena *arena)
+{
+    return selection_make(order, capacity, arena_take(arena, selection_bytes(order, capacity)));
+}
+
+void selection_finish(struct selection *selection)
+{
+    qsort(selection->rows, selection->count, selection->order->bytes, selection->order->compare);
+    if (selection->count <= selection->capacity)
+        return;
+    selection->count = selection->capacity;
+    selection->cut = true;
+}
+
+void selection_add(struct selection *selection, const void *rows, uint32_t count)
+{
+    const size_t bytes = selection->order->bytes;
+    char *list = selection->rows;
+    const char *last = list + (selection->capacity - 1) * bytes;
+    for (uint32_t i = 0; i < count; i++) {
+        const char *row = (const char *)rows + i * bytes;
+        /* After a cut the list starts with a sorted, full page. */
+        if (selection->cut && selection->order->compare(row, last) > 0)
+            continue;
+        memcpy(list + selection->count++ * bytes, row, bytes);
+        if (selection->count == 2 * selection->capacity)
+            selection_finish(selection);
     }
-    winners->spare = winners->list;
-    winners->list = merged;
-    winners->count = made;
 }
 
-static bool is_nearer(const struct neighbour *a, const struct neighbour *b, bool above)
+static int compare_winners(const void *first, const void *second)
 {
-    const int order = board_entry_compare(&a->entry, &b->entry);
-    return above ? order > 0 : order < 0;
+    const struct award_winner *a = first, *b = second;
+    if (a->award.treasure != b->award.treasure)
+        return a->award.treasure < b->award.treasure ? -1 : 1;
+    if (a->award.place != b->award.place)
+        return a->award.place < b->award.place ? -1 : 1;
+    return (a->range > b->range) - (a->range < b->range);
 }
 
-void neighbours_merge(struct neighbours *neighbours, const struct neighbour *more, uint32_t count)
+static int compare_below(const void *first, const void *second)
 {
-    struct neighbour *merged = neighbours->spare;
-    uint32_t at = 0, next = 0, made = 0;
-    while (made < neighbours->capacity && (at < neighbours->count || next < count)) {
-        const bool takes_more =
-            next < count && (at == neighbours->count ||
-                             is_nearer(&more[next], &neighbours->list[at], neighbours->above));
-        merged[made++] = takes_more ? more[next++] : neighbours->list[at++];
-    }
-    neighbours->spare = neighbours->list;
-    neighbours->list = merged;
-    neighbours->count = made;
+    const struct neighbour *a = first, *b = second;
+    return board_entry_compare(&a->entry, &b->entry);
 }
+
+static int compare_above(const void *first, const void *second)
+{
+    return -compare_below(first, second);
+}
+
+const struct row_order winners_order = {sizeof(struct award_winner), compare_winners};
+const struct row_order above_order = {sizeof(struct neighbour), compare_above};
+const struct row_order below_order = {sizeof(struct neighbour), compare_below};

@@ -59,49 +59,34 @@ static void read_settled(const struct query_reading *reading, struct query_reply
 
 /* --- Awards ----------------------------------------------------------------------------------- */
 
-/* Drops awards from epochs later than the requested one. */
-static uint32_t keep_settled(const struct query_message *ask, uint32_t range,
-                             const struct engine_award *own, uint32_t count,
-                             struct award_winner *kept)
-{
-    uint32_t kept_count = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        if (own[i].epoch < ask->settled_next)
-            kept[kept_count++] = (struct award_winner){.range = range, .award = own[i]};
-    }
-    return kept_count;
-}
-
-/* One read suffices unless keep_settled drops awards. */
+/* Adds the range's awards up to the requested epoch. One read suffices unless it has later ones. */
 static void read_winners_of(const struct query_reading *reading, uint32_t range,
-                            struct merged_winners *winners, struct engine_award *own,
-                            struct award_winner *kept)
+                            struct selection *winners, struct engine_award *own)
 {
     const struct query_message *ask = reading->ask;
     struct engine_award_position after = ask->after;
     uint32_t read = ask->limit, good = 0;
     while (read == ask->limit && good < ask->limit) {
         read = engine_awards(engine_of(reading, range), ask->hunt, after, own, ask->limit);
-        if (read == 0)
-            return;
-        after = (struct engine_award_position){own[read - 1].treasure, own[read - 1].place};
-        const uint32_t count = keep_settled(ask, range, own, read, kept);
-        winners_merge(winners, kept, count);
-        good += count;
+        for (uint32_t i = 0; i < read; i++) {
+            after = (struct engine_award_position){own[i].treasure, own[i].place};
+            if (own[i].epoch >= ask->settled_next)
+                continue;
+            selection_add(winners, &(struct award_winner){.range = range, .award = own[i]}, 1);
+            good++;
+        }
     }
 }
 
-static struct merged_winners read_winners(const struct query_reading *reading)
+static struct selection read_winners(const struct query_reading *reading)
 {
     struct arena *arena = &reading->cluster->arena;
-    const uint32_t capacity = reading->ask->limit;
-    struct merged_winners winners = {.capacity = capacity};
-    winners.list = arena_take(arena, capacity * sizeof *winners.list);
-    winners.spare = arena_take(arena, capacity * sizeof *winners.spare);
-    struct engine_award *own = arena_take(arena, capacity * sizeof *own);
-    struct award_winner *kept = arena_take(arena, capacity * sizeof *kept);
+    const uint32_t limit = reading->ask->limit;
+    struct selection winners = selection_take(&winners_order, limit, arena);
+    struct engine_award *own = arena_take(arena, limit * sizeof *own);
     for (uint32_t range = 0; next_range(reading, &range); range++)
-        read_winners_of(reading, range, &winners, own, kept);
+        read_winners_of(reading, range, &winners, own);
+    selection_finish(&winners);
     return winners;
 }
 
@@ -148,10 +133,12 @@ static void read_treasures(const struct query_reading *reading,
                               : TREASURE_NUMBERS_MAX;
     struct treasure_report *list = arena_take(&reading->cluster->arena, end * sizeof *list);
     for (uint32_t number = ask->after.treasure; number < end; number++) {
+        /* Counts only rise, so most treasures need no look at every range. */
+        const bool awarded = engine_awarded(any, ask->hunt, (uint16_t)number) > 0;
         const struct treasure_report treasure = {
             .treasure = (uint16_t)number,
             .supply = engine_supply(any, ask->hunt, (uint16_t)number),
-            .awarded = awarded_by_then(reading, level, (uint16_t)number),
+            .awarded = awarded ? awarded_by_then(reading, level, (uint16_t)number) : 0,
         };
         if (treasure.supply > 0 || treasure.awarded > 0)
             list[response->treasure_count++] = treasure;
@@ -161,15 +148,16 @@ static void read_treasures(const struct query_reading *reading,
 
 static void read_awards(const struct query_reading *reading, struct query_reply_message *response)
 {
-    const struct merged_winners winners = read_winners(reading);
+    const struct selection winners = read_winners(reading);
+    struct award_winner *list = winners.rows;
     for (uint32_t i = 0; i < winners.count; i++) {
-        struct award_winner *winner = &winners.list[i];
+        struct award_winner *winner = &list[i];
         const struct engine *engine = engine_of(reading, winner->range);
         (void)engine_name(engine, reading->ask->hunt, &winner->award.player, &winner->name);
         if (reading->ask->before != 0)
             engine_award_before(engine, reading->ask->hunt, reading->ask->before, &winner->award);
     }
-    response->winners = winners.list;
+    response->winners = list;
     response->winner_count = winners.count;
     read_treasures(reading, response);
 }
@@ -197,38 +185,28 @@ static void read_place(const struct query_reading *reading, struct query_reply_m
         look_up_neighbour(reading, &response->self);
 }
 
-static struct neighbours make_neighbours(struct arena *arena, uint32_t capacity, bool above)
-{
-    struct neighbours neighbours = {.above = above, .capacity = capacity};
-    neighbours.list = arena_take(arena, capacity * sizeof *neighbours.list);
-    neighbours.spare = arena_take(arena, capacity * sizeof *neighbours.spare);
-    return neighbours;
-}
-
-/* An engine lists both sides in the board's order. */
-static void add_side(struct neighbours *side, const struct board_entry *entries, uint32_t count,
-                     struct neighbour *scratch)
+static void add_side(struct selection *side, const struct board_entry *entries, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        scratch[i] = (struct neighbour){.entry = entries[side->above ? count - 1 - i : i]};
-    neighbours_merge(side, scratch, count);
+        selection_add(side, &(struct neighbour){.entry = entries[i]}, 1);
 }
 
 /* A side needs more than half of the page only if the other is short. One more is kept because the
  * player is among their own neighbours if their score changed between the two rounds. */
-static void trim_side(struct neighbours *side, uint32_t other_count)
+static void trim_side(struct selection *side, uint32_t other_count)
 {
     const uint32_t half = side->capacity / 2, rest = side->capacity - other_count;
     const uint32_t needed = (rest > half ? rest : half) + 1;
     side->count = side->count < needed ? side->count : needed;
 }
 
-static void finish_side(const struct query_reading *reading, struct neighbours *side,
+static void finish_side(const struct query_reading *reading, const struct selection *side,
                         const struct neighbour **ret_list, uint32_t *ret_count)
 {
+    struct neighbour *list = side->rows;
     for (uint32_t i = 0; i < side->count; i++)
-        look_up_neighbour(reading, &side->list[i]);
-    *ret_list = side->list;
+        look_up_neighbour(reading, &list[i]);
+    *ret_list = list;
     *ret_count = side->count;
 }
 
@@ -236,18 +214,19 @@ static void read_around(const struct query_reading *reading, struct query_reply_
 {
     struct arena *arena = &reading->cluster->arena;
     const uint32_t limit = reading->ask->limit;
-    struct neighbours above = make_neighbours(arena, limit, true);
-    struct neighbours below = make_neighbours(arena, limit, false);
-    struct neighbour *scratch = arena_take(arena, limit * sizeof *scratch);
+    struct selection above = selection_take(&above_order, limit, arena);
+    struct selection below = selection_take(&below_order, limit, arena);
     struct engine_neighbours own = {.limit = limit};
     own.above = arena_take(arena, limit * sizeof *own.above);
     own.below = arena_take(arena, limit * sizeof *own.below);
     for (uint32_t range = 0; next_range(reading, &range); range++) {
         engine_neighbours(engine_of(reading, range), reading->ask->hunt, &reading->ask->place,
                           &own);
-        add_side(&above, own.above, own.above_count, scratch);
-        add_side(&below, own.below, own.below_count, scratch);
+        add_side(&above, own.above, own.above_count);
+        add_side(&below, own.below, own.below_count);
     }
+    selection_finish(&above);
+    selection_finish(&below);
     const uint32_t above_count = above.count;
     trim_side(&above, below.count);
     trim_side(&below, above_count);
