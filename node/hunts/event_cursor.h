@@ -9,32 +9,32 @@
  * idle range advances only once per epoch. Pages use the second form; otherwise a long poll would
  * return the same page immediately, over and over.
  *
- * A cursor holds at most EVENT_CURSOR_RANGES ranges. In a larger cluster, the events of other
- * ranges are delivered once the stamp has passed them. */
+ * The suffix lists up to EVENT_CURSOR_LISTED_MAX ranges, which every release can read. More are
+ * packed (event_cursor_packed.h), at about five characters each. If a range does not fit, its
+ * events are held back until it does, or until the stamp has passed them. */
 #ifndef CAIRN_NODE_HUNTS_EVENT_CURSOR_H
 #define CAIRN_NODE_HUNTS_EVENT_CURSOR_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"
 #include "cluster/query.h"
 
-#define EVENT_CURSOR_RANGES 64
+#define EVENT_CURSOR_LISTED_MAX 64
+
+/* The longest string and its NUL. It leaves 2 KiB of the 8 KiB that servers and proxies usually
+ * allow for a request's head. */
+#define EVENT_CURSOR_BYTES 6144
 
 struct event_cursor {
     uint64_t cluster;
-    uint64_t complete; /* every range is delivered up to this stamp */
-    uint32_t count;
-    struct {
-        uint32_t range;
-        uint64_t through;          /* last stamp delivered; above `complete` */
-    } beyond[EVENT_CURSOR_RANGES]; /* sorted by range */
+    uint64_t complete;             /* every range is delivered up to this stamp */
+    struct event_positions beyond; /* the last stamp delivered if above `complete`; otherwise 0 */
 };
 
-/* Hex id, '.', decimal stamp, '.', base64 of a u16 range and a u64 stamp per range, and a NUL. */
-#define EVENT_CURSOR_BYTES (16 + 1 + 20 + 1 + (EVENT_CURSOR_RANGES * 10 + 2) / 3 * 4 + 1)
-
+/* The cursor must come from the functions below, or have no range beyond `complete`. */
 void event_cursor_format(char text[EVENT_CURSOR_BYTES], const struct event_cursor *cursor);
 /* Returns STATUS_INVALID for any string that event_cursor_format would not write. */
 MUST_USE enum status event_cursor_parse(struct event_cursor *ret_cursor, const char *text);
@@ -43,10 +43,17 @@ MUST_USE enum status event_cursor_parse(struct event_cursor *ret_cursor, const c
 void event_cursor_positions(const struct event_cursor *cursor,
                             struct event_positions *ret_positions);
 
-/* Advances the cursor of a query past the page that answered it. */
-void event_cursor_advance(struct event_cursor *cursor, const struct events_answer *answer);
-/* Returns false if the cursor has no capacity for the event's range. The event must then be left
- * out of the page, and is delivered later. */
+/* A page that answers a query. */
+struct event_page {
+    const struct events_answer *answer;
+    bool newest;             /* the query skipped to the newest events */
+    size_t packed_bytes_max; /* of a packed cursor, up to EVENT_CURSOR_BYTES; 0: do not pack */
+};
+
+/* Advances the query's cursor past the page. */
+void event_cursor_advance(struct event_cursor *cursor, const struct event_page *page);
+/* Returns false if the cursor has had no capacity for the event. It must then be left out of the
+ * page, and is delivered later. */
 bool event_cursor_covers(const struct event_cursor *cursor, const struct hunt_event *event);
 
 #endif

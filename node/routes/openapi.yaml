@@ -1157,7 +1157,8 @@ paths:
 
         **The cursor** holds the cluster ID and a timestamp up to which every range is complete. An idle range advances
         the timestamp only once per epoch, so a suffix records what has been delivered beyond it. Cutting off the
-        suffix, at the second dot, redelivers those events. A cursor is valid only with the same `types`.
+        suffix, at the second dot, redelivers those events. A cursor is valid only with the same `types`. It has under
+        900 characters with up to 64 ranges, and at most 6143 with more.
 
         **Long polling and streaming.** With `wait_ms`, a request that would return an empty page waits for events. With
         `Accept: text/event-stream`, the response is an endless stream of Server-Sent Events. It starts with the hunt's
@@ -3112,7 +3113,7 @@ components:
               range: { $ref: "#/components/schemas/Count" }
               log_index: { $ref: "#/components/schemas/Quoted" }
         next_cursor: { type: string, minLength: 1 }
-    EventCursor: { type: string, pattern: "^[0-9a-f]{16}\\.(0|[1-9][0-9]{0,19})(\\.[0-9A-Za-z_-]+)?$", description: A position in a hunt's event feed. }
+    EventCursor: { type: string, pattern: "^[0-9a-f]{16}\\.(0|[1-9][0-9]{0,19})(\\.[0-9A-Za-z_-]+)?$", maxLength: 6143, description: A position in a hunt's event feed. }
     Events:
       type: object
       additionalProperties: false

@@ -196,6 +196,25 @@ void routes_write_hunt_state(struct json_text *text, const struct routes *routes
     write_epoch(text, "epoch", settings, complete ? epoch + 1 : 0);
 }
 
+/* Space in a request's head for everything but the cursor. */
+#define HEAD_RESERVE_BYTES 2048
+
+_Static_assert(EVENT_CURSOR_BYTES <= HTTP_PARAMETER_VALUE_BYTES, "a cursor must fit into a query");
+
+/* Advances `cursor`, as far as every node can read it and a request can carry it. */
+static void advance_cursor(struct event_cursor *cursor, const struct routes *routes, bool newest,
+                           const struct events_answer *answer)
+{
+    const size_t head_bytes = node_config(routes->node)->limits.header_bytes;
+    struct event_page page = {.answer = answer, .newest = newest};
+    if (cluster_level(node_cluster(routes->node)) >= LEVEL_PACKED_CURSORS &&
+        head_bytes > HEAD_RESERVE_BYTES)
+        page.packed_bytes_max = head_bytes - HEAD_RESERVE_BYTES;
+    if (page.packed_bytes_max > EVENT_CURSOR_BYTES)
+        page.packed_bytes_max = EVENT_CURSOR_BYTES;
+    event_cursor_advance(cursor, &page);
+}
+
 /* Returns true if the next cursor has no capacity for any of the reply's events. They are held back
  * until their epoch ends, so asking again sooner is useless. */
 static bool holds_all_back(const struct event_cursor *next, const struct events_answer *answer)
@@ -217,7 +236,7 @@ static bool routes_write_events(struct json_text *text, const struct routes *rou
     char next[EVENT_CURSOR_BYTES];
     if (hunt == NULL || !can_name_all(hunt, answer))
         return false;
-    event_cursor_advance(&wanted->cursor, answer);
+    advance_cursor(&wanted->cursor, routes, wanted->newest, answer);
     wanted->newest = false;
     event_cursor_format(next, &wanted->cursor);
     json_text_object(text);
@@ -342,10 +361,11 @@ static bool wait_for_news(struct reading_events *reading, const struct events_an
 {
     struct event_cursor next = reading->wanted.cursor;
     const uint64_t now_us = clock_monotonic_us();
-    event_cursor_advance(&next, answer);
+    if (now_us >= reading->until_us || has_left(reading))
+        return false;
+    advance_cursor(&next, reading->routes, reading->wanted.newest, answer);
     const bool held_back = holds_all_back(&next, answer);
-    if ((!held_back && (answer->count > 0 || answer->more)) || now_us >= reading->until_us ||
-        has_left(reading))
+    if (!held_back && (answer->count > 0 || answer->more))
         return false;
     const struct http_caller caller = http_request_caller(reading->request);
     if (!feeds_admit(reading->routes->feeds, reading->wanted.access.view, &caller)) {

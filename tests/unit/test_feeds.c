@@ -440,7 +440,7 @@ static void take_block(struct listener *listener, char *block)
         else if (strncmp(line, "id: ", 4) == 0) {
             assert_int_equal(event_cursor_parse(&cursor, line + 4), STATUS_OK);
             assert_int_equal(cursor.cluster, CLUSTER);
-            assert_int_equal(cursor.count, 0);
+            assert_ptr_equal(strchr(line, '.'), strrchr(line, '.'));
             id = cursor.complete;
         } else if (strcmp(line, ":") == 0)
             listener->silences++;

@@ -191,10 +191,86 @@ static void a_long_poll_respects_a_later_freeze(void **state)
 
 static int open_wide_harbour(void **state)
 {
-    stage_ranges = EVENT_CURSOR_RANGES + 2;
+    stage_ranges = 4 * EVENT_CURSOR_LISTED_MAX;
     const int failed = open_harbour(state);
     stage_ranges = STAGE_RANGES;
+    ((struct stage *)*state)->node.config.limits.header_bytes = 8192;
     return failed;
+}
+
+static int open_wide_harbour_unpacked(void **state)
+{
+    stage_level = LEVEL_PACKED_CURSORS - 1;
+    stage_level_known = stage_level;
+    const int failed = open_wide_harbour(state);
+    stage_level = stage_level_known = 0;
+    return failed;
+}
+
+#define FINDERS 300
+
+/* Each of FINDERS players finds the treasure at `x`, all within one epoch. */
+static void find_in_many_ranges(struct stage *stage, unsigned seq, int x)
+{
+    static char text[FINDERS * 100];
+    size_t used = (size_t)snprintf(text, sizeof text, "{\"hunt\":\"harbour\",\"claims\":[");
+    for (unsigned i = 0; i < FINDERS; i++)
+        used += (size_t)snprintf(text + used, sizeof text - used,
+                                 "{\"player\":\"%08x-0000-4000-8000-000000000000\",\"seq\":%u,"
+                                 "\"x\":%d,\"y\":0,\"time_ms\":0}%s",
+                                 i, seq, x, i + 1 < FINDERS ? "," : "]}");
+    post(stage, "/hunt", text);
+    assert_status(200);
+    json_t *root = parsed();
+    const json_t *results = json_object_get(root, "results");
+    for (size_t i = 0; i < FINDERS; i++)
+        assert_string_equal(text_of(json_array_get(results, i), "outcome"), "found");
+    json_decref(root);
+}
+
+/* Reads a page and replaces the cursor. Counts each player's events. Returns their total. */
+static size_t read_finds(struct stage *stage, char cursor[EVENT_CURSOR_BYTES],
+                         unsigned seen[FINDERS])
+{
+    char path[EVENT_CURSOR_BYTES + 100];
+    (void)snprintf(path, sizeof path, EVENTS "?limit=70&cursor=%s", cursor);
+    json_t *page = get_json(stage, path);
+    const json_t *events = json_object_get(page, "events");
+    const size_t count = json_array_size(events);
+    for (size_t i = 0; i < count; i++)
+        seen[strtoul(text_of(json_array_get(events, i), "player"), NULL, 16) % FINDERS]++;
+    (void)snprintf(cursor, EVENT_CURSOR_BYTES, "%s", text_of(page, "next_cursor"));
+    json_decref(page);
+    return count;
+}
+
+static void pages_of_many_ranges_do_not_wait_for_the_epoch(void **state)
+{
+    struct stage *stage = *state;
+    struct listener listener;
+    char cursor[EVENT_CURSOR_BYTES] = "latest", headers[EVENT_CURSOR_BYTES + 100];
+    unsigned skipped[FINDERS] = {0}, seen[FINDERS] = {0};
+    const uint64_t epoch_us = STAGE_EPOCH_MS * UINT64_C(1000);
+    while (stage->node.now.physical_us % epoch_us >= STEP_US)
+        stage_turn(stage);
+    const uint64_t epoch = stage->node.now.physical_us / epoch_us;
+    find_in_many_ranges(stage, 1, 0);
+    assert_int_equal(read_finds(stage, cursor, skipped), 70);
+    assert_int_equal(read_finds(stage, cursor, skipped), 0);
+    find_in_many_ranges(stage, 2, 100);
+    while (read_finds(stage, cursor, seen) > 0)
+        continue;
+    for (unsigned i = 0; i < FINDERS; i++)
+        assert_int_equal(seen[i], 1);
+    assert_int_equal(stage->node.now.physical_us / epoch_us, epoch);
+
+    claim_at(stage, PLAYER, 1, 0, 0);
+    (void)snprintf(headers, sizeof headers, "Accept: text/event-stream\r\nLast-Event-ID: %s\r\n",
+                   cursor);
+    listen_to(&listener, stage, EVENTS, headers);
+    hear_until(&listener, PLAYER);
+    assert_null(strstr(listener.text, "\"mast\""));
+    assert_int_equal(close(listener.fd), 0);
 }
 
 /* Makes a find that the cursor has no capacity for, because too many other ranges are past its
@@ -207,12 +283,8 @@ static void find_beyond(struct stage *stage, char text[EVENT_CURSOR_BYTES])
     const uint32_t own = (uint32_t)json_integer_value(json_object_get(event, "range"));
     const uint64_t hlc = digits_of(event, "hlc");
     struct event_cursor cursor = {.cluster = UINT64_C(0xfeed), .complete = hlc - 1};
-    for (uint32_t range = 0; cursor.count < EVENT_CURSOR_RANGES; range++) {
-        if (range == own)
-            continue;
-        cursor.beyond[cursor.count].range = range;
-        cursor.beyond[cursor.count++].through = hlc;
-    }
+    for (uint32_t i = 1; i <= EVENT_CURSOR_LISTED_MAX; i++)
+        cursor.beyond.through[(own + i) % (4 * EVENT_CURSOR_LISTED_MAX)] = hlc;
     event_cursor_format(text, &cursor);
     json_decref(page);
 }
@@ -320,8 +392,10 @@ int main(void)
         IN_HARBOUR(a_page_is_waited_for),
         IN_HARBOUR(a_node_that_stops_answers_who_waits),
         IN_HARBOUR(a_long_poll_respects_a_later_freeze),
-        cmocka_unit_test_setup_teardown(a_long_poll_awaits_held_back_events, open_wide_harbour,
-                                        close_stage),
+        cmocka_unit_test_setup_teardown(a_long_poll_awaits_held_back_events,
+                                        open_wide_harbour_unpacked, close_stage),
+        cmocka_unit_test_setup_teardown(pages_of_many_ranges_do_not_wait_for_the_epoch,
+                                        open_wide_harbour, close_stage),
         IN_HARBOUR(a_disconnect_ends_the_long_poll),
         IN_HARBOUR(readers_are_limited),
         IN_HARBOUR(what_is_wrong_is_refused),
