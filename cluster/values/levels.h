@@ -61,5 +61,6 @@
 #define LEVEL_SYSTEM_CHANGES  9 /* copies of the system state are updated with log entries */
 #define LEVEL_RANGE_SIZES     9 /* ranges report their sizes, so that small ones move together */
 #define LEVEL_PAGE_EXTRAS     9 /* leaders add `info` and `neighbours` to a player's page */
+#define LEVEL_PACKED_CURSORS  9 /* an event cursor holds more than 64 ranges */
 
 #endif

@@ -8,9 +8,10 @@
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 #include "node/ctl/stamp_text.h"
+#include "node/hunts/event_cursor.h"
 
-/* Extra space in the target for a cursor. */
-#define CURSOR_BYTES 1024
+/* The interval between polls, as that of a node's streams. */
+#define PAUSE_NS 250000000
 
 static volatile sig_atomic_t interrupted;
 
@@ -54,10 +55,10 @@ static void show_events(const json_t *page)
 static bool show_and_advance(const struct ctl *ctl, struct ctl_answer *answer, const char *path,
                              char *target, int *ret_code)
 {
-    const struct timespec second = {.tv_sec = 1};
+    const struct timespec pause = {.tv_nsec = PAUSE_NS};
     const bool empty = json_array_size(json_object_get(answer->json, "events")) == 0;
     const bool more = json_object_get(answer->json, "more") != NULL;
-    (void)snprintf(target, CTL_TARGET_BYTES + CURSOR_BYTES, "%s?limit=1000&cursor=%s", path,
+    (void)snprintf(target, CTL_TARGET_BYTES + EVENT_CURSOR_BYTES, "%s?limit=1000&cursor=%s", path,
                    print_text(answer->json, "next_cursor"));
     const bool ok = answer->ok;
     if (ok && empty)
@@ -66,13 +67,13 @@ static bool show_and_advance(const struct ctl *ctl, struct ctl_answer *answer, c
         *ret_code = ctl_finish(ctl, answer, show_events);
     (void)fflush(stdout);
     if (ok && !more)
-        (void)nanosleep(&second, NULL); /* a signal interrupts it */
+        (void)nanosleep(&pause, NULL); /* a signal interrupts it */
     return ok && interrupted == 0;
 }
 
 int ctl_events(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    char path[CTL_TARGET_BYTES], target[CTL_TARGET_BYTES + CURSOR_BYTES];
+    char path[CTL_TARGET_BYTES], target[CTL_TARGET_BYTES + EVENT_CURSOR_BYTES];
     struct ctl_answer answer = {0};
     if (!ctl_target(path, "/v1/hunts/{}/events", arguments->words)) {
         answer = ctl_problem("the arguments are too long");

@@ -325,7 +325,7 @@ struct http_path {
 MUST_USE enum status http_path_segments(struct http_path *ret_path, const char *path);
 
 #define HTTP_PARAMETER_NAME_BYTES  64
-#define HTTP_PARAMETER_VALUE_BYTES 1024
+#define HTTP_PARAMETER_VALUE_BYTES 6144 /* for an event cursor */
 
 struct http_parameter {
     char name[HTTP_PARAMETER_NAME_BYTES];

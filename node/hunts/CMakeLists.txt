@@ -1,5 +1,6 @@
 cairn_sources(cairn_node
     event_cursor.c
+    event_cursor_packed.c
     event_json.c
     hunt_extent.c
     hunt_file.c
