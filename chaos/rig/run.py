@@ -125,13 +125,13 @@ class Run:
                      upgrades=any(kind.needs_earlier for kind in kinds),
                      joiners=settings["joiners"], limits=limits, zoned=bool(settings["zones"]),
                      archives=folder / "archive" if self.options.archive else None) as cluster, ExitStack() as undo:
+            if settings["aged"]:
+                self._age(cluster)
             if settings["zones"]:
                 distances = Distances(cluster.nodes)
                 undo.callback(distances.stop)
                 distances.start()
                 self.layout = {"layout": {"preferred": cluster.preferred, "skipped": distances.skipped}}
-            if settings["aged"]:
-                self._age(cluster)
             cluster.wait_spread()
             game = self._game(list(cluster.nodes), HUNT, settings)
             if limits and level_of(cluster.nodes[0]) >= FULL_LEVEL:

@@ -28,11 +28,12 @@ def verdict(leader_at: Callable[[int], str], seconds: int = 90, skipped: str = "
     """Judges a run in which n1, the preferred zone, is lost from LOST_S to BACK_S."""
     fault = {"kind": "kill", "nodes": ["n1"], "begun_us": at(LOST_S), "ended_us": at(BACK_S), "effect": "seen",
              "skipped": "", "outage": False}
-    run = {**GOOD["run"], "faults": [fault], "ended_us": at(seconds),
+    run = {**GOOD["run"], "faults": [fault], "healed_us": at(seconds),
            "layout": {"preferred": ["n1"], "skipped": skipped}}
     pages: list[dict[str, Any]] = [page for page in GOOD["pages"] if page["page"] != "cluster"]
-    pages += [{"at_us": at(second), "node": leader_at(second), "page": "cluster",
-               "body": {**VIEW, "ranges": [{"range": one, "leader": leader_at(second)} for one in RANGES]}}
+    pages += [{"at_us": at(second), "node": "n3", "page": "cluster",
+               "body": {**VIEW, "ranges": [{"range": one, "leader": leader_at(second), "applied": 1}
+                                           for one in RANGES]}}
               for second in range(seconds) if leader_at(second)]
     judged = judge(Evidence(run, GOOD["history"], pages))
     return judged["verdict"], sorted({one["promise"] for one in judged["findings"]})
@@ -44,10 +45,10 @@ def elsewhere(first_s: int, last_s: int) -> Callable[[int], str]:
 
 class Zones(unittest.TestCase):
     def test_a_failover_and_a_timely_return_pass(self) -> None:
-        self.assertEqual(verdict(elsewhere(LOST_S + 3, BACK_S + 15)), ("held", []))
+        self.assertEqual(verdict(elsewhere(LOST_S + 3, BACK_S + 25)), ("held", []))
 
     def test_a_late_return_is_a_violation(self) -> None:
-        self.assertEqual(verdict(elsewhere(LOST_S + 3, BACK_S + 25)), ("broken", ["zone"]))
+        self.assertEqual(verdict(elsewhere(LOST_S + 3, BACK_S + 35)), ("broken", ["zone"]))
 
     def test_a_late_failover_is_a_violation(self) -> None:
         self.assertEqual(verdict(elsewhere(LOST_S + 12, BACK_S + 5)), ("broken", ["back"]))

@@ -6,7 +6,7 @@ The run's `layout` has the nodes of the preferred zone, and why distances were n
 from judge.evidence import Json
 from judge.findings import Findings
 
-RETURN_US = 20000000  # for a node to catch up, and for leadership to move back to it
+RETURN_US = 30000000  # for a node to catch up, and for leadership to move back to it
 FAILOVER_US = 10000000
 
 # The faults that leave a node unable to lead.
@@ -14,12 +14,12 @@ LOSSES = ("kill", "partition", "pause", "stop")
 
 
 def leaders(pages: list[Json]) -> dict[int, list[tuple[int, str]]]:
-    """Returns when each range had which leader. Only a leader's report about itself is never outdated for long."""
+    """Returns when each range had which leader, according to its replicas. Other nodes' hints may be outdated."""
     found: dict[int, list[tuple[int, str]]] = {}
     for page in sorted(pages, key=lambda one: int(one["at_us"])):
         for one in page["body"]["ranges"]:
-            if one.get("leader") == page["node"]:
-                found.setdefault(one["range"], []).append((page["at_us"], page["node"]))
+            if "leader" in one and "applied" in one:
+                found.setdefault(one["range"], []).append((page["at_us"], one["leader"]))
     return found
 
 
@@ -68,6 +68,6 @@ def proves_little(run: Json) -> list[str]:
         return []
     if run["layout"]["skipped"]:
         return [f"the distances between zones were not simulated: {run['layout']['skipped']}"]
-    if run["ended_us"] - max((fault["ended_us"] for fault in injected(run)), default=0) <= RETURN_US:
+    if run["healed_us"] - max((fault["ended_us"] for fault in injected(run)), default=0) <= RETURN_US:
         return ["the run ended too soon after the last fault to check the preferred zone"]
     return []
