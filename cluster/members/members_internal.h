@@ -34,6 +34,7 @@ struct entry {
     struct life life;
     uint64_t hash;     /* contribution to the digest; 0 while unheard */
     uint64_t since_us; /* when the liveness last changed */
+    uint64_t known_us; /* when we learned of this boot */
 
     uint64_t deadline_us; /* SUSPECT: deadline for a refutation */
     struct accusation accusations[OBSERVERS_MAX];

@@ -1,6 +1,9 @@
 /* cluster/members/members_probe.c -- Direct and indirect probes: pings, acks and nacks. */
 #include "cluster/members/members_internal.h"
 
+/* Round trips until a new member can answer: it obtains the member list, and both sides connect. */
+#define INTRODUCTION_TRIPS 8
+
 /* The error of a measured clock offset grows by 2% of its age, the maximum combined slew rate. A
  * more accurate or fresher measurement replaces it. */
 #define DRIFT_PARTS  50
@@ -134,14 +137,22 @@ static void start(struct members *members, const struct now *now, struct members
     send_ping(members, ping, output);
 }
 
+static bool is_being_introduced(const struct members *members, const struct entry *entry)
+{
+    const uint64_t ms = timeouts_extend(&members->timeouts, 0, INTRODUCTION_TRIPS);
+    return members->last_us - entry->known_us < 1000 * ms;
+}
+
 /* Handles a probe timeout. Each helper that sent no nack worsens our local health. */
 static void probe_timed_out(struct members *members, struct members_output *output)
 {
     struct probe *probe = &members->probe;
+    const uint32_t place = roster_place(members, probe->target);
+    probe->active = false;
+    if (place != PLACE_NONE && is_being_introduced(members, &members->entries[place]))
+        return;
     const uint32_t silent = probe->helpers > probe->nacks ? probe->helpers - probe->nacks : 0;
     suspect_adjust_health(members, probe->helpers > 0 ? (int)silent : 1);
-    probe->active = false;
-    const uint32_t place = roster_place(members, probe->target);
     if (place != PLACE_NONE)
         suspect_accuse(members, place, false, output);
 }

@@ -182,6 +182,7 @@ static void forget_boot(struct members *members, uint32_t place)
     struct entry *entry = &members->entries[place];
     entry->answered = true;
     entry->measured = false;
+    entry->known_us = members->last_us;
     if (place != SELF)
         members->hints[place] = (struct member_hints){0};
 }

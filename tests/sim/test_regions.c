@@ -407,11 +407,7 @@ static void a_cluster_forms_at_the_longest_round_trip(void **state)
         roster_await_ready(&play, node);
     roster_await_stable(&play);
     assert_int_equal(play.rig.founded, 1);
-    for (uint32_t node = 0; node < 3; node++) {
-        struct cluster_membership membership;
-        cluster_membership(core(node), &membership);
-        assert_int_equal(membership.failures, 0);
-    }
+    assert_int_equal(suspicions(), 0);
 }
 
 static bool is_stable(void)

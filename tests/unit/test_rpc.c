@@ -322,6 +322,23 @@ static void texts_of_all_lengths_arrive(void **state)
     }
 }
 
+static void the_largest_request_arrives_at_the_longest_round_trip(void **state)
+{
+    struct world *world = *state;
+    const struct timeouts timeouts = timeouts_for(ROUND_TRIP_MS_MAX);
+    rpc_set_timeouts(world->two.rpc, &timeouts);
+    assert_true(ask(&world->one, RPC_BYTES_MAX, &world->endings[0]) != 0);
+    /* Only the receiver is ticked: the deadline of the call is the caller's choice. */
+    for (uint64_t now_ms = world->now_ms; world->count > 0; now_ms += ROUND_TRIP_MS_MAX / 2) {
+        rpc_tick(world->two.rpc, now_ms);
+        for (uint32_t left = world->count; left > 0; left--)
+            deliver(world, 0);
+    }
+    answer(&world->two, RPC_BYTES_MAX, 10);
+    deliver_all(world);
+    assert_answered(&world->endings[0], 10);
+}
+
 static void only_four_frames_are_in_flight(void **state)
 {
     struct world *world = *state;
@@ -697,6 +714,7 @@ int main(void)
         TEST(a_restarted_node_must_repeat_its_hello),
         TEST(a_rpc_is_answered),
         TEST(texts_of_all_lengths_arrive),
+        TEST(the_largest_request_arrives_at_the_longest_round_trip),
         TEST(only_four_frames_are_in_flight),
         TEST(both_ask_at_once),
         TEST(a_rejected_call_ends_at_once),
