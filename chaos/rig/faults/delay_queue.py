@@ -1,4 +1,4 @@
-"""A delay on the packets from one node to some others, made by delayer.py."""
+"""A delay on the packets that a node sends to some others, or receives from them, made by delayer.py."""
 
 import subprocess
 import sys
@@ -7,9 +7,10 @@ from pathlib import Path
 from faults.fault import Cannot
 from stage.node import Node
 
-# A packet passes one queue per hook, so delays at different hooks add up.
-OUTPUT = ("filter", "OUTPUT")
-POSTROUTING = ("mangle", "POSTROUTING")
+# The chain, and the option that matches the other node. Packets that wait on their way out count against their socket
+# (TCP small queues), which also limits it to some tens of kilobytes per second.
+OUTGOING = ("OUTPUT", "-d")
+INCOMING = ("INPUT", "-s")
 
 
 class DelayQueue:
@@ -20,9 +21,9 @@ class DelayQueue:
         self.delayer: subprocess.Popen[str] | None = None
 
     def _rules(self, action: str) -> None:
-        table, chain = self.hook
+        chain, match = self.hook
         for target in self.targets:
-            command = ["iptables", "-t", table, action, chain, "-d", target.place.host, "-j", "NFQUEUE",
+            command = ["iptables", action, chain, match, target.place.host, "-j", "NFQUEUE",
                        "--queue-num", self.number, "--queue-bypass"]
             done = subprocess.run([*self.node.place.prefix, *command], capture_output=True, text=True, check=False)
             if done.returncode != 0 and action == "-A":

@@ -1,6 +1,6 @@
 """The delays between zones (stage/zones.py), which last for a whole run."""
 
-from faults.delay_queue import POSTROUTING, DelayQueue
+from faults.delay_queue import INCOMING, DelayQueue
 from faults.fault import Cannot
 from stage.node import Node
 from stage.zones import ZONES, round_trip_ms
@@ -26,7 +26,7 @@ class Distances:
         for number, zone in enumerate(ZONES):
             targets = [other for other in self.nodes if other.zone == zone]
             if zone != node.zone and targets:
-                self.queues.append(DelayQueue(node, targets, number, POSTROUTING))
+                self.queues.append(DelayQueue(node, targets, number, INCOMING))
                 self.queues[-1].start((str(round_trip_ms(node.zone, zone) // 2), "0", "ordered"))
 
     def stop(self) -> None:

@@ -5,7 +5,7 @@ import socket
 import subprocess
 import time
 
-from faults.delay_queue import OUTPUT, DelayQueue
+from faults.delay_queue import OUTGOING, DelayQueue
 from faults.fault import Cannot, Fault, await_start
 from faults.firewall import Rules
 from stage.network import CLIENTS
@@ -197,7 +197,7 @@ class Delay(Fault):
     def begin(self) -> None:
         for node in self.nodes:
             peers = [other for other in self.cluster.nodes if other is not node]
-            self.queues.append(DelayQueue(node, peers, self.QUEUE, OUTPUT))
+            self.queues.append(DelayQueue(node, peers, self.QUEUE, OUTGOING))
             self.queues[-1].start(self.how)
 
     def end(self) -> None:
