@@ -65,6 +65,9 @@ static void arm_ticks(struct node *node)
     loop_timer_at(node->ticks, node->tick_at_us);
 }
 
+/* Round trips of the slowest request, the rollout of a large hunt. */
+#define REQUEST_TRIPS 24
+
 static void on_tick(void *context)
 {
     struct node *node = context;
@@ -74,7 +77,8 @@ static void on_tick(void *context)
     const uint64_t cpu_us = clock_system_us(CLOCK_THREAD_CPUTIME_ID);
     peak_add(&node->metrics.tick_cpu, cpu_us - node->metrics.loop_cpu_us, now_us);
     node->metrics.loop_cpu_us = cpu_us;
-    const uint64_t timeout_us = (uint64_t)NODE_REQUEST_MS * 1000;
+    const uint64_t timeout_us = UINT64_C(1000) * timeouts_extend(cluster_timeouts(node->cluster),
+                                                                 NODE_REQUEST_MS, REQUEST_TRIPS);
     const uint32_t expired =
         requests_expire(node->requests, now_us > timeout_us ? now_us - timeout_us : 0);
     if (expired > 0) {
