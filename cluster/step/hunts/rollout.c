@@ -11,6 +11,9 @@
 
 #define REPORT_MS 100
 
+/* Round trips until the promises arrive, for a large definition in TCP's slow start. */
+#define DECIDE_TRIPS 12
+
 static void reply_defined(struct cluster *cluster, struct system_request *system_request,
                           const struct effect *what)
 {
@@ -376,7 +379,8 @@ static const char *why_cancelled(const struct cluster *cluster,
                                  const struct rollout_promises *rollout_promises)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    const uint64_t patience_ms = timeouts_extend(&cluster->timeouts, ROLLOUT_PATIENCE_MS, 4);
+    const uint64_t patience_ms =
+        timeouts_extend(&cluster->timeouts, ROLLOUT_PATIENCE_MS, DECIDE_TRIPS);
     if (now_ms - rollout_promises->since_ms < patience_ms)
         return NULL;
     if (now_ms - cluster->rollout.progress_ms >= patience_ms)
