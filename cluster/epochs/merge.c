@@ -370,10 +370,6 @@ enum status merge_board(struct merge *merge, uint64_t epoch, struct global_board
     if (too_old(merge, epoch))
         return STATUS_NOT_FOUND;
     struct global_board *found = find_board(merge, epoch);
-    /* Readers of a partial board keep it until the complete one is built, and do not rush that. */
-    if (found == NULL && merge->build != NULL && merge->build_epoch == epoch &&
-        merge->partial != NULL && merge->partial->from == epoch)
-        found = merge->partial;
     if (found != NULL) {
         *ret_board = global_board_hold(found);
         return STATUS_OK;
@@ -382,6 +378,17 @@ enum status merge_board(struct merge *merge, uint64_t epoch, struct global_board
     if (!gather(merge, epoch, &ranges_in))
         return STATUS_NOT_FOUND;
     return make_board(merge, epoch, ranges_in, ret_board);
+}
+
+struct global_build *merge_begin_partial(struct merge *merge, uint64_t epoch,
+                                         struct global_board *base)
+{
+    uint32_t ranges_in = 0;
+    if (!gather(merge, epoch, &ranges_in) || ranges_in == merge->ranges)
+        return NULL;
+    struct global_input input = input_of(merge, epoch, false);
+    input.base = base;
+    return global_build_new(&input);
 }
 
 uint64_t merge_bytes(const struct merge *merge)

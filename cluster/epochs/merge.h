@@ -70,6 +70,11 @@ struct summary *merge_summary(const struct merge *merge, uint64_t epoch, uint32_
 MUST_USE enum status merge_board(struct merge *merge, uint64_t epoch,
                                  struct global_board **ret_board);
 
+/* Starts building the partial board of an epoch, for a caller that spreads the work. `base` is as
+ * in global_input. Returns NULL if the epoch has no partial board, or if out of memory. */
+struct global_build *merge_begin_partial(struct merge *merge, uint64_t epoch,
+                                         struct global_board *base);
+
 /* Returns the memory in use, including the summaries and cached boards. */
 uint64_t merge_bytes(const struct merge *merge);
 

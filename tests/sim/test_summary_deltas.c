@@ -566,6 +566,41 @@ static void closing_and_merging_beyond_the_work_of_a_tick_are_spread(void **stat
     end();
 }
 
+static bool shows_partial(uint32_t node, uint64_t epoch, uint32_t ranges_in)
+{
+    struct global_board *board = cluster_newest_board(core(node));
+    const bool shown = board->from == epoch && board->ranges_in == ranges_in;
+    global_board_release(board);
+    return shown;
+}
+
+static void a_partial_board_is_built_in_steps_and_shared_by_the_next(void **state)
+{
+    (void)state;
+    struct cluster_shape shape = SMALL;
+    shape.epoch_work = 1000;
+    begin_with(shape);
+    const uint64_t epoch = rig_epoch(&play.rig);
+    play.rig.silent_group = 1;
+    play_run_to_epoch(&play, epoch + 1);
+    rig_run(&play.rig, EPOCH_MS / 2 + 10 * (HUNTS - 3));
+    assert_false(shows_partial(0, epoch, RANGES - 1));
+    play_run_before_end(&play, 1);
+    assert_true(shows_partial(0, epoch, RANGES - 1));
+    struct global_board *first = cluster_newest_board(core(0));
+    rig_run(&play.rig, EPOCH_MS);
+    assert_true(shows_partial(0, epoch + 1, RANGES - 1));
+    struct global_board *second = cluster_newest_board(core(0));
+    assert_int_equal(count_unshared(second, first), 0);
+    global_board_release(second);
+    global_board_release(first);
+    play.rig.silent_group = RIG_NO_GROUP;
+    rig_run(&play.rig, 2 * EPOCH_MS);
+    (void)close_epoch();
+    assert_idle_epoch_is_free();
+    end();
+}
+
 /* One range with full top lists, whose delta exceeds a part if all hunts change. */
 static const struct cluster_shape LARGE = {.ranges = 1, .hunts = 48, .players = BOARD_TOP};
 
@@ -590,9 +625,8 @@ static void a_large_delta_is_sent_in_parts_and_only_announced_to_replicas(void *
     end();
 }
 
-/* Changes a replica's state behind the log's back. Its followers hear nothing of the range until
- * the leader's summary has arrived, or else no summary until they have closed the epoch. */
-static void diverge(bool announced_first)
+/* Changes enough for the open epoch's summary to be announced. Returns a follower. */
+static uint32_t begin_announcing(void)
 {
     struct cluster_shape shape = LARGE;
     shape.hunts = 4;
@@ -602,6 +636,30 @@ static void diverge(bool announced_first)
         follower++;
     for (uint16_t hunt = 0; hunt < shape.hunts; hunt++)
         claim(hunt, 0, 1, PLAY_OWN + 1);
+    return follower;
+}
+
+static void a_lagging_replica_pulls_an_announced_summary_only_after_a_second(void **state)
+{
+    (void)state;
+    const uint32_t follower = begin_announcing();
+    play_run_before_end(&play, 1);
+    const uint64_t epoch = rig_epoch(&play.rig), digest = digest_afresh();
+    play.rig.nodes[follower].deaf_to = 0;
+    traffic = (struct traffic){0};
+    rig_run(&play.rig, 950);
+    assert_int_equal(traffic.pulls, 0);
+    rig_run(&play.rig, 700);
+    await_board(epoch, digest);
+    assert_int_equal(range_state_open_epoch(cluster_range_state(core(follower), 0)), epoch);
+    end();
+}
+
+/* Changes a replica's state behind the log's back. Its followers hear nothing of the range until
+ * the leader's summary has arrived, or else no summary until they have closed the epoch. */
+static void diverge(bool announced_first)
+{
+    const uint32_t follower = begin_announcing();
     board_join(engine_board(play_engine(&play, follower, 0), 0));
     play_run_before_end(&play, 1);
     play.rig.nodes[follower].deaf_to = announced_first ? 0 : RIG_NO_GROUP;
@@ -642,6 +700,8 @@ int main(void)
         cmocka_unit_test(a_node_that_joins_late_gets_each_range_in_full_at_most_twice),
         cmocka_unit_test(deltas_start_when_the_level_rises),
         cmocka_unit_test(closing_and_merging_beyond_the_work_of_a_tick_are_spread),
+        cmocka_unit_test(a_partial_board_is_built_in_steps_and_shared_by_the_next),
+        cmocka_unit_test(a_lagging_replica_pulls_an_announced_summary_only_after_a_second),
         cmocka_unit_test(a_large_delta_is_sent_in_parts_and_only_announced_to_replicas),
         cmocka_unit_test(a_replica_that_diverges_from_an_announcement_raises_the_alarm),
         cmocka_unit_test(a_replica_that_has_another_base_raises_the_alarm),

@@ -466,12 +466,11 @@ static void an_epoch_whose_summaries_were_pushed_out_has_no_board(void **state)
     merge_free(merge);
 }
 
-static void a_build_outlasts_its_summaries_and_leaves_readers_the_partial_board(void **state)
+static void a_build_outlasts_the_eviction_of_its_summaries(void **state)
 {
     (void)state;
     struct merge *merge = new_merge(2, 1);
     add_ok(merge, plain(0, 1, 1, 1));
-    struct global_board *partial = board_of(merge, 1);
     size_t work = 0;
     for (uint64_t epoch = 1; epoch <= BOARDS_KEPT + 1; epoch++) {
         struct summary *summary = plain(1, epoch, epoch, 2);
@@ -480,15 +479,11 @@ static void a_build_outlasts_its_summaries_and_leaves_readers_the_partial_board(
         assert_true(merge_advance(merge, &work, 1));
     }
     assert_nothing_complete(merge);
-    struct global_board *board = board_of(merge, 1);
-    assert_ptr_equal(board, partial);
-    global_board_release(board);
     assert_false(merge_advance(merge, &work, SIZE_MAX));
     assert_complete(merge, 1);
-    board = board_of(merge, 1);
+    struct global_board *board = board_of(merge, 1);
     assert_int_equal(global_board_hunt(board, HUNT)->players, 3);
     global_board_release(board);
-    global_board_release(partial);
     merge_free(merge);
 }
 
@@ -673,7 +668,7 @@ int main(void)
         cmocka_unit_test(a_run_of_epochs_has_one_board),
         cmocka_unit_test(the_newest_boards_are_kept_and_older_ones_go),
         cmocka_unit_test(an_epoch_whose_summaries_were_pushed_out_has_no_board),
-        cmocka_unit_test(a_build_outlasts_its_summaries_and_leaves_readers_the_partial_board),
+        cmocka_unit_test(a_build_outlasts_the_eviction_of_its_summaries),
         cmocka_unit_test(a_board_that_was_made_stays_while_others_run_ahead),
         cmocka_unit_test(a_lost_epoch_does_not_hold_up_the_next_ones),
         cmocka_unit_test(the_newest_common_epoch_is_found_among_gaps),

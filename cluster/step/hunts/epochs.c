@@ -25,8 +25,17 @@ enum status epochs_begin(struct cluster *cluster)
     return cluster->boards.merge != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
+static void drop_partial(struct epoch_boards *boards)
+{
+    global_board_release(boards->partial);
+    boards->partial = NULL;
+    global_build_free(boards->partial_build);
+    boards->partial_build = NULL;
+}
+
 void epochs_free(struct cluster *cluster)
 {
+    drop_partial(&cluster->boards);
     merge_free(cluster->boards.merge);
 }
 
@@ -65,18 +74,21 @@ uint64_t epochs_next_us(const struct cluster *cluster)
     return cluster->now.monotonic_us + length_us - cluster->now.physical_us % length_us;
 }
 
-static void publish(struct cluster *cluster, uint64_t epoch)
+/* Passes on the reference to the board, if there is one. */
+static void publish(struct cluster *cluster, uint64_t epoch, enum status status,
+                    struct global_board *board)
 {
-    struct global_board *board;
-    const enum status status = merge_board(cluster->boards.merge, epoch, &board);
     if (status == STATUS_CORRUPT)
         cluster_note(cluster, NOTE_ERROR,
                      "a range has diverged: the ranges use different tie-break rules in epoch %llu",
                      (unsigned long long)epoch);
     if (status != STATUS_OK)
         return;
-    cluster->boards.published_epoch = epoch;
-    cluster->boards.published_any = true;
+    drop_partial(&cluster->boards);
+    if (board->complete)
+        cluster->boards.published_next = epoch + 1;
+    else
+        cluster->boards.partial = global_board_hold(board);
     effects_add(cluster->effects, EFFECT_PUBLISH)->publish.board = board;
 }
 
@@ -112,7 +124,9 @@ static void advance(struct cluster *cluster, size_t limit)
     if (!merge_complete(boards->merge, &complete) || complete < boards->complete_next)
         return;
     boards->complete_next = complete + 1;
-    publish(cluster, complete);
+    struct global_board *board = NULL;
+    const enum status status = merge_board(boards->merge, complete, &board);
+    publish(cluster, complete, status, board);
 }
 
 enum status epochs_received(struct cluster *cluster, struct summary *summary, bool whole)
@@ -212,9 +226,10 @@ enum status epochs_adopted(struct cluster *cluster, const struct range_replica *
     return STATUS_OK;
 }
 
-/* Publishes the last epoch as partial if it is overdue. */
-static void publish_late(struct cluster *cluster)
+/* Starts a partial board of the last epoch once that is overdue, and again as ranges arrive. */
+static void begin_partial(struct cluster *cluster)
 {
+    struct epoch_boards *boards = &cluster->boards;
     const struct settings *settings = cluster_settings(cluster);
     const uint64_t length_us = UINT64_C(1000) * settings->epoch_ms;
     const uint64_t now = cluster->now.physical_us / length_us;
@@ -222,14 +237,30 @@ static void publish_late(struct cluster *cluster)
     const uint64_t after_us =
         UINT64_C(1000) * timeouts_extend(&cluster->timeouts, PARTIAL_AFTER_MS, 2);
     const uint64_t patience_us = after_us < length_us / 2 ? after_us : length_us / 2;
-    if (now <= settings->first_epoch || since_us < patience_us)
+    if (now <= settings->first_epoch || since_us < patience_us || boards->complete_next >= now)
         return;
-    uint64_t complete = 0;
-    const bool any = merge_complete(cluster->boards.merge, &complete);
-    if ((any && complete >= now - 1) || cluster->boards.partial_epoch == now - 1)
+    uint32_t ranges[RANGES_MAX];
+    const uint32_t missing = merge_missing(boards->merge, now - 1, ranges);
+    if (boards->partial_epoch == now - 1 && boards->partial_missing == missing)
         return;
-    cluster->boards.partial_epoch = now - 1;
-    publish(cluster, now - 1);
+    boards->partial_epoch = now - 1;
+    boards->partial_missing = missing;
+    boards->partial_build = merge_begin_partial(boards->merge, now - 1, boards->partial);
+}
+
+static void continue_partial(struct cluster *cluster)
+{
+    struct epoch_boards *boards = &cluster->boards;
+    struct global_board *board;
+    const enum status status =
+        global_build_step(boards->partial_build, &boards->work, work_max(cluster), &board);
+    if (status == STATUS_OK && board == NULL) {
+        quiesce_wake(cluster);
+        return;
+    }
+    global_build_free(boards->partial_build);
+    boards->partial_build = NULL;
+    publish(cluster, boards->partial_epoch, status, board);
 }
 
 void epochs_tick(struct cluster *cluster)
@@ -241,8 +272,12 @@ void epochs_tick(struct cluster *cluster)
     boards->work = 0;
     boards->deferring = false;
     advance(cluster, work_max(cluster));
-    if (!boards->merging && !was_closing)
-        publish_late(cluster);
+    if (boards->merging || was_closing)
+        return;
+    if (boards->partial_build == NULL)
+        begin_partial(cluster);
+    if (boards->partial_build != NULL)
+        continue_partial(cluster);
 }
 
 struct global_board *cluster_board(const struct cluster *cluster, uint64_t epoch)
@@ -255,8 +290,10 @@ struct global_board *cluster_board(const struct cluster *cluster, uint64_t epoch
 
 struct global_board *cluster_newest_board(const struct cluster *cluster)
 {
-    return cluster->boards.published_any ? cluster_board(cluster, cluster->boards.published_epoch)
-                                         : NULL;
+    const struct epoch_boards *boards = &cluster->boards;
+    if (boards->partial != NULL)
+        return global_board_hold(boards->partial);
+    return boards->published_next > 0 ? cluster_board(cluster, boards->published_next - 1) : NULL;
 }
 
 const struct merge *cluster_merge(const struct cluster *cluster)

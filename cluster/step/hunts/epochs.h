@@ -20,13 +20,16 @@ struct range_replica;
 
 struct epoch_boards {
     struct merge *merge; /* NULL until the settings are known */
-    uint64_t published_epoch;
-    bool published_any;
-    uint64_t partial_epoch; /* the last epoch published as partial */
-    uint64_t complete_next; /* the epoch after the last one published as complete; 0: none */
-    size_t work;            /* since the last tick, in the units of global_build_step() */
-    bool merging;           /* a board is unfinished */
-    bool deferring;         /* see epochs_defer_applying() */
+    /* The epochs after the newest complete one, and after the newest of those that had a board to
+     * publish; 0: none. */
+    uint64_t complete_next, published_next;
+    struct global_board *partial;       /* published since then; NULL: none */
+    struct global_build *partial_build; /* its successor; NULL: none in progress */
+    uint64_t partial_epoch;             /* of the last such build */
+    uint32_t partial_missing;           /* the number of ranges that it lacked */
+    size_t work;    /* since the last tick, in the units of global_build_step() */
+    bool merging;   /* the board of a covered epoch is unfinished */
+    bool deferring; /* see epochs_defer_applying() */
 };
 
 MUST_USE enum status epochs_begin(struct cluster *cluster);

@@ -25,6 +25,9 @@
  * reaches them before they learn that the epoch's last entry is committed. */
 #define REPLICA_PUSH_BYTES_MAX ((size_t)64 << 10)
 
+/* How long such a node then waits for its own replica before it pulls the summary. */
+#define ANNOUNCED_WAIT_MS 1000
+
 static bool sends_deltas(const struct cluster *cluster)
 {
     return cluster_level(cluster) >= LEVEL_SUMMARY_DIGESTS;
@@ -99,8 +102,8 @@ void exchange_closed(struct cluster *cluster, const struct range_replica *local,
 {
     for (uint32_t i = 0; i < applied->summary_count; i++) {
         struct summary *summary = applied->summaries[i];
-        if (cluster->exchange.announced[summary->range].next == summary->through + 1 &&
-            cluster->exchange.announced[summary->range].digest != summary->digest)
+        const struct exchange_announced *announced = &cluster->exchange.announced[summary->range];
+        if (announced->next == summary->through + 1 && announced->digest != summary->digest)
             settle_diverged(cluster, summary->range, summary->from);
         if (group_leads(local->replica.group))
             push(cluster, summary);
@@ -190,13 +193,17 @@ bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch)
     return ask(cluster, whom_to_ask(cluster, range), range, epoch);
 }
 
-/* Returns true if the local replica is about to close the epoch, and only waits for its turn. */
+/* Returns true if the local replica is about to close the epoch. A pull would then only add to the
+ * load that delays it. */
 static bool closes_soon(const struct cluster *cluster, uint32_t range, uint64_t epoch)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
-    return epochs_defer_applying(cluster) && local != NULL && local->state != NULL &&
-           range_state_open_epoch(local->state) == epoch &&
-           group_has_committed(local->replica.group);
+    if (local == NULL || local->state == NULL || range_state_open_epoch(local->state) != epoch)
+        return false;
+    const struct exchange_announced *announced = &cluster->exchange.announced[range];
+    return (epochs_defer_applying(cluster) && group_has_committed(local->replica.group)) ||
+           (announced->next > epoch &&
+            cluster_now_ms(cluster) - announced->at_ms < ANNOUNCED_WAIT_MS);
 }
 
 /* Finds the epochs whose pushes should have arrived by now. Returns false if there are none. */
@@ -363,8 +370,10 @@ static void miss_base(struct cluster *cluster, uint64_t node, const struct summa
 {
     const struct range_replica *local = cluster_range_replica(cluster, preview->range);
     if (preview->base_epoch == preview->through && local != NULL && local->state != NULL) {
-        cluster->exchange.announced[preview->range].next = preview->through + 1;
-        cluster->exchange.announced[preview->range].digest = preview->digest;
+        cluster->exchange.announced[preview->range] =
+            (struct exchange_announced){.next = preview->through + 1,
+                                        .digest = preview->digest,
+                                        .at_ms = cluster_now_ms(cluster)};
     } else if (can_be_over(cluster, preview->through) && cluster_has_capacity(cluster)) {
         (void)ask(cluster, node, preview->range, preview->through);
     }

@@ -27,9 +27,10 @@ struct exchange {
     bool any_local;
     uint64_t unsettled;
     /* By range: the last summary that was announced before the local replica had closed it. */
-    struct {
+    struct exchange_announced {
         uint64_t next; /* the epoch after it; 0: none */
         uint64_t digest;
+        uint64_t at_ms;
     } announced[RANGES_MAX];
 };
 
