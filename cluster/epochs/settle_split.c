@@ -48,9 +48,9 @@ static void lay_out(const struct settlement *whole, struct settlement *shares)
 struct settlement *settlement_split(const struct settlement *whole)
 {
     struct settlement *shares =
-        malloc(whole->ranges * sizeof *shares + whole->winner_count * sizeof *whole->winners +
-               whole->awarded_count * sizeof *whole->awarded +
-               whole->reaction_count * (sizeof *whole->reactions + sizeof(uint32_t)));
+        calloc(1, whole->ranges * sizeof *shares + whole->winner_count * sizeof *whole->winners +
+                      whole->awarded_count * sizeof *whole->awarded +
+                      whole->reaction_count * (sizeof *whole->reactions + sizeof(uint32_t)));
     if (shares == NULL)
         return NULL;
     count_items(whole, shares);
