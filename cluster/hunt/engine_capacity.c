@@ -8,8 +8,6 @@ void engine_raise_capacity(struct engine *engine, uint32_t players_max, uint32_t
     CHECK(players_max >= engine->config.players_max);
     CHECK(receipts_max >= engine->config.receipts_max);
     CHECK(players_max < UINT32_MAX / RECEIVED_PER_PLAYER);
-    if (players_max > engine->config.players_max)
-        engine_rank_forget(engine->ranks); /* it is sized for the old capacity */
     engine->config.players_max = players_max;
     engine->config.receipts_max = receipts_max;
     players_raise_capacity(&engine->players, players_max);

@@ -150,8 +150,8 @@ static void every_player_can_find_fifty_treasures_after_a_raise(void **state)
 
     stage_raise(&stage, PLAYERS);
     for (uint32_t i = 0; i < TREASURES; i++) {
-        for (uint8_t player = 0; player < PLAYERS; player++)
-            assert_int_equal(stage_click(&stage, player, i + 1, 1000 * (int32_t)i).outcome,
+        for (uint32_t player = 0; player < PLAYERS; player++)
+            assert_int_equal(stage_click(&stage, (uint8_t)player, i + 1, 1000 * (int32_t)i).outcome,
                              OUTCOME_FOUND);
     }
     assert_usage(stage.engine, RESOURCE_PLAYERS, PLAYERS, 212);
