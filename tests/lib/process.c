@@ -57,7 +57,6 @@ const char *process_path(const struct process *process, const char *name)
 
 void process_init(struct process *process)
 {
-    /* Memory is reserved for players_max players, and sanitizers touch all of it. */
     process_init_as(process, "n1", "{ found: true, ranges: 8, epoch_ms: 200, players_max: 50000 }");
 }
 

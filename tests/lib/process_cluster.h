@@ -19,8 +19,7 @@
 #define CLUSTER_RANGES    8
 #define CLUSTER_PEER_PORT 7900
 
-/* The founder's settings. Each of a range's three replicas reserves memory for its share of
- * players_max, and sanitizers touch all of it. */
+/* The founder's settings. */
 #define CLUSTER_FOUNDS "{ found: true, ranges: 8, epoch_ms: 400, players_max: 20000 }"
 
 struct nodes {

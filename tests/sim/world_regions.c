@@ -43,17 +43,20 @@ uint64_t regions_extend_us(const struct world *world, uint64_t base_us, uint32_t
     return base_us + UINT64_C(1000) * timeouts_extend(&longest, 0, round_trips);
 }
 
-/* With 0, the nodes' configured value applies. */
+/* With 0, the nodes' configured value applies. `players_max` rises too, so that ranges log it. */
 static void change(struct world *world, struct node *node)
 {
     struct world_regions *regions = &world->regions;
     const uint32_t drawn_ms =
         (uint32_t)rng_between(&regions->rng, regions->longest_ms, ROUND_TRIP_MS_MAX);
     const uint32_t ms = rng_chance(&regions->rng, 1, 3) ? 0 : drawn_ms;
+    const uint32_t players_max = cluster_live_settings(node->core)->players_max + 1000;
     const struct cluster_event event = {
         .kind = EVENT_SETTINGS,
         .settings_command = {.token = ++world->next_token,
-                             .change = {.which = SETTING_ROUND_TRIP, .values.round_trip_ms = ms}},
+                             .change = {.which = SETTING_ROUND_TRIP | SETTING_PLAYERS_MAX,
+                                        .values = {.players_max = players_max,
+                                                   .round_trip_ms = ms}}},
     };
     world_trace(world, "n%u: set round_trip_ms to %u", node->number + 1, ms);
     node_event(world, node, &event);
