@@ -23,6 +23,7 @@ T = TypeVar("T")
 PATIENCE_S = 180
 LOOK_S = 0.15  # added to the rig's pause, because polling large clusters costs CPU time
 NODES_MAX = 64
+JOINING_MAX = 8  # more nodes that start at once would starve each other on two cores
 
 
 class Member(GuardedNode):
@@ -117,7 +118,8 @@ class Fleet:
         """Returns when the cluster is balanced."""
         if not self.nodes:
             self.start([self.new_member(found=True)])
-        self.start([self.new_member(join=[self.first.advertised]) for _ in range(size - len(self.nodes))])
+        while missing := min(size - len(self.nodes), JOINING_MAX):
+            self.start([self.new_member(join=[self.first.advertised]) for _ in range(missing)])
         self.wait_balanced()
 
     def wait(self, what: str, condition: Callable[[], T], seconds: float = PATIENCE_S) -> T:

@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TypeVar
 
+import bench
 from node import Failure
 from rows import Row
 
@@ -32,6 +33,7 @@ class Run:
     def figure(self, title: str, value: float, unit: str = "", at_most: float | None = None, digits: int = 0) -> None:
         row = Row(title.strip(), title, unit, None if at_most is None else ("<=", at_most), digits=digits)
         row.values.append(value)
+        bench.say(f"  {row.key}: {bench.cells(row)[1]}")
         self.rows.append(row)
 
     def fail(self, name: str) -> None:
