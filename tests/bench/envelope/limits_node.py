@@ -1,16 +1,17 @@
 """A node whose `limits` section has the largest values, used as far as this machine allows."""
 
 import asyncio
+import signal
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
 
 from crowd.link import Link, ask_once, bearer, request
 from crowd.player import stream
 from envelope.boards import agreed_board
 from envelope.fleet import Fleet, Member
-from envelope.meter import Claims
-from envelope.players import claim_text, line_hunt, submit
+from envelope.players import ACTIONS_PER_REQUEST, claim_text, line_hunt, submit
 from envelope.run import Run, require
 from guarded import X
 from node import HUNT
@@ -20,6 +21,7 @@ HEADER_BYTES = 65000
 LARGEST = {"limits.body_bytes": BODY_BYTES, "limits.header_bytes": HEADER_BYTES, "limits.connections": 1000000,
            "limits.waiting_actions": 1000000, "disk.snapshot_bytes": 1 << 30}
 ADDRESSES = 250
+HELD_S = 3  # how long a node holds claims without a leader
 OWN_CONNECTIONS = 10  # left free for the benchmark's other requests
 
 
@@ -82,14 +84,21 @@ def readers(run: Run) -> None:
 
 
 def waiting_actions(run: Run) -> None:
-    """A closed loop of full requests."""
-    actions, most = run.size(20000, 1000000), 0.0
-    with largest(run, 3) as fleet:
-        with Claims([fleet.first], 0, run.size(1, 10), batch=1000, connections=actions // 1000,
-                    players=actions) as claims:
-            while claims.process.poll() is None:
-                most = max(most, fleet.first.metric("cairn_actions_waiting"))
-                time.sleep(0.1)
-            claims.report(60)
-        agreed_board(fleet)
-    run.figure(f"most actions in flight, of {actions} offered at once", most)
+    """Claims pile up at a node while the other two are stopped, and are all judged afterwards."""
+    actions, most = run.size(5000, 100000), 0.0
+    with largest(run, 3) as fleet, ThreadPoolExecutor(actions // ACTIONS_PER_REQUEST) as senders:
+        node, *others = fleet.nodes
+        requests = [[claim_text(begin + one, 1, 0) for one in range(ACTIONS_PER_REQUEST)]
+                    for begin in range(0, actions, ACTIONS_PER_REQUEST)]
+        for other in others:
+            other.process.send_signal(signal.SIGSTOP)
+        responses = senders.map(lambda claims: submit(fleet, node, HUNT, claims), requests)
+        until = time.monotonic() + HELD_S
+        while most < actions and time.monotonic() < until:
+            most = max(most, node.metric("cairn_actions_waiting"))
+            time.sleep(0.1)
+        for other in others:
+            other.process.send_signal(signal.SIGCONT)
+        require(sum(text.count('"found"') for text in responses) == actions, "not every claim found its treasure")
+        require(agreed_board(fleet)["players"] == actions, "the board lacks players")
+    run.figure(f"most actions in flight, of {actions} sent at once", most)
