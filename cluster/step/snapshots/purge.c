@@ -30,6 +30,16 @@ void purge_note(struct local_replica *replica, uint64_t epoch)
     purge->first_stale = epoch < purge->first_stale ? epoch : purge->first_stale;
 }
 
+/* Returns true if a deletion that an earlier step admitted is not applied yet. Admitting more while
+ * the log is slow would make them commit together. */
+static bool awaits_deletion(const struct cluster *cluster)
+{
+    const struct range_replica *last = cluster_range_replica(cluster, cluster->purges.last_range);
+    return cluster->purges.last_us != cluster->now.monotonic_us && last != NULL &&
+           group_leads(last->replica.group) &&
+           last->logged.settle_run.index > group_applied(last->replica.group);
+}
+
 bool purge_admit_settlement(struct cluster *cluster, const struct range_replica *local,
                             uint64_t through)
 {
@@ -37,8 +47,10 @@ bool purge_admit_settlement(struct cluster *cluster, const struct range_replica 
     const uint64_t now_us = cluster->now.monotonic_us, burst_us = PURGE_BURST_MS * UINT64_C(1000);
     if (!range_purge_deletes_hunt(local->state, through))
         return true;
-    if (now_us < purges->paced_us)
+    if (now_us < purges->paced_us || awaits_deletion(cluster))
         return false;
+    purges->last_range = local->replica.number;
+    purges->last_us = now_us;
     if (now_us - purges->paced_us > burst_us)
         purges->paced_us = now_us - burst_us;
     const uint64_t players = engine_players(range_state_engine(local->state));
