@@ -37,7 +37,7 @@ void engine_rank_forget(struct engine_rank *ranks)
     rank_index_fini(&ranks->ranks);
     free(ranks->moved);
     free(ranks->moved_bits);
-    *ranks = (struct engine_rank){0};
+    memset(ranks, 0, sizeof *ranks);
 }
 
 void engine_rank_free(struct engine_rank *ranks)
