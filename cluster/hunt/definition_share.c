@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 
 /* The value that is derived from an interned encoding. */
-struct decoded {
+struct decoded_definition {
     struct definition *definition;
     struct definition *resumed; /* a reference to its last resumed form; NULL: none */
     uint64_t resumed_ms;
@@ -13,7 +13,7 @@ struct decoded {
 
 static void free_decoded(void *derived)
 {
-    struct decoded *decoded = derived;
+    struct decoded_definition *decoded = derived;
     decoded->definition->interned = NULL;
     definition_free(decoded->definition);
     definition_free(decoded->resumed);
@@ -24,7 +24,7 @@ static enum status decode_once(const void *encoding, size_t size)
 {
     if (*intern_derived(encoding) != NULL)
         return STATUS_OK;
-    struct decoded *decoded = calloc(1, sizeof *decoded);
+    struct decoded_definition *decoded = calloc(1, sizeof *decoded);
     if (decoded == NULL)
         return STATUS_NO_MEMORY;
     const enum status status = definition_decode(&decoded->definition, encoding, size);
@@ -50,7 +50,7 @@ enum status definition_decode_shared(struct intern_pool *pool, struct definition
         intern_release(encoding);
         return status;
     }
-    const struct decoded *decoded = *intern_derived(encoding);
+    const struct decoded_definition *decoded = *intern_derived(encoding);
     *ret_definition = decoded->definition;
     return STATUS_OK;
 }
@@ -77,7 +77,7 @@ struct definition *definition_resumed_shared(struct intern_pool *pool,
     /* Without a shift the result would be the definition, which must not refer to itself. */
     if (pool == NULL || definition->paused_at_ms == 0)
         return definition_resumed(definition, start_ms);
-    struct decoded *decoded = *intern_derived(definition->interned);
+    struct decoded_definition *decoded = *intern_derived(definition->interned);
     if (decoded->resumed == NULL || decoded->resumed_ms != start_ms) {
         definition_free(decoded->resumed);
         decoded->resumed = share(pool, definition_resumed(definition, start_ms));

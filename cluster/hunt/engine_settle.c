@@ -166,7 +166,7 @@ static void take_awarded(struct engine *engine, const struct engine_awarded *awa
         engine->tally.ignored++;
         return;
     }
-    struct treasure_awards *awards = hunt_state_modify_awards(hunt, awarded->treasure);
+    struct settled_awards *awards = hunt_state_modify_awards(hunt, awarded->treasure);
     awards->awarded = awarded->awarded;
     if (awarded->returned > awards->returned)
         awards->returned = awarded->returned;

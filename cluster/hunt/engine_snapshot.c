@@ -165,7 +165,7 @@ void engine_put_hunt(const struct engine *engine, uint16_t hunt, struct writer *
         put_counted(writer, known->emoji[i].text, known->emoji[i].length);
     put_u16(writer, known->names_count);
     for (uint16_t i = 0; i < known->names_count; i++) {
-        const struct treasure_awards *awards = hunt_state_awards(known, i);
+        const struct settled_awards *awards = hunt_state_awards(known, i);
         put_string(writer, hunt_state_name(known, i)->text);
         put_u32(writer, awards->awarded);
         if (engine->rules >= LEVEL_CORRECTIONS)

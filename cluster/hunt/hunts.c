@@ -269,7 +269,7 @@ static bool take_name(struct reader *reader, struct name *name)
 static void take_awards(struct hunt_state *hunt, uint16_t number, struct reader *reader,
                         uint32_t rules)
 {
-    struct treasure_awards awards = {.awarded = take_u32(reader)};
+    struct settled_awards awards = {.awarded = take_u32(reader)};
     awards.returned = rules >= LEVEL_CORRECTIONS ? take_u32(reader) : 0;
     awards.chain.first = take_u32(reader);
     awards.chain.last = take_u32(reader);
@@ -374,7 +374,7 @@ uint32_t hunt_state_supply(const struct hunt_state *hunt, uint16_t number)
 
 uint32_t hunt_state_left(const struct hunt_state *hunt, uint16_t number)
 {
-    const struct treasure_awards *awards = hunt_state_awards(hunt, number);
+    const struct settled_awards *awards = hunt_state_awards(hunt, number);
     const uint64_t given = (uint64_t)hunt_state_supply(hunt, number) + awards->returned;
     return given > awards->awarded ? (uint32_t)(given - awards->awarded) : 0;
 }
@@ -386,18 +386,18 @@ uint64_t hunt_state_first_epoch(const struct hunt_state *hunt, uint16_t number)
     return hunt->facts[number].first_epoch_plus_1 - 1;
 }
 
-const struct treasure_awards *hunt_state_awards(const struct hunt_state *hunt, uint16_t number)
+const struct settled_awards *hunt_state_awards(const struct hunt_state *hunt, uint16_t number)
 {
-    static const struct treasure_awards none;
+    static const struct settled_awards none;
     return number < hunt->awards_count ? &hunt->awards[number] : &none;
 }
 
-struct treasure_awards *hunt_state_modify_awards(struct hunt_state *hunt, uint16_t number)
+struct settled_awards *hunt_state_modify_awards(struct hunt_state *hunt, uint16_t number)
 {
     CHECK(number < TREASURE_NUMBERS_MAX);
     if (number >= hunt->awards_count) {
         const uint16_t count = (uint16_t)(number + 1);
-        struct treasure_awards *awards = realloc(hunt->awards, count * sizeof *awards);
+        struct settled_awards *awards = realloc(hunt->awards, count * sizeof *awards);
         CHECK(awards != NULL);
         memset(&awards[hunt->awards_count], 0,
                (size_t)(count - hunt->awards_count) * sizeof *awards);

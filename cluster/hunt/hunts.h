@@ -30,7 +30,7 @@ struct treasure_facts {
 };
 
 /* The settled awards of one limited treasure. */
-struct treasure_awards {
+struct settled_awards {
     uint32_t awarded;         /* cluster-wide, in settled epochs */
     uint32_t returned;        /* of these, voided since */
     struct award_chain chain; /* those of this range */
@@ -56,7 +56,7 @@ struct hunt_state {
     uint16_t names_count;  /* of `facts`; numbers below this may have a name */
     uint16_t awards_count; /* of `awards`; higher numbers have none */
     const struct treasure_facts *facts;
-    struct treasure_awards *awards;
+    struct settled_awards *awards;
 
     /* The storage of the names: a block for each version that added any, so addresses are stable.
      */
@@ -120,7 +120,7 @@ uint64_t hunt_state_first_epoch(const struct hunt_state *hunt, uint16_t number);
 
 /* Both pointers are valid until the next hunt_state_modify_awards(). That aborts if out of memory,
  * because a replica that cannot apply its log must stop. */
-const struct treasure_awards *hunt_state_awards(const struct hunt_state *hunt, uint16_t number);
-struct treasure_awards *hunt_state_modify_awards(struct hunt_state *hunt, uint16_t number);
+const struct settled_awards *hunt_state_awards(const struct hunt_state *hunt, uint16_t number);
+struct settled_awards *hunt_state_modify_awards(struct hunt_state *hunt, uint16_t number);
 
 #endif
