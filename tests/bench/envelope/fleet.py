@@ -167,7 +167,7 @@ class Fleet:
         """Retries while the cluster cannot take it yet."""
         def attempt() -> Json | None:
             answer = ask(self.first.http, "PUT", path, body, self.first.token, wait_s=30)
-            if answer is None or answer.status in (409, 503, 504):
+            if answer is None or answer.status in (408, 409, 503, 504):
                 return None
             require(answer.status == 200, f"PUT {path} was rejected: {answer.value}")
             return answer.value

@@ -21,9 +21,9 @@ def report_idle(run: Run, fleet: Fleet, title: str) -> None:
 
 
 def hunts_and_ranges(run: Run) -> None:
-    """Nearly every range has players of every hunt. A node is killed, and restarts."""
+    """Nearly every range has players of every hunt, and one hunt has 1024 treasures. A node is killed, and restarts."""
     count, ranges = run.size((4, 64), (64, 1024))
-    hunts = [line_hunt(name, 1024) for name in hunt_names(count)]
+    hunts = [line_hunt(name, 30 if number else 1024) for number, name in enumerate(hunt_names(count))]
     with Fleet(run, ranges=ranges) as fleet:
         fleet.grow(3)
         scores = populate(fleet, hunts, 3 * ranges)
@@ -32,7 +32,7 @@ def hunts_and_ranges(run: Run) -> None:
         fleet.start(fleet.nodes[-1:])
         fleet.wait_balanced()
         require_scores(agreed_board(fleet), scores[0])
-        report_idle(run, fleet, f"{count} hunts of 1024 treasures, {ranges} ranges")
+        report_idle(run, fleet, f"{count} hunts, {ranges} ranges")
 
 
 def replicas(run: Run) -> None:

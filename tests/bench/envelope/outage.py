@@ -49,7 +49,7 @@ def judge(fleet: Fleet, history: list[Json]) -> Findings:
 
 def zone(run: Run) -> None:
     """The outage outlasts replace_after_ms, so replicas are also rebuilt elsewhere, and move back."""
-    size, ranges, rate, replace_after_s = run.size((9, 12, 100, 3), (64, 64, 300, 15))
+    size, ranges, rate, replace_after_s = run.size((10, 10, 100, 3), (64, 64, 300, 15))
     with Fleet(run, ZONES, ranges=ranges, epoch_ms=run.size(1000, 5000),
                replace_after_ms=1000 * replace_after_s) as fleet:
         fleet.grow(size)
