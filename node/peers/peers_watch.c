@@ -24,6 +24,10 @@
 /* Upper limit of the acknowledgement timeout. */
 #define ACK_TIMEOUT_MS_MAX 4000
 
+/* Round trips until a new connection has carried ENVELOPE_BODY_MAX and the acknowledgement, with
+ * one retransmission. */
+#define ACK_TRIPS 12
+
 void peers_hang_up(struct link *link)
 {
     peer_conn_close(link->conn);
@@ -76,10 +80,11 @@ static void dial(struct peers *peers, struct link *link, uint64_t now_ms)
     link->dial_ms = now_ms + REDIAL_MS_MAX; /* retry if out of memory */
 }
 
-/* One round trip for the acknowledgement, and two for a retransmission. */
+/* A message is acknowledged only as a whole. Replacing a connection that is still in TCP's slow
+ * start would restart that, so a large message would never arrive. */
 static uint64_t ack_timeout_ms(const struct link *link)
 {
-    return link->patience_ms + timeouts_extend(&link->peers->timeouts, 0, 3);
+    return link->patience_ms + timeouts_extend(&link->peers->timeouts, 0, ACK_TRIPS);
 }
 
 static void extend_ack_timeout(struct link *link)
