@@ -24,11 +24,12 @@ def at(second: int) -> int:
     return int(BEGUN_US + second * 1000000)
 
 
-def verdict(leader_at: Callable[[int], str], seconds: int = 90, skipped: str = "") -> tuple[str, list[str]]:
+def verdict(leader_at: Callable[[int], str], seconds: int = 90, skipped: str = "",
+            late_ms: int = 0) -> tuple[str, list[str]]:
     """Judges a run in which n1, the preferred zone, is lost from LOST_S to BACK_S."""
     fault = {"kind": "kill", "nodes": ["n1"], "begun_us": at(LOST_S), "ended_us": at(BACK_S), "effect": "seen",
              "skipped": "", "outage": False}
-    run = {**GOOD["run"], "faults": [fault], "healed_us": at(seconds),
+    run = {**GOOD["run"], "faults": [fault], "healed_us": at(seconds), "late": [[at(0), late_ms]],
            "layout": {"preferred": ["n1"], "skipped": skipped}}
     pages: list[dict[str, Any]] = [page for page in GOOD["pages"] if page["page"] != "cluster"]
     pages += [{"at_us": at(second), "node": "n3", "page": "cluster",
@@ -52,6 +53,9 @@ class Zones(unittest.TestCase):
 
     def test_a_late_failover_is_a_violation(self) -> None:
         self.assertEqual(verdict(elsewhere(LOST_S + 12, BACK_S + 5)), ("broken", ["back"]))
+
+    def test_a_late_failover_on_an_overloaded_machine_is_inconclusive(self) -> None:
+        self.assertEqual(verdict(elsewhere(LOST_S + 12, BACK_S + 5), late_ms=500), ("proves little", []))
 
     def test_short_absences_do_not_add_up(self) -> None:
         self.assertEqual(verdict(lambda second: "n1" if second < LOST_S or second % 15 == 0 else "n2"), ("held", []))

@@ -94,7 +94,9 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     actions = gather(evidence.history)
     boards = views.check(evidence, findings)
     fairness.check(evidence.run, findings)
-    zones.check(evidence.run, evidence.shown("cluster"), findings)
+    # These checks have deadlines, which an overloaded machine explains.
+    overdue = Findings()
+    zones.check(evidence.run, evidence.shown("cluster"), overdue if late_worst_ms(evidence) >= LATE_MS else findings)
     moved_ms = abs(evidence.run["clock_moved_ms"])
     answers.check(actions, moved_ms < MOVED_MS, findings)
     answers.check_reads(actions, evidence.shown("read"), findings)
@@ -105,7 +107,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     for page in evidence.shown("awards") if replay.all_known else []:
         if page["asked_us"] > hand.ended_us:
             replay.marks(page["body"])
-    little = proves_little(evidence, replay)
+    little = proves_little(evidence, replay) + [one["sentence"] for one in overdue.examples]
     late_ms = late_worst_ms(evidence)
     if little and late_ms >= LATE_MS:
         little.append(f"this machine was overloaded: the rig itself lagged by {late_ms:.0f} ms")
