@@ -13,6 +13,9 @@
 /* The interval between polls, as that of a node's streams. */
 #define PAUSE_NS 250000000
 
+/* Earlier releases reject `long_cursors`, and never return a cursor longer than this. */
+#define LISTED_CURSOR_MAX 900
+
 static volatile sig_atomic_t interrupted;
 
 static void on_interrupt(int number)
@@ -58,8 +61,9 @@ static bool show_and_advance(const struct ctl *ctl, struct ctl_answer *answer, c
     const struct timespec pause = {.tv_nsec = PAUSE_NS};
     const bool empty = json_array_size(json_object_get(answer->json, "events")) == 0;
     const bool more = json_object_get(answer->json, "more") != NULL;
-    (void)snprintf(target, CTL_TARGET_BYTES + EVENT_CURSOR_BYTES, "%s?limit=1000&cursor=%s", path,
-                   print_text(answer->json, "next_cursor"));
+    const char *cursor = print_text(answer->json, "next_cursor");
+    (void)snprintf(target, CTL_TARGET_BYTES + EVENT_CURSOR_BYTES, "%s?limit=1000&cursor=%s%s", path,
+                   cursor, strlen(cursor) > LISTED_CURSOR_MAX ? "&long_cursors=true" : "");
     const bool ok = answer->ok;
     if (ok && empty)
         json_decref(answer->json);

@@ -27,6 +27,9 @@
 /* The longest string and its NUL. It leaves 2 KiB of the 8 KiB that servers and proxies usually
  * allow for a request's head. */
 #define EVENT_CURSOR_BYTES 6144
+/* The limit for a reader that has not asked for long cursors. The cairnctl of earlier releases
+ * truncates a request target at 2 KiB. */
+#define EVENT_CURSOR_SHORT_BYTES 1900
 
 struct event_cursor {
     uint64_t cluster;

@@ -1158,7 +1158,7 @@ paths:
         **The cursor** holds the cluster ID and a timestamp up to which every range is complete. An idle range advances
         the timestamp only once per epoch, so a suffix records what has been delivered beyond it. Cutting off the
         suffix, at the second dot, redelivers those events. A cursor is valid only with the same `types`. It has under
-        900 characters with up to 64 ranges, and at most 6143 with more.
+        900 characters with up to 64 ranges. With more, it has under 1900, or at most 6143 with `long_cursors`.
 
         **Long polling and streaming.** With `wait_ms`, a request that would return an empty page waits for events. With
         `Accept: text/event-stream`, the response is an endless stream of Server-Sent Events. It starts with the hunt's
@@ -1180,6 +1180,7 @@ paths:
         - { $ref: "#/components/parameters/limit" }
         - { name: cursor, in: query, description: "The `next_cursor` of the previous page, or `latest`.", schema: { type: string } }
         - { name: wait_ms, in: query, description: How long to wait for events if the page would be empty., schema: { type: integer, minimum: 0, maximum: 60000, default: 0 } }
+        - { name: long_cursors, in: query, description: "Allows cursors of up to 6143 characters, which keep pages prompt with more than 256 ranges.", schema: { type: boolean, default: false } }
         - { name: Last-Event-ID, in: header, description: "For streams: the cursor to resume from. Overrides `cursor`.", schema: { type: string } }
         - { $ref: "#/components/parameters/accept_encoding" }
       responses:

@@ -84,7 +84,7 @@ static const struct http_route table[] = {
     {"/v1/hunts/{hunt}/events",
      .get = {routes_get_events, .access = ACCESS_EVENTS, .owner = OWNER_ALL_RANGES,
              .level = {LEVEL_EVENTS, "the event feed", .deferred = true}, .sheds = true,
-             .parameters = {"types", "limit", "cursor", "wait_ms"}}},
+             .parameters = {"types", "limit", "cursor", "wait_ms", "long_cursors"}}},
     {"/v1/hunts/{hunt}/players",
      .get = {routes_get_players, .access = ACCESS_BACKEND, .owner = OWNER_ALL_RANGES,
              .level = NEEDS_LISTS, .sheds = true, .parameters = {"limit", "cursor", "order"}}},

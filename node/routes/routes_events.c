@@ -201,17 +201,18 @@ void routes_write_hunt_state(struct json_text *text, const struct routes *routes
 
 _Static_assert(EVENT_CURSOR_BYTES <= HTTP_PARAMETER_VALUE_BYTES, "a cursor must fit into a query");
 
-/* Advances `cursor`, as far as every node can read it and a request can carry it. */
-static void advance_cursor(struct event_cursor *cursor, const struct routes *routes, bool newest,
-                           const struct events_answer *answer)
+/* Advances `cursor`, as far as every node can read it and the reader's request can carry it. */
+static void advance_cursor(struct event_cursor *cursor, const struct routes *routes,
+                           const struct events_request *wanted, const struct events_answer *answer)
 {
     const size_t head_bytes = node_config(routes->node)->limits.header_bytes;
-    struct event_page page = {.answer = answer, .newest = newest};
+    const size_t bytes_max = wanted->long_cursors ? EVENT_CURSOR_BYTES : EVENT_CURSOR_SHORT_BYTES;
+    struct event_page page = {.answer = answer, .newest = wanted->newest};
     if (cluster_level(node_cluster(routes->node)) >= LEVEL_PACKED_CURSORS &&
         head_bytes > HEAD_RESERVE_BYTES)
         page.packed_bytes_max = head_bytes - HEAD_RESERVE_BYTES;
-    if (page.packed_bytes_max > EVENT_CURSOR_BYTES)
-        page.packed_bytes_max = EVENT_CURSOR_BYTES;
+    if (page.packed_bytes_max > bytes_max)
+        page.packed_bytes_max = bytes_max;
     event_cursor_advance(cursor, &page);
 }
 
@@ -236,7 +237,7 @@ static bool routes_write_events(struct json_text *text, const struct routes *rou
     char next[EVENT_CURSOR_BYTES];
     if (hunt == NULL || !can_name_all(hunt, answer))
         return false;
-    advance_cursor(&wanted->cursor, routes, wanted->newest, answer);
+    advance_cursor(&wanted->cursor, routes, wanted, answer);
     wanted->newest = false;
     event_cursor_format(next, &wanted->cursor);
     json_text_object(text);
@@ -363,7 +364,7 @@ static bool wait_for_news(struct reading_events *reading, const struct events_an
     const uint64_t now_us = clock_monotonic_us();
     if (now_us >= reading->until_us || has_left(reading))
         return false;
-    advance_cursor(&next, reading->routes, reading->wanted.newest, answer);
+    advance_cursor(&next, reading->routes, &reading->wanted, answer);
     const bool held_back = holds_all_back(&next, answer);
     if (!held_back && (answer->count > 0 || answer->more))
         return false;
@@ -430,7 +431,8 @@ void routes_get_events(const struct call *call)
 {
     struct events_request wanted;
     uint64_t until_us;
-    if (!routes_events_request(call, &wanted) || !take_wait(call, &until_us))
+    if (!routes_events_request(call, &wanted) || !take_wait(call, &until_us) ||
+        !routes_flag_parameter(call, "long_cursors", &wanted.long_cursors))
         return;
     if (routes_wants_stream(call)) {
         routes_stream_events(call, &wanted);

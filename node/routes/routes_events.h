@@ -22,6 +22,7 @@ struct events_request {
     uint32_t types; /* a bit per event type */
     uint32_t limit;
     bool newest; /* `cursor=latest` */
+    bool long_cursors;
     struct event_cursor cursor;
 };
 

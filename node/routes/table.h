@@ -40,7 +40,7 @@ route_fn routes_get_backup, routes_get_backup_chunk, routes_note_backup;
 route_fn routes_get_description;
 route_fn routes_get_site;
 
-#define ROUTE_PARAMETERS_MAX 4
+#define ROUTE_PARAMETERS_MAX 5
 
 /* The default limit on a body. The longest valid one, with every character escaped, is 4 KiB. */
 #define ROUTE_BODY_BYTES ((size_t)8 << 10)

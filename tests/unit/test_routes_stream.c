@@ -189,13 +189,23 @@ static void a_long_poll_respects_a_later_freeze(void **state)
     hear_end(&listener);
 }
 
-static int open_wide_harbour(void **state)
+static int open_harbour_of(void **state, uint32_t ranges)
 {
-    stage_ranges = 4 * EVENT_CURSOR_LISTED_MAX;
+    stage_ranges = ranges;
     const int failed = open_harbour(state);
     stage_ranges = STAGE_RANGES;
     ((struct stage *)*state)->node.config.limits.header_bytes = 8192;
     return failed;
+}
+
+static int open_wide_harbour(void **state)
+{
+    return open_harbour_of(state, 4 * EVENT_CURSOR_LISTED_MAX);
+}
+
+static int open_widest_harbour(void **state)
+{
+    return open_harbour_of(state, RANGES_MAX);
 }
 
 static int open_wide_harbour_unpacked(void **state)
@@ -207,7 +217,7 @@ static int open_wide_harbour_unpacked(void **state)
     return failed;
 }
 
-#define FINDERS 300
+#define FINDERS 900
 
 /* Each of FINDERS players finds the treasure at `x`, all within one epoch. */
 static void find_in_many_ranges(struct stage *stage, unsigned seq, int x)
@@ -229,11 +239,11 @@ static void find_in_many_ranges(struct stage *stage, unsigned seq, int x)
 }
 
 /* Reads a page and replaces the cursor. Counts each player's events. Returns their total. */
-static size_t read_finds(struct stage *stage, char cursor[EVENT_CURSOR_BYTES],
+static size_t read_finds(struct stage *stage, char cursor[EVENT_CURSOR_BYTES], const char *more,
                          unsigned seen[FINDERS])
 {
     char path[EVENT_CURSOR_BYTES + 100];
-    (void)snprintf(path, sizeof path, EVENTS "?limit=70&cursor=%s", cursor);
+    (void)snprintf(path, sizeof path, EVENTS "?limit=70&cursor=%s%s", cursor, more);
     json_t *page = get_json(stage, path);
     const json_t *events = json_object_get(page, "events");
     const size_t count = json_array_size(events);
@@ -255,10 +265,10 @@ static void pages_of_many_ranges_do_not_wait_for_the_epoch(void **state)
         stage_turn(stage);
     const uint64_t epoch = stage->node.now.physical_us / epoch_us;
     find_in_many_ranges(stage, 1, 0);
-    assert_int_equal(read_finds(stage, cursor, skipped), 70);
-    assert_int_equal(read_finds(stage, cursor, skipped), 0);
+    assert_int_equal(read_finds(stage, cursor, "", skipped), 70);
+    assert_int_equal(read_finds(stage, cursor, "", skipped), 0);
     find_in_many_ranges(stage, 2, 100);
-    while (read_finds(stage, cursor, seen) > 0)
+    while (read_finds(stage, cursor, "", seen) > 0)
         continue;
     for (unsigned i = 0; i < FINDERS; i++)
         assert_int_equal(seen[i], 1);
@@ -271,6 +281,30 @@ static void pages_of_many_ranges_do_not_wait_for_the_epoch(void **state)
     hear_until(&listener, PLAYER);
     assert_null(strstr(listener.text, "\"mast\""));
     assert_int_equal(close(listener.fd), 0);
+}
+
+static void cursors_stay_short_unless_the_reader_allows_long_ones(void **state)
+{
+    struct stage *stage = *state;
+    char cursor[EVENT_CURSOR_BYTES] = "latest";
+    unsigned seen[FINDERS] = {0};
+    size_t total = 0;
+    const uint64_t epoch_us = STAGE_EPOCH_MS * UINT64_C(1000);
+    while (stage->node.now.physical_us % epoch_us >= STEP_US)
+        stage_turn(stage);
+    const uint64_t epoch = stage->node.now.physical_us / epoch_us;
+    assert_int_equal(read_finds(stage, cursor, "", seen), 0);
+    find_in_many_ranges(stage, 1, 0);
+    for (size_t count = 1; count > 0; total += count) {
+        count = read_finds(stage, cursor, "", seen);
+        assert_in_range(strlen(cursor), 1, EVENT_CURSOR_SHORT_BYTES - 1);
+    }
+    assert_in_range(total, 4 * EVENT_CURSOR_LISTED_MAX, FINDERS - 1);
+    while (read_finds(stage, cursor, "&long_cursors=true", seen) > 0)
+        continue;
+    for (unsigned i = 0; i < FINDERS; i++)
+        assert_int_equal(seen[i], 1);
+    assert_int_equal(stage->node.now.physical_us / epoch_us, epoch);
 }
 
 /* Makes a find that the cursor has no capacity for, because too many other ranges are past its
@@ -396,6 +430,8 @@ int main(void)
                                         open_wide_harbour_unpacked, close_stage),
         cmocka_unit_test_setup_teardown(pages_of_many_ranges_do_not_wait_for_the_epoch,
                                         open_wide_harbour, close_stage),
+        cmocka_unit_test_setup_teardown(cursors_stay_short_unless_the_reader_allows_long_ones,
+                                        open_widest_harbour, close_stage),
         IN_HARBOUR(a_disconnect_ends_the_long_poll),
         IN_HARBOUR(readers_are_limited),
         IN_HARBOUR(what_is_wrong_is_refused),
