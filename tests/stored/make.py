@@ -204,6 +204,9 @@ def play_everything(node, level):
     if level >= 8:
         put(node, "party", PRIZES.replace("hunt: prizes", "hunt: party\nlisted: false"))
         more += ["/v1/hunts/party/info", "/v1/hunts/land/info", "/v1/hunts publicly"]
+    if level >= 9:
+        park.succeed(node, "PATCH", "/v1/cluster/settings", players_max=3000, round_trip_ms=60)
+        more.append("/v1/cluster/settings")
     for edition in range(1, 13):
         put(node, "land", LAND.replace(
             "shown: true", "shown: true, hint: %s" % ("where edition %d begins " % edition * 8)))
