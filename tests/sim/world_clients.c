@@ -355,7 +355,8 @@ static struct node *system_leader_of(struct world *world, struct node *asked)
 static void put_hunt(struct world *world, struct played_hunt *hunt)
 {
     struct node *node = system_leader_of(world, any_node(world));
-    hunt->put_us = world->now_us + 2 * PATIENCE_US;
+    /* An organiser who gave up before a rollout can finish would upload for ever. */
+    hunt->put_us = world->now_us + regions_extend_us(world, 2 * PATIENCE_US, 24);
     if (node->core == NULL || faults_paused(world, node))
         return;
     hunt->put_waits = true;
