@@ -69,14 +69,14 @@ static unsigned record_parts(unsigned kind, uint32_t rules)
         return rules >= LEVEL_TOKENS ? HAS_BODY : 0;
     case RECORD_JOIN_QUOTA:
         return rules >= LEVEL_TOKENS ? HAS_HUNT | HAS_BODY : 0;
+    case RECORD_CAPACITY:
+        return rules >= LEVEL_CAPACITY ? HAS_BODY : 0;
     case RECORD_OWN_NAME:
         return rules >= LEVEL_FAIR_PLAY ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
     case RECORD_JOIN_COUNTS:
         return rules >= LEVEL_JOIN_CONTROL ? HAS_HUNT | HAS_BODY : 0;
     case RECORD_SETTINGS:
         return rules >= LEVEL_SETTINGS ? HAS_BODY : 0;
-    case RECORD_CAPACITY:
-        return rules >= LEVEL_CAPACITY ? HAS_BODY : 0;
     case RECORD_BAN_JOINED:
         return rules >= LEVEL_JOIN_CONTROL ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
     default:

@@ -45,6 +45,11 @@ def poll(node, hunt, one, who="publicly"):
     return get(node, "/v1/hunts/%s/players/%s%s" % (hunt, one, POLL), who)
 
 
+def instance(node, one):
+    """A node omits `info` until it knows that the hunt is active, and `instance` while it may be behind."""
+    return contract.wait_until("the instance", lambda: poll(node, "club", one).get("info", {}).get("instance"))
+
+
 def neighbours(node, hunt, one, who="publicly"):
     return poll(node, hunt, one, who).get("neighbours", {"players": 0, "entries": []})
 
@@ -118,12 +123,12 @@ def tokens_bans_and_erasure_hold(node):
         listed(node, "club", own["player"], who)))
     assert "ccc" not in [entry.get("name") for entry in neighbours(node, "club", own["player"], who)["entries"]]
 
-    first = poll(node, "club", own["player"], who)["info"]["instance"]
+    first = instance(node, own["player"])
     park.succeed(node, "DELETE", "/v1/hunts/club")
     contract.wait_until("the deletion", lambda: why(own)[0] == 404)
     put(node, "club", club)
     contract.wait_until("the other hunt", lambda: why(own) == (401, "other_hunt"))
-    assert poll(node, "club", own["player"])["info"]["instance"] != first
+    assert instance(node, own["player"]) != first
     assert listed(node, "club", own["player"]) == []
 
 

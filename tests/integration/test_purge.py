@@ -100,7 +100,7 @@ class Node(contract.Node):
         self.process.stdout.close()
 
     def start(self):
-        self.process = subprocess.Popen(self.process.args, stdout=subprocess.PIPE, stderr=self.said)
+        self.launch()
         self.__enter__()
 
     def has_logged(self, text):

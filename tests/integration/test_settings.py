@@ -5,7 +5,6 @@ a restore."""
 import contextlib
 import json
 import os
-import subprocess
 import sys
 import tempfile
 
@@ -34,14 +33,6 @@ def await_settings(nodes, **live):
     contract.wait_until(str(live), lambda: all(settings(node) == {**FIXED, **live} for node in nodes))
 
 
-def restart(node):
-    node.process.kill()
-    node.process.wait()
-    node.process.stdout.close()
-    node.process = subprocess.Popen(node.process.args, stdout=subprocess.PIPE, stderr=node.said)
-    node.__enter__()
-
-
 def log_of(node):
     with open(node.folder + "/err", encoding="utf-8") as file:
         return file.read()
@@ -67,7 +58,7 @@ def an_upgraded_cluster_can_change_them():
         assert "requires cluster level 9" in ctl(node, "set", "players_max", "2000", code=1)
         park.succeed(node, "POST", "/v1/cluster/level/raise")
         contract.wait_until("the level", lambda: park.request(node, "PATCH", SETTINGS, players_max=2000)[0] == 200)
-        restart(node)
+        node.restart()
         await_settings([node], players_max=2000, round_trip_ms=0, preferred_zone="")
 
 
@@ -97,7 +88,7 @@ def main():
 
     with Node(zone="west", cluster=", round_trip_ms: 20") as node:
         park.succeed(node, "PATCH", SETTINGS, **changed)
-        restart(node)
+        node.restart()
         await_settings([node], **changed)
         assert log_of(node).count("a setting is ignored") == 2, log_of(node)
         code, _, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % node.port, "backup", node.folder + "/backup")

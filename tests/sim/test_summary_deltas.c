@@ -269,7 +269,7 @@ static void begin_with(struct cluster_shape shape)
     for (uint16_t hunt = 0; hunt + 1U < shape.hunts; hunt++)
         play_define(&play, hunt_named(hunt));
     publish(hunt_named((uint16_t)(shape.hunts - 1)));
-    for (uint16_t hunt = 0; hunt < shape.hunts; hunt++)
+    for (uint16_t hunt = 0; hunt < (uint16_t)shape.hunts; hunt++)
         claim(hunt, 0, shape.players, PLAY_OWN);
     rig_run(&play.rig, 50);
     (void)close_epoch();
@@ -634,7 +634,7 @@ static uint32_t begin_announcing(void)
     uint32_t follower = 0;
     while (follower == rig_leader(&play.rig, 0) || !roster_holds(&play, follower, 0))
         follower++;
-    for (uint16_t hunt = 0; hunt < shape.hunts; hunt++)
+    for (uint16_t hunt = 0; hunt < (uint16_t)shape.hunts; hunt++)
         claim(hunt, 0, 1, PLAY_OWN + 1);
     return follower;
 }

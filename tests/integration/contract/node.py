@@ -41,9 +41,9 @@ class Node:
         with open(self.folder + "/n1.yaml", "w") as file:
             file.write(CONFIG % settings + more)
         self.said = open(self.folder + "/err", "wb")
-        self.start()
+        self.launch()
 
-    def start(self):
+    def launch(self):
         self.process = subprocess.Popen(
             [os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnd"),
              "--config", self.folder + "/n1.yaml"],
@@ -70,7 +70,7 @@ class Node:
         self.process.send_signal(signal.SIGKILL)
         self.process.wait()
         self.process.stdout.close()
-        self.start()
+        self.launch()
         self.__enter__()
 
     def connect(self):
