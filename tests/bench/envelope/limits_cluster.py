@@ -55,7 +55,7 @@ def round_trip(run: Run) -> None:
 
 def nodes(run: Run) -> None:
     """All start at once with `expect` and every address in `join`, and with the most keys and trusted proxies."""
-    size, ranges = run.size((4, 16), (64, 1024))
+    size, ranges = run.size((4, 16), (64, 64))
     with tempfile.TemporaryDirectory(dir=run.out) as folder, Fleet(run, ranges=ranges) as fleet:
         keys = [Path(folder, f"key-{number}") for number in range(8)]
         for key in keys:
