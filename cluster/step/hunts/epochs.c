@@ -13,7 +13,7 @@
 #define PARTIAL_AFTER_MS 1000
 
 /* The work between two ticks. Encoding a byte of a summary costs about one unit. */
-#define WORK_MAX (UINT32_C(1) << 19)
+#define WORK_MAX (UINT32_C(1) << 20)
 
 /* The wait for the next tick once that is used up. */
 #define RESUME_US 1000
