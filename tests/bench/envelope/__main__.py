@@ -1,8 +1,8 @@
 """The documented limits, measured with real nodes on loopback: 64 hunts, 1024 ranges, 64 nodes and distant zones.
 
-Without a ROW it measures all but limits, sizing and timers. --short runs the same code at small sizes: its results must
-be right, but its figures mean nothing. OUT/envelope-table.md gets the table, OUT/envelope-results.json all values, and
-OUT/envelope-logs the logs of a cluster that failed.
+Without a ROW it measures all but limits, throughput, sizing and timers. --short runs the same code at small sizes: its
+results must be right, but its figures mean nothing. OUT/envelope-table.md gets the table, OUT/envelope-results.json all
+values, and OUT/envelope-logs the logs of a cluster that failed.
 
 Exit code 1: a result was wrong, or a row could not be measured. A missed target is only reported."""
 
@@ -41,6 +41,7 @@ ALL = {
     "limits": [limits_cluster.hunts_and_ranges, limits_cluster.replicas, limits_cluster.round_trip,
                limits_cluster.nodes, limits_hunt.keys, limits_hunt.supply_and_unlock, limits_node.request_sizes,
                limits_node.connections, limits_node.readers, limits_node.waiting_actions],
+    "throughput": [ranges.throughput],
     "sizing": [sizing.measure],
     "timers": [timers.measure],
 }

@@ -1,5 +1,6 @@
-"""The cost of many ranges: CPU time per claim, and the time to rebalance."""
+"""The cost of many ranges: CPU time per claim, throughput, and the time to rebalance."""
 
+import statistics
 import time
 
 from envelope.boards import agreed_board, require_scores
@@ -28,6 +29,25 @@ def cost(run: Run) -> None:
     many_us, elections = cpu_per_claim(run, ranges, rate)
     run.figure("  ratio", many_us / few_us, at_most=1.5, digits=2)
     run.figure("  elections", elections, at_most=0)
+
+
+def throughput(run: Run) -> None:
+    """Two clusters take turns under a closed loop, so that noise affects both alike."""
+    pairs, seconds = run.size((1, 1), (5, 3))
+    loads = {"single claims": {"connections": 96, "players": 20000},
+             "batches of 100": {"connections": 12, "batch": 100, "players": 100000, "format": "protobuf+lz4"}}
+    with Fleet(run, ranges=16) as few, Fleet(run, ranges=64) as many:
+        many.places = many.places[3:]  # the first addresses are the other cluster's
+        for fleet in (few, many):
+            fleet.grow(3)
+            fleet.put_hunts([line_hunt()])
+        for name, options in loads.items():
+            ratios = []
+            for pair in range(pairs):
+                rates = {fleet: offer(fleet.live, 0, seconds, **options)["rate"]
+                         for fleet in ((few, many) if pair % 2 == 0 else (many, few))}
+                ratios.append(rates[many] / rates[few])
+            run.figure(f"throughput of {name}: ratio of 64 ranges to 16", statistics.median(ratios), digits=2)
 
 
 def grow(run: Run) -> None:
