@@ -187,6 +187,22 @@ static enum status close_record(struct load *load)
     return STATUS_IO;
 }
 
+/* A request proves that the server has accepted the connection; connect() alone does not. */
+static enum status connect_lanes(struct load *load)
+{
+    static const struct http_call call = {.method = "GET", .target = "/healthz"};
+    for (uint32_t i = 0; i < load->options->connections; i++) {
+        const struct load_lane *lane = &load->lanes[i];
+        struct http_response response;
+        http_client_wait(lane->client, &call, &response);
+        if (response.failure != HTTP_FAILURE_NONE) {
+            load_problem_answer(load->report, lane->url->text, call.target, &response);
+            return STATUS_INVALID;
+        }
+    }
+    return STATUS_OK;
+}
+
 static enum status prepare(struct load_run *run)
 {
     struct load *load = &run->load;
@@ -211,6 +227,8 @@ static enum status prepare(struct load_run *run)
         status = open_record(load);
     if (status == STATUS_OK)
         status = load_requests_init(load);
+    if (status == STATUS_OK && options->connects)
+        status = connect_lanes(load);
     return status == STATUS_OK ? watch_init(run) : status;
 }
 

@@ -47,6 +47,7 @@ struct load_options {
     enum load_format format;
     uint64_t seed;
     bool routes;        /* send each claim to the leader of its player's range */
+    bool connects;      /* open all connections before the run starts */
     bool resumes;       /* players may exist already: continue after their last seq */
     const char *record; /* file with one JSON line per action; NULL: none */
     bool shows_progress;

@@ -35,7 +35,7 @@ static const char about[] =
     "uses new players. With it, the players of the last run with that seed continue where they "
     "stopped.\n\nExit code: 0 if the run completed, 1 if it failed, 2 on a usage error.";
 
-enum { KEY_CA = 256 };
+enum { KEY_CA = 256, KEY_CONNECT_FIRST };
 
 struct load_arguments {
     struct load_options load;
@@ -64,6 +64,8 @@ static const struct argp_option choices[] = {
     {"route", 'R', NULL, 0, "Send each claim to the leader of its range", 0},
     {"connections", 'c', "N", 0, "Total connections, each with one request in flight (default 64)",
      0},
+    {"connect-first", KEY_CONNECT_FIRST, NULL, 0,
+     "Open all connections before the run starts, so that latency excludes connecting", 0},
     {"json", 'j', NULL, 0, "Print the report as JSON", 0},
     {0},
 };
@@ -164,6 +166,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case KEY_CA:
         arguments->ca_file = text;
+        return 0;
+    case KEY_CONNECT_FIRST:
+        load->connects = true;
         return 0;
     case 'R':
         load->routes = true;
