@@ -1,4 +1,4 @@
-foreach(name IN ITEMS scale versus moves envelope)
+foreach(name IN ITEMS scale versus moves envelope cores)
     cairn_python_test(unit_bench_${name} unit 60 bench/test_${name}.py)
 endforeach()
 
@@ -18,6 +18,14 @@ cairn_python_test(integration_bench_greedy integration 240 bench/greedy.py --sho
 cairn_python_test(integration_bench_envelope integration 600 bench/envelope --short all
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_envelope" NEEDS programs)
 set_property(TEST integration_bench_envelope PROPERTY RUN_SERIAL ON)
+
+# The current build stands in for the earlier release, whose optimised build would take minutes.
+cairn_python_test(integration_bench_cores integration 240 bench/cores --short --no-shares
+    --baseline "${PROJECT_BINARY_DIR}/bin"
+    --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_cores" NEEDS programs)
+cairn_python_test(integration_bench_cores_shares integration 240 bench/cores --short --shares scaling
+    --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_cores_shares" NEEDS programs)
+set_property(TEST integration_bench_cores_shares PROPERTY SKIP_REGULAR_EXPRESSION "nodes cannot be held")
 
 # Fails if memory grows without an explanation.
 cairn_bench_test(soak soak 1 --players 5000 --growth-max 2)

@@ -9,7 +9,7 @@ import time
 
 import versus
 from node import Failure, check_report, load_command, run_json
-from rivals import Etcd, Redis, RedisCluster, RedisClusterInMemory
+from rivals import Etcd, Redis, RedisCluster, RedisClusterInMemory, Valkey, ValkeyCluster
 from rows import Row
 from running import Cluster, answered_again_ms, read_record
 
@@ -57,15 +57,19 @@ ROWS = [
     Row("boundary_99", "  p99", "ms", ("<=", 500), pick=quantile_99),
     Row("redis_synced", "throughput ratio, single claims: to Redis Cluster, fsynced", "",
         (">=", 2), digits=2),
+    Row("valkey_synced", "  to Valkey Cluster, fsynced", "", (">=", 2), digits=2),
     Row("redis_memory", "  to Redis Cluster, in memory", "", (">=", 1), digits=2),
     Row("etcd", "  to etcd", "", digits=2),
     Row("redis_p50", "latency ratio at 4 000/s to Redis Cluster, fsynced: p50", "",
         ("<=", 0.5), digits=2),
     Row("redis_p99", "  p99", "", ("<=", 0.5), digits=2),
+    Row("valkey_p50", "  to Valkey Cluster, fsynced: p50", "", digits=2),
+    Row("valkey_p99", "  p99", "", digits=2),
     Row("claim_cpu", "CPU time per claim, all nodes, closed loop", "us", ("<=", 90),
         digits=0),
     Row("redis_one", "throughput ratio of one node over HTTP to one Redis, fsynced", "",
         (">=", 2.5), digits=2),
+    Row("valkey_one", "  to one Valkey, fsynced", "", digits=2),
     Row("single", "single claims over HTTP to all three", "claims/s", (">=", 8000), digits=0),
     Row("single_p99", "  p99 at 8 000 claims/s", "ms", ("<=", 50)),
     Row("batch", "100 claims per request, protobuf + LZ4", "claims/s", (">=", 100000),
@@ -90,21 +94,25 @@ class Spell:
 
     @staticmethod
     def _used(pid):
-        """All threads', in nanoseconds: the kernel's ticks are too coarse for an idle node."""
-        used = 0
+        """By thread id, in nanoseconds: the kernel's ticks are too coarse for an idle node."""
+        used = {}
         for thread in os.listdir(f"/proc/{pid}/task"):
             with open(f"/proc/{pid}/task/{thread}/schedstat", encoding="ascii") as file:
-                used += int(file.read().split()[0])
+                used[int(thread)] = int(file.read().split()[0])
         return used
 
     def seconds(self):
         return time.monotonic() - self.began
 
+    def threads_s(self):
+        """For each process, the CPU seconds by thread id. The main thread's id is the process's."""
+        return [{thread: (used - before.get(thread, 0)) / 1e9 for thread, used in self._used(pid).items()}
+                for pid, before in zip(self.pids, self.before)]
+
     def percent(self):
         """Of a core, each process."""
         seconds = self.seconds()
-        return [(self._used(pid) - before) / 1e7 / seconds
-                for pid, before in zip(self.pids, self.before)]
+        return [100 * sum(threads.values()) / seconds for threads in self.threads_s()]
 
 
 class Background:
@@ -294,24 +302,26 @@ class ClusterBench:
     def rivals(self):
         """Three nodes against clusters of others."""
         rate = self.scale["rival_rate"]
-        cairn, others = self._contest(3, (0, rate), [RedisCluster, RedisClusterInMemory, Etcd])
-        synced, memory, etcd = (others.get(versus.TITLES[kind])
-                                for kind in (RedisCluster, RedisClusterInMemory, Etcd))
-        self._compare("redis_synced", cairn, synced, 0, "rate")
+        kinds = [RedisCluster, ValkeyCluster, RedisClusterInMemory, Etcd]
+        cairn, others = self._contest(3, (0, rate), kinds)
+        redis, valkey, memory, etcd = (others.get(versus.TITLES[kind]) for kind in kinds)
+        for name, synced in (("redis", redis), ("valkey", valkey)):
+            self._compare(f"{name}_synced", cairn, synced, 0, "rate")
+            self._compare(f"{name}_p50", cairn, synced, rate, "p50_ms")
+            self._compare(f"{name}_p99", cairn, synced, rate, "p99_ms")
         self._compare("redis_memory", cairn, memory, 0, "rate")
         self._compare("etcd", cairn, etcd, 0, "rate")
-        self._compare("redis_p50", cairn, synced, rate, "p50_ms")
-        self._compare("redis_p99", cairn, synced, rate, "p99_ms")
         BY_KEY["claim_cpu"].values += [trial.cpu_us for trial in cairn.trials[0]]
         self.beside = versus.beside([cairn, *others.values()], rate)
 
     def one_rival(self):
-        """One node against one Redis."""
-        if not Redis.is_there():
-            BY_KEY["redis_one"].missing = "not installed"
-            return
-        cairn, others = self._contest(1, (0,), [Redis])
-        self._compare("redis_one", cairn, others[versus.TITLES[Redis]], 0, "rate")
+        """One node against one Redis and one Valkey."""
+        kinds = {"redis_one": Redis, "valkey_one": Valkey}
+        cairn, others = None, {}
+        if any(kind.is_there() for kind in kinds.values()):
+            cairn, others = self._contest(1, (0,), list(kinds.values()))
+        for key, kind in kinds.items():
+            self._compare(key, cairn, others.get(versus.TITLES[kind]), 0, "rate")
 
     def with_new(self, part):
         """Runs a part in a cluster of its own."""

@@ -25,6 +25,7 @@ from events import cpu_s
 from failure import Failure as CrowdFailure
 from node import HUNT, Failure, Node
 from rows import Row
+from scale import without_workers
 
 FULL = {"claims": 300, "readers": 600, "bodies": 200, "pairs": 48, "seconds": 1, "players": 20000}
 SHORT = {"claims": 5, "readers": 40, "bodies": 3, "pairs": 1, "seconds": 1, "players": 200}
@@ -93,9 +94,10 @@ def cpu_per_claim_us(node: Node, extent: dict[str, int]) -> float:
 
 
 def ordinary_load(builds: dict[str, str], out: str, extent: dict[str, int]) -> None:
-    """builds: the programs for each row."""
+    """builds: the programs for each row. Both run without workers, which the baseline may not have."""
     with ExitStack() as stack:
-        nodes = [(key, stack.enter_context(Node(programs, out, 1000))) for key, programs in builds.items()]
+        nodes = [(key, stack.enter_context(without_workers(programs, out, 1000)))
+                 for key, programs in builds.items()]
         for pair in range(extent["pairs"]):
             for key, node in reversed(nodes) if pair % 2 else nodes:
                 ROWS[key].values.append(cpu_per_claim_us(node, extent))

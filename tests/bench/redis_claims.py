@@ -1,8 +1,8 @@
 """The same claims, judged by a script in Redis, for the column beside ours: the player's numbers
 are kept to answer a retry (the 16 newest, as Cairn does), the treasure is looked up, a find is
-kept, and a score is added to the board. One instance, on a Unix socket, appendfsync always: what
-is acknowledged is on disk, as with Cairn. It has no limited treasures, epochs, receipts or rules of
-a hunt to look after."""
+kept, and a score is added to the board. One instance of Redis or Valkey, appendfsync always:
+what is acknowledged is on disk, as with Cairn. It has no limited treasures, epochs, receipts or
+rules of a hunt to look after."""
 
 import csv
 import os
@@ -12,6 +12,7 @@ import tempfile
 import time
 
 from node import Failure
+from rivals import HOST, free_ports, is_installed
 
 CONNECTIONS = 50
 PIPELINED = 16
@@ -50,30 +51,35 @@ for i = 1, ARGV[1] do redis.call('{command}', 'scores', {arguments}) end
 """
 
 
-def is_there():
-    return all(shutil.which(name) for name in ("redis-server", "redis-cli", "redis-benchmark"))
+def is_there(product="redis"):
+    return all(is_installed(f"{product}-{program}") for program in ("server", "cli", "benchmark"))
 
 
 class Redis:
-    """with Redis(out) as redis: a server of our own."""
+    """with Redis(out) as redis: a server of our own, on a Unix socket or over TCP. product: "redis" or
+    "valkey"; options: further arguments of the server."""
 
-    def __init__(self, out_folder):
+    def __init__(self, out_folder, product="redis", tcp=False, options=()):
+        self.product, self.options = product, options
         self.folder = tempfile.mkdtemp(prefix="redis-", dir=out_folder)
         # A socket's path has room for about a hundred bytes only.
         self.sockets = tempfile.mkdtemp(prefix="cairn-redis-")
         self.socket = os.path.join(self.sockets, "s")
+        self.port = free_ports(1)[0] if tcp else 0
+        self.address = ["-h", HOST, "-p", self.port] if tcp else ["-s", self.socket]
         self.server = None
 
     def __enter__(self):
         try:
             self.server = subprocess.Popen(
-                ["redis-server", "--port", "0", "--unixsocket", self.socket, "--save", "",
-                 "--appendonly", "yes", "--appendfsync", "always", "--dir", self.folder],
+                [f"{self.product}-server", "--bind", HOST, "--port", str(self.port), "--unixsocket", self.socket,
+                 "--save", "", "--appendonly", "yes", "--appendfsync", "always", "--dir", self.folder,
+                 *self.options],
                 stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
             until = time.monotonic() + WAIT_S
             while not os.path.exists(self.socket) or self.call("PING", check=False) != "PONG":
                 if time.monotonic() > until or self.server.poll() is not None:
-                    raise Failure("redis-server does not start")
+                    raise Failure(f"{self.product}-server does not start")
                 time.sleep(0.05)
             self._prepare()
         except BaseException:
@@ -93,11 +99,11 @@ class Redis:
         shutil.rmtree(self.sockets, ignore_errors=True)
 
     def call(self, *words, check=True):
-        done = subprocess.run(["redis-cli", "-s", self.socket, *map(str, words)],
+        done = subprocess.run([f"{self.product}-cli", "-s", self.socket, *map(str, words)],
                               capture_output=True, timeout=120, check=False)
         text = done.stdout.decode().strip()
         if check and (done.returncode != 0 or text.startswith("ERR")):
-            raise Failure(f"redis-cli: {text} {done.stderr.decode().strip()}")
+            raise Failure(f"{self.product}-cli: {text} {done.stderr.decode().strip()}")
         return text
 
     def _prepare(self):
@@ -105,15 +111,16 @@ class Redis:
         self.call("HSET", "treasures", *treasures)
         self.script = self.call("SCRIPT", "LOAD", CLAIM)
 
-    def claims(self, count, pipelined):
+    def claims(self, count, pipelined, connections=CONNECTIONS, threads=1):
         """Runs so many claims: claims a second, and quantiles in milliseconds."""
-        words = ["redis-benchmark", "-s", self.socket, "-c", CONNECTIONS, "-n", count,
+        words = [f"{self.product}-benchmark", *self.address, "-c", connections, "-n", count,
+                 *(["--threads", threads] if threads > 1 else []),
                  "-P", PIPELINED if pipelined else 1, "-r", RANDOM, "--csv",
                  "EVALSHA", self.script, 0, "__rand_int__", "__rand_int__", "__rand_int__"]
         done = subprocess.run(list(map(str, words)), capture_output=True, timeout=180, check=False)
         rows = [row for row in csv.reader(done.stdout.decode().splitlines()) if len(row) > 2]
         if done.returncode != 0 or len(rows) != 2:
-            raise Failure("redis-benchmark: " + done.stderr.decode()[-500:])
+            raise Failure(f"{self.product}-benchmark: " + done.stderr.decode()[-500:])
         row = dict(zip(rows[0], rows[1]))
         return {"rate": float(row["rps"]), "p50_ms": float(row["p50_latency_ms"]),
                 "p95_ms": float(row["p95_latency_ms"]), "p99_ms": float(row["p99_latency_ms"])}

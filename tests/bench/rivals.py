@@ -1,6 +1,6 @@
 """Other systems that judge the same claims, on loopback and in a folder of their own: a Redis Cluster of
-three primaries with a replica each, one Redis, and three members of etcd. Each takes claims in the way that
-suits it best."""
+three primaries with a replica each, one Redis, the same with Valkey, and three members of etcd. Each takes
+claims in the way that suits it best."""
 
 import json
 import os
@@ -42,6 +42,12 @@ def free_ports(count: int) -> list[int]:
     for one in sockets:
         one.close()
     return ports
+
+
+def is_installed(program: str) -> bool:
+    """Valkey's packages link Redis's program names to their own, which must not be reported as Redis."""
+    path = shutil.which(program)
+    return path is not None and Path(path).resolve().name.startswith("valkey") == program.startswith("valkey")
 
 
 class Rival:
@@ -101,7 +107,7 @@ class Rival:
 
     @classmethod
     def is_there(cls) -> bool:
-        return all(shutil.which(program) for program in cls.programs)
+        return all(is_installed(program) for program in cls.programs)
 
     def command(self, at_once: int, options: Json) -> list[str]:
         """The program and the arguments for so many claims under way at a time."""
@@ -134,7 +140,7 @@ class Redis(Rival):
         if not os.path.exists(counter):
             Path(counter).write_bytes(bytes(8))
         library = os.path.join(self.bin, os.pardir, "lib", "libcairn-syncs.so")
-        self._run(["redis-server", "--port", str(port), "--bind", HOST, "--save", "",
+        self._run([self.programs[0], "--port", str(port), "--bind", HOST, "--save", "",
                    "--appendonly", "yes" if self.appends else "no", "--appendfsync", "always",
                    "--auto-aof-rewrite-percentage", "0", *more, "--dir"],
                   {"LD_PRELOAD": os.path.abspath(library), "CAIRN_SYNCS": counter})
@@ -234,6 +240,14 @@ class RedisClusterInMemory(RedisCluster):
     """The same without a disk."""
 
     appends = False
+
+
+class Valkey(Redis):
+    programs = ("valkey-server",)
+
+
+class ValkeyCluster(RedisCluster):
+    programs = Valkey.programs
 
 
 class Etcd(Rival):

@@ -13,12 +13,13 @@ import statistics
 import time
 from collections.abc import Callable
 from dataclasses import asdict, dataclass
+from functools import partial
 from typing import Any
 
 import plot
 import shares
 from cluster import Spell
-from node import Failure, load_command, run_json
+from node import Failure, Node, check_report, load_command, run_json
 from running import Cluster
 
 # An epoch is as long as a trial, so each trial has one end of an epoch in it. A node that waits for
@@ -144,6 +145,18 @@ def most_of(trials: list[Trial]) -> Most:
     return Most(best, limits[0] if all(limits) else "")
 
 
+def seek(attempt: Callable[[float], Trial], precision: float) -> Most:
+    """Searches from the throughput of a closed loop, which is attempt(0)."""
+    trials: list[Trial] = []
+
+    def holds(rate: float) -> bool:
+        trials.append(attempt(rate))
+        return trials[-1].holds
+
+    search(holds, attempt(0).rate / STRIDE, precision)
+    return most_of(trials)
+
+
 def idle_time() -> tuple[float, float]:
     """Of the machine since it started: idle, and in all."""
     with open("/proc/stat", encoding="ascii") as file:
@@ -157,12 +170,37 @@ def ended_cpu() -> float:
     return used.ru_utime + used.ru_stime
 
 
+def run_trial(nodes: list[Node], load: Callable[[], dict[str, Any]], rate: float, p99_ms: float,
+              share: float) -> tuple[Trial, dict[str, Any]]:
+    """load: offers the rate to the nodes, and returns cairn-load's report. share: of each node."""
+    spell, before, players = Spell(nodes), idle_time(), ended_cpu()
+    report = load()
+    used, seconds = spell.percent(), spell.seconds()
+    after = idle_time()
+    check_report(report)
+    return Trial(rate=rate or report["rate"], p99_ms=report["p99_ms"],
+                 holds=report["p99_ms"] <= p99_ms and report["unsent"] == 0 and report["unknown"] == 0,
+                 cpu_us=1e4 * sum(used) * seconds / report["acknowledged"],
+                 used=statistics.mean(used) / 100 / share,
+                 busiest=max(used) / 100 / share,
+                 late_ms=report["late_p99_ms"],
+                 players_cpu=(ended_cpu() - players) / seconds,
+                 idle=(after[0] - before[0]) / (after[1] - before[1])), report
+
+
+def without_workers(*arguments: Any, **options: Any) -> Node:
+    """A node gets its share after it has started, too late for http.threads: auto to see it."""
+    node = Node(*arguments, **options)
+    node.settings["http.threads"] = 0
+    return node
+
+
 class Spread(Cluster):
     """Has ranges that not every node holds. Goes on with leaders as they are when they do not
     spread in time: the table shows it."""
 
     def __init__(self, bin_folder: str, out_folder: str, scale: dict[str, Any], size: int) -> None:
-        super().__init__(bin_folder, out_folder, 1000 * scale["seconds"], size)
+        super().__init__(bin_folder, out_folder, 1000 * scale["seconds"], size, without_workers)
         self.spread_s: float = scale["spread_s"]
 
     def wait_whole(self) -> None:
@@ -216,7 +254,7 @@ class ScaleBench:
             for node in cluster.nodes:
                 held.hold(node.name, node.process.pid)
             for way in ways:
-                most = self.seek(cluster, way)
+                most = seek(partial(self.attempt, cluster, way), self.scale["precision"])
                 trial = most.trial
                 self.found[size, way].rounds.append(most)
                 self.say(f"  {WAYS[way]}: {trial.rate:.0f} claims/s, p99 {trial.p99_ms:.1f} ms "
@@ -225,17 +263,6 @@ class ScaleBench:
                          + (f"; {most.limit} may be the limit" if most.limit else ""))
             self.leads[size] = cluster.leads()
 
-    def seek(self, cluster: Cluster, way: str) -> Most:
-        trials: list[Trial] = []
-
-        def holds(rate: float) -> bool:
-            trials.append(self.attempt(cluster, way, rate))
-            return trials[-1].holds
-
-        at_once = self.attempt(cluster, way, 0).rate
-        search(holds, at_once / STRIDE, self.scale["precision"])
-        return most_of(trials)
-
     def attempt(self, cluster: Cluster, way: str, rate: float) -> Trial:
         """Rate 0: as fast as it goes."""
         options = {"rate": round(rate), "seconds": self.scale["seconds"], "format": "protobuf",
@@ -243,22 +270,8 @@ class ScaleBench:
         if way == "leader":
             options["route"] = None
         cluster.wait_whole()
-        spell, before, players = Spell(cluster.nodes), idle_time(), ended_cpu()
-        report = run_json(load_command(self.bin, cluster.nodes, options), options["seconds"] + 60)
-        used, seconds = spell.percent(), spell.seconds()
-        after = idle_time()
-        claims = report["acknowledged"]
-        if claims == 0 or report["refused"] > 0:
-            raise Failure("cairn-load: " + report.get("trouble", "nothing was acknowledged"))
-        trial = Trial(rate=rate or report["rate"], p99_ms=report["p99_ms"],
-                      holds=(report["p99_ms"] <= self.scale["p99_ms"] and report["unsent"] == 0 and
-                             report["unknown"] == 0),
-                      cpu_us=1e4 * sum(used) * seconds / claims,
-                      used=statistics.mean(used) / 100 / self.share,
-                      busiest=max(used) / 100 / self.share,
-                      late_ms=report["late_p99_ms"],
-                      players_cpu=(ended_cpu() - players) / seconds,
-                      idle=(after[0] - before[0]) / (after[1] - before[1]))
+        load = partial(run_json, load_command(self.bin, cluster.nodes, options), options["seconds"] + 60)
+        trial, report = run_trial(cluster.nodes, load, rate, self.scale["p99_ms"], self.share)
         self.all_trials.append({"size": len(cluster.nodes), "way": way, "asked": rate,
                                 **asdict(trial), "limit": trial.limit(), "report": report})
         return trial

@@ -1,11 +1,13 @@
-"""Processes that are held to a small share of a processor each, by control groups of their own.
+"""Processes or threads that are held to a small share of a processor each, by control groups of their own.
 
 Version 1 or 2, whichever has the machine's cpu controller. The groups lie as near to the one that
 this program is in as they can, so that what holds for it goes on holding for them."""
 
 import errno
+import re
 import tempfile
 import time
+from collections.abc import Iterable
 from pathlib import Path
 
 from node import Failure
@@ -66,9 +68,20 @@ def limits(version: int, period_us: int) -> dict[str, str]:
     return {"cpu.cfs_period_us": str(period_us), "cpu.cfs_quota_us": str(QUOTA_US)}
 
 
+def write(group: Path, files: dict[str, str]) -> None:
+    for file, text in files.items():
+        (group / file).write_text(text, encoding="ascii")
+
+
+def threads_named(pid: int, pattern: str) -> list[int]:
+    """The ids of the process's threads whose whole name matches the regular expression."""
+    return sorted(int(task.name) for task in Path(f"/proc/{pid}/task").iterdir()
+                  if re.fullmatch(pattern, (task / "comm").read_text(encoding="utf-8").rstrip("\n")))
+
+
 class Shares:
-    """with Shares(share) as shares: processes given to hold() get so much of a processor each, 0.15
-    being 15 %. Whoever started them ends them before the block does."""
+    """with Shares(share) as shares: processes given to hold(), and threads given to hold_threads(), get
+    so much of a processor each, 0.15 being 15 %. Whoever started them ends them before the block does."""
 
     def __init__(self, share: float) -> None:
         if not LEAST <= share <= 1:
@@ -94,7 +107,6 @@ class Shares:
 
     def __exit__(self, *_: object) -> None:
         if self.group is not None:
-            self.free()
             remove(self.group)
             self.group = None
 
@@ -102,8 +114,7 @@ class Shares:
         assert self.group is not None
         group = self.group / name
         group.mkdir()
-        for file, text in limits(self.version, self.period_us).items():
-            (group / file).write_text(text, encoding="ascii")
+        write(group, limits(self.version, self.period_us))
         return group
 
     def hold(self, name: str, pid: int) -> Path:
@@ -111,6 +122,26 @@ class Shares:
         group = self._make(name)
         (group / "cgroup.procs").write_text(str(pid), encoding="ascii")
         return group
+
+    def hold_threads(self, name: str, pid: int, threads: Iterable[int]) -> list[Path]:
+        """Gives each of these threads a share of its own, and returns their groups. The process's other
+        threads are not limited."""
+        assert self.group is not None
+        process = self.group / name
+        process.mkdir()
+        # Version 2 moves a thread only within the threaded subtree that its process is in.
+        write(process, {"cgroup.procs": str(pid)})
+        groups = []
+        for thread in threads:
+            group = process / str(thread)
+            group.mkdir()
+            if self.version == 2:
+                write(group, {"cgroup.type": "threaded"})
+                write(process, {"cgroup.subtree_control": "+cpu"})
+            write(group, limits(self.version, self.period_us))
+            write(group, {"cgroup.threads" if self.version == 2 else "tasks": str(thread)})
+            groups.append(group)
+        return groups
 
     def free(self) -> None:
         """The processes have ended: their names can be used again."""
@@ -121,7 +152,10 @@ class Shares:
 
 
 def remove(group: Path) -> None:
-    """A process that has just ended may still be leaving it."""
+    """With the groups below it. A process that has just ended may still be leaving it."""
+    for below in group.iterdir():
+        if below.is_dir():
+            remove(below)
     until = time.monotonic() + EMPTY_S
     while True:
         try:

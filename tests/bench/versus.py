@@ -14,7 +14,7 @@ from functools import partial
 from typing import Any, Protocol, Self
 
 from node import Failure, Node, check_report, hunt, load_command, run_json
-from rivals import Etcd, Redis, RedisCluster, RedisClusterInMemory, Rival
+from rivals import Etcd, Redis, RedisCluster, RedisClusterInMemory, Rival, Valkey, ValkeyCluster
 from running import Cluster
 
 Json = dict[str, Any]
@@ -218,7 +218,8 @@ class Contest:
 
 
 TITLES: dict[type[Rival], str] = {Redis: "one Redis", RedisCluster: "Redis Cluster, fsynced",
-          RedisClusterInMemory: "Redis Cluster, in memory", Etcd: "etcd"}
+          RedisClusterInMemory: "Redis Cluster, in memory", Etcd: "etcd",
+          Valkey: "one Valkey", ValkeyCluster: "Valkey Cluster, fsynced"}
 
 
 def sides(bin_folder: str, out_folder: str, epoch_ms: int, size: int,

@@ -1,0 +1,1 @@
+"""The benchmark of worker threads: see __main__.py."""

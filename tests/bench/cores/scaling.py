@@ -1,0 +1,180 @@
+"""The highest rate of single JSON claims with a bounded p99, by number of workers, on one node.
+
+A small machine imitates a large one: the core thread and each worker get the same small share of a CPU."""
+
+import statistics
+from collections.abc import Callable, Sequence
+from contextlib import ExitStack, nullcontext
+from dataclasses import asdict, dataclass
+from functools import partial
+
+import bench
+import plot
+import redis_claims
+import scale
+import shares
+from cluster import Background, Spell
+from cores.figures import Figure, Table
+from cores.run import CONNECTIONS, EPOCH_MS, Json, Run, ThreadedNode
+from node import Failure
+
+WORKERS = (0, 1, 2, 4)
+TARGETS = {2: (1.8, 2), 4: (3, 3.8)}  # by workers: the target and the aim, as ratios to none
+SHARE = 0.1
+MANY_CPUS = 8
+NODE_CPUS = max(WORKERS) + 2  # with the core thread and the log writer
+
+# Gives each of a process's threads its share.
+Hold = Callable[[int, Sequence[int]], object]
+
+
+@dataclass
+class Trial(scale.Trial):
+    batch: float  # requests per hand-off to the core thread; 0 without workers
+    core_used: float  # of its share, or of a CPU
+    worker_used: float  # likewise, by the busiest worker
+
+
+def p99_limit_ms(run: Run) -> int:
+    return run.size(1000, 100)
+
+
+def generators(run: Run) -> int:
+    """One cairn-load cannot saturate workers that have whole CPUs."""
+    return 1 if run.shares else max(2, min(run.cpus - NODE_CPUS, 8))
+
+
+def merge(reports: Sequence[Json]) -> Json:
+    """Of simultaneous runs of cairn-load. The highest p99 is an upper bound of the p99 of all."""
+    sums = ("rate", "acknowledged", "unknown", "refused", "unsent", "retries")
+    return {**{key: sum(report[key] for report in reports) for key in sums},
+            **{key: max(report[key] for report in reports) for key in ("p99_ms", "late_p99_ms")}}
+
+
+def offer(run: Run, node: ThreadedNode, rate: float) -> Json:
+    count = generators(run)
+    command = node.load_command({"rate": round(rate / count), "seconds": run.seconds, "format": "json",
+                                 "players": run.size(500, 5000), "connections": CONNECTIONS, "connect-first": None})
+    with ExitStack() as stack:
+        loads = [stack.enter_context(Background(command)) for _ in range(count)]
+        return merge([load.report(run.seconds + 60) for load in loads])
+
+
+def attempt(run: Run, node: ThreadedNode, rate: float) -> Trial:
+    share = SHARE if run.shares else 1
+    handoffs, spell = node.handoffs(), Spell([node])
+    plain, report = scale.run_trial([node], partial(offer, run, node, rate), rate, p99_limit_ms(run),
+                                    share * (1 + node.workers))
+    (used,), available_s = spell.threads_s(), share * spell.seconds()
+    plain.players_cpu /= generators(run)
+    # --connect-first sends one request per connection, each on its own.
+    batches = max(1, node.handoffs() - handoffs - CONNECTIONS * generators(run))
+    trial = Trial(**asdict(plain), batch=report["acknowledged"] / batches if node.workers else 0,
+                  core_used=used[node.core_thread] / available_s,
+                  worker_used=max((used[thread] for thread in node.worker_threads()), default=0) / available_s)
+    run.note("scaling", {"workers": node.workers, "asked": rate, **report, **asdict(trial), "limit": trial.limit()})
+    return trial
+
+
+def cairn_most(run: Run, workers: int, hold: Hold) -> scale.Most:
+    with ThreadedNode(run.bin, str(run.out), EPOCH_MS, workers=workers) as node:
+        hold(node.process.pid, [node.core_thread, *node.worker_threads()])
+        most = scale.seek(partial(attempt, run, node), run.size(1.5, 1.06))
+    bench.say(f"{workers} workers: {most.trial.rate:.0f} claims/s, p99 {most.trial.p99_ms:.1f} ms"
+              + (f"; {most.limit} may be the limit" if most.limit else ""))
+    return most
+
+
+def rival_rate(run: Run, product: str, workers: int, hold: Hold) -> float:
+    """Its benchmark has a closed loop, so the connections are halved until the p99 is within the limit."""
+    # io-threads counts the main thread. Redis 7 reads on the others only if told to; Valkey ignores the option.
+    options = ["--io-threads", str(workers + 1), "--io-threads-do-reads", "yes", "--auto-aof-rewrite-percentage", "0"]
+    with redis_claims.Redis(str(run.out), product, tcp=True, options=options) as redis:
+        threads = shares.threads_named(redis.server.pid, r"io_thd_\d+")
+        if len(threads) != workers:
+            raise Failure(f"{product}-server has {len(threads)} threads named io_thd_N, instead of {workers}")
+        hold(redis.server.pid, [redis.server.pid, *threads])
+        connections = CONNECTIONS * generators(run)
+        count = round(run.seconds * redis.claims(4 * connections, False, connections)["rate"])
+        while connections > 0:
+            report = redis.claims(count, False, connections, generators(run))
+            run.note(product, {"workers": workers, "connections": connections, **report})
+            if report["p99_ms"] <= p99_limit_ms(run):
+                bench.say(f"  {product}: {report['rate']:.0f} claims/s on {connections} connections")
+                return float(report["rate"])
+            connections //= 2
+    raise Failure(f"{product}-server exceeds a p99 of {p99_limit_ms(run)} ms even on one connection")
+
+
+@dataclass
+class Results:
+    """Both are by number of workers."""
+
+    cairn: dict[int, scale.Found]
+    product: str | None
+    rival: dict[int, list[float]]
+
+    def figures(self) -> list[Figure]:
+        def pairs(workers: int) -> list[tuple[float, float]]:
+            return [(baseline.trial.rate, most.trial.rate)
+                    for baseline, most in zip(self.cairn[0].rounds, self.cairn[workers].rounds)]
+
+        return [Figure(f"throughput with {workers} workers", "claims/s", pairs(workers), (">=", target), aim, digits=0)
+                for workers, (target, aim) in TARGETS.items()]
+
+    def table(self) -> Table:
+        lines = [["workers", "claims/s", "requests per hand-off", "core thread busy", "busiest worker",
+                  *([f"{self.product.title()}, claims/s"] if self.product else [])]]
+        for workers, found in self.cairn.items():
+            most = found.typical()
+            trial = most.trial
+            assert isinstance(trial, Trial)
+            lines.append([str(workers), ("≥ " if most.limit else "") + bench.number(trial.rate, 0),
+                          f"{trial.batch:.1f}" if workers else "", f"{100 * trial.core_used:.0f} %",
+                          f"{100 * trial.worker_used:.0f} %" if workers else "",
+                          *([bench.number(statistics.median(self.rival[workers]), 0)] if self.product else [])])
+        return lines
+
+    def svg(self, title: str) -> str:
+        lines = [plot.Line("Cairn", [found.point() for found in self.cairn.values()])]
+        if self.product:
+            lines.append(plot.Line(self.product.title(), [
+                plot.Point(workers, statistics.median(rates), min(rates), max(rates))
+                for workers, rates in self.rival.items()]))
+        targets = {workers: target * lines[0].points[0].value for workers, (target, _) in TARGETS.items()}
+        lines.append(plot.Line("Cairn's target", [plot.Point(workers, rate, rate, rate)
+                                                  for workers, rate in targets.items()], dashed=True))
+        return plot.Plot(title, "worker threads", lines).svg()
+
+
+def collect(run: Run) -> Results:
+    product = next(filter(redis_claims.is_there, ("valkey", "redis")), None)
+    results = Results({workers: scale.Found(workers, "any", []) for workers in WORKERS}, product,
+                      {workers: [] for workers in WORKERS})
+    with shares.Shares(SHARE) if run.shares else nullcontext() as held:
+        def hold(pid: int, threads: Sequence[int]) -> None:
+            if held is not None:
+                held.free()
+                held.hold_threads("server", pid, threads)
+
+        for workers in run.turns(WORKERS):
+            results.cairn[workers].rounds.append(cairn_most(run, workers, hold))
+            if product:
+                results.rival[workers].append(rival_rate(run, product, workers, hold))
+    return results
+
+
+def measure(run: Run) -> None:
+    results = collect(run)
+    for figure in results.figures():
+        run.add(figure)
+    run.tables.append(results.table())
+    limit = f"p99 within {p99_limit_ms(run)} ms"
+    each = f"{100 * SHARE:.0f} % of a CPU per thread" if run.shares else f"{run.cpus} CPUs"
+    (run.out / "cores.svg").write_text(results.svg(f"Claims per second with {limit}, {each}"), encoding="utf-8")
+    run.notes.append(f"Throughput is the highest rate with {limit}, with {each}. Plot: {run.out / 'cores.svg'}")
+    for workers, found in results.cairn.items():
+        if found.typical().limit:
+            run.notes.append(f"With {workers} workers, {found.typical().limit} may have been the limit.")
+    if results.product and run.shares:
+        run.notes.append(f"{results.product.title()}'s I/O threads spin while they wait, which a CPU quota penalises.")
