@@ -739,6 +739,18 @@ static void claims_come_at_the_rate_asked_for(void **state)
     json_decref(report);
 }
 
+static void connect_first_opens_even_the_connections_that_no_claim_needs(void **state)
+{
+    struct fake *fake = *state;
+
+    json_t *report = load(fake, WORDS("--rate", "2", "--connections", "20", "--connect-first"));
+
+    assert_int_equal(number(report, "acknowledged"), 2);
+    /* One more reads the hunt. */
+    assert_int_equal(http_server_counters(fake->server)->connections_total, 21);
+    json_decref(report);
+}
+
 /* Otherwise a busy client machine's delays would be blamed on the servers. */
 static void the_load_generator_tells_how_late_it_was_itself(void **state)
 {
@@ -1507,6 +1519,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(claims_come_at_the_rate_asked_for),
+        TEST(connect_first_opens_even_the_connections_that_no_claim_needs),
         TEST(the_load_generator_tells_how_late_it_was_itself),
         TEST(batches_are_due_together),
         TEST(a_claim_that_waits_to_be_sent_is_late_all_the_same),
