@@ -1,9 +1,13 @@
 cmake_minimum_required(VERSION 3.25)
-project(cairn VERSION 0.3.0 LANGUAGES C)
+project(cairn VERSION 0.3.0 LANGUAGES C CXX)
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
+# C++ is only for node/base/json_scan.cpp, the interface to simdjson.
+set(CMAKE_CXX_STANDARD 17)
+set(CMAKE_CXX_STANDARD_REQUIRED ON)
+set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
@@ -11,13 +15,15 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 set(CAIRN_SANITIZE "" CACHE STRING "What -fsanitize= is given; empty for none")
 
 include(CheckPIESupported)
-check_pie_supported(LANGUAGES C)
+check_pie_supported(LANGUAGES C CXX)
 enable_testing()
 
 find_program(CAIRN_CCACHE ccache)
-if(CAIRN_CCACHE AND NOT CMAKE_C_COMPILER_LAUNCHER)
-    set(CMAKE_C_COMPILER_LAUNCHER "${CAIRN_CCACHE}")
-endif()
+foreach(language IN ITEMS C CXX)
+    if(CAIRN_CCACHE AND NOT CMAKE_${language}_COMPILER_LAUNCHER)
+        set(CMAKE_${language}_COMPILER_LAUNCHER "${CAIRN_CCACHE}")
+    endif()
+endforeach()
 
 # --- Dependencies ------------------------------------------------------------------------------
 
@@ -70,6 +76,11 @@ pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(ZLIB REQUIRED IMPORTED_TARGET zlib)
 find_package(nng CONFIG REQUIRED)
+# No version is requested: simdjson's own check accepts only the same minor version.
+find_package(simdjson CONFIG REQUIRED)
+if(simdjson_VERSION VERSION_LESS 3.0.1)
+    message(FATAL_ERROR "Cairn needs simdjson 3.0.1 or newer; version ${simdjson_VERSION} is installed.")
+endif()
 
 # http-parser comes without a description of itself.
 find_path(HTTP_PARSER_INCLUDE_DIR http_parser.h REQUIRED)
@@ -103,7 +114,9 @@ add_library(cairn_flags INTERFACE)
 target_include_directories(cairn_flags INTERFACE "${PROJECT_SOURCE_DIR}")
 target_compile_options(cairn_flags INTERFACE
     -Wall -Wextra -Werror -Wpedantic -Wshadow -Wconversion -Wsign-conversion
-    -Wstrict-prototypes -Wmissing-prototypes -Wvla -Wwrite-strings -Wundef -Wcast-qual -Wformat=2
+    "$<$<COMPILE_LANGUAGE:C>:-Wstrict-prototypes;-Wmissing-prototypes>"
+    -Wvla -Wwrite-strings -Wundef -Wcast-qual -Wformat=2
+    "$<$<COMPILE_LANGUAGE:CXX>:-Wmissing-declarations;-fno-exceptions>"
     -fno-common -fno-omit-frame-pointer
     "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
 target_link_options(cairn_flags INTERFACE -Wl,--as-needed)
@@ -176,7 +189,8 @@ add_subdirectory(tests)
 set(patterns cluster proto node chaos tests)
 list(TRANSFORM patterns PREPEND "${PROJECT_SOURCE_DIR}/")
 list(TRANSFORM patterns APPEND "/*.c")
-file(GLOB_RECURSE unlisted CONFIGURE_DEPENDS ${patterns})
+list(TRANSFORM patterns APPEND "pp" OUTPUT_VARIABLE cpp_patterns)
+file(GLOB_RECURSE unlisted CONFIGURE_DEPENDS ${patterns} ${cpp_patterns})
 get_property(listed GLOBAL PROPERTY CAIRN_LISTED)
 list(REMOVE_ITEM unlisted ${listed})
 if(unlisted)

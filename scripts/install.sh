@@ -1,11 +1,11 @@
 # shellcheck shell=bash
 # Installs dependencies on Debian 12 or later. Sourced by ./dev.
 
-BUILD_PACKAGES=(gcc libc6-dev binutils cmake ninja-build pkg-config
+BUILD_PACKAGES=(gcc g++ libc6-dev binutils cmake ninja-build pkg-config
     libraft-dev librocksdb-dev libnng-dev libevent-dev libhttp-parser-dev libjansson-dev
     libyaml-dev liblz4-dev libxxhash-dev libprotobuf-c-dev protobuf-c-compiler
     libsodium-dev libssl-dev zlib1g-dev libcsv-dev libexpat1-dev libutf8proc-dev libcmocka-dev
-    libzip-dev libqrencode-dev libcurl4-openssl-dev libpq-dev libnats-dev
+    libzip-dev libqrencode-dev libcurl4-openssl-dev libpq-dev libnats-dev libsimdjson-dev
     help2man dpkg-dev file)
 
 LINT_PACKAGES=(clang-format clang-tidy flake8 mypy node-typescript nodejs shellcheck python3 python3-yaml git)

@@ -6,7 +6,12 @@
  *
  * `seq` may be a number or a string of digits; other numbers must be JSON numbers. Flat
  * coordinates, times and seqs must be integers, in any notation (1.0 is one). Degrees are rounded
- * to 1e-7, and are exact with up to seven decimal places. */
+ * to 1e-7, and are exact with up to seven decimal places.
+ *
+ * Valid requests take the fast path (json_fast.h). Whatever it declines is parsed again by jansson,
+ * which finds the error. Both validate an action with json_members.h.
+ *
+ * Any thread. A request may move between threads, and several may be open at once. */
 #ifndef CAIRN_NODE_ROUTES_JSON_ACTIONS_H
 #define CAIRN_NODE_ROUTES_JSON_ACTIONS_H
 
@@ -22,13 +27,15 @@
 #include "cluster/values/action.h"
 #include "cluster/values/result.h"
 #include "node/base/json_text.h"
+#include "node/routes/json_fast.h"
 #include "proto/request.h"
 
-/* A parsed body. Its actions are decoded later, because a position's form depends on the hunt. */
+/* A parsed body. Its actions are read later, because a position's form depends on the hunt. */
 struct json_request {
-    json_t *root;
-    bool names_hunt;  /* POST /hunt; otherwise the path names the hunt */
-    struct name hunt; /* set if names_hunt */
+    struct json_fast fast; /* empty if the fast path declined the body */
+    json_t *root;          /* jansson's tree in that case; otherwise NULL */
+    bool names_hunt;       /* POST /hunt; otherwise the path names the hunt */
+    struct name hunt;      /* set if names_hunt */
 };
 
 /* Parses the body and the hunt's name. Returns STATUS_INVALID with *ret_fault set, or
@@ -36,6 +43,11 @@ struct json_request {
 MUST_USE enum status json_request_read(struct json_request *ret_request, const void *body,
                                        size_t bytes, bool names_hunt,
                                        struct request_fault *ret_fault);
+/* The same without the fast path, which the tests compare with it. */
+MUST_USE enum status json_request_read_slow(struct json_request *ret_request, const void *body,
+                                            size_t bytes, bool names_hunt,
+                                            struct request_fault *ret_fault);
+/* Accepts a zeroed request. */
 void json_request_fini(struct json_request *request);
 
 /* Decodes all actions, claims first, into a list that the caller frees. Errors as above. */

@@ -31,7 +31,7 @@ def problems(root: Path) -> Iterator[str]:
             yield f"{path}:{line}: retired word '{word[0]}'; see the writing style in CONTRIBUTING.md"
         if path.endswith(".h") and not OPENING.match(text):
             yield f"{path}:1: a header opens with '/* {path} -- ' and a noun phrase that names the module"
-        if path.endswith((".c", ".h")) and not path.startswith("tests/"):
+        if path.endswith((".c", ".cpp", ".h")) and not path.startswith("tests/"):
             for tag in TAG.findall(text):
                 if tags.setdefault(tag, path) != path:
                     yield f"{path}: the tag '{tag}' already names a type in {tags[tag]}"
