@@ -18,13 +18,10 @@ bool json_text_ok(const struct json_text *text)
     return !text->failed;
 }
 
-/* Returns space for `bytes` more, or NULL. */
-static char *ensure_capacity(struct json_text *text, size_t bytes)
+static char *grow(struct json_text *text, size_t bytes)
 {
     if (text->failed)
         return NULL;
-    if (bytes <= text->capacity - text->used)
-        return text->data + text->used;
     size_t capacity = text->capacity > 0 ? text->capacity : FIRST_CAPACITY;
     while (capacity - text->used < bytes)
         capacity *= 2;
@@ -38,7 +35,13 @@ static char *ensure_capacity(struct json_text *text, size_t bytes)
     return data + text->used;
 }
 
-static void put(struct json_text *text, const char *bytes, size_t count)
+/* Returns space for `bytes` more, or NULL. */
+static inline char *ensure_capacity(struct json_text *text, size_t bytes)
+{
+    return bytes <= text->capacity - text->used ? text->data + text->used : grow(text, bytes);
+}
+
+static inline void put(struct json_text *text, const char *bytes, size_t count)
 {
     char *space = ensure_capacity(text, count);
     if (space == NULL)
@@ -52,21 +55,46 @@ static void put_char(struct json_text *text, char byte)
     put(text, &byte, 1);
 }
 
-/* Writes a comma unless the previous byte is an opening bracket or a colon. No value ends in one of
- * those, since strings end with a quote. */
-static void separate(struct json_text *text)
+/* Reserves space for a key or value of at most `bytes`, and returns where it starts, or NULL. It is
+ * preceded by a comma unless the previous byte is an opening bracket or a colon. No value ends in
+ * one of those, since strings end with a quote. */
+static inline char *begin_item(struct json_text *text, size_t bytes)
 {
-    if (text->used == 0)
+    char *at = ensure_capacity(text, bytes + 1);
+    if (at != NULL && text->used > 0 && at[-1] != '{' && at[-1] != '[' && at[-1] != ':')
+        *at++ = ',';
+    return at;
+}
+
+static void end_item(struct json_text *text, const char *end)
+{
+    text->used = (size_t)(end - text->data);
+}
+
+static inline void put_item(struct json_text *text, const char *bytes, size_t count)
+{
+    char *at = begin_item(text, count);
+    if (at != NULL)
+        end_item(text, mempcpy(at, bytes, count));
+}
+
+/* Writes bytes that need no escaping in quotes, and a colon after a key. */
+static inline void put_quoted(struct json_text *text, const char *bytes, size_t count, bool is_key)
+{
+    char *at = begin_item(text, count + 3);
+    if (at == NULL)
         return;
-    const char last = text->data[text->used - 1];
-    if (last != '{' && last != '[' && last != ':')
-        put_char(text, ',');
+    *at++ = '"';
+    at = mempcpy(at, bytes, count);
+    *at++ = '"';
+    if (is_key)
+        *at++ = ':';
+    end_item(text, at);
 }
 
 void json_text_object(struct json_text *text)
 {
-    separate(text);
-    put_char(text, '{');
+    put_item(text, "{", 1);
 }
 
 void json_text_object_end(struct json_text *text)
@@ -76,8 +104,7 @@ void json_text_object_end(struct json_text *text)
 
 void json_text_array(struct json_text *text)
 {
-    separate(text);
-    put_char(text, '[');
+    put_item(text, "[", 1);
 }
 
 void json_text_array_end(struct json_text *text)
@@ -87,10 +114,7 @@ void json_text_array_end(struct json_text *text)
 
 void json_text_key(struct json_text *text, const char *key)
 {
-    separate(text);
-    put_char(text, '"');
-    put(text, key, strlen(key));
-    put(text, "\":", 2);
+    put_quoted(text, key, strlen(key), true);
 }
 
 static void put_escape(struct json_text *text, unsigned char byte)
@@ -109,41 +133,44 @@ static bool needs_escape(unsigned char byte)
     return byte < 0x20 || byte == '"' || byte == '\\';
 }
 
-static void put_escaped(struct json_text *text, const char *value)
+/* Returns how many leading bytes need no escaping. The terminator ends them too. */
+static size_t plain_bytes(const char *value)
 {
-    put_char(text, '"');
-    while (*value != '\0') {
-        size_t plain = 0;
-        while (value[plain] != '\0' && !needs_escape((unsigned char)value[plain]))
-            plain++;
-        put(text, value, plain);
-        value += plain;
-        if (*value != '\0')
-            put_escape(text, (unsigned char)*value++);
+    size_t count = 0;
+    while (!needs_escape((unsigned char)value[count]))
+        count++;
+    return count;
+}
+
+void json_text_string(struct json_text *text, const char *value)
+{
+    size_t plain = plain_bytes(value);
+    if (value[plain] == '\0') {
+        put_quoted(text, value, plain, false);
+        return;
     }
+    put_item(text, "\"", 1);
+    for (; value[plain] != '\0'; plain = plain_bytes(value)) {
+        put(text, value, plain);
+        put_escape(text, (unsigned char)value[plain]);
+        value += plain + 1;
+    }
+    put(text, value, plain);
     put_char(text, '"');
 }
 
 void json_text_key_text(struct json_text *text, const char *key)
 {
-    separate(text);
-    put_escaped(text, key);
+    json_text_string(text, key);
     put_char(text, ':');
-}
-
-void json_text_string(struct json_text *text, const char *value)
-{
-    separate(text);
-    put_escaped(text, value);
 }
 
 void json_text_bool(struct json_text *text, bool value)
 {
-    separate(text);
     if (value)
-        put(text, "true", 4);
+        put_item(text, "true", 4);
     else
-        put(text, "false", 5);
+        put_item(text, "false", 5);
 }
 
 /* "-9223372036854775808", and 2^64 - 1 has as many digits. */
@@ -153,6 +180,12 @@ void json_text_bool(struct json_text *text, bool value)
 static const char *format_number(char digits[NUMBER_BYTES], uint64_t value, bool negative)
 {
     size_t at = NUMBER_BYTES;
+    /* Two digits at a time halve the chain of dependent 64-bit divisions. */
+    for (; value >= 100; value /= 100) {
+        const unsigned pair = (unsigned)(value % 100);
+        digits[--at] = (char)('0' + pair % 10);
+        digits[--at] = (char)('0' + pair / 10);
+    }
     do {
         digits[--at] = (char)('0' + value % 10);
         value /= 10;
@@ -167,69 +200,58 @@ static uint64_t magnitude(int64_t value)
     return value < 0 ? UINT64_C(0) - (uint64_t)value : (uint64_t)value;
 }
 
-static void put_number(struct json_text *text, uint64_t value, bool negative)
+static void put_number(struct json_text *text, uint64_t value, bool negative, bool quoted)
 {
     char digits[NUMBER_BYTES];
     const char *from = format_number(digits, value, negative);
-    put(text, from, (size_t)(digits + NUMBER_BYTES - from));
+    const size_t count = (size_t)(digits + NUMBER_BYTES - from);
+    if (quoted)
+        put_quoted(text, from, count, false);
+    else
+        put_item(text, from, count);
 }
 
 void json_text_number(struct json_text *text, uint64_t value)
 {
-    separate(text);
-    put_number(text, value, false);
+    put_number(text, value, false, false);
 }
 
 void json_text_signed(struct json_text *text, int64_t value)
 {
-    separate(text);
-    put_number(text, magnitude(value), value < 0);
+    put_number(text, magnitude(value), value < 0, false);
 }
 
 void json_text_quoted(struct json_text *text, uint64_t value)
 {
-    separate(text);
-    put_char(text, '"');
-    put_number(text, value, false);
-    put_char(text, '"');
+    put_number(text, value, false, true);
 }
 
 void json_text_quoted_signed(struct json_text *text, int64_t value)
 {
-    separate(text);
-    put_char(text, '"');
-    put_number(text, magnitude(value), value < 0);
-    put_char(text, '"');
+    put_number(text, magnitude(value), value < 0, true);
 }
 
 void json_text_hex(struct json_text *text, uint64_t value)
 {
     static const char digits[] = "0123456789abcdef";
-    char hex[18];
-    hex[0] = '"';
-    for (unsigned i = 0; i < 16; i++)
-        hex[1 + i] = digits[value >> (60 - 4 * i) & 15];
-    hex[17] = '"';
-    separate(text);
-    put(text, hex, sizeof hex);
+    char hex[16];
+    for (unsigned i = 0; i < sizeof hex; i++)
+        hex[i] = digits[value >> (60 - 4 * i) & 15];
+    put_quoted(text, hex, sizeof hex, false);
 }
 
 void json_text_player(struct json_text *text, const struct player_id *player)
 {
     char form[PLAYER_TEXT_LENGTH + 1];
     player_id_format(form, player);
-    separate(text);
-    put_char(text, '"');
-    put(text, form, PLAYER_TEXT_LENGTH);
-    put_char(text, '"');
+    put_quoted(text, form, PLAYER_TEXT_LENGTH, false);
 }
 
 void json_text_degrees(struct json_text *text, int32_t value)
 {
     const uint64_t size = magnitude(value);
     uint64_t fraction = size % 10000000;
-    separate(text);
-    put_number(text, size / 10000000, value < 0);
+    put_number(text, size / 10000000, value < 0, false);
     if (fraction == 0)
         return;
     char digits[8] = {'.'};
@@ -246,8 +268,7 @@ void json_text_degrees(struct json_text *text, int32_t value)
 
 void json_text_json(struct json_text *text, const char *value)
 {
-    separate(text);
-    put(text, value, strlen(value));
+    put_item(text, value, strlen(value));
 }
 
 void json_text_add_string(struct json_text *text, const char *key, const char *value)
