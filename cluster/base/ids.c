@@ -2,43 +2,34 @@
 
 #include <string.h>
 
-static int hex_value(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    if (c >= 'A' && c <= 'F')
-        return c - 'A' + 10;
-    return -1;
-}
+/* A table, because branches on the digits of a random id are mispredicted. 0: not a digit. */
+#define HEX_VALID 0x10
+static const uint8_t hex_values[256] = {
+    ['0'] = 0x10, ['1'] = 0x11, ['2'] = 0x12, ['3'] = 0x13, ['4'] = 0x14, ['5'] = 0x15,
+    ['6'] = 0x16, ['7'] = 0x17, ['8'] = 0x18, ['9'] = 0x19, ['a'] = 0x1a, ['b'] = 0x1b,
+    ['c'] = 0x1c, ['d'] = 0x1d, ['e'] = 0x1e, ['f'] = 0x1f, ['A'] = 0x1a, ['B'] = 0x1b,
+    ['C'] = 0x1c, ['D'] = 0x1d, ['E'] = 0x1e, ['F'] = 0x1f,
+};
 
-static bool is_dash_place(size_t at)
-{
-    return at == 8 || at == 13 || at == 18 || at == 23;
-}
+/* The position of each byte's two digits in the form 8-4-4-4-12. */
+static const uint8_t digit_places[16] = {0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34};
 
 enum status player_id_parse(struct player_id *player, const char *text, size_t length)
 {
-    if (length != PLAYER_TEXT_LENGTH)
+    if (length != PLAYER_TEXT_LENGTH || text[8] != '-' || text[13] != '-' || text[18] != '-' ||
+        text[23] != '-')
         return STATUS_INVALID;
 
     struct player_id parsed;
-    size_t byte = 0;
-    for (size_t at = 0; at < PLAYER_TEXT_LENGTH;) {
-        if (is_dash_place(at)) {
-            if (text[at] != '-')
-                return STATUS_INVALID;
-            at++;
-            continue;
-        }
-        const int high = hex_value(text[at]);
-        const int low = hex_value(text[at + 1]);
-        if (high < 0 || low < 0)
-            return STATUS_INVALID;
-        parsed.bytes[byte++] = (uint8_t)(high << 4 | low);
-        at += 2;
+    unsigned valid = HEX_VALID;
+    for (size_t byte = 0; byte < sizeof parsed.bytes; byte++) {
+        const unsigned high = hex_values[(uint8_t)text[digit_places[byte]]];
+        const unsigned low = hex_values[(uint8_t)text[digit_places[byte] + 1]];
+        valid &= high & low;
+        parsed.bytes[byte] = (uint8_t)(high << 4 | (low & 15));
     }
+    if (valid == 0)
+        return STATUS_INVALID;
     *player = parsed;
     return STATUS_OK;
 }
@@ -46,14 +37,12 @@ enum status player_id_parse(struct player_id *player, const char *text, size_t l
 void player_id_format(char text[PLAYER_TEXT_LENGTH + 1], const struct player_id *player)
 {
     static const char digits[] = "0123456789abcdef";
-    size_t at = 0;
     for (size_t byte = 0; byte < sizeof player->bytes; byte++) {
-        if (is_dash_place(at))
-            text[at++] = '-';
-        text[at++] = digits[player->bytes[byte] >> 4];
-        text[at++] = digits[player->bytes[byte] & 15];
+        text[digit_places[byte]] = digits[player->bytes[byte] >> 4];
+        text[digit_places[byte] + 1] = digits[player->bytes[byte] & 15];
     }
-    text[at] = '\0';
+    text[8] = text[13] = text[18] = text[23] = '-';
+    text[PLAYER_TEXT_LENGTH] = '\0';
 }
 
 int player_id_compare(const struct player_id *a, const struct player_id *b)

@@ -24,6 +24,11 @@ cairn_sources(cairn_node
     vitals.c
     worker.c)
 
+# A library of its own, so that no other file is compiled with simdjson's flags.
+cairn_library(cairn_json_scan SOURCES json_scan.cpp)
+target_link_libraries(cairn_json_scan PRIVATE simdjson::simdjson)
+target_link_libraries(cairn_node PUBLIC cairn_json_scan)
+
 # Option parsing that all programs share.
 cairn_library(cairn_option SYSTEM SOURCES option.c)
 

@@ -4,6 +4,9 @@ cairn_sources(cairn_node
     join_budget.c
     json_actions.c
     json_correction.c
+    json_fast.c
+    json_members.c
+    json_results.c
     page_cache.c
     params.c
     proof_gather.c
