@@ -18,6 +18,8 @@ struct scanner {
     size_t used = 0;
 };
 
+thread_local scanner thread_scanner;
+
 bool add_value(scanner &scan, const char *key, dom::element element, unsigned depth);
 
 bool add_members(scanner &scan, json_value &parent, dom::object object, unsigned depth)
@@ -87,7 +89,7 @@ bool is_stricter_in_jansson(std::string_view text)
 
 const json_value *json_scan(const void *text, size_t bytes)
 {
-    thread_local scanner scan;
+    scanner &scan = thread_scanner;
     const char *characters = static_cast<const char *>(text);
     if (bytes == 0 || bytes > JSON_SCAN_BYTES_MAX || is_stricter_in_jansson({characters, bytes}))
         return nullptr;

@@ -6,7 +6,7 @@
  * the caller must detect them.
  *
  * Any thread. Each thread that calls it keeps its own buffers until it exits. They grow with the
- * largest document, to at most 4 MB. */
+ * largest document, to at most 4 MiB. */
 #ifndef CAIRN_NODE_BASE_JSON_SCAN_H
 #define CAIRN_NODE_BASE_JSON_SCAN_H
 
