@@ -14,6 +14,7 @@
 #include "cluster/base/check.h"
 #include "node/backup/restore.h"
 #include "node/base/certificate.h"
+#include "node/base/cpus.h"
 #include "node/base/exit_code.h"
 #include "node/base/log.h"
 #include "node/base/loop.h"
@@ -264,7 +265,8 @@ static void on_node_stopped(void *context)
 /* Stops the node once all accepted request bodies have reached it. */
 static void stop_node_when_read(struct program *program)
 {
-    if (program->node_stopping || routes_bodies_waiting(program->routes) > 0)
+    if (program->node_stopping || http_server_has_queued(program->http) ||
+        routes_bodies_waiting(program->routes) > 0)
         return;
     program->node_stopping = true;
     node_stop(program->node, on_node_stopped, program);
@@ -451,7 +453,9 @@ static void configure_http(struct program *program)
     struct config *config = &program->config;
     struct http_settings *settings = &program->http_settings;
     http_settings_init(settings);
-    descriptors_fit(config, &settings->reserve_max);
+    settings->threads = config->http.threads != CONFIG_AUTO ? config->http.threads
+                                                            : http_threads_for(cpus_available());
+    descriptors_fit(config, settings->threads, &settings->reserve_max);
     settings->listen = config->http.listen;
     settings->body_bytes_max = config->limits.body_bytes;
     settings->header_bytes_max = config->limits.header_bytes;
@@ -474,7 +478,8 @@ static bool start_http(struct program *program)
                                    : start_server(program, &settings);
     if (status == STATUS_OK) {
         log_write(LOG_LEVEL_INFO, "serving HTTP",
-                  LOG_FIELDS(log_text("http", http_server_address(program->http))));
+                  LOG_FIELDS(log_text("http", http_server_address(program->http)),
+                             log_number("threads", settings.threads)));
         return true;
     }
     const char *why = status == STATUS_CONFLICT ? "the address is already in use"
@@ -501,10 +506,7 @@ static bool start_node(struct program *program)
     const struct certificate *certificate = http_server_certificate(program->http);
     node_set_certificate_end(program->node, certificate != NULL ? certificate->end_s : 0);
     program->routes = routes_new(program->node);
-    if (program->routes == NULL)
-        return false;
-    routes_serve_nodes(program->routes, program->http);
-    return true;
+    return program->routes != NULL && routes_attach(program->routes, program->http);
 }
 
 static bool watch_signals(struct program *program)

@@ -5,7 +5,7 @@ import re
 import sys
 from pathlib import Path
 
-CHANGEABLE = ("seconds", "rate", "players", "aged")  # of a scenario
+CHANGEABLE = ("seconds", "rate", "players", "aged", "threads")  # of a scenario
 BUGS = ("forget", "pardon")  # that the judge must find
 ENDS = ("Exit code: 0 if every check passed, 1 if one failed or the run was inconclusive, 2 on a usage error, "
         "3 if the run could not be carried out, 77 if it was inconclusive because this machine was "

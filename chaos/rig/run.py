@@ -115,7 +115,8 @@ class Run:
         settings, folder = self.scenario.settings, self.options.folder
         steps = self.scenario.plan(self.options.seed, MIX)
         kinds = [KINDS[step.kind] for step in steps]
-        limits = greedy.limits(settings["players"]) if greedy.Greedy in kinds else None
+        limits = greedy.limits(settings["players"]) if greedy.Greedy in kinds else {}
+        limits["http.threads"] = settings["threads"]
         remove_leftovers()
         thaw_leftovers()
         self._begin(f"{settings['nodes']} nodes")

@@ -3,6 +3,7 @@ cairn_sources(cairn_node
     allocations.c
     certificate.c
     clock.c
+    cpus.c
     directory.c
     escape.c
     histogram.c
@@ -11,6 +12,7 @@ cairn_sources(cairn_node
     log.c
     log_limit.c
     loop.c
+    mailbox.c
     metrics_text.c
     peak.c
     suggest.c

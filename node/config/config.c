@@ -10,6 +10,7 @@
 #include "cluster/base/check.h"
 #include "cluster/values/levels.h"
 #include "node/config/config_parts.h"
+#include "node/http/http.h"
 
 /* A member designator cannot be parenthesised. NOLINTBEGIN(bugprone-macro-parentheses) */
 #define TEXT(section, key, default_value)                                                          \
@@ -37,7 +38,8 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     TEXT(node, zone, ""),
     TEXT(http, listen, "127.0.0.1:7801"),
     TEXT(http, public, ""),
-    NUMBER(http, threads, "0", 0, 64),
+    {"http", "threads", CONFIG_NUMBER_OR_AUTO, offsetof(struct config, http.threads), "auto", 0,
+     HTTP_THREADS_MAX},
     TEXT(http, tls.cert, ""),
     TEXT(http, tls.key, ""),
     TEXT(http, admin_token_file, ""),
@@ -261,7 +263,11 @@ static void print_value(const struct config *config, const struct config_field *
         print_text(out, *(char *const *)at);
         return;
     case CONFIG_NUMBER:
-        (void)fprintf(out, "%" PRIu32, *(const uint32_t *)at);
+    case CONFIG_NUMBER_OR_AUTO:
+        if (field->kind == CONFIG_NUMBER_OR_AUTO && *(const uint32_t *)at == CONFIG_AUTO)
+            (void)fputs("auto", out);
+        else
+            (void)fprintf(out, "%" PRIu32, *(const uint32_t *)at);
         return;
     case CONFIG_FLAG:
         (void)fputs(*(const bool *)at ? "true" : "false", out);

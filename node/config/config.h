@@ -14,6 +14,8 @@
 #define CONFIG_FILE_BYTES_MAX (UINT32_C(1) << 20)
 #define CONFIG_LIST_MAX       64 /* items in a list */
 
+#define CONFIG_AUTO UINT32_MAX /* the value `auto` of a number that allows it */
+
 struct config_list {
     char **items; /* NUL-terminated */
     uint32_t count;
@@ -25,9 +27,9 @@ struct config {
         char *name, *data, *zone;
     } node;
     struct {
-        char *listen; /* "127.0.0.1:7801", numeric */
-        char *public; /* "https://n1.example.org", or "" */
-        uint32_t threads;
+        char *listen;     /* "127.0.0.1:7801", numeric */
+        char *public;     /* "https://n1.example.org", or "" */
+        uint32_t threads; /* or CONFIG_AUTO */
         struct {
             char *cert, *key; /* both or none */
         } tls;

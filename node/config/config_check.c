@@ -144,9 +144,6 @@ static void check_http(struct config_loader *loader)
         config_fail(loader, FIELD(http, listen), -1,
                     "must be an address such as 127.0.0.1:7801 or [::1]:7801, got '%.80s'",
                     config->http.listen);
-    if (config->http.threads > 0)
-        config_fail(loader, FIELD(http, threads), -1,
-                    "must be 0: dedicated HTTP threads are not supported");
     check_public(loader);
     check_origins(loader);
     check_proxies(loader);

@@ -12,6 +12,7 @@
 enum config_kind {
     CONFIG_TEXT,
     CONFIG_NUMBER,
+    CONFIG_NUMBER_OR_AUTO,
     CONFIG_FLAG,
     CONFIG_LEVEL,
     CONFIG_FORMAT,
@@ -24,7 +25,7 @@ struct config_field {
     enum config_kind kind;
     size_t offset;             /* in struct config */
     const char *default_value; /* NULL if the key is required; "" for lists */
-    uint32_t min, max;         /* CONFIG_NUMBER */
+    uint32_t min, max;         /* of a number */
 };
 
 #define CONFIG_FIELDS 39

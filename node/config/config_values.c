@@ -3,6 +3,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "cluster/base/check.h"
 #include "node/base/suggest.h"
@@ -119,6 +120,12 @@ static void set_text(struct config_loader *loader, size_t field, const char *tex
 static void set_number(struct config_loader *loader, size_t field, const char *text)
 {
     const struct config_field *about = &config_fields[field];
+    const bool allows_auto = about->kind == CONFIG_NUMBER_OR_AUTO;
+    uint32_t *place = field_at(loader, field);
+    if (allows_auto && strcasecmp(text, "auto") == 0) {
+        *place = CONFIG_AUTO;
+        return;
+    }
     uint64_t number = 0;
     const size_t length = strlen(text);
     bool valid = length >= 1 && length <= 10;
@@ -128,11 +135,10 @@ static void set_number(struct config_loader *loader, size_t field, const char *t
     }
     if (!valid || number < about->min || number > about->max) {
         config_fail(loader, field, -1,
-                    "must be a whole number from %" PRIu32 " to %" PRIu32 ", got '%.40s'",
-                    about->min, about->max, text);
+                    "must be %sa whole number from %" PRIu32 " to %" PRIu32 ", got '%.40s'",
+                    allows_auto ? "auto or " : "", about->min, about->max, text);
         return;
     }
-    uint32_t *place = field_at(loader, field);
     *place = (uint32_t)number;
 }
 
@@ -144,6 +150,7 @@ static void set_scalar(struct config_loader *loader, size_t field, const char *t
         set_text(loader, field, text);
         return;
     case CONFIG_NUMBER:
+    case CONFIG_NUMBER_OR_AUTO:
         set_number(loader, field, text);
         return;
     case CONFIG_FLAG:

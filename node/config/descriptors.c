@@ -49,21 +49,25 @@ static uint64_t raise_limit(void)
     return setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : limit.rlim_cur;
 }
 
-void descriptors_fit(struct config *config, uint32_t *reserve)
+void descriptors_fit(struct config *config, uint32_t http_threads, uint32_t *reserve)
 {
     uint32_t *connections = &config->limits.connections;
     uint32_t *readers = &config->limits.readers;
-    const uint64_t wanted = (uint64_t)*connections + *readers + *reserve + DESCRIPTORS_SPARE;
+    const uint64_t workers =
+        http_threads > 0 ? (uint64_t)http_threads * HTTP_THREAD_DESCRIPTORS + HTTP_ARRIVING_MAX : 0;
+    const uint64_t wanted =
+        (uint64_t)*connections + *readers + *reserve + DESCRIPTORS_SPARE + workers;
     const uint64_t limit = raise_limit();
     if (limit >= wanted)
         return;
+    const uint64_t rest = limit - smaller(workers, limit);
     const struct descriptor_shares shares =
-        descriptors_divide((struct descriptor_shares){*connections, *readers, *reserve}, limit);
+        descriptors_divide((struct descriptor_shares){*connections, *readers, *reserve}, rest);
     const bool overruled =
         (shares.connections < *connections && config_is_given(config, connections)) ||
         (shares.readers < *readers && config_is_given(config, readers));
     /* With fewer spare descriptors, the node itself may run out in a large cluster. */
-    const bool risky = limit / 2 < DESCRIPTORS_SPARE;
+    const bool risky = rest / 2 < DESCRIPTORS_SPARE;
     log_write(overruled || risky ? LOG_LEVEL_WARNING : LOG_LEVEL_INFO,
               "the file descriptor limit is too low for limits.connections and limits.readers",
               LOG_FIELDS(log_number("descriptors", limit), log_number("wanted", wanted),

@@ -21,7 +21,8 @@ struct descriptor_shares {
 struct descriptor_shares descriptors_divide(struct descriptor_shares wanted, uint64_t limit);
 
 /* Raises this process's limit as far as allowed. If that is not enough, lowers limits.connections,
- * limits.readers and *reserve, and logs it. */
-void descriptors_fit(struct config *config, uint32_t *reserve);
+ * limits.readers and *reserve, and logs it. The HTTP worker threads' descriptors are set aside
+ * first. */
+void descriptors_fit(struct config *config, uint32_t http_threads, uint32_t *reserve);
 
 #endif

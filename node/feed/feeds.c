@@ -6,6 +6,7 @@
 #include "node/base/clock.h"
 #include "node/base/loop.h"
 #include "node/feed/feeds_parts.h"
+#include "node/http/http.h"
 #include "node/http/http_stream.h"
 
 /* Tick interval while any feed exists. */
@@ -232,7 +233,7 @@ static void make_room(struct feeds *feeds, const struct feed_subscription *newco
     if (seat->follower != NULL) {
         readers_abandon(feeds->readers, seat->follower->reader);
         free_follower(seat->follower);
-    } else if (seat->waiter->feed != NULL) {
+    } else if (seat->waiter != NULL && seat->waiter->feed != NULL) {
         feeds_wake(seat->waiter);
     }
 }
@@ -280,12 +281,9 @@ static struct feed_follower *new_follower(struct channel *channel,
     return follower;
 }
 
-void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscription,
-                  struct http_stream *stream)
+static void start_stream(struct feeds *feeds, const struct feed_subscription *subscription,
+                         struct http_stream *stream)
 {
-    CHECK(!feeds->stopping);
-    CHECK(subscription->newest <= QUERY_LIMIT_MAX);
-    make_room(feeds, subscription);
     struct feed *feed = find_feed(feeds, subscription->hunt);
     struct channel *channel = feed != NULL ? find_channel(feed, subscription) : NULL;
     struct feed_follower *follower = channel != NULL ? new_follower(channel, subscription) : NULL;
@@ -304,6 +302,47 @@ void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscript
     else
         free_follower(follower);
     bundle_release(greeting);
+}
+
+/* A reader whose connection is still with the HTTP server. Its seat has no occupant. */
+struct newcomer {
+    struct seat seat;
+    struct feeds *feeds;
+    struct feed_subscription subscription;
+    struct event_positions after;
+};
+
+static void on_detached(void *context, struct http_stream *stream)
+{
+    struct newcomer *newcomer = context;
+    struct feeds *feeds = newcomer->feeds;
+    const bool admitted = newcomer->seat.taken && !feeds->stopping;
+    seats_release(&feeds->seats, &newcomer->seat);
+    if (stream != NULL && admitted)
+        start_stream(feeds, &newcomer->subscription, stream);
+    else if (stream != NULL)
+        http_stream_close(stream);
+    free(newcomer);
+}
+
+void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscription,
+                  struct http_request *request, const struct http_answer *head)
+{
+    CHECK(!feeds->stopping);
+    CHECK(subscription->newest <= QUERY_LIMIT_MAX);
+    struct newcomer *newcomer = calloc(1, sizeof *newcomer);
+    if (newcomer == NULL) {
+        http_reply(request, &(struct http_answer){.status = 503});
+        return;
+    }
+    newcomer->feeds = feeds;
+    newcomer->subscription = *subscription;
+    newcomer->subscription.after = &newcomer->after;
+    if (subscription->newest == 0)
+        newcomer->after = *subscription->after;
+    make_room(feeds, subscription);
+    take_seat(feeds, &newcomer->seat, subscription);
+    http_reply_stream(request, head, on_detached, newcomer);
 }
 
 /* --- Waiters ---------------------------------------------------------------------------------- */

@@ -29,7 +29,8 @@
 struct event_base;
 struct feed_waiter;
 struct feeds;
-struct http_stream;
+struct http_answer;
+struct http_request;
 
 /* A feed's view of its hunt. Valid until the core's next step. */
 struct feed_hunt {
@@ -88,9 +89,10 @@ struct feed_subscription {
  * privileged, and never evicted. */
 bool feeds_admit(const struct feeds *feeds, enum event_view view, const struct http_caller *caller);
 
-/* Takes over the connection and streams the events to it. */
+/* Replies with `head`, takes over the request's connection and streams the events to it. The reader
+ * counts against the limit immediately. Close the HTTP server before the feeds. */
 void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscription,
-                  struct http_stream *stream);
+                  struct http_request *request, const struct http_answer *head);
 
 /* Long polling. feeds_await() calls `fn` once: when there may be events after the subscription's
  * position, at the timeout, when the client seems to have left, on eviction, or at shutdown. A

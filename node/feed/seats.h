@@ -19,7 +19,7 @@ struct seat {
     struct http_caller caller;
     bool privileged;
     bool taken;
-    /* The occupant; one of them is NULL. */
+    /* The occupant; at most one is set. */
     struct feed_follower *follower;
     struct feed_waiter *waiter;
 };

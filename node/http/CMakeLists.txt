@@ -8,6 +8,7 @@ cairn_sources(cairn_node
     http_client.c
     http_connection.c
     http_cors.c
+    http_handoff.c
     http_head.c
     http_input.c
     http_inside.c
@@ -20,7 +21,9 @@ cairn_sources(cairn_node
     http_secure.c
     http_slots.c
     http_socket.c
+    http_sockets.c
     http_stream.c
     http_target.c
     http_trust.c
+    http_workers.c
     proxy.c)

@@ -352,7 +352,7 @@ struct handshakes *handshakes_new(const struct handshakes_settings *settings)
     TAILQ_INIT(&all->cancelled);
     TAILQ_INIT(&all->running);
     TAILQ_INIT(&all->taken);
-    http_slots_init(&all->slots);
+    http_slots_init(&all->slots, NULL);
     all->called = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     all->news = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     if (make_events(all) && worker_start(&all->worker, "cairn-tls", run, all) == STATUS_OK)

@@ -17,6 +17,7 @@
 #include "node/base/clock.h"
 #include "node/base/loop.h"
 #include "node/http/http_connection.h"
+#include "node/http/http_workers.h"
 
 #define BACKLOG 4096 /* all clients of a game may reconnect at once */
 /* Without it a peer that vanished from the network holds a connection for many minutes. */
@@ -25,9 +26,7 @@
 #define ACCEPTS_PER_TURN 64
 /* Without descriptors the socket stays readable, so accepting would spin. */
 #define ACCEPT_PAUSE_US 100000
-/* For the handshake thread to close the sockets of evicted connections. */
-#define CLOSING_PAUSE_US 1000
-#define LINGER_US        UINT64_C(2000000)
+#define LINGER_US       UINT64_C(2000000)
 
 void http_settings_init(struct http_settings *settings)
 {
@@ -44,7 +43,6 @@ void http_settings_init(struct http_settings *settings)
         .buffer_bytes_max = (size_t)64 << 20,
         .requests_per_connection_max = 0,
         .priority = -1,
-        .reuse_port = false,
     };
     CHECK(sodium_init() >= 0);
     randombytes_buf(&settings->slot_key, sizeof settings->slot_key);
@@ -170,10 +168,21 @@ static void pause_accepting(struct http_server *server, uint64_t pause_us)
         (void)event_del(server->accepting);
 }
 
-/* A connection in the reserve must get a few loop iterations before newer ones push it out. */
-static bool reserve_turns_over(const struct http_server *server, uint64_t refused_before)
+static bool must_wait(const struct http_server *server)
 {
-    return server->counters.connections_refused - refused_before > server->settings.reserve_max / 8;
+    return server->workers != NULL ? !http_sockets_have_room(server->workers)
+                                   : http_limits_are_closing(server);
+}
+
+static void take_socket(struct http_server *server, int fd, const union socket_address *peer)
+{
+    const struct http_newcomer newcomer = {
+        .fd = fd, .address = ip_from_socket(&peer->any), .may_enter_reserve = true};
+    server->counters.connections_total++;
+    if (server->workers != NULL)
+        http_sockets_distribute(server->workers, fd, &newcomer.address);
+    else
+        (void)http_server_admit(server, &newcomer);
 }
 
 static void on_accept(evutil_socket_t fd, short what, void *context)
@@ -182,18 +191,16 @@ static void on_accept(evutil_socket_t fd, short what, void *context)
     struct http_server *server = context;
     const uint64_t refused = server->counters.connections_refused;
     http_server_update_time(server);
-    for (int i = 0; i < ACCEPTS_PER_TURN && !reserve_turns_over(server, refused); i++) {
-        if (server->handshakes != NULL &&
-            handshakes_closing(server->handshakes) >= HTTP_CLOSING_MAX) {
-            pause_accepting(server, CLOSING_PAUSE_US);
+    for (int i = 0; i < ACCEPTS_PER_TURN && !http_limits_reserve_turns_over(server, refused); i++) {
+        if (must_wait(server)) {
+            pause_accepting(server, HTTP_ACCEPT_WAIT_US);
             return;
         }
         union socket_address peer = {0};
         socklen_t bytes = sizeof peer;
         const int accepted = accept4(fd, &peer.any, &bytes, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (accepted >= 0) {
-            const struct ip_address address = ip_from_socket(&peer.any);
-            http_server_admit(server, accepted, &address);
+            take_socket(server, accepted, &peer);
             continue;
         }
         if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM) {
@@ -245,13 +252,12 @@ static bool set_option(int fd, int level, int name, int value)
 }
 
 /* Accepted sockets inherit these options, which saves system calls. */
-static bool set_options(int fd, bool reuse_port)
+static bool set_options(int fd)
 {
     return set_option(fd, SOL_SOCKET, SO_REUSEADDR, 1) &&
            set_option(fd, SOL_SOCKET, SO_KEEPALIVE, 1) &&
            set_option(fd, IPPROTO_TCP, TCP_NODELAY, 1) &&
-           set_option(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, USER_TIMEOUT_MS) &&
-           (!reuse_port || set_option(fd, SOL_SOCKET, SO_REUSEPORT, 1));
+           set_option(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, USER_TIMEOUT_MS);
 }
 
 static bool write_address(struct http_server *server)
@@ -280,7 +286,7 @@ static enum status listen_on(struct http_server *server)
         return status;
     const int type = SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC;
     server->fd = socket(address.any.sa_family, type, 0);
-    if (server->fd < 0 || !set_options(server->fd, server->settings.reuse_port))
+    if (server->fd < 0 || !set_options(server->fd))
         return STATUS_IO;
     if (bind(server->fd, &address.any, bytes) != 0 || listen(server->fd, BACKLOG) != 0)
         return errno == EADDRINUSE ? STATUS_CONFLICT : STATUS_IO;
@@ -295,41 +301,55 @@ static bool settings_are_sound(const struct http_settings *settings)
            settings->header_bytes_max <= HTTP_HEADER_BYTES_LIMIT &&
            settings->body_bytes_max <= SIZE_MAX / 4 && settings->request_ms > 0 &&
            settings->idle_ms > 0 && settings->write_ms > 0 && settings->connections_max > 0 &&
-           settings->reserve_max > 0 && settings->buffer_bytes_max <= SIZE_MAX / 4;
+           settings->reserve_max > 0 && settings->buffer_bytes_max <= SIZE_MAX / 4 &&
+           settings->threads <= HTTP_THREADS_MAX;
 }
 
-static bool make_events(struct http_server *server)
+/* Returns NULL if out of memory. */
+static struct event *new_event(struct http_server *server, int fd, short what,
+                               event_callback_fn callback)
 {
-    struct event_base *base = server->base;
-    server->accepting = event_new(base, server->fd, EV_READ | EV_PERSIST, on_accept, server);
-    server->accept_pause = event_new(base, -1, 0, on_accept_pause, server);
-    server->timer = event_new(base, -1, 0, on_timer, server);
-    server->resume = event_new(base, -1, 0, on_resume, server);
-    struct event *const events[] = {server->accepting, server->accept_pause, server->timer,
-                                    server->resume};
-    for (size_t i = 0; i < sizeof events / sizeof events[0]; i++) {
-        if (events[i] == NULL)
-            return false;
-        const int priority = server->settings.priority;
-        if (priority >= 0 && event_priority_set(events[i], priority) != 0)
-            return false;
-    }
-    return event_add(server->accepting, NULL) == 0;
+    const int priority = server->settings.priority;
+    struct event *event = event_new(server->base, fd, what, callback, server);
+    if (event == NULL || priority < 0 || event_priority_set(event, priority) == 0)
+        return event;
+    event_free(event);
+    return NULL;
 }
 
-static struct http_server *server_new(const struct http_settings *settings, struct event_base *base)
+static bool make_connection_events(struct http_server *server)
+{
+    server->timer = new_event(server, -1, 0, on_timer);
+    server->resume = new_event(server, -1, 0, on_resume);
+    return server->timer != NULL && server->resume != NULL;
+}
+
+static bool start_accepting(struct http_server *server)
+{
+    server->accepting = new_event(server, server->fd, EV_READ | EV_PERSIST, on_accept);
+    server->accept_pause = new_event(server, -1, 0, on_accept_pause);
+    return server->accepting != NULL && server->accept_pause != NULL &&
+           event_add(server->accepting, NULL) == 0;
+}
+
+/* `front` is NULL for the front itself. */
+static struct http_server *server_new(const struct http_settings *settings, struct event_base *base,
+                                      struct http_server *front)
 {
     struct http_server *server = calloc(1, sizeof *server);
     if (server == NULL)
         return NULL;
     server->settings = *settings;
+    server->settings.certificate = NULL; /* not owned */
     server->base = base;
+    server->front = front != NULL ? front : server;
+    (void)pthread_mutex_init(&server->mutex, NULL);
     server->fd = -1;
     server->timer_due_us = UINT64_MAX;
     server->date_s = -1;
     server->counters.connections_limit = settings->connections_max;
     TAILQ_INIT(&server->connections);
-    http_slots_init(&server->slots);
+    http_slots_init(&server->slots, &server->front->usage);
     for (int wait = 0; wait < HTTP_WAIT_COUNT; wait++)
         TAILQ_INIT(&server->waits[wait].list);
     server->waits[HTTP_WAIT_REQUEST].after_us = (uint64_t)settings->request_ms * 1000;
@@ -340,6 +360,22 @@ static struct http_server *server_new(const struct http_settings *settings, stru
     return server;
 }
 
+struct http_server *http_server_new_worker(struct http_server *front, struct http_worker *worker,
+                                           struct event_base *base)
+{
+    struct http_server *server = server_new(&front->settings, base, front);
+    if (server == NULL)
+        return NULL;
+    server->settings.priority = LOOP_REQUESTS;
+    server->worker = worker;
+    server->handle = http_handoff_request;
+    server->context = worker;
+    if (make_connection_events(server) && http_secure_start(server) == STATUS_OK)
+        return server;
+    http_server_close(server);
+    return NULL;
+}
+
 enum status http_server_start(struct http_server **ret_server, const struct http_settings *settings,
                               struct event_base *base, http_handler *handle, void *context)
 {
@@ -348,17 +384,19 @@ enum status http_server_start(struct http_server **ret_server, const struct http
     CHECK(handle != NULL);
     if (settings->listen == NULL || !settings_are_sound(settings))
         return STATUS_INVALID;
-    struct http_server *server = server_new(settings, base);
+    struct http_server *server = server_new(settings, base, NULL);
     if (server == NULL)
         return STATUS_NO_MEMORY;
     server->handle = handle;
     server->context = context;
+    if (settings->certificate != NULL)
+        server->certificate = certificate_share(settings->certificate);
     enum status status = listen_on(server);
-    if (status == STATUS_OK && server->settings.certificate != NULL)
-        status = http_secure_start(server);
-    if (status == STATUS_OK && !make_events(server))
-        status = STATUS_NO_MEMORY;
     server->settings.listen = server->address;
+    if (status == STATUS_OK)
+        status = settings->threads > 0 ? http_workers_start(server) : http_secure_start(server);
+    if (status == STATUS_OK && !(make_connection_events(server) && start_accepting(server)))
+        status = STATUS_NO_MEMORY;
     if (status != STATUS_OK) {
         const int error = errno;
         http_server_close(server);
@@ -382,6 +420,12 @@ void http_server_set_head_fn(struct http_server *server, http_head_fn *screen, v
     server->screen_context = context;
 }
 
+void http_server_set_prepare_fn(struct http_server *server, http_prepare_fn *prepare, void *context)
+{
+    server->prepare = prepare;
+    server->prepare_context = context;
+}
+
 void http_server_drain(struct http_server *server)
 {
     server->draining = true;
@@ -396,6 +440,8 @@ void http_server_stop(struct http_server *server)
 {
     CHECK(server != NULL);
     server->draining = true;
+    if (server->workers != NULL && !server->stopping)
+        http_workers_stop(server->workers);
     server->stopping = true;
     free_event(&server->accepting);
     free_event(&server->accept_pause);
@@ -413,7 +459,7 @@ void http_server_stop(struct http_server *server)
 
 size_t http_server_busy(const struct http_server *server)
 {
-    size_t busy = 0;
+    size_t busy = server->workers != NULL ? http_workers_busy(server->workers) : 0;
     const struct http_connection *connection;
     TAILQ_FOREACH(connection, &server->connections, all)
     {
@@ -428,6 +474,7 @@ void http_server_close(struct http_server *server)
     if (server == NULL)
         return;
     http_server_stop(server);
+    http_workers_close(server->workers);
     struct http_connection *connection = TAILQ_FIRST(&server->connections);
     while (connection != NULL) {
         CHECK(!connection->running);
@@ -437,6 +484,7 @@ void http_server_close(struct http_server *server)
     http_secure_end(server);
     free_event(&server->timer);
     free_event(&server->resume);
+    (void)pthread_mutex_destroy(&server->mutex);
     free(server);
 }
 
@@ -447,5 +495,5 @@ const char *http_server_address(const struct http_server *server)
 
 const struct http_counters *http_server_counters(const struct http_server *server)
 {
-    return &server->counters;
+    return server->workers != NULL ? http_workers_counters(server->workers) : &server->counters;
 }

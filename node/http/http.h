@@ -1,8 +1,9 @@
-/* node/http/http.h -- An HTTP/1.1 server on one event loop (RFC 9110, 9112; errors: RFC 9457).
+/* node/http/http.h -- An HTTP/1.1 server (RFC 9110, 9112; errors: RFC 9457).
  *
- * A server and its requests may be used only from the thread that runs its event base. There are no
- * globals, so several threads may each run a server on the same port (`reuse_port`). The program
- * must ignore SIGPIPE.
+ * The handler runs on the thread of the server's event base, and only that thread may use the
+ * server and its requests. With `threads`, sockets, TLS and parsing move to worker threads, as do
+ * the callbacks that say so; all limits remain those of the whole server. The program must ignore
+ * SIGPIPE.
  *
  * With a certificate it serves TLS 1.2 or 1.3, and plain HTTP requests get an error response.
  *
@@ -46,6 +47,9 @@ struct http_request;
 
 #define HTTP_HEADER_BYTES_LIMIT 65000 /* upper limit of `header_bytes_max` */
 #define HTTP_CLOSING_MAX        32 /* descriptors of evicted TLS handshakes that may still be open */
+#define HTTP_THREADS_MAX        64
+#define HTTP_THREAD_DESCRIPTORS 16 /* of a worker thread and its handshake thread */
+#define HTTP_ARRIVING_MAX       64 /* descriptors of sockets that are on their way to a worker thread */
 #define HTTP_ADDRESS_BYTES      64 /* fits "[IPv6]:port" and a zero */
 
 struct http_settings {
@@ -61,7 +65,7 @@ struct http_settings {
     size_t buffer_bytes_max; /* of all large input and output buffers, besides two whole bodies */
     uint32_t requests_per_connection_max; /* 0: no limit */
     int priority;                         /* of our events in the base; -1: the base's default */
-    bool reuse_port;         /* SO_REUSEPORT; without it a second server fails to start */
+    uint32_t threads; /* worker threads; if any, the base must have the priorities of loop.h */
     const char *const *cors; /* allowed origins ("https://play.example", or "*"); borrowed */
     size_t cors_count;
     const struct certificate *certificate; /* NULL: plain HTTP */
@@ -74,6 +78,11 @@ struct http_settings {
  * reserve of 256, 64 MiB of buffers, timeouts of 10 s (request), 60 s (idle), 30 s (write) and 1 s
  * (grace), default priority, a random slot key, and everything else off. */
 void http_settings_init(struct http_settings *settings);
+
+/* Returns the number of worker threads for a process with this many CPUs. Passing a request to
+ * another thread pays only if that has a CPU to itself, and the handler and the disk need one each.
+ */
+uint32_t http_threads_for(uint32_t cpus);
 
 /* Server. */
 
@@ -98,10 +107,27 @@ struct http_terms {
 /* Called once for each valid head from a socket, before the body is read or 100 Continue is sent.
  * It either adjusts *terms, or rejects the request by replying at once: then the body is not read,
  * the handler is not called, and the connection closes. It must not hold the request, or reply to
- * another. */
+ * another. It runs on the worker threads, if there are any. */
 typedef void http_head_fn(struct http_request *request, struct http_terms *terms, void *context);
-/* Sets that callback; NULL removes it. */
+/* Sets that callback; NULL removes it. Set all callbacks before the base runs. */
 void http_server_set_head_fn(struct http_server *server, http_head_fn *screen, void *context);
+
+/* Work that a worker thread has done for a request before the handler sees it, such as decoding the
+ * body. It is the first member of the caller's own struct, and lives as long as the request. */
+struct http_prepared {
+    size_t bytes; /* counted against the buffer budget */
+    /* Both run on the worker thread. `reply` is called by http_reply_prepared, and must reply. */
+    void (*reply)(struct http_request *request, struct http_prepared *prepared);
+    void (*free)(struct http_prepared *prepared);
+};
+
+/* Called on worker number `thread` for a complete request, unless buffer memory is short. It must
+ * not reply. Returns NULL to leave all work to the handler. */
+typedef struct http_prepared *http_prepare_fn(struct http_request *request, unsigned thread,
+                                              void *context);
+/* Sets that callback. A server without worker threads never calls it. */
+void http_server_set_prepare_fn(struct http_server *server, http_prepare_fn *prepare,
+                                void *context);
 
 /* Announces a shutdown: the server keeps serving, but closes each connection after its response. */
 void http_server_drain(struct http_server *server);
@@ -113,8 +139,12 @@ bool http_server_is_draining(const struct http_server *server);
 void http_server_stop(struct http_server *server);
 
 /* Returns the number of connections with a request in progress or an unsent response. It reaches 0
- * some time after a stop. */
+ * some time after a stop. Worker threads report theirs only after a stop, and a few milliseconds
+ * late. */
 size_t http_server_busy(const struct http_server *server);
+/* After a stop, returns true while requests that worker threads had received may not have reached
+ * the handler. */
+bool http_server_has_queued(struct http_server *server);
 
 /* Frees everything immediately. Unanswered requests are released (see http_request_hold) and become
  * invalid. Accepts NULL. Must not be called from a handler or a release function. */
@@ -126,7 +156,7 @@ void http_server_renew(struct http_server *server, const struct certificate *cer
 const struct certificate *http_server_certificate(const struct http_server *server);
 
 /* A callback that extends settings.cors. Returns true if it allows this origin or, for NULL, if it
- * allows any. This grants no trust beyond CORS. */
+ * allows any. This grants no trust beyond CORS. It runs on any of the server's threads. */
 typedef bool http_origins_fn(void *context, const char *origin);
 /* Sets that callback; NULL removes it. */
 void http_server_set_cors_fn(struct http_server *server, http_origins_fn *shares, void *context);
@@ -134,27 +164,35 @@ void http_server_set_cors_fn(struct http_server *server, http_origins_fn *shares
 /* Returns the bound address, with the actual port. Valid for the server's lifetime. */
 const char *http_server_address(const struct http_server *server);
 
+/* Atomic, because each thread has its own and the handler's thread adds them up. */
 struct http_counters {
-    uint64_t connections_open;
-    uint64_t connections_total;
-    uint64_t connections_limit;   /* connections_max */
-    uint64_t connections_refused; /* entered the reserve */
-    uint64_t evicted_connections; /* closed to make room for a new one */
-    uint64_t evicted_buffers;     /* connections closed to free memory */
-    uint64_t buffer_bytes;        /* now counted against the budget */
-    uint64_t accept_failures;     /* out of descriptors or memory */
-    uint64_t handshakes;          /* successful TLS handshakes */
-    uint64_t handshakes_failed;
-    uint64_t requests;   /* handed to the handler */
-    uint64_t replies[6]; /* by status class: [2] is 2xx; the server's and the handler's */
-    uint64_t malformed;  /* rejected by the server, for any rule or limit */
-    uint64_t timeouts;   /* 408 */
-    uint64_t bytes_in;   /* including discarded bytes */
-    uint64_t bytes_out;
+    _Atomic uint64_t connections_open;
+    _Atomic uint64_t connections_total;
+    _Atomic uint64_t connections_limit;   /* connections_max */
+    _Atomic uint64_t connections_refused; /* entered the reserve */
+    _Atomic uint64_t evicted_connections; /* closed to make room for a new one */
+    _Atomic uint64_t evicted_buffers;     /* connections closed to free memory */
+    _Atomic uint64_t buffer_bytes;        /* now counted against the budget */
+    _Atomic uint64_t accept_failures;     /* out of descriptors or memory */
+    _Atomic uint64_t handshakes;          /* successful TLS handshakes */
+    _Atomic uint64_t handshakes_failed;
+    _Atomic uint64_t requests;   /* handed to the handler */
+    _Atomic uint64_t replies[6]; /* by status class: [2] is 2xx; the server's and the handler's */
+    _Atomic uint64_t malformed;  /* rejected by the server, for any rule or limit */
+    _Atomic uint64_t timeouts;   /* 408 */
+    _Atomic uint64_t bytes_in;   /* including discarded bytes */
+    _Atomic uint64_t bytes_out;
+    _Atomic uint64_t handoffs; /* batches that worker threads have passed to the handler's thread */
     struct histogram answer_time; /* from a request's last byte to the handler's reply */
 };
 
+/* The result is valid until the next call. */
 const struct http_counters *http_server_counters(const struct http_server *server);
+
+/* Returns the number of worker threads. */
+unsigned http_server_threads(const struct http_server *server);
+/* Returns the CPU time that one of them has used. */
+uint64_t http_server_thread_cpu_us(const struct http_server *server, unsigned thread);
 
 /* Request. All pointers are valid until the reply. Texts are zero terminated. */
 
@@ -230,6 +268,9 @@ bool http_request_origin_allowed(const struct http_request *request);
  * CLOCK_MONOTONIC in microseconds. */
 uint64_t http_request_received_us(const struct http_request *request);
 
+/* Returns what the prepare callback returned for it, or NULL. */
+struct http_prepared *http_request_prepared(const struct http_request *request);
+
 /* Dispatches the request to the handler again, as if it were new. It must not be held. */
 void http_request_handle_again(struct http_request *request);
 
@@ -269,7 +310,7 @@ struct http_header {
 };
 
 /* A reference-counted body, too large to copy for each of its many recipients. A connection holds a
- * reference until the body is sent, and releases it on the loop's thread. */
+ * reference until the body is sent, and both functions run on any of the server's threads. */
 struct http_shared {
     void (*share)(void *context);
     void (*release)(const void *body, size_t bytes, void *context);
@@ -290,6 +331,9 @@ struct http_answer {
 /* Sends the response and ends the request, which is then invalid. Copies everything except a shared
  * body. A request whose connection has broken still needs a reply, which only frees it. */
 void http_reply(struct http_request *request, const struct http_answer *answer);
+
+/* Ends a prepared request like http_reply, but leaves the response to its `reply` function. */
+void http_reply_prepared(struct http_request *request);
 
 struct http_problem {
     int status;

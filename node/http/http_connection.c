@@ -83,9 +83,10 @@ static void stream_close(struct http_connection *connection)
     struct http_server *server = connection->server;
     stream_free(connection);
     http_secure_close(connection);
-    if (connection->fd >= 0)
-        (void)close(connection->fd);
-    connection->fd = -1;
+    /* In this order, for http_request_is_overdue on another thread. */
+    const int fd = atomic_exchange(&connection->fd, -1);
+    if (fd >= 0)
+        (void)close(fd);
     if (connection->seat.list != NULL)
         server->counters.connections_open--;
     http_slots_leave(&server->slots, &connection->seat);
@@ -98,16 +99,10 @@ static void stream_close(struct http_connection *connection)
 
 static void request_release(struct http_request *request)
 {
-    void (*release)(void *state) = request->release;
-    void *state = request->state;
-    void (*ended)(void *watcher) = request->ended;
-    void *watcher = request->watcher;
-    request->release = request->ended = NULL;
-    request->state = request->watcher = NULL;
-    if (release != NULL)
-        release(state);
-    if (ended != NULL)
-        ended(watcher);
+    http_request_release(request);
+    if (request->prepared != NULL)
+        request->prepared->free(request->prepared);
+    request->prepared = NULL;
 }
 
 void http_connection_free(struct http_connection *connection)
@@ -292,7 +287,7 @@ bool http_connection_will_close(struct http_connection *connection)
 {
     const struct http_server *server = connection->server;
     const uint32_t served_max = server->settings.requests_per_connection_max;
-    if (!connection->request.head.keeps_alive || server->draining ||
+    if (!connection->request.head.keeps_alive || server->front->draining ||
         (served_max > 0 && connection->served >= served_max))
         connection->closing = true;
     return connection->closing;
@@ -315,17 +310,6 @@ static void settle(struct http_connection *connection, bool sent)
         http_connection_move(connection, HTTP_FLUSHING_STATE);
 }
 
-/* The server's own rejections are immediate, and would skew the handler's latency. */
-static void count_answer(const struct http_connection *connection)
-{
-    struct http_server *server = connection->server;
-    const uint64_t received_us = connection->request.received_us;
-    if (received_us == 0)
-        return;
-    CHECK(server->now_us >= received_us);
-    histogram_add(&server->counters.answer_time, server->now_us - received_us, 1);
-}
-
 void http_connection_answer(struct http_connection *connection, const struct iovec *parts,
                             size_t parts_count)
 {
@@ -337,7 +321,7 @@ void http_connection_answer(struct http_connection *connection, const struct iov
         http_inside_answer(connection, parts, parts_count);
     const bool sent =
         connection->stream != NULL && http_connection_send(connection, parts, parts_count);
-    count_answer(connection);
+    http_request_count_answer(&connection->request);
     request_end(connection);
     settle(connection, sent);
     if (connection->running)
@@ -360,7 +344,7 @@ void http_connection_detach(struct http_connection *connection, struct http_stre
     const int taken = evbuffer_remove(output, ret_stream->first, unsent);
     CHECK(taken == (int)unsent);
     http_server_update_time(server);
-    count_answer(connection);
+    http_request_count_answer(&connection->request);
     stream_free(connection);
     ret_stream->fd = connection->fd;
     ret_stream->ssl = connection->ssl;
@@ -626,6 +610,8 @@ struct http_connection *http_connection_new(struct http_server *server)
     if (connection == NULL)
         return NULL;
     connection->server = server;
+    connection->front = server->front;
+    connection->worker = server->worker;
     connection->fd = -1;
     connection->request.connection = connection;
     http_head_init(&connection->request.head);
@@ -638,7 +624,8 @@ void http_connection_open(struct http_connection *connection, const struct http_
     CHECK(arrival->fd >= 0);
     connection->fd = arrival->fd;
     connection->ssl = arrival->ssl;
-    connection->queues = arrival->ssl != NULL;
+    connection->secure = arrival->ssl != NULL;
+    connection->queues = connection->secure;
     connection->misplaced = arrival->misplaced;
     http_server_await(connection, HTTP_WAIT_REQUEST);
     if (stream_open(connection))

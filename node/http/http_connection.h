@@ -9,10 +9,13 @@
  *    http_stream.c      closes connections that were detached for a streaming response
  *    http_socket.c      reads from plain connections
  *    http_secure.c      I/O of TLS connections
- *    http_inside.c      socketless connections, for requests from other nodes */
+ *    http_inside.c      socketless connections, for requests from other nodes
+ *    http_workers.h     the worker threads */
 #ifndef CAIRN_NODE_HTTP_HTTP_CONNECTION_H
 #define CAIRN_NODE_HTTP_HTTP_CONNECTION_H
 
+#include <pthread.h>
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,6 +24,7 @@
 
 #include <event2/event.h>
 
+#include "node/base/mailbox.h"
 #include "node/http/http.h"
 #include "node/http/http_chunks.h"
 #include "node/http/http_head.h"
@@ -29,10 +33,17 @@
 #include "node/http/handshakes.h"
 
 struct bufferevent;
+struct http_copy;
 struct http_stream;
+struct http_worker;
+struct http_workers;
+struct stream_mail;
 
 /* Time slice for requests, or one connection's pipeline, between urgent events (loop.h). */
 #define HTTP_PORTION_US 1000
+
+/* How long accepting waits for another thread to close or admit sockets. */
+#define HTTP_ACCEPT_WAIT_US 1000
 
 /* This much of each buffer does not count against the budget. */
 #define HTTP_BUFFER_BYTES_FREE 4096
@@ -69,25 +80,26 @@ enum http_state {
 
 struct http_request {
     struct http_connection *connection;
-    struct http_head head;
     struct http_terms terms;
-    uint64_t received_us; /* 0: not dispatched yet */
-    uint64_t again_us;    /* when it was redispatched, or 0 */
+    struct http_prepared *prepared; /* or NULL */
+    uint64_t received_us;           /* 0: not dispatched yet */
+    uint64_t again_us;              /* when it was redispatched, or 0 */
     void *state;
     void (*release)(void *state);
     void *watcher;
     void (*ended)(void *watcher);
+    struct http_head head; /* last, because it is large and mostly unused */
 };
 
 struct http_connection {
     struct http_seat seat;                /* first, for http_connection_of */
     TAILQ_ENTRY(http_connection) waiting; /* in a queue of deadlines, unless HTTP_WAIT_NOTHING */
     TAILQ_ENTRY(http_connection) all;
-    struct http_server *server;
+    struct http_server *server;  /* of the thread that has the socket */
     struct handshake *handshake; /* has the socket; or NULL */
     struct bufferevent *stream;  /* NULL once it broke */
     struct ssl_st *ssl;          /* shared with the stream; NULL without TLS */
-    int fd;                      /* the stream's; -1 once closed */
+    atomic_int fd;               /* the stream's; -1 once closed */
     struct event *readable;      /* plain connections only; a TLS stream reads by itself */
 
     enum http_state state;
@@ -100,7 +112,7 @@ struct http_connection {
     bool screening;          /* in the head callback */
     bool begun;              /* part of the current request has arrived */
     bool reading;            /* as opposed to leaving input in the kernel */
-    bool ended;              /* the client has sent EOF */
+    atomic_bool ended;       /* the client has sent EOF */
     bool closing;            /* after this response */
     bool endless;            /* a streaming response, which takes the socket */
     bool queues;             /* the stream may have bytes to send */
@@ -110,6 +122,16 @@ struct http_connection {
     uint32_t served;         /* requests */
     uint64_t arrived_us;     /* when the pending input was read */
     uint64_t dropped_bytes;  /* input discarded while LINGERING */
+
+    /* For the handler's thread (http_workers.h), which also reads the atomic members above. */
+    struct http_server *front;
+    struct http_worker *worker; /* or NULL */
+    bool secure;                /* it was opened with TLS */
+    bool away;
+    struct mail mail;
+    struct http_seat turn;  /* in the front's queue */
+    struct http_copy *copy; /* the response on its way back */
+    struct stream_mail *stream_mail;
 
     struct http_request request;
     struct http_scan scan;
@@ -148,10 +170,22 @@ struct http_server {
     struct event_base *base;
     http_handler *handle;
     void *context;
-    http_origins_fn *shares; /* may be NULL */
+    struct http_server *front;    /* the server that the program started; may be this one */
+    struct http_workers *workers; /* of a front, or NULL */
+    struct http_worker *worker;   /* whose server this is, or NULL */
+
+    /* Set on the front only, and shared by all threads. The callbacks may be NULL. */
+    http_origins_fn *shares;
     void *shares_context;
-    http_head_fn *screen; /* may be NULL */
+    http_head_fn *screen;
     void *screen_context;
+    http_prepare_fn *prepare;
+    void *prepare_context;
+    atomic_bool draining;
+    pthread_mutex_t mutex; /* guards the certificate and the warnings */
+    struct certificate certificate;
+    struct log_limit connections_warning, reserve_warning, buffers_warning;
+    struct http_usage usage;
 
     int fd; /* listening; -1 after the stop */
     struct event *accepting;
@@ -159,10 +193,8 @@ struct http_server {
     struct event *timer;
     uint64_t timer_due_us; /* UINT64_MAX: not set */
     struct event *resume;
-    bool draining;
     bool stopping;
-    struct handshakes *handshakes; /* NULL: plain HTTP */
-    struct certificate certificate;
+    struct handshakes *handshakes; /* NULL: plain HTTP, or the workers have them */
     char address[HTTP_ADDRESS_BYTES];
 
     struct http_connections connections;
@@ -174,11 +206,13 @@ struct http_server {
     struct http_counters counters;
 
     bool enforcing; /* in http_limits_enforce */
-    struct log_limit connections_warning, reserve_warning, buffers_warning;
     struct http_slots slots;
 };
 
 /* http.c */
+/* Returns a worker's server, without a listener, or NULL if out of memory or descriptors. */
+struct http_server *http_server_new_worker(struct http_server *front, struct http_worker *worker,
+                                           struct event_base *base);
 void http_server_update_time(struct http_server *server); /* updates now_us */
 /* Starts the timeout `wait` for the connection. */
 void http_server_await(struct http_connection *connection, enum http_wait wait);
@@ -187,16 +221,33 @@ void http_server_resume(struct http_connection *connection);
 const char *http_server_date(struct http_server *server);
 
 /* http_limits.c */
-/* Takes over a socket that was just accepted. At the limit, closes another connection. */
-void http_server_admit(struct http_server *server, int fd, const struct ip_address *address);
+struct http_newcomer {
+    int fd;
+    struct ip_address address;
+    bool may_enter_reserve;
+};
+/* Takes over a socket that was just accepted. At the limit, closes another connection. Returns
+ * false, and leaves the socket alone, if there is none to close and it may not enter the reserve.
+ */
+bool http_server_admit(struct http_server *server, const struct http_newcomer *newcomer);
+/* Returns true while too many evicted TLS handshakes are still open to admit another socket. */
+bool http_limits_are_closing(const struct http_server *server);
+/* Returns true once enough sockets have entered the reserve since `connections_refused` was
+ * `refused_before`. Each must get a few loop iterations before newer ones push it out. */
+bool http_limits_reserve_turns_over(const struct http_server *server, uint64_t refused_before);
+/* Returns true if there is buffer memory to spare for the prepare callback. */
+bool http_limits_allow_preparing(const struct http_server *server);
 /* Updates the accounts after a change of the connection's buffers or state. */
 void http_limits_count(struct http_connection *connection);
 /* Returns true if the complete request of a running connection may go to the handler. Otherwise it
  * has been rejected. */
 bool http_limits_admit_body(struct http_connection *connection);
 /* Evicts connections while the buffers exceed the budget. May free any connection that is neither
- * running nor being handled, including the caller's. */
+ * running nor being handled, including the caller's. If the next victim belongs to another worker,
+ * that one continues. */
 void http_limits_enforce(struct http_server *server);
+/* The same, without involving other workers. Returns the number of evictions. */
+size_t http_limits_enforce_here(struct http_server *server);
 
 enum http_step {
     HTTP_STEP_WAIT, /* for input, the handler, or the client to read */
@@ -242,6 +293,12 @@ void http_connection_abandon(struct http_connection *connection);
 bool http_connection_send(struct http_connection *connection, const struct iovec *parts,
                           size_t parts_count);
 
+/* http_request.c: the end of a request, on the handler's thread. */
+/* Calls its `release` and `ended` functions, if it still has them. */
+void http_request_release(struct http_request *request);
+/* Records the handler's latency, up to the front's now_us. */
+void http_request_count_answer(const struct http_request *request);
+
 /* http_input.c: one step in the state of that name. */
 enum http_step http_input_head(struct http_connection *connection);
 enum http_step http_input_body(struct http_connection *connection);
@@ -269,7 +326,7 @@ bool http_socket_set_reading(const struct http_connection *connection, bool on);
 void http_socket_close(struct http_connection *connection);
 
 /* http_secure.c */
-/* For a server whose settings have a certificate. */
+/* Starts the handshake thread of a server that has connections, if the front has a certificate. */
 MUST_USE enum status http_secure_start(struct http_server *server);
 /* Starts the handshake, which leads to http_connection_open. May free the connection. */
 void http_secure_admit(struct http_connection *connection, int fd);

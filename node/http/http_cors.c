@@ -22,7 +22,7 @@ bool http_request_origin_listed(const struct http_request *request)
 {
     const char *origin = http_request_header(request, "origin");
     return origin != NULL && strcmp(origin, "*") != 0 &&
-           is_listed(&request->connection->server->settings, origin);
+           is_listed(&request->connection->front->settings, origin);
 }
 
 void http_server_set_cors_fn(struct http_server *server, http_origins_fn *shares, void *context)
@@ -33,7 +33,7 @@ void http_server_set_cors_fn(struct http_server *server, http_origins_fn *shares
 
 static bool is_shared_with(const struct http_request *request, const char *origin)
 {
-    const struct http_server *server = request->connection->server;
+    const struct http_server *server = request->connection->front;
     return server->shares != NULL && server->shares(server->shares_context, origin);
 }
 
@@ -52,13 +52,13 @@ static const char *allowed_origin(const struct http_request *request, bool any)
 bool http_request_origin_allowed(const struct http_request *request)
 {
     return http_request_header(request, "origin") != NULL &&
-           allowed_origin(request, is_listed(&request->connection->server->settings, "*")) != NULL;
+           allowed_origin(request, is_listed(&request->connection->front->settings, "*")) != NULL;
 }
 
 size_t http_cors_headers(const struct http_request *request,
                          struct http_header headers[HTTP_CORS_HEADERS_MAX])
 {
-    const struct http_settings *settings = &request->connection->server->settings;
+    const struct http_settings *settings = &request->connection->front->settings;
     size_t count = 0;
     if (http_request_is_inside(request) ||
         (settings->cors_count == 0 && !is_shared_with(request, NULL)))

@@ -151,10 +151,11 @@ static bool screen(struct http_connection *connection)
     struct http_server *server = connection->server;
     struct http_terms *terms = &connection->request.terms;
     *terms = (struct http_terms){.body_bytes_max = server->settings.body_bytes_max};
-    if (server->screen == NULL)
+    const struct http_server *front = server->front;
+    if (front->screen == NULL)
         return true;
     connection->screening = true;
-    server->screen(&connection->request, terms, server->screen_context);
+    front->screen(&connection->request, terms, front->screen_context);
     connection->screening = false;
     CHECK(terms->body_bytes_max <= server->settings.body_bytes_max);
     if (connection->state != HTTP_HEAD_STATE)

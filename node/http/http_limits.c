@@ -6,17 +6,21 @@
 #include <unistd.h>
 
 #include "node/http/http_connection.h"
+#include "node/http/http_workers.h"
 
 #define PASSED_MAX 16 /* each costs a scan of the slots */
 
 static const struct http_fault overloaded = {
     503, "overloaded", "the node is short of memory for requests in progress; retry it"};
 
-static void warn(const struct http_connection *victim, struct log_limit *limit,
+/* `limit` is one of the front's. */
+static void warn(const struct http_connection *about, struct log_limit *limit, const char *message,
                  const char *resource)
 {
-    http_caller_warn(limit, HTTP_EVICTING_TEXT, log_text("resource", resource), &victim->peer,
-                     victim->server->now_us / 1000);
+    (void)pthread_mutex_lock(&about->front->mutex);
+    http_caller_warn(limit, message, log_text("resource", resource), &about->peer,
+                     about->server->now_us / 1000);
+    (void)pthread_mutex_unlock(&about->front->mutex);
 }
 
 /* --- Connections ------------------------------------------------------------------------------ */
@@ -51,48 +55,76 @@ static struct http_connection *find_reserve_victim(const struct http_server *ser
     return http_connection_of(TAILQ_FIRST(&server->slots.reserve));
 }
 
-/* Returns false if the newcomer must enter the reserve, where there is room then. */
-static bool make_room(struct http_server *server, uint16_t slot)
+/* Returns false if there is neither room nor a victim. The newcomer enters before the victim
+ * leaves, so that no other thread takes its place. */
+static bool enter(struct http_connection *newcomer)
 {
-    if (server->slots.connections < server->settings.connections_max)
+    struct http_server *server = newcomer->server;
+    struct http_seat *seat = &newcomer->seat;
+    if (http_slots_try_enter(&server->slots, seat, server->settings.connections_max,
+                             server->now_us))
         return true;
-    struct http_connection *victim = find_victim(server, slot);
-    if (victim != NULL) {
-        server->counters.evicted_connections++;
-        warn(victim, &server->connections_warning, "connections");
-        http_connection_close(victim);
-        return true;
-    }
+    struct http_connection *victim = find_victim(server, seat->slot);
+    if (victim == NULL)
+        return false;
+    server->counters.evicted_connections++;
+    warn(victim, &server->front->connections_warning, HTTP_EVICTING_TEXT, "connections");
+    http_slots_enter(&server->slots, seat, server->now_us);
+    http_connection_close(victim);
+    return true;
+}
+
+static void enter_reserve(struct http_connection *newcomer)
+{
+    struct http_server *server = newcomer->server;
     server->counters.connections_refused++;
     if (server->slots.reserved == server->settings.reserve_max)
         http_connection_close(find_reserve_victim(server));
-    return false;
+    warn(newcomer, &server->front->reserve_warning, "limit reached, rejecting new connections",
+         "connections");
+    newcomer->seat.reserve = true;
+    http_slots_enter(&server->slots, &newcomer->seat, server->now_us);
 }
 
-void http_server_admit(struct http_server *server, int fd, const struct ip_address *address)
+bool http_server_admit(struct http_server *server, const struct http_newcomer *newcomer)
 {
     const struct http_settings *settings = &server->settings;
-    server->counters.connections_total++;
     struct http_connection *connection = http_connection_new(server);
     if (connection == NULL) {
         server->counters.accept_failures++;
-        (void)close(fd);
-        return;
+        (void)close(newcomer->fd);
+        return true;
     }
-    connection->peer = http_caller_of(address, &settings->slot_key);
-    connection->proxied = ip_blocks_contain(settings->proxies, settings->proxies_count, address);
+    connection->peer = http_caller_of(&newcomer->address, &settings->slot_key);
+    connection->proxied =
+        ip_blocks_contain(settings->proxies, settings->proxies_count, &newcomer->address);
     connection->seat.slot = connection->proxied ? HTTP_SLOT_PRIVILEGED : connection->peer.slot;
-    connection->seat.reserve = !make_room(server, connection->seat.slot);
-    if (connection->seat.reserve)
-        http_caller_warn(&server->reserve_warning, "limit reached, rejecting new connections",
-                         log_text("resource", "connections"), &connection->peer,
-                         server->now_us / 1000);
-    http_slots_enter(&server->slots, &connection->seat, server->now_us);
+    if (!enter(connection)) {
+        if (!newcomer->may_enter_reserve) {
+            http_connection_free(connection);
+            return false;
+        }
+        enter_reserve(connection);
+    }
     server->counters.connections_open++;
     if (server->handshakes != NULL)
-        http_secure_admit(connection, fd);
+        http_secure_admit(connection, newcomer->fd);
     else
-        http_connection_open(connection, &(struct http_arrival){.fd = fd});
+        http_connection_open(connection, &(struct http_arrival){.fd = newcomer->fd});
+    return true;
+}
+
+/* The workers share the allowance, but each may have one. */
+bool http_limits_are_closing(const struct http_server *server)
+{
+    const size_t sharing = server->settings.threads > 0 ? server->settings.threads : 1;
+    return server->handshakes != NULL &&
+           handshakes_closing(server->handshakes) * sharing >= HTTP_CLOSING_MAX;
+}
+
+bool http_limits_reserve_turns_over(const struct http_server *server, uint64_t refused_before)
+{
+    return server->counters.connections_refused - refused_before > server->settings.reserve_max / 8;
 }
 
 /* --- Buffers ---------------------------------------------------------------------------------- */
@@ -110,7 +142,9 @@ static size_t budget_of(const struct http_server *server)
 void http_limits_count(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
-    const size_t message = counted(connection->message_capacity);
+    const struct http_prepared *prepared = connection->request.prepared;
+    const size_t message =
+        counted(connection->message_capacity) + (prepared != NULL ? counted(prepared->bytes) : 0);
     const size_t others =
         counted(connection->received.capacity) + counted(connection->copied_bytes);
     if ((message + others == 0 && connection->seat.bytes == 0) || connection->inside != NULL)
@@ -129,7 +163,7 @@ static void evict_buffers(struct http_connection *victim)
     if (!victim->evicted) {
         victim->evicted = true;
         server->counters.evicted_buffers++;
-        warn(victim, &server->buffers_warning, "buffers");
+        warn(victim, &server->front->buffers_warning, HTTP_EVICTING_TEXT, "buffers");
     }
     if (!http_connection_is_receiving(victim)) {
         http_connection_close(victim);
@@ -148,26 +182,46 @@ bool http_limits_admit_body(struct http_connection *connection)
     const size_t bytes = counted(connection->message_capacity);
     if (bytes == 0 || connection->request.terms.privileged)
         return true;
-    const size_t own = server->slots.pinned_of[connection->seat.slot];
-    if (server->slots.pinned + bytes <= budget_of(server) / 4 * 3 || own == 0 ||
+    const size_t own = server->slots.usage->pinned_of[connection->seat.slot];
+    if (server->slots.usage->pinned + bytes <= budget_of(server) / 4 * 3 || own == 0 ||
         own + bytes <= server->settings.body_bytes_max)
         return true;
     evict_buffers(connection);
     return false;
 }
 
-void http_limits_enforce(struct http_server *server)
+/* Leaves the rest of the bodies' three quarters to requests, so that none is rejected for it. */
+bool http_limits_allow_preparing(const struct http_server *server)
 {
-    const size_t budget = budget_of(server);
-    if (server->slots.bytes <= budget || server->enforcing)
-        return;
+    return server->slots.usage->pinned <= budget_of(server) / 4;
+}
+
+static bool is_over_budget(const struct http_server *server)
+{
+    return server->slots.usage->bytes > budget_of(server);
+}
+
+size_t http_limits_enforce_here(struct http_server *server)
+{
+    size_t evicted = 0;
     server->enforcing = true;
     http_server_update_time(server);
-    while (server->slots.bytes > budget) {
+    while (is_over_budget(server)) {
         struct http_seat *seat = http_slots_buffer_victim(&server->slots);
         if (seat == NULL)
             break;
         evict_buffers(http_connection_of(seat));
+        evicted++;
     }
     server->enforcing = false;
+    return evicted;
+}
+
+void http_limits_enforce(struct http_server *server)
+{
+    if (!is_over_budget(server) || server->enforcing)
+        return;
+    (void)http_limits_enforce_here(server);
+    if (server->worker != NULL && is_over_budget(server))
+        http_workers_enforce(server->worker);
 }

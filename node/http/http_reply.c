@@ -10,6 +10,7 @@
 #include "cluster/base/check.h"
 #include "node/http/http_connection.h"
 #include "node/http/http_stream.h"
+#include "node/http/http_workers.h"
 
 /* Most heads fit; longer ones are allocated. */
 #define HEAD_BYTES 1024
@@ -178,11 +179,15 @@ static void write_head(struct http_reply_head *head, struct http_connection *con
 void http_reply(struct http_request *request, const struct http_answer *answer)
 {
     struct http_connection *connection = request->connection;
+    CHECK(answer->status >= 200);
+    CHECK(answer->status <= 599);
+    if (connection->away) {
+        http_handoff_reply(request, answer);
+        return;
+    }
     if (connection->screening)
         http_input_give_up(connection);
     CHECK(connection->state == HTTP_HANDLING_STATE);
-    CHECK(answer->status >= 200);
-    CHECK(answer->status <= 599);
     char local[HEAD_BYTES];
     struct cors cors;
     cors.count = http_cors_headers(request, cors.headers);
@@ -209,13 +214,26 @@ void http_reply(struct http_request *request, const struct http_answer *answer)
     free(allocated);
 }
 
-bool http_reply_stream(struct http_request *request, const struct http_answer *answer,
-                       struct http_stream *ret_stream)
+void http_reply_prepared(struct http_request *request)
+{
+    CHECK(request->prepared != NULL);
+    if (request->connection->away)
+        http_handoff_reply_prepared(request);
+    else
+        request->prepared->reply(request, request->prepared);
+}
+
+void http_reply_stream(struct http_request *request, const struct http_answer *answer,
+                       http_stream_fn *detached, void *context)
 {
     struct http_connection *connection = request->connection;
     CHECK(connection->state == HTTP_HANDLING_STATE);
     CHECK(connection->inside == NULL);
     CHECK(answer->body_bytes == 0);
+    if (connection->away) {
+        http_handoff_reply_stream(request, answer, detached, context);
+        return;
+    }
     struct cors cors;
     cors.count = http_cors_headers(request, cors.headers);
     const size_t unsent = http_connection_unsent(connection);
@@ -223,17 +241,18 @@ bool http_reply_stream(struct http_request *request, const struct http_answer *a
     char *first = connection->stream != NULL ? malloc(unsent + bytes) : NULL;
     if (first == NULL) {
         http_reply(request, &(struct http_answer){.status = 503});
-        return false;
+        detached(context, NULL);
+        return;
     }
     connection->closing = true;
     connection->endless = true;
     struct http_reply_head head = {.data = first + unsent, .capacity = bytes};
     write_head(&head, connection, answer, &cors);
-    *ret_stream = (struct http_stream){
+    struct http_stream stream = {
         .chunked = !request->head.version_1_0, .first = first, .first_bytes = unsent + head.used};
     connection->server->counters.replies[answer->status / 100]++;
-    http_connection_detach(connection, ret_stream);
-    return true;
+    http_connection_detach(connection, &stream);
+    detached(context, &stream);
 }
 
 /* Makes a JSON string of untrusted bytes, replacing invalid UTF-8 with '?'. */

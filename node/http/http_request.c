@@ -13,7 +13,7 @@
 
 const struct http_server *http_request_server(const struct http_request *request)
 {
-    return request->connection->server;
+    return request->connection->front;
 }
 
 enum http_verb http_request_verb(const struct http_request *request)
@@ -70,19 +70,23 @@ bool http_request_is_type(const struct http_request *request, const char *type)
 bool http_request_is_half_closed(const struct http_request *request)
 {
     const struct http_connection *connection = request->connection;
-    return connection->ended || (connection->stream == NULL && connection->inside == NULL);
+    return connection->ended || (connection->fd < 0 && connection->inside == NULL);
 }
 
-/* Asks the kernel, which sees the disconnect before the server reads EOF. */
+/* Asks the kernel, which sees the disconnect before the server reads EOF. A worker thread may close
+ * the socket meanwhile, and then the answer may be about another one. */
 bool http_request_is_overdue(const struct http_request *request)
 {
     const struct http_connection *connection = request->connection;
     struct tcp_info info = {0};
     socklen_t size = sizeof info;
-    if (connection->stream == NULL)
+    const int fd = connection->fd;
+    if (fd < 0)
         return connection->inside == NULL;
-    return getsockopt(connection->fd, IPPROTO_TCP, TCP_INFO, &info, &size) == 0 &&
-           info.tcpi_state != TCP_ESTABLISHED && info.tcpi_last_data_recv >= HTTP_OVERDUE_MS;
+    const bool overdue = getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &size) == 0 &&
+                         info.tcpi_state != TCP_ESTABLISHED &&
+                         info.tcpi_last_data_recv >= HTTP_OVERDUE_MS;
+    return overdue || connection->fd < 0;
 }
 
 /* Parses a q-value in thousandths: "0.5" is 500. Returns 0 if it is invalid. */
@@ -188,7 +192,7 @@ uint64_t http_request_announced_bytes(const struct http_request *request)
 struct http_caller http_request_caller(const struct http_request *request)
 {
     const struct http_connection *connection = request->connection;
-    const struct http_settings *settings = &connection->server->settings;
+    const struct http_settings *settings = &connection->front->settings;
     if (!connection->proxied)
         return connection->peer;
     struct ip_address address = connection->peer.address;
@@ -251,8 +255,7 @@ bool http_request_names_loopback(const struct http_request *request)
 
 bool http_request_origin_is_own(const struct http_request *request)
 {
-    const bool secure = request->connection->ssl != NULL;
-    const char *scheme = secure ? "https://" : "http://";
+    const char *scheme = request->connection->secure ? "https://" : "http://";
     const char *origin = http_request_header(request, "origin");
     const char *host = http_request_header(request, "host");
     return origin != NULL && host != NULL && strncmp(origin, scheme, strlen(scheme)) == 0 &&
@@ -264,9 +267,14 @@ uint64_t http_request_received_us(const struct http_request *request)
     return request->again_us != 0 ? request->again_us : request->received_us;
 }
 
+struct http_prepared *http_request_prepared(const struct http_request *request)
+{
+    return request->prepared;
+}
+
 void http_request_handle_again(struct http_request *request)
 {
-    struct http_server *server = request->connection->server;
+    struct http_server *server = request->connection->front;
     CHECK(request->connection->state == HTTP_HANDLING_STATE);
     CHECK(request->release == NULL);
     http_server_update_time(server);
@@ -300,4 +308,28 @@ void http_request_watch(struct http_request *request, void *state, void (*ended)
 void *http_request_watcher(const struct http_request *request)
 {
     return request->watcher;
+}
+
+void http_request_release(struct http_request *request)
+{
+    void (*release)(void *state) = request->release;
+    void *state = request->state;
+    void (*ended)(void *watcher) = request->ended;
+    void *watcher = request->watcher;
+    request->release = request->ended = NULL;
+    request->state = request->watcher = NULL;
+    if (release != NULL)
+        release(state);
+    if (ended != NULL)
+        ended(watcher);
+}
+
+/* The server's own rejections are immediate, and would skew the handler's latency. */
+void http_request_count_answer(const struct http_request *request)
+{
+    struct http_server *front = request->connection->front;
+    if (request->received_us == 0)
+        return;
+    CHECK(front->now_us >= request->received_us);
+    histogram_add(&front->counters.answer_time, front->now_us - request->received_us, 1);
 }

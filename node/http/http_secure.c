@@ -32,18 +32,29 @@ enum status http_secure_start(struct http_server *server)
         .priority = server->settings.priority,
         .done = on_arrival,
     };
-    server->certificate = certificate_share(server->settings.certificate);
-    server->settings.certificate = NULL; /* not owned */
+    if (server->front->certificate.context == NULL)
+        return STATUS_OK;
     server->handshakes = handshakes_new(&settings);
     return server->handshakes != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+/* Returns a new reference. */
+static struct certificate current_certificate(struct http_server *front)
+{
+    (void)pthread_mutex_lock(&front->mutex);
+    const struct certificate certificate = certificate_share(&front->certificate);
+    (void)pthread_mutex_unlock(&front->mutex);
+    return certificate;
 }
 
 void http_secure_admit(struct http_connection *connection, int fd)
 {
     struct http_server *server = connection->server;
     http_server_await(connection, HTTP_WAIT_REQUEST);
-    connection->handshake = handshakes_begin(server->handshakes, &server->certificate, fd,
-                                             connection->seat.slot, connection);
+    struct certificate certificate = current_certificate(server->front);
+    connection->handshake =
+        handshakes_begin(server->handshakes, &certificate, fd, connection->seat.slot, connection);
+    certificate_fini(&certificate);
     if (connection->handshake != NULL)
         return;
     server->counters.accept_failures++;
@@ -59,16 +70,18 @@ void http_secure_end(struct http_server *server)
 
 void http_server_renew(struct http_server *server, const struct certificate *certificate)
 {
-    CHECK(server->handshakes != NULL);
+    CHECK(server->certificate.context != NULL);
     CHECK(certificate->context != NULL);
     struct certificate former = server->certificate;
+    (void)pthread_mutex_lock(&server->mutex);
     server->certificate = certificate_share(certificate);
+    (void)pthread_mutex_unlock(&server->mutex);
     certificate_fini(&former);
 }
 
 const struct certificate *http_server_certificate(const struct http_server *server)
 {
-    return server->handshakes != NULL ? &server->certificate : NULL;
+    return server->certificate.context != NULL ? &server->certificate : NULL;
 }
 
 /* Callbacks are deferred to the loop, so they may free what libevent was using. */

@@ -2,8 +2,9 @@
 
 #include "cluster/base/check.h"
 
-void http_slots_init(struct http_slots *slots)
+void http_slots_init(struct http_slots *slots, struct http_usage *usage)
 {
+    slots->usage = usage;
     TAILQ_INIT(&slots->reserve);
     TAILQ_INIT(&slots->turns);
     for (size_t i = 0; i <= HTTP_SLOT_PRIVILEGED; i++) {
@@ -35,9 +36,25 @@ void http_slots_enter(struct http_slots *slots, struct http_seat *seat, uint64_t
     if (seat->reserve) {
         slots->reserved++;
     } else {
-        slots->connections++;
-        slots->connections_of[seat->slot]++;
+        slots->usage->connections++;
+        slots->usage->connections_of[seat->slot]++;
     }
+}
+
+bool http_slots_try_enter(struct http_slots *slots, struct http_seat *seat, size_t connections_max,
+                          uint64_t now_us)
+{
+    struct http_usage *usage = slots->usage;
+    size_t count = usage->connections;
+    CHECK(seat->list == NULL);
+    CHECK(!seat->reserve);
+    do {
+        if (count >= connections_max)
+            return false;
+    } while (!atomic_compare_exchange_weak(&usage->connections, &count, count + 1));
+    usage->connections_of[seat->slot]++;
+    append(slots, seat, false, now_us);
+    return true;
 }
 
 void http_slots_leave(struct http_slots *slots, struct http_seat *seat)
@@ -49,8 +66,8 @@ void http_slots_leave(struct http_slots *slots, struct http_seat *seat)
     if (seat->reserve) {
         slots->reserved--;
     } else {
-        slots->connections--;
-        slots->connections_of[seat->slot]--;
+        slots->usage->connections--;
+        slots->usage->connections_of[seat->slot]--;
     }
 }
 
@@ -70,9 +87,12 @@ void http_slots_promote(struct http_slots *slots, struct http_seat *seat, uint64
     const struct http_seat before = *seat;
     http_slots_unqueue(slots, seat);
     http_slots_set_bytes(slots, seat, 0, 0);
-    http_slots_leave(slots, seat);
+    if (!seat->reserve) {
+        slots->usage->connections_of[seat->slot]--;
+        slots->usage->connections_of[HTTP_SLOT_PRIVILEGED]++;
+    }
     seat->slot = HTTP_SLOT_PRIVILEGED;
-    http_slots_enter(slots, seat, now_us);
+    http_slots_touch(slots, seat, false, now_us);
     http_slots_set_bytes(slots, seat, before.bytes, before.pinned);
     if (before.ready)
         http_slots_queue(slots, seat);
@@ -89,9 +109,9 @@ static uint64_t waiting_since_us(const struct http_slots *slots, size_t slot)
 static size_t most_connections(const struct http_slots *slots)
 {
     size_t best = 0;
-    uint32_t most = slots->connections_of[0];
+    uint32_t most = slots->usage->connections_of[0];
     for (size_t i = 1; i < HTTP_SLOTS; i++) {
-        const uint32_t count = slots->connections_of[i];
+        const uint32_t count = slots->usage->connections_of[i];
         if (count < most || count == 0)
             continue;
         if (count > most || waiting_since_us(slots, i) < waiting_since_us(slots, best)) {
@@ -113,12 +133,13 @@ struct http_seat *http_slots_connection_victim(const struct http_slots *slots, u
                                                uint64_t idle_since_us)
 {
     const size_t largest = most_connections(slots);
-    if (slots->connections_of[largest] > slots->connections_of[slot]) {
+    if (slots->usage->connections_of[largest] > slots->usage->connections_of[slot]) {
         const struct http_slot *other = &slots->slots[largest];
         return TAILQ_FIRST(TAILQ_EMPTY(&other->waiting) ? &other->handled : &other->waiting);
     }
     struct http_seat *idle = first_idle(slots, largest, idle_since_us);
-    if (idle == NULL && (slot == HTTP_SLOT_PRIVILEGED || slots->connections_of[largest] == 0))
+    if (idle == NULL &&
+        (slot == HTTP_SLOT_PRIVILEGED || slots->usage->connections_of[largest] == 0))
         idle = first_idle(slots, HTTP_SLOT_PRIVILEGED, idle_since_us);
     return idle;
 }
@@ -135,9 +156,15 @@ void http_slots_set_bytes(struct http_slots *slots, struct http_seat *seat, size
     else if (bytes == pinned && seat->bytes > seat->pinned)
         TAILQ_REMOVE(freeable, seat, by_buffer);
     slots->bytes = slots->bytes - seat->bytes + bytes;
-    slots->bytes_of[seat->slot] = slots->bytes_of[seat->slot] - seat->bytes + bytes;
-    slots->pinned = slots->pinned - seat->pinned + pinned;
-    slots->pinned_of[seat->slot] = slots->pinned_of[seat->slot] - seat->pinned + pinned;
+    /* The differences may wrap around. */
+    if (bytes != seat->bytes) {
+        slots->usage->bytes += bytes - seat->bytes;
+        slots->usage->bytes_of[seat->slot] += bytes - seat->bytes;
+    }
+    if (pinned != seat->pinned) {
+        slots->usage->pinned += pinned - seat->pinned;
+        slots->usage->pinned_of[seat->slot] += pinned - seat->pinned;
+    }
     seat->bytes = bytes;
     seat->pinned = pinned;
 }
@@ -147,9 +174,10 @@ struct http_seat *http_slots_buffer_victim(const struct http_slots *slots)
     size_t best = HTTP_SLOT_PRIVILEGED;
     size_t most = 0;
     for (size_t i = 0; i < HTTP_SLOTS; i++) {
-        if (slots->bytes_of[i] > most && !TAILQ_EMPTY(&slots->slots[i].freeable)) {
+        const size_t bytes = slots->usage->bytes_of[i];
+        if (bytes > most && bytes > slots->usage->pinned_of[i]) {
             best = i;
-            most = slots->bytes_of[i];
+            most = bytes;
         }
     }
     return TAILQ_FIRST(&slots->slots[best].freeable);

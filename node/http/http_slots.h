@@ -3,10 +3,14 @@
  *
  * A connection belongs to its peer's slot (http_caller.h), or to one extra slot if it is
  * privileged. Each slot lists its connections oldest first. Updates take constant time. Only the
- * choice of a victim, when a limit is reached, scans the slots. */
+ * choice of a victim, when a limit is reached, scans the slots.
+ *
+ * Each worker thread has the lists of its own connections, and all share the amounts. A victim is
+ * therefore always of the whole server's largest client, and is its oldest on this thread. */
 #ifndef CAIRN_NODE_HTTP_HTTP_SLOTS_H
 #define CAIRN_NODE_HTTP_HTTP_SLOTS_H
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -40,29 +44,39 @@ struct http_slot {
     TAILQ_ENTRY(http_slot) by_turn; /* while `ready` is not empty; except the privileged slot */
 };
 
+/* The amounts of all threads. They change per connection and per large buffer, not per request. All
+ * zero: nothing is used. */
+struct http_usage {
+    atomic_size_t connections; /* outside the reserve */
+    atomic_size_t bytes, pinned;
+    /* Per slot. */
+    atomic_uint connections_of[HTTP_SLOTS + 1];
+    atomic_size_t bytes_of[HTTP_SLOTS + 1];
+    atomic_size_t pinned_of[HTTP_SLOTS + 1];
+};
+
 struct http_slots {
-    size_t connections; /* outside the reserve */
+    struct http_usage *usage;
     size_t reserved;
-    size_t bytes, pinned;
+    size_t bytes; /* this thread's part of usage->bytes */
     size_t ready;
     bool privileged_next;
     struct http_seats reserve;
     TAILQ_HEAD(, http_slot) turns;
-    /* Per slot. The amounts are apart from the lists, so that a scan reads little memory. */
-    uint32_t connections_of[HTTP_SLOTS + 1];
-    size_t bytes_of[HTTP_SLOTS + 1];
-    size_t pinned_of[HTTP_SLOTS + 1];
     struct http_slot slots[HTTP_SLOTS + 1];
 };
 
-/* `slots` must be all zero. */
-void http_slots_init(struct http_slots *slots);
+/* `slots` must be all zero. `usage` may be NULL if only turns are used. */
+void http_slots_init(struct http_slots *slots, struct http_usage *usage);
 
 /* Connections. */
 
 /* Counts a new connection, whose `slot` and `reserve` are set. */
 void http_slots_enter(struct http_slots *slots, struct http_seat *seat, uint64_t now_us);
-/* Undoes that. Does nothing if the seat holds no socket, like the next two. */
+/* The same outside the reserve, unless there are `connections_max` already: then returns false. */
+bool http_slots_try_enter(struct http_slots *slots, struct http_seat *seat, size_t connections_max,
+                          uint64_t now_us);
+/* Undoes either. Does nothing if the seat holds no socket, like the next two. */
 void http_slots_leave(struct http_slots *slots, struct http_seat *seat);
 /* Makes the connection the youngest of those that are being handled, or that wait. */
 void http_slots_touch(struct http_slots *slots, struct http_seat *seat, bool handled,
@@ -70,7 +84,8 @@ void http_slots_touch(struct http_slots *slots, struct http_seat *seat, bool han
 /* Moves a waiting connection, with all that it holds, to the privileged slot. */
 void http_slots_promote(struct http_slots *slots, struct http_seat *seat, uint64_t now_us);
 
-/* Returns the connection that gives way to a newcomer of this slot, or NULL.
+/* Returns the connection that gives way to a newcomer of this slot, or NULL if this thread has
+ * none.
  *
  * If another client has more connections than the newcomer's, it is the oldest of the largest such
  * slot, and one that is being handled only if none waits. Otherwise it must have waited since
@@ -83,8 +98,8 @@ struct http_seat *http_slots_connection_victim(const struct http_slots *slots, u
 /* Sets the bytes that a connection holds. They count until they are set to 0. */
 void http_slots_set_bytes(struct http_slots *slots, struct http_seat *seat, size_t bytes,
                           size_t pinned);
-/* Returns the oldest freeable connection of the slot with the most bytes that has one, or NULL. The
- * privileged slot comes last. */
+/* Returns the oldest freeable connection of the slot with the most bytes that has one, or NULL if
+ * there is none on this thread. The privileged slot comes last. */
 struct http_seat *http_slots_buffer_victim(const struct http_slots *slots);
 
 /* Turns. */

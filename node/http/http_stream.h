@@ -21,11 +21,15 @@ struct http_stream {
     size_t first_bytes;
 };
 
-/* Ends a client's GET request and detaches its connection. `answer` has no body, and nothing is
- * sent yet. On success the caller owns *ret_stream and closes it with http_stream_close, and the
- * server stops counting it. Returns false if the client has gone or memory is short. */
-bool http_reply_stream(struct http_request *request, const struct http_answer *answer,
-                       struct http_stream *ret_stream);
+/* Takes ownership of the stream's contents, which it closes with http_stream_close. `stream` is
+ * NULL if the client has gone or memory is short. */
+typedef void http_stream_fn(void *context, struct http_stream *stream);
+
+/* Ends a client's GET request and detaches its connection, which the server stops counting.
+ * `answer` has no body, and nothing is sent yet. `detached` is called once on the handler's thread:
+ * before this returns or, with worker threads, later, at the latest inside http_server_close. */
+void http_reply_stream(struct http_request *request, const struct http_answer *answer,
+                       http_stream_fn *detached, void *context);
 
 /* Any thread. Idempotent. */
 void http_stream_close(struct http_stream *stream);

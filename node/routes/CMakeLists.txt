@@ -7,8 +7,10 @@ cairn_sources(cairn_node
     json_fast.c
     json_members.c
     json_results.c
+    origins.c
     page_cache.c
     params.c
+    prepared_actions.c
     proof_gather.c
     proof_text.c
     proofs.c

@@ -104,11 +104,15 @@ static bool admit_admin(const struct call *call)
     return false;
 }
 
+bool routes_may_submit(const struct call *call)
+{
+    return call->routes->backend.text == NULL || http_request_is_inside(call->request) ||
+           routes_has_token(call) || routes_is_player(call);
+}
+
 static bool admit_submitter(const struct call *call)
 {
-    const struct routes *routes = call->routes;
-    if (routes->backend.text == NULL || http_request_is_inside(call->request) ||
-        routes_has_token(call) || routes_is_player(call))
+    if (routes_may_submit(call))
         return true;
     routes_challenge(call->request, "a back-end token is required");
     return false;

@@ -49,6 +49,8 @@ bool routes_sees_all(const struct call *call);
 bool routes_has_token(const struct call *call);
 /* Returns true if ACCESS_ADMIN admits this request from a socket. Never replies. */
 bool routes_is_admin(const struct call *call);
+/* Returns true if routes_authorize() admits it for ACCESS_ACTIONS. Never replies. */
+bool routes_may_submit(const struct call *call);
 /* Replies 401 with a WWW-Authenticate challenge. */
 void routes_challenge(struct http_request *request, const char *detail);
 /* The same, with the member `why` unless it is NULL. */
@@ -62,6 +64,11 @@ const char *routes_bearer(const struct http_request *request);
 const struct player_keys *routes_player_keys(const struct call *call);
 /* Returns true if the bearer token has a player token's prefix. Does not verify it. */
 bool routes_is_player(const struct call *call);
+/* For an HTTP worker thread: returns true if the request has a player token that this cluster
+ * issued for a hunt of this name. Returns false until the event loop has derived the keys. Never
+ * replies. */
+bool routes_verify_token_early(const struct call *call, const struct name *hunt,
+                               struct player_token *ret_token);
 /* Verifies the player token, if there is one. Sets *ret_generation to its generation (which changes
  * when a token is replaced) if it is this player's, else to 0. The range's leader checks it. */
 bool routes_verify_player_token(const struct call *call, const struct hunt *hunt,

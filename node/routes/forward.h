@@ -28,5 +28,7 @@ void routes_refuse_unknown_hunt(const struct call *call);
 struct forwarder *routes_forwarder_new(struct routes *routes);
 /* Accepts NULL. */
 void routes_forwarder_free(struct forwarder *forwarder);
+/* Starts serving requests forwarded by other nodes, through this server, and announces that. */
+void routes_forwarder_serve(struct forwarder *forwarder, struct http_server *server);
 
 #endif

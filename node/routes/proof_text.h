@@ -18,10 +18,10 @@ struct proof_text {
     void *gzip;
     size_t gzip_bytes;
     struct proof_tree tree; /* Merkle tree of the lines */
-    uint32_t users;         /* reference count; not atomic */
+    atomic_uint users;      /* reference count */
 };
 
-/* Add and drop a reference. Both accept NULL. */
+/* Add and drop a reference. Both accept NULL, on any thread. */
 struct proof_text *proof_text_share(struct proof_text *text);
 void proof_text_release(struct proof_text *text);
 

@@ -8,6 +8,7 @@
 #include "node/routes/auth.h"
 #include "node/routes/names_text.h"
 #include "node/routes/params.h"
+#include "node/routes/prepared_actions.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 
@@ -381,6 +382,9 @@ void routes_handle(struct http_request *request, void *context)
 {
     struct http_path path;
     CHECK(context != NULL);
+    /* A page may use a node as soon as it has been told of it. For claims, the timer is enough. */
+    if (http_request_prepared(request) == NULL)
+        routes_update_origins(context);
     const struct call call = {
         .routes = context, .request = request, .path = &path, .method = match(request, &path)};
     if (call.method == NULL)
@@ -421,4 +425,18 @@ void routes_screen_head(struct http_request *request, struct http_terms *terms, 
         call.method->body_bytes_max != 0 ? call.method->body_bytes_max : ROUTE_BODY_BYTES;
     if (bytes_max < terms->body_bytes_max)
         terms->body_bytes_max = bytes_max;
+}
+
+struct http_prepared *routes_prepare(struct http_request *request, unsigned thread, void *context)
+{
+    struct http_path path;
+    const struct call call = {.routes = context, .request = request, .path = &path};
+    if (http_request_verb(request) != HTTP_VERB_POST ||
+        http_path_segments(&path, http_request_path(request)) != STATUS_OK)
+        return NULL;
+    const struct http_route *route = find_route(&path);
+    if (route == NULL || route->post.access != ACCESS_ACTIONS || !routes_may_submit(&call))
+        return NULL;
+    return prepared_actions_new(&call, &call.routes->worker_scratch[thread],
+                                route->post.handle == routes_post_hunt);
 }

@@ -1,5 +1,5 @@
 /* node/routes/routes.h -- The public HTTP API: maps requests to calls into the node, and its
- * replies to responses. openapi.yaml is the specification. Everything here runs on the event
+ * replies to responses. openapi.yaml is the specification. These functions run on the event
  * loop. */
 #ifndef CAIRN_NODE_ROUTES_ROUTES_H
 #define CAIRN_NODE_ROUTES_ROUTES_H
@@ -22,9 +22,9 @@ unsigned routes_bodies_waiting(const struct routes *routes);
 /* Ends the event streams, so that clients reconnect to another node, and answers the long polls. */
 void routes_stop(struct routes *routes);
 
-/* Starts serving requests forwarded by other nodes, through this server, and announces that to
- * them. Also sets the server's head and CORS callbacks. Its handler must be routes_handle(). */
-void routes_serve_nodes(struct routes *routes, struct http_server *server);
+/* Sets the server's callbacks, and starts serving requests forwarded by other nodes through it. Its
+ * handler must be routes_handle(). Logs an error and returns false if out of memory. */
+MUST_USE bool routes_attach(struct routes *routes, struct http_server *server);
 
 /* The HTTP server's handler. Its context is the `struct routes`. */
 http_handler routes_handle;

@@ -8,6 +8,7 @@
 #include "node/routes/auth.h"
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
+#include "node/routes/prepared_actions.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 #include "node/routes/routes_wire.h"
@@ -70,7 +71,11 @@ static void reply_results(const struct waiting *waiting, const struct result *re
         reply_unavailable(waiting->request);
         return;
     }
-    routes_wire_reply(waiting->routes->scratch, waiting->request, results, count);
+    struct prepared_actions *prepared = prepared_actions_of(waiting->request);
+    if (prepared != NULL)
+        prepared_actions_reply(prepared, waiting->request, results);
+    else
+        routes_wire_reply(waiting->routes->scratch, waiting->request, results, count);
 }
 
 static void judged(void *context, const struct result *results, uint32_t count)
@@ -108,21 +113,21 @@ static bool refuses_codes(const struct call *call, const struct request_actions 
     return false;
 }
 
-/* Decodes the actions for this hunt. Returns false once the request is answered. */
-static bool read_actions(const struct call *call, const struct wire_request *wire,
-                         const struct hunt *hunt, struct request_actions *ret_actions)
+/* Finds the hunt that the body names, or the path for NULL, and its plane. Returns NULL once the
+ * request is answered. */
+static const struct hunt *find_hunt(const struct call *call, const struct name *name,
+                                    enum plane *ret_plane)
 {
+    const struct hunt *hunt = name != NULL ? routes_find_hunt(call, name) : routes_path_hunt(call);
+    if (hunt == NULL)
+        return NULL;
     const struct definition *definition = any_definition(hunt);
     if (definition == NULL) {
         routes_refuse_unknown_hunt(call);
-        return false;
+        return NULL;
     }
-    if (!routes_wire_actions(call, wire, hunt, definition->plane, ret_actions))
-        return false;
-    const bool refused = refuses_codes(call, ret_actions);
-    if (refused)
-        free(ret_actions->list);
-    return !refused;
+    *ret_plane = definition->plane;
+    return hunt;
 }
 
 static bool admit_writes(const struct call *call, const struct request_actions *actions)
@@ -132,6 +137,14 @@ static bool admit_writes(const struct call *call, const struct request_actions *
             return false;
     }
     return true;
+}
+
+/* Returns false once the request is answered. */
+static bool admit_actions(const struct call *call, const struct hunt *hunt,
+                          const struct request_actions *actions)
+{
+    return !refuses_codes(call, actions) && routes_admit_actions(call, hunt, actions) &&
+           admit_writes(call, actions);
 }
 
 /* Resolves the hunt, then decodes and authorises the actions. `status` and `fault` come from
@@ -144,19 +157,17 @@ static bool take_actions(const struct call *call, const struct wire_request *wir
         routes_wire_refuse(call, status, fault);
         return false;
     }
-    const struct hunt *hunt =
-        wire->names_hunt ? routes_find_hunt(call, &wire->hunt) : routes_path_hunt(call);
-    if (hunt == NULL || !read_actions(call, wire, hunt, ret_actions))
+    enum plane plane;
+    const struct hunt *hunt = find_hunt(call, wire->names_hunt ? &wire->hunt : NULL, &plane);
+    if (hunt == NULL || !routes_wire_actions(call, wire, hunt, plane, ret_actions))
         return false;
-    const bool admitted =
-        routes_admit_actions(call, hunt, ret_actions) && admit_writes(call, ret_actions);
+    const bool admitted = admit_actions(call, hunt, ret_actions);
     if (!admitted)
         free(ret_actions->list);
     return admitted;
 }
 
-/* Submits the actions and frees the list. The request may be answered and freed before this
- * returns. */
+/* Submits the actions. The request may be answered before this returns. */
 static void judge(const struct call *call, const struct request_actions *actions)
 {
     /* A caller without a token is a back end here, or it could not have come this far. */
@@ -169,7 +180,6 @@ static void judge(const struct call *call, const struct request_actions *actions
         waiting->name = system_state_hunt(system, waiting->hunt)->name;
         node_actions(call->routes->node, actions->list, actions->count, judged, waiting);
     }
-    free(actions->list);
 }
 
 /* --- Large bodies ----------------------------------------------------------------------------- */
@@ -198,8 +208,10 @@ static void take_large(const struct call *call, struct reading *reading)
     const bool taken = take_actions(call, &large->wire, large->status, &large->fault, &actions);
     const uint64_t take_us = clock_monotonic_us() - begun_us;
     histogram_add(&node_metrics(call->routes->node)->parse, large->read_us + take_us, 1);
-    if (taken)
-        judge(call, &actions);
+    if (!taken)
+        return;
+    judge(call, &actions);
+    free(actions.list);
 }
 
 static void free_large(struct reading *reading)
@@ -238,12 +250,26 @@ static bool read_here(const struct call *call, struct wire_request *wire,
     return taken;
 }
 
+/* Returns false if the actions do not fit the hunt's plane, and the request is not answered yet. */
+static bool post_prepared(const struct call *call, struct prepared_actions *prepared)
+{
+    enum plane plane;
+    const struct hunt *hunt = find_hunt(call, &prepared->decoded.hunt, &plane);
+    if (hunt != NULL && !prepared_actions_assign(prepared, hunt->number, plane))
+        return false;
+    histogram_add(&node_metrics(call->routes->node)->parse, prepared->parse_us, 1);
+    if (hunt != NULL && admit_actions(call, hunt, &prepared->decoded.actions))
+        judge(call, &prepared->decoded.actions);
+    return true;
+}
+
 static void post_actions(const struct call *call, bool names_hunt)
 {
     struct node *node = call->routes->node;
     struct wire_request wire;
     struct request_actions actions;
-    if (!routes_admit_growth(call))
+    struct prepared_actions *prepared = prepared_actions_of(call->request);
+    if (!routes_admit_growth(call) || (prepared != NULL && post_prepared(call, prepared)))
         return;
     const uint64_t begun_us = node_monotonic_us(node);
     const bool opened = routes_wire_open(call, names_hunt, &wire);
@@ -253,8 +279,10 @@ static void post_actions(const struct call *call, bool names_hunt)
     }
     const bool taken = opened && read_here(call, &wire, &actions);
     histogram_add(&node_metrics(node)->parse, node_monotonic_us(node) - begun_us, 1);
-    if (taken)
-        judge(call, &actions);
+    if (!taken)
+        return;
+    judge(call, &actions);
+    free(actions.list);
 }
 
 void routes_post_hunt(const struct call *call)

@@ -15,6 +15,8 @@
 #include "node/routes/auth.h"
 #include "node/routes/description.h"
 #include "node/routes/join_budget.h"
+#include "node/routes/origins.h"
+#include "node/routes/prepared_actions.h"
 #include "node/routes/proofs.h"
 #include "node/routes/routes.h"
 #include "node/routes/forward.h"
@@ -46,6 +48,14 @@ static void forget_token(struct token *token)
     free(token->text);
 }
 
+static bool init_scratch(const struct routes *routes, struct wire_scratch *scratch,
+                         size_t decoded_bytes)
+{
+    const size_t bytes_max = node_config(routes->node)->limits.body_bytes;
+    return wire_scratch_init(scratch, bytes_max < decoded_bytes ? bytes_max : decoded_bytes,
+                             bytes_max) == STATUS_OK;
+}
+
 static bool make_parts(struct routes *routes, struct node *node)
 {
     routes->node = node;
@@ -60,19 +70,17 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->site = site_new();
     routes->feeds = routes_feeds_new(routes);
     routes->proofs = proofs_new(node);
+    routes->origins = origins_new();
     if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
         routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
         routes->player_keys == NULL || routes->join_budget == NULL || routes->feeds == NULL ||
-        routes->proofs == NULL || routes->shares == NULL)
+        routes->proofs == NULL || routes->shares == NULL || routes->origins == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
                     description_bytes) != STATUS_OK)
         routes->description_gzip_bytes = 0;
-    const size_t bytes_max = node_config(node)->limits.body_bytes;
-    return wire_scratch_init(routes->scratch,
-                             bytes_max < ROUTES_LARGE_BYTES ? bytes_max : ROUTES_LARGE_BYTES,
-                             bytes_max) == STATUS_OK;
+    return init_scratch(routes, routes->scratch, ROUTES_LARGE_BYTES);
 }
 
 /* Logs an error and returns false on failure. */
@@ -103,6 +111,36 @@ struct routes *routes_new(struct node *node)
     return NULL;
 }
 
+static bool make_worker_scratch(struct routes *routes, unsigned workers)
+{
+    routes->worker_scratch = calloc(workers, sizeof *routes->worker_scratch);
+    bool made = routes->worker_scratch != NULL;
+    while (made && routes->workers < workers)
+        made = init_scratch(routes, &routes->worker_scratch[routes->workers++],
+                            PREPARED_BODY_BYTES_MAX);
+    return made;
+}
+
+bool routes_attach(struct routes *routes, struct http_server *server)
+{
+    const unsigned workers = http_server_threads(server);
+    if (workers > 0 && !make_worker_scratch(routes, workers)) {
+        log_write(LOG_LEVEL_ERROR, "cannot initialise the HTTP routes: out of memory", NULL);
+        return false;
+    }
+    routes_update_origins(routes);
+    http_server_set_cors_fn(server, origins_allow, routes->origins);
+    http_server_set_head_fn(server, routes_screen_head, routes);
+    http_server_set_prepare_fn(server, routes_prepare, routes);
+    routes_forwarder_serve(routes->forwarder, server);
+    return true;
+}
+
+void routes_update_origins(const struct routes *routes)
+{
+    origins_update(routes->origins, cluster_system(node_cluster(routes->node)));
+}
+
 void routes_free(struct routes *routes)
 {
     if (routes == NULL)
@@ -122,6 +160,10 @@ void routes_free(struct routes *routes)
     if (routes->scratch != NULL)
         wire_scratch_fini(routes->scratch);
     free(routes->scratch);
+    for (unsigned i = 0; i < routes->workers; i++)
+        wire_scratch_fini(&routes->worker_scratch[i]);
+    free(routes->worker_scratch);
+    origins_free(routes->origins);
     if (routes->player_keys != NULL)
         sodium_memzero(routes->player_keys, sizeof *routes->player_keys);
     free(routes->player_keys);

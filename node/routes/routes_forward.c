@@ -395,6 +395,7 @@ static void on_tick(void *context)
     rpc_set_timeouts(forwarder->rpc, cluster_timeouts(node_cluster(forwarder->routes->node)));
     rpc_tick(forwarder->rpc, now_ms);
     proxy_tick(forwarder->routes->proxy, now_ms);
+    routes_update_origins(forwarder->routes);
     loop_timer_aligned(forwarder->tick, RPC_TICK_MS * 1000);
 }
 
@@ -427,13 +428,10 @@ void routes_forwarder_free(struct forwarder *forwarder)
     free(forwarder);
 }
 
-void routes_serve_nodes(struct routes *routes, struct http_server *server)
+void routes_forwarder_serve(struct forwarder *forwarder, struct http_server *server)
 {
-    struct forwarder *forwarder = routes->forwarder;
     forwarder->server = server;
     for (unsigned kind = RPC_FRAME_HELLO; kind <= RPC_FRAME_LAST; kind++)
-        node_set_frame_handler(routes->node, (uint8_t)kind, on_frame, forwarder);
+        node_set_frame_handler(forwarder->routes->node, (uint8_t)kind, on_frame, forwarder);
     loop_timer_after(forwarder->tick, 0);
-    routes_share_with_nodes(routes, server);
-    http_server_set_head_fn(server, routes_screen_head, routes);
 }

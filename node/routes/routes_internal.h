@@ -4,6 +4,7 @@
 #ifndef CAIRN_NODE_ROUTES_ROUTES_INTERNAL_H
 #define CAIRN_NODE_ROUTES_ROUTES_INTERNAL_H
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,6 +22,7 @@
 struct feeds;
 struct forwarder;
 struct join_budget;
+struct origins;
 struct proofs;
 struct route_method;
 struct site;
@@ -30,8 +32,11 @@ struct routes {
     struct node *node;
     struct proxy *proxy;
     struct forwarder *forwarder;
-    struct page_cache *pages;        /* pages of complete boards */
-    struct wire_scratch *scratch;    /* buffers for POST /hunt */
+    struct page_cache *pages;            /* pages of complete boards */
+    struct wire_scratch *scratch;        /* buffers for POST /hunt */
+    struct wire_scratch *worker_scratch; /* the same for each HTTP worker thread */
+    unsigned workers;
+    struct origins *origins;         /* of the members' pages */
     struct body_reader *body_reader; /* parses large bodies */
     struct feeds *feeds;             /* event streams and long polls */
     struct proofs *proofs;           /* signed lists of winners */
@@ -46,7 +51,7 @@ struct routes {
     } admin,     /* if not configured, loopback is trusted */
         backend; /* if not configured, anyone may claim */
     struct derived_keys {
-        bool known;
+        atomic_bool known; /* then any thread may read the keys */
         struct player_keys keys;
     } * player_keys;
 };
@@ -107,6 +112,10 @@ const struct settings *routes_settings(const struct call *call);
 /* The server's head callback: sets a request's limits, and rejects a large body unread. It uses
  * only the head, the route table and the tokens. Its context is the `struct routes`. */
 http_head_fn routes_screen_head;
+/* The server's prepare callback, for requests with actions (prepared_actions.h). Likewise. */
+http_prepare_fn routes_prepare;
+/* Updates the origins that are allowed because they are members' (origins.h). */
+void routes_update_origins(const struct routes *routes);
 
 /* --- Cluster state ---------------------------------------------------------------------------- */
 
@@ -130,8 +139,6 @@ struct site *site_new(void);
 void site_free(struct site *site);
 /* Returns true if the path names a page or one of its assets. */
 bool site_has(const struct http_path *path);
-/* Allows the other nodes' origins (CORS), so that their pages can fail over to this server. */
-void routes_share_with_nodes(struct routes *routes, struct http_server *server);
 /* Returns NULL if out of memory, descriptors or threads. */
 struct feeds *routes_feeds_new(struct routes *routes);
 

@@ -3,12 +3,14 @@
  * The values are read on the event loop in under a millisecond, so they are mutually consistent.
  * Every label has a fixed set of values: cardinality does not grow with players, hunts or ranges.
  * docs/metrics.md is generated from this output. */
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/ranges/range_state.h"
+#include "node/base/clock.h"
 #include "node/base/allocations.h"
 #include "node/base/metrics_text.h"
 #include "node/base/vitals.h"
@@ -144,6 +146,26 @@ static void write_fairness(const struct metrics_response *page, const struct htt
             "Join requests whose code was compared and was wrong.");
 }
 
+static void write_threads(const struct metrics_response *page, const struct http_counters *http)
+{
+    const struct http_server *server = http_request_server(page->call->request);
+    gauge(page, "cairn_http_threads", http_server_threads(server),
+          "HTTP worker threads; 0 if the core thread serves HTTP itself.");
+    counter(page, "cairn_http_handoffs_total", http->handoffs,
+            "Batches of requests that HTTP worker threads passed to the core thread.");
+    metrics_text_family(
+        page->text, "cairn_thread_cpu_seconds_total", METRICS_COUNTER,
+        "CPU time used by the core thread, and by each HTTP worker thread (http-0, http-1, ...).");
+    metrics_text_seconds(page->text, &(struct metrics_label){"thread", "core"},
+                         clock_system_us(CLOCK_THREAD_CPUTIME_ID));
+    for (unsigned i = 0; i < http_server_threads(server); i++) {
+        char name[16];
+        (void)snprintf(name, sizeof name, "http-%u", i);
+        metrics_text_seconds(page->text, &(struct metrics_label){"thread", name},
+                             http_server_thread_cpu_us(server, i));
+    }
+}
+
 static void write_http(const struct metrics_response *page)
 {
     static const struct {
@@ -171,6 +193,7 @@ static void write_http(const struct metrics_response *page)
               "Time from the last byte of a request to its response.");
     write_connections(page, http);
     write_fairness(page, http);
+    write_threads(page, http);
 }
 
 static void write_feeds(const struct metrics_response *page)

@@ -130,7 +130,7 @@ static const char *type_of(const char *path)
     return "text/plain; charset=utf-8";
 }
 
-/* --- Content Security Policy and CORS */
+/* --- Content Security Policy */
 
 #define POLICY                                                                                     \
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "              \
@@ -155,23 +155,6 @@ static void write_policy(const struct routes *routes, char text[POLICY_BYTES])
             used += (size_t)snprintf(text + used, POLICY_BYTES - used, " %s", address);
     }
     CHECK(used < POLICY_BYTES);
-}
-
-static bool is_of_node(void *context, const char *origin)
-{
-    const struct routes *routes = context;
-    const struct system_state *system = cluster_system(node_cluster(routes->node));
-    for (uint32_t i = 0; i < system_state_members(system); i++) {
-        const char *address = system_state_member(system, i)->public;
-        if (address[0] != '\0' && (origin == NULL || strcmp(address, origin) == 0))
-            return true;
-    }
-    return false;
-}
-
-void routes_share_with_nodes(struct routes *routes, struct http_server *server)
-{
-    http_server_set_cors_fn(server, is_of_node, routes);
 }
 
 /* --- Handler */

@@ -6,7 +6,6 @@
 
 #include "node/base/loop.h"
 #include "node/feed/feeds.h"
-#include "node/http/http_stream.h"
 #include "node/routes/routes.h"
 #include "node/routes/routes_events.h"
 #include "node/routes/auth.h"
@@ -170,7 +169,6 @@ void routes_stream_events(const struct call *call, const struct events_request *
 {
     const struct http_caller caller = http_request_caller(call->request);
     struct event_positions positions;
-    struct http_stream stream;
     if (!feeds_admit(call->routes->feeds, wanted->access.view, &caller)) {
         routes_refuse_reader(call->request);
         return;
@@ -186,6 +184,5 @@ void routes_stream_events(const struct call *call, const struct events_request *
                                                .newest = wanted->newest ? wanted->limit : 0,
                                                .after = &positions,
                                                .caller = caller};
-    if (http_reply_stream(call->request, &stream_head, &stream))
-        feeds_follow(call->routes->feeds, &followed, &stream);
+    feeds_follow(call->routes->feeds, &followed, call->request, &stream_head);
 }

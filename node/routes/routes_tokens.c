@@ -6,6 +6,7 @@
 
 #include "node/routes/auth.h"
 #include "node/routes/forward.h"
+#include "node/routes/prepared_actions.h"
 #include "node/routes/reply.h"
 
 const struct player_keys *routes_player_keys(const struct call *call)
@@ -14,9 +15,10 @@ const struct player_keys *routes_player_keys(const struct call *call)
     const uint8_t *secret = system_state_secret(cluster_system(node_cluster(call->routes->node)));
     if (secret == NULL)
         return NULL;
-    if (!keys->known)
+    if (!keys->known) {
         player_keys_derive(&keys->keys, secret); /* the secret never changes */
-    keys->known = true;
+        keys->known = true;
+    }
     return &keys->keys;
 }
 
@@ -63,18 +65,40 @@ static void refuse_other_number(const struct call *call)
         routes_refuse_leaderless(call->request);
 }
 
+static bool verify(const struct http_request *request, const struct player_keys *keys,
+                   const struct name *hunt, struct player_token *ret_token)
+{
+    const char *text = token_of(request);
+    return text != NULL && keys != NULL && player_token_read(ret_token, text) == STATUS_OK &&
+           player_token_verify(keys, hunt, ret_token);
+}
+
+bool routes_verify_token_early(const struct call *call, const struct name *hunt,
+                               struct player_token *ret_token)
+{
+    const struct derived_keys *keys = call->routes->player_keys;
+    return keys->known && verify(call->request, &keys->keys, hunt, ret_token);
+}
+
+/* `hunt` is the one that the request names. */
+static bool was_issued(const struct call *call, const struct hunt *hunt,
+                       struct player_token *ret_token)
+{
+    const struct prepared_actions *prepared = prepared_actions_of(call->request);
+    if (prepared == NULL || !prepared->has_token)
+        return verify(call->request, routes_player_keys(call), &hunt->name, ret_token);
+    *ret_token = prepared->token;
+    return true;
+}
+
 /* Verifies that the request has a player token that this cluster issued for this hunt. */
 static bool take_token(const struct call *call, const struct hunt *hunt,
                        struct player_token *ret_token)
 {
-    const char *text = token_of(call->request);
-    const struct player_keys *keys = routes_player_keys(call);
-    const bool issued = text != NULL && keys != NULL &&
-                        player_token_read(ret_token, text) == STATUS_OK &&
-                        player_token_verify(keys, &hunt->name, ret_token);
+    const bool issued = was_issued(call, hunt, ret_token);
     if (issued && ret_token->hunt == hunt->number)
         return true;
-    if (text == NULL)
+    if (!routes_is_player(call))
         routes_challenge(call->request, "this hunt requires a player token");
     else if (issued)
         refuse_other_number(call);

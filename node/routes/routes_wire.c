@@ -19,6 +19,21 @@ static bool is_protobuf(const struct http_request *request)
     return http_request_is_type(request, TYPE_PROTOBUF);
 }
 
+enum wire_coding { WIRE_IDENTITY, WIRE_LZ4, WIRE_OTHER };
+
+static enum wire_coding coding_of(const struct http_request *request)
+{
+    const char *coding = http_request_header(request, "Content-Encoding");
+    if (coding == NULL || strcasecmp(coding, "identity") == 0)
+        return WIRE_IDENTITY;
+    return strcasecmp(coding, "lz4") == 0 ? WIRE_LZ4 : WIRE_OTHER;
+}
+
+static struct actions_bytes body_of(const struct http_request *request)
+{
+    return (struct actions_bytes){http_request_body(request), http_request_body_bytes(request)};
+}
+
 /* Scratch buffers. */
 
 enum status wire_scratch_init(struct wire_scratch *scratch, size_t decoded_bytes,
@@ -109,13 +124,12 @@ static bool decode_small(const struct call *call, struct wire_request *wire)
 static bool take_body(const struct call *call, struct wire_request *wire)
 {
     static const struct http_header accepted = {"Accept-Encoding", "lz4, identity"};
-    const char *coding = http_request_header(call->request, "Content-Encoding");
-    wire->body = (struct actions_bytes){http_request_body(call->request),
-                                        http_request_body_bytes(call->request)};
+    const enum wire_coding coding = coding_of(call->request);
+    wire->body = body_of(call->request);
     wire->large = wire->body.bytes > ROUTES_LARGE_BYTES;
-    if (coding == NULL || strcasecmp(coding, "identity") == 0)
+    if (coding == WIRE_IDENTITY)
         return true;
-    wire->coded = strcasecmp(coding, "lz4") == 0;
+    wire->coded = coding == WIRE_LZ4;
     if (wire->coded)
         return wire->large || decode_small(call, wire);
     http_reply_problem(
@@ -221,6 +235,58 @@ bool routes_wire_actions(const struct call *call, const struct wire_request *wir
     if (status != STATUS_OK)
         routes_wire_refuse(call, status, &fault);
     return status == STATUS_OK;
+}
+
+static bool decode_json(const struct wire_request *wire, struct wire_decoded *decoded)
+{
+    struct json_fast fast;
+    struct request_fault fault;
+    if (!json_fast_read(&fast, wire->body.data, wire->body.bytes,
+                        wire->names_hunt ? &decoded->hunt : NULL))
+        return false;
+    const struct request_reading reading = {.plane = fast.plane, .fault = &fault};
+    decoded->valid_on[PLANE_FLAT] = !fast.placed || fast.plane == PLANE_FLAT;
+    decoded->valid_on[PLANE_GEO] = !fast.placed || fast.plane == PLANE_GEO;
+    const enum status status = json_fast_actions(&decoded->actions, &fast, &reading);
+    json_fast_fini(&fast);
+    return status == STATUS_OK;
+}
+
+/* Protobuf has one form for both planes, and every geo position is also a valid flat one. */
+static bool decode_protobuf(const struct wire_request *wire, struct wire_decoded *decoded)
+{
+    struct actions_request request;
+    struct request_fault fault;
+    if (actions_request_read(&request, &wire->scratch->arena, wire->body, wire->names_hunt,
+                             &fault) != STATUS_OK)
+        return false;
+    decoded->hunt = request.hunt;
+    decoded->valid_on[PLANE_FLAT] = true;
+    decoded->valid_on[PLANE_GEO] =
+        actions_read(&decoded->actions, &request, 0, PLANE_GEO, &fault) == STATUS_OK;
+    return decoded->valid_on[PLANE_GEO] ||
+           actions_read(&decoded->actions, &request, 0, PLANE_FLAT, &fault) == STATUS_OK;
+}
+
+bool routes_wire_decode(struct wire_scratch *scratch, const struct http_request *request,
+                        bool names_hunt, struct wire_decoded *ret_decoded)
+{
+    struct request_fault fault;
+    struct wire_request wire = {.is_protobuf = is_protobuf(request),
+                                .names_hunt = names_hunt,
+                                .body = body_of(request),
+                                .scratch = scratch};
+    const enum wire_coding coding = coding_of(request);
+    if ((!wire.is_protobuf && !http_request_is_type(request, TYPE_JSON)) || coding == WIRE_OTHER ||
+        wire.body.bytes > scratch->decoded_bytes)
+        return false;
+    scratch_enter(scratch);
+    *ret_decoded = (struct wire_decoded){0};
+    const bool decoded =
+        (coding == WIRE_IDENTITY || decode(&wire, &fault) == STATUS_OK) &&
+        (wire.is_protobuf ? decode_protobuf(&wire, ret_decoded) : decode_json(&wire, ret_decoded));
+    scratch_leave(scratch);
+    return decoded;
 }
 
 /* Responses. */

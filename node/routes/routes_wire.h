@@ -67,6 +67,18 @@ bool routes_wire_actions(const struct call *call, const struct wire_request *wir
                          const struct hunt *hunt, enum plane plane,
                          struct request_actions *ret_actions);
 
+/* Actions that were decoded before their hunt was known. */
+struct wire_decoded {
+    struct name hunt;               /* set if the body names it */
+    struct request_actions actions; /* without the hunt's number; the caller frees the list */
+    bool valid_on[2];               /* by plane */
+};
+
+/* Decodes a whole request that fits the scratch's buffer, on any thread. Never replies: it returns
+ * false for whatever the functions above might reject, or the JSON fast path declines. */
+bool routes_wire_decode(struct wire_scratch *scratch, const struct http_request *request,
+                        bool names_hunt, struct wire_decoded *ret_decoded);
+
 /* Replies 200 with the results, or 503 if out of memory. No request may be open on `scratch`. */
 void routes_wire_reply(struct wire_scratch *scratch, struct http_request *request,
                        const struct result *results, uint32_t count);

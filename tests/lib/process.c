@@ -168,10 +168,17 @@ static size_t add_all(char **list, size_t count, const char *const *more)
     return count;
 }
 
+unsigned process_http_threads(void)
+{
+    const char *text = getenv("CAIRN_HTTP_THREADS");
+    return text != NULL ? (unsigned)strtoul(text, NULL, 10) : 0;
+}
+
 void process_launch(struct process *process, const char *const *arguments)
 {
     char program[PROCESS_PATH_BYTES * 4];
     char config[PROCESS_PATH_BYTES + 64];
+    char threads[48];
     char *list[ARGUMENTS_MAX] = {NULL};
     size_t count = 0;
     int pipes[2];
@@ -184,6 +191,10 @@ void process_launch(struct process *process, const char *const *arguments)
     (void)snprintf(config, sizeof config, "--config=%s", process_path(process, "n.yaml"));
     count = add_all(list, count, process->before);
     count = add_all(list, count, (const char *const[]){program, config, NULL});
+    if (process->program == NULL) {
+        (void)snprintf(threads, sizeof threads, "--set=http.threads=%u", process_http_threads());
+        count = add_all(list, count, (const char *const[]){threads, NULL});
+    }
     count = add_all(list, count, arguments);
     assert_int_equal(process->pid, 0);
     assert_int_equal(pipe2(pipes, O_CLOEXEC), 0);

@@ -64,6 +64,9 @@ uint32_t process_count_said(const struct process *process, const char *part);
 /* Waits until `part` appears in it, or fails. */
 void process_await_said(const struct process *process, const char *part);
 
+/* The http.threads of this release's nodes: $CAIRN_HTTP_THREADS or 0, whatever the machine. */
+unsigned process_http_threads(void);
+
 /* Starts the process with extra NULL-terminated arguments; does not wait. */
 void process_launch(struct process *process, const char *const *arguments);
 

@@ -1,6 +1,6 @@
 /* tests/unit/http_world.h -- An HTTP server and its clients, over loopback sockets. They share one
  * thread: a waiting client runs the server's event loop. With the argument "secure", all tests use
- * TLS. The test program defines handle(). */
+ * TLS, and with "threads" the server has three worker threads. The test program defines handle(). */
 #ifndef CAIRN_TESTS_UNIT_HTTP_WORLD_H
 #define CAIRN_TESTS_UNIT_HTTP_WORLD_H
 
@@ -41,6 +41,7 @@
 /* With "secure": the server's certificate, and clients that trust it. */
 static struct certificate certificate;
 static struct http_trust *trust;
+static unsigned threads;
 
 struct client {
     struct world *world;
@@ -62,7 +63,7 @@ struct world {
     size_t held_count;
     unsigned released;
     char *big;
-    unsigned sharing; /* references to the shared body */
+    atomic_uint sharing; /* references to the shared body */
     struct loop_event *beat;
     unsigned handled_at_beat;
     struct http_stream stream;
@@ -137,6 +138,7 @@ static inline int set_up(void **state)
     world->settings.listen = "127.0.0.1:0";
     world->settings.priority = 1;
     world->settings.certificate = trust != NULL ? &certificate : NULL;
+    world->settings.threads = threads;
     world->client.fd = -1;
     world->stream.fd = -1;
     *state = world;
@@ -449,8 +451,14 @@ static inline void worlds_init(int argc, char **argv)
 {
     if (signal(SIGPIPE, SIG_IGN) == SIG_ERR)
         abort();
-    if (argc > 1 && strcmp(argv[1], "secure") == 0)
-        make_certificate(&certificate, &trust, 0);
+    for (int i = 1; i < argc; i++) {
+        if (strcmp(argv[i], "secure") == 0)
+            make_certificate(&certificate, &trust, 0);
+        else if (strcmp(argv[i], "threads") == 0)
+            threads = 3;
+        else
+            cmocka_set_test_filter(argv[i]);
+    }
 }
 
 static inline void worlds_fini(void)

@@ -540,7 +540,7 @@ static inline void stage_open_to(struct stage *stage, char *token_file, struct c
     assert_int_equal(
         http_server_start(&stage->server, &settings, stage->base, routes_handle, stage->routes),
         STATUS_OK);
-    routes_serve_nodes(stage->routes, stage->server);
+    assert_true(routes_attach(stage->routes, stage->server));
     stage->port = (uint16_t)atoi(strrchr(http_server_address(stage->server), ':') + 1);
 }
 

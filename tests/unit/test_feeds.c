@@ -209,7 +209,6 @@ static void handle(struct http_request *request, void *context)
     struct scene *scene = context;
     const struct http_answer head = {.status = 200, .content_type = "text/event-stream"};
     struct event_positions after;
-    struct http_stream stream;
     unsigned long long numbers[4] = {0};
     char *at = (char *)(uintptr_t)http_request_path(request);
     for (size_t i = 0; i < 4; i++) {
@@ -228,8 +227,7 @@ static void handle(struct http_request *request, void *context)
                                                    .newest = (uint32_t)numbers[2],
                                                    .after = &after,
                                                    .caller = scene->caller};
-    if (http_reply_stream(request, &head, &stream))
-        feeds_follow(scene->feeds, &subscription, &stream);
+    feeds_follow(scene->feeds, &subscription, request, &head);
 }
 
 static int set_up(void **state)

@@ -63,6 +63,13 @@ static void reply_slowly(struct http_request *request, struct world *world)
     reply_text(request, "done");
 }
 
+static void keep_stream(void *context, struct http_stream *stream)
+{
+    struct world *world = context;
+    assert_non_null(stream);
+    world->stream = *stream;
+}
+
 /* The test owns the connection from then on. */
 static void reply_endlessly(struct http_request *request, struct world *world)
 {
@@ -73,7 +80,7 @@ static void reply_endlessly(struct http_request *request, struct world *world)
         .headers_count = 1,
     };
     http_request_hold(request, world, count_release);
-    assert_true(http_reply_stream(request, &answer, &world->stream));
+    http_reply_stream(request, &answer, keep_stream, world);
 }
 
 static void handle(struct http_request *request, void *context)
@@ -1257,19 +1264,6 @@ static void a_taken_port_is_a_conflict(void **state)
     assert_null(second);
 }
 
-static void servers_that_ask_for_it_share_a_port(void **state)
-{
-    struct world *world = *state;
-    struct http_server *second = NULL;
-    world->settings.reuse_port = true;
-    start(world);
-    struct http_settings settings = world->settings;
-    settings.listen = http_server_address(world->server);
-    assert_int_equal(http_server_start(&second, &settings, world->base, handle, world), STATUS_OK);
-    assert_string_equal(http_server_address(second), http_server_address(world->server));
-    http_server_close(second);
-}
-
 static void a_malformed_address_is_invalid(void **state)
 {
     struct world *world = *state;
@@ -1532,7 +1526,6 @@ int main(int argc, char **argv)
         ON_SOCKETS(an_endless_answer_leaves_with_its_connection),
         ON_SOCKETS(an_endless_answer_follows_those_before_it),
         ON_SOCKETS(a_taken_port_is_a_conflict),
-        ON_SOCKETS(servers_that_ask_for_it_share_a_port),
         ON_SOCKETS(a_malformed_address_is_invalid),
         ON_SOCKETS(it_listens_on_ipv6),
         ON_SOCKETS(accepted_sockets_inherit_their_options),

@@ -920,8 +920,8 @@ static void the_accounts_balance_after_random_evictions(void **state)
     close_clients();
     WAIT_UNTIL(world, (maybe_reply_to_held(world), TAILQ_EMPTY(&world->server->connections)));
     const struct http_slots *slots = &world->server->slots;
-    assert_int_equal(slots->connections + slots->reserved + slots->ready, 0);
-    assert_int_equal(slots->bytes + slots->pinned, 0);
+    assert_int_equal(slots->usage->connections + slots->reserved + slots->ready, 0);
+    assert_int_equal(slots->usage->bytes + slots->usage->pinned, 0);
 }
 
 /* --- Turns ------------------------------------------------------------------------------------ */

@@ -603,7 +603,7 @@ static void a_forwarded_stream_request_tells_whether_the_hunt_exists(void **stat
 static void an_rpc_is_not_forwarded_again(void **state)
 {
     struct stage *stage = *state;
-    routes_serve_nodes(stage->routes, forwarder);
+    routes_forwarder_serve(stage->routes->forwarder, forwarder);
     ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\n\r\n");
     assert_int_equal(frame_count, 1);
     assert_int_equal(frames[0].kind, RPC_FRAME_RESPONSE);

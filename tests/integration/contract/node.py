@@ -12,6 +12,8 @@ import time
 
 WAIT_S = 60
 
+HTTP_THREADS = int(os.environ.get("CAIRN_HTTP_THREADS", "0"))
+
 CONFIG = """
 node: { name: %(name)s, data: %(folder)s/data, zone: '%(zone)s' }
 http: { listen: '127.0.0.1:0', admin_token_file: '%(token)s', backend_token_file: '%(backend)s', cors: ['https://play.example'] }
@@ -46,7 +48,7 @@ class Node:
     def launch(self):
         self.process = subprocess.Popen(
             [os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnd"),
-             "--config", self.folder + "/n1.yaml"],
+             "--config", self.folder + "/n1.yaml", "--set=http.threads=%d" % HTTP_THREADS],
             stdout=subprocess.PIPE, stderr=self.said)
 
     def __enter__(self):
