@@ -424,7 +424,7 @@ static void a_connection_whose_request_has_just_arrived_is_passed_over(void **st
     int ends[2];
     const struct ip_address y = address_of("127.0.0.3");
     assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, ends), 0);
-    http_server_admit(world->server, ends[0], &y);
+    assert_true(http_server_admit(world->server, &(struct http_newcomer){ends[0], y, true}));
     expect_body(oldest, "ok");
     expect_end(idle);
     assert_int_equal(close(ends[1]), 0);
