@@ -176,8 +176,10 @@ static bool must_wait(const struct http_server *server)
 
 static void take_socket(struct http_server *server, int fd, const union socket_address *peer)
 {
-    const struct http_newcomer newcomer = {
-        .fd = fd, .address = ip_from_socket(&peer->any), .may_enter_reserve = true};
+    const struct http_newcomer newcomer = {.fd = fd,
+                                           .address = ip_from_socket(&peer->any),
+                                           .may_evict_handled = true,
+                                           .may_enter_reserve = true};
     server->counters.connections_total++;
     if (server->workers != NULL)
         http_sockets_distribute(server->workers, fd, &newcomer.address);

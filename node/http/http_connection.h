@@ -224,12 +224,18 @@ const char *http_server_date(struct http_server *server);
 struct http_newcomer {
     int fd;
     struct ip_address address;
+    bool may_evict_handled; /* a connection whose request is being handled may give way to it */
     bool may_enter_reserve;
 };
-/* Takes over a socket that was just accepted. At the limit, closes another connection. Returns
- * false, and leaves the socket alone, if there is none to close and it may not enter the reserve.
- */
-bool http_server_admit(struct http_server *server, const struct http_newcomer *newcomer);
+enum http_admission {
+    HTTP_ADMITTED, /* or closed, if out of memory */
+    HTTP_NO_VICTIM,
+    HTTP_VICTIM_HANDLED, /* there is one, but `may_evict_handled` is not set */
+};
+/* Takes over a socket that was just accepted. At the limit, closes another connection. Unless it
+ * returns HTTP_ADMITTED, which it does if both flags are set, the socket is left alone. */
+enum http_admission http_server_admit(struct http_server *server,
+                                      const struct http_newcomer *newcomer);
 /* Returns true while too many evicted TLS handshakes are still open to admit another socket. */
 bool http_limits_are_closing(const struct http_server *server);
 /* Returns true once enough sockets have entered the reserve since `connections_refused` was

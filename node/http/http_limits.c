@@ -55,23 +55,24 @@ static struct http_connection *find_reserve_victim(const struct http_server *ser
     return http_connection_of(TAILQ_FIRST(&server->slots.reserve));
 }
 
-/* Returns false if there is neither room nor a victim. The newcomer enters before the victim
- * leaves, so that no other thread takes its place. */
-static bool enter(struct http_connection *newcomer)
+/* The newcomer enters before the victim leaves, so that no other thread takes its place. */
+static enum http_admission enter(struct http_connection *newcomer, bool may_evict_handled)
 {
     struct http_server *server = newcomer->server;
     struct http_seat *seat = &newcomer->seat;
     if (http_slots_try_enter(&server->slots, seat, server->settings.connections_max,
                              server->now_us))
-        return true;
+        return HTTP_ADMITTED;
     struct http_connection *victim = find_victim(server, seat->slot);
     if (victim == NULL)
-        return false;
+        return HTTP_NO_VICTIM;
+    if (victim->state == HTTP_HANDLING_STATE && !may_evict_handled)
+        return HTTP_VICTIM_HANDLED;
     server->counters.evicted_connections++;
     warn(victim, &server->front->connections_warning, HTTP_EVICTING_TEXT, "connections");
     http_slots_enter(&server->slots, seat, server->now_us);
     http_connection_close(victim);
-    return true;
+    return HTTP_ADMITTED;
 }
 
 static void enter_reserve(struct http_connection *newcomer)
@@ -86,32 +87,33 @@ static void enter_reserve(struct http_connection *newcomer)
     http_slots_enter(&server->slots, &newcomer->seat, server->now_us);
 }
 
-bool http_server_admit(struct http_server *server, const struct http_newcomer *newcomer)
+enum http_admission http_server_admit(struct http_server *server,
+                                      const struct http_newcomer *newcomer)
 {
     const struct http_settings *settings = &server->settings;
     struct http_connection *connection = http_connection_new(server);
     if (connection == NULL) {
         server->counters.accept_failures++;
         (void)close(newcomer->fd);
-        return true;
+        return HTTP_ADMITTED;
     }
     connection->peer = http_caller_of(&newcomer->address, &settings->slot_key);
     connection->proxied =
         ip_blocks_contain(settings->proxies, settings->proxies_count, &newcomer->address);
     connection->seat.slot = connection->proxied ? HTTP_SLOT_PRIVILEGED : connection->peer.slot;
-    if (!enter(connection)) {
-        if (!newcomer->may_enter_reserve) {
-            http_connection_free(connection);
-            return false;
-        }
-        enter_reserve(connection);
+    const enum http_admission admission = enter(connection, newcomer->may_evict_handled);
+    if (admission != HTTP_ADMITTED && !newcomer->may_enter_reserve) {
+        http_connection_free(connection);
+        return admission;
     }
+    if (admission != HTTP_ADMITTED)
+        enter_reserve(connection);
     server->counters.connections_open++;
     if (server->handshakes != NULL)
         http_secure_admit(connection, newcomer->fd);
     else
         http_connection_open(connection, &(struct http_arrival){.fd = newcomer->fd});
-    return true;
+    return HTTP_ADMITTED;
 }
 
 /* The workers share the allowance, but each may have one. */

@@ -4,8 +4,9 @@
  * small pool badly, and would hide a second node on the same port.
  *
  * The connection limit is the whole server's, but a worker can evict only its own connections. So
- * at the limit a socket visits the workers in turn until one has a victim. If none has, it enters
- * the reserve, all of which is on the first worker. */
+ * at the limit a socket visits the workers in turn, until one has a victim that is not being
+ * handled. Failing that, it returns to one whose victim is, and finally enters the reserve, all of
+ * which is on the first worker. */
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -16,7 +17,8 @@ struct socket_mail {
     struct mail mail; /* first */
     struct http_worker *worker;
     struct http_newcomer newcomer;
-    unsigned visited; /* workers that had no room */
+    unsigned visited;             /* workers that had no room */
+    struct http_worker *fallback; /* one whose victim was being handled, or NULL */
 };
 
 static void on_socket(struct mail *mail)
@@ -30,8 +32,6 @@ static void on_socket(struct mail *mail)
 static void address_to(struct socket_mail *socket, struct http_worker *worker)
 {
     socket->worker = worker;
-    socket->newcomer.may_enter_reserve =
-        worker->index == 0 && socket->visited + 1 >= worker->all->count;
     worker->arriving++;
 }
 
@@ -89,26 +89,37 @@ void http_sockets_distribute(struct http_workers *workers, int fd, const struct 
 
 /* --- On a worker ------------------------------------------------------------------------------ */
 
-static void pass_on(struct socket_mail *socket)
+static struct http_worker *next_worker(struct socket_mail *socket)
 {
     struct http_workers *workers = socket->worker->all;
-    const bool all_tried = ++socket->visited >= workers->count;
-    address_to(socket,
-               &workers->list[all_tried ? 0 : (socket->worker->index + 1) % workers->count]);
+    if (++socket->visited < workers->count)
+        return &workers->list[(socket->worker->index + 1) % workers->count];
+    socket->newcomer.may_evict_handled = true;
+    if (socket->visited == workers->count && socket->fallback != NULL)
+        return socket->fallback;
+    socket->newcomer.may_enter_reserve = true;
+    return &workers->list[0];
+}
+
+static void pass_on(struct socket_mail *socket)
+{
+    address_to(socket, next_worker(socket));
     mailbox_post(socket->worker->mailbox, &socket->mail);
 }
 
 static void admit_first(struct http_worker *worker)
 {
     struct socket_mail *socket = (struct socket_mail *)STAILQ_FIRST(&worker->sockets);
-    bool taken = true;
+    enum http_admission admission = HTTP_ADMITTED;
     STAILQ_REMOVE_HEAD(&worker->sockets, entry);
     if (worker->server->stopping)
         (void)close(socket->newcomer.fd);
     else
-        taken = http_server_admit(worker->server, &socket->newcomer);
+        admission = http_server_admit(worker->server, &socket->newcomer);
     worker->arriving--;
-    if (!taken) {
+    if (admission == HTTP_VICTIM_HANDLED)
+        socket->fallback = worker;
+    if (admission != HTTP_ADMITTED) {
         pass_on(socket);
         return;
     }

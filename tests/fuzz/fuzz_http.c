@@ -226,9 +226,8 @@ static void run(const uint8_t *data, size_t bytes, size_t chunk, bool forgets)
     CHECK(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, ends) == 0);
     play = (struct play){.client = ends[0], .answers = answers, .forgets = forgets};
     http_server_update_time(server);
-    CHECK(http_server_admit(server, &(struct http_newcomer){.fd = ends[1],
-                                                            .address = {{[IP_BYTES - 1] = 1}},
-                                                            .may_enter_reserve = true}));
+    const struct http_newcomer newcomer = {ends[1], {{[IP_BYTES - 1] = 1}}, true, true};
+    CHECK(http_server_admit(server, &newcomer) == HTTP_ADMITTED);
     for (size_t at = 0; at < bytes; at += chunk)
         send_chunk(data + at, chunk < bytes - at ? chunk : bytes - at);
     (void)shutdown(play.client, SHUT_WR);

@@ -292,8 +292,9 @@ static void every_bad_request_is_refused_and_changes_nothing(void **state)
     state_compare(before, state_take(&test->good, &test->process, &all));
     print_message("%zu requests refused; memory grew by %lld KiB\n", ROUNDS * test->requests.count,
                   ((long long)grown - (long long)resident) / 1024);
-    if (!SANITIZED) /* sanitizers quarantine freed memory */
-        assert_true(grown < resident + GROWTH_BYTES_MAX);
+    /* Sanitizers quarantine freed memory. Each HTTP worker keeps its own scratch buffers. */
+    if (!SANITIZED)
+        assert_true(grown < resident + GROWTH_BYTES_MAX * (1 + process_http_threads()));
     process_signal(&test->process, SIGTERM);
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 0);
 }

@@ -1,6 +1,7 @@
 /* tests/unit/http_world.h -- An HTTP server and its clients, over loopback sockets. They share one
  * thread: a waiting client runs the server's event loop. With the argument "secure", all tests use
- * TLS, and with "threads" the server has three worker threads. The test program defines handle(). */
+ * TLS, and with "threads" the server has three worker threads. The test program defines handle().
+ */
 #ifndef CAIRN_TESTS_UNIT_HTTP_WORLD_H
 #define CAIRN_TESTS_UNIT_HTTP_WORLD_H
 
@@ -31,6 +32,7 @@
 #include "node/http/http_connection.h"
 #include "node/http/http_stream.h"
 #include "node/http/http_trust.h"
+#include "node/http/http_workers.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/folder.h"
 
@@ -160,6 +162,18 @@ static inline void start(struct world *world)
 static inline const struct http_counters *counters(const struct world *world)
 {
     return http_server_counters(world->server);
+}
+
+static inline void needs_one_thread(void)
+{
+    if (threads > 0)
+        skip();
+}
+
+/* Returns false while an accepted socket is on its way to a worker. */
+static inline bool all_admitted(const struct world *world)
+{
+    return world->server->workers == NULL || world->server->workers->arriving == 0;
 }
 
 static inline uint64_t now_ms(void)
@@ -456,8 +470,6 @@ static inline void worlds_init(int argc, char **argv)
             make_certificate(&certificate, &trust, 0);
         else if (strcmp(argv[i], "threads") == 0)
             threads = 3;
-        else
-            cmocka_set_test_filter(argv[i]);
     }
 }
 

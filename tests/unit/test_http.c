@@ -1113,7 +1113,7 @@ static void requests_of_several_connections_are_answered_in_any_order(void **sta
         client_send(&clients[i], "POST /later HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\nhi");
         WAIT_UNTIL(world, world->held_count == i + 1);
     }
-    assert_int_equal(http_server_busy(world->server), 3);
+    assert_int_equal(http_server_busy(world->server), threads == 0 ? 3 : 0);
     reply_text(world->held[2], "third");
     reply_text(world->held[0], "first");
     reply_echo(world->held[1]);
@@ -1137,9 +1137,12 @@ static void stop_lets_running_requests_finish(void **state)
     client_open(&waiting, world);
     client_send(&idle, "GET /x HTTP/1.1\r\nHost: x\r\n\r\n");
     expect_body(&idle, "GET /x  []");
-    client_send(&sending, "GET /y HT");
+    /* The response to the first shows that the start of the second has been read. */
+    client_send(&sending, "GET /x HTTP/1.1\r\nHost: x\r\n\r\nGET /y HT");
+    expect_body(&sending, "GET /x  []");
     client_send(&waiting, "GET /later HTTP/1.1\r\nHost: x\r\n\r\n");
-    WAIT_UNTIL(world, world->held_count == 1 && http_server_busy(world->server) == 2);
+    WAIT_UNTIL(world,
+               world->held_count == 1 && (threads > 0 || http_server_busy(world->server) == 2));
 
     http_server_stop(world->server);
     http_server_stop(world->server);
@@ -1149,12 +1152,12 @@ static void stop_lets_running_requests_finish(void **state)
     assert_string_equal(reply.body, "GET /y  []");
     assert_true(has_line(&reply, "Connection: close"));
     expect_end(&sending);
-    assert_int_equal(http_server_busy(world->server), 1);
+    WAIT_UNTIL(world, http_server_busy(world->server) == 1);
     reply_text(world->held[0], "done");
     read_reply(&waiting, &reply);
     assert_string_equal(reply.body, "done");
     expect_end(&waiting);
-    assert_int_equal(http_server_busy(world->server), 0);
+    WAIT_UNTIL(world, http_server_busy(world->server) == 0);
     client_close(&idle);
     client_close(&sending);
     client_close(&waiting);

@@ -178,10 +178,11 @@ static struct client *new_client(void)
 static struct client *arrive(struct world *world, uint8_t host)
 {
     struct client *client = new_client();
-    const struct http_counters before = *counters(world);
+    const uint64_t accepted = counters(world)->connections_total;
+    const uint64_t handshakes = counters(world)->handshakes;
     client_open_from(client, world, host);
-    WAIT_UNTIL(world, counters(world)->connections_total > before.connections_total &&
-                          (trust == NULL || counters(world)->handshakes > before.handshakes));
+    WAIT_UNTIL(world, counters(world)->connections_total > accepted && all_admitted(world) &&
+                          (trust == NULL || counters(world)->handshakes > handshakes));
     return client;
 }
 
@@ -345,6 +346,7 @@ static void privilege_is_not_inherited_by_the_next_request(void **state)
 
 static void the_largest_client_loses_its_least_recently_used_connection(void **state)
 {
+    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     serve(world, 4);
     struct client *y = ask(arrive(world, Y));
@@ -366,6 +368,7 @@ static void the_largest_client_loses_its_least_recently_used_connection(void **s
 
 static void of_equal_clients_the_one_that_is_idle_longest_gives_way(void **state)
 {
+    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     serve(world, 3);
     struct client *x = arrive(world, X);
@@ -380,6 +383,7 @@ static void of_equal_clients_the_one_that_is_idle_longest_gives_way(void **state
 
 static void a_client_replaces_its_own_connection_only_after_the_grace_period(void **state)
 {
+    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     serve(world, 2);
     struct client *first = ask(arrive(world, X));
@@ -397,6 +401,7 @@ static void a_client_replaces_its_own_connection_only_after_the_grace_period(voi
 
 static void sending_slowly_does_not_keep_a_connection_young(void **state)
 {
+    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     serve(world, 2);
     struct client *slow = arrive(world, X);
@@ -412,6 +417,7 @@ static void sending_slowly_does_not_keep_a_connection_young(void **state)
 
 static void a_connection_whose_request_has_just_arrived_is_passed_over(void **state)
 {
+    needs_one_thread(); /* it arranges the order of events */
     struct world *world = *state;
     serve(world, 2);
     struct client *oldest = ask(arrive(world, X));
@@ -424,7 +430,8 @@ static void a_connection_whose_request_has_just_arrived_is_passed_over(void **st
     int ends[2];
     const struct ip_address y = address_of("127.0.0.3");
     assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, ends), 0);
-    assert_true(http_server_admit(world->server, &(struct http_newcomer){ends[0], y, true}));
+    const struct http_newcomer newcomer = {ends[0], y, true, true};
+    assert_int_equal(http_server_admit(world->server, &newcomer), HTTP_ADMITTED);
     expect_body(oldest, "ok");
     expect_end(idle);
     assert_int_equal(close(ends[1]), 0);
@@ -443,17 +450,20 @@ static void a_request_being_handled_goes_last_and_outlives_its_connection(void *
     expect_turned_away(arrive(world, X));
 
     ask(arrive(world, Z));
-    expect_end(first);
+    /* The oldest is chosen per thread. */
+    const size_t gone = threads > 0 && http_request_is_half_closed(world->held[1]);
+    expect_end(gone == 0 ? first : second);
     assert_int_equal(world->released, 0);
-    assert_string_equal(http_request_path(world->held[0]), "/later");
-    reply_text(world->held[0], "unheard");
-    reply_text(world->held[1], "heard");
-    expect_body(second, "heard");
+    assert_string_equal(http_request_path(world->held[gone]), "/later");
+    reply_text(world->held[gone], "unheard");
+    reply_text(world->held[1 - gone], "heard");
+    expect_body(gone == 0 ? second : first, "heard");
     assert_int_equal(world->released, 2);
 }
 
 static void privileged_connections_are_evicted_last(void **state)
 {
+    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     world->settings.grace_ms = 0;
     serve(world, 3);
@@ -561,14 +571,15 @@ static void silent_connections_are_evicted_and_their_descriptors_freed(void **st
     WAIT_UNTIL(world, counters(world)->connections_open == LIMIT);
     for (size_t i = 0; i < LIMIT - 1; i++)
         client_connect(new_client(), world, (uint8_t)(PROXY + 1 + i));
-    const uint64_t most = before + clients_count + LIMIT + HTTP_CLOSING_MAX;
+    const uint64_t most = before + clients_count + LIMIT + HTTP_CLOSING_MAX +
+                          (threads > 0 ? threads + HTTP_ARRIVING_MAX : 0);
     for (const uint64_t until_ms = now_ms() + PATIENCE_MS;
          counters(world)->connections_total < clients_count; turn(world)) {
         assert_true(now_ms() < until_ms);
         assert_in_range(descriptors(), 0, most);
     }
     assert_in_range(descriptors(), 0, most);
-    for (size_t i = 0; i < LIMIT - 1; i++)
+    for (size_t i = 0; i < LIMIT - 1 && threads == 0; i++)
         expect_end(&clients[i]);
     WAIT_UNTIL(world, descriptors() == before + clients_count + LIMIT);
     ask(arrive(world, Y));
@@ -676,6 +687,7 @@ static void finish_post(struct client *client)
 static void unfinished_bodies_of_the_largest_client_give_way_oldest_first(void **state)
 {
     enum { BODIES = 12, FITTING = 4 }; /* beside Y's */
+    needs_one_thread();                /* the oldest is chosen per thread */
     struct world *world = *state;
     const size_t budget = serve_with_buffers(world, 3 * BODY_BYTES + READ_BYTES);
     struct client *y = post_unfinished(arrive(world, Y), "/");
@@ -697,6 +709,7 @@ static void unfinished_bodies_of_the_largest_client_give_way_oldest_first(void *
 
 static void a_privileged_body_gives_way_last(void **state)
 {
+    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     (void)serve_with_buffers(world, BODY_BYTES + READ_BYTES);
     struct client *back_ends[4];
@@ -722,7 +735,7 @@ static void bodies_being_handled_count_but_are_not_evicted(void **state)
     reply_text(world->held[1], "two");
     expect_body(first, "one");
     expect_body(second, "two");
-    assert_int_equal(counters(world)->buffer_bytes, 0);
+    WAIT_UNTIL(world, counters(world)->buffer_bytes == 0);
 }
 
 static void one_client_cannot_fill_the_budget_with_bodies_being_handled(void **state)
@@ -741,6 +754,7 @@ static void one_client_cannot_fill_the_budget_with_bodies_being_handled(void **s
 static void input_behind_a_request_being_handled_gives_way(void **state)
 {
     static const char ahead[16384];
+    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     world->settings.body_bytes_max = 2 * sizeof ahead;
     (void)serve_with_buffers(world,
@@ -779,6 +793,7 @@ static void expect_big(struct client *client)
 
 static void unread_responses_of_the_largest_client_give_way(void **state)
 {
+    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     const size_t budget = serve_with_buffers(world, 2 * BIG_BYTES);
     struct client *y = get_unread(arrive(world, Y), "/big");
@@ -798,7 +813,7 @@ static void shared_bodies_do_not_count(void **state)
     (void)serve_with_buffers(world, 0);
     for (int i = 0; i < 3; i++)
         (void)get_unread(arrive(world, X), "/shared");
-    assert_int_equal(world->sharing, 3);
+    WAIT_UNTIL(world, counters(world)->replies[2] == 3 && world->sharing == 3);
     assert_int_equal(counters(world)->buffer_bytes, 0);
 }
 
@@ -811,6 +826,7 @@ static uint64_t heap_bytes(void)
 
 static void a_burst_of_replies_stays_within_the_budget_before_the_loop_runs(void **state)
 {
+    needs_one_thread(); /* a worker evicts after the reply */
     struct world *world = *state;
     (void)serve_with_buffers(world, BIG_BYTES);
     for (int i = 0; i < 8; i++)
@@ -825,6 +841,7 @@ static void a_burst_of_replies_stays_within_the_budget_before_the_loop_runs(void
 /* X's connection holds the oldest buffer, and is running, when its handler replies to another. */
 static void a_connection_may_be_evicted_inside_its_own_handler(void **state)
 {
+    needs_one_thread(); /* a worker evicts after the reply */
     struct world *world = *state;
     (void)serve_with_buffers(world, BIG_BYTES);
     struct client *other = ask_later(arrive(world, X));
@@ -846,6 +863,7 @@ static void a_connection_may_be_evicted_inside_its_own_handler(void **state)
 static void a_connection_may_be_evicted_inside_its_own_reply(void **state)
 {
     static const char ahead[16384];
+    needs_one_thread(); /* a worker evicts after the reply */
     struct world *world = *state;
     (void)serve_with_buffers(world, 0);
     ask_later(arrive(world, X));
@@ -902,8 +920,9 @@ static void the_accounts_balance_after_random_evictions(void **state)
     world->settings.reserve_max = 2;
     world->settings.write_ms = 500;
     world->settings.body_bytes_max = BODY_BYTES / 8;
-    (void)serve_with_buffers(world, 0);
-    world->server->settings.connections_max = LIMIT;
+    world->settings.buffer_bytes_max = 0;
+    world->big = calloc(1, BIG_BYTES);
+    serve(world, LIMIT);
     assert_int_equal(
         setsockopt(world->server->fd, SOL_SOCKET, SO_SNDBUF, &send_buffer, sizeof send_buffer), 0);
     while (clients_count < CLIENTS)
@@ -915,13 +934,17 @@ static void the_accounts_balance_after_random_evictions(void **state)
         act_randomly(world, &clients[rng_below(&rng, CLIENTS)]);
         if (step % 4 == 0)
             turn(world);
-        assert_in_range(counters(world)->connections_open, 0, LIMIT + 2);
+        /* The threads' counters are not read at one instant, and each may be evicting. */
+        assert_in_range(counters(world)->connections_open, 0, LIMIT + 2 + threads);
     }
     close_clients();
+    const struct http_usage *usage = &world->server->usage;
+    WAIT_UNTIL(world, (maybe_reply_to_held(world), world->held_count == 0 && usage->bytes == 0 &&
+                                                       counters(world)->connections_open == 0 &&
+                                                       usage->connections == 0));
     WAIT_UNTIL(world, (maybe_reply_to_held(world), TAILQ_EMPTY(&world->server->connections)));
-    const struct http_slots *slots = &world->server->slots;
-    assert_int_equal(slots->usage->connections + slots->reserved + slots->ready, 0);
-    assert_int_equal(slots->usage->bytes + slots->usage->pinned, 0);
+    assert_int_equal(world->server->slots.reserved + world->server->slots.ready, 0);
+    WAIT_UNTIL(world, (maybe_reply_to_held(world), usage->pinned == 0));
 }
 
 /* --- Turns ------------------------------------------------------------------------------------ */
@@ -929,6 +952,7 @@ static void the_accounts_balance_after_random_evictions(void **state)
 static void clients_take_turns_and_the_privileged_get_every_second(void **state)
 {
     static const char senders[] = "xxxxxxyyzzppp";
+    needs_one_thread(); /* it arranges the order of events */
     const size_t count = sizeof senders - 1;
     struct world *world = *state;
     serve(world, CLIENTS_MAX);
@@ -975,6 +999,7 @@ static void begin_handshake(struct world *world, uint8_t host)
 
 static void clients_take_turns_at_handshakes(void **state)
 {
+    needs_one_thread(); /* it arranges the order of events */
     struct world *world = *state;
     if (trust == NULL)
         skip();
