@@ -380,6 +380,7 @@ enum status load_requests_init(struct load *load)
     const struct load_options *options = load->options;
     if (load_wire_init(&load->wire, options->format) != STATUS_OK)
         return STATUS_NO_MEMORY;
+    load->wire.keeps_json = options->record != NULL;
     load->lanes = calloc(options->connections, sizeof *load->lanes);
     load->sending = calloc(options->batch, sizeof *load->sending);
     load->requests = calloc(requests_needed(options), sizeof *load->requests);

@@ -6,6 +6,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
+#include "node/base/json_scan.h"
 #include "node/routes/json_actions.h"
 #include "proto/frame_lz4.h"
 
@@ -161,11 +162,71 @@ static bool take_body(struct load_wire *wire, const struct http_response *respon
                             &ret_body->bytes) == STATUS_OK;
 }
 
+static enum outcome outcome_of(const char *word)
+{
+    for (int i = OUTCOME_NONE + 1; i < OUTCOME_COUNT; i++) {
+        if (strcmp(word, outcome_name((enum outcome)i)) == 0)
+            return (enum outcome)i;
+    }
+    return OUTCOME_NONE;
+}
+
+/* Returns the object's member of that key and kind, or NULL. */
+static const struct json_value *member_of(const struct json_value *object, const char *key,
+                                          enum json_kind kind)
+{
+    if (object == NULL || object->kind != JSON_KIND_OBJECT)
+        return NULL;
+    for (const struct json_value *at = object + 1; at < object->end; at = json_scan_next(at)) {
+        if (at->key[0] == key[0] && strcmp(at->key, key) == 0)
+            return at->kind == kind ? at : NULL;
+    }
+    return NULL;
+}
+
+static bool scan_result(struct result *ret_result, const struct json_value *object)
+{
+    const struct json_value *player = member_of(object, "player", JSON_KIND_STRING);
+    const struct json_value *seq = member_of(object, "seq", JSON_KIND_STRING);
+    const struct json_value *outcome = member_of(object, "outcome", JSON_KIND_STRING);
+    const struct json_value *treasure = member_of(object, "treasure", JSON_KIND_STRING);
+    if (player == NULL || seq == NULL || outcome == NULL)
+        return false;
+    /* At most nine digits, which cannot overflow, without a leading zero. */
+    if (seq->size == 0 || seq->size > 9 || seq->text[0] == '0' ||
+        strspn(seq->text, "0123456789") != seq->size)
+        return false;
+    *ret_result = (struct result){.seq = (uint32_t)strtoul(seq->text, NULL, 10),
+                                  .outcome = outcome_of(outcome->text),
+                                  .treasure_id = treasure != NULL ? treasure->text : NULL};
+    return player_id_parse(&ret_result->player, player->text, player->size) == STATUS_OK;
+}
+
+/* The fast path for ordinary responses. With jansson alone, the generator needs about as much CPU
+ * time per claim as the node that it should saturate. */
+static bool scan_results(struct load_wire *wire, const struct http_response *response)
+{
+    const struct json_value *array =
+        member_of(json_scan(response->body, response->body_bytes), "results", JSON_KIND_ARRAY);
+    if (array == NULL || array->size == 0)
+        return false;
+    struct result *list = arena_take(&wire->arena, array->size * sizeof *list);
+    const struct json_value *object = array + 1;
+    for (uint32_t i = 0; i < array->size; i++, object = json_scan_next(object)) {
+        if (!scan_result(&list[i], object))
+            return false;
+    }
+    wire->results = (struct actions_results){list, array->size};
+    return true;
+}
+
 size_t load_wire_answer(struct load_wire *wire, const struct http_response *response)
 {
     struct actions_bytes body;
     load_wire_forget(wire);
     if (wire->format == LOAD_FORMAT_JSON) {
+        if (!wire->keeps_json && scan_results(wire, response))
+            return wire->results.count;
         wire->root = json_loadb(response->body, response->body_bytes, 0, NULL);
         return json_array_size(json_object_get(wire->root, "results"));
     }
@@ -186,20 +247,11 @@ void load_wire_forget(struct load_wire *wire)
 
 struct load_wire_result load_wire_result(const struct load_wire *wire, size_t at)
 {
-    if (wire->format == LOAD_FORMAT_JSON)
+    if (wire->root != NULL)
         return (struct load_wire_result){
             .json = json_array_get(json_object_get(wire->root, "results"), at)};
     CHECK(at < wire->results.count);
-    return (struct load_wire_result){.protobuf = &wire->results.list[at]};
-}
-
-static enum outcome outcome_of(const char *word)
-{
-    for (int i = OUTCOME_NONE + 1; i < OUTCOME_COUNT; i++) {
-        if (strcmp(word, outcome_name((enum outcome)i)) == 0)
-            return (enum outcome)i;
-    }
-    return OUTCOME_NONE;
+    return (struct load_wire_result){.decoded = &wire->results.list[at]};
 }
 
 /* Returns true if the result belongs to this claim. This detects a server that mixes up results. */
@@ -233,12 +285,12 @@ enum status load_wire_read(enum outcome *ret_outcome, int32_t *ret_treasure,
                            const struct load_players *players, const struct load_claim *claim)
 {
     const char *treasure = NULL;
-    if (result->protobuf != NULL) {
-        if (result->protobuf->seq != claim->seq ||
-            !player_id_equal(&result->protobuf->player, &players->list[claim->player].id))
+    if (result->decoded != NULL) {
+        if (result->decoded->seq != claim->seq ||
+            !player_id_equal(&result->decoded->player, &players->list[claim->player].id))
             return STATUS_INVALID;
-        *ret_outcome = result->protobuf->outcome;
-        treasure = result->protobuf->treasure_id;
+        *ret_outcome = result->decoded->outcome;
+        treasure = result->decoded->treasure_id;
     } else if (!is_of(result->json, players, claim) ||
                read_json(ret_outcome, &treasure, result->json) != STATUS_OK) {
         return STATUS_INVALID;
@@ -261,11 +313,11 @@ void load_wire_record(FILE *file, struct json_text *text, const struct load_play
         json_text_key(text, "result");
     }
     const struct load_wire_result *result = record->result;
-    if (result != NULL && result->protobuf != NULL)
-        json_result_write(text, result->protobuf);
+    if (result != NULL && result->decoded != NULL)
+        json_result_write(text, result->decoded);
     CHECK(text->failed || text->used > 0);
     (void)fwrite(text->data, 1, text->used, file);
-    if (result != NULL && result->protobuf == NULL &&
+    if (result != NULL && result->decoded == NULL &&
         json_dumpf(result->json, file, JSON_COMPACT) != 0)
         (void)fputs("null", file);
     (void)fputs("}\n", file);

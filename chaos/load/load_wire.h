@@ -23,11 +23,12 @@
 /* Buffers for one request being encoded, or one response being decoded, at a time. */
 struct load_wire {
     enum load_format format;
+    bool keeps_json; /* set by the caller, for records that have every member of a JSON result */
     struct json_text text;
-    struct arena arena;             /* protobuf */
+    struct arena arena;             /* protobuf, and `results` */
     void *frame;                    /* an LZ4 frame, or its decompressed content */
-    json_t *root;                   /* JSON: the response, or NULL */
-    struct actions_results results; /* protobuf: the response */
+    json_t *root;                   /* the response if jansson parsed it, otherwise NULL */
+    struct actions_results results; /* the response if `root` is NULL */
 };
 
 /* The fini accepts a zeroed struct. May return STATUS_NO_MEMORY. */
@@ -51,10 +52,10 @@ MUST_USE enum status load_wire_request(struct load_wire *wire, const char *hunt,
 size_t load_wire_answer(struct load_wire *wire, const struct http_response *response);
 void load_wire_forget(struct load_wire *wire); /* frees the parsed response */
 
-/* One result, in the response's format. Valid until load_wire_forget. */
+/* One result, in one of two forms. Valid until load_wire_forget. */
 struct load_wire_result {
     const json_t *json;
-    const struct result *protobuf;
+    const struct result *decoded; /* from JSON: only the player, seq, outcome and treasure id */
 };
 struct load_wire_result load_wire_result(const struct load_wire *wire, size_t at);
 
