@@ -85,8 +85,8 @@ def cairn_most(run: Run, workers: int, hold: Hold) -> scale.Most:
     return most
 
 
-def rival_rate(run: Run, product: str, workers: int, hold: Hold) -> float:
-    """Its benchmark has a closed loop, so the connections are halved until the p99 is within the limit."""
+def saturate_rival(run: Run, product: str, workers: int, hold: Hold) -> Json:
+    """A closed loop without a limit on the p99, which throttled I/O threads exceed even on a few connections."""
     # io-threads counts the main thread. Redis 7 reads on the others only if told to; Valkey ignores the option.
     options = ["--io-threads", str(workers + 1), "--io-threads-do-reads", "yes", "--auto-aof-rewrite-percentage", "0"]
     with redis_claims.Redis(str(run.out), product, tcp=True, options=options) as redis:
@@ -96,14 +96,9 @@ def rival_rate(run: Run, product: str, workers: int, hold: Hold) -> float:
         hold(redis.server.pid, [redis.server.pid, *threads])
         connections = CONNECTIONS * generators(run)
         count = round(run.seconds * redis.claims(4 * connections, False, connections)["rate"])
-        while connections > 0:
-            report = redis.claims(count, False, connections, generators(run))
-            run.note(product, {"workers": workers, "connections": connections, **report})
-            if report["p99_ms"] <= p99_limit_ms(run):
-                bench.say(f"  {product}: {report['rate']:.0f} claims/s on {connections} connections")
-                return float(report["rate"])
-            connections //= 2
-    raise Failure(f"{product}-server exceeds a p99 of {p99_limit_ms(run)} ms even on one connection")
+        report = redis.claims(max(count, connections), False, connections, generators(run))
+    bench.say(f"  {product}: {report['rate']:.0f} claims/s, p99 {report['p99_ms']:.1f} ms")
+    return run.note(product, {"workers": workers, **report})
 
 
 @dataclass
@@ -112,7 +107,10 @@ class Results:
 
     cairn: dict[int, scale.Found]
     product: str | None
-    rival: dict[int, list[float]]
+    rival: dict[int, list[Json]]
+
+    def rival_values(self, workers: int, key: str) -> list[float]:
+        return [report[key] for report in self.rival[workers]]
 
     def figures(self) -> list[Figure]:
         def pairs(workers: int) -> list[tuple[float, float]]:
@@ -124,7 +122,7 @@ class Results:
 
     def table(self) -> Table:
         lines = [["workers", "claims/s", "requests per hand-off", "core thread busy", "busiest worker",
-                  *([f"{self.product.title()}, claims/s"] if self.product else [])]]
+                  *([f"{self.product.title()}, saturated: claims/s", "p99, ms"] if self.product else [])]]
         for workers, found in self.cairn.items():
             most = found.typical()
             trial = most.trial
@@ -132,15 +130,16 @@ class Results:
             lines.append([str(workers), ("≥ " if most.limit else "") + bench.number(trial.rate, 0),
                           f"{trial.batch:.1f}" if workers else "", f"{100 * trial.core_used:.0f} %",
                           f"{100 * trial.worker_used:.0f} %" if workers else "",
-                          *([bench.number(statistics.median(self.rival[workers]), 0)] if self.product else [])])
+                          *(bench.number(statistics.median(self.rival_values(workers, key)), 0)
+                            for key in ("rate", "p99_ms") if self.product)])
         return lines
 
     def svg(self, title: str) -> str:
         lines = [plot.Line("Cairn", [found.point() for found in self.cairn.values()])]
         if self.product:
-            lines.append(plot.Line(self.product.title(), [
-                plot.Point(workers, statistics.median(rates), min(rates), max(rates))
-                for workers, rates in self.rival.items()]))
+            rates = {workers: self.rival_values(workers, "rate") for workers in self.rival}
+            lines.append(plot.Line(f"{self.product.title()}, at any p99", [
+                plot.Point(workers, statistics.median(some), min(some), max(some)) for workers, some in rates.items()]))
         targets = {workers: target * lines[0].points[0].value for workers, (target, _) in TARGETS.items()}
         lines.append(plot.Line("Cairn's target", [plot.Point(workers, rate, rate, rate)
                                                   for workers, rate in targets.items()], dashed=True))
@@ -160,7 +159,7 @@ def collect(run: Run) -> Results:
         for workers in run.turns(WORKERS):
             results.cairn[workers].rounds.append(cairn_most(run, workers, hold))
             if product:
-                results.rival[workers].append(rival_rate(run, product, workers, hold))
+                results.rival[workers].append(saturate_rival(run, product, workers, hold))
     return results
 
 
