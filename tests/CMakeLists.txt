@@ -14,14 +14,15 @@ find_program(nodejs node NO_CACHE)
 # A test gets the label `gate` if its name matches `gate` and not `not_gate`. ./dev test runs those, and ./dev soak runs
 # all others, so a test cannot be left out of both.
 if(CAIRN_SANITIZE STREQUAL "thread")
-    set(gate "^integration_(cluster_rpc|overload|peers_messages|snapshot_kill|transport)$")
+    set(gate "^integration_(cluster_rpc_threads|overload_threads|peers_messages|snapshot_kill|transport)$|^unit_(http_limits_threads|http_workers|routes_workers)$")
     set(not_gate "^$")
 elseif(CAIRN_SANITIZE)
-    set(gate "^(unit|fuzz)_|^integration_(bad_input|contract)$|^sim_three_nodes$")
+    set(gate "^(unit|fuzz)_|^integration_(bad_input|contract_threads)$|^sim_three_nodes$")
     set(not_gate "^$")
 else()
     set(gate ".")
     set(not_gate "^package_|^lint_analyzer$|^integration_(.*_long|bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)$")
+    string(APPEND not_gate "|^integration_(bad_clients|cluster_rpc|contract|overload|proof|public_hunt|shedding.*|stop)_threads$")
 endif()
 add_custom_target(gate)
 

@@ -92,8 +92,12 @@ if(NOT CAIRN_SANITIZE)
         string(REGEX REPLACE ";?--" "_" suffix "${options}")
         cairn_python_test(integration_shedding${suffix} integration 400 integration/test_shedding.py ${options}
             NEEDS ${node_programs} cairn-follow)
+        cairn_python_test(integration_shedding${suffix}_threads integration 400 integration/test_shedding.py ${options}
+            NEEDS ${node_programs} cairn-follow)
+        set_property(TEST integration_shedding${suffix}_threads APPEND PROPERTY ENVIRONMENT CAIRN_HTTP_THREADS=3)
     endforeach()
-    set_tests_properties(integration_shedding_long integration_shedding_tls_long PROPERTIES RUN_SERIAL ON)
+    set_tests_properties(integration_shedding_long integration_shedding_tls_long integration_shedding_long_threads
+        integration_shedding_tls_long_threads PROPERTIES RUN_SERIAL ON)
 endif()
 
 # A sanitizer checks the tool; a whole cluster under one would only be slow.
@@ -107,10 +111,24 @@ if(TARGET cairn-relay)
         NEEDS cairnd cairn-relay)
 endif()
 
-# Tests in which threads and nodes interact, for ThreadSanitizer.
+# The tests of the HTTP interface again, as NAME_threads, with three HTTP worker threads in each node.
+set(with_threads)
+foreach(name IN ITEMS bad_clients bad_input cluster_rpc limits overload stop tls)
+    cairn_test(integration_${name}_threads integration 240 COMMAND integration_${name} NEEDS integration_${name})
+    list(APPEND with_threads ${name})
+endforeach()
+foreach(name IN ITEMS contract events_live proof public_hunt)
+    cairn_python_test(integration_${name}_threads integration 240 integration/test_${name}.py NEEDS ${all_programs})
+    list(APPEND with_threads ${name})
+endforeach()
+foreach(name IN LISTS with_threads)
+    set_property(TEST integration_${name}_threads APPEND PROPERTY ENVIRONMENT CAIRN_HTTP_THREADS=3)
+    set_property(TEST integration_${name} integration_${name}_threads APPEND PROPERTY LABELS threads)
+endforeach()
+
+# Other tests in which threads and nodes interact, for ThreadSanitizer.
 foreach(name IN ITEMS recover cluster_behind cluster_hunts cluster_kill cluster_parted cluster_pause cluster_peers
-                      cluster_rpc cluster_return disk_errors kill node overload peers peers_messages peers_names
-                      snapshot_kill stop transport)
+                      cluster_return disk_errors kill node peers peers_messages peers_names snapshot_kill transport)
     set_property(TEST integration_${name} APPEND PROPERTY LABELS threads)
 endforeach()
 

@@ -7,6 +7,7 @@
 
 #include <arpa/inet.h>
 #include <netinet/in.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -507,6 +508,14 @@ static void stage_found(struct node *node)
 }
 
 static char stage_no_token[] = "";
+static unsigned stage_threads;  /* HTTP worker threads */
+static bool stage_was_prepared; /* the last request, by one of them */
+
+static void stage_handle(struct http_request *request, void *context)
+{
+    stage_was_prepared = http_request_prepared(request) != NULL;
+    routes_handle(request, context);
+}
 
 /* Founds a one-node cluster and starts its server. `token_file` may be ""; `cors` lists the allowed
  * origins. */
@@ -530,6 +539,7 @@ static inline void stage_open_to(struct stage *stage, char *token_file, struct c
     assert_non_null(stage->routes);
     http_settings_init(&settings);
     settings.listen = stage_listen;
+    settings.threads = stage_threads;
     settings.body_bytes_max = stage_body_bytes;
     if (stage_connections != 0) {
         settings.connections_max = stage_connections;
@@ -538,7 +548,7 @@ static inline void stage_open_to(struct stage *stage, char *token_file, struct c
     settings.cors = (const char *const *)cors.items;
     settings.cors_count = cors.count;
     assert_int_equal(
-        http_server_start(&stage->server, &settings, stage->base, routes_handle, stage->routes),
+        http_server_start(&stage->server, &settings, stage->base, stage_handle, stage->routes),
         STATUS_OK);
     assert_true(routes_attach(stage->routes, stage->server));
     stage->port = (uint16_t)atoi(strrchr(http_server_address(stage->server), ':') + 1);
@@ -628,6 +638,8 @@ static void stage_receive(struct stage *stage, int fd, struct reply_text *reply)
     size_t used = 0;
     for (unsigned i = 0; i < PATIENCE; i++) {
         stage_turn(stage);
+        if (stage_threads > 0)
+            (void)poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, i < 100 ? 1 : 10);
         const ssize_t got = recv(fd, data + used, sizeof data - 1 - used, MSG_DONTWAIT);
         if (got == 0)
             break;

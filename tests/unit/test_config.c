@@ -90,7 +90,7 @@ static void omitted_keys_have_their_defaults(void **state)
     assert_string_equal(config.node.data, "run/n1");
     assert_string_equal(config.node.zone, "");
     assert_string_equal(config.http.listen, "127.0.0.1:7801");
-    assert_int_equal(config.http.threads, 0);
+    assert_int_equal(config.http.threads, CONFIG_AUTO);
     assert_string_equal(config.http.admin_token_file, "");
     assert_int_equal(config.http.cors.count, 0);
     assert_int_equal(config.http.trusted_proxies.count, 0);
@@ -613,12 +613,29 @@ static void addresses_must_be_addresses(void **state)
     }
 }
 
-static void threads_are_not_supported_yet(void **state)
+static void threads_are_a_number_or_auto(void **state)
 {
+    struct config config;
+    struct config_faults faults;
+    static const struct {
+        const char *setting;
+        uint32_t threads;
+    } cases[] = {{"http.threads=0", 0},
+                 {"http.threads=64", 64},
+                 {"http.threads=auto", CONFIG_AUTO},
+                 {"http.threads=Auto", CONFIG_AUTO}};
     (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_int_equal(parse(&config, MINIMAL, &cases[i].setting, 1, &faults), STATUS_OK);
+        assert_int_equal(config.http.threads, cases[i].threads);
+        config_fini(&config);
+    }
     assert_setting_fault(
-        "http.threads=2",
-        "--set http.threads=2: must be 0: dedicated HTTP threads are not supported");
+        "http.threads=65",
+        "--set http.threads=65: must be auto or a whole number from 0 to 64, got '65'");
+    assert_setting_fault(
+        "cluster.ranges=auto",
+        "--set cluster.ranges=auto: must be a whole number from 1 to 1024, got 'auto'");
 }
 
 static char *print(const struct config *config)
@@ -700,7 +717,7 @@ int main(void)
         cmocka_unit_test(a_section_may_have_a_mapping),
         cmocka_unit_test(what_is_given_is_known),
         cmocka_unit_test(addresses_must_be_addresses),
-        cmocka_unit_test(threads_are_not_supported_yet),
+        cmocka_unit_test(threads_are_a_number_or_auto),
         cmocka_unit_test(what_is_printed_loads_to_the_same),
         cmocka_unit_test(a_file_that_is_not_there_is_named),
     };
