@@ -39,7 +39,7 @@ class GuardedNode(Node):
                  **options: Any) -> None:
         super().__init__(*arguments, **options)
         self.may_shed, self.token = True, ADMIN
-        self.settings = {"http.admin_token_file": self._secret("admin", ADMIN), **(settings or {})}
+        self.settings.update({"http.admin_token_file": self._secret("admin", ADMIN), **(settings or {})})
         if backend:
             self.settings["http.backend_token_file"] = self._secret("backend", BACKEND)
 

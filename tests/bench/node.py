@@ -73,7 +73,8 @@ class Node:
         self.log = "info" if join else "warning"
         self.certificate = make_certificate(self.folder) if secure else None
         self.more = ""  # lines of the configuration, for its next start
-        self.settings = {}  # for --set, likewise
+        threads = os.environ.get("CAIRN_HTTP_THREADS")
+        self.settings = {"http.threads": threads} if threads else {}  # for --set, likewise
         self.prefix = []  # of its command, such as prlimit
         self.token = ""  # the administrator's, if the settings give it one
         self.may_shed = False

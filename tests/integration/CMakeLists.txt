@@ -86,7 +86,8 @@ if(NOT CAIRN_SANITIZE)
     cairn_python_test(integration_purge_long integration 600 integration/test_purge.py --long NEEDS ${all_programs})
 endif()
 
-# They measure memory and open thousands of connections, which a sanitizer would distort.
+# They measure memory and open thousands of connections, which a sanitizer would distort. ThreadSanitizer runs the
+# short form without the memory checks.
 if(NOT CAIRN_SANITIZE)
     foreach(options IN ITEMS "" "--tls" "--long" "--tls;--long")
         string(REGEX REPLACE ";?--" "_" suffix "${options}")
@@ -98,6 +99,13 @@ if(NOT CAIRN_SANITIZE)
     endforeach()
     set_tests_properties(integration_shedding_long integration_shedding_tls_long integration_shedding_long_threads
         integration_shedding_tls_long_threads PROPERTIES RUN_SERIAL ON)
+elseif(CAIRN_SANITIZE STREQUAL "thread")
+    foreach(name IN ITEMS integration_shedding integration_shedding_threads)
+        cairn_python_test(${name} integration 400 integration/test_shedding.py NEEDS ${node_programs} cairn-follow)
+        set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT CAIRN_SANITIZED=1)
+        set_property(TEST ${name} APPEND PROPERTY LABELS threads)
+    endforeach()
+    set_property(TEST integration_shedding_threads APPEND PROPERTY ENVIRONMENT CAIRN_HTTP_THREADS=3)
 endif()
 
 # A sanitizer checks the tool; a whole cluster under one would only be slow.

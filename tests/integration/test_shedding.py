@@ -35,7 +35,9 @@ from node import HUNT, Node  # noqa: E402
 from waiting import wait_for  # noqa: E402
 
 BIN = os.environ["CAIRN_BIN"]
+THREADS = int(os.environ.setdefault("CAIRN_HTTP_THREADS", "0"))
 TLS, LONG = "--tls" in sys.argv, "--long" in sys.argv
+SANITIZED = "CAIRN_SANITIZED" in os.environ  # then memory use says nothing
 
 PROXY = "127.0.0.9"
 HEALTH = ("/healthz", "/readyz", "/metrics")
@@ -100,6 +102,7 @@ class Case(unittest.IsolatedAsyncioTestCase):
         node = GuardedNode(BIN, self.folder, EPOCH_MS, secure=TLS, settings=settings, **options)
         node.prefix = list(prefix)
         self.enterContext(node)
+        self.assertEqual(node.metric("cairn_http_threads"), THREADS)
         node.open_club()
         return node
 
@@ -241,7 +244,8 @@ class Buffers(Case):
         with greedy(load):
             sent = (claims(players, seq + 2, "") for seq in range(count))
             self.assertEqual(await claim_labels(node.path(Y), sent), {"200": count})
-            self.assertLess(node.memory_mb("VmHWM") - before_mb, GROWTH_MB)
+            if not SANITIZED:
+                self.assertLess(node.memory_mb("VmHWM") - before_mb, GROWTH_MB)
 
     async def test_unfinished_bodies_take_bounded_memory(self) -> None:
         node = self.node(PATIENT, backend=False)
