@@ -15,7 +15,7 @@
 /* Its connection broke, but it still needs a reply. */
 static bool is_gone(const struct http_request *request)
 {
-    return request->connection->stream == NULL;
+    return request->connection->fd < 0;
 }
 
 /* "POST /echo a=1 [body]" */
