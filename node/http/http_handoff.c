@@ -10,6 +10,9 @@
 /* How long the front waits for the workers to take copied responses. */
 #define COPIED_WAIT_US 1000
 
+#define CACHE_LINE_BYTES          64
+#define PREPARED_BYTES_PREFETCHED 448
+
 /* A response on its way to the worker, in one allocation with its texts and its body. */
 struct http_copy {
     struct http_answer answer;
@@ -61,11 +64,20 @@ static struct http_copy *take_back(struct http_connection *connection)
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
-/* On the front. */
+static void prefetch(const void *data, size_t bytes)
+{
+    for (size_t at = 0; at < bytes; at += CACHE_LINE_BYTES)
+        __builtin_prefetch((const char *)data + at, 1);
+}
+
+/* On the front. The request is in another core's cache, and a batch's misses can overlap. */
 static void on_request(struct mail *mail)
 {
     struct http_connection *connection = connection_of_mail(mail);
     struct http_server *front = connection->front;
+    prefetch(connection, offsetof(struct http_connection, request.head.fields) + CACHE_LINE_BYTES);
+    if (connection->request.prepared != NULL)
+        prefetch(connection->request.prepared, PREPARED_BYTES_PREFETCHED);
     if (front->slots.ready == 0)
         loop_timer_now(front->workers->serve);
     http_slots_queue(&front->slots, &connection->turn);

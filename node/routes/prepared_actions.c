@@ -16,15 +16,30 @@ static void reply(struct http_request *request, struct http_prepared *base)
 
 static void free_prepared(struct http_prepared *base)
 {
-    struct prepared_actions *prepared = (struct prepared_actions *)base;
-    free(prepared->decoded.actions.list);
-    free(prepared);
+    free(base);
 }
 
 static bool read_path_hunt(const struct call *call, struct name *ret_hunt)
 {
     const char *text = call->path->segments[2];
     return name_set(ret_hunt, text, strlen(text)) == STATUS_OK;
+}
+
+/* One block, so that the handler's thread can prefetch it. Returns NULL if out of memory. */
+static struct prepared_actions *pack(const struct wire_decoded *decoded)
+{
+    const size_t count = decoded->actions.count;
+    const size_t bytes =
+        sizeof(struct prepared_actions) +
+        count * (sizeof(struct result) + sizeof(struct action) + sizeof(struct name));
+    struct prepared_actions *prepared = malloc(bytes);
+    if (prepared == NULL)
+        return NULL;
+    *prepared =
+        (struct prepared_actions){.prepared = {bytes, reply, free_prepared}, .decoded = *decoded};
+    prepared->decoded.actions.list =
+        memcpy(prepared->results + count, decoded->actions.list, count * sizeof(struct action));
+    return prepared;
 }
 
 struct http_prepared *prepared_actions_new(const struct call *call, struct wire_scratch *scratch,
@@ -34,21 +49,14 @@ struct http_prepared *prepared_actions_new(const struct call *call, struct wire_
     const uint64_t begun_us = clock_monotonic_us();
     if (!routes_wire_decode(scratch, call->request, names_hunt, &decoded))
         return NULL;
-    const size_t count = decoded.actions.count;
-    const size_t bytes =
-        sizeof(struct prepared_actions) + count * (sizeof(struct result) + sizeof(struct name));
     struct prepared_actions *prepared =
-        names_hunt || read_path_hunt(call, &decoded.hunt) ? malloc(bytes) : NULL;
-    if (prepared == NULL) {
-        free(decoded.actions.list);
+        names_hunt || read_path_hunt(call, &decoded.hunt) ? pack(&decoded) : NULL;
+    free(decoded.actions.list);
+    if (prepared == NULL)
         return NULL;
-    }
-    *prepared = (struct prepared_actions){
-        .prepared = {bytes + count * sizeof(struct action), reply, free_prepared},
-        .scratch = scratch,
-        .decoded = decoded,
-        .parse_us = clock_monotonic_us() - begun_us,
-    };
+    prepared->scratch = scratch;
+    prepared->method = call->method;
+    prepared->parse_us = clock_monotonic_us() - begun_us;
     prepared->has_token = routes_verify_token_early(call, &decoded.hunt, &prepared->token);
     return &prepared->prepared;
 }
@@ -76,7 +84,7 @@ void prepared_actions_reply(struct prepared_actions *prepared, struct http_reque
                             const struct result *results)
 {
     const uint32_t count = prepared->decoded.actions.count;
-    struct name *names = (struct name *)(prepared->results + count);
+    struct name *names = (struct name *)(prepared->decoded.actions.list + count);
     memcpy(prepared->results, results, count * sizeof results[0]);
     for (uint32_t i = 0; i < count; i++) {
         if (results[i].treasure_id == NULL)

@@ -15,16 +15,17 @@
 #define PREPARED_BODY_BYTES_MAX ((size_t)256 << 10)
 
 struct prepared_actions {
-    struct http_prepared prepared; /* first */
-    struct wire_scratch *scratch;  /* the worker's */
-    struct wire_decoded decoded;   /* its `hunt` is set also if the path names it */
+    struct http_prepared prepared;     /* first */
+    struct wire_scratch *scratch;      /* the worker's */
+    struct wire_decoded decoded;       /* its `hunt` is set also if the path names it */
+    const struct route_method *method; /* the row that the request matches */
     uint64_t parse_us;
     bool has_token; /* the request has a player token that was issued for the hunt's name */
     struct player_token token;
-    struct result results[]; /* one per action, followed by their treasures' names */
+    struct result results[]; /* one per action, followed by the actions and the treasures' names */
 };
 
-/* On a worker. Returns NULL if the request cannot be prepared. */
+/* On a worker. `call` has its method. Returns NULL if the request cannot be prepared. */
 struct http_prepared *prepared_actions_new(const struct call *call, struct wire_scratch *scratch,
                                            bool names_hunt);
 

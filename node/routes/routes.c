@@ -382,9 +382,16 @@ void routes_handle(struct http_request *request, void *context)
 {
     struct http_path path;
     CHECK(context != NULL);
+    const struct prepared_actions *prepared = prepared_actions_of(request);
+    if (prepared != NULL) {
+        const struct call matched = {
+            .routes = context, .request = request, .method = prepared->method};
+        if (admit(&matched))
+            matched.method->handle(&matched);
+        return;
+    }
     /* A page may use a node as soon as it has been told of it. For claims, the timer is enough. */
-    if (http_request_prepared(request) == NULL)
-        routes_update_origins(context);
+    routes_update_origins(context);
     const struct call call = {
         .routes = context, .request = request, .path = &path, .method = match(request, &path)};
     if (call.method == NULL)
@@ -430,13 +437,14 @@ void routes_screen_head(struct http_request *request, struct http_terms *terms, 
 struct http_prepared *routes_prepare(struct http_request *request, unsigned thread, void *context)
 {
     struct http_path path;
-    const struct call call = {.routes = context, .request = request, .path = &path};
-    if (http_request_verb(request) != HTTP_VERB_POST ||
+    struct call call = {.routes = context, .request = request, .path = &path};
+    if (http_request_verb(request) != HTTP_VERB_POST || http_request_query(request)[0] != '\0' ||
         http_path_segments(&path, http_request_path(request)) != STATUS_OK)
         return NULL;
     const struct http_route *route = find_route(&path);
     if (route == NULL || route->post.access != ACCESS_ACTIONS || !routes_may_submit(&call))
         return NULL;
+    call.method = &route->post;
     return prepared_actions_new(&call, &call.routes->worker_scratch[thread],
                                 route->post.handle == routes_post_hunt);
 }

@@ -158,7 +158,10 @@ static bool take_actions(const struct call *call, const struct wire_request *wir
         return false;
     }
     enum plane plane;
-    const struct hunt *hunt = find_hunt(call, wire->names_hunt ? &wire->hunt : NULL, &plane);
+    const struct prepared_actions *prepared = prepared_actions_of(call->request);
+    const struct name *named = wire->names_hunt ? &wire->hunt : NULL;
+    const struct hunt *hunt =
+        find_hunt(call, prepared != NULL ? &prepared->decoded.hunt : named, &plane);
     if (hunt == NULL || !routes_wire_actions(call, wire, hunt, plane, ret_actions))
         return false;
     const bool admitted = admit_actions(call, hunt, ret_actions);

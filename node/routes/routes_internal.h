@@ -60,7 +60,7 @@ struct routes {
 struct call {
     const struct routes *routes;
     struct http_request *request;
-    const struct http_path *path;
+    const struct http_path *path;      /* NULL for a prepared request (prepared_actions.h) */
     const struct route_method *method; /* the row of the route table; NULL in callbacks */
     struct http_amendment amendment;   /* applies wherever the request is forwarded to */
 };

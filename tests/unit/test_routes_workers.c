@@ -183,7 +183,8 @@ COMPARED(the_handler_still_makes_every_check)
     expect(stage, claim_to("/v1/hunts/No_Id/claims", NULL), 400, BY_HANDLER);
     expect(stage, claim_to("/v1/hunts/harbour/claims", "harbour"), 400, BY_HANDLER);
     expect(stage, claim_to("/hunt", NULL), 400, BY_HANDLER);
-    expect(stage, claim_to("/hunt?a=1", "harbour"), 400, BY_WORKER);
+    expect(stage, claim_to("/hunt?a=1", "harbour"), 400, BY_HANDLER);
+    expect(stage, claim_to("/v1/hunts/park/claims", NULL), 422, BY_WORKER);
     expect(stage, claim("harbour", FLAT ",\"z\":0"), 400, BY_HANDLER);
     struct asking other = claim("harbour", FLAT);
     other.headers = "Content-Encoding: gzip\r\n";
