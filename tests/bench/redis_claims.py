@@ -111,10 +111,9 @@ class Redis:
         self.call("HSET", "treasures", *treasures)
         self.script = self.call("SCRIPT", "LOAD", CLAIM)
 
-    def claims(self, count, pipelined, connections=CONNECTIONS, threads=1):
+    def claims(self, count, pipelined, connections=CONNECTIONS):
         """Runs so many claims: claims a second, and quantiles in milliseconds."""
         words = [f"{self.product}-benchmark", *self.address, "-c", connections, "-n", count,
-                 *(["--threads", threads] if threads > 1 else []),
                  "-P", PIPELINED if pipelined else 1, "-r", RANDOM, "--csv",
                  "EVALSHA", self.script, 0, "__rand_int__", "__rand_int__", "__rand_int__"]
         done = subprocess.run(list(map(str, words)), capture_output=True, timeout=180, check=False)

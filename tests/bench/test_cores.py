@@ -40,7 +40,7 @@ class Figures(unittest.TestCase):
     def test_the_ratio_is_taken_within_each_pair(self) -> None:
         figure = Figure("cpu", "µs", [(10, 5), (20, 2), (40, 8)], ("<=", 0.25), 0.15)
         self.assertEqual(figure.cells(),
-                         ["cpu", "20.0 µs", "5.0 µs", "0.20", "0.10 to 0.50", "≤ 0.25", "0.15", "holds"])
+                         ["cpu", "20.0 µs", "5.0 µs", "0.2", "0.1 to 0.5", "≤ 0.25", "0.15", "holds"])
 
     def test_the_verdict_follows_the_direction_of_the_target(self) -> None:
         for target, aim, expected in ((("<=", 3), 2, ["meets the aim", "holds", "MISSED"]),

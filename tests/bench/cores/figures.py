@@ -23,7 +23,7 @@ class Figure(Row):
         self.values = [self.compare(measured, baseline) for baseline, measured in pairs]
 
     def text(self, value: float) -> str:
-        return f"{value:.2f}"
+        return f"{value:.3g}"
 
     def verdict(self) -> str:
         if not self.holds():

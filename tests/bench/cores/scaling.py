@@ -80,7 +80,7 @@ def cairn_most(run: Run, workers: int, hold: Hold) -> scale.Most:
     with ThreadedNode(run.bin, str(run.out), EPOCH_MS, workers=workers) as node:
         hold(node.process.pid, [node.core_thread, *node.worker_threads()])
         most = scale.seek(partial(attempt, run, node), run.size(1.5, 1.06))
-    bench.say(f"{workers} workers: {most.trial.rate:.0f} claims/s, p99 {most.trial.p99_ms:.1f} ms"
+    bench.say(f"http.threads {workers}: {most.trial.rate:.0f} claims/s, p99 {most.trial.p99_ms:.1f} ms"
               + (f"; {most.limit} may be the limit" if most.limit else ""))
     return most
 
@@ -96,7 +96,7 @@ def saturate_rival(run: Run, product: str, workers: int, hold: Hold) -> Json:
         hold(redis.server.pid, [redis.server.pid, *threads])
         connections = CONNECTIONS * generators(run)
         count = round(run.seconds * redis.claims(4 * connections, False, connections)["rate"])
-        report = redis.claims(max(count, connections), False, connections, generators(run))
+        report = redis.claims(max(count, connections), False, connections)
     bench.say(f"  {product}: {report['rate']:.0f} claims/s, p99 {report['p99_ms']:.1f} ms")
     return run.note(product, {"workers": workers, **report})
 
@@ -174,6 +174,7 @@ def measure(run: Run) -> None:
     run.notes.append(f"Throughput is the highest rate with {limit}, with {each}. Plot: {run.out / 'cores.svg'}")
     for workers, found in results.cairn.items():
         if found.typical().limit:
-            run.notes.append(f"With {workers} workers, {found.typical().limit} may have been the limit.")
+            run.notes.append(f"With http.threads {workers}, {found.typical().limit} may have been the limit, "
+                             "which would distort the ratios.")
     if results.product and run.shares:
         run.notes.append(f"{results.product.title()}'s I/O threads spin while they wait, which a CPU quota penalises.")
