@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/little_endian.h"
 
 #define VARINT_BYTES_MAX 10
 
@@ -28,33 +29,32 @@ static uint8_t *writer_reserve(struct writer *writer, size_t size)
     return place;
 }
 
-static void put_little_endian(struct writer *writer, uint64_t value, size_t size)
-{
-    uint8_t *place = writer_reserve(writer, size);
-    if (place == NULL)
-        return;
-    for (size_t i = 0; i < size; i++)
-        place[i] = (uint8_t)(value >> (8 * i));
-}
-
 void put_u8(struct writer *writer, uint8_t value)
 {
-    put_little_endian(writer, value, 1);
+    uint8_t *place = writer_reserve(writer, sizeof value);
+    if (place != NULL)
+        *place = value;
 }
 
 void put_u16(struct writer *writer, uint16_t value)
 {
-    put_little_endian(writer, value, 2);
+    uint8_t *place = writer_reserve(writer, sizeof value);
+    if (place != NULL)
+        store_u16(place, value);
 }
 
 void put_u32(struct writer *writer, uint32_t value)
 {
-    put_little_endian(writer, value, 4);
+    uint8_t *place = writer_reserve(writer, sizeof value);
+    if (place != NULL)
+        store_u32(place, value);
 }
 
 void put_u64(struct writer *writer, uint64_t value)
 {
-    put_little_endian(writer, value, 8);
+    uint8_t *place = writer_reserve(writer, sizeof value);
+    if (place != NULL)
+        store_u64(place, value);
 }
 
 void put_i32(struct writer *writer, int32_t value)
@@ -149,35 +149,28 @@ const uint8_t *take_bytes(struct reader *reader, size_t size)
     return place;
 }
 
-static uint64_t take_little_endian(struct reader *reader, size_t size)
-{
-    const uint8_t *place = take_bytes(reader, size);
-    if (place == NULL)
-        return 0;
-    uint64_t value = 0;
-    for (size_t i = 0; i < size; i++)
-        value |= (uint64_t)place[i] << (8 * i);
-    return value;
-}
-
 uint8_t take_u8(struct reader *reader)
 {
-    return (uint8_t)take_little_endian(reader, 1);
+    const uint8_t *place = take_bytes(reader, sizeof(uint8_t));
+    return place != NULL ? *place : 0;
 }
 
 uint16_t take_u16(struct reader *reader)
 {
-    return (uint16_t)take_little_endian(reader, 2);
+    const uint8_t *place = take_bytes(reader, sizeof(uint16_t));
+    return place != NULL ? load_u16(place) : 0;
 }
 
 uint32_t take_u32(struct reader *reader)
 {
-    return (uint32_t)take_little_endian(reader, 4);
+    const uint8_t *place = take_bytes(reader, sizeof(uint32_t));
+    return place != NULL ? load_u32(place) : 0;
 }
 
 uint64_t take_u64(struct reader *reader)
 {
-    return take_little_endian(reader, 8);
+    const uint8_t *place = take_bytes(reader, sizeof(uint64_t));
+    return place != NULL ? load_u64(place) : 0;
 }
 
 int32_t take_i32(struct reader *reader)

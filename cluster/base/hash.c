@@ -5,6 +5,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
+#include "cluster/base/flatten.h"
 
 uint64_t hash_bytes(const void *data, size_t size)
 {
@@ -25,9 +26,6 @@ uint64_t hash_chain(uint64_t seed, const void *data, size_t size)
 {
     return XXH3_64bits_withSeed(data, size, seed);
 }
-
-/* Inlines all callees, so that the constant size eliminates the unused branches. */
-#define FLATTEN __attribute__((flatten))
 
 FLATTEN uint64_t hash_16(uint64_t seed, const void *data)
 {

@@ -8,6 +8,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/base/little_endian.h"
 
 struct digest {
     uint64_t value;
@@ -21,19 +22,10 @@ static inline void digest_flush(struct digest *digest)
     digest->used = 0;
 }
 
-/* Unrolled so that compilers emit a single store: this runs for up to a million buckets. */
 static inline void digest_u64(struct digest *digest, uint64_t value)
 {
     CHECK(digest->used + 8 <= sizeof digest->block);
-    uint8_t *place = digest->block + digest->used;
-    place[0] = (uint8_t)value;
-    place[1] = (uint8_t)(value >> 8);
-    place[2] = (uint8_t)(value >> 16);
-    place[3] = (uint8_t)(value >> 24);
-    place[4] = (uint8_t)(value >> 32);
-    place[5] = (uint8_t)(value >> 40);
-    place[6] = (uint8_t)(value >> 48);
-    place[7] = (uint8_t)(value >> 56);
+    store_u64(digest->block + digest->used, value);
     digest->used += 8;
     if (digest->used == sizeof digest->block)
         digest_flush(digest);

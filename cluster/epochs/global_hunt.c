@@ -5,6 +5,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/base/little_endian.h"
 #include "cluster/epochs/digest.h"
 
 _Static_assert(GLOBAL_PLACES >= 2 * BOARD_TOP, "the map of players must stay half empty");
@@ -15,12 +16,8 @@ _Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "scores are kept in 32 bits");
 
 static void digest_player(struct digest *digest, const struct player_id *player)
 {
-    for (unsigned half = 0; half < 2; half++) {
-        uint64_t value = 0;
-        for (unsigned i = 0; i < 8; i++)
-            value |= (uint64_t)player->bytes[8 * half + i] << (8 * i);
-        digest_u64(digest, value);
-    }
+    digest_u64(digest, load_u64(player->bytes));
+    digest_u64(digest, load_u64(player->bytes + 8));
 }
 
 static uint64_t hunt_digest(const struct global_hunt *hunt)
@@ -369,17 +366,15 @@ const char *global_entry_name(const struct global_hunt *hunt, const struct globa
     return entry->name != 0 ? hunt->names + entry->name : NULL;
 }
 
+/* The search has no branch on the scores, which would be mispredicted half of the time. */
 uint64_t global_hunt_above(const struct global_hunt *hunt, int64_t score)
 {
-    uint32_t low = 0, high = hunt->bucket_count; /* find the first higher bucket */
-    while (low < high) {
-        const uint32_t middle = low + (high - low) / 2;
-        if ((int64_t)hunt->scores[middle] > score)
-            high = middle;
-        else
-            low = middle + 1;
-    }
-    if (low == 0)
+    if (hunt->bucket_count == 0 || score < (int64_t)hunt->scores[0])
         return hunt->players;
-    return hunt->above[low - 1];
+    uint32_t at = 0; /* becomes the last bucket that is not higher */
+    for (uint32_t left = hunt->bucket_count; left > 1; left -= left / 2) {
+        const uint32_t middle = at + left / 2;
+        at = (int64_t)hunt->scores[middle] <= score ? middle : at;
+    }
+    return hunt->above[at];
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/flatten.h"
 #include "cluster/base/hash.h"
 #include "cluster/hunt/engine.h"
 
@@ -80,8 +81,8 @@ static void put_name(struct writer *writer, const struct engine *engine, uint32_
 }
 
 /* Omits names if `engine` is NULL. */
-static void put_entries(struct writer *writer, struct board *board, const struct engine *engine,
-                        struct summary_section *section)
+static FLATTEN void put_entries(struct writer *writer, struct board *board,
+                                const struct engine *engine, struct summary_section *section)
 {
     struct board_entry entries[BOARD_TOP];
     section->entries = board_top(board, entries);
@@ -96,8 +97,8 @@ static void put_entries(struct writer *writer, struct board *board, const struct
     }
 }
 
-static void put_buckets(struct writer *writer, const struct board *board,
-                        struct summary_section *section)
+static FLATTEN void put_buckets(struct writer *writer, const struct board *board,
+                                struct summary_section *section)
 {
     section->buckets = (uint32_t)board_buckets(board);
     put_varint(writer, section->buckets);
@@ -191,7 +192,7 @@ static bool top_enter(struct top *top, const struct board_entry *entry, const ui
     return true;
 }
 
-static void take_entry(struct reader *reader, struct board_entry *entry)
+static FLATTEN void take_entry(struct reader *reader, struct board_entry *entry)
 {
     const uint64_t score = take_varint(reader);
     if (score == 0 || score > (uint64_t)BOARD_SCORE_MAX)
@@ -241,7 +242,7 @@ static bool read_entries(struct reader *reader, struct summary_section *section,
     return true;
 }
 
-static bool take_bucket(struct reader *reader, int64_t *score, uint32_t *ret_players)
+static FLATTEN bool take_bucket(struct reader *reader, int64_t *score, uint32_t *ret_players)
 {
     const uint64_t gap = take_varint(reader);
     const uint64_t players = take_varint(reader);

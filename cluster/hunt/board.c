@@ -194,7 +194,7 @@ static void grow_root(struct board *board)
     board->levels++;
 }
 
-static void grow_to_fit(struct board *board, uint64_t score)
+static inline void grow_to_fit(struct board *board, uint64_t score)
 {
     while (score >> span_bits(board->levels) != 0)
         grow_root(board);
@@ -206,7 +206,7 @@ struct board_spot {
     unsigned level;
 };
 
-static void count_add(struct board *board, struct board_spot spot, uint64_t score)
+static inline void count_add(struct board *board, struct board_spot spot, uint64_t score)
 {
     uint32_t number = spot.number;
     for (unsigned level = spot.level; level > 0; level--) {
@@ -222,7 +222,7 @@ static void count_add(struct board *board, struct board_spot spot, uint64_t scor
 }
 
 /* Decrements the score's counters, and frees each node below `spot` that becomes empty. */
-static void count_remove(struct board *board, struct board_spot spot, uint64_t score)
+static inline void count_remove(struct board *board, struct board_spot spot, uint64_t score)
 {
     uint32_t number = spot.number;
     bool emptied = false;
@@ -248,8 +248,8 @@ static void count_remove(struct board *board, struct board_spot spot, uint64_t s
 }
 
 /* Returns the lowest common ancestor of both scores. No counter above it changes. */
-static struct board_spot find_common_ancestor(const struct board *board, uint64_t before,
-                                              uint64_t after)
+static inline struct board_spot find_common_ancestor(const struct board *board, uint64_t before,
+                                                     uint64_t after)
 {
     struct board_spot spot = {.number = board->root, .level = board->levels};
     while (spot.level > 0 && (before ^ after) >> span_bits(spot.level - 1) == 0) {
@@ -272,7 +272,7 @@ void board_join(struct board *board)
 }
 
 /* Returns the index cell that holds the slot, or the free cell where it belongs. */
-static uint16_t *index_place(struct board *board, uint32_t slot)
+static inline uint16_t *index_place(struct board *board, uint32_t slot)
 {
     uint32_t place = (slot * UINT32_C(2654435769)) >> (32 - board->index_bits);
     while (board->index[place] != 0) {
@@ -417,8 +417,8 @@ static void sort_candidates(struct board *board)
     board->sorted = true;
 }
 
-static struct board_entry entry_of(const struct board *board,
-                                   const struct board_candidate *candidate)
+static inline struct board_entry entry_of(const struct board *board,
+                                          const struct board_candidate *candidate)
 {
     return (struct board_entry){
         .score = candidate->score,
@@ -464,7 +464,7 @@ static bool beats_threshold(const struct board *board, const struct board_candid
 }
 
 /* No candidate ranks after the threshold, so in the common case no lookup is needed. */
-static void enter_candidate(struct board *board, const struct board_candidate *candidate)
+static inline void enter_candidate(struct board *board, const struct board_candidate *candidate)
 {
     if (!beats_threshold(board, candidate))
         return;
@@ -488,7 +488,7 @@ static void enter_candidate(struct board *board, const struct board_candidate *c
     board->sorted = false;
 }
 
-static struct board_candidate candidate_of(const struct board_change *change)
+static inline struct board_candidate candidate_of(const struct board_change *change)
 {
     return (struct board_candidate){
         .hlc = change->hlc,
@@ -634,7 +634,7 @@ uint32_t board_top_slot(const struct board *board, uint32_t place)
 }
 
 /* Returns the index of the first non-zero counter at or after `from`, or `count`. */
-static uint32_t first_occupied(const uint32_t *players, uint32_t from, uint32_t count)
+static inline uint32_t first_occupied(const uint32_t *players, uint32_t from, uint32_t count)
 {
     CHECK(count % 8 == 0);
     while (from % 8 != 0 && players[from] == 0)

@@ -43,7 +43,7 @@ struct pending_view {
     struct hunt_state *hunt;
 };
 
-static struct pending_view view_pending(const struct engine *engine, uint32_t n)
+static inline struct pending_view view_pending(const struct engine *engine, uint32_t n)
 {
     struct pending_view view = {.claim = claims_at(&engine->claims, n)};
     view.receipt = receipts_at(&engine->receipts, view.claim->receipt);

@@ -29,13 +29,13 @@ bool range_ended_settled(struct range_ended *ended, uint64_t settled_next, struc
                          bool snapshot_open, uint64_t *ret_gone)
 {
     const uint64_t gone = range_ended_due(ended, settled_next);
+    *ret_gone = gone;
+    if (gone == 0)
+        return true;
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
         if ((gone >> i & 1) != 0)
             ended->from[i] = 0;
     }
-    *ret_gone = gone;
-    if (gone == 0)
-        return true;
     struct retired *retired = calloc(1, sizeof *retired);
     struct engine *left = retired != NULL ? engine_delete_hunt(*engine, gone) : NULL;
     if (left == NULL) {

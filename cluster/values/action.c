@@ -4,6 +4,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/base/little_endian.h"
 
 /* The canonical encoding, little-endian:
  *
@@ -26,31 +27,6 @@
 #define FORM_CODE      3
 #define FORM_CODE_ONLY 4
 _Static_assert(HEADER_BYTES + 16 + 1 + EMOJI_BYTES_MAX <= ACTION_BYTES_MAX, "a reaction fits");
-
-static void store_u32(uint8_t *place, uint32_t value)
-{
-    place[0] = (uint8_t)value;
-    place[1] = (uint8_t)(value >> 8);
-    place[2] = (uint8_t)(value >> 16);
-    place[3] = (uint8_t)(value >> 24);
-}
-
-static void store_u64(uint8_t *place, uint64_t value)
-{
-    store_u32(place, (uint32_t)value);
-    store_u32(place + 4, (uint32_t)(value >> 32));
-}
-
-static uint32_t load_u32(const uint8_t *place)
-{
-    return (uint32_t)place[0] | (uint32_t)place[1] << 8 | (uint32_t)place[2] << 16 |
-           (uint32_t)place[3] << 24;
-}
-
-static uint64_t load_u64(const uint8_t *place)
-{
-    return load_u32(place) | (uint64_t)load_u32(place + 4) << 32;
-}
 
 bool emoji_equal(const struct emoji *a, const struct emoji *b)
 {
@@ -138,8 +114,7 @@ void action_encode(const struct action *action, struct writer *writer)
     const uint8_t form = form_of(action);
     uint8_t bytes[HEADER_BYTES + CLAIM_BYTES];
     bytes[0] = form;
-    bytes[1] = (uint8_t)action->hunt;
-    bytes[2] = (uint8_t)(action->hunt >> 8);
+    store_u16(bytes + 1, action->hunt);
     store_u32(bytes + 3, action->seq);
     memcpy(bytes + 7, action->player.bytes, 16);
     store_u64(bytes + 23, (uint64_t)action->time_ms);
@@ -188,29 +163,26 @@ bool action_decode(struct action *action, struct reader *reader)
     const uint8_t *bytes = take_bytes(reader, HEADER_BYTES);
     if (bytes == NULL)
         return false;
-    struct action decoded = {
-        .hunt = (uint16_t)(bytes[1] | bytes[2] << 8),
+    *action = (struct action){
+        .hunt = load_u16(bytes + 1),
         .seq = load_u32(bytes + 3),
         .time_ms = (int64_t)load_u64(bytes + 23),
     };
-    memcpy(decoded.player.bytes, bytes + 7, sizeof decoded.player.bytes);
+    memcpy(action->player.bytes, bytes + 7, sizeof action->player.bytes);
 
-    bool valid = decoded.seq >= SEQ_MIN;
+    bool valid = action->seq >= SEQ_MIN;
     if (bytes[0] == ACTION_CLAIM || bytes[0] == FORM_CODE || bytes[0] == FORM_CODE_ONLY) {
-        decoded.kind = ACTION_CLAIM;
-        valid = decode_claim(&decoded, bytes[0], reader) && valid;
+        action->kind = ACTION_CLAIM;
+        valid = decode_claim(action, bytes[0], reader) && valid;
     } else if (bytes[0] == ACTION_REACTION) {
-        decoded.kind = ACTION_REACTION;
-        valid = decode_reaction(&decoded, reader) && valid;
+        action->kind = ACTION_REACTION;
+        valid = decode_reaction(action, reader) && valid;
     } else {
         valid = false;
     }
-    if (!valid) {
+    if (!valid)
         reader->failed = true;
-        return false;
-    }
-    *action = decoded;
-    return true;
+    return valid;
 }
 
 const char *outcome_name(enum outcome outcome)

@@ -11,6 +11,7 @@
 #include <time.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/little_endian.h"
 #include "node/base/clock.h"
 #include "node/store/store_format.h"
 #include "node/store/store_parts.h"
@@ -57,19 +58,13 @@ static void put_small(struct store *store, const struct store_key *key, const vo
         memcpy(place, value, value_bytes);
 }
 
-static void put_u64_at(uint8_t *place, uint64_t value)
-{
-    for (size_t i = 0; i < 8; i++)
-        place[i] = (uint8_t)(value >> (8 * i));
-}
-
 void store_hard_state(struct store *store, uint32_t group, uint64_t term, uint64_t vote,
                       uint64_t replica)
 {
     uint8_t payload[STORE_HARD_STATE_BYTES];
-    put_u64_at(payload, term);
-    put_u64_at(payload + 8, vote);
-    put_u64_at(payload + 16, replica);
+    store_u64(payload, term);
+    store_u64(payload + 8, vote);
+    store_u64(payload + 16, replica);
     const struct store_key key = store_key_group(STORE_KEY_HARD_STATE, group);
     put_small(store, &key, payload, sizeof payload);
 }
@@ -117,11 +112,11 @@ void store_compact(struct store *store, uint32_t group, const struct store_compa
     CHECK(snapshot->index < UINT64_MAX);
     CHECK(compaction->through <= snapshot->index);
     uint8_t payload[STORE_COMPACTION_BYTES];
-    put_u64_at(payload, compaction->through);
-    put_u64_at(payload + 8, snapshot->index);
-    put_u64_at(payload + 16, snapshot->term);
-    put_u64_at(payload + 24, snapshot->bytes);
-    put_u64_at(payload + 32, snapshot->digest);
+    store_u64(payload, compaction->through);
+    store_u64(payload + 8, snapshot->index);
+    store_u64(payload + 16, snapshot->term);
+    store_u64(payload + 24, snapshot->bytes);
+    store_u64(payload + 32, snapshot->digest);
     const struct store_key key = store_key_group(STORE_KEY_COMPACTED, group);
     put_small(store, &key, payload, sizeof payload);
     if (compaction->through > 0)
