@@ -118,8 +118,8 @@ void range_kept_settled(struct range_kept *kept, uint64_t next)
     while (range_kept_first_with_boards(kept) > 0 && kept->list[0]->through < next)
         remove_at(kept, 0);
     kept->unsettled_bytes = 0;
-    for (uint32_t i = 0; i < kept->count; i++)
-        kept->unsettled_bytes += unsettled_bytes(kept, kept->list[i]);
+    for (uint32_t i = kept->count; i > 0 && kept->list[i - 1]->from >= next; i--)
+        kept->unsettled_bytes += unsettled_bytes(kept, kept->list[i - 1]);
 }
 
 enum status range_kept_restore(struct range_kept *kept, uint32_t range, struct summary *summary)
