@@ -131,22 +131,31 @@ void action_encode(const struct action *action, struct writer *writer)
     put_counted(writer, action->emoji.text, action->emoji.length);
 }
 
-static bool decode_position(struct action *action, struct reader *reader)
+static inline void decode_header(struct action *action, const uint8_t *header)
+{
+    *action = (struct action){
+        .kind = header[0] == ACTION_REACTION ? ACTION_REACTION : ACTION_CLAIM,
+        .hunt = load_u16(header + 1),
+        .seq = load_u32(header + 3),
+        .time_ms = (int64_t)load_u64(header + 23),
+        .placeless = header[0] == FORM_CODE_ONLY,
+    };
+    memcpy(action->player.bytes, header + 7, sizeof action->player.bytes);
+}
+
+/* Decodes a claim up to its position. Writes nothing on failure. */
+static inline bool decode_claim(struct action *action, const uint8_t *header, struct reader *reader)
 {
     const uint8_t *bytes = take_bytes(reader, CLAIM_BYTES);
     if (bytes == NULL)
         return false;
-    action->x = (int32_t)load_u32(bytes);
-    action->y = (int32_t)load_u32(bytes + 4);
-    return action->x >= -COORDINATE_MAX && action->y >= -COORDINATE_MAX;
-}
-
-static bool decode_claim(struct action *action, uint8_t form, struct reader *reader)
-{
-    action->placeless = form == FORM_CODE_ONLY;
-    if (form != FORM_CODE_ONLY && !decode_position(action, reader))
+    const int32_t x = (int32_t)load_u32(bytes), y = (int32_t)load_u32(bytes + 4);
+    if (x < -COORDINATE_MAX || y < -COORDINATE_MAX)
         return false;
-    return form == ACTION_CLAIM || code_decode(&action->code, reader);
+    decode_header(action, header);
+    action->x = x;
+    action->y = y;
+    return true;
 }
 
 static bool decode_reaction(struct action *action, struct reader *reader)
@@ -158,28 +167,29 @@ static bool decode_reaction(struct action *action, struct reader *reader)
     return emoji_decode(&action->emoji, reader);
 }
 
+/* The forms that end with a text can fail half-way, so they are decoded into a copy. */
+static bool decode_with_text(struct action *action, const uint8_t *header, struct reader *reader)
+{
+    struct action decoded;
+    decode_header(&decoded, header);
+    bool valid = false;
+    if (header[0] == FORM_CODE)
+        valid = decode_claim(&decoded, header, reader) && code_decode(&decoded.code, reader);
+    else if (header[0] == FORM_CODE_ONLY)
+        valid = code_decode(&decoded.code, reader);
+    else if (header[0] == ACTION_REACTION)
+        valid = decode_reaction(&decoded, reader);
+    if (valid)
+        *action = decoded;
+    return valid;
+}
+
 bool action_decode(struct action *action, struct reader *reader)
 {
-    const uint8_t *bytes = take_bytes(reader, HEADER_BYTES);
-    if (bytes == NULL)
-        return false;
-    *action = (struct action){
-        .hunt = load_u16(bytes + 1),
-        .seq = load_u32(bytes + 3),
-        .time_ms = (int64_t)load_u64(bytes + 23),
-    };
-    memcpy(action->player.bytes, bytes + 7, sizeof action->player.bytes);
-
-    bool valid = action->seq >= SEQ_MIN;
-    if (bytes[0] == ACTION_CLAIM || bytes[0] == FORM_CODE || bytes[0] == FORM_CODE_ONLY) {
-        action->kind = ACTION_CLAIM;
-        valid = decode_claim(action, bytes[0], reader) && valid;
-    } else if (bytes[0] == ACTION_REACTION) {
-        action->kind = ACTION_REACTION;
-        valid = decode_reaction(action, reader) && valid;
-    } else {
-        valid = false;
-    }
+    const uint8_t *header = take_bytes(reader, HEADER_BYTES);
+    const bool valid = header != NULL && load_u32(header + 3) >= SEQ_MIN &&
+                       (header[0] == ACTION_CLAIM ? decode_claim(action, header, reader)
+                                                  : decode_with_text(action, header, reader));
     if (!valid)
         reader->failed = true;
     return valid;

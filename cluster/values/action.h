@@ -58,7 +58,7 @@ uint64_t action_content(const struct action *action);
 /* Writes the canonical encoding used in log records, which includes the hunt. */
 void action_encode(const struct action *action, struct writer *writer);
 
-/* Returns false and fails the reader if the action is invalid; `action` is then undefined. */
+/* Returns false and fails the reader if the action is invalid. */
 bool action_decode(struct action *action, struct reader *reader);
 
 #define ACTION_BYTES_MAX 80
