@@ -54,16 +54,16 @@ else()
     add_library(raft ALIAS PkgConfig::RAFT)
 endif()
 
-# node/store/store_recovery.c reads the files of RocksDB's log itself, to tell a torn end from damage. What
-# another version writes may look like damage to it, or damage like nothing.
-set(CAIRN_ROCKSDB_TRIED 9.10 CACHE STRING "The newest RocksDB whose log was read in all tests")
+# Cairn reads RocksDB's write-ahead log (node/store/store_recovery.c) and preallocates it (store_fill.h). With a
+# version that writes it differently, a torn write could look like corruption, or corruption go unnoticed.
+set(CAIRN_ROCKSDB_TRIED 11 CACHE STRING "The newest major version of RocksDB that the log store was tested with")
 pkg_check_modules(ROCKSDB REQUIRED IMPORTED_TARGET rocksdb>=7.8)
-string(REGEX MATCH "^[0-9]+\\.[0-9]+" series "${ROCKSDB_VERSION}")
-if(series VERSION_GREATER CAIRN_ROCKSDB_TRIED)
-    message(FATAL_ERROR "RocksDB ${ROCKSDB_VERSION} is installed, and Cairn's own reading of its log was tried up "
-                        "to ${CAIRN_ROCKSDB_TRIED}.\n"
-                        "To try this one: cmake -DCAIRN_ROCKSDB_TRIED=${series}, and run the tests unit_store, "
-                        "unit_store_recovery and integration_store_flip before anybody relies on it.")
+string(REGEX MATCH "^[0-9]+" major "${ROCKSDB_VERSION}")
+if(major VERSION_GREATER CAIRN_ROCKSDB_TRIED)
+    message(FATAL_ERROR "RocksDB ${ROCKSDB_VERSION} is installed, but Cairn's access to its write-ahead log was tested "
+                        "only up to version ${CAIRN_ROCKSDB_TRIED}.\n"
+                        "Install an older version, or configure with -DCAIRN_ROCKSDB_TRIED=${major} and check that "
+                        "the tests unit_store* and integration_store* pass.")
 endif()
 pkg_check_modules(LIBEVENT REQUIRED IMPORTED_TARGET libevent>=2.1.12 libevent_pthreads libevent_openssl)
 pkg_check_modules(OPENSSL REQUIRED IMPORTED_TARGET openssl>=3.0)
