@@ -1,5 +1,6 @@
 #include "node/base/worker.h"
 
+#include <errno.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <time.h>
@@ -60,8 +61,10 @@ enum status worker_start(struct worker *worker, const char *name, void (*run)(vo
     worker_block_signals(&before);
     const int failure = pthread_create(&worker->thread, NULL, run_thread, worker);
     worker_restore_signals(&before);
-    if (failure != 0)
+    if (failure != 0) {
+        errno = failure;
         return STATUS_IO;
+    }
     worker->running = true;
     (void)pthread_setname_np(worker->thread, name);
     return STATUS_OK;

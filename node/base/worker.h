@@ -35,7 +35,7 @@ void worker_init(struct worker *worker);
 void worker_fini(struct worker *worker);
 
 /* Starts a thread that calls `run`. `name` is its system name, of at most 15 characters. STATUS_IO:
- * cannot create the thread. */
+ * cannot create the thread; see errno. */
 MUST_USE enum status worker_start(struct worker *worker, const char *name,
                                   void (*run)(void *context), void *context);
 /* Sets `ending`, wakes the thread and joins it. Does nothing if it is not running. */

@@ -49,7 +49,7 @@ struct http_request;
 #define HTTP_CLOSING_MAX        32 /* descriptors of evicted TLS handshakes that may still be open */
 #define HTTP_THREADS_MAX        64
 #define HTTP_THREAD_DESCRIPTORS 16 /* of a worker thread and its handshake thread */
-#define HTTP_ARRIVING_MAX       64 /* descriptors of sockets that are on their way to a worker thread */
+#define HTTP_ARRIVING_MAX       64 /* descriptors of sockets on their way to a worker thread */
 #define HTTP_ADDRESS_BYTES      64 /* fits "[IPv6]:port" and a zero */
 
 struct http_settings {
@@ -79,9 +79,8 @@ struct http_settings {
  * (grace), default priority, a random slot key, and everything else off. */
 void http_settings_init(struct http_settings *settings);
 
-/* Returns the number of worker threads for a process with this many CPUs. Passing a request to
- * another thread pays only if that has a CPU to itself, and the handler and the disk need one each.
- */
+/* Returns the number of worker threads for a process with this many CPUs. A hand-off pays only if
+ * each worker has a CPU to itself, and the handler and the disk need one each. */
 uint32_t http_threads_for(uint32_t cpus);
 
 /* Server. */

@@ -556,6 +556,14 @@ static uint64_t descriptors(void)
     return vitals.descriptors;
 }
 
+static void worker_threads_keep_to_their_allowance_of_descriptors(void **state)
+{
+    const uint64_t before = descriptors();
+    serve(*state, 1);
+    assert_in_range(descriptors() - before, 1 + threads,
+                    threads > 0 ? threads * HTTP_THREAD_DESCRIPTORS : 16);
+}
+
 /* With TLS, the sockets belong to the handshake thread. */
 static void silent_connections_are_evicted_and_their_descriptors_freed(void **state)
 {
@@ -1079,6 +1087,7 @@ int main(int argc, char **argv)
         ON_LIMITS(the_reserve_serves_one_essential_request),
         ON_LIMITS(a_full_reserve_drops_its_oldest_but_not_an_administrator),
         ON_LIMITS(a_burst_does_not_flush_the_reserve_before_it_is_read),
+        ON_LIMITS(worker_threads_keep_to_their_allowance_of_descriptors),
         ON_LIMITS(silent_connections_are_evicted_and_their_descriptors_freed),
         ON_LIMITS(a_silent_connection_times_out_also_before_its_handshake),
         ON_LIMITS(evictions_are_logged_once_per_period),
