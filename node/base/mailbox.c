@@ -16,7 +16,7 @@ struct mailbox {
     struct loop_event *woken;
 };
 
-struct outbox {
+struct mail_sender {
     struct mailbox *to;
     struct mail_list list;
     struct loop_event *flush;
@@ -103,43 +103,43 @@ uint64_t mailbox_batches(struct mailbox *mailbox)
     return batches;
 }
 
-void outbox_flush(struct outbox *outbox)
+void mail_sender_flush(struct mail_sender *sender)
 {
-    if (!STAILQ_EMPTY(&outbox->list))
-        post(outbox->to, &outbox->list);
+    if (!STAILQ_EMPTY(&sender->list))
+        post(sender->to, &sender->list);
 }
 
 static void on_flush(void *context)
 {
-    outbox_flush(context);
+    mail_sender_flush(context);
 }
 
-struct outbox *outbox_new(struct event_base *base, int priority, struct mailbox *to)
+struct mail_sender *mail_sender_new(struct event_base *base, int priority, struct mailbox *to)
 {
-    struct outbox *outbox = calloc(1, sizeof *outbox);
-    if (outbox == NULL)
+    struct mail_sender *sender = calloc(1, sizeof *sender);
+    if (sender == NULL)
         return NULL;
-    outbox->to = to;
-    STAILQ_INIT(&outbox->list);
-    outbox->flush = loop_timer_new(base, priority, on_flush, outbox);
-    if (outbox->flush != NULL)
-        return outbox;
-    free(outbox);
+    sender->to = to;
+    STAILQ_INIT(&sender->list);
+    sender->flush = loop_timer_new(base, priority, on_flush, sender);
+    if (sender->flush != NULL)
+        return sender;
+    free(sender);
     return NULL;
 }
 
-void outbox_free(struct outbox *outbox)
+void mail_sender_free(struct mail_sender *sender)
 {
-    if (outbox == NULL)
+    if (sender == NULL)
         return;
-    CHECK(STAILQ_EMPTY(&outbox->list));
-    loop_event_free(outbox->flush);
-    free(outbox);
+    CHECK(STAILQ_EMPTY(&sender->list));
+    loop_event_free(sender->flush);
+    free(sender);
 }
 
-void outbox_send(struct outbox *outbox, struct mail *mail)
+void mail_send(struct mail_sender *sender, struct mail *mail)
 {
-    if (STAILQ_EMPTY(&outbox->list))
-        loop_timer_now(outbox->flush);
-    STAILQ_INSERT_TAIL(&outbox->list, mail, entry);
+    if (STAILQ_EMPTY(&sender->list))
+        loop_timer_now(sender->flush);
+    STAILQ_INSERT_TAIL(&sender->list, mail, entry);
 }

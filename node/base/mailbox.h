@@ -1,10 +1,10 @@
 /* node/base/mailbox.h -- Batched message passing between threads that run event loops (loop.h).
  *
- *    outbox_send -> (sender's loop) one batch -> mailbox -> (receiver's loop) mail->open
+ *    mail_send -> (sender's loop) one batch -> mailbox -> (receiver's loop) mail->open
  *
- * Waking another core costs as much as handling several requests, so an outbox collects messages
+ * Waking another core costs as much as handling several requests, so a sender collects messages
  * until its loop has run the events that are pending, and the receiver is woken only if its mailbox
- * was empty. Nothing spins. Messages of one outbox arrive in order. They are intrusive, so sending
+ * was empty. Nothing spins. Messages of one sender arrive in order. They are intrusive, so sending
  * cannot fail; the users bound their number. */
 #ifndef CAIRN_NODE_BASE_MAILBOX_H
 #define CAIRN_NODE_BASE_MAILBOX_H
@@ -15,7 +15,7 @@
 
 struct event_base;
 struct mailbox;
-struct outbox;
+struct mail_sender;
 
 /* A message, embedded in what it carries. The sender must not touch either until it is opened. */
 struct mail {
@@ -36,13 +36,13 @@ bool mailbox_open_all(struct mailbox *mailbox);
 /* Returns the number of batches posted so far. Any thread. */
 uint64_t mailbox_batches(struct mailbox *mailbox);
 
-/* Creates an outbox for the thread that runs `base`, which posts its batches at this priority.
+/* Creates a sender for the thread that runs `base`, which posts its batches at this priority.
  * Returns NULL if out of memory. */
-struct outbox *outbox_new(struct event_base *base, int priority, struct mailbox *to);
-/* The outbox must be empty. Accepts NULL. */
-void outbox_free(struct outbox *outbox);
-void outbox_send(struct outbox *outbox, struct mail *mail);
+struct mail_sender *mail_sender_new(struct event_base *base, int priority, struct mailbox *to);
+/* The sender must be empty. Accepts NULL. */
+void mail_sender_free(struct mail_sender *sender);
+void mail_send(struct mail_sender *sender, struct mail *mail);
 /* Posts the collected messages without waiting for the loop. */
-void outbox_flush(struct outbox *outbox);
+void mail_sender_flush(struct mail_sender *sender);
 
 #endif

@@ -49,7 +49,7 @@ static void send_back(struct http_connection *connection, void (*open)(struct ma
     http_request_count_answer(&connection->request);
     http_request_release(&connection->request);
     connection->mail.open = open;
-    outbox_send(connection->worker->from_front, &connection->mail);
+    mail_send(connection->worker->from_front, &connection->mail);
 }
 
 /* On the worker: takes the request back, and the response if one was copied. */
@@ -95,7 +95,7 @@ void http_handoff_request(struct http_request *request, void *context)
     connection->away = true;
     connection->turn.slot = connection->seat.slot;
     connection->mail.open = on_request;
-    outbox_send(worker->to_front, &connection->mail);
+    mail_send(worker->to_front, &connection->mail);
 }
 
 /* On the worker. */
@@ -272,7 +272,7 @@ static void on_stream_head(struct mail *mail)
     else
         http_reply(&connection->request, &no_memory);
     free_copy(worker->all, copy);
-    outbox_send(worker->to_front, &returned->mail);
+    mail_send(worker->to_front, &returned->mail);
 }
 
 void http_handoff_reply_stream(struct http_request *request, const struct http_answer *answer,

@@ -84,7 +84,7 @@ void http_sockets_distribute(struct http_workers *workers, int fd, const struct 
         (struct socket_mail){.mail.open = on_socket, .newcomer = {.fd = fd, .address = *address}};
     workers->arriving++;
     address_to(socket, choose(workers));
-    outbox_send(socket->worker->from_front, &socket->mail);
+    mail_send(socket->worker->from_front, &socket->mail);
 }
 
 /* --- On a worker ------------------------------------------------------------------------------ */

@@ -31,7 +31,7 @@ static void run(void *context)
 static void on_report(void *context)
 {
     struct http_worker *worker = context;
-    outbox_flush(worker->to_front);
+    mail_sender_flush(worker->to_front);
     if (worker->server->slots.ready == 0)
         worker->unread = false;
     worker->busy = http_server_busy(worker->server);
@@ -85,9 +85,9 @@ static bool worker_make(struct http_worker *worker)
     if (worker->base == NULL)
         return false;
     worker->mailbox = mailbox_new(worker->base, LOOP_REQUESTS);
-    worker->to_front = outbox_new(worker->base, LOOP_REQUESTS, workers->mailbox);
+    worker->to_front = mail_sender_new(worker->base, LOOP_REQUESTS, workers->mailbox);
     /* A response must not wait behind the requests that the front has yet to handle. */
-    worker->from_front = outbox_new(workers->front->base, LOOP_URGENT, worker->mailbox);
+    worker->from_front = mail_sender_new(workers->front->base, LOOP_URGENT, worker->mailbox);
     worker->admit = loop_timer_new(worker->base, LOOP_REQUESTS, http_sockets_admit, worker);
     worker->report = loop_timer_new(worker->base, LOOP_REQUESTS, on_report, worker);
     worker->server = http_server_new_worker(workers->front, worker, worker->base);
@@ -141,7 +141,7 @@ void http_workers_stop(struct http_workers *workers)
             continue;
         worker->busy = 1;
         worker->unread = true;
-        outbox_send(worker->from_front, &worker->stop.mail);
+        mail_send(worker->from_front, &worker->stop.mail);
     }
 }
 
@@ -151,8 +151,8 @@ static void join_all(struct http_workers *workers)
         struct http_worker *worker = &workers->list[i];
         if (!worker->thread.running)
             continue;
-        outbox_send(worker->from_front, &worker->quit.mail);
-        outbox_flush(worker->from_front);
+        mail_send(worker->from_front, &worker->quit.mail);
+        mail_sender_flush(worker->from_front);
     }
     for (unsigned i = 0; i < workers->count; i++)
         worker_stop(&workers->list[i].thread);
@@ -168,9 +168,9 @@ static bool deliver_once(struct http_workers *workers)
         struct http_worker *worker = &workers->list[i];
         if (worker->from_front == NULL || worker->to_front == NULL || worker->mailbox == NULL)
             continue;
-        outbox_flush(worker->from_front);
+        mail_sender_flush(worker->from_front);
         any = mailbox_open_all(worker->mailbox) || any;
-        outbox_flush(worker->to_front);
+        mail_sender_flush(worker->to_front);
     }
     return (workers->mailbox != NULL && mailbox_open_all(workers->mailbox)) || any;
 }
@@ -197,8 +197,8 @@ static void worker_dismantle(struct http_worker *worker)
 {
     loop_event_free(worker->admit);
     loop_event_free(worker->report);
-    outbox_free(worker->to_front);
-    outbox_free(worker->from_front);
+    mail_sender_free(worker->to_front);
+    mail_sender_free(worker->from_front);
     mailbox_free(worker->mailbox);
     loop_free(worker->base);
     worker_fini(&worker->thread);

@@ -42,8 +42,8 @@ struct http_worker {
     struct event_base *base;
     struct http_server *server;
     struct mailbox *mailbox;
-    struct outbox *to_front;   /* used by the worker */
-    struct outbox *from_front; /* used by the front */
+    struct mail_sender *to_front;   /* used by the worker */
+    struct mail_sender *from_front; /* used by the front */
 
     struct mail_list sockets; /* received and not yet admitted */
     struct loop_event *admit;

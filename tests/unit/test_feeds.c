@@ -230,7 +230,16 @@ static void handle(struct http_request *request, void *context)
     feeds_follow(scene->feeds, &subscription, request, &head);
 }
 
-static int set_up(void **state)
+static struct http_request *collected[8];
+static size_t collected_count;
+
+static void collect(struct http_request *request, void *context)
+{
+    (void)context;
+    collected[collected_count++] = request;
+}
+
+static int set_up_with(void **state, unsigned threads, http_handler *handler)
 {
     struct scene *scene = calloc(1, sizeof *scene);
     struct http_settings http;
@@ -245,8 +254,9 @@ static int set_up(void **state)
     http_settings_init(&http);
     http.listen = "127.0.0.1:0";
     http.priority = LOOP_REQUESTS;
+    http.threads = threads;
     http.certificate = trust != NULL ? &certificate : NULL;
-    assert_int_equal(http_server_start(&scene->server, &http, scene->base, handle, scene),
+    assert_int_equal(http_server_start(&scene->server, &http, scene->base, handler, scene),
                      STATUS_OK);
     scene->settings = (struct feeds_settings){.base = scene->base,
                                               .priority = LOOP_REQUESTS,
@@ -258,6 +268,18 @@ static int set_up(void **state)
                                               .context = scene};
     *state = scene;
     return 0;
+}
+
+static int set_up(void **state)
+{
+    return set_up_with(state, 0, handle);
+}
+
+/* The test passes the requests to handle() itself. */
+static int set_up_workers(void **state)
+{
+    collected_count = 0;
+    return set_up_with(state, 2, collect);
 }
 
 static struct scene *begin(void **state)
@@ -956,7 +978,58 @@ static void an_evicted_stream_frees_its_channel_at_once(void **state)
         listener_free(&listeners[i]);
 }
 
-#define IN_SCENE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+static void listen_collected(struct listener *listener, struct scene *scene,
+                             const struct wanted *wanted)
+{
+    const size_t before = collected_count;
+    listen_on(listener, scene, wanted);
+    WAIT_UNTIL(scene, collected_count > before);
+}
+
+static void expect_no_response(struct listener *listener)
+{
+    char byte;
+    ssize_t got;
+    WAIT_UNTIL(listener->scene, (got = receive(listener, &byte, 1)) >= 0 || errno != EAGAIN);
+    assert_true(got <= 0);
+}
+
+static void readers_count_while_a_worker_still_has_their_connection(void **state)
+{
+    struct scene *scene = *state;
+    const struct wanted finds = {.view = EVENT_VIEW_FINDS, .types = HUNT_EVENTS_ALL};
+    struct listener listeners[3] = {{.fd = -1}, {.fd = -1}, {.fd = -1}};
+    scene->settings.readers_max = 2;
+    (void)begin(state);
+    for (uint32_t i = 0; i < 3; i++)
+        listen_collected(&listeners[i], scene, i == 0 ? &finds : &(struct wanted){.types = i});
+    for (size_t i = 0; i < 3; i++)
+        handle(collected[i], scene);
+    assert_int_equal(feeds_measure(scene->feeds).streams, 0);
+    assert_int_equal(feeds_measure(scene->feeds).evicted, 1);
+    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
+    expect_no_response(&listeners[0]);
+    for (size_t i = 1; i < 3; i++)
+        WAIT_UNTIL(scene, (hear(&listeners[i]), listeners[i].states == 1));
+    assert_int_equal(feeds_measure(scene->feeds).streams, 2);
+    for (size_t i = 0; i < 3; i++)
+        listener_free(&listeners[i]);
+}
+
+static void shutdown_ends_a_reader_whose_connection_a_worker_still_has(void **state)
+{
+    struct scene *scene = begin(state);
+    struct listener listener = {.fd = -1};
+    listen_collected(&listener, scene, &everything);
+    handle(collected[0], scene);
+    feeds_stop(scene->feeds);
+    expect_no_response(&listener);
+    assert_int_equal(feeds_measure(scene->feeds).streams, 0);
+    listener_free(&listener);
+}
+
+#define ON_WORKERS(name) cmocka_unit_test_setup_teardown(name, set_up_workers, tear_down)
+#define IN_SCENE(name)   cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static void be_secure(void)
 {
@@ -998,6 +1071,8 @@ int main(int argc, char **argv)
         IN_SCENE(one_reader_too_many_is_not_admitted),
         IN_SCENE(capacity_is_reserved_for_readers_with_a_token),
         IN_SCENE(an_evicted_stream_frees_its_channel_at_once),
+        ON_WORKERS(readers_count_while_a_worker_still_has_their_connection),
+        ON_WORKERS(shutdown_ends_a_reader_whose_connection_a_worker_still_has),
     };
     if (signal(SIGPIPE, SIG_IGN) == SIG_ERR)
         return 1;

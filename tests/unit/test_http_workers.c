@@ -295,7 +295,7 @@ static void the_largest_client_of_all_workers_gives_way(void **state)
     struct client *y = arrive(world, Y);
     for (size_t i = 0; i < MANY; i++)
         x[i] = arrive(world, X);
-    for (uint8_t i = 0; i < MANY - 1; i++) {
+    for (int i = 0; i < MANY - 1; i++) {
         world->server->workers->next_at_limit = MANY;
         ask(arrive(world, (uint8_t)(PROXY + 1 + i)));
     }

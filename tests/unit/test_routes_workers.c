@@ -147,8 +147,9 @@ COMPARED(json_claims_fit_their_hunts_plane)
 static void expect_protobuf(struct stage *stage, const char *hunt, int32_t x, int status)
 {
     struct arena arena;
-    struct action list[] = {{.kind = ACTION_CLAIM, .seq = ++next_seq, .x = x},
-                            {.kind = ACTION_CLAIM, .seq = ++next_seq}};
+    next_seq++;
+    struct action list[] = {{.kind = ACTION_CLAIM, .seq = next_seq, .x = x},
+                            {.kind = ACTION_CLAIM, .seq = next_seq}};
     assert_int_equal(player_id_parse(&list[0].player, PLAYER, strlen(PLAYER)), STATUS_OK);
     assert_int_equal(player_id_parse(&list[1].player, OTHER, strlen(OTHER)), STATUS_OK);
     arena_init(&arena);
