@@ -147,8 +147,10 @@ static bool refuse(struct cluster *cluster, const struct range_replica *local,
     else if ((action->kind == ACTION_REACTION && engine_ledger_full(engine)) ||
              !settle_admits(cluster, local, action))
         outcome = OUTCOME_UNAVAILABLE;
+    if (outcome == OUTCOME_NONE)
+        return false;
     *ret_refusal = result_refused(&action->player, action->seq, outcome);
-    return outcome != OUTCOME_NONE;
+    return true;
 }
 
 enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
@@ -191,15 +193,18 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
 /* Batches a local client's action, or forwards it to the range's leader. */
 static void take(struct cluster *cluster, const struct action *action, struct origin origin)
 {
-    struct result refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
+    struct result refusal;
     const enum taken_actions taken = actions_take_one(cluster, action, origin, &refusal);
     if (taken == TAKEN)
         return;
-    /* A stopping node accepts nothing new. */
-    if (taken == TAKEN_REFUSED || cluster->stopping || !cluster->started ||
-        cluster_settings(cluster) == NULL ||
-        !forward_take(cluster, range_of(cluster, action), action, origin))
-        actions_reply(cluster, origin, &refusal);
+    if (taken == TAKEN_ELSEWHERE) {
+        /* A stopping node accepts nothing new. */
+        if (!cluster->stopping && cluster->started && cluster_settings(cluster) != NULL &&
+            forward_take(cluster, range_of(cluster, action), action, origin))
+            return;
+        refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
+    }
+    actions_reply(cluster, origin, &refusal);
 }
 
 void actions_take(struct cluster *cluster, const struct cluster_event *event)
