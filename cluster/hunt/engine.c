@@ -510,6 +510,7 @@ struct prefetch {
     const struct players *players;
     const struct action *actions;
     uint32_t count;
+    bool misses;                                                   /* they are counted */
     struct players_search searches[(PREFETCH_BLOCKS + 1) * BLOCK]; /* a ring of blocks */
 };
 
@@ -534,8 +535,11 @@ static void prefetch_ahead(struct prefetch *prefetch, int64_t first)
                                &prefetch->actions[i].player, search_of(prefetch, i));
     }
     if (record >= 0 && record < prefetch->count) {
-        for (uint32_t i = (uint32_t)record; i < block_end(prefetch, (uint32_t)record); i++)
+        for (uint32_t i = (uint32_t)record; i < block_end(prefetch, (uint32_t)record); i++) {
             players_seek_record(prefetch->players, search_of(prefetch, i));
+            if (prefetch->misses)
+                players_seek_misses(prefetch->players, search_of(prefetch, i));
+        }
     }
     if (window >= 0 && window < prefetch->count) {
         for (uint32_t i = (uint32_t)window; i < block_end(prefetch, (uint32_t)window); i++)
@@ -549,7 +553,12 @@ void engine_judge_all(struct engine *engine, const struct action *actions, uint3
     CHECK(count > 0);
     CHECK(moment->epoch == epoch_of(moment->hlc, engine->config.epoch_ms));
     CHECK(moment->epoch == epoch_of(moment->hlc + (count - 1), engine->config.epoch_ms));
-    struct prefetch prefetch = {.players = &engine->players, .actions = actions, .count = count};
+    struct prefetch prefetch = {
+        .players = &engine->players,
+        .actions = actions,
+        .count = count,
+        .misses = moment->rules >= LEVEL_FAIR_PLAY,
+    };
     for (int64_t first = -PREFETCH_BLOCKS * BLOCK; first < count; first += BLOCK) {
         prefetch_ahead(&prefetch, first);
         for (int64_t i = first; i >= 0 && i < first + BLOCK && i < count; i++) {

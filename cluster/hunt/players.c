@@ -134,6 +134,12 @@ void players_seek_record(const struct players *players, struct players_search *s
         PREFETCH(&players->records[search->slot]);
 }
 
+void players_seek_misses(const struct players *players, const struct players_search *search)
+{
+    if (search->slot != TABLE_NONE)
+        PREFETCH(&players->misses[search->slot]);
+}
+
 void players_seek_window(const struct players *players, const struct players_search *search)
 {
     if (search->slot == TABLE_NONE)

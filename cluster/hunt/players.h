@@ -104,6 +104,7 @@ struct players_search {
 void players_seek_index(const struct players *players, uint16_t hunt, const struct player_id *id,
                         struct players_search *search);
 void players_seek_record(const struct players *players, struct players_search *search);
+void players_seek_misses(const struct players *players, const struct players_search *search);
 void players_seek_window(const struct players *players, const struct players_search *search);
 
 /* Completes a staged lookup, with the result of players_find. */
