@@ -200,7 +200,8 @@ struct cluster_event {
             uint64_t token;
             const struct definition *definition; /* borrowed; numbers not yet assigned */
         } define;
-        struct level_command level_command; /* without its stamp */
+        const struct level_command
+            *level_command; /* without its stamp; valid only during the step */
         struct member_command member_state;
         struct settings_command settings_command;
         struct hunt_command hunt_command;
@@ -252,6 +253,9 @@ struct cluster_event {
         } snapshot;
     };
 };
+
+/* Every request and peer message zeroes one event, so large arguments are passed by pointer. */
+_Static_assert(sizeof(struct cluster_event) <= 144, "an event is small");
 
 struct cluster;
 

@@ -226,7 +226,7 @@ static void take_request(struct cluster *cluster, const struct cluster_event *ev
         rollout_define(cluster, event);
         return;
     case EVENT_LEVEL:
-        level_take_command(cluster, &event->level_command);
+        level_take_command(cluster, event->level_command);
         return;
     case EVENT_MEMBER_STATE:
         member_states_command(cluster, event);

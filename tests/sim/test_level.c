@@ -83,7 +83,7 @@ static void run_until_level(struct play *play, uint32_t level)
 static void command(struct play *play, uint32_t node, const struct level_command *command)
 {
     rig_event(&play->rig, node,
-              &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = *command});
+              &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = command});
 }
 
 static void raise_without(struct play *play, uint32_t node)

@@ -219,19 +219,16 @@ static void raise_without_the_absent(struct world *world)
     struct node *leader = system_leader(world);
     if (!world->levels.upgrades || leader == NULL || faults_paused(world, leader))
         return;
-    struct cluster_event event = {
-        .kind = EVENT_LEVEL,
-        .level_command = {.mode = LEVEL_RAISE, .level = cluster_level(leader->core) + 1},
-    };
+    struct level_command command = {.mode = LEVEL_RAISE, .level = cluster_level(leader->core) + 1};
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         if (world->nodes[i].core == NULL)
-            event.level_command.without[event.level_command.without_count++] = world->nodes[i].id;
+            command.without[command.without_count++] = world->nodes[i].id;
     }
-    if (event.level_command.level > RULES_NEWEST || leader->knows != RULES_NEWEST)
+    if (command.level > RULES_NEWEST || leader->knows != RULES_NEWEST)
         return;
-    world_trace(world, "level %u without %u nodes", event.level_command.level,
-                event.level_command.without_count);
-    node_event(world, leader, &event);
+    world_trace(world, "level %u without %u nodes", command.level, command.without_count);
+    node_event(world, leader,
+               &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = &command});
 }
 
 bool moves_left_out(const struct world *world, const struct node *node)
