@@ -393,7 +393,7 @@ bool node_level_command(struct node *node, const struct level_command *command)
 {
     if (!turn_ready(node))
         return false;
-    turn_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = *command});
+    turn_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = command});
     turn_schedule(node);
     return true;
 }

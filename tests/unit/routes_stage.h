@@ -285,7 +285,7 @@ const struct cluster *node_cluster(const struct node *node)
 
 bool node_level_command(struct node *node, const struct level_command *command)
 {
-    stage_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = *command});
+    stage_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = command});
     return true;
 }
 
