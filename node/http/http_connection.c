@@ -81,14 +81,14 @@ static void stream_free(struct http_connection *connection)
 static void stream_close(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
+    if (connection->seat.list != NULL)
+        server->counters.connections_open--;
     stream_free(connection);
     http_secure_close(connection);
     /* In this order, for http_request_is_overdue on another thread. */
     const int fd = atomic_exchange(&connection->fd, -1);
     if (fd >= 0)
         (void)close(fd);
-    if (connection->seat.list != NULL)
-        server->counters.connections_open--;
     http_slots_leave(&server->slots, &connection->seat);
     http_received_fini(&connection->received);
     connection->copied_bytes = 0;
@@ -536,13 +536,14 @@ static void on_output(struct bufferevent *stream, void *context)
         http_connection_run(connection);
 }
 
+/* With TLS, libevent stops writing at the end of the input, although the client may still read.
+ * From then on, a failed write is also reported as an end. */
 static void on_event(struct bufferevent *stream, short what, void *context)
 {
-    (void)stream;
-    if ((what & BEV_EVENT_ERROR) != 0)
-        http_connection_break(context);
-    else if ((what & BEV_EVENT_EOF) != 0)
+    if (what == (BEV_EVENT_READING | BEV_EVENT_EOF) && bufferevent_enable(stream, EV_WRITE) == 0)
         http_connection_end(context);
+    else
+        http_connection_break(context);
 }
 
 /* The kernel is asked because, with TLS, a body stays in the output buffer until all is sent. */

@@ -996,6 +996,21 @@ static void a_big_answer_arrives_whole_and_the_next_follows(void **state)
     expect_end(client);
 }
 
+static void a_client_that_half_closes_during_a_big_answer_gets_all_of_it(void **state)
+{
+    struct world *world = *state;
+    struct reply reply;
+    world->big = letters(BIG_BYTES);
+    struct client *client = start_and_connect(world);
+    client_send(client, "GET /big HTTP/1.1\r\nHost: x\r\n\r\n");
+    read_head(client, &reply);
+    client_end(client);
+    client_await(client, BIG_BYTES);
+    assert_memory_equal(client->data, world->big, BIG_BYTES);
+    client_consume(client, BIG_BYTES);
+    expect_end(client);
+}
+
 static void a_shared_answer_is_let_go_when_it_was_taken(void **state)
 {
     struct world *world = *state;
@@ -1004,7 +1019,7 @@ static void a_shared_answer_is_let_go_when_it_was_taken(void **state)
     struct client *client = start_and_connect(world);
     client_send(client, "GET /shared HTTP/1.1\r\nHost: x\r\n\r\n");
     read_head(client, &reply);
-    assert_int_equal(world->sharing, 1);
+    WAIT_UNTIL(world, world->sharing == 1);
     client_await(client, BIG_BYTES);
     assert_memory_equal(client->data, world->big, BIG_BYTES);
     client_consume(client, BIG_BYTES);
@@ -1516,6 +1531,7 @@ int main(int argc, char **argv)
         ON_SOCKETS(handling_has_no_deadline),
         ON_SOCKETS(a_client_that_does_not_take_its_answer_is_cut_off),
         ON_SOCKETS(a_big_answer_arrives_whole_and_the_next_follows),
+        ON_SOCKETS(a_client_that_half_closes_during_a_big_answer_gets_all_of_it),
         ON_SOCKETS(a_shared_answer_is_let_go_when_it_was_taken),
         ON_SOCKETS(a_client_has_more_time_as_long_as_it_takes_a_big_answer),
         ON_SOCKETS(a_refused_body_is_not_read_without_end),
