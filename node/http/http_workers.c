@@ -200,6 +200,9 @@ static void worker_dismantle(struct http_worker *worker)
     mail_sender_free(worker->to_front);
     mail_sender_free(worker->from_front);
     mailbox_free(worker->mailbox);
+    /* libevent frees a closed TLS stream only after its deferred callbacks have run. */
+    if (worker->base != NULL)
+        (void)event_base_loop(worker->base, EVLOOP_NONBLOCK);
     loop_free(worker->base);
     worker_fini(&worker->thread);
 }
