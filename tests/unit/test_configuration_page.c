@@ -63,12 +63,9 @@ static void compare(const struct row *row, const struct config_field *field)
     assert_string_equal(row->cells[0], expected);
     write_default(field, expected);
     assert_string_equal(row->cells[1], expected);
-    if (field->offset == offsetof(struct config, http.threads)) {
-        /* config_check() rejects the rest of this field's range. */
-        assert_string_equal(row->cells[2], "only 0");
-    } else if (field->kind == CONFIG_NUMBER) {
-        (void)snprintf(expected, sizeof expected, "%" PRIu32 " to %" PRIu32, field->min,
-                       field->max);
+    if (field->kind == CONFIG_NUMBER || field->kind == CONFIG_NUMBER_OR_AUTO) {
+        (void)snprintf(expected, sizeof expected, "%s%" PRIu32 " to %" PRIu32,
+                       field->kind == CONFIG_NUMBER ? "" : "`auto`, or ", field->min, field->max);
         assert_string_equal(row->cells[2], expected);
     }
     assert_true(row->cells[3][0] != '\0');
