@@ -30,6 +30,18 @@ bool model_hides(const struct model *model, uint16_t hunt, uint64_t from, uint64
     return hides(model_version_active(model, 0, hunt, from), ms);
 }
 
+bool model_reveals(const struct model *model, uint16_t hunt, uint32_t number, uint64_t from,
+                   uint64_t through, int64_t ms)
+{
+    for (uint32_t i = 0; i < model->version_count; i++) {
+        const struct model_version *what = &model->versions[i].what;
+        if (what->range == 0 && what->hunt == hunt && what->version == number)
+            return what->active_from_epoch > from && what->active_from_epoch <= through &&
+                   !hides(&model->versions[i], ms);
+    }
+    return false;
+}
+
 /* Returns NULL if the player had no record yet. */
 static const struct score_state *state_at(const struct record *record, uint64_t epoch)
 {

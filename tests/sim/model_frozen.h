@@ -13,6 +13,11 @@ uint32_t model_version_in(const struct model *model, uint16_t hunt, uint64_t epo
 bool model_hides(const struct model *model, uint16_t hunt, uint64_t from, uint64_t through,
                  int64_t ms);
 
+/* Returns true if version `number` shows the play at `ms`, and was scheduled for an epoch after
+ * `from` through `through`, even if a later version replaced it before then. */
+bool model_reveals(const struct model *model, uint16_t hunt, uint32_t number, uint64_t from,
+                   uint64_t through, int64_t ms);
+
 /* Gets the board with the scores at the end of epoch `last`, and the bans, names, ids and tie rule
  * at the end of `epoch`. */
 void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t last, uint64_t epoch,

@@ -278,7 +278,7 @@ static bool must_know(const struct world *world, const struct sight *sight, uint
 
 /* Play is hidden by the version under which it happened, or by a later one that the node knows to
  * be in effect, until another allows it. Below LEVEL_FROZEN_FIXED, a burst of versions can make a
- * scheduled reveal early. */
+ * scheduled reveal early. A node that misses the withdrawal of a reveal shows the earlier play. */
 static void check_secrecy(struct world *world, const struct model *model, const struct sight *sight)
 {
     static const char *const names[SIGHT_KINDS] = {"board", "page", "awards", "events"};
@@ -288,8 +288,10 @@ static void check_secrecy(struct world *world, const struct model *model, const 
     const uint64_t from = is_current ? later(played, sight->clock) : played;
     const bool evicts = world->levels.founding != 0 && world->levels.founding < LEVEL_FROZEN_FIXED;
     const uint64_t through = sight->latest + (evicts ? SCHEDULED_EPOCHS : 0);
+    const int64_t ms = (int64_t)(hlc_us(sight->stamp) / 1000);
     if (must_know(world, sight, model_version_in(model, hunt, from)) &&
-        model_hides(model, hunt, from, through, (int64_t)(hlc_us(sight->stamp) / 1000)))
+        model_hides(model, hunt, from, through, ms) &&
+        (is_current || !model_reveals(model, hunt, sight->version, from, through, ms)))
         world_fail(world,
                    "G13: at %" PRIu64 " ms, the public %s of %s at n%u showed hidden play of "
                    "epoch %" PRIu64,
