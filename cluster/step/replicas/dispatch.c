@@ -130,7 +130,7 @@ static void tick_snapshots(struct cluster *cluster)
 /* Ticks the system group and the node-wide modules, once per sweep. */
 static void tick_node(struct cluster *cluster)
 {
-    forward_flush(cluster);
+    forward_tick(cluster);
     if (cluster->dispatch.full_tick) {
         stale_reads_tick(cluster);
         hunt_numbers_tick(cluster);

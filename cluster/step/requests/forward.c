@@ -264,8 +264,9 @@ static void requeue_overdue(struct cluster *cluster)
 void forward_flush(struct cluster *cluster)
 {
     struct forwards *forwards = &cluster->forwards;
-    if (forwards->count > 0)
+    if (forwards->recheck)
         requeue_overdue(cluster);
+    forwards->recheck = false;
     forwards->fresh = false;
     if (forwards->waiting.first == NULL)
         return;
@@ -281,8 +282,15 @@ void forward_flush(struct cluster *cluster)
         send_outgoing(cluster, &outgoings->list[i]);
 }
 
+void forward_tick(struct cluster *cluster)
+{
+    cluster->forwards.recheck = true;
+    forward_flush(cluster);
+}
+
 void forward_node_gone(struct cluster *cluster)
 {
+    cluster->forwards.recheck = true;
     cluster->forwards.fresh |= cluster->forwards.count > 0;
 }
 

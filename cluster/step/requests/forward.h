@@ -45,7 +45,8 @@ struct forwards {
     uint32_t count;         /* in use */
     struct forward *unused; /* the free list of touched slots */
     struct forward_list waiting, sent;
-    bool fresh; /* some waiting actions have not been tried */
+    bool fresh;   /* some waiting actions have not been tried */
+    bool recheck; /* the next flush looks for sent actions to retry, which visits all of them */
 };
 
 MUST_USE enum status forward_begin(struct cluster *cluster);
@@ -57,6 +58,9 @@ MUST_USE bool forward_take(struct cluster *cluster, uint32_t range, const struct
 
 /* Sends the waiting actions whose leader is known, and fails those past their deadline. */
 void forward_flush(struct cluster *cluster);
+
+/* The same, after requeueing the sent actions whose node has timed out or lost the leadership. */
+void forward_tick(struct cluster *cluster);
 
 /* Schedules a flush, to retry the actions that were sent to a dead node. */
 void forward_node_gone(struct cluster *cluster);
