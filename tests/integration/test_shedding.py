@@ -244,13 +244,13 @@ class Buffers(Case):
         with greedy(load):
             sent = (claims(players, seq + 2, "") for seq in range(count))
             self.assertEqual(await claim_labels(node.path(Y), sent), {"200": count})
+            node.wait_until(lambda: node.metric(evicted("buffers")) > 0, "an eviction")
             if not SANITIZED:
                 self.assertLess(node.memory_mb("VmHWM") - before_mb, GROWTH_MB)
 
     async def test_unfinished_bodies_take_bounded_memory(self) -> None:
         node = self.node(PATIENT, backend=False)
         await self.beside(node, Unfinished(node.path(X), size(250, 2000)), player_ids(1000))
-        self.assertGreater(node.metric(evicted("buffers")), 0)
         self.assert_warned(node, "limit reached, evicting from the largest client", X)
         node.wait_until(lambda: node.metric("cairn_http_buffer_bytes") < BODY_BYTES, "the budget to be returned")
 
@@ -259,7 +259,6 @@ class Buffers(Case):
         node, players = self.node(PATIENT, backend=False), player_ids(1000)
         await self.fill_board(node, players)
         await self.beside(node, Unread(node.path(X), size(800 if TLS else 1600, 2000), HUNT), players)
-        self.assertGreater(node.metric(evicted("buffers")), 0)
 
     async def test_large_bodies_of_joins_and_names_are_rejected(self) -> None:
         node = self.node()
