@@ -217,9 +217,12 @@ def what_a_receiver_never_takes_holds_nobody_up(feed: Feed, ways: Ways) -> None:
     dead = json.loads(line)
     assert (dead["id"], dead["why"]) == (refused["id"], "HTTP 400"), dead
     assert dict(refused, hunt=HUNT) == dead["body"]["data"], dead
+    ways.receiver.drain()
     ways.receiver.refused = {}
+    ways.receiver.flaky = False  # a dead letter is sent once per start
     with ways.webhooks.running("--again"):
         wait_until("all of them", lambda: len(ways.received()) == len(feed.all()))
+    ways.receiver.flaky = True
     assert ways.dead.read_text() == ""
 
 

@@ -190,6 +190,7 @@ class Receiver:
         self.broken = False
         self.failures: dict[str, int] = {}  # by id, while it was broken
         self.gone = False
+        self.flaky = True  # fails one request in a hundred
         self.lock = threading.Lock()
         receiver = self
 
@@ -237,7 +238,7 @@ class Receiver:
         code = hmac.new(base64.b64decode(SECRET.removeprefix("whsec_")),
                         ("%s.%s." % (name, when)).encode() + body, hashlib.sha256)
         with self.lock:
-            mood = self.random.random()
+            mood = self.random.random() if self.flaky else 0.5
             status = 204
             if handler.headers["webhook-signature"] != "v1," + base64.b64encode(code.digest()).decode():
                 status = 401
