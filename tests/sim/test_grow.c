@@ -561,6 +561,49 @@ static void one_that_was_away_while_others_moved_is_found(void **state)
     }
 }
 
+static bool second_knows_all(void)
+{
+    return members_of(1) == 5;
+}
+
+static bool newcomer_leads_system(void)
+{
+    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
+    return leader != RIG_NO_NODE && leader > 1;
+}
+
+/* At this level a system replica does not fetch the state from a peer. */
+static void at_level_1_a_node_reaches_a_leader_whose_join_it_missed(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, 5, RANGES, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    for (uint32_t node = 0; node < 5; node++)
+        play.rig.nodes[node].knows = 1;
+    rig_found(&play.rig, 1);
+    rig_settle(&play.rig);
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 1000);
+    assert_int_equal(2, members_of(1));
+
+    play.rig.nodes[1].deaf = true;
+    for (uint32_t node = 2; node < 5; node++)
+        rig_join(&play.rig, node, 0);
+    rig_run(&play.rig, GROWN_MS);
+    rig_off(&play.rig, 0);
+    run_until(newcomer_leads_system, "a new node leads the system group");
+    rig_restart(&play.rig, 0);
+    rig_run(&play.rig, 1000);
+    assert_true(newcomer_leads_system());
+    assert_int_equal(2, members_of(1));
+
+    play.rig.nodes[1].deaf = false;
+    run_until(second_knows_all, "the second node catches up");
+    assert_int_equal(1, cluster_level(core(1)));
+    play_fini(&play);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -585,6 +628,7 @@ int main(void)
         cmocka_unit_test(nodes_that_lost_power_at_once_find_each_other),
         cmocka_unit_test(two_of_three_that_come_back_elsewhere_are_found),
         cmocka_unit_test(one_that_was_away_while_others_moved_is_found),
+        cmocka_unit_test(at_level_1_a_node_reaches_a_leader_whose_join_it_missed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

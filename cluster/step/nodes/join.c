@@ -234,6 +234,10 @@ void join_tick(struct cluster *cluster)
     cluster->joining.ask_ms = now_ms + JOIN_ASK_MS;
     announce(cluster);
     pull(cluster);
+    /* Below this level pull() does not help a system replica that missed its leader's JOIN. */
+    if (cluster->levels.marked < LEVEL_MOVES && cluster_settings(cluster) != NULL &&
+        !is_in_touch(cluster))
+        membership_dial_unlisted(cluster);
 }
 
 /* --- Handling join requests ------------------------------------------------------------------- */
