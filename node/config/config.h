@@ -27,9 +27,10 @@ struct config {
         char *name, *data, *zone;
     } node;
     struct {
-        char *listen;     /* "127.0.0.1:7801", numeric */
-        char *public;     /* "https://n1.example.org", or "" */
-        uint32_t threads; /* or CONFIG_AUTO */
+        char *listen;      /* "127.0.0.1:7801", numeric */
+        char *public;      /* "https://n1.example.org", or "" */
+        char *path_prefix; /* "/cairn", or "" */
+        uint32_t threads;  /* or CONFIG_AUTO */
         struct {
             char *cert, *key; /* both or none */
         } tls;
@@ -48,6 +49,7 @@ struct config {
         struct config_list join;
         bool found;      /* may bootstrap a new cluster */
         uint32_t expect; /* empty nodes that bootstrap together, or 0. Implies `found` */
+        bool rejoin;     /* a removed node that starts again joins as a new member */
         uint32_t ranges, replicas, epoch_ms, replace_after_ms, players_max;
         uint32_t round_trip_ms;
         char *preferred_zone;

@@ -28,7 +28,7 @@ struct config_field {
     uint32_t min, max;         /* of a number */
 };
 
-#define CONFIG_FIELDS 39
+#define CONFIG_FIELDS 41
 extern const struct config_field config_fields[CONFIG_FIELDS];
 
 /* Returns the key's index, or CONFIG_FIELDS if it is unknown. */
