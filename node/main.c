@@ -112,7 +112,8 @@ static const struct argp_option options[] = {
     {.name = "restore",
      .key = OPTION_RESTORE,
      .arg = "FILE",
-     .doc = "Create a new cluster from a backup (cairnctl backup), in an empty data directory"},
+     .doc = "Create a new cluster from a backup (cairnctl backup), in an empty data directory. A "
+            "FILE of - is standard input"},
     {.name = NULL},
 };
 

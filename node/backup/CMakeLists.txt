@@ -1,5 +1,6 @@
 cairn_sources(cairn_node
     backup_file.c
+    backup_input.c
     backup_log.c
     backup_read.c
     restore.c)

@@ -11,6 +11,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/values/record.h"
+#include "node/backup/backup_input.h"
 #include "proto/frame_lz4.h"
 
 #define FILE_VERSION 1
@@ -22,6 +23,10 @@
 
 enum status backup_writer_bytes(struct backup_writer *writer, const void *data, size_t bytes)
 {
+    if (writer->sink != NULL) {
+        writer->bytes += bytes;
+        return writer->sink(writer->context, data, bytes);
+    }
     const uint8_t *at = data;
     while (bytes > 0) {
         const ssize_t put = write(writer->fd, at, bytes);
@@ -46,11 +51,10 @@ static enum status put_checked(struct backup_writer *writer, struct writer *byte
     return backup_writer_bytes(writer, bytes->data, bytes->used);
 }
 
-enum status backup_writer_init(struct backup_writer *writer, int fd, const struct backup_head *head)
+static enum status put_head(struct backup_writer *writer, const struct backup_head *head)
 {
     uint8_t data[BACKUP_HEAD_BYTES];
     struct writer bytes;
-    *writer = (struct backup_writer){.fd = fd};
     writer_init(&bytes, data, sizeof data);
     put_bytes(&bytes, MAGIC, MAGIC_BYTES);
     put_u32(&bytes, FILE_VERSION);
@@ -62,6 +66,19 @@ enum status backup_writer_init(struct backup_writer *writer, int fd, const struc
     put_u64(&bytes, head->made_us);
     put_u64(&bytes, 0);
     return put_checked(writer, &bytes);
+}
+
+enum status backup_writer_init(struct backup_writer *writer, int fd, const struct backup_head *head)
+{
+    *writer = (struct backup_writer){.fd = fd};
+    return put_head(writer, head);
+}
+
+enum status backup_writer_init_sink(struct backup_writer *writer, backup_sink_fn *sink,
+                                    void *context, const struct backup_head *head)
+{
+    *writer = (struct backup_writer){.fd = -1, .sink = sink, .context = context};
+    return put_head(writer, head);
 }
 
 enum status backup_writer_part(struct backup_writer *writer, const struct backup_part *part)
@@ -89,25 +106,37 @@ static enum status fault(struct backup_reader *reader, enum status status, const
 
 static enum status truncated(struct backup_reader *reader)
 {
-    return fault(reader, STATUS_CORRUPT, "the file is truncated, or the backup never finished");
+    return fault(reader, STATUS_CORRUPT,
+                 reader->is_stream
+                     ? "the stream is truncated: its sender failed, or the backup never finished"
+                     : "the file is truncated, or the backup never finished");
+}
+
+/* Reads `bytes` bytes at `at`, or fewer at the end. Returns -1 with errno set on failure. */
+static ssize_t read_up_to(const struct backup_reader *reader, uint8_t *data, size_t bytes)
+{
+    if (reader->is_stream)
+        return backup_input_read(reader->fd, data, bytes);
+    size_t done = 0;
+    while (done < bytes) {
+        const ssize_t got =
+            pread(reader->fd, data + done, bytes - done, (off_t)(reader->at + done));
+        if (got == 0)
+            break;
+        if (got > 0)
+            done += (size_t)got;
+        else if (errno != EINTR)
+            return -1;
+    }
+    return (ssize_t)done;
 }
 
 static enum status read_all(struct backup_reader *reader, uint8_t *data, size_t bytes)
 {
-    uint64_t at = reader->at;
-    while (bytes > 0) {
-        const ssize_t got = pread(reader->fd, data, bytes, (off_t)at);
-        if (got < 0 && errno == EINTR)
-            continue;
-        if (got < 0)
-            return fault(reader, STATUS_IO, strerror(errno));
-        if (got == 0)
-            return truncated(reader);
-        data += got;
-        at += (uint64_t)got;
-        bytes -= (size_t)got;
-    }
-    return STATUS_OK;
+    const ssize_t got = read_up_to(reader, data, bytes);
+    if (got < 0)
+        return fault(reader, STATUS_IO, strerror(errno));
+    return (size_t)got < bytes ? truncated(reader) : STATUS_OK;
 }
 
 /* Verifies the checksum at the end of `data`. */
@@ -154,16 +183,26 @@ enum status backup_reader_init(struct backup_reader *reader, int fd)
     *reader = (struct backup_reader){.fd = fd, .next = BACKUP_HEAD_BYTES};
     if (fstat(fd, &about) != 0)
         return fault(reader, STATUS_IO, strerror(errno));
-    if (!S_ISREG(about.st_mode))
-        return fault(reader, STATUS_INVALID, "it is not a regular file");
-    reader->size = (uint64_t)about.st_size;
-    const size_t there = reader->size < sizeof data ? (size_t)reader->size : sizeof data;
-    const enum status status = read_all(reader, data, there);
-    if (status != STATUS_OK)
-        return status;
-    if (there < MAGIC_BYTES || memcmp(data, MAGIC, MAGIC_BYTES) != 0)
+    if (S_ISDIR(about.st_mode))
+        return fault(reader, STATUS_INVALID, "it is a directory");
+    if (isatty(fd) == 1)
+        return fault(reader, STATUS_INVALID, "it is a terminal: use a file or a pipe");
+    reader->is_stream = !S_ISREG(about.st_mode);
+    reader->size = reader->is_stream ? UINT64_MAX : (uint64_t)about.st_size;
+    const ssize_t got = read_up_to(reader, data, sizeof data);
+    if (got < 0)
+        return fault(reader, STATUS_IO, strerror(errno));
+    if (got == 0)
+        return fault(reader, STATUS_INVALID, "it is not a Cairn backup: it is empty");
+    if (got < MAGIC_BYTES || memcmp(data, MAGIC, MAGIC_BYTES) != 0)
         return fault(reader, STATUS_INVALID, "it is not a Cairn backup");
-    return there < sizeof data ? truncated(reader) : take_head(reader, data);
+    return got < BACKUP_HEAD_BYTES ? truncated(reader) : take_head(reader, data);
+}
+
+static bool is_at_end(const struct backup_reader *reader)
+{
+    uint8_t byte;
+    return read_up_to(reader, &byte, 1) == 0;
 }
 
 static bool part_is_valid(const struct backup_reader *reader, const struct backup_part *part)
@@ -177,7 +216,7 @@ static bool part_is_valid(const struct backup_reader *reader, const struct backu
     case BACKUP_GROUP:
         return part->bytes == 0;
     case BACKUP_END:
-        return part->bytes == 0 && reader->next == reader->size;
+        return part->bytes == 0 && is_at_end(reader);
     }
     return false;
 }
@@ -210,8 +249,10 @@ enum status backup_reader_next(struct backup_reader *reader, struct backup_part 
     return STATUS_OK;
 }
 
-enum status backup_reader_snapshot(struct backup_reader *reader, const struct backup_part *part,
-                                   snapshot_chunk_fn *fn, void *context)
+/* Reads the snapshot that begins at offset `begins` of `fd`. */
+static enum status read_snapshot(struct backup_reader *reader, int fd, uint64_t begins,
+                                 const struct backup_part *part, snapshot_chunk_fn *fn,
+                                 void *context)
 {
     const struct snapshot_id id = {
         .cluster = reader->head.cluster,
@@ -221,8 +262,7 @@ enum status backup_reader_snapshot(struct backup_reader *reader, const struct ba
         .term = part->term,
     };
     struct snapshot_file_reader file;
-    enum status status =
-        snapshot_file_reader_init_in(&file, reader->fd, reader->at, part->bytes, &id);
+    enum status status = snapshot_file_reader_init_in(&file, fd, begins, part->bytes, &id);
     enum status verdict = STATUS_OK;
     while (status == STATUS_OK && verdict == STATUS_OK && file.chunk < file.sum.chunks) {
         const uint8_t *data = NULL;
@@ -237,6 +277,22 @@ enum status backup_reader_snapshot(struct backup_reader *reader, const struct ba
     }
     snapshot_file_reader_fini(&file);
     return status != STATUS_OK ? status : verdict;
+}
+
+/* A snapshot's trailer is read before its chunks, which a stream does not allow. */
+enum status backup_reader_snapshot(struct backup_reader *reader, const struct backup_part *part,
+                                   snapshot_chunk_fn *fn, void *context)
+{
+    if (!reader->is_stream)
+        return read_snapshot(reader, reader->fd, reader->at, part, fn, context);
+    uint64_t bytes = 0;
+    const int copy = backup_input_spool(reader->fd, part->bytes, &bytes);
+    if (copy < 0)
+        return fault(reader, STATUS_IO, strerror(errno));
+    const enum status status =
+        bytes < part->bytes ? truncated(reader) : read_snapshot(reader, copy, 0, part, fn, context);
+    (void)close(copy);
+    return status;
 }
 
 enum status backup_reader_log(struct backup_reader *reader, const struct backup_part *part,

@@ -24,6 +24,7 @@
 #ifndef CAIRN_NODE_BACKUP_BACKUP_FILE_H
 #define CAIRN_NODE_BACKUP_BACKUP_FILE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -59,14 +60,21 @@ struct backup_part {
 
 /* --- Writing. STATUS_FULL: out of disk space; STATUS_IO: see errno. --------------------------- */
 
+/* Takes all the bytes, or fails like the writer. */
+typedef enum status backup_sink_fn(void *context, const void *data, size_t bytes);
+
 struct backup_writer {
     int fd;
+    backup_sink_fn *sink; /* if set, it replaces `fd` */
+    void *context;
     uint64_t check; /* the previous checksum */
     uint64_t bytes; /* written so far */
 };
 
 MUST_USE enum status backup_writer_init(struct backup_writer *writer, int fd,
                                         const struct backup_head *head);
+MUST_USE enum status backup_writer_init_sink(struct backup_writer *writer, backup_sink_fn *sink,
+                                             void *context, const struct backup_head *head);
 /* Writes a part's header. The payload follows, in any number of backup_writer_bytes() calls. */
 MUST_USE enum status backup_writer_part(struct backup_writer *writer,
                                         const struct backup_part *part);
@@ -75,11 +83,14 @@ MUST_USE enum status backup_writer_bytes(struct backup_writer *writer, const voi
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
+/* A regular file is read from its start, in any order. Anything else is a stream: the caller must
+ * read each payload before the next header, and a snapshot is held in memory while it is read. */
 struct backup_reader {
     int fd;
+    bool is_stream;
     struct backup_head head;
     uint64_t check;
-    uint64_t size, at; /* file size; offset of the part's payload */
+    uint64_t size, at; /* file size, UINT64_MAX for a stream; offset of the part's payload */
     uint64_t next;     /* offset of the next part */
     const char *fault; /* after a failure: the problem at `at` */
 };

@@ -1,7 +1,6 @@
 #include "node/backup/restore.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -10,6 +9,7 @@
 #include <unistd.h>
 
 #include "cluster/base/check.h"
+#include "node/backup/backup_input.h"
 #include "node/backup/backup_read.h"
 #include "node/base/clock.h"
 #include "node/base/directory.h"
@@ -162,7 +162,7 @@ static int restore(struct backup_restore *restoring)
     const int code = open_directory(restoring);
     if (code != 0)
         return code;
-    restoring->fd = open(restoring->file, O_RDONLY | O_CLOEXEC);
+    restoring->fd = backup_input_open(restoring->file);
     if (restoring->fd < 0)
         return fail(restoring, errno == ENOENT ? STATUS_NOT_FOUND : STATUS_IO,
                     "cannot open the backup", strerror(errno));

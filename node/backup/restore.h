@@ -9,7 +9,8 @@
 
 #include "node/config/config.h"
 
-/* Returns the process's exit code. The report goes to standard output, errors to the log. */
+/* `file` may be a pipe, or `-` for standard input. Returns the process's exit code. The report goes
+ * to standard output, errors to the log. */
 int restore_run(const struct config *config, const char *file);
 
 #endif

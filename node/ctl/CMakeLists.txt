@@ -2,6 +2,9 @@ cairn_library(cairn_ctl SYSTEM
     LINKS cairn_import PkgConfig::QRENCODE
     SOURCES
         backup_command.c
+        backup_download.c
+        backup_rotation.c
+        backup_stream.c
         client.c
         cluster_commands.c
         code_sheet.c

@@ -44,6 +44,9 @@ const struct argp_option ctl_options[] = {
     LONG(NOW, "now", NULL,
          "Do not wait until erased players and deleted hunts are purged; the backup may contain "
          "them"),
+    LONG(KEEP, "keep", "N",
+         "FILE is a directory: write a timestamped backup there, verify it, and then delete all "
+         "but the newest N of this cluster"),
     LONG(WITHOUT, "without", "NODE[,NODE]",
          "Exclude these dead nodes. They can rejoin only as new members"),
     LONG(COUNT, "count", "N", "Stop after N updates (default: run until Ctrl-C)"),
@@ -69,7 +72,8 @@ const struct ctl_command_info ctl_commands[] = {
      .summary = "Cancel a drain, and rebalance onto the node"},
     {"remove", "NODE", ctl_remove, 1, 1, .summary = "Remove a dead node permanently"},
     {"backup", "FILE", ctl_backup, 1, 1, "Back up the running cluster to a new file",
-     .options = TAKES(RATE) | TAKES(VERIFY) | TAKES(NOW)},
+     .options = TAKES(RATE) | TAKES(VERIFY) | TAKES(NOW) | TAKES(KEEP),
+     .details = "A FILE of - is standard output, or standard input with --verify."},
     {"settings", "", ctl_settings, 0, 0, .summary = "Show the cluster's settings"},
     {"settings set", "KEY VALUE", ctl_set_setting, 2, 2, "Change a setting of the running cluster",
      .details = "KEY is players_max, which can only be raised, round_trip_ms or preferred_zone. "

@@ -38,6 +38,7 @@ enum ctl_option {
     CTL_RATE,
     CTL_VERIFY,
     CTL_NOW,
+    CTL_KEEP,
     CTL_WITHOUT,
     CTL_COUNT,
     CTL_OPTIONS,

@@ -21,6 +21,7 @@ struct ctl_arguments {
     bool follow;         /* events */
     uint32_t count;      /* watch; 0 runs until interrupted */
     uint32_t rate;       /* backup: megabytes a second; 0 for the default */
+    uint32_t keep;       /* backup: files to keep in a directory; 0: no rotation */
     bool verify, now;    /* backup */
     const char *key;     /* verify: the organiser's public key */
 

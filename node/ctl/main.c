@@ -137,6 +137,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_POINTS] = {&arguments->points, 0, POINTS_MAX},
         [CTL_LIMIT] = {&arguments->limit, 1, LIMIT_MAX},
         [CTL_RATE] = {&arguments->rate, 1, RATE_MAX},
+        [CTL_KEEP] = {&arguments->keep, 1, COUNT_MAX},
         [CTL_COUNT] = {&arguments->count, 1, COUNT_MAX},
     };
     options->given |= CTL_BIT(option);

@@ -1,7 +1,6 @@
 #include "node/replay/joined.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +8,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/raft/group.h"
+#include "node/backup/backup_input.h"
 #include "node/base/log.h"
 #include "node/replay/joined_parts.h"
 #include "node/turn/identity.h"
@@ -321,7 +321,7 @@ static void hand_out(struct joined *joined)
 static enum status open_all(struct joined *joined, const char *const *directories, uint32_t count,
                             struct joined_error *error)
 {
-    joined->file.fd = open(joined->backup, O_RDONLY | O_CLOEXEC);
+    joined->file.fd = backup_input_open_seekable(joined->backup);
     if (joined->file.fd < 0)
         return refuse(joined, errno == ENOENT ? STATUS_INVALID : STATUS_IO, strerror(errno), error);
     enum status status = list_parts(joined, error);

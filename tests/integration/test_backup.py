@@ -10,6 +10,7 @@ import glob
 import json
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -137,6 +138,68 @@ def backups_of_earlier_releases_are_restored():
             restore(file, json.load(answers))
 
 
+# --- Pipes and rotation --------------------------------------------------------------------------
+
+def shell(folder, script, **variables):
+    done = subprocess.run(["bash", "-o", "pipefail", "-c", script], cwd=folder, capture_output=True, check=False,
+                          env={**os.environ, "PATH": os.path.abspath(BIN) + ":" + os.environ["PATH"], **variables},
+                          timeout=120)
+    return done.returncode, (done.stdout + done.stderr).decode()
+
+
+def a_backup_is_made_and_restored_through_pipes():
+    with tempfile.TemporaryDirectory(prefix="cairn-backup-") as folder:
+        with Node(os.path.join(BIN, "cairnd"), folder, epoch_ms=EPOCH_MS) as node:
+            play_all(node)
+            correct(node)
+            wait_for_boards(node)
+            answers = everything(node)
+            code, output = shell(folder, "cairnctl backup - | tee copy | cairnctl backup --verify -",
+                                 CAIRN_NODE="127.0.0.1:%d" % node.port)
+            assert code == 0 and "standard input is intact" in output and last_backup(node) > 0, output
+            backups_are_rotated(node, folder + "/new/backups")
+        restoring = "cairnd --config n1.yaml --set node.data=restored --restore -"
+        for script, expected_code, expected in (
+                ("cat copy | cairnctl backup --verify /dev/stdin", 0, "is intact"),
+                ("cairnctl backup --verify <(cat copy)", 0, "is intact"),
+                ("cairnctl backup --verify - < copy", 0, "is intact"),
+                ("cat copy | cairn-replay -", 0, ""),
+                ("true | cairnctl backup --verify -", 1, "it is empty"),
+                ("head -c -1 copy | cairnctl backup --verify -", 1, "the stream is truncated"),
+                ("head -c -56 copy | " + restoring, 74, "the stream is truncated"),
+                ("cat copy | " + restoring, 0, "restored as cluster")):
+            code, output = shell(folder, script)
+            assert code == expected_code and expected in output, (script, code, output)
+        with Node(os.path.join(BIN, "cairnd"), folder, data="restored") as node:
+            compare(node, answers, "restored,", restored=True)
+
+
+def backups_are_rotated(node, folder):
+    def rotate(keep):
+        code, output, errors = run("cairnctl", "-j", "-n", "127.0.0.1:%d" % node.port, "backup", "--keep", keep, folder)
+        assert code == 0, errors
+        return json.loads(output)
+
+    def named(year, suffix=""):
+        return "%s/cairn-%d0101T000000Z.cairn%s" % (folder, year, suffix)
+
+    first = rotate("1")["file"]
+    assert re.fullmatch(re.escape(folder) + r"/cairn-\d{8}T\d{6}Z\.cairn", first), first
+    abandoned, in_progress = named(2001, ".partial-000000001"), named(2002, ".partial-000000002")
+    others = [folder + "/before-upgrade.cairn", named(2003, ".keep"), named(2999), in_progress]
+    for path in (named(2010), named(2011), named(2012), abandoned, *others):
+        shutil.copy(first, path)
+    os.utime(abandoned, (0, 0))
+    shutil.copy(glob.glob(os.path.join(STORED, "*", "backup.cairn"))[0], named(2004))  # of another cluster
+    shutil.copy(__file__, named(2005))
+    os.symlink(first, named(2006))
+    os.mkdir(named(2007))
+    others += [named(year) for year in range(2004, 2008)]
+    second = rotate("3")
+    assert [folder + "/" + name for name in second["deleted"]] == [named(2011), named(2010), abandoned], second
+    assert set(glob.glob(folder + "/*")) == {second["file"], first, named(2012), *others}
+
+
 # --- A cluster that people play on ---------------------------------------------------------------
 
 RUSH = b"""
@@ -260,7 +323,7 @@ def a_cluster_is_backed_up_while_people_play():
 def main():
     stories = sys.argv[1:]
     for story in (a_cluster_of_one_is_restored, backups_of_earlier_releases_are_restored,
-                  a_cluster_is_backed_up_while_people_play):
+                  a_backup_is_made_and_restored_through_pipes, a_cluster_is_backed_up_while_people_play):
         if not stories or story.__name__ in stories:
             began = time.monotonic()
             story()

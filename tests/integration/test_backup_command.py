@@ -8,6 +8,7 @@ import contextlib
 import http.server
 import json
 import os
+import pty
 import re
 import resource
 import signal
@@ -27,9 +28,9 @@ NO_LEADER = (503, {"code": "no_leader", "detail": "the node that knows does not 
 BUSY = (503, {"code": "overloaded", "detail": "the node is busy"})
 
 
-def group(name, log_index, leads=False):
+def group(name, log_index, leads=False, size=SNAPSHOT_BYTES):
     return {"group": name, "leads": leads, "log_index": str(log_index),
-            "snapshot": {"log_index": str(log_index), "term": "1", "bytes": SNAPSHOT_BYTES}}
+            "snapshot": {"log_index": str(log_index), "term": "1", "bytes": size}}
 
 
 class Cluster:
@@ -42,12 +43,14 @@ class Cluster:
         self.copying, self.goes_on = threading.Event(), threading.Event()
         self.goes_on.set()
         self.busy = 0  # so many answers say no more than that
+        self.chunk = None  # if set, the response to every request for a chunk
         self.asked = []
         self.noted, self.note = [], (200, {"last_backup_ms": 1})  # what it is told of whole ones, and answers
         cluster = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
             protocol_version = "HTTP/1.1"
+            disable_nagle_algorithm = True
 
             def do_GET(self):
                 status, answer = cluster.answer(self.path)
@@ -91,7 +94,7 @@ class Cluster:
             self.busy -= 1
             return BUSY
         if path != "/v1/backup":
-            return 200, bytes(min(PIECE_BYTES, SNAPSHOT_BYTES - int(query["at"])))
+            return 200, self.chunk or bytes(min(PIECE_BYTES, SNAPSHOT_BYTES - int(query["at"])))
         return 200, {
             "node": query["node"], "id": "%016x" % int(query["node"][1:]), "cluster_id": "%016x" % 7,
             "level": 3, "ranges": 1, "epoch_ms": 1000, "epoch": str(EPOCH), "stays_ms": self.stays_ms,
@@ -107,10 +110,10 @@ class Cluster:
         self.thread.join()
         self.server.server_close()
 
-    def back_up(self, file, **settings):
+    def back_up(self, *arguments, **settings):
         return subprocess.Popen(
             [os.path.join(BIN, "cairnctl"), "--node", "127.0.0.1:%d" % self.server.server_port,
-             "backup", file], stdout=subprocess.PIPE, stderr=subprocess.PIPE, **settings)
+             "backup", *arguments], **{"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, **settings})
 
     def givers(self, name):
         """Who was asked for pieces of the group, in order."""
@@ -204,12 +207,128 @@ def one_that_has_no_room_leaves_no_file(file):
         assert not os.path.exists(file)
 
 
+# --- Streams --------------------------------------------------------------------------------------
+
+SMALL = {"n1": [group("system", 5), group("0", 8)]}
+END_PART = (4).to_bytes(4, "little") + bytes(44)
+MEGABYTE = bytes(range(256)) * 4096
+
+
+def is_complete(data):
+    return data.startswith(b"CairnBak") and data[-56:-8] == END_PART
+
+
+def wait_until(condition):
+    deadline = time.monotonic() + 60
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.01)
+
+
+def standard_output_carries_only_the_backup(file):
+    folder = os.path.dirname(file)
+    for name in ("-", "/dev/stdout"):
+        with Cluster(SMALL) as cluster, open(file, "w+b") as redirected:
+            data, messages = cluster.back_up("--json", name, cwd=folder).communicate(timeout=60)
+            assert is_complete(data) and json.loads(messages)["bytes"] == len(data), messages
+            assert cluster.back_up(name, stdout=redirected, cwd=folder).wait(60) == 0
+            assert is_complete(os.pread(redirected.fileno(), 4096, 0))
+            assert len(cluster.noted) == 2 and os.listdir(folder) == [os.path.basename(file)]
+
+
+def a_fifo_receives_the_backup(file):
+    os.mkfifo(file)
+    with Cluster(SMALL) as cluster:
+        process = cluster.back_up(file)
+        with open(file, "rb") as fifo:
+            assert is_complete(fifo.read())
+        assert finish(process)[0] == 0 and cluster.noted
+
+
+def an_unusable_standard_output_is_refused(_):
+    controller, terminal = pty.openpty()
+    with Cluster(SMALL) as cluster, open("/dev/full", "wb") as full:
+        for settings, expected in (({"stdout": terminal}, "it is a terminal"),
+                                   ({"stderr": subprocess.STDOUT}, "redirect standard error"),
+                                   ({"preexec_fn": lambda: os.close(1)}, "it is closed"),
+                                   ({"stdout": full}, "no space left")):
+            process = cluster.back_up("-", **settings)
+            messages = b"".join(filter(None, process.communicate(timeout=60))).decode()
+            assert process.returncode == 1 and expected in messages, messages
+        assert not cluster.noted
+    os.close(controller)
+    os.close(terminal)
+
+
+def a_stream_does_not_start_again(_):
+    with Cluster({"n1": [group("system", 5, leads=True), group("0", 8, leads=True)],
+                  "n2": [group("system", 5), group("0", 8)]}) as cluster:
+        cluster.dead_when_copied.add("n2")
+        process = cluster.back_up("-")
+        data, messages = process.communicate(timeout=60)
+        assert process.returncode == 1 and b"repeat the command" in messages, messages
+        assert data.count(b"CairnBak") == 1 and not is_complete(data) and not cluster.noted
+
+
+def a_reader_that_leaves_fails_the_backup(_):
+    """The small backup is in the pipe's buffer as a whole by then; the large one is not."""
+    for size, chunk in ((SNAPSHOT_BYTES, None), (len(MEGABYTE), MEGABYTE)):
+        with Cluster({"n1": [group("system", 5, size=size), group("0", 8, size=size)]}) as cluster:
+            cluster.chunk = chunk
+            process = cluster.back_up("-", bufsize=0)
+            for _ in range(64 + 2 * (56 + SNAPSHOT_BYTES + 56) + 1):  # into the small one's END part
+                assert process.stdout.read(1)
+            process.stdout.close()
+            messages = process.stderr.read()
+            assert process.wait(60) == 1 and b"the reader closed it" in messages, messages
+            assert not cluster.noted
+
+
+def a_slow_reader_keeps_the_pins_and_little_memory(_):
+    size = 64 * len(MEGABYTE)
+    with Cluster({"n1": [group("system", 5, size=size), group("0", 8, size=size)]}, stays_ms=400) as cluster:
+        cluster.chunk = MEGABYTE
+        process = cluster.back_up("--rate", "10000", "-", bufsize=0)
+        assert cluster.copying.wait(60)
+        asked = len(cluster.asked)
+        wait_until(lambda: cluster.asked[asked:].count("/v1/backup?node=n1") >= 3)
+        assert len(cluster.givers("system")) == 1 and not cluster.noted
+        data = bytearray()
+        peaks = []
+        for until in (size // 8, 2 * size):
+            while len(data) < until:
+                data += process.stdout.read(until - len(data))
+            with open("/proc/%d/status" % process.pid, encoding="ascii") as status:
+                peaks.append(int(re.search(r"VmHWM:\s*(\d+)", status.read())[1]) * 1024)
+        data += process.stdout.read()
+        assert process.wait(60) == 0 and cluster.noted
+        assert is_complete(data) and data[120:120 + size] == MEGABYTE * 64
+        assert peaks[1] - peaks[0] < size // 4 or "asan" in BIN, peaks
+
+
+def an_unverified_backup_displaces_none(file):
+    """The snapshots that these nodes serve are not valid."""
+    folder = os.path.dirname(file)
+    with Cluster(SMALL) as cluster:
+        assert finish(cluster.back_up(folder + "/cairn-20200101T000000Z.cairn"))[0] == 0
+        code, messages = finish(cluster.back_up("--keep", "1", folder))
+        assert code == 1 and "failed verification" in messages, messages
+        assert os.listdir(folder) == ["cairn-20200101T000000Z.cairn"] and len(cluster.noted) == 1
+        for arguments in (("0", folder), ("1", "-"), ("1", "--verify", folder)):
+            assert finish(cluster.back_up("--keep", *arguments))[0] == 2, arguments
+        assert "use --keep N" in finish(cluster.back_up(folder))[1]
+
+
 def main():
     stories = sys.argv[1:]
     for story in (what_is_copied_stays_until_the_end, the_system_group_comes_from_who_knows_most,
                   a_range_comes_from_who_has_most_of_its_log, another_node_has_what_a_dead_one_had,
                   a_busy_node_is_asked_again, the_cluster_hears_of_a_whole_one,
-                  one_that_is_interrupted_leaves_no_file, one_that_has_no_room_leaves_no_file):
+                  one_that_is_interrupted_leaves_no_file, one_that_has_no_room_leaves_no_file,
+                  standard_output_carries_only_the_backup, a_fifo_receives_the_backup,
+                  an_unusable_standard_output_is_refused, a_stream_does_not_start_again,
+                  a_reader_that_leaves_fails_the_backup, a_slow_reader_keeps_the_pins_and_little_memory,
+                  an_unverified_backup_displaces_none):
         if not stories or story.__name__ in stories:
             began = time.monotonic()
             with tempfile.TemporaryDirectory(prefix="cairn-backup-") as folder:

@@ -178,6 +178,37 @@ static void every_truncation_is_detected(void **state)
     assert_int_equal(0, close(fd));
 }
 
+/* Reads the first `bytes` bytes of the file through a pipe. */
+static enum status read_piped(int fd, uint64_t bytes, struct backup_reader *reader, uint32_t *seen)
+{
+    int ends[2];
+    uint8_t data[1024] = {0};
+    assert_in_range(pread(fd, data, sizeof data, 0), 1, sizeof data - 1);
+    assert_int_equal(0, pipe(ends));
+    assert_int_equal(bytes, write(ends[1], data, (size_t)bytes));
+    assert_int_equal(0, close(ends[1]));
+    const enum status status = read_all(ends[0], reader, seen);
+    assert_int_equal(0, close(ends[0]));
+    return status;
+}
+
+static void a_pipe_is_accepted_only_at_its_exact_length(void **state)
+{
+    (void)state;
+    struct backup_reader reader;
+    uint64_t bytes;
+    uint32_t seen;
+    const int fd = write_all(&bytes);
+    assert_int_equal(STATUS_OK, read_piped(fd, bytes, &reader, &seen));
+    assert_int_equal(1 + ENTRIES, seen);
+    assert_int_equal(STATUS_CORRUPT, read_piped(fd, bytes + 1, &reader, &seen));
+    while (bytes-- > 8) {
+        assert_int_equal(STATUS_CORRUPT, read_piped(fd, bytes, &reader, &seen));
+        assert_non_null(strstr(reader.fault, "the stream is truncated"));
+    }
+    assert_int_equal(0, close(fd));
+}
+
 static enum status count_one(void *context, const struct log_entry *entry)
 {
     uint32_t *count = context;
@@ -211,6 +242,7 @@ int main(void)
         cmocka_unit_test(what_is_written_is_read),
         cmocka_unit_test(every_changed_byte_is_detected),
         cmocka_unit_test(every_truncation_is_detected),
+        cmocka_unit_test(a_pipe_is_accepted_only_at_its_exact_length),
         cmocka_unit_test(the_largest_entry_fits_and_two_do_not),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
