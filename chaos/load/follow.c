@@ -214,9 +214,9 @@ static void call(struct follow_client *follower)
     const struct sockaddr_storage *to = &url->addresses[0].name;
     const int bytes =
         snprintf(follower->request, sizeof follower->request,
-                 "GET /v1/hunts/%s/events%s HTTP/1.1\r\nHost: %s\r\nAccept: text/event-stream\r\n"
+                 "GET %s/v1/hunts/%s/events%s HTTP/1.1\r\nHost: %s\r\nAccept: text/event-stream\r\n"
                  "%s%s%s%s%s%s\r\n",
-                 options->hunt, follower->id[0] != '\0' ? "" : "?cursor=latest&limit=1",
+                 url->path, options->hunt, follower->id[0] != '\0' ? "" : "?cursor=latest&limit=1",
                  url->authority, options->token != NULL ? "Authorization: Bearer " : "",
                  options->token != NULL ? options->token : "", options->token != NULL ? "\r\n" : "",
                  follower->id[0] != '\0' ? "Last-Event-ID: " : "", follower->id,

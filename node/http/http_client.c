@@ -112,24 +112,44 @@ static bool look_up(struct http_url *url, const struct address *address)
     return url->addresses_count > 0;
 }
 
+/* Accepts the characters of an encoded path (RFC 3986, 3.3), and so no query or fragment. */
+static bool is_path(const char *path)
+{
+    return path[strspn(path, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+                             "/-._~%!$&'()*+,;=:@")] == '\0';
+}
+
+static bool parse_with_port(struct address *ret_address, const char *host, unsigned port)
+{
+    char text[HTTP_URL_BYTES + sizeof ":65535"];
+    (void)snprintf(text, sizeof text, "%s:%u", host, port);
+    return address_parse(ret_address, text) == STATUS_OK;
+}
+
 enum status http_url_parse(struct http_url *ret_url, const char *text)
 {
     const bool secure = strncasecmp(text, "https://", 8) == 0;
     const char *scheme = secure ? "https://" : "http://";
     const size_t scheme_bytes = strlen(scheme);
-    if (strncasecmp(text, scheme, scheme_bytes) == 0)
+    const bool has_scheme = strncasecmp(text, scheme, scheme_bytes) == 0;
+    if (has_scheme)
         text += scheme_bytes;
     size_t length = strlen(text);
-    if (length > 0 && text[length - 1] == '/')
+    while (length > 0 && text[length - 1] == '/')
         length--;
     if (scheme_bytes + length >= HTTP_URL_BYTES)
         return STATUS_INVALID;
     *ret_url = (struct http_url){.secure = secure};
     memcpy(ret_url->text, scheme, scheme_bytes);
     memcpy(ret_url->text + scheme_bytes, text, length);
-    ret_url->authority = ret_url->text + scheme_bytes;
+    const size_t authority_bytes = strcspn(text, "/");
+    memcpy(ret_url->authority, text, authority_bytes);
+    ret_url->path = ret_url->text + scheme_bytes + authority_bytes;
     struct address address;
-    if (address_parse(&address, ret_url->authority) != STATUS_OK)
+    const bool valid =
+        address_parse(&address, ret_url->authority) == STATUS_OK ||
+        (has_scheme && parse_with_port(&address, ret_url->authority, secure ? 443 : 80));
+    if (!valid || !is_path(ret_url->path))
         return STATUS_INVALID;
     (void)snprintf(ret_url->host, sizeof ret_url->host, "%s", address.host);
     return look_up(ret_url, &address) ? STATUS_OK : STATUS_NOT_FOUND;
@@ -202,6 +222,7 @@ static bool write_request(struct http_client *client, const struct http_call *ca
     output->used = 0;
     client->output_sent = 0;
     bool ok = append_text(output, call->method) && append_text(output, " ") &&
+              append_text(output, client->settings.url->path) &&
               append_text(output, call->target) && append_text(output, " HTTP/1.1\r\nHost: ") &&
               append_text(output, client->settings.url->authority);
     if (call->token != NULL)

@@ -202,7 +202,7 @@ static void an_answer_has_its_parts(void **state)
 static void a_request_has_its_parts(void **state)
 {
     struct world *world = *state;
-    char expected[400];
+    char expected[2 * HTTP_URL_BYTES];
     struct http_response response;
     world->script.reply = OK_HELLO;
 
@@ -467,9 +467,12 @@ static void urls_are_read(void **state)
                                        "HTTP://127.0.0.1:7801/"};
     static const char *const bad[] = {"",
                                       "http://",
-                                      "https://127.0.0.1",
-                                      "http://127.0.0.1",
-                                      "http://127.0.0.1:7801/v1",
+                                      "http:///cairn",
+                                      "127.0.0.1",
+                                      "http://127.0.0.1:",
+                                      "http://127.0.0.1:7801/cairn?a=b",
+                                      "http://127.0.0.1:7801/cairn#a",
+                                      "http://127.0.0.1:7801/a b",
                                       "http://127.0.0.1:70000"};
     struct http_url url;
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
@@ -490,6 +493,35 @@ static void urls_are_read(void **state)
     assert_true(url.secure);
 }
 
+static void a_url_without_a_port_has_that_of_its_scheme(void **state)
+{
+    (void)state;
+    struct http_url url;
+    const struct sockaddr_in *address = (const struct sockaddr_in *)&url.addresses[0].name;
+    assert_int_equal(http_url_parse(&url, "http://127.0.0.1"), STATUS_OK);
+    assert_int_equal(ntohs(address->sin_port), 80);
+    assert_int_equal(http_url_parse(&url, "https://127.0.0.1/cairn"), STATUS_OK);
+    assert_int_equal(ntohs(address->sin_port), 443);
+    assert_string_equal(url.authority, "127.0.0.1");
+    assert_int_equal(http_url_parse(&url, "https://[::1]/cairn"), STATUS_OK);
+    assert_string_equal(url.host, "::1");
+}
+
+static void the_path_of_the_url_precedes_each_target(void **state)
+{
+    struct world *world = *state;
+    char text[2 * HTTP_URL_BYTES], expected[2 * HTTP_URL_BYTES];
+    struct http_response response;
+    (void)snprintf(text, sizeof text, "%s/games/cairn/", world->url.text);
+    (void)snprintf(expected, sizeof expected,
+                   "GET /games/cairn/readyz HTTP/1.1\r\nHost: %s\r\n\r\n", world->url.authority);
+    assert_int_equal(http_url_parse(&world->url, text), STATUS_OK);
+    world->script.reply = OK_HELLO;
+    http_client_wait(world->client, &(struct http_call){.method = "GET", .target = "/readyz"},
+                     &response);
+    assert_string_equal(world->received, expected);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -497,6 +529,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(an_answer_has_its_parts),
         TEST(a_request_has_its_parts),
+        TEST(the_path_of_the_url_precedes_each_target),
+        cmocka_unit_test(a_url_without_a_port_has_that_of_its_scheme),
         TEST(a_connection_is_used_again),
         TEST(each_answer_is_what_its_own_head_says),
         TEST(an_answer_without_a_body_leaves_the_connection_open),
