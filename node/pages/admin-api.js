@@ -1,11 +1,12 @@
 // How the organiser's pages ask the cluster: with his token, which this browser forgets when the tab
 // is closed.
+import { storageName } from "./base.js";
 import { Problem, send as ask } from "./cluster.js";
 
 /** @typedef {Error & { status?: number, code?: string, told?: Record<string, any> }} Refusal */
 
-const TOKEN = "cairn-admin-token";
-const NAME = "cairn-admin-name";
+const TOKEN = storageName("cairn-admin-token");
+const NAME = storageName("cairn-admin-name");
 
 export const token = () => sessionStorage.getItem(TOKEN) ?? "";
 /** Who signs corrections. */

@@ -3,6 +3,7 @@
  * this tab only, and no longer than until the organiser signs out.
  */
 import { useLayoutEffect, useState } from "./vendor/preact.js";
+import { storageName } from "./base.js";
 
 /**
  * @typedef {object} Draft
@@ -12,7 +13,7 @@ import { useLayoutEffect, useState } from "./vendor/preact.js";
  * @typedef {Draft & { clean: string }} Editing `clean` is the text without the edits.
  */
 
-const PREFIX = "cairn-admin-draft-";
+const PREFIX = storageName("cairn-admin-draft-");
 
 const draftKeys = () => Object.keys(sessionStorage).filter((key) => key.startsWith(PREFIX));
 

@@ -4,6 +4,7 @@ import { send } from "./admin-api.js";
 import { hasDraft } from "./admin-draft.js";
 import { Badge, Trouble, usePolled } from "./admin-parts.js";
 import { moment, w } from "./admin-words.js";
+import { BASE_PATH } from "./base.js";
 import { isFrozen, phaseOf } from "./screen-state.js";
 
 /** @typedef {import("./screen-state.js").Hunt & { treasures: number, plane: string }} Hunt */
@@ -50,8 +51,8 @@ export function Hunts() {
             ${hunt.message && html`<p class="message">${hunt.message}</p>`}
             <p class="links">
               <a href=${`#/edit/${hunt.hunt}`}>${hasDraft(hunt.hunt) ? w.continueDraft : w.edit}</a>
-              <a href=${`/screen/${hunt.hunt}`} target="_blank" rel="noopener">${w.screen}</a>
-              ${hunt.join && html`<a href=${`/play/${hunt.hunt}`} target="_blank" rel="noopener">${w.play}</a>`}
+              <a href=${`${BASE_PATH}/screen/${hunt.hunt}`} target="_blank" rel="noopener">${w.screen}</a>
+              ${hunt.join && html`<a href=${`${BASE_PATH}/play/${hunt.hunt}`} target="_blank" rel="noopener">${w.play}</a>`}
             </p>
           </li>`,
       )}

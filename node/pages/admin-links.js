@@ -1,6 +1,7 @@
 /** The addresses that an organiser hands out, and the reasons why they may not work on a phone. */
 import { html } from "./vendor/preact.js";
 import { w } from "./admin-words.js";
+import { BASE_URL } from "./base.js";
 import { isThisMachine, withJoinCode } from "./screen-link.js";
 
 /**
@@ -13,7 +14,7 @@ export const PositionNeedsHttps = ({ plane }) =>
 
 /** @param {{ hunt: import("./admin-hunts.js").Hunt, code?: string }} props */
 export function PlayerLinks({ hunt, code }) {
-  const plain = `${location.origin}/play/${hunt.hunt}`;
+  const plain = `${BASE_URL}/play/${hunt.hunt}`;
   const link = (/** @type {string} */ label, /** @type {string} */ address) =>
     html`<dt>${label}</dt>
       <dd><a href=${address} target="_blank" rel="noopener">${address}</a></dd>`;

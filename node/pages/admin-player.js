@@ -4,6 +4,7 @@ import { correct, send } from "./admin-api.js";
 import { readHunts } from "./admin-hunts.js";
 import { Dialog, Reason, Trouble, usePolled } from "./admin-parts.js";
 import { clock, signed, w, whatHappened } from "./admin-words.js";
+import { BASE_URL } from "./base.js";
 import { titleOf } from "./names.js";
 
 /**
@@ -129,7 +130,7 @@ function NewToken({ hunt, player, close }) {
   const act = async () => {
     if (link) return false;
     const { value } = await send("PUT", `/v1/hunts/${hunt}/players/${player.player}/token`, {});
-    setLink(`${location.origin}/play/${hunt}#t=${value.token}`);
+    setLink(`${BASE_URL}/play/${hunt}#t=${value.token}`);
     return true;
   };
   return html`<${Dialog} title=${w.newToken} label=${link ? w.close : w.newToken} danger=${!link} ...${{ close, act }}>

@@ -7,6 +7,7 @@ import { Misses } from "./admin-misses.js";
 import { Trouble, usePolled } from "./admin-parts.js";
 import { read } from "./admin-publish.js";
 import { clock, moment, number, signed, w, whatHappened } from "./admin-words.js";
+import { BASE_PATH } from "./base.js";
 import { namesOf } from "./names.js";
 import { follow } from "./screen-feed.js";
 import { withJoinCode } from "./screen-link.js";
@@ -256,8 +257,8 @@ export function Run({ id, doer }) {
   return html`<div class="title">
       <h1 tabindex="-1">${hunt?.title || id}</h1>
       <a class="button" href=${`#/edit/${id}`}>${w.edit}</a>
-      <a class="button" href=${`/screen/${id}`} target="_blank" rel="noopener">${w.screen}</a>
-      ${code && html`<a class="button" href=${withJoinCode(`/screen/${id}`, code)} target="_blank" rel="noopener">${w.screenWithCode}</a>`}
+      <a class="button" href=${`${BASE_PATH}/screen/${id}`} target="_blank" rel="noopener">${w.screen}</a>
+      ${code && html`<a class="button" href=${withJoinCode(`${BASE_PATH}/screen/${id}`, code)} target="_blank" rel="noopener">${w.screenWithCode}</a>`}
     </div>
     <${Trouble} trouble=${trouble} />
     ${frozen && html`<${FreezeNotice} hunt=${hunt} />`} ${hunts && !hunt && html`<p>${w.noSuchHunt}</p>`}

@@ -10,6 +10,7 @@ import { Dialog, Told, useDoer } from "./admin-parts.js";
 import { PlayerPage } from "./admin-player.js";
 import { Run } from "./admin-run.js";
 import { w } from "./admin-words.js";
+import { BASE_PATH } from "./base.js";
 import { learnNodes } from "./cluster.js";
 import { other, switchLanguage } from "./words.js";
 
@@ -93,7 +94,9 @@ function Admin() {
   };
   const askToLeave = () => (countDrafts() > 0 ? setLeaving(true) : leave());
   return html`<header class="top">
-      <a class="home" href="/"><img src="/pages/icon.svg" alt="" width="28" height="28" /> Cairn</a>
+      <a class="home" href="${BASE_PATH}/"
+        ><img src="${BASE_PATH}/pages/icon.svg" alt="" width="28" height="28" /> Cairn</a
+      >
       ${refusal === undefined && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
       <span class="end">
         <button type="button" class="plain" onClick=${switchLanguage}>${other}</button>

@@ -2,8 +2,9 @@
  * The nodes of the cluster. Any of them answers everything, so when one is silent the next one is asked, and goes on
  * being asked.
  */
+import { BASE_URL, storageName } from "./base.js";
 
-const KEY = "cairn-nodes";
+const KEY = storageName("cairn-nodes");
 const PATIENCE_MS = 8000;
 const BACKOFF_MS = 1000;
 const BACKOFF_MAX_MS = 15000;
@@ -62,8 +63,8 @@ export function sleep(ms) {
 }
 
 /** Where this page came from is first: with one name for all nodes, or without `http.public`, it is the only one. */
-let nodes = [location.origin, ...remembered()];
-let present = location.origin;
+let nodes = [BASE_URL, ...remembered()];
+let present = BASE_URL;
 
 /** @returns {string[]} */
 function remembered() {
@@ -81,8 +82,8 @@ export async function learnNodes() {
   const others = cluster.members
     .filter((member) => member.state !== "left")
     .flatMap((member) => member.public ?? [])
-    .filter((node) => node !== location.origin);
-  nodes = [location.origin, ...others];
+    .filter((node) => node !== BASE_URL);
+  nodes = [BASE_URL, ...others];
   try {
     localStorage.setItem(KEY, JSON.stringify(others));
   } catch {

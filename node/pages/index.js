@@ -1,5 +1,6 @@
 /** What this is, and where it goes on: for whoever opens the address of a node. */
 import { html, render, useEffect, useState } from "./vendor/preact.js";
+import { BASE_PATH } from "./base.js";
 import { ask } from "./cluster.js";
 import { titleOf } from "./names.js";
 import { phaseOf } from "./screen-state.js";
@@ -53,8 +54,8 @@ const Card = ({ hunt }) => {
     <p class="quiet">${stateOf(hunt)}</p>
     ${hunt.message && html`<p class="message">${hunt.message}</p>`}
     <p class="links">
-      ${hunt.join && html`<a class="button main" href="/play/${hunt.hunt}" aria-label="${w.play}: ${title}">${w.play}</a>`}
-      <a class="button" href="/screen/${hunt.hunt}" aria-label="${w.screen}: ${title}">${w.screen}</a>
+      ${hunt.join && html`<a class="button main" href="${BASE_PATH}/play/${hunt.hunt}" aria-label="${w.play}: ${title}">${w.play}</a>`}
+      <a class="button" href="${BASE_PATH}/screen/${hunt.hunt}" aria-label="${w.screen}: ${title}">${w.screen}</a>
     </p>
   </li>`;
 };
@@ -70,7 +71,7 @@ function Index() {
     );
   }, []);
   return html`<header>
-      <img src="/pages/icon.svg" alt="" width="72" height="72" />
+      <img src="${BASE_PATH}/pages/icon.svg" alt="" width="72" height="72" />
       <h1>Cairn</h1>
       <p>${w.what}</p>
     </header>
@@ -81,8 +82,8 @@ function Index() {
       </ul>
     </main>
     <footer>
-      <a href="/admin">${w.admin}</a>
-      <a href="/v1/openapi.yaml">${w.api}</a>
+      <a href="${BASE_PATH}/admin">${w.admin}</a>
+      <a href="${BASE_PATH}/v1/openapi.yaml">${w.api}</a>
       <button type="button" class="plain" onClick=${switchLanguage}>${other}</button>
     </footer>`;
 }

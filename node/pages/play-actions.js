@@ -1,4 +1,5 @@
 /** The player's actions on /play: claims by position or by code, and reactions. */
+import { storageName } from "./base.js";
 import { sleep } from "./cluster.js";
 import { locate } from "./play-place.js";
 import { accuracyAdvice, describe, draw, game, hunt, say, sayResult, view, words } from "./play-session.js";
@@ -11,7 +12,7 @@ import { count } from "./words.js";
 const USELESS_M = 500;
 /** For the result of a code alone, before the page fetches a position in case it needs one. */
 const CODE_ALONE_MS = 1500;
-const CODE_KEY = `cairn-play-${hunt}-code`;
+const CODE_KEY = storageName(`cairn-play-${hunt}-code`);
 
 /**
  * A code that is not in the queue yet: it came before the player joined, or waits for a position. It survives a reload

@@ -1,4 +1,5 @@
 /** The state that the parts of /play share: the game, what the page is busy with, and what it said last. */
+import { huntOfPage } from "./base.js";
 import { titleOf } from "./names.js";
 import { Game } from "./play-game.js";
 import { isAccepted } from "./play-rules.js";
@@ -14,7 +15,7 @@ export const COARSE_M = 100;
 const READING_MS = 5000;
 
 export const words = choose(tables);
-export const hunt = decodeURIComponent(location.pathname.split("/")[2] ?? "");
+export const hunt = huntOfPage();
 export const game = new Game(hunt, draw, tell);
 
 export const view = {

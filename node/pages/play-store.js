@@ -1,4 +1,5 @@
 /** The phone's storage for one hunt: small values in local storage, and each player's queue in IndexedDB. */
+import { storageName } from "./base.js";
 import { emptyState, isWaiting } from "./play-rules.js";
 
 /** @typedef {import("./play-rules.js").State} State */
@@ -11,7 +12,7 @@ const OPEN_MS = 5000;
  * @param {string} what
  */
 export function localKey(hunt, what) {
-  return `cairn-play-${hunt}-${what}`;
+  return storageName(`cairn-play-${hunt}-${what}`);
 }
 
 /**
@@ -64,7 +65,7 @@ export function settled(request) {
  * @returns {Promise<T>}
  */
 export async function transact(name, stores, work) {
-  const request = indexedDB.open(name, 1);
+  const request = indexedDB.open(storageName(name), 1);
   request.onupgradeneeded = () => {
     if (stores.length === 0) request.transaction?.abort();
     for (const store of stores) request.result.createObjectStore(store);

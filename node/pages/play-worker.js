@@ -5,9 +5,13 @@
  * fetched as a whole, and used from the next opening on.
  */
 
-const PAGE = "/pages/play.html";
+/** As in base.js, which a classic worker cannot import. */
+const BASE_PATH = new URL("..", location.href).pathname.slice(0, -1);
+const PREFIX = BASE_PATH === "" ? "cairn-play-" : `${BASE_PATH}#cairn-play-`;
+
+const PAGE = `${BASE_PATH}/pages/play.html`;
 const FILES = [
-  PAGE,
+  "/pages/base.js",
   "/pages/cluster.js",
   "/pages/icon.svg",
   "/pages/logo.js",
@@ -32,13 +36,13 @@ const FILES = [
   "/pages/play-treasures.js",
   "/pages/play-words.js",
   "/pages/play.css",
+  "/pages/play.html",
   "/pages/play.js",
   "/pages/screen-state.js",
   "/pages/style.css",
   "/pages/vendor/preact.js",
   "/pages/words.js",
-];
-const PREFIX = "cairn-play-";
+].map((file) => BASE_PATH + file);
 
 const worker = /** @type {any} */ (self); // a checker takes it for a window
 
@@ -82,12 +86,19 @@ async function answer(request) {
   return here || fetch(request);
 }
 
+/**
+ * The page's relative URLs resolve only at /play/HUNT, not further down.
+ *
+ * @param {string} path within the worker's scope
+ */
+const isPage = (path) => !path.slice(`${BASE_PATH}/play/`.length).includes("/");
+
 worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(renew()));
 worker.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(worker.clients.claim()));
 worker.addEventListener("fetch", (/** @type {any} */ event) => {
   const url = new URL(event.request.url);
   const ours = url.origin === location.origin && event.request.method === "GET";
-  if (ours && (event.request.mode === "navigate" || FILES.includes(url.pathname)))
+  if (ours && (event.request.mode === "navigate" ? isPage(url.pathname) : FILES.includes(url.pathname)))
     event.respondWith(answer(event.request));
 });
 /* The page says when it has all its files: only then may they be replaced. */

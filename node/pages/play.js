@@ -1,4 +1,5 @@
 /** The player's page, /play/{hunt}. Its link may carry a treasure's code (`#c=`), the join code (`#j=`) or a token (`#t=`). */
+import { BASE_PATH } from "./base.js";
 import { Logo } from "./logo.js";
 import { titleOf } from "./names.js";
 import { claimCode, claimHeldCode, claimHere } from "./play-actions.js";
@@ -161,7 +162,7 @@ addEventListener("hashchange", takeLink);
 draw();
 
 /* Kept for a reload without a network. Its worker fetches newer files when this page has all of its own. */
-navigator.serviceWorker?.register("/pages/play-worker.js", { scope: "/play/" }).then(
+navigator.serviceWorker?.register(`${BASE_PATH}/pages/play-worker.js`, { scope: `${BASE_PATH}/play/` }).then(
   (registration) => registration.active?.postMessage("renew"),
   () => {}, // without HTTPS there is none
 );

@@ -1,5 +1,6 @@
 // The big screen: board, finds, what is left of the limited treasures, and the organiser's word.
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
+import { BASE_PATH, BASE_URL, huntOfPage } from "./base.js";
 import { namesOf, titleOf } from "./names.js";
 import { QrCode } from "./qr.js";
 import { keepAwake } from "./screen-awake.js";
@@ -103,12 +104,12 @@ function Awards(/** @type {{ awards: View["awards"] }} */ { awards }) {
 /** The way in for phones; those cannot reach an address that means this machine itself. */
 function Join(/** @type {{ id: string }} */ { id }) {
   const code = givenJoinCode();
-  const address = withJoinCode(`${location.origin}/play/${id}`, code);
+  const address = withJoinCode(`${BASE_URL}/play/${id}`, code);
   return html`<section class="join" aria-labelledby="join">
     <${QrCode} text=${address} label=${w.code} />
     <div>
       <h2 id="join">${w.join}</h2>
-      <p>${location.host}/<wbr />play/<wbr />${id}</p>
+      <p>${location.host}<wbr />${BASE_PATH}/<wbr />play/<wbr />${id}</p>
     </div>
     ${code && html`<p class="code">${w.huntCode} <b>${readableCode(code)}</b></p>`}
   </section>`;
@@ -175,7 +176,7 @@ function shownAwards(view, phase, standing) {
 function Missing(/** @type {{ id: string }} */ { id }) {
   return html`<main class="missing">
     <h1>${w.missing(id)}</h1>
-    <p><a href="/">${w.others}</a></p>
+    <p><a href="${BASE_PATH}/">${w.others}</a></p>
   </main>`;
 }
 
@@ -235,4 +236,4 @@ function Screen(/** @type {{ id: string }} */ { id }) {
 }
 
 keepAwake();
-render(html`<${Screen} id=${decodeURIComponent(location.pathname.split("/")[2] ?? "")} />`, document.body);
+render(html`<${Screen} id=${huntOfPage()} />`, document.body);

@@ -1,6 +1,7 @@
 /** Which language a page speaks: the reader's choice, else the browser's, else English. */
+import { storageName } from "./base.js";
 
-const KEY = "cairn-language";
+const KEY = storageName("cairn-language");
 
 /** @typedef {"en" | "de"} Language */
 

@@ -13,8 +13,21 @@
 struct origins {
     pthread_mutex_t mutex; /* guards changes, and other threads' reads of the list */
     atomic_uint count;
-    char list[NODES_MAX][ADDRESS_LENGTH_MAX + 1];
+    char list[NODES_MAX][ADDRESS_LENGTH_MAX + 1]; /* URLs, which may have a path */
 };
+
+size_t origins_length(const char *url)
+{
+    const char *scheme_end = strstr(url, "://");
+    const char *host = scheme_end != NULL ? scheme_end + 3 : url;
+    return (size_t)(host - url) + strcspn(host, "/");
+}
+
+static bool has_origin(const char *url, const char *origin)
+{
+    const size_t length = origins_length(url);
+    return strncmp(url, origin, length) == 0 && origin[length] == '\0';
+}
 
 struct origins *origins_new(void)
 {
@@ -67,7 +80,7 @@ bool origins_allow(void *context, const char *origin)
         return origins->count > 0;
     (void)pthread_mutex_lock(&origins->mutex);
     for (unsigned i = 0; i < origins->count && !found; i++)
-        found = strcmp(origins->list[i], origin) == 0;
+        found = has_origin(origins->list[i], origin);
     (void)pthread_mutex_unlock(&origins->mutex);
     return found;
 }

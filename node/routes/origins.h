@@ -8,6 +8,9 @@
 struct origins;
 struct system_state;
 
+/* Returns the length of the origin with which a member's `http.public` begins. Any thread. */
+size_t origins_length(const char *url);
+
 /* Returns NULL if out of memory. */
 struct origins *origins_new(void);
 /* Accepts NULL. */

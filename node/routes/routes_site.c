@@ -5,7 +5,10 @@
  * ETag to check that its cached files belong together, whichever nodes served them.
  *
  * The Content Security Policy (Level 3) lets a page run only our scripts, and connect only to its
- * own node and to the members' `http.public` addresses. */
+ * own node and to the origins of the members' `http.public` URLs.
+ *
+ * A proxy may serve the pages below a path that the node does not know, so all their URLs are
+ * relative (pages/base.js). */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,13 +16,14 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "node/http/gzip.h"
+#include "node/routes/origins.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 #include "node/routes/site.h"
 
-/* The only script that may control pages outside its own directory. */
+/* The only script that may control pages outside its own directory. The scope is relative to it. */
 #define WORKER       "play-worker.js"
-#define WORKER_SCOPE "/play/"
+#define WORKER_SCOPE "../play/"
 
 struct packed {
     void *data;
@@ -138,11 +142,10 @@ static const char *type_of(const char *path)
     "frame-ancestors 'none'; connect-src 'self'"
 #define POLICY_BYTES (sizeof POLICY + (size_t)NODES_MAX * (1 + ADDRESS_LENGTH_MAX))
 
-/* The address comes from another node, so it must not be able to inject a policy directive. */
-static bool is_plain(const char *address)
+/* The origin comes from another node, so it must not be able to inject a policy directive. */
+static bool is_plain(const char *origin, size_t length)
 {
-    return address[0] != '\0' &&
-           address[strspn(address, "abcdefghijklmnopqrstuvwxyz0123456789:/.-_[]")] == '\0';
+    return length > 0 && strspn(origin, "abcdefghijklmnopqrstuvwxyz0123456789:/.-_[]") >= length;
 }
 
 static void write_policy(const struct routes *routes, char text[POLICY_BYTES])
@@ -150,9 +153,10 @@ static void write_policy(const struct routes *routes, char text[POLICY_BYTES])
     const struct system_state *system = cluster_system(node_cluster(routes->node));
     size_t used = (size_t)snprintf(text, POLICY_BYTES, "%s", POLICY);
     for (uint32_t i = 0; i < system_state_members(system); i++) {
-        const char *address = system_state_member(system, i)->public;
-        if (is_plain(address))
-            used += (size_t)snprintf(text + used, POLICY_BYTES - used, " %s", address);
+        const char *url = system_state_member(system, i)->public;
+        const size_t length = origins_length(url);
+        if (is_plain(url, length))
+            used += (size_t)snprintf(text + used, POLICY_BYTES - used, " %.*s", (int)length, url);
     }
     CHECK(used < POLICY_BYTES);
 }

@@ -27,6 +27,15 @@ static int open_public(void **state)
     return opened;
 }
 
+static int open_public_with_path(void **state)
+{
+    stage_public = HOME "/Games/cairn";
+    const int opened = open_stage(state);
+    stage_public = "";
+    pass_epochs(*state, 3);
+    return opened;
+}
+
 static void a_page_comes_with_a_strict_policy(void **state)
 {
     get(*state, "/play/harbour");
@@ -119,7 +128,7 @@ static void a_page_is_gzipped_once_and_small(void **state)
 static void only_the_worker_may_look_after_pages(void **state)
 {
     get(*state, "/pages/play-worker.js");
-    assert_true(has("\r\nService-Worker-Allowed: /play/"));
+    assert_true(has("\r\nService-Worker-Allowed: ../play/"));
     get(*state, "/pages/play.js");
     assert_false(has("Service-Worker-Allowed"));
 }
@@ -152,6 +161,20 @@ static void pages_of_members_are_trusted_no_more(void **state)
     assert_problem(403, "foreign_origin", "");
 }
 
+static void a_public_url_with_a_path_allows_exactly_its_origin(void **state)
+{
+    static const char *const others[] = {"Origin: " HOME "/Games/cairn\r\n",
+                                         "Origin: " HOME ".example\r\n",
+                                         "Origin: https://n1.example\r\n"};
+    ask(*state, "/play/harbour", "Origin: " HOME "\r\n");
+    assert_true(has("; connect-src 'self' " HOME "\r\n"));
+    assert_true(has("\r\nAccess-Control-Allow-Origin: " HOME "\r\n"));
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        ask(*state, "/healthz", others[i]);
+        assert_false(has("Access-Control-"));
+    }
+}
+
 #define TEST(name)   cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
 #define PUBLIC(name) cmocka_unit_test_setup_teardown(name, open_public, close_stage)
 
@@ -169,6 +192,8 @@ int main(void)
         PUBLIC(pages_may_ask_the_nodes_that_say_where_they_are),
         PUBLIC(pages_of_members_may_read_answers_and_others_not),
         PUBLIC(pages_of_members_are_trusted_no_more),
+        cmocka_unit_test_setup_teardown(a_public_url_with_a_path_allows_exactly_its_origin,
+                                        open_public_with_path, close_stage),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
