@@ -458,6 +458,7 @@ static void configure_http(struct program *program)
                                                             : http_threads_for(cpus_available());
     descriptors_fit(config, settings->threads, &settings->reserve_max);
     settings->listen = config->http.listen;
+    settings->path_prefix = config->http.path_prefix;
     settings->body_bytes_max = config->limits.body_bytes;
     settings->header_bytes_max = config->limits.header_bytes;
     settings->request_ms = config->limits.request_ms;

@@ -44,7 +44,7 @@ static void take_target(struct attack_arguments *arguments, const char *text,
     const enum status status = http_url_parse(&arguments->target, text);
     if (status == STATUS_NOT_FOUND)
         argp_failure(state, 1, 0, "cannot resolve the host of '%s'", text);
-    else if (status != STATUS_OK)
+    else if (status != STATUS_OK || arguments->target.path[0] != '\0')
         argp_error(state, "invalid URL '%s': expected http://HOST:PORT or https://HOST:PORT", text);
     arguments->attack.target = &arguments->target;
 }

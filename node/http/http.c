@@ -31,6 +31,7 @@
 void http_settings_init(struct http_settings *settings)
 {
     *settings = (struct http_settings){
+        .path_prefix = "",
         .listen = "127.0.0.1:7801",
         .body_bytes_max = (size_t)1 << 20,
         .header_bytes_max = 8192,
@@ -488,6 +489,11 @@ void http_server_close(struct http_server *server)
     free_event(&server->resume);
     (void)pthread_mutex_destroy(&server->mutex);
     free(server);
+}
+
+const char *http_server_path_prefix(const struct http_server *server)
+{
+    return server->settings.path_prefix;
 }
 
 const char *http_server_address(const struct http_server *server)

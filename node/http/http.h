@@ -54,6 +54,7 @@ struct http_request;
 
 struct http_settings {
     const char *listen;       /* "127.0.0.1:7801" or "[::1]:7801"; numeric; port 0: any free one */
+    const char *path_prefix;  /* "/cairn" is removed from paths that have it; "": none; borrowed */
     size_t body_bytes_max;    /* per request, after dechunking; 413 beyond */
     size_t header_bytes_max;  /* request line to empty line, inclusive; 431 beyond */
     uint32_t request_ms;      /* from accept or first byte to last byte; 408 beyond */
@@ -163,6 +164,9 @@ void http_server_set_cors_fn(struct http_server *server, http_origins_fn *shares
 /* Returns the bound address, with the actual port. Valid for the server's lifetime. */
 const char *http_server_address(const struct http_server *server);
 
+/* Returns settings.path_prefix. Any thread. */
+const char *http_server_path_prefix(const struct http_server *server);
+
 /* Atomic, because each thread has its own and the handler's thread adds them up. */
 struct http_counters {
     _Atomic uint64_t connections_open;
@@ -211,7 +215,8 @@ enum http_verb {
 enum http_verb http_request_verb(const struct http_request *request);
 const char *http_request_method(const struct http_request *request); /* "GET" */
 
-/* Still percent-encoded, printable ASCII: begins with '/', or is "*". */
+/* Returns the path without settings.path_prefix. Still percent-encoded, printable ASCII: it begins
+ * with '/', or is "*", or is "" for the prefix alone. */
 const char *http_request_path(const struct http_request *request);
 /* Returns the query string, still encoded, or "". */
 const char *http_request_query(const struct http_request *request);

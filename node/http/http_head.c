@@ -449,3 +449,13 @@ const struct http_fault *http_head_parse(struct http_head *ret_head, char *block
     lines->type_at = ret_head->type_at;
     return fault;
 }
+
+void http_head_strip_prefix(struct http_head *head, const char *block, const char *prefix)
+{
+    if (prefix[0] == '\0')
+        return;
+    const char *path = block + head->path_at;
+    const size_t bytes = strlen(prefix);
+    if (strncmp(path, prefix, bytes) == 0 && (path[bytes] == '/' || path[bytes] == '\0'))
+        head->path_at = (uint16_t)(head->path_at + bytes);
+}

@@ -87,6 +87,9 @@ void http_head_init(struct http_head *head);
 MUST_USE const struct http_fault *http_head_parse(struct http_head *ret_head, char *block,
                                                   size_t bytes);
 
+/* Removes `prefix` ("/cairn", or "") from the path of a valid head, if its segments begin so. */
+void http_head_strip_prefix(struct http_head *head, const char *block, const char *prefix);
+
 /* Compares ignoring ASCII case. None of our programs sets a locale. */
 bool http_text_equal(const char *a, size_t a_bytes, const char *b);
 

@@ -232,9 +232,12 @@ enum http_step http_input_head(struct http_connection *connection)
         return run_out_of_memory(connection);
     connection->head_bytes = head_bytes;
     connection->body_bytes = 0;
-    const struct http_fault *fault =
-        http_head_parse(&connection->request.head, connection->message, head_bytes);
-    return fault == NULL ? start_body(connection) : http_input_refuse(connection, fault);
+    struct http_head *head = &connection->request.head;
+    const struct http_fault *fault = http_head_parse(head, connection->message, head_bytes);
+    if (fault != NULL)
+        return http_input_refuse(connection, fault);
+    http_head_strip_prefix(head, connection->message, connection->server->settings.path_prefix);
+    return start_body(connection);
 }
 
 enum http_step http_input_body(struct http_connection *connection)

@@ -39,7 +39,7 @@ info:
     **Pagination.** Use `limit` (1 to 1000) and `cursor`, the opaque `next_cursor` of the previous page. A leaderboard's
     pages all belong to one epoch, and return 410 once it is no longer retained. For other lists, see their routes.
 servers:
-  - { url: / }
+  - { url: .., description: "Relative to `/v1/openapi.yaml`, so that it also holds below a proxy's path prefix." }
 tags:
   - { name: actions, description: Claims and reactions }
   - { name: players }

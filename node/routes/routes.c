@@ -314,6 +314,18 @@ static void reply_options(struct http_request *request, const char *allow)
                             .headers_count = preflight ? sizeof headers / sizeof headers[0] : 1});
 }
 
+/* Redirects "/cairn" to "/cairn/", against which the start page's relative URLs resolve. The page
+ * takes no query, so that is dropped. */
+static void redirect_to_start_page(struct http_request *request)
+{
+    char location[HTTP_PATH_BYTES_MAX];
+    (void)snprintf(location, sizeof location, "%s/",
+                   http_server_path_prefix(http_request_server(request)));
+    const struct http_header header = {"Location", location};
+    http_reply(request,
+               &(struct http_answer){.status = 308, .headers = &header, .headers_count = 1});
+}
+
 /* Returns true for a PUT, PATCH or DELETE that was queued for too long. Its client has retried, and
  * may since have undone the change. Claims are deduplicated by seq, so they are safe at any time.
  */
@@ -347,11 +359,15 @@ static bool admit(const struct call *call)
 }
 
 /* Returns the row for the request's path, method and query. Otherwise it replies and returns NULL,
- * as it does for OPTIONS. */
+ * as it does for OPTIONS and a redirect. */
 static const struct route_method *match(struct http_request *request, struct http_path *ret_path)
 {
     if (strcmp(http_request_path(request), "*") == 0) {
         reply_options(request, ALLOW_ALL);
+        return NULL;
+    }
+    if (http_request_path(request)[0] == '\0') {
+        redirect_to_start_page(request);
         return NULL;
     }
     const enum status status = http_path_segments(ret_path, http_request_path(request));

@@ -508,6 +508,7 @@ static void stage_found(struct node *node)
 }
 
 static char stage_no_token[] = "";
+static const char *stage_path_prefix = "";
 static unsigned stage_threads;  /* HTTP worker threads */
 static bool stage_was_prepared; /* the last request, by one of them */
 
@@ -539,6 +540,7 @@ static inline void stage_open_to(struct stage *stage, char *token_file, struct c
     assert_non_null(stage->routes);
     http_settings_init(&settings);
     settings.listen = stage_listen;
+    settings.path_prefix = stage_path_prefix;
     settings.threads = stage_threads;
     settings.body_bytes_max = stage_body_bytes;
     if (stage_connections != 0) {
