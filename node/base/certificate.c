@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <time.h>
 
 #include <openssl/err.h>
@@ -44,7 +43,7 @@ static enum status refuse_memory(struct certificate_fault *fault)
 struct pem {
     char *text;
     size_t bytes;
-    bool private; /* only its owner and group may read and write it */
+    enum status mode; /* of secret_check_mode */
 };
 
 /* Wipes the text, which may contain keys. */
@@ -89,12 +88,17 @@ static void clean(struct pem *pem)
     pem->bytes = (size_t)(to - pem->text);
 }
 
+/* Files of variables often have a backslash and an n in place of each line break. */
+static void unescape(struct pem *pem)
+{
+    for (char *at = strstr(pem->text, "\\n"); at != NULL; at = strstr(at, "\\n")) {
+        at[0] = '\r';
+        at[1] = '\n';
+    }
+}
+
 static enum status read_open_file(struct pem *pem, FILE *file, struct certificate_fault *fault)
 {
-    struct stat about;
-    if (fstat(fileno(file), &about) != 0)
-        return refuse(fault, "%s", strerror(errno));
-    pem->private = !S_ISREG(about.st_mode) || (about.st_mode & (S_IROTH | S_IWOTH)) == 0;
     pem->text = calloc(1, FILE_BYTES_MAX + 1);
     if (pem->text == NULL)
         return refuse_memory(fault);
@@ -109,12 +113,14 @@ static enum status read_open_file(struct pem *pem, FILE *file, struct certificat
 }
 
 /* The caller must call pem_fini even on failure. */
-static enum status read_file(struct pem *pem, const char *path, struct certificate_fault *fault)
+static enum status read_file(struct pem *pem, const struct secret_source *source,
+                             struct certificate_fault *fault)
 {
     *pem = (struct pem){.text = NULL};
-    FILE *file = fopen(path, "rbe");
+    FILE *file = secret_open(source);
     if (file == NULL)
         return refuse(fault, "%s", strerror(errno));
+    pem->mode = secret_check_mode(source, file);
     const enum status status = read_open_file(pem, file, fault);
     (void)fclose(file);
     if (status != STATUS_OK)
@@ -127,6 +133,8 @@ static enum status read_file(struct pem *pem, const char *path, struct certifica
         return refuse(
             fault,
             "is binary (DER or PKCS #12); convert it to PEM with openssl x509, pkey or pkcs12");
+    if (source->value != NULL)
+        unescape(pem);
     clean(pem);
     return STATUS_OK;
 }
@@ -229,12 +237,13 @@ static int no_passphrase(char *ret_text, int size, int writing, void *context)
     return -1;
 }
 
-static enum status read_key(EVP_PKEY **ret_key, const char *path, struct certificate_fault *fault)
+static enum status read_key(EVP_PKEY **ret_key, const struct secret_source *source,
+                            struct certificate_fault *fault)
 {
     struct pem pem;
     EVP_PKEY *key = NULL;
     fault->of_key = true;
-    enum status status = read_file(&pem, path, fault);
+    enum status status = read_file(&pem, source, fault);
     if (status == STATUS_OK) {
         BIO *in = BIO_new_mem_buf(pem.text, (int)pem.bytes);
         ERR_clear_error();
@@ -242,8 +251,8 @@ static enum status read_key(EVP_PKEY **ret_key, const char *path, struct certifi
         BIO_free(in);
         if (key == NULL)
             status = refuse_key(&pem, fault);
-        else if (!pem.private)
-            status = refuse(fault, "may be read by everybody: chmod o-rw");
+        else if (pem.mode != STATUS_OK)
+            status = refuse(fault, "%s", secret_refusal(pem.mode));
     }
     pem_fini(&pem);
     if (status != STATUS_OK) {
@@ -326,20 +335,21 @@ static enum status make_context(SSL_CTX **ret_context, STACK_OF(X509) * list, EV
     return refuse(fault, "is refused by OpenSSL: %s", openssl_reason());
 }
 
-enum status certificate_read(struct certificate *ret_certificate, const char *path,
-                             const char *key_path, struct certificate_fault *ret_fault)
+enum status certificate_load(struct certificate *ret_certificate, const struct secret_source *chain,
+                             const struct secret_source *key_source,
+                             struct certificate_fault *ret_fault)
 {
     struct pem pem;
     STACK_OF(X509) *list = NULL;
     EVP_PKEY *key = NULL;
     SSL_CTX *context = NULL;
     *ret_fault = (struct certificate_fault){.of_key = false};
-    enum status status = read_file(&pem, path, ret_fault);
+    enum status status = read_file(&pem, chain, ret_fault);
     if (status == STATUS_OK)
         status = read_certificates(&list, &pem, ret_fault);
     pem_fini(&pem);
     if (status == STATUS_OK)
-        status = read_key(&key, key_path, ret_fault);
+        status = read_key(&key, key_source, ret_fault);
     if (status == STATUS_OK)
         status = match(list, key, ret_fault);
     if (status == STATUS_OK)
@@ -375,7 +385,7 @@ static enum status trust_file(SSL_CTX *context, const char *path, struct certifi
 {
     struct pem pem;
     STACK_OF(X509) *list = NULL;
-    enum status status = read_file(&pem, path, fault);
+    enum status status = read_file(&pem, &(struct secret_source){.name = path}, fault);
     if (status == STATUS_OK)
         status = read_certificates(&list, &pem, fault);
     pem_fini(&pem);

@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "cluster/base/status.h"
+#include "node/base/secret.h"
 
 struct ssl_ctx_st; /* OpenSSL's SSL_CTX */
 
@@ -23,11 +24,13 @@ struct certificate {
     uint64_t begin_s, end_s;    /* validity period, in Unix time */
 };
 
-/* Loads the certificate and its chain from `path`, and the key from `key_path`, which may be the
- * same file. An expired or not yet valid certificate is accepted: clients reject it, but the node
- * keeps its port. STATUS_INVALID and STATUS_NO_MEMORY both fill *ret_fault. */
-MUST_USE enum status certificate_read(struct certificate *ret_certificate, const char *path,
-                                      const char *key_path, struct certificate_fault *ret_fault);
+/* Loads the certificate with its chain, and the key. Both may be in the same file. An expired or
+ * not yet valid certificate is accepted: clients reject it, but the node keeps its port.
+ * STATUS_INVALID and STATUS_NO_MEMORY both fill *ret_fault. */
+MUST_USE enum status certificate_load(struct certificate *ret_certificate,
+                                      const struct secret_source *chain,
+                                      const struct secret_source *key_source,
+                                      struct certificate_fault *ret_fault);
 
 /* Returns a new reference to the same context, which needs its own certificate_fini. */
 struct certificate certificate_share(const struct certificate *certificate);

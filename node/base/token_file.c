@@ -1,66 +1,153 @@
 #include "node/base/token_file.h"
 
 #include <errno.h>
-#include <stdbool.h>
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
-/* Permissions are not checked for a pipe or a terminal. */
-static bool is_private(FILE *file)
+#include <sodium.h>
+
+#include "node/base/tree.h"
+
+#define BLANKS " \t\r\n"
+
+static enum status add_token(struct token_list *list, const char *text, size_t bytes)
 {
-    struct stat about;
-    return fstat(fileno(file), &about) == 0 &&
-           (!S_ISREG(about.st_mode) || (about.st_mode & (S_IROTH | S_IWOTH)) == 0);
+    for (; bytes > 0 && (*text == ' ' || *text == '\t'); bytes--)
+        text++;
+    while (bytes > 0 && strchr(BLANKS, text[bytes - 1]) != NULL)
+        bytes--;
+    for (size_t i = 0; i < bytes; i++) {
+        if (text[i] <= ' ' || text[i] > '~')
+            return STATUS_INVALID;
+    }
+    if (bytes == 0 || bytes >= TOKEN_BYTES)
+        return STATUS_INVALID;
+    if (list->count == TOKENS_MAX)
+        return STATUS_FULL;
+    memcpy(list->tokens[list->count], text, bytes);
+    list->tokens[list->count++][bytes] = '\0';
+    list->unterminated = strchr(text, '\n') == NULL;
+    return STATUS_OK;
+}
+
+static enum status add_tokens(struct token_list *list, const char *line, const char *separators)
+{
+    for (;;) {
+        const size_t bytes = strcspn(line, separators);
+        const enum status status = add_token(list, line, bytes);
+        if (status != STATUS_OK || line[bytes] == '\0')
+            return status;
+        line += bytes + 1;
+    }
+}
+
+static enum status read_first_line(struct token_list *list, FILE *stream, bool is_variable)
+{
+    char line[TOKEN_BYTES];
+    enum status status;
+    if (fgets(line, sizeof line, stream) == NULL)
+        status = ferror(stream) != 0 ? STATUS_IO : STATUS_INVALID;
+    else if (strchr(line, '\n') == NULL && strlen(line) == sizeof line - 1)
+        status = STATUS_TOO_LARGE;
+    else
+        status = add_tokens(list, line, is_variable ? "," : "");
+    sodium_memzero(line, sizeof line);
+    return status;
+}
+
+static enum status take_later_line(struct token_list *list, const char *line, bool is_variable)
+{
+    line += strspn(line, BLANKS);
+    if (line[0] == '\0' || line[0] == '#')
+        return STATUS_OK;
+    if (strncmp(line, TOKEN_LABEL, strlen(TOKEN_LABEL)) != 0) {
+        list->ignored_lines++;
+        return is_variable ? STATUS_CORRUPT : STATUS_OK;
+    }
+    const enum status status = add_tokens(list, line + strlen(TOKEN_LABEL), "");
+    return status == STATUS_INVALID ? STATUS_CORRUPT : status;
+}
+
+static enum status read_later_lines(struct token_list *list, FILE *stream, bool is_variable)
+{
+    char *line = NULL;
+    size_t capacity = 0;
+    enum status status = STATUS_OK;
+    while (status == STATUS_OK && getline(&line, &capacity, stream) >= 0)
+        status = take_later_line(list, line, is_variable);
+    if (line != NULL)
+        sodium_memzero(line, capacity);
+    free(line);
+    return status == STATUS_OK && feof(stream) == 0 ? STATUS_IO : status;
+}
+
+static enum status read_tokens(struct token_list *list, const struct secret_source *source,
+                               bool all_lines)
+{
+    list->count = list->ignored_lines = 0;
+    FILE *stream = secret_open(source);
+    if (stream == NULL)
+        return STATUS_IO;
+    enum status status = secret_check_mode(source, stream);
+    if (status == STATUS_OK)
+        status = read_first_line(list, stream, source->value != NULL);
+    /* A pipe's writer may keep it open. */
+    if (status == STATUS_OK && all_lines && !secret_is_pipe(source, stream))
+        status = read_later_lines(list, stream, source->value != NULL);
+    const int error = errno;
+    (void)fclose(stream);
+    errno = error;
+    return status;
+}
+
+enum status token_list_read(struct token_list *ret_list, const struct secret_source *source)
+{
+    return read_tokens(ret_list, source, true);
+}
+
+bool token_lists_overlap(const struct token_list *a, const struct token_list *b)
+{
+    for (uint32_t i = 0; i < a->count; i++) {
+        for (uint32_t j = 0; j < b->count; j++) {
+            if (strcmp(a->tokens[i], b->tokens[j]) == 0)
+                return true;
+        }
+    }
+    return false;
+}
+
+enum status token_read_first(char ret_token[TOKEN_BYTES], const struct secret_source *source)
+{
+    struct token_list list;
+    const enum status status = read_tokens(&list, source, false);
+    if (status == STATUS_OK)
+        memcpy(ret_token, list.tokens[0], strlen(list.tokens[0]) + 1);
+    sodium_memzero(&list, sizeof list);
+    return status;
 }
 
 enum status token_file_read(char ret_token[TOKEN_BYTES], const char *path)
 {
-    char line[TOKEN_BYTES];
-    FILE *file = fopen(path, "re");
-    if (file == NULL)
-        return STATUS_IO;
-    const bool private = is_private(file);
-    const bool read = private && fgets(line, sizeof line, file) != NULL;
-    const int error = ferror(file) != 0 ? errno : 0;
-    (void)fclose(file);
-    if (!private)
-        return STATUS_CONFLICT;
-    if (error != 0) {
-        errno = error;
-        return STATUS_IO;
-    }
-    if (!read)
-        return STATUS_INVALID;
-    if (strchr(line, '\n') == NULL && strlen(line) == sizeof line - 1)
-        return STATUS_TOO_LARGE;
-    const char *token = line + strspn(line, " \t");
-    size_t bytes = strlen(token);
-    while (bytes > 0 && strchr(" \t\r\n", token[bytes - 1]) != NULL)
-        bytes--;
-    for (size_t i = 0; i < bytes; i++) {
-        if (token[i] <= ' ' || token[i] > '~')
-            return STATUS_INVALID;
-    }
-    if (bytes == 0)
-        return STATUS_INVALID;
-    memcpy(ret_token, token, bytes);
-    ret_token[bytes] = '\0';
-    return STATUS_OK;
+    const char *word = getenv(SECRET_WORLD_READABLE_VARIABLE);
+    bool allowed = false;
+    const struct secret_source source = {
+        .name = path, .world_readable = word != NULL && word_parse_bool(word, &allowed) && allowed};
+    return token_read_first(ret_token, &source);
 }
 
 const char *token_file_refusal(enum status status)
 {
+    _Static_assert(TOKENS_MAX == 8, "update the message");
     switch (status) {
-    case STATUS_IO:
-        return strerror(errno);
-    case STATUS_CONFLICT:
-        return "may be read by everybody: chmod o-rw";
     case STATUS_INVALID:
         return "does not begin with a line of printable characters";
     case STATUS_TOO_LARGE:
         return "has a first line of more than 4094 bytes";
+    case STATUS_CORRUPT:
+        return "has a later line that is not `" TOKEN_LABEL "` followed by one value";
+    case STATUS_FULL:
+        return "has more than 8 values";
     default:
-        return status_name(status);
+        return secret_refusal(status);
     }
 }

@@ -75,6 +75,8 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     NUMBER(archive, keep_days, "30", 1, 3650),
     {"log", "level", CONFIG_LEVEL, offsetof(struct config, log.level), "info", 0, 0},
     {"log", "format", CONFIG_FORMAT, offsetof(struct config, log.format), "text", 0, 0},
+    {"secrets", "world_readable", CONFIG_FLAG, offsetof(struct config, secrets.world_readable),
+     "false", 0, 0},
 };
 
 size_t config_find(const char *section, const char *key)
@@ -116,11 +118,12 @@ static void fail_whole(struct config_faults *faults, const char *format, ...)
     va_end(arguments);
 }
 
-/* A key in the file is validated even if --set overrides it, so each file is judged on its own. */
+/* A key in the file is validated even if it is overridden, so each file is judged on its own. */
 static enum status make(struct config_loader *loader)
 {
     config_set_defaults(loader);
     config_set_from_file(loader);
+    config_set_from_environment(loader);
     for (size_t i = 0; i < loader->source->settings_count; i++)
         config_set_from_command(loader, loader->source->settings[i]);
     loader->config->cluster.found |= loader->config->cluster.expect > 0;
@@ -141,7 +144,9 @@ enum status config_parse(struct config *ret_config, const struct config_source *
         .config = &config, .source = source, .tree = tree, .faults = faults};
     faults->count = 0;
     enum status status = STATUS_NO_MEMORY;
-    if (tree != NULL)
+    if (tree != NULL && source->name == NULL)
+        status = STATUS_NOT_FOUND;
+    else if (tree != NULL)
         status = tree_read(tree, TREE_YAML, source->text, source->bytes, &fault);
     if (status == STATUS_INVALID) {
         fail_whole(faults, "%.200s:%u:%u: %s", source->name, (unsigned)fault.line,
@@ -154,7 +159,7 @@ enum status config_parse(struct config *ret_config, const struct config_source *
     if (status == STATUS_OK || status == STATUS_NOT_FOUND)
         status = make(&loader);
     if (status == STATUS_NO_MEMORY)
-        fail_whole(faults, "%.200s: out of memory", source->name);
+        fail_whole(faults, "out of memory");
     tree_free(tree);
     if (status == STATUS_OK)
         *ret_config = config;
@@ -194,22 +199,17 @@ static enum status read_file(const char *path, char **ret_text, size_t *ret_byte
     return STATUS_OK;
 }
 
-enum status config_load(struct config *ret_config, const char *path, const char *const *settings,
-                        size_t settings_count, struct config_faults *faults)
+enum status config_load(struct config *ret_config, const struct config_source *source,
+                        struct config_faults *faults)
 {
+    struct config_source read = *source;
     char *text = NULL;
-    size_t bytes = 0;
-    enum status status = read_file(path, &text, &bytes, faults);
-    if (status != STATUS_OK)
-        return status;
-    const struct config_source source = {
-        .name = path,
-        .text = text,
-        .bytes = bytes,
-        .settings = settings,
-        .settings_count = settings_count,
-    };
-    status = config_parse(ret_config, &source, faults);
+    enum status status = STATUS_OK;
+    if (source->name != NULL)
+        status = read_file(source->name, &text, &read.bytes, faults);
+    read.text = text;
+    if (status == STATUS_OK)
+        status = config_parse(ret_config, &read, faults);
     free(text);
     return status;
 }
@@ -309,6 +309,9 @@ void config_print(const struct config *config, FILE *out)
         print_key(field->key, before, out);
         before = field->key;
         print_value(config, field, out);
+        const enum config_secret secret = config_field_secret(i);
+        if (secret < CONFIG_SECRETS && config->secrets.values[secret] != NULL)
+            (void)fprintf(out, " # %s is used instead", config_secrets[secret].variable);
         (void)fputc('\n', out);
     }
 }

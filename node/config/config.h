@@ -1,5 +1,6 @@
-/* node/config/config.h -- The node's configuration: defaults, overridden by a YAML file, overridden
- * by `--set section.key=value`. docs/configuration.md describes the keys. */
+/* node/config/config.h -- The node's configuration: defaults, overridden in turn by a YAML file,
+ * by environment variables and by `--set section.key=value`. docs/configuration.md describes the
+ * keys. */
 #ifndef CAIRN_NODE_CONFIG_CONFIG_H
 #define CAIRN_NODE_CONFIG_CONFIG_H
 
@@ -10,9 +11,11 @@
 
 #include "cluster/base/status.h"
 #include "node/base/log.h"
+#include "node/base/secret.h"
 
-#define CONFIG_FILE_BYTES_MAX (UINT32_C(1) << 20)
-#define CONFIG_LIST_MAX       64 /* items in a list */
+#define CONFIG_FILE_BYTES_MAX  (UINT32_C(1) << 20)
+#define CONFIG_LIST_MAX        64  /* items in a list */
+#define CONFIG_PATH_PREFIX_MAX 128 /* characters of http.path_prefix */
 
 #define CONFIG_AUTO UINT32_MAX /* the value `auto` of a number that allows it */
 
@@ -21,6 +24,20 @@ struct config_list {
     uint32_t count;
 };
 
+/* The secrets that an environment variable can give by value, in place of a key that names files.
+ */
+enum config_secret {
+    CONFIG_TLS_CERT,
+    CONFIG_TLS_KEY,
+    CONFIG_ADMIN_TOKEN,
+    CONFIG_BACKEND_TOKEN,
+    CONFIG_CLUSTER_KEY,
+    CONFIG_SECRETS,
+};
+
+struct envelope_keys;
+struct key_ring_fault;
+
 /* After loading, every member is set. Strings may be empty, but are never NULL. */
 struct config {
     struct {
@@ -28,11 +45,11 @@ struct config {
     } node;
     struct {
         char *listen;      /* "127.0.0.1:7801", numeric */
-        char *public;      /* "https://n1.example.org", or "" */
+        char *public;      /* "https://n1.example.org" or "https://example.org/n1", or "" */
         char *path_prefix; /* "/cairn", or "" */
         uint32_t threads;  /* or CONFIG_AUTO */
         struct {
-            char *cert, *key; /* both or none */
+            char *cert, *key; /* these files and the next two: use config_secret() */
         } tls;
         char *admin_token_file;
         char *backend_token_file;
@@ -69,11 +86,15 @@ struct config {
         enum log_level level;
         enum log_format format;
     } log;
+    struct {
+        bool world_readable;
+        const char *values[CONFIG_SECRETS]; /* borrowed from the environment, or NULL */
+    } secrets;
     uint64_t given; /* one bit per key, for config_is_given */
 };
 
 /* Error messages with their location ("n1.yaml:4:12: cluster.ranges: ..."), in file order. Those
- * about --set come last. */
+ * about variables and --set come last. */
 #define CONFIG_FAULTS_MAX 32
 struct config_faults {
     uint32_t count; /* the total found; may exceed CONFIG_FAULTS_MAX */
@@ -83,33 +104,46 @@ struct config_faults {
     } list[CONFIG_FAULTS_MAX];
 };
 
-/* Reads `path`, applies `settings` ("section.key=value") in order, and validates the result. For a
- * list, the first setting replaces the file's value and further ones append.
+struct config_source {
+    const char *name; /* the file's path, or NULL if there is no file */
+    const char *text; /* its contents, for config_parse */
+    size_t bytes;
+    const char *const *environment; /* like `environ`, or NULL; must outlive the configuration */
+    const char *const *settings;    /* "section.key=value" */
+    size_t settings_count;
+    bool offline; /* do not open the files of secrets, and leave host names unresolved */
+};
+
+/* Reads the file, applies the environment and then the settings in order, and validates the result.
+ * For a list, a variable or the first setting replaces the value, and further settings append.
  *
  * Returns STATUS_INVALID, STATUS_IO or STATUS_NO_MEMORY with the messages in *faults. All errors
- * are reported, except that a syntax error stops parsing. */
-MUST_USE enum status config_load(struct config *ret_config, const char *path,
-                                 const char *const *settings, size_t settings_count,
+ * are reported, except that a syntax error stops parsing. May block on the disk and on DNS. */
+MUST_USE enum status config_load(struct config *ret_config, const struct config_source *source,
                                  struct config_faults *faults);
 
-/* The same for text in memory. `name` replaces the path in messages. */
-struct config_source {
-    const char *name;
-    const char *text;
-    size_t bytes;
-    const char *const *settings;
-    size_t settings_count;
-};
+/* The same for a file that is already in memory. */
 MUST_USE enum status config_parse(struct config *ret_config, const struct config_source *source,
                                   struct config_faults *faults);
 
-/* Returns true if the file or a setting gave this member of `config`, false if defaulted. */
+/* Logs a warning for each variable that looks like a misspelt key. */
+void config_warn_of_variables(const char *const *environment);
+
+bool config_has_secret(const struct config *config, enum config_secret secret);
+/* Returns the source of any secret but CONFIG_CLUSTER_KEY. It borrows from `config`. */
+struct secret_source config_secret(const struct config *config, enum config_secret secret);
+/* Loads the cluster keys with key_ring_load(). */
+MUST_USE enum status config_load_keys(const struct config *config, struct envelope_keys *ret_ring,
+                                      struct key_ring_fault *fault);
+
+/* Returns true if the file, a variable or --set gave this member of `config`, false if defaulted.
+ */
 bool config_is_given(const struct config *config, const void *member);
 
 /* Frees the strings and lists. Accepts a zeroed struct. */
 void config_fini(struct config *config);
 
-/* Writes YAML that loads to the same configuration. */
+/* Writes YAML that loads to the same configuration, except that it omits the values of secrets. */
 void config_print(const struct config *config, FILE *out);
 
 #endif

@@ -1,20 +1,96 @@
-/* Configuration checks that involve several keys, or more than a value's syntax. */
+/* Normalisation of values, and checks that involve several keys or more than a value's type. */
+#include <ctype.h>
 #include <string.h>
-
-#include <sodium.h>
+#include <unistd.h>
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/ids.h"
 #include "node/base/address.h"
-#include "node/base/certificate.h"
 #include "node/base/ip.h"
-#include "node/base/token_file.h"
 #include "node/config/config_parts.h"
-#include "node/peers/key_ring.h"
+#include "node/config/local_address.h"
 
 #define FIELD(section, key) config_find(#section, #key)
 
 #define ORIGIN_LETTERS "abcdefghijklmnopqrstuvwxyz0123456789-.:[]_"
+#define WORD_LETTERS   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
+
+/* --- Unexpanded variables --------------------------------------------------------------------- */
+
+/* Finds "${NAME}", "${NAME:-default}" or "$(NAME)". Returns NULL if there is none. */
+static const char *find_reference(const char *text, int *ret_length)
+{
+    for (const char *at = strchr(text, '$'); at != NULL; at = strchr(at + 1, '$')) {
+        if ((at[1] != '{' && at[1] != '(') || strspn(at + 2, WORD_LETTERS) == 0)
+            continue;
+        const char *end = strchr(at, at[1] == '{' ? '}' : ')');
+        if (end != NULL) {
+            *ret_length = (int)(end + 1 - at);
+            return at;
+        }
+    }
+    return NULL;
+}
+
+static bool is_path(size_t field)
+{
+    return field == FIELD(node, data) || field == FIELD(archive, directory) ||
+           config_field_secret(field) < CONFIG_SECRETS;
+}
+
+/* A path that exists under such a name is accepted, because a node may already keep data there. */
+static void check_expanded(struct config_loader *loader, size_t field, long item, const char *text)
+{
+    int length;
+    const char *reference = find_reference(text, &length);
+    if (reference == NULL || (is_path(field) && access(text, F_OK) == 0))
+        return;
+    config_fail(loader, field, item,
+                "contains the unexpanded variable '%.*s': cairnd does not expand variables",
+                length < 80 ? length : 80, reference);
+    loader->muted[field] = true;
+}
+
+/* A random token may contain anything, so a secret counts only if it begins with the reference. */
+static void check_secret_expanded(struct config_loader *loader, enum config_secret secret)
+{
+    const char *value = loader->config->secrets.values[secret];
+    const size_t field = config_secret_field(secret);
+    for (int length; value != NULL; value = strchr(value, ',')) {
+        value += strspn(value, ", ");
+        if (find_reference(value, &length) == value) {
+            config_fail(loader, field, -1,
+                        "is an unexpanded variable: cairnd does not expand variables");
+            loader->muted[field] = true;
+        }
+    }
+}
+
+static void check_all_expanded(struct config_loader *loader)
+{
+    for (size_t field = 0; field < CONFIG_FIELDS; field++) {
+        const void *at = (const char *)loader->config + config_fields[field].offset;
+        const struct config_list *list = at;
+        if (config_fields[field].kind == CONFIG_TEXT)
+            check_expanded(loader, field, -1, *(char *const *)at);
+        for (uint32_t i = 0; config_fields[field].kind == CONFIG_LIST && i < list->count; i++)
+            check_expanded(loader, field, (long)i, list->items[i]);
+    }
+    for (enum config_secret secret = 0; secret < CONFIG_SECRETS; secret++)
+        check_secret_expanded(loader, secret);
+}
+
+/* --- Sections --------------------------------------------------------------------------------- */
+
+/* Maps a Kubernetes label value to the alphabet of names. Leaves any other text as it is. */
+static void normalise_zone(char *zone)
+{
+    const size_t length = strlen(zone);
+    if (length > NAME_LENGTH_MAX || strspn(zone, WORD_LETTERS "-.") != length)
+        return;
+    for (; *zone != '\0'; zone++)
+        *zone = (char)(*zone == '_' || *zone == '.' ? '-' : tolower((unsigned char)*zone));
+}
 
 static void check_node(struct config_loader *loader)
 {
@@ -28,56 +104,7 @@ static void check_node(struct config_loader *loader)
                     NAME_LENGTH_MAX, config->node.name);
     if (config->node.data[0] == '\0')
         config_fail(loader, FIELD(node, data), -1, "is required");
-}
-
-/* Checks at load time, not at first use, that a secret file exists and has safe permissions. */
-static bool check_file(struct config_loader *loader, size_t field, long item, const char *path)
-{
-    char token[TOKEN_BYTES];
-    const enum status status = token_file_read(token, path);
-    if (status != STATUS_OK)
-        config_fail(loader, field, item, "'%.80s': %s", path, token_file_refusal(status));
-    sodium_memzero(token, sizeof token);
-    return status == STATUS_OK;
-}
-
-/* The same for a certificate and its key. */
-static void check_certificate(struct config_loader *loader)
-{
-    const struct config *config = loader->config;
-    const char *cert = config->http.tls.cert;
-    const char *key = config->http.tls.key;
-    if (cert[0] == '\0' && key[0] == '\0')
-        return;
-    if (cert[0] == '\0' || key[0] == '\0') {
-        config_fail(loader, cert[0] == '\0' ? FIELD(http, tls.cert) : FIELD(http, tls.key), -1,
-                    "is required: a certificate and its key must be set together");
-        return;
-    }
-    struct certificate certificate = {.context = NULL};
-    struct certificate_fault fault;
-    if (certificate_read(&certificate, cert, key, &fault) != STATUS_OK)
-        config_fail(loader, fault.of_key ? FIELD(http, tls.key) : FIELD(http, tls.cert), -1,
-                    "'%.80s': %s", fault.of_key ? key : cert, fault.text);
-    certificate_fini(&certificate);
-}
-
-/* A back end that had the admin token would be an administrator. */
-static void check_tokens(struct config_loader *loader)
-{
-    const struct config *config = loader->config;
-    const char *admin = config->http.admin_token_file;
-    const char *backend = config->http.backend_token_file;
-    if (admin[0] != '\0')
-        (void)check_file(loader, FIELD(http, admin_token_file), -1, admin);
-    if (backend[0] != '\0')
-        (void)check_file(loader, FIELD(http, backend_token_file), -1, backend);
-    char tokens[2][TOKEN_BYTES];
-    if (admin[0] != '\0' && backend[0] != '\0' && token_file_read(tokens[0], admin) == STATUS_OK &&
-        token_file_read(tokens[1], backend) == STATUS_OK && strcmp(tokens[0], tokens[1]) == 0)
-        config_fail(loader, FIELD(http, backend_token_file), -1,
-                    "must differ from the admin token");
-    sodium_memzero(tokens, sizeof tokens);
+    normalise_zone(config->node.zone);
 }
 
 static bool ends_with(const char *text, const char *end)
@@ -124,31 +151,115 @@ static void check_proxies(struct config_loader *loader)
     }
 }
 
-/* This URL ends up in the origins that browsers are told to trust. */
+/* Returns true for "", or for segments of unreserved characters (RFC 3986), each after a slash. */
+static bool is_url_path(const char *path)
+{
+    while (*path == '/') {
+        const size_t length = strspn(++path, WORD_LETTERS "-.~");
+        if (length <= 2 && strspn(path, ".") == length)
+            return false; /* empty, "." or "..", which clients and proxies remove */
+        path += length;
+    }
+    return *path == '\0';
+}
+
+static void drop_trailing_slash(char *text)
+{
+    if (ends_with(text, "/"))
+        text[strlen(text) - 1] = '\0';
+}
+
+/* Routes are also served without the prefix, so it must not begin like one. */
+static bool begins_like_route(const char *path)
+{
+    static const char *const routes[] = {"/admin", "/healthz", "/hunt",   "/metrics", "/pages",
+                                         "/play",  "/readyz",  "/screen", "/v1"};
+    for (size_t i = 0; i < sizeof routes / sizeof routes[0]; i++) {
+        const size_t length = strlen(routes[i]);
+        if (strncmp(path, routes[i], length) == 0 && (path[length] == '/' || path[length] == '\0'))
+            return true;
+    }
+    return false;
+}
+
+static void check_path_prefix(struct config_loader *loader)
+{
+    const size_t field = FIELD(http, path_prefix);
+    const char *given = loader->config->http.path_prefix;
+    char path[CONFIG_PATH_PREFIX_MAX + 3]; /* a trailing slash, and one character too many */
+    (void)snprintf(path, sizeof path, "%s%s", given[0] == '/' ? "" : "/", given);
+    drop_trailing_slash(path);
+    if (strlen(path) > CONFIG_PATH_PREFIX_MAX || !is_url_path(path))
+        config_fail(loader, field, -1,
+                    "must be a path such as /cairn, with up to %d of a-z A-Z 0-9 - . _ ~ /, got "
+                    "'%.80s'",
+                    CONFIG_PATH_PREFIX_MAX, given);
+    else if (begins_like_route(path))
+        config_fail(loader, field, -1, "must not begin with %.*s, which is a route",
+                    (int)strcspn(path + 1, "/") + 1, path);
+    else
+        config_set_text(loader, field, path);
+}
+
+/* Its origin ends up among those that browsers are told to trust. */
+static bool is_public_url(const char *url)
+{
+    char origin[ADDRESS_LENGTH_MAX + 1];
+    if (strlen(url) > ADDRESS_LENGTH_MAX ||
+        (strncmp(url, "https://", 8) != 0 && strncmp(url, "http://", 7) != 0))
+        return false;
+    const char *path = strchrnul(strchr(url, '/') + 2, '/');
+    (void)snprintf(origin, sizeof origin, "%.*s", (int)(path - url), url);
+    return is_origin(origin) && is_url_path(path);
+}
+
 static void check_public(struct config_loader *loader)
 {
-    const char *public = loader->config->http.public;
-    if (public[0] != '\0' &&
-        (strlen(public) > ADDRESS_LENGTH_MAX || !is_origin(public) ||
-         (strncmp(public, "https://", 8) != 0 && strncmp(public, "http://", 7) != 0)))
+    char *public = loader->config->http.public;
+    if (public[0] == '\0')
+        return;
+    if (strlen(public) > strlen("https://"))
+        drop_trailing_slash(public);
+    if (!is_public_url(public))
         config_fail(loader, FIELD(http, public), -1,
-                    "must be a URL such as https://n1.example.org, without a path, got '%.80s'",
+                    "must be a URL such as https://n1.example.org or https://example.org/n1, got "
+                    "'%.80s'",
                     public);
+}
+
+/* Replaces a host name by its local address, in the key and in *address. `scheme` precedes the
+ * address in the key. Returns true if the address is now numeric. */
+static bool resolve_listen(struct config_loader *loader, size_t field, const char *scheme,
+                           struct address *address)
+{
+    char host[LOCAL_ADDRESS_BYTES];
+    char text[LOCAL_ADDRESS_BYTES + 16];
+    if (address->numeric || loader->source->offline)
+        return address->numeric;
+    const char *why = local_address_resolve(host, address->host);
+    if (why != NULL) {
+        config_fail(loader, field, -1, "cannot listen on the host '%.80s': %s", address->host, why);
+        return false;
+    }
+    (void)snprintf(text, sizeof text, "%s%s:%u", scheme, host, (unsigned)address->port);
+    config_set_text(loader, field, text);
+    return address_parse(address, text + strlen(scheme)) == STATUS_OK;
 }
 
 static void check_http(struct config_loader *loader)
 {
     const struct config *config = loader->config;
     struct address address;
-    if (address_parse(&address, config->http.listen) != STATUS_OK || !address.numeric)
+    if (address_parse(&address, config->http.listen) == STATUS_OK)
+        (void)resolve_listen(loader, FIELD(http, listen), "", &address);
+    else
         config_fail(loader, FIELD(http, listen), -1,
                     "must be an address such as 127.0.0.1:7801 or [::1]:7801, got '%.80s'",
                     config->http.listen);
     check_public(loader);
+    check_path_prefix(loader);
     check_origins(loader);
     check_proxies(loader);
-    check_certificate(loader);
-    check_tokens(loader);
 }
 
 static void check_advertise(struct config_loader *loader, const struct address *listen)
@@ -166,34 +277,21 @@ static void check_advertise(struct config_loader *loader, const struct address *
                     "must be an address such as tcp://10.0.0.1:7901, got '%.80s'", advertise);
 }
 
-/* Loads the keys as startup does, once all their files can be read. */
-static void check_keys(struct config_loader *loader)
-{
-    const struct config_list *keys = &loader->config->peer.keys;
-    bool readable = true;
-    for (uint32_t i = 0; i < keys->count; i++)
-        readable &= check_file(loader, FIELD(peer, keys), (long)i, keys->items[i]);
-    struct envelope_keys ring;
-    struct key_ring_fault fault;
-    if (readable && key_ring_load(&ring, keys->items, keys->count, &fault) != STATUS_OK)
-        config_fail(loader, FIELD(peer, keys), (long)fault.file, "%s", fault.text);
-    sodium_memzero(&ring, sizeof ring);
-}
-
 static void check_peer(struct config_loader *loader)
 {
     const struct config *config = loader->config;
     struct address address = {.loopback = true};
-    if (address_parse_peer(&address, config->peer.listen) != STATUS_OK || !address.numeric)
+    if (address_parse_peer(&address, config->peer.listen) != STATUS_OK)
         config_fail(loader, FIELD(peer, listen), -1,
                     "must be an address such as tcp://127.0.0.1:7901, got '%.80s'",
                     config->peer.listen);
-    else if (!address.loopback && config->peer.keys.count == 0)
+    else if (resolve_listen(loader, FIELD(peer, listen), "tcp://", &address) && !address.loopback &&
+             !config_has_secret(config, CONFIG_CLUSTER_KEY))
         config_fail(loader, FIELD(peer, listen), -1,
-                    "other machines can reach '%.80s': peer.keys must name a key file",
+                    "other machines can reach '%.80s': peer.keys must name a key file, or "
+                    "CAIRN_CLUSTER_KEY hold a key",
                     config->peer.listen);
     check_advertise(loader, &address);
-    check_keys(loader);
 }
 
 static void check_cluster(struct config_loader *loader)
@@ -213,16 +311,20 @@ static void check_cluster(struct config_loader *loader)
         config_fail(loader, FIELD(cluster, replicas), -1, "must be odd, got %u",
                     config->cluster.replicas);
     struct name zone;
-    const char *preferred = config->cluster.preferred_zone;
+    char *preferred = config->cluster.preferred_zone;
+    normalise_zone(preferred);
     if (preferred[0] != '\0' && name_set(&zone, preferred, strlen(preferred)) != STATUS_OK)
         config_fail(loader, FIELD(cluster, preferred_zone), -1,
-                    "must be 1 to %d of a-z 0-9 -, got '%.80s'", NAME_LENGTH_MAX, preferred);
+                    "must be 1 to %d of a-z A-Z 0-9 - _ ., got '%.80s'", NAME_LENGTH_MAX,
+                    preferred);
 }
 
 void config_check(struct config_loader *loader)
 {
+    check_all_expanded(loader);
     check_node(loader);
     check_http(loader);
     check_peer(loader);
     check_cluster(loader);
+    config_check_secrets(loader);
 }

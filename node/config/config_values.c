@@ -1,4 +1,4 @@
-/* Parsing of configuration values from the file and --set, and the reporting of errors. */
+/* Parsing of configuration values from the file, variables and --set, and error reporting. */
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -17,7 +17,7 @@ PRINTF_LIKE(4, 0)
 static void add_fault(struct config_faults *faults, uint32_t line, const char *place,
                       const char *format, va_list arguments)
 {
-    char what[200];
+    char what[250];
     (void)vsnprintf(what, sizeof what, format, arguments);
     if (faults->count++ >= CONFIG_FAULTS_MAX)
         return;
@@ -69,12 +69,22 @@ static const struct tree_node *find_node(const struct config_loader *loader, siz
 void config_fail(struct config_loader *loader, size_t field, long item, const char *format, ...)
 {
     const struct config_field *about = &config_fields[field];
+    const struct config_origin *origin = &loader->origins[field];
     const struct tree_node *node = find_node(loader, field, item);
     char place[256];
     uint32_t line = node != NULL ? node->line : 0;
-    if (loader->set_by[field] != NULL) {
-        (void)snprintf(place, sizeof place, "--set %s", loader->set_by[field]);
+    if (loader->muted[field])
+        return;
+    if (origin->setting != NULL) {
+        (void)snprintf(place, sizeof place, "--set %s", origin->setting);
         line = UINT32_MAX;
+    } else if (origin->variable[0] != '\0') {
+        (void)snprintf(place, sizeof place, "%s", origin->variable);
+        line = UINT32_MAX - 1;
+    } else if (loader->source->name == NULL) {
+        char variable[CONFIG_VARIABLE_BYTES];
+        config_variable(variable, field);
+        (void)snprintf(place, sizeof place, "%s.%s (%s)", about->section, about->key, variable);
     } else if (node != NULL) {
         (void)snprintf(place, sizeof place, "%.120s:%u:%u: %s.%s", loader->source->name,
                        (unsigned)line, (unsigned)node->column, about->section, about->key);
@@ -106,7 +116,7 @@ static void *field_at(const struct config_loader *loader, size_t field)
     return (char *)loader->config + config_fields[field].offset;
 }
 
-static void set_text(struct config_loader *loader, size_t field, const char *text)
+void config_set_text(struct config_loader *loader, size_t field, const char *text)
 {
     char **place = field_at(loader, field);
     char *copy = strdup(text);
@@ -147,7 +157,7 @@ static void set_scalar(struct config_loader *loader, size_t field, const char *t
     void *at = field_at(loader, field);
     switch (config_fields[field].kind) {
     case CONFIG_TEXT:
-        set_text(loader, field, text);
+        config_set_text(loader, field, text);
         return;
     case CONFIG_NUMBER:
     case CONFIG_NUMBER_OR_AUTO:
@@ -223,7 +233,7 @@ static void add_items(struct config_loader *loader, size_t field, const char *te
 
 _Static_assert(CONFIG_FIELDS <= 64, "config.given has a bit for each");
 
-/* --- Defaults, the file and --set ------------------------------------------------------------- */
+/* --- Defaults, the file, variables and --set -------------------------------------------------- */
 
 void config_set_defaults(struct config_loader *loader)
 {
@@ -395,20 +405,35 @@ void config_set_from_file(struct config_loader *loader)
     }
 }
 
-static void set_field(struct config_loader *loader, size_t field, const char *setting,
-                      const char *value)
+static void override(struct config_loader *loader, size_t field, const char *value, bool appends)
 {
-    const bool first = loader->set_by[field] == NULL;
-    loader->set_by[field] = setting;
     note_given(loader, field);
     if (config_fields[field].kind != CONFIG_LIST) {
         set_scalar(loader, field, value);
         return;
     }
     /* [] empties the list, even after other settings. */
-    if (first || strcmp(value, "[]") == 0)
+    if (!appends || strcmp(value, "[]") == 0)
         config_list_free(field_at(loader, field));
     add_items(loader, field, value);
+}
+
+void config_set_from_variable(struct config_loader *loader, size_t field, const char *variable,
+                              const char *value)
+{
+    (void)snprintf(loader->origins[field].variable, CONFIG_VARIABLE_BYTES, "%s", variable);
+    override(loader, field, value, false);
+}
+
+static void set_from_setting(struct config_loader *loader, size_t field, const char *setting,
+                             const char *value)
+{
+    const bool appends = loader->origins[field].setting != NULL;
+    const enum config_secret secret = config_field_secret(field);
+    if (secret < CONFIG_SECRETS)
+        loader->config->secrets.values[secret] = NULL;
+    loader->origins[field] = (struct config_origin){.setting = setting};
+    override(loader, field, value, appends);
 }
 
 void config_set_from_command(struct config_loader *loader, const char *setting)
@@ -434,5 +459,5 @@ void config_set_from_command(struct config_loader *loader, const char *setting)
         fail_setting(loader, setting, "unknown key `%s`%s", key,
                      nearest_key(key, section, "", "").text);
     else
-        set_field(loader, field, setting, key_at + key_length + 1);
+        set_from_setting(loader, field, setting, key_at + key_length + 1);
 }

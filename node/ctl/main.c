@@ -23,6 +23,10 @@
 #define CA_VARIABLE    "CAIRN_CA"
 #define TOKEN_VARIABLE "CAIRN_TOKEN_FILE"
 
+/* Environment variables that hold the token itself, in order of precedence. The second is the
+ * node's, so that cairnctl works in its container. */
+static const char *const token_variables[] = {"CAIRN_TOKEN", "CAIRN_ADMIN_TOKEN"};
+
 /* Defaults for imported places. A phone's position can be off by 30 m. */
 #define IMPORT_RADIUS 30
 #define IMPORT_POINTS 10
@@ -194,18 +198,32 @@ static const char *variable(const char *name)
     return value != NULL && value[0] != '\0' ? value : NULL;
 }
 
+/* Reads the first of the token variables that is set. STATUS_NOT_FOUND: none is. */
+static enum status read_token_variable(char ret_token[TOKEN_BYTES], const char **ret_name)
+{
+    for (size_t i = 0; i < sizeof token_variables / sizeof token_variables[0]; i++) {
+        const struct secret_source source = {.name = token_variables[i],
+                                             .value = variable(token_variables[i])};
+        *ret_name = source.name;
+        if (source.value != NULL)
+            return token_read_first(ret_token, &source);
+    }
+    return STATUS_NOT_FOUND;
+}
+
 /* Returns 0 or an exit code. If the environment names a token file that this user may not read,
- * continues without a token, since some commands need none. */
+ * continues without it, since some commands need no token. */
 static int take_token(struct ctl *ctl, char token[TOKEN_BYTES], const char *given)
 {
-    const char *path = given != NULL ? given : variable(TOKEN_VARIABLE);
-    const enum status status = path != NULL ? token_file_read(token, path) : STATUS_NOT_FOUND;
+    const char *name = given != NULL ? given : variable(TOKEN_VARIABLE);
+    enum status status = name != NULL ? token_file_read(token, name) : STATUS_NOT_FOUND;
+    if (name == NULL || (given == NULL && status == STATUS_IO && errno == EACCES))
+        status = read_token_variable(token, &name);
     if (status == STATUS_OK)
         ctl->token = token;
-    if (path == NULL || status == STATUS_OK ||
-        (given == NULL && status == STATUS_IO && errno == EACCES))
+    if (status == STATUS_OK || status == STATUS_NOT_FOUND)
         return 0;
-    (void)fprintf(stderr, "cairnctl: %s: %s\n", path, token_file_refusal(status));
+    (void)fprintf(stderr, "cairnctl: %s: %s\n", name, token_file_refusal(status));
     return EXIT_FAILURE;
 }
 

@@ -4,9 +4,9 @@
 #include <strings.h>
 
 #include <jansson.h>
-#include <sodium.h>
 
 #include "cluster/base/check.h"
+#include "node/base/token_set.h"
 #include "node/peers/rpc_http.h"
 #include "node/routes/reply.h"
 
@@ -20,11 +20,10 @@ const char *routes_bearer(const struct http_request *request)
     return text + strspn(text, " ");
 }
 
-static bool has_token(const struct http_request *request, const struct token *token)
+static bool has_token(const struct http_request *request, struct token_set *tokens)
 {
-    const char *text = token->text != NULL ? routes_bearer(request) : NULL;
-    return text != NULL && strlen(text) == token->bytes &&
-           sodium_memcmp(text, token->text, token->bytes) == 0;
+    const char *text = tokens != NULL ? routes_bearer(request) : NULL;
+    return text != NULL && token_set_has(tokens, text);
 }
 
 void routes_challenge_why(struct http_request *request, const char *detail, const char *why)
@@ -90,15 +89,15 @@ static bool admit_admin(const struct call *call)
     const struct routes *routes = call->routes;
     if (http_request_is_inside(call->request))
         return true; /* the forwarding node has checked access */
-    if (has_token(call->request, &routes->admin))
+    if (has_token(call->request, routes->admin))
         return true;
-    if (has_token(call->request, &routes->backend) || routes_is_player(call)) {
+    if (has_token(call->request, routes->backend) || routes_is_player(call)) {
         routes_refuse(
             call->request, 403, "admin_only", NULL,
             "this request requires the admin token; a back-end or player token is not enough");
         return false;
     }
-    if (routes->admin.text == NULL)
+    if (routes->admin == NULL)
         return admit_loopback(call->request);
     routes_challenge(call->request, "the admin token is required");
     return false;
@@ -106,7 +105,7 @@ static bool admit_admin(const struct call *call)
 
 bool routes_may_submit(const struct call *call)
 {
-    return call->routes->backend.text == NULL || http_request_is_inside(call->request) ||
+    return call->routes->backend == NULL || http_request_is_inside(call->request) ||
            routes_has_token(call) || routes_is_player(call);
 }
 
@@ -121,15 +120,15 @@ static bool admit_submitter(const struct call *call)
 static bool admit_backend(const struct call *call)
 {
     const struct routes *routes = call->routes;
-    if (has_token(call->request, &routes->backend))
+    if (has_token(call->request, routes->backend))
         return true;
     if (routes_is_player(call)) {
         routes_challenge(call->request,
                          "a back-end or admin token is required; a player token is not enough");
         return false;
     }
-    if (routes->admin.text == NULL || http_request_is_inside(call->request) ||
-        has_token(call->request, &routes->admin))
+    if (routes->admin == NULL || http_request_is_inside(call->request) ||
+        has_token(call->request, routes->admin))
         return admit_admin(call);
     routes_challenge(call->request, "a back-end or admin token is required");
     return false;
@@ -162,16 +161,16 @@ bool routes_authorize(const struct call *call, enum route_access access)
 bool routes_has_token(const struct call *call)
 {
     const struct routes *routes = call->routes;
-    return has_token(call->request, &routes->backend) || has_token(call->request, &routes->admin);
+    return has_token(call->request, routes->backend) || has_token(call->request, routes->admin);
 }
 
 bool routes_is_admin(const struct call *call)
 {
     const struct http_request *request = call->request;
     const struct routes *routes = call->routes;
-    if (routes->admin.text != NULL)
-        return has_token(request, &routes->admin);
-    return !has_token(request, &routes->backend) && !routes_is_player(call) &&
+    if (routes->admin != NULL)
+        return has_token(request, routes->admin);
+    return !has_token(request, routes->backend) && !routes_is_player(call) &&
            refusal_of_loopback(request) == NULL && !is_foreign_origin(request);
 }
 

@@ -70,8 +70,9 @@ static void expect_good(const char *name, const char *key_name)
     char path[PATH_BYTES], key_path[PATH_BYTES];
     struct certificate certificate;
     struct certificate_fault fault = {.text = ""};
-    if (certificate_read(&certificate, path_of(path, name), path_of(key_path, key_name), &fault) !=
-        STATUS_OK)
+    if (certificate_load(&certificate, &(struct secret_source){.name = path_of(path, name)},
+                         &(struct secret_source){.name = path_of(key_path, key_name)},
+                         &fault) != STATUS_OK)
         fail_msg("%s, %s: %s", name, key_name, fault.text);
     const uint64_t now_s = (uint64_t)time(NULL);
     assert_in_range(certificate.begin_s, now_s - 2 * DAY_S, now_s);
@@ -85,7 +86,8 @@ static void expect_fault(const char *name, const char *key_name, bool of_key, co
     struct certificate certificate;
     struct certificate_fault fault = {.text = ""};
     assert_int_equal(
-        certificate_read(&certificate, path_of(path, name), path_of(key_path, key_name), &fault),
+        certificate_load(&certificate, &(struct secret_source){.name = path_of(path, name)},
+                         &(struct secret_source){.name = path_of(key_path, key_name)}, &fault),
         STATUS_INVALID);
     if (strncmp(fault.text, text, strlen(text)) != 0)
         fail_msg("%s, %s: '%s', and not '%s'", name, key_name, fault.text, text);
@@ -263,9 +265,10 @@ static void one_that_has_ended_is_taken_and_tells(void **state)
     (void)state;
     certificates_make(&(struct certificate_order){
         .folder = folder, .name = "past", .begin_days = -10, .end_days = -2});
-    assert_int_equal(certificate_read(&certificate, path_of(path, "past.pem"),
-                                      path_of(key_path, "past.key"), &fault),
-                     STATUS_OK);
+    assert_int_equal(
+        certificate_load(&certificate, &(struct secret_source){.name = path_of(path, "past.pem")},
+                         &(struct secret_source){.name = path_of(key_path, "past.key")}, &fault),
+        STATUS_OK);
     assert_true(certificate.end_s < (uint64_t)time(NULL));
     certificate_fini(&certificate);
 }

@@ -497,9 +497,10 @@ static void unknown_names_suggest_the_nearest_in_their_scope(void **state)
 static void peers_beyond_loopback_need_keys(void **state)
 {
     (void)state;
-    assert_setting_fault("peer.listen=tcp://0.0.0.0:7901",
-                         "--set peer.listen=tcp://0.0.0.0:7901: other machines can reach "
-                         "'tcp://0.0.0.0:7901': peer.keys must name a key file");
+    assert_setting_fault(
+        "peer.listen=tcp://0.0.0.0:7901",
+        "--set peer.listen=tcp://0.0.0.0:7901: other machines can reach "
+        "'tcp://0.0.0.0:7901': peer.keys must name a key file, or CAIRN_CLUSTER_KEY hold a key");
     char *key = secret_file(0600);
     char keys[64];
     (void)snprintf(keys, sizeof keys, "peer.keys=%s", key);
@@ -536,7 +537,8 @@ static void files_that_are_named_must_be_there_and_keep_their_secret(void **stat
     char *token = secret_file(0644);
     (void)snprintf(text, sizeof text, MINIMAL "http: {admin_token_file: %s}\n", token);
     (void)snprintf(message, sizeof message,
-                   "n1.yaml:2:8: http.admin_token_file: '%s': may be read by everybody: chmod o-rw",
+                   "n1.yaml:2:8: http.admin_token_file: '%s': may be read by everybody: chmod "
+                   "o-rw, or set CAIRN_SECRETS_WORLD_READABLE=true",
                    token);
     assert_fault(text, message);
     remove_file(token);
@@ -590,20 +592,12 @@ static void addresses_must_be_addresses(void **state)
 {
     (void)state;
     static const char *const wrong[] = {
-        "http.listen=localhost:7801",
-        "http.listen=127.0.0.1",
-        "http.listen=:7801",
-        "http.listen=127.0.0.1:",
-        "http.listen=127.0.0.1:65536",
-        "http.listen=127.0.0.1:080",
-        "http.listen=::1:7801",
-        "http.listen=1.2.3.256:1",
-        "peer.listen=127.0.0.1:7901",
-        "peer.listen=tcp://n1:7901",
-        "peer.advertise=tcp://1.2.3.4:0",
-        "cluster.join=tcp://-x:1",
-        "cluster.join=tcp://a_b:1",
-        "cluster.join=tcp://a:0",
+        "http.listen=127.0.0.1",          "http.listen=:7801",
+        "http.listen=127.0.0.1:",         "http.listen=127.0.0.1:65536",
+        "http.listen=127.0.0.1:080",      "http.listen=::1:7801",
+        "http.listen=1.2.3.256:1",        "peer.listen=127.0.0.1:7901",
+        "peer.advertise=tcp://1.2.3.4:0", "cluster.join=tcp://-x:1",
+        "cluster.join=tcp://a_b:1",       "cluster.join=tcp://a:0",
     };
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         struct config config;
@@ -684,9 +678,12 @@ static void a_file_that_is_not_there_is_named(void **state)
     (void)state;
     struct config config;
     struct config_faults faults;
-    assert_int_equal(config_load(&config, "/does/not/exist.yaml", NULL, 0, &faults), STATUS_IO);
+    assert_int_equal(
+        config_load(&config, &(struct config_source){.name = "/does/not/exist.yaml"}, &faults),
+        STATUS_IO);
     assert_string_equal(faults.list[0].text, "/does/not/exist.yaml: No such file or directory");
-    assert_int_equal(config_load(&config, "/", NULL, 0, &faults), STATUS_IO);
+    assert_int_equal(config_load(&config, &(struct config_source){.name = "/"}, &faults),
+                     STATUS_IO);
 }
 
 int main(void)

@@ -28,7 +28,7 @@ struct row {
 /* Splits a row into trimmed cells. Returns false if the line does not describe a key. */
 static bool read_row(char line[LINE_BYTES], struct row *ret_row)
 {
-    if (strncmp(line, "| `", 3) != 0)
+    if (strncmp(line, "| `", 3) != 0 || strncmp(line, "| `CAIRN_", 9) == 0)
         return false;
     char *at = line + 2;
     for (int cell = 0; cell < CELLS; cell++) {

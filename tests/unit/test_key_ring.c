@@ -36,7 +36,10 @@ static void write_file(uint32_t at, const char *text, mode_t mode)
 static enum status load(uint32_t count, struct envelope_keys *ring)
 {
     struct key_ring_fault fault = {.text = ""};
-    const enum status status = key_ring_load(ring, paths, count, &fault);
+    struct secret_source sources[FILES];
+    for (uint32_t i = 0; i < count; i++)
+        sources[i] = (struct secret_source){.name = paths[i]};
+    const enum status status = key_ring_load(ring, sources, count, &fault);
     assert_true((status == STATUS_OK) == (fault.text[0] == '\0'));
     return status;
 }

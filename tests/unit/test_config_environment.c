@@ -1,0 +1,467 @@
+/* The configuration in a container: variables, secrets by value, and the values that orchestrators
+ * and proxies supply. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "node/base/token_file.h"
+#include "node/config/config_parts.h"
+#include "node/peers/key_ring.h"
+#include "tests/lib/capture.h"
+#include "tests/lib/certificates.h"
+#include "tests/lib/folder.h"
+
+#define KEY_A "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="
+#define KEY_B "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE="
+
+#define TEXT_BYTES 4096
+
+/* The first of two entries with the same name counts. */
+#define ENVIRONMENT(...)                                                                           \
+    ((const char *const[]){__VA_ARGS__, "CAIRN_NODE_NAME=n1", "CAIRN_NODE_DATA=run/n1", NULL})
+
+static char folder[FOLDER_BYTES];
+static struct config config;
+static struct config_faults faults;
+
+/* `file` and `setting` may be NULL. */
+static enum status load(const char *file, const char *const *environment, const char *setting)
+{
+    config_fini(&config);
+    return config_parse(&config,
+                        &(struct config_source){.name = file != NULL ? "n1.yaml" : NULL,
+                                                .text = file,
+                                                .bytes = file != NULL ? strlen(file) : 0,
+                                                .environment = environment,
+                                                .settings = &setting,
+                                                .settings_count = setting != NULL},
+                        &faults);
+}
+
+static void assert_loads_with(const char *file, const char *const *environment, const char *setting)
+{
+    if (load(file, environment, setting) != STATUS_OK)
+        fail_msg("%s", faults.list[0].text);
+}
+
+static void assert_loads(const char *const *environment)
+{
+    assert_loads_with(NULL, environment, NULL);
+}
+
+/* Asserts that there is exactly one error, which contains `part`. */
+static void assert_fault(const char *const *environment, const char *part)
+{
+    assert_int_equal(load(NULL, environment, NULL), STATUS_INVALID);
+    if (faults.count != 1 || strstr(faults.list[0].text, part) == NULL)
+        fail_msg("%u errors; expected '%s' in: %s", faults.count, part, faults.list[0].text);
+}
+
+/* The result stays valid for the next seven calls. */
+PRINTF_LIKE(1, 2)
+static const char *text(const char *format, ...)
+{
+    static char texts[8][TEXT_BYTES];
+    static unsigned next;
+    char *result = texts[next++ % 8];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(result, TEXT_BYTES, format, arguments);
+    va_end(arguments);
+    return result;
+}
+
+static void write_file(const char *name, const char *contents, mode_t mode)
+{
+    const char *path = text("%s/%s", folder, name);
+    (void)remove(path);
+    FILE *file = fopen(path, "we");
+    assert_non_null(file);
+    assert_true(fputs(contents, file) >= 0);
+    assert_int_equal(fclose(file), 0);
+    assert_int_equal(chmod(path, mode), 0);
+}
+
+/* Writes "VARIABLE=contents", with `newline` for each line break. */
+static void read_entry(char ret_entry[TEXT_BYTES], const char *variable, const char *name,
+                       const char *newline)
+{
+    char line[128];
+    FILE *file = fopen(text("%s/%s", folder, name), "re");
+    assert_non_null(file);
+    int used = snprintf(ret_entry, TEXT_BYTES, "%s=", variable);
+    while (fgets(line, sizeof line, file) != NULL)
+        used += snprintf(ret_entry + used, (size_t)(TEXT_BYTES - used), "%.*s%s",
+                         (int)strcspn(line, "\n"), line, newline);
+    assert_int_equal(fclose(file), 0);
+}
+
+static const char *printed(void)
+{
+    static char result[TEXT_BYTES];
+    FILE *out = fmemopen(result, sizeof result, "w");
+    assert_non_null(out);
+    config_print(&config, out);
+    assert_int_equal(fclose(out), 0);
+    return result;
+}
+
+/* --- Variables -------------------------------------------------------------------------------- */
+
+static void variables_need_no_file(void **state)
+{
+    (void)state;
+    assert_loads(ENVIRONMENT("CAIRN_CLUSTER_JOIN=tcp://a:1, tcp://[::1]:2", "CAIRN_HTTP_THREADS=3",
+                             "CAIRN_CLUSTER_REJOIN=true", "CAIRN_LOG_FORMAT=json"));
+    assert_string_equal(config.node.name, "n1");
+    assert_int_equal(config.cluster.join.count, 2);
+    assert_string_equal(config.cluster.join.items[1], "tcp://[::1]:2");
+    assert_int_equal(config.http.threads, 3);
+    assert_true(config.cluster.rejoin);
+    assert_int_equal(config.log.format, LOG_FORMAT_JSON);
+    assert_true(config_is_given(&config, &config.http.threads));
+    assert_false(config_is_given(&config, &config.cluster.ranges));
+}
+
+static void every_key_has_its_own_variable(void **state)
+{
+    (void)state;
+    char variable[CONFIG_VARIABLE_BYTES];
+    config_variable(variable, config_find("http", "tls.cert"));
+    assert_string_equal(variable, "CAIRN_HTTP_TLS_CERT");
+    for (size_t field = 0; field < CONFIG_FIELDS; field++) {
+        config_variable(variable, field);
+        assert_int_equal(load(NULL, ENVIRONMENT(text("%s=${X}", variable)), NULL), STATUS_INVALID);
+        assert_non_null(strstr(faults.list[faults.count - 1].text, text("%s: ", variable)));
+        for (uint32_t i = 0; i + 1 < faults.count; i++)
+            assert_non_null(strstr(faults.list[i].text, "is required"));
+    }
+}
+
+static void variables_override_the_file_and_settings_override_both(void **state)
+{
+    (void)state;
+    static const char file[] =
+        "cluster: {ranges: 2, replicas: 5, epoch_ms: 200, join: ['tcp://f:1']}";
+    const char *const *environment = ENVIRONMENT(
+        "CAIRN_CLUSTER_RANGES=4", "CAIRN_CLUSTER_REPLICAS=", "CAIRN_CLUSTER_JOIN=tcp://e:1");
+    assert_loads_with(file, environment, "cluster.ranges=8");
+    assert_int_equal(config.cluster.ranges, 8);
+    assert_int_equal(config.cluster.replicas, 5);
+    assert_int_equal(config.cluster.epoch_ms, 200);
+    assert_int_equal(config.cluster.join.count, 1);
+    assert_string_equal(config.cluster.join.items[0], "tcp://e:1");
+    assert_loads_with(file, environment, "cluster.join=tcp://s:1");
+    assert_int_equal(config.cluster.ranges, 4);
+    assert_int_equal(config.cluster.join.count, 1);
+    assert_string_equal(config.cluster.join.items[0], "tcp://s:1");
+}
+
+static void errors_name_the_variable(void **state)
+{
+    (void)state;
+    assert_fault(ENVIRONMENT("CAIRN_CLUSTER_RANGES=0"),
+                 "CAIRN_CLUSTER_RANGES: must be a whole number from 1 to 1024, got '0'");
+    assert_fault(ENVIRONMENT("CAIRN_CLUSTER_REPLICAS=2"), "CAIRN_CLUSTER_REPLICAS: must be odd");
+    assert_fault(ENVIRONMENT("CAIRN_CLUSTER_REJOIN=maybe"),
+                 "CAIRN_CLUSTER_REJOIN: must be true or");
+    assert_fault(ENVIRONMENT("CAIRN_NODE_DATA="), "node.data (CAIRN_NODE_DATA): is required");
+}
+
+static const char *warnings(const char *const *environment)
+{
+    static char said[TEXT_BYTES];
+    struct capture capture;
+    capture_begin(&capture);
+    config_warn_of_variables(environment);
+    capture_end(&capture, said, sizeof said);
+    return said;
+}
+
+static void variables_of_kubernetes_and_of_the_tools_are_ignored_silently(void **state)
+{
+    (void)state;
+    const char *const *environment = ENVIRONMENT(
+        "CAIRN_PORT=tcp://10.0.0.1:7801", "CAIRN_SERVICE_HOST=10.0.0.1",
+        "CAIRN_HTTP_PORT=tcp://a:1", "CAIRN_PEER_PORT_7901_TCP=tcp://a:1",
+        "CAIRN_PEER_SERVICE_HOST=a", "CAIRN_PEER_SERVICE_PORT_PEER=7901", "CAIRN_NODE=http://a:1",
+        "CAIRN_NODES=3", "CAIRN_CA=a", "CAIRN_TOKEN=a", "CAIRN_TOKEN_FILE=a",
+        "CAIRN_RELAY_SECRET=a", "CAIRN_ADMIN_TOKEN=a", "CAIRN_NODE_ZOEN=", "CAIRN_", "CAIRN_=1",
+        "NODE_NAME=a", text("CAIRN_NODE_%0200d=1", 0));
+    assert_loads(environment);
+    assert_string_equal(warnings(environment), "");
+}
+
+static void a_near_miss_is_a_warning_without_the_value(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {
+        {"CAIRN_NODE_ZOEN", "did you mean `CAIRN_NODE_ZONE`?"},
+        {"CAIRN_node_zone", "did you mean `CAIRN_NODE_ZONE`?"},
+        {"CAIRN_CLUSTER_KEYS", "did you mean `CAIRN_CLUSTER_KEY`?"},
+        {"CAIRN_HTTP_ADMIN_TOKEN", "no key has this name"},
+        {"CAIRN_ADMIN_TOKEN_FILE", "no key has this name"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const char *const *environment = ENVIRONMENT(text("%s=sesame", cases[i][0]));
+        assert_loads(environment);
+        const char *said = warnings(environment);
+        assert_non_null(strstr(said, cases[i][0]));
+        assert_non_null(strstr(said, cases[i][1]));
+        assert_null(strstr(said, "sesame"));
+    }
+}
+
+/* --- Secrets ---------------------------------------------------------------------------------- */
+
+static void secrets_by_value_are_used_and_not_printed(void **state)
+{
+    (void)state;
+    static struct token_list tokens;
+    char cert[TEXT_BYTES], key[TEXT_BYTES];
+    struct envelope_keys ring;
+    struct key_ring_fault fault;
+    read_entry(cert, "CAIRN_TLS_CERT", "n1.pem", "\n");
+    read_entry(key, "CAIRN_TLS_KEY", "n1.key", "\\n");
+    assert_loads(ENVIRONMENT(
+        cert, key, "CAIRN_ADMIN_TOKEN=sesame, sesame2\n", "CAIRN_BACKEND_TOKEN=sesame3",
+        text("CAIRN_CLUSTER_KEY=%s,%s", KEY_B, KEY_A), "CAIRN_PEER_LISTEN=tcp://10.0.0.1:7901"));
+    const struct secret_source admin = config_secret(&config, CONFIG_ADMIN_TOKEN);
+    assert_int_equal(token_list_read(&tokens, &admin), STATUS_OK);
+    assert_int_equal(tokens.count, 2);
+    assert_string_equal(tokens.tokens[1], "sesame2");
+    assert_int_equal(config_load_keys(&config, &ring, &fault), STATUS_OK);
+    assert_int_equal(ring.count, 2);
+    assert_int_equal(ring.keys[0].bytes[0], 1);
+    assert_true(config_has_secret(&config, CONFIG_TLS_KEY));
+
+    assert_non_null(strstr(printed(), "  admin_token_file: \"\" # CAIRN_ADMIN_TOKEN is used"));
+    assert_null(strstr(printed(), "sesame"));
+    assert_null(strstr(printed(), KEY_B));
+    assert_null(strstr(printed(), "BEGIN"));
+}
+
+static void errors_do_not_show_a_secret(void **state)
+{
+    (void)state;
+    static const char *const cases[][3] = {
+        {"CAIRN_ADMIN_TOKEN=open sesame", "", "CAIRN_ADMIN_TOKEN: does not begin with a line of"},
+        {"CAIRN_ADMIN_TOKEN=sesame,", "", "CAIRN_ADMIN_TOKEN: does not begin with a line of"},
+        {"CAIRN_ADMIN_TOKEN=sesame\nsesame2", "",
+         "CAIRN_ADMIN_TOKEN: has a later line that is not"},
+        {"CAIRN_ADMIN_TOKEN=sesame,2,3,4,5,6,7,8,9", "", "CAIRN_ADMIN_TOKEN: has more than 8"},
+        {"CAIRN_ADMIN_TOKEN=a,$(sesame)", "", "CAIRN_ADMIN_TOKEN: is an unexpanded variable"},
+        {"CAIRN_ADMIN_TOKEN=/tmp", "", "to name a file, use CAIRN_HTTP_ADMIN_TOKEN_FILE"},
+        {"CAIRN_ADMIN_TOKEN=a,sesame", "CAIRN_BACKEND_TOKEN=b,sesame",
+         "CAIRN_BACKEND_TOKEN: must differ from the admin token"},
+        {"CAIRN_CLUSTER_KEY=sesame", "", "CAIRN_CLUSTER_KEY: does not hold 32 bytes in Base64"},
+        {"CAIRN_CLUSTER_KEY=" KEY_A "," KEY_A, "", "CAIRN_CLUSTER_KEY: holds the same key twice"},
+        {"CAIRN_TLS_CERT=sesame", "CAIRN_TLS_KEY=sesame", "CAIRN_TLS_CERT: has no certificate"},
+        {"CAIRN_TLS_KEY=sesame", "", "http.tls.cert (CAIRN_HTTP_TLS_CERT): is required"},
+        {"CAIRN_HTTP_ADMIN_TOKEN_FILE=sesame", "", "contents instead, use CAIRN_ADMIN_TOKEN"},
+        {"CAIRN_PEER_KEYS=/sesame=", "", "contents instead, use CAIRN_CLUSTER_KEY"},
+        {"CAIRN_HTTP_ADMIN_TOKEN_FILE=/no/token", "", "'/no/token': No such file or directory"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_fault(ENVIRONMENT(cases[i][0], cases[i][1]), cases[i][2]);
+        assert_null(strstr(faults.list[0].text, "sesame"));
+    }
+}
+
+static void a_secret_by_value_ranks_like_any_variable(void **state)
+{
+    (void)state;
+    write_file("token", "from-file\n", 0600);
+    const char *const *environment = ENVIRONMENT("CAIRN_ADMIN_TOKEN=by-value");
+    assert_loads_with("http: {admin_token_file: /no/token}", environment, NULL);
+    assert_string_equal(config_secret(&config, CONFIG_ADMIN_TOKEN).value, "by-value");
+    assert_loads_with(NULL, environment, text("http.admin_token_file=%s/token", folder));
+    assert_null(config_secret(&config, CONFIG_ADMIN_TOKEN).value);
+    assert_fault(ENVIRONMENT("CAIRN_ADMIN_TOKEN=by-value",
+                             text("CAIRN_HTTP_ADMIN_TOKEN_FILE=%s/token", folder)),
+                 "CAIRN_HTTP_ADMIN_TOKEN_FILE: cannot be combined with CAIRN_ADMIN_TOKEN");
+}
+
+static void world_readable_files_need_the_key_that_the_error_names(void **state)
+{
+    (void)state;
+    static const char allow[] = "CAIRN_SECRETS_WORLD_READABLE=true";
+    static const char *const variables[] = {"CAIRN_HTTP_ADMIN_TOKEN_FILE", "CAIRN_PEER_KEYS",
+                                            "CAIRN_HTTP_TLS_KEY"};
+    char key[TEXT_BYTES];
+    read_entry(key, "", "n1.key", "\n");
+    for (size_t i = 0; i < 3; i++) {
+        const char *cert = i == 2 ? text("CAIRN_HTTP_TLS_CERT=%s/n1.pem", folder) : "";
+        const char *entry = text("%s=%s/secret", variables[i], folder);
+        write_file("secret", i == 2 ? key + 1 : KEY_A, 0444);
+        assert_fault(ENVIRONMENT(entry, cert), allow);
+        assert_loads(ENVIRONMENT(entry, cert, allow));
+        write_file("secret", i == 2 ? key + 1 : KEY_A, 0666);
+        assert_fault(ENVIRONMENT(entry, cert, allow), "may be written by everybody");
+    }
+}
+
+/* --- Values ----------------------------------------------------------------------------------- */
+
+static void an_unexpanded_variable_is_rejected_once(void **state)
+{
+    (void)state;
+    assert_int_equal(load("node: {name: n1, data: '${DATA}/x'}", NULL, NULL), STATUS_INVALID);
+    assert_string_equal(faults.list[0].text,
+                        "n1.yaml:1:18: node.data: contains the unexpanded "
+                        "variable '${DATA}': cairnd does not expand variables");
+    assert_fault(ENVIRONMENT("CAIRN_NODE_NAME=$(POD)"), "unexpanded variable '$(POD)'");
+    assert_fault(ENVIRONMENT("CAIRN_NODE_ZONE=${ZONE:-a}"), "unexpanded variable '${ZONE:-a}'");
+    assert_fault(ENVIRONMENT("CAIRN_CLUSTER_JOIN=tcp://a:1,tcp://$(B):1"), "variable '$(B)'");
+    assert_loads(ENVIRONMENT("CAIRN_NODE_DATA=/a$/${}/$(b", "CAIRN_ADMIN_TOKEN=a${b}"));
+}
+
+static void an_existing_directory_may_look_unexpanded(void **state)
+{
+    (void)state;
+    const char *entry = text("CAIRN_NODE_DATA=%s/${DATA}", folder);
+    assert_fault(ENVIRONMENT(entry), "unexpanded");
+    assert_int_equal(mkdir(strchr(entry, '/'), 0700), 0);
+    assert_loads(ENVIRONMENT(entry));
+}
+
+static void zones_accept_kubernetes_label_values(void **state)
+{
+    (void)state;
+    assert_loads(
+        ENVIRONMENT("CAIRN_NODE_ZONE=US-ASHBURN-AD-1", "CAIRN_CLUSTER_PREFERRED_ZONE=a_b.C"));
+    assert_string_equal(config.node.zone, "us-ashburn-ad-1");
+    assert_string_equal(config.cluster.preferred_zone, "a-b-c");
+    assert_loads(ENVIRONMENT(text("CAIRN_CLUSTER_PREFERRED_ZONE=A%062d", 0)));
+    assert_fault(ENVIRONMENT(text("CAIRN_CLUSTER_PREFERRED_ZONE=A%063d", 0)), "must be 1 to 63");
+    assert_fault(ENVIRONMENT("CAIRN_CLUSTER_PREFERRED_ZONE=a b"), "must be 1 to 63");
+}
+
+/* None of these names needs a DNS query: a hexadecimal name is an address to the resolver, and a
+ * label of 64 characters is invalid. */
+static void listen_addresses_may_be_local_host_names(void **state)
+{
+    (void)state;
+    assert_loads(
+        ENVIRONMENT("CAIRN_HTTP_LISTEN=localhost:7801", "CAIRN_PEER_LISTEN=tcp://0x7f000002:1"));
+    assert_string_equal(config.http.listen, "127.0.0.1:7801");
+    assert_string_equal(config.peer.listen, "tcp://127.0.0.2:1");
+    assert_fault(ENVIRONMENT("CAIRN_PEER_LISTEN=tcp://0xcb007107:1"),
+                 "none of its addresses belongs");
+    assert_fault(ENVIRONMENT(text("CAIRN_HTTP_LISTEN=a%063d:1", 0)), "cannot listen on the host");
+    assert_fault(ENVIRONMENT("CAIRN_PEER_LISTEN=tcp://0x0:1", "CAIRN_PEER_ADVERTISE=tcp://a:1"),
+                 "other machines can reach 'tcp://0.0.0.0:1'");
+}
+
+static void a_path_prefix_is_normalised(void **state)
+{
+    (void)state;
+    static const char *const right[][2] = {{"/cairn", "/cairn"},          {"cairn/", "/cairn"},
+                                           {"/a/B.c_~-1/", "/a/B.c_~-1"}, {"/", ""},
+                                           {"/hunts", "/hunts"},          {"/a/v1", "/a/v1"}};
+    static const char *const wrong[] = {"//",   "/a//b", "/a//", "/./a", "/a/..",
+                                        "/a b", "/a%20", "/a?b", "/\"",  "https://a/b"};
+    for (size_t i = 0; i < sizeof right / sizeof right[0]; i++) {
+        assert_loads(ENVIRONMENT(text("CAIRN_HTTP_PATH_PREFIX=%s", right[i][0])));
+        assert_string_equal(config.http.path_prefix, right[i][1]);
+    }
+    for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++)
+        assert_fault(ENVIRONMENT(text("CAIRN_HTTP_PATH_PREFIX=%s", wrong[i])),
+                     "must be a path such");
+    assert_loads(ENVIRONMENT(text("CAIRN_HTTP_PATH_PREFIX=/%0*d/", CONFIG_PATH_PREFIX_MAX - 1, 0)));
+    assert_fault(ENVIRONMENT(text("CAIRN_HTTP_PATH_PREFIX=/%0*d/a", CONFIG_PATH_PREFIX_MAX - 1, 0)),
+                 "with up to 128");
+}
+
+static void a_path_prefix_must_not_begin_like_any_route(void **state)
+{
+    (void)state;
+    static const char *const pages[] = {"pages", "play/a", "screen", "admin/"};
+    char line[TEXT_BYTES];
+    unsigned routes = 0;
+    for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++)
+        assert_fault(ENVIRONMENT(text("CAIRN_HTTP_PATH_PREFIX=%s", pages[i])), "which is a route");
+    const char *source = getenv("CAIRN_SOURCE");
+    FILE *file = fopen(text("%s/node/routes/openapi.yaml", source != NULL ? source : "."), "re");
+    assert_non_null(file);
+    while (fgets(line, sizeof line, file) != NULL) {
+        if (strncmp(line, "  /", 3) != 0 || !isalpha((unsigned char)line[3]))
+            continue;
+        assert_fault(ENVIRONMENT(text("CAIRN_HTTP_PATH_PREFIX=/%.*s", (int)strcspn(line + 3, "/:"),
+                                      line + 3)),
+                     "which is a route");
+        routes++;
+    }
+    assert_int_equal(fclose(file), 0);
+    assert_true(routes > 0);
+}
+
+static void the_public_url_may_have_a_path(void **state)
+{
+    (void)state;
+    static const char *const right[][2] = {{"https://a.example/", "https://a.example"},
+                                           {"http://[::1]:81/a/n1/", "http://[::1]:81/a/n1"}};
+    static const char *const wrong[] = {"https://",
+                                        "https:///a",
+                                        "a.example/a",
+                                        "https://a.example:443/a",
+                                        "https://a.example/a?b",
+                                        "https://a.example/a/../b",
+                                        "ftp://a/b"};
+    for (size_t i = 0; i < sizeof right / sizeof right[0]; i++) {
+        assert_loads(ENVIRONMENT(text("CAIRN_HTTP_PUBLIC=%s", right[i][0])));
+        assert_string_equal(config.http.public, right[i][1]);
+    }
+    for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++)
+        assert_fault(ENVIRONMENT(text("CAIRN_HTTP_PUBLIC=%s", wrong[i])), "must be a URL such as");
+    assert_loads(ENVIRONMENT(text("CAIRN_HTTP_PUBLIC=http://a/%0246d", 0)));
+    assert_fault(ENVIRONMENT(text("CAIRN_HTTP_PUBLIC=http://a/%0247d", 0)),
+                 "must be a URL such as");
+}
+
+static int set_up(void **state)
+{
+    (void)state;
+    folder_make(folder, "environment");
+    certificates_make(&(struct certificate_order){.folder = folder, .name = "n1"});
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    config_fini(&config);
+    return folder_remove(folder);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(variables_need_no_file),
+        cmocka_unit_test(every_key_has_its_own_variable),
+        cmocka_unit_test(variables_override_the_file_and_settings_override_both),
+        cmocka_unit_test(errors_name_the_variable),
+        cmocka_unit_test(variables_of_kubernetes_and_of_the_tools_are_ignored_silently),
+        cmocka_unit_test(a_near_miss_is_a_warning_without_the_value),
+        cmocka_unit_test(secrets_by_value_are_used_and_not_printed),
+        cmocka_unit_test(errors_do_not_show_a_secret),
+        cmocka_unit_test(a_secret_by_value_ranks_like_any_variable),
+        cmocka_unit_test(world_readable_files_need_the_key_that_the_error_names),
+        cmocka_unit_test(an_unexpanded_variable_is_rejected_once),
+        cmocka_unit_test(an_existing_directory_may_look_unexpanded),
+        cmocka_unit_test(zones_accept_kubernetes_label_values),
+        cmocka_unit_test(listen_addresses_may_be_local_host_names),
+        cmocka_unit_test(a_path_prefix_is_normalised),
+        cmocka_unit_test(a_path_prefix_must_not_begin_like_any_route),
+        cmocka_unit_test(the_public_url_may_have_a_path),
+    };
+    return cmocka_run_group_tests(tests, set_up, tear_down);
+}
