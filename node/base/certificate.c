@@ -14,6 +14,7 @@
 #include <sodium.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/hash.h"
 
 /* About four times the size of a system's CA bundle. */
 #define FILE_BYTES_MAX ((size_t)1 << 20)
@@ -202,6 +203,67 @@ static uint64_t seconds_of(const ASN1_TIME *time)
     return seconds > 0 ? (uint64_t)seconds : 0;
 }
 
+static uint64_t end_of(const X509 *certificate)
+{
+    return seconds_of(X509_get0_notAfter(certificate));
+}
+
+/* Returns the issuer in the list that expires last, or NULL. A root has none. */
+static X509 *find_issuer(STACK_OF(X509) * list, X509 *subject)
+{
+    X509 *best = NULL;
+    if (X509_self_signed(subject, 1) == 1)
+        return NULL;
+    for (int i = 1; i < sk_X509_num(list); i++) {
+        X509 *one = sk_X509_value(list, i);
+        if (X509_NAME_cmp(X509_get_subject_name(one), X509_get_issuer_name(subject)) == 0 &&
+            X509_verify(subject, X509_get0_pubkey(one)) == 1 &&
+            (best == NULL || end_of(one) > end_of(best)))
+            best = one;
+    }
+    return best;
+}
+
+/* Returns the expiry of the subject's issuer in the system's trust store, or 0 if it is not there.
+ */
+static uint64_t trusted_issuer_end(X509 *subject)
+{
+    X509_STORE *store = X509_STORE_new();
+    X509_STORE_CTX *lookup = X509_STORE_CTX_new();
+    X509 *issuer = NULL;
+    uint64_t end_s = 0;
+    if (store != NULL && lookup != NULL && X509_STORE_set_default_paths(store) == 1 &&
+        X509_STORE_CTX_init(lookup, store, subject, NULL) == 1 &&
+        X509_STORE_CTX_get1_issuer(&issuer, lookup, subject) == 1)
+        end_s = end_of(issuer);
+    X509_free(issuer);
+    X509_STORE_CTX_free(lookup);
+    X509_STORE_free(store);
+    return end_s;
+}
+
+/* Follows the path that a client builds. It ends at a root that the client trusts, so a
+ * cross-signed copy of that root does not count, and neither does a certificate off the path. */
+static uint64_t chain_end(STACK_OF(X509) * list)
+{
+    X509 *subject = sk_X509_value(list, 0);
+    uint64_t end_s = end_of(subject);
+    /* Bounded, since two certificates may have signed each other. */
+    for (int steps = 1; steps < sk_X509_num(list); steps++) {
+        X509 *issuer = find_issuer(list, subject);
+        if (issuer == NULL)
+            break;
+        if (end_of(issuer) < end_s) {
+            const uint64_t root_end_s = trusted_issuer_end(subject);
+            if (root_end_s > end_of(issuer))
+                return root_end_s < end_s ? root_end_s : end_s;
+            end_s = end_of(issuer);
+        }
+        subject = issuer;
+    }
+    return end_s;
+}
+
 void certificate_day(char ret_day[CERTIFICATE_DAY_BYTES], uint64_t time_s)
 {
     struct tm tm;
@@ -347,6 +409,7 @@ enum status certificate_load(struct certificate *ret_certificate, const struct s
     enum status status = read_file(&pem, chain, ret_fault);
     if (status == STATUS_OK)
         status = read_certificates(&list, &pem, ret_fault);
+    const uint64_t digest = status == STATUS_OK ? hash_bytes(pem.text, pem.bytes) : 0;
     pem_fini(&pem);
     if (status == STATUS_OK)
         status = read_key(&key, key_source, ret_fault);
@@ -358,7 +421,9 @@ enum status certificate_load(struct certificate *ret_certificate, const struct s
         const X509 *own = sk_X509_value(list, 0);
         *ret_certificate = (struct certificate){.context = context,
                                                 .begin_s = seconds_of(X509_get0_notBefore(own)),
-                                                .end_s = seconds_of(X509_get0_notAfter(own))};
+                                                .own_end_s = end_of(own),
+                                                .end_s = chain_end(list),
+                                                .digest = digest};
     }
     ERR_clear_error();
     EVP_PKEY_free(key);

@@ -20,8 +20,10 @@ struct certificate_fault {
 
 /* A server certificate with its key. */
 struct certificate {
-    struct ssl_ctx_st *context; /* for accepted connections; NULL: no certificate */
-    uint64_t begin_s, end_s;    /* validity period, in Unix time */
+    struct ssl_ctx_st *context;  /* for accepted connections; NULL: no certificate */
+    uint64_t begin_s, own_end_s; /* validity period, in Unix time */
+    uint64_t end_s;  /* the earliest expiry, of it or of an issuer in its chain that clients need */
+    uint64_t digest; /* of the text of the chain */
 };
 
 /* Loads the certificate with its chain, and the key. Both may be in the same file. An expired or

@@ -105,13 +105,22 @@ enum status token_list_read(struct token_list *ret_list, const struct secret_sou
     return read_tokens(ret_list, source, true);
 }
 
+bool token_list_has(const struct token_list *list, const char *token)
+{
+    const size_t bytes = strlen(token);
+    bool found = false;
+    for (uint32_t i = 0; i < list->count; i++) {
+        const char *valid = list->tokens[i];
+        found |= strlen(valid) == bytes && sodium_memcmp(token, valid, bytes) == 0;
+    }
+    return found;
+}
+
 bool token_lists_overlap(const struct token_list *a, const struct token_list *b)
 {
     for (uint32_t i = 0; i < a->count; i++) {
-        for (uint32_t j = 0; j < b->count; j++) {
-            if (strcmp(a->tokens[i], b->tokens[j]) == 0)
-                return true;
-        }
+        if (token_list_has(b, a->tokens[i]))
+            return true;
     }
     return false;
 }

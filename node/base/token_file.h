@@ -31,6 +31,8 @@ struct token_list {
 MUST_USE enum status token_list_read(struct token_list *ret_list,
                                      const struct secret_source *source);
 
+/* Compares in a time that depends only on the lengths. */
+bool token_list_has(const struct token_list *list, const char *token);
 /* Returns true if the lists have a token in common. */
 bool token_lists_overlap(const struct token_list *a, const struct token_list *b);
 

@@ -2,7 +2,6 @@
 
 #include <pthread.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include <sodium.h>
 
@@ -50,13 +49,8 @@ void token_set_get(struct token_set *set, struct token_list *ret_list)
 
 bool token_set_has(struct token_set *set, const char *token)
 {
-    const size_t bytes = strlen(token);
-    bool found = false;
     CHECK(pthread_rwlock_rdlock(&set->lock) == 0);
-    for (uint32_t i = 0; i < set->list.count; i++) {
-        const char *valid = set->list.tokens[i];
-        found |= strlen(valid) == bytes && sodium_memcmp(token, valid, bytes) == 0;
-    }
+    const bool found = token_list_has(&set->list, token);
     CHECK(pthread_rwlock_unlock(&set->lock) == 0);
     return found;
 }

@@ -18,7 +18,7 @@ void token_set_free(struct token_set *set);
 void token_set_replace(struct token_set *set, const struct token_list *list);
 void token_set_get(struct token_set *set, struct token_list *ret_list);
 
-/* Compares in a time that depends only on the lengths. */
+/* Like token_list_has(). */
 bool token_set_has(struct token_set *set, const char *token);
 
 #endif

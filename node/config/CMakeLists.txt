@@ -5,4 +5,5 @@ cairn_sources(cairn_node
     config_secrets.c
     config_values.c
     descriptors.c
-    local_address.c)
+    local_address.c
+    reload.c)

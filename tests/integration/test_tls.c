@@ -215,7 +215,7 @@ static void a_certificate_is_renewed_while_clients_are_there(void **state)
     process_await_said(&test->process, "has a key that does not match the certificate");
     put_in_place(test, "past", "past");
     process_signal(&test->process, SIGHUP);
-    process_await_said(&test->process, "the certificate stays as it was");
+    process_await_said(&test->process, "the certificate expired on ");
     expect_answer(call_as(test, 1, "ca.pem"), "/healthz", "ok");
     expect_distrust(call_as(test, 1, "other.pem"));
 
