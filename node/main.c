@@ -22,6 +22,7 @@
 #include "node/base/supervisor.h"
 #include "node/config/config.h"
 #include "node/config/descriptors.h"
+#include "node/config/reload.h"
 #include "node/http/http.h"
 #include "node/recover/recover.h"
 #include "node/routes/routes.h"
@@ -42,9 +43,8 @@
 
 struct program {
     /* Command-line arguments. */
-    const char *config_path;
-    const char **settings; /* the --set arguments */
-    size_t settings_count;
+    struct config_source source;
+    const char **settings; /* the --set arguments, which `source` counts */
     bool check, print, allow_clock_jump, recover;
     const char **others; /* the --with arguments */
     uint32_t other_count;
@@ -57,6 +57,7 @@ struct program {
     struct event_base *base;
     struct http_server *http;
     struct routes *routes;
+    struct reload *reload;
     struct node *node;
     struct loop_event *terminate, *interrupt, *hangup, *delay_timer, *stop_timer;
     uint32_t stop_waited_ms;
@@ -84,11 +85,14 @@ enum option_key {
 };
 
 static const struct argp_option options[] = {
-    {.name = "config", .key = OPTION_CONFIG, .arg = "FILE", .doc = "The configuration file (YAML)"},
+    {.name = "config",
+     .key = OPTION_CONFIG,
+     .arg = "FILE",
+     .doc = "The configuration file (YAML), if any"},
     {.name = "set",
      .key = OPTION_SET,
      .arg = "SECTION.KEY=VALUE",
-     .doc = "Override a key of the file. Repeat it to add items to a list"},
+     .doc = "Override a key. Repeat it to add items to a list"},
     {.name = "check", .key = OPTION_CHECK, .doc = "Check the configuration and exit"},
     {.name = "print-config",
      .key = OPTION_PRINT,
@@ -122,10 +126,10 @@ static error_t on_option(int key, char *argument, struct argp_state *state)
     struct program *program = state->input;
     switch (key) {
     case OPTION_CONFIG:
-        program->config_path = argument;
+        program->source.name = argument;
         return 0;
     case OPTION_SET:
-        program->settings[program->settings_count++] = argument;
+        program->settings[program->source.settings_count++] = argument;
         return 0;
     case OPTION_CHECK:
         program->check = true;
@@ -151,8 +155,6 @@ static error_t on_option(int key, char *argument, struct argp_state *state)
         program->restore = argument;
         return 0;
     case ARGP_KEY_END:
-        if (program->config_path == NULL)
-            argp_error(state, "--config FILE is required");
         if (!program->recover && (program->other_count > 0 || program->lost != NULL))
             argp_error(state, "--with and --lost require --recover");
         if (program->recover && program->restore != NULL)
@@ -169,11 +171,15 @@ static void parse_arguments(struct program *program, int count, char **arguments
         .options = options,
         .parser = on_option,
         .children = option_children,
-        .doc = "Run a node of a Cairn cluster.\vPrints one line that begins with \"ready\" once it "
-               "is serving. SIGTERM stops it gracefully. A second one skips http.shutdown_delay_ms "
-               "or, if that has passed, stops it immediately. SIGHUP "
-               "reloads http.tls, log.level and log.format.\nExit codes: 0 stopped, 1 failure, 2 "
-               "usage error, 74 disk error, 75 restart required, 78 configuration error.",
+        .doc =
+            "Run a node of a Cairn cluster.\vEvery key can also be set by an environment variable, "
+            "such as CAIRN_NODE_NAME for node.name, which overrides the file.\nPrints one line "
+            "that begins with \"ready\" once it "
+            "is serving. SIGTERM stops it gracefully. A second one skips http.shutdown_delay_ms "
+            "or, if that has passed, stops it immediately. SIGHUP "
+            "reloads http.tls, the tokens, log.level and log.format.\nExit codes: 0 stopped, 1 "
+            "failure, 2 "
+            "usage error, 74 disk error, 75 restart required, 78 configuration error.",
     };
     program->settings = calloc((size_t)count, sizeof *program->settings);
     program->others = calloc((size_t)count, sizeof *program->others);
@@ -181,6 +187,8 @@ static void parse_arguments(struct program *program, int count, char **arguments
         (void)fputs("cairnd: out of memory\n", stderr);
         exit(EXIT_FAILURE);
     }
+    program->source.settings = program->settings;
+    program->source.environment = (const char *const *)environ;
     option_parse(&parser, count, arguments, program);
 }
 
@@ -349,59 +357,39 @@ static void on_rejoin(void *context)
     begin_to_stop(program);
 }
 
-/* Keeps the current certificate if the new one is missing or invalid, or has expired while the
- * current one has not. */
-static void renew_certificate(struct program *program, const struct config *config)
+static void on_renewed(void *context, const struct certificate *certificate)
 {
-    const struct certificate *former = http_server_certificate(program->http);
-    struct certificate next = {.context = NULL};
-    struct certificate_fault fault = {.text = "enabling or disabling http.tls requires a restart"};
-    char end[CERTIFICATE_DAY_BYTES];
-    if ((former == NULL) && config->http.tls.cert[0] == '\0')
-        return;
-    enum status status = STATUS_UNSUPPORTED;
-    if (former != NULL && config->http.tls.cert[0] != '\0')
-        status = certificate_read(&next, config->http.tls.cert, config->http.tls.key, &fault);
-    const uint64_t now_s = (uint64_t)time(NULL);
-    if (status == STATUS_OK && next.end_s < now_s && former->end_s >= now_s) {
-        status = STATUS_INVALID;
-        (void)snprintf(fault.text, sizeof fault.text, "the new certificate has expired");
-    }
-    if (status == STATUS_OK) {
-        certificate_day(end, next.end_s);
-        http_server_renew(program->http, &next);
-        node_set_certificate_end(program->node, next.end_s);
-        log_write(LOG_LEVEL_INFO, "reloaded the certificate", LOG_FIELDS(log_text("until", end)));
-    } else {
-        log_write(LOG_LEVEL_ERROR, "the certificate stays as it was",
-                  LOG_FIELDS(
-                      log_text("file", fault.of_key ? config->http.tls.key : config->http.tls.cert),
-                      log_text("why", fault.text)));
-    }
-    certificate_fini(&next);
+    const struct program *program = context;
+    http_server_renew(program->http, certificate);
+    node_set_certificate_end(program->node, certificate->end_s);
 }
 
-/* Reloads what can change at run time: the log settings and the certificate. */
+static void on_revoked(void *context)
+{
+    const struct program *program = context;
+    routes_end_trusted_streams(program->routes);
+}
+
 static void on_hangup(void *context)
 {
-    struct program *program = context;
-    struct config config;
-    struct config_faults faults;
-    if (config_load(&config, program->config_path, program->settings, program->settings_count,
-                    &faults) != STATUS_OK) {
-        for (uint32_t i = 0; i < faults.count && i < CONFIG_FAULTS_MAX; i++)
-            log_write(LOG_LEVEL_ERROR, "the configuration stays as it was",
-                      LOG_FIELDS(log_text("why", faults.list[i].text)));
-        return;
-    }
-    log_setup(config.log.level, config.log.format);
-    log_write(LOG_LEVEL_INFO,
-              "reloaded the configuration; changes to keys other than http.tls, log.level and "
-              "log.format require a restart",
-              LOG_FIELDS(log_text("level", log_level_name(config.log.level)),
-                         log_text("format", log_format_name(config.log.format))));
-    renew_certificate(program, &config);
-    config_fini(&config);
+    const struct program *program = context;
+    reload_request(program->reload);
+}
+
+static bool start_reload(struct program *program)
+{
+    program->reload = reload_start(&(struct reload_settings){
+        .base = program->base,
+        .source = &program->source,
+        .config = &program->config,
+        .certificate = http_server_certificate(program->http),
+        .admin = routes_admin_tokens(program->routes),
+        .backend = routes_backend_tokens(program->routes),
+        .renewed = on_renewed,
+        .revoked = on_revoked,
+        .context = program,
+    });
+    return program->reload != NULL;
 }
 
 static enum status start_server(struct program *program, const struct http_settings *settings)
@@ -413,20 +401,18 @@ static enum status start_server(struct program *program, const struct http_setti
 static enum status start_secure_server(struct program *program, struct http_settings *settings)
 {
     const struct config *config = &program->config;
+    const struct secret_source chain = config_secret(config, CONFIG_TLS_CERT);
     struct certificate certificate;
-    struct certificate_fault fault;
     char end[CERTIFICATE_DAY_BYTES];
-    enum status status =
-        certificate_read(&certificate, config->http.tls.cert, config->http.tls.key, &fault);
+    enum status status = reload_first_certificate(&certificate, config);
     if (status != STATUS_OK)
         return status;
     settings->certificate = &certificate;
     status = start_server(program, settings);
     certificate_day(end, certificate.end_s);
     if (status == STATUS_OK)
-        log_write(
-            LOG_LEVEL_INFO, "TLS is enabled",
-            LOG_FIELDS(log_text("certificate", config->http.tls.cert), log_text("until", end)));
+        log_write(LOG_LEVEL_INFO, "TLS is enabled",
+                  LOG_FIELDS(log_text("certificate", chain.name), log_text("until", end)));
     certificate_fini(&certificate);
     return status;
 }
@@ -441,7 +427,7 @@ static void trust_proxies(struct program *program)
     }
     program->http_settings.proxies = program->proxies;
     program->http_settings.proxies_count = proxies->count;
-    if (proxies->count > 0 && config->http.admin_token_file[0] == '\0')
+    if (proxies->count > 0 && !config_has_secret(config, CONFIG_ADMIN_TOKEN))
         log_write(LOG_LEVEL_WARNING,
                   "http.trusted_proxies is set without an admin token; administrative requests "
                   "from those addresses are rejected: set http.admin_token_file",
@@ -475,7 +461,7 @@ static bool start_http(struct program *program)
 {
     const struct config *config = &program->config;
     struct http_settings settings = program->http_settings;
-    const enum status status = config->http.tls.cert[0] != '\0'
+    const enum status status = config_has_secret(config, CONFIG_TLS_CERT)
                                    ? start_secure_server(program, &settings)
                                    : start_server(program, &settings);
     if (status == STATUS_OK) {
@@ -529,13 +515,15 @@ static void run(struct program *program)
     program->base = loop_new();
     if (program->base == NULL)
         log_write(LOG_LEVEL_ERROR, "cannot create the event loop", NULL);
-    else if (start_http(program) && start_node(program) && watch_signals(program)) {
+    else if (start_http(program) && start_node(program) && start_reload(program) &&
+             watch_signals(program)) {
         program->exit_code = EXIT_SUCCESS;
         /* Do not wait until the node is ready: that may need other nodes, which may start later. */
         supervisor_notify("READY=1\nSTATUS=serving HTTP, not ready yet");
         loop_run(program->base);
         log_write(LOG_LEVEL_INFO, "stopped", NULL);
     }
+    reload_stop(program->reload);
     http_server_close(program->http);
     node_close(program->node);
     routes_free(program->routes);
@@ -545,6 +533,7 @@ static void run(struct program *program)
     loop_event_free(program->delay_timer);
     loop_event_free(program->stop_timer);
     loop_free(program->base);
+    program->reload = NULL;
     program->http = NULL;
     program->node = NULL;
     program->routes = NULL;
@@ -598,6 +587,16 @@ static void print_config(struct program *program)
         program->exit_code = EXIT_FAILURE;
 }
 
+static void check_config(const struct program *program)
+{
+    struct certificate certificate;
+    if (config_has_secret(&program->config, CONFIG_TLS_CERT) &&
+        reload_first_certificate(&certificate, &program->config) == STATUS_OK)
+        certificate_fini(&certificate);
+    (void)printf("%s: the configuration is valid\n",
+                 program->source.name != NULL ? program->source.name : "cairnd");
+}
+
 static void print_faults(const struct config_faults *faults)
 {
     for (uint32_t i = 0; i < faults->count && i < CONFIG_FAULTS_MAX; i++)
@@ -608,7 +607,7 @@ static void print_faults(const struct config_faults *faults)
 
 int main(int argument_count, char **arguments)
 {
-    struct program program = {.config_path = NULL};
+    struct program program = {.settings = NULL};
     struct config_faults faults;
     /* The engines' arrays double as they fill. Once a large block has been freed, glibc would by
      * default serve such blocks from its heap, where it copies or zeroes all of their pages. */
@@ -617,18 +616,19 @@ int main(int argument_count, char **arguments)
     (void)signal(SIGPIPE, SIG_IGN);
     (void)signal(SIGXFSZ, SIG_IGN);
     parse_arguments(&program, argument_count, arguments);
-    if (config_load(&program.config, program.config_path, program.settings, program.settings_count,
-                    &faults) != STATUS_OK) {
+    if (config_load(&program.config, &program.source, &faults) != STATUS_OK) {
+        config_warn_of_variables(program.source.environment);
         print_faults(&faults);
         free(program.settings);
         free(program.others);
         return EXIT_CONFIGURATION;
     }
     log_setup(program.config.log.level, program.config.log.format);
+    config_warn_of_variables(program.source.environment);
     if (program.print)
         print_config(&program);
     else if (program.check)
-        (void)printf("%s: the configuration is valid\n", program.config_path);
+        check_config(&program);
     else if (program.recover)
         recover(&program);
     else if (program.restore != NULL)

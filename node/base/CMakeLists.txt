@@ -15,9 +15,11 @@ cairn_sources(cairn_node
     mailbox.c
     metrics_text.c
     peak.c
+    secret.c
     suggest.c
     supervisor.c
     token_file.c
+    token_set.c
     tree.c
     tree_json.c
     tree_text.c

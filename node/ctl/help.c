@@ -81,7 +81,8 @@ static void print_overview(bool all)
     print_paragraph("With --json, the only output is one JSON object on one line. After a failure, "
                     "that object is the error.");
     print_paragraph("The environment variables CAIRN_NODE, CAIRN_CA and CAIRN_TOKEN_FILE supply "
-                    "defaults for --node, --ca and --token-file.");
+                    "defaults for --node, --ca and --token-file. Without a token file, the token "
+                    "is taken from CAIRN_TOKEN, or else from CAIRN_ADMIN_TOKEN.");
     print_paragraph("Exit code: 0 success, 1 failure (or, for status, not ready), 2 usage error.");
 }
 

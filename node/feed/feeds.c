@@ -406,6 +406,20 @@ void feeds_stop(struct feeds *feeds)
     }
 }
 
+void feeds_end_privileged(struct feeds *feeds)
+{
+    struct feed *feed;
+    struct channel *channel;
+    TAILQ_FOREACH(feed, &feeds->list, entry)
+    {
+        TAILQ_FOREACH(channel, &feed->channels, entry)
+        {
+            if (channel->view == EVENT_VIEW_WHOLE)
+                feed_end_channel(channel);
+        }
+    }
+}
+
 struct feeds_measures feeds_measure(const struct feeds *feeds)
 {
     struct feeds_measures measures = feeds->measures;

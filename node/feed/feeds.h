@@ -72,6 +72,9 @@ void feeds_free(struct feeds *feeds);
 /* Ends all streams, wakes all waiters, and stops admitting readers. */
 void feeds_stop(struct feeds *feeds);
 
+/* Ends the streams of EVENT_VIEW_WHOLE. */
+void feeds_end_privileged(struct feeds *feeds);
+
 /* The events that a reader subscribes to. */
 struct feed_subscription {
     uint16_t hunt;

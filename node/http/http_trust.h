@@ -14,7 +14,7 @@ struct http_trust;
 struct ssl_st; /* OpenSSL's SSL */
 
 /* Trusts the certificates in the file and those issued by them or, for NULL, the system's trust
- * store. Fails like certificate_read. */
+ * store. Fails like certificate_trust. */
 MUST_USE enum status http_trust_new(struct http_trust **ret_trust, const char *path,
                                     struct certificate_fault *ret_fault);
 /* Free its sessions first. Accepts NULL. */

@@ -8,6 +8,7 @@
 #include "node/turn/node.h"
 
 struct routes;
+struct token_set;
 
 /* Reads the configured token files. `node` must outlive the routes. Logs an error and returns NULL
  * if a token cannot be read, or if out of memory, descriptors or threads. */
@@ -18,6 +19,13 @@ void routes_free(struct routes *routes);
 
 /* Returns the number of large requests that await parsing. The core has not seen them yet. */
 unsigned routes_bodies_waiting(const struct routes *routes);
+
+/* Return the valid tokens, which the caller may replace, or NULL if none is configured. */
+struct token_set *routes_admin_tokens(const struct routes *routes);
+struct token_set *routes_backend_tokens(const struct routes *routes);
+
+/* Ends the event streams of trusted callers, so that they reconnect and present a token again. */
+void routes_end_trusted_streams(struct routes *routes);
 
 /* Ends the event streams, so that clients reconnect to another node, and answers the long polls. */
 void routes_stop(struct routes *routes);

@@ -8,7 +8,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt_numbers.h"
 #include "node/base/log.h"
-#include "node/base/token_file.h"
+#include "node/base/token_set.h"
 #include "node/config/config.h"
 #include "node/feed/feeds.h"
 #include "node/http/gzip.h"
@@ -23,29 +23,24 @@
 #include "node/routes/reply.h"
 #include "node/routes/routes_wire.h"
 
-/* Reads the token file, if one is configured. On failure, logs `message` and returns false. */
-static bool take_token(struct token *ret_token, const char *path, const char *message)
+/* Reads the tokens, if they are configured. On failure, logs `message` and returns false. */
+static bool take_tokens(struct token_set **ret_set, struct secret_source source,
+                        const char *message)
 {
-    char text[TOKEN_BYTES];
-    if (path[0] == '\0')
+    struct token_list list;
+    if (!secret_is_configured(&source))
         return true;
-    enum status status = token_file_read(text, path);
+    enum status status = token_list_read(&list, &source);
     if (status == STATUS_OK) {
-        *ret_token = (struct token){.text = strdup(text), .bytes = strlen(text)};
-        status = ret_token->text != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+        *ret_set = token_set_new(&list);
+        status = *ret_set != NULL ? STATUS_OK : STATUS_NO_MEMORY;
     }
     if (status != STATUS_OK)
-        log_write(LOG_LEVEL_ERROR, message,
-                  LOG_FIELDS(log_text("path", path), log_text("why", token_file_refusal(status))));
-    sodium_memzero(text, sizeof text);
+        log_write(
+            LOG_LEVEL_ERROR, message,
+            LOG_FIELDS(log_text("path", source.name), log_text("why", token_file_refusal(status))));
+    sodium_memzero(&list, sizeof list);
     return status == STATUS_OK;
-}
-
-static void forget_token(struct token *token)
-{
-    if (token->text != NULL)
-        sodium_memzero(token->text, token->bytes);
-    free(token->text);
 }
 
 static bool init_scratch(const struct routes *routes, struct wire_scratch *scratch,
@@ -92,10 +87,10 @@ static bool routes_init(struct routes *routes, struct node *node)
                   "cannot initialise the HTTP routes: out of memory, descriptors or threads", NULL);
         return false;
     }
-    return take_token(&routes->admin, config->http.admin_token_file,
-                      "cannot read the admin token") &&
-           take_token(&routes->backend, config->http.backend_token_file,
-                      "cannot read the back-end token");
+    return take_tokens(&routes->admin, config_secret(config, CONFIG_ADMIN_TOKEN),
+                       "cannot read the admin token") &&
+           take_tokens(&routes->backend, config_secret(config, CONFIG_BACKEND_TOKEN),
+                       "cannot read the back-end token");
 }
 
 struct routes *routes_new(struct node *node)
@@ -136,6 +131,16 @@ bool routes_attach(struct routes *routes, struct http_server *server)
     return true;
 }
 
+struct token_set *routes_admin_tokens(const struct routes *routes)
+{
+    return routes->admin;
+}
+
+struct token_set *routes_backend_tokens(const struct routes *routes)
+{
+    return routes->backend;
+}
+
 void routes_update_origins(const struct routes *routes)
 {
     origins_update(routes->origins, cluster_system(node_cluster(routes->node)));
@@ -145,8 +150,8 @@ void routes_free(struct routes *routes)
 {
     if (routes == NULL)
         return;
-    forget_token(&routes->admin);
-    forget_token(&routes->backend);
+    token_set_free(routes->admin);
+    token_set_free(routes->backend);
     body_reader_free(routes->body_reader);
     feeds_free(routes->feeds);
     proofs_free(routes->proofs);

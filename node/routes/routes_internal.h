@@ -26,6 +26,7 @@ struct origins;
 struct proofs;
 struct route_method;
 struct site;
+struct token_set;
 struct wire_scratch;
 
 struct routes {
@@ -44,12 +45,9 @@ struct routes {
     struct join_budget *join_budget; /* rate limits on joining */
     void *description_gzip;          /* NULL if compression ran out of memory */
     size_t description_gzip_bytes;
-    struct site *site; /* the web pages */
-    struct token {
-        char *text; /* NULL if not configured */
-        size_t bytes;
-    } admin,     /* if not configured, loopback is trusted */
-        backend; /* if not configured, anyone may claim */
+    struct site *site;         /* the web pages */
+    struct token_set *admin;   /* NULL if not configured: loopback is trusted */
+    struct token_set *backend; /* NULL if not configured: anyone may claim */
     struct derived_keys {
         atomic_bool known; /* then any thread may read the keys */
         struct player_keys keys;

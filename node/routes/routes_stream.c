@@ -82,6 +82,11 @@ struct feeds *routes_feeds_new(struct routes *routes)
     return feeds_new(&settings);
 }
 
+void routes_end_trusted_streams(struct routes *routes)
+{
+    feeds_end_privileged(routes->feeds);
+}
+
 void routes_stop(struct routes *routes)
 {
     feeds_stop(routes->feeds);

@@ -138,7 +138,7 @@ bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
                           const struct request_actions *actions)
 {
     const bool open = !hunt_requires_tokens(hunt);
-    if (open && call->routes->backend.text == NULL)
+    if (open && call->routes->backend == NULL)
         return true;
     /* If a back-end token is set, the dispatcher has already checked it or the admin token. */
     if (!routes_is_player(call) && (open || routes_sees_all(call)))

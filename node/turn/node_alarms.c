@@ -61,9 +61,10 @@ static void check_certificate(const struct node *node, char text[ALARM_BYTES])
         return;
     certificate_day(day, end_s);
     alarm_add(text,
-              end_s > now_s ? "the HTTPS certificate expires on %s: renew it and send SIGHUP"
+              end_s > now_s ? "the HTTPS certificate expires on %s: renew it, or the issuer in its "
+                              "chain that expires then"
                             : "the HTTPS certificate expired on %s, and clients reject it: renew "
-                              "it and send SIGHUP",
+                              "it, or the issuer in its chain that expired then",
               day);
 }
 

@@ -328,8 +328,7 @@ static bool is_off_loopback(const char *listen)
 static enum status load_ring(const struct config *config, struct envelope_keys *ret_ring)
 {
     struct key_ring_fault fault = {.text = ""};
-    const enum status status =
-        key_ring_load(ret_ring, config->peer.keys.items, config->peer.keys.count, &fault);
+    const enum status status = config_load_keys(config, ret_ring, &fault);
     if (status != STATUS_OK) {
         log_write(LOG_LEVEL_ERROR, "peer.keys cannot be used",
                   LOG_FIELDS(log_text("why", fault.text)));

@@ -81,6 +81,11 @@ foreach(name IN ITEMS against backup backup_command capacity clients codes descr
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS ${all_programs})
 endforeach()
 
+cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_reload integration 240 integration/test_reload.py NEEDS cairnd)
+cairn_python_test(integration_reload_long integration 240 integration/test_reload.py --long NEEDS cairnd)
+set_property(TEST integration_reload_long APPEND PROPERTY ENVIRONMENT CAIRN_HTTP_THREADS=3)
+set_property(TEST integration_reload_long APPEND PROPERTY LABELS threads)
 cairn_python_test(integration_purge integration 400 integration/test_purge.py NEEDS ${all_programs})
 if(NOT CAIRN_SANITIZE)
     cairn_python_test(integration_purge_long integration 600 integration/test_purge.py --long NEEDS ${all_programs})

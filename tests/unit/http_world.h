@@ -452,7 +452,8 @@ static inline void make_certificate(struct certificate *ret_certificate,
         &(struct certificate_order){.folder = folder, .name = "n1", .rsa_bits = rsa_bits});
     (void)snprintf(path, sizeof path, "%s/n1.pem", folder);
     (void)snprintf(key, sizeof key, "%s/n1.key", folder);
-    const bool made = certificate_read(ret_certificate, path, key, &fault) == STATUS_OK &&
+    const bool made = certificate_load(ret_certificate, &(struct secret_source){.name = path},
+                                       &(struct secret_source){.name = key}, &fault) == STATUS_OK &&
                       (ret_trust == NULL || http_trust_new(ret_trust, path, &fault) == STATUS_OK);
     (void)folder_remove(folder);
     if (!made)

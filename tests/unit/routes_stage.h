@@ -19,6 +19,7 @@
 
 #include "cluster/base/check.h"
 #include "node/base/loop.h"
+#include "node/base/token_set.h"
 #include "node/peers/peers.h"
 #include "node/routes/proofs.h"
 #include "node/routes/routes.h"
@@ -505,6 +506,13 @@ static void stage_found(struct node *node)
         .found = {
             .settings = &settings, .members = &config.self, .count = 1, .level = stage_level}};
     stage_step(node, &event);
+}
+
+static inline struct token_set *stage_token(const char *token)
+{
+    struct token_list list = {.count = 1};
+    (void)snprintf(list.tokens[0], TOKEN_BYTES, "%s", token);
+    return token_set_new(&list);
 }
 
 static char stage_no_token[] = "";

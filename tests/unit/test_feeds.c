@@ -1039,7 +1039,8 @@ static void be_secure(void)
     certificates_make(&(struct certificate_order){.folder = folder, .name = "n1"});
     (void)snprintf(path, sizeof path, "%s/n1.pem", folder);
     (void)snprintf(key, sizeof key, "%s/n1.key", folder);
-    const bool made = certificate_read(&certificate, path, key, &fault) == STATUS_OK &&
+    const bool made = certificate_load(&certificate, &(struct secret_source){.name = path},
+                                       &(struct secret_source){.name = key}, &fault) == STATUS_OK &&
                       http_trust_new(&trust, path, &fault) == STATUS_OK;
     (void)folder_remove(folder);
     if (!made)

@@ -318,8 +318,8 @@ static void every_row_enforces_its_access(void **state)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
-    stage->routes->admin = (struct token){strdup(ADMIN_TOKEN), strlen(ADMIN_TOKEN)};
-    stage->routes->backend = (struct token){strdup(BACKEND_TOKEN), strlen(BACKEND_TOKEN)};
+    stage->routes->admin = stage_token(ADMIN_TOKEN);
+    stage->routes->backend = stage_token(BACKEND_TOKEN);
     for_each_row(stage, check_enforced_access);
 }
 

@@ -561,7 +561,7 @@ static void forwarded_requests_are_already_authorised(void **state)
 {
     struct stage *stage = *state;
     char text[512];
-    stage->routes->admin = (struct token){.text = strdup("sesame"), .bytes = 6};
+    stage->routes->admin = stage_token("sesame");
     call(stage, "GET", "/v1/hunts/harbour");
     assert_problem(401, "unauthorized", "");
     (void)snprintf(text, sizeof text,

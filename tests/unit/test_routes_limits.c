@@ -54,8 +54,8 @@ static int open_hunts(void **state)
     put_hunt(stage, LONG_PATH, "hunt: vault\njoin: { code: " LONG_CODE " }\n" RULES);
     assert_status(200);
     play_harbour(stage, "hunt: harbour\njoin: { code: ABCDEFGHJKL }\n" RULES);
-    stage->routes->admin = (struct token){strdup("admin"), strlen("admin")};
-    stage->routes->backend = (struct token){strdup("backend"), strlen("backend")};
+    stage->routes->admin = stage_token("admin");
+    stage->routes->backend = stage_token("backend");
     return 0;
 }
 
@@ -408,8 +408,8 @@ static void a_client_runs_sixteen_queries_and_others_are_not_delayed(void **stat
 static void a_local_caller_is_not_throttled_without_an_admin_token(void **state)
 {
     struct stage *stage = *state;
-    free(stage->routes->admin.text);
-    stage->routes->admin = (struct token){0};
+    token_set_free(stage->routes->admin);
+    stage->routes->admin = NULL;
     stage->node.deaf = true;
     (void)begin_many(stage, X, &awards, SHARE_RECENT_QUERIES_MAX + 1);
     assert_int_equal(pending(stage), SHARE_RECENT_QUERIES_MAX + 1);
