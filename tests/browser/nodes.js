@@ -59,7 +59,8 @@ const running = new Set();
 process.on("exit", () => running.forEach((one) => one.kill("SIGKILL")));
 
 class Node {
-  constructor(folder, name, port, certificate) {
+  constructor(folder, name, port, certificate, prefix) {
+    this.prefix = prefix;
     this.name = name;
     this.port = port;
     this.host = `${name}.${DOMAIN}`;
@@ -78,7 +79,8 @@ class Node {
         node: { name, data: join(folder, name) },
         http: {
           listen: `127.0.0.1:${port}`,
-          public: this.url,
+          public: this.url + this.prefix,
+          ...(this.prefix && { path_prefix: this.prefix }),
           tls: certificate,
           admin_token_file: join(folder, "token"),
         },
@@ -145,16 +147,19 @@ class Node {
 }
 
 export class Cluster {
-  /** Three nodes: one may die, and the others go on. */
-  static async start() {
+  /**
+   * Three nodes: one may die, and the others go on. A test's own cluster takes the `certificate` that the browser
+   * trusts, and may have a path `prefix`.
+   */
+  static async start({ certificate, prefix = "" } = {}) {
     const cluster = new Cluster();
     cluster.folder = mkdtempSync(join(tmpdir(), "cairn-test-browser-"));
-    cluster.certificate = makeCertificate(cluster.folder);
+    cluster.certificate = certificate ?? makeCertificate(cluster.folder);
     writeFileSync(join(cluster.folder, "token"), TOKEN + "\n", { mode: 0o600 });
     cluster.token = TOKEN;
     cluster.nodes = [];
     for (const name of ["n1", "n2", "n3"])
-      cluster.nodes.push(new Node(cluster.folder, name, await freePort(), cluster.certificate));
+      cluster.nodes.push(new Node(cluster.folder, name, await freePort(), cluster.certificate, prefix));
     await cluster.startNodes();
     return cluster;
   }

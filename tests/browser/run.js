@@ -55,6 +55,8 @@ class Stage {
     this.cluster = cluster;
     this.browser = browser;
     this.contexts = [];
+    /** The origins that pages may contact. A test adds those of its own servers. */
+    this.origins = cluster.nodes.map((node) => node.url);
   }
 
   /** A new browser profile: `options` are playwright's, over those of a phone in the park. */
@@ -70,7 +72,7 @@ class Stage {
     context.strangers = [];
     context.on("request", (request) => {
       const url = new URL(request.url());
-      const ours = this.cluster.nodes.some((node) => node.url === url.origin);
+      const ours = this.origins.includes(url.origin);
       if (!ours && url.protocol !== "data:") context.strangers.push(request.url());
     });
     context.on("page", (page) => {

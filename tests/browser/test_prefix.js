@@ -1,0 +1,182 @@
+/** The pages below a path: behind a proxy that strips it, and on nodes with `http.path_prefix`. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer, request } from "node:https";
+
+import { Cluster, waitUntil } from "./nodes.js";
+import { huntOf, join, poll, scoreIs, sendCode } from "./steps.js";
+
+const treasures = [
+  { id: "gate", code: "K7QXM2PLRA", points: 10 },
+  { id: "frog", code: "W3HJD9TNCF", points: 5 },
+];
+
+/**
+ * Runs `work` with a reverse proxy that strips prefixes. `mounts` maps each prefix to a node; the first match applies.
+ * While `proxy.down` is set, it drops every request, as a lost network does.
+ */
+async function withProxy(stage, mounts, work) {
+  const [cert, key] = [stage.cluster.certificate.cert, stage.cluster.certificate.key].map((file) => readFileSync(file));
+  const proxy = { down: false, strays: [] };
+  const server = createServer({ cert, key }, (incoming, outgoing) => {
+    if (proxy.down) return incoming.socket.destroy();
+    const [prefix, node] = Object.entries(mounts).find(([path]) => incoming.url.startsWith(`${path}/`)) ?? [];
+    if (node === undefined) {
+      proxy.strays.push(incoming.url);
+      return outgoing.writeHead(404).end();
+    }
+    const { method, headers, url } = incoming;
+    const options = { host: "127.0.0.1", port: node.port, ca: cert, method, headers, path: url.slice(prefix.length) };
+    const upstream = request(options, (response) =>
+      response.pipe(outgoing.writeHead(response.statusCode, response.headers)),
+    );
+    upstream.on("error", () => outgoing.destroy());
+    outgoing.on("close", () => upstream.destroy());
+    incoming.pipe(upstream);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  proxy.url = `https://${stage.cluster.nodes[0].host}:${server.address().port}`;
+  stage.origins.push(proxy.url);
+  try {
+    await work(proxy);
+  } finally {
+    server.close();
+    server.closeAllConnections();
+  }
+}
+
+async function withCluster(stage, prefix, work) {
+  const cluster = await Cluster.start({ certificate: stage.cluster.certificate, prefix });
+  stage.origins.push(...cluster.nodes.map((node) => node.url));
+  try {
+    await work(cluster);
+  } finally {
+    await cluster.stop();
+  }
+}
+
+async function open(context, url) {
+  const page = await context.newPage();
+  await page.goto(url);
+  return page;
+}
+
+/** Resolves to the path of the scope of the service worker that controls the page, once there is one. */
+function workerScope(page) {
+  return page.evaluate(async () => new URL((await navigator.serviceWorker.ready).scope).pathname);
+}
+
+async function assertLinksAreBelow(page, base) {
+  const urls = await page.locator("a[href], img[src]").evaluateAll((all) => all.map((one) => one.href ?? one.src));
+  assert.ok(urls.length > 0);
+  for (const url of urls) assert.ok(url.startsWith(`${base}/`) || url.startsWith("data:"), url);
+}
+
+export const tests = {
+  async "a player joins and starts offline below a path that the proxy strips"(stage) {
+    await stage.cluster.play(huntOf("below", { title: "Below" }));
+    await withProxy(stage, { "/games/cairn": stage.cluster.nodes[0] }, async (proxy) => {
+      const page = await open(await stage.profile(), `${proxy.url}/games/cairn/`);
+      const play = page.getByRole("link", { name: "Play: Below" });
+      await play.waitFor();
+      await assertLinksAreBelow(page, `${proxy.url}/games/cairn`);
+      await play.click();
+      await join(page, "Nora", "TENT");
+      assert.equal(await workerScope(page), "/games/cairn/play/");
+      proxy.down = true;
+      await page.reload();
+      await page.getByRole("heading", { name: "Treasures to find" }).waitFor();
+      assert.deepEqual(proxy.strays, []);
+    });
+  },
+};
+
+export const longTests = {
+  async "the organiser's page and the screen hand out links below the path"(stage) {
+    await stage.cluster.play(huntOf("links"));
+    await withProxy(stage, { "/games/cairn": stage.cluster.nodes[0] }, async (proxy) => {
+      const base = `${proxy.url}/games/cairn`;
+      const context = await stage.screen();
+      const admin = await open(context, `${base}/admin#/hunt/links`);
+      await admin.locator("input[type=password]").fill(stage.cluster.token);
+      await admin.keyboard.press("Enter");
+      await admin.getByRole("link", { name: `${base}/play/links#j=TENT` }).waitFor();
+      await assertLinksAreBelow(admin, base);
+      await stage.picture(admin, "prefix-admin");
+      assert.ok((await admin.evaluate(() => Object.keys(sessionStorage))).every((key) => key.startsWith("/games/")));
+      await admin.getByRole("link", { name: "Hunts" }).click();
+      await admin.getByRole("link", { name: "New hunt" }).waitFor();
+      await assertLinksAreBelow(admin, base);
+
+      const screen = await open(context, `${base}/screen/links`);
+      await screen.getByText(`${base.replace("https://", "")}/play/links`).waitFor();
+      await stage.picture(screen, "prefix-screen");
+      assert.deepEqual(proxy.strays, []);
+    });
+  },
+
+  async "the claim rate adds up nodes that one URL reaches in turn"(stage) {
+    const page = await open(await stage.screen(), `${stage.cluster.nodes[0].url}/admin`);
+    const rates = await page.evaluate(async (module) => {
+      const meter = new (await import(module)).RateMeter();
+      // Node N takes N claims per second. Node 4 replaces node 3, and in the end gets every poll.
+      const order = [1, 2, 3, 1, 2, 3, 1, 2, 4, 4, ...Array(9).fill(4)];
+      return order.map((node, second) => {
+        const counts = { started: node, up: 100 * node + second, claims: node * (100 * node + second), lag: 0 };
+        return meter.update([counts, counts], 3) ?? null;
+      });
+    }, "/pages/admin-figures.js");
+    assert.deepEqual(rates.slice(0, 10), [null, null, null, 1, 3, 6, 6, 6, 3, 7]);
+    assert.equal(rates.at(-1), 4);
+  },
+
+  async "clusters at the root and below a path of one origin keep their own players, queues and caches"(stage) {
+    await withCluster(stage, "", async (other) => {
+      await Promise.all([stage.cluster, other].map((cluster) => cluster.play(huntOf("twin", { treasures }))));
+      await withProxy(stage, { "/other": other.nodes[0], "": stage.cluster.nodes[0] }, async (proxy) => {
+        const context = await stage.profile();
+        const pages = [];
+        for (const [at, prefix] of ["", "/other"].entries()) {
+          const page = await open(context, `${proxy.url}${prefix}/play/twin`);
+          await join(page, `Player ${at}`, "TENT");
+          assert.equal(await workerScope(page), `${prefix}/play/`);
+          await sendCode(page, treasures[at].code);
+          await scoreIs(page, String(treasures[at].points));
+          pages.push(page);
+        }
+        const names = await pages[0].evaluate(async () => [
+          ...Object.keys(localStorage),
+          ...(await indexedDB.databases()).map(({ name }) => name),
+          ...(await caches.keys()).map((name) => name.replace(/[0-9a-f]{16}$/, "TAG")),
+        ]);
+        for (const name of ["cairn-play-twin-me", "cairn-nodes", "cairn-queue", "cairn-play-TAG"])
+          assert.ok(names.includes(name) && names.includes(`/other#${name}`), `${name}: ${names}`);
+        proxy.down = true;
+        for (const [at, page] of pages.entries()) {
+          await page.reload();
+          await scoreIs(page, String(treasures[at].points));
+        }
+      });
+    });
+  },
+
+  async "a page fails over to a node whose public URL has a path"(stage) {
+    await withCluster(stage, "/Games/cairn", async (cluster) => {
+      await cluster.play(huntOf("moved", { treasures }));
+      const page = await open(await stage.profile(), `${cluster.nodes[0].url}/Games/cairn`);
+      await page.getByRole("link", { name: "Play: Harbour Night" }).click();
+      await join(page, "Nora", "TENT");
+      await waitUntil("the other nodes", () => page.evaluate(() => localStorage.getItem("/Games/cairn#cairn-nodes")));
+      await workerScope(page);
+      await cluster.kill(cluster.nodes[0]);
+      await page.reload();
+      const claimed = page.waitForResponse((response) => response.url().endsWith("/claims") && response.ok());
+      await sendCode(page, treasures[0].code);
+      assert.match((await claimed).url(), /^https:\/\/n[23][^/]*\/Games\/cairn\/v1\//);
+      await poll(page);
+      await scoreIs(page, "10");
+      await stage.picture(page, "prefix-play");
+    });
+  },
+};
