@@ -278,11 +278,20 @@ install_test_tools() {
     fi
 }
 
+# For the test of configs/proxy/. Installing these packages would start servers.
+get_proxies() {
+    command -v dpkg-query >/dev/null || return 0
+    install_missing libcrypt1 libpcre2-8-0
+    extract_program nginx /usr/sbin nginx
+    extract_program caddy /usr/bin caddy
+}
+
 dev_install() {
     case "${1-}" in
     '')
         install_test_tools
         install_missing "${PACKAGING_PACKAGES[@]}"
+        get_proxies
         ;;
     build) install_missing "${BUILD_PACKAGES[@]}" ;;
     *) die "install takes 'build' or nothing" ;;

@@ -43,6 +43,9 @@ static void take_line(struct traffic *traffic, const char *line, unsigned *numbe
     const char *rest = after(line, "cairn_actions_total{outcome=\"");
     if (rest != NULL)
         take_outcome(traffic, rest);
+    rest = after(line, "cairn_start_time_seconds ");
+    if (rest != NULL)
+        traffic->started_s = strtod(rest, NULL);
     rest = after(line, DURATIONS);
     if (rest != NULL)
         take_bucket(traffic, rest);
@@ -103,4 +106,18 @@ bool traffic_compare(const struct traffic *before, const struct traffic *after,
         ret_rates->p99_s = quantile(before, after, 0.99);
     }
     return true;
+}
+
+struct traffic traffic_record(struct traffic_history *history, const struct traffic *scrape)
+{
+    for (size_t i = 0; i < NODES_MAX; i++) {
+        const struct traffic before = history->scrapes[i];
+        if (before.bucket_count > 0 && before.started_s == scrape->started_s) {
+            history->scrapes[i] = *scrape;
+            return before;
+        }
+    }
+    history->scrapes[history->next] = *scrape;
+    history->next = (history->next + 1) % NODES_MAX;
+    return (struct traffic){0};
 }

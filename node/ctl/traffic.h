@@ -5,12 +5,15 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "cluster/base/bounds.h"
+
 /* More than any of the node's histograms has. */
 #define TRAFFIC_BUCKETS_MAX 32
 
 /* The values of one scrape. */
 struct traffic {
-    double up_s; /* the node's uptime */
+    double started_s; /* the node's start time, which identifies it */
+    double up_s;      /* the node's uptime */
     double claims;
     size_t bucket_count;
     struct {
@@ -33,5 +36,14 @@ struct traffic_rates {
 /* Returns false if the node restarted in between, or no time has passed. */
 bool traffic_compare(const struct traffic *before, const struct traffic *after,
                      struct traffic_rates *ret_rates);
+
+/* The last scrape of each node, since a load balancer may send each to another. Initially zero. */
+struct traffic_history {
+    struct traffic scrapes[NODES_MAX];
+    size_t next; /* the entry that a new node replaces */
+};
+
+/* Records the scrape. Returns its node's previous one, which is all zero if there is none. */
+struct traffic traffic_record(struct traffic_history *history, const struct traffic *scrape);
 
 #endif

@@ -62,14 +62,14 @@ static json_t *describe(const struct traffic *before, const struct traffic *now)
     return traffic;
 }
 
-/* Returns the status with the traffic since `before`, and updates `before`. */
-static struct ctl_answer ask(struct ctl *ctl, struct traffic *before)
+/* Returns the status with the traffic since the same node's last scrape, and updates `history`. */
+static struct ctl_answer ask(struct ctl *ctl, struct traffic_history *history)
 {
     struct traffic now;
     struct ctl_answer answer = ctl_get_status(ctl);
     if (answer.ok && ask_traffic(ctl, &now)) {
-        set(answer.json, "traffic", describe(before, &now));
-        *before = now;
+        const struct traffic before = traffic_record(history, &now);
+        set(answer.json, "traffic", describe(&before, &now));
     }
     return answer;
 }
@@ -148,7 +148,7 @@ int ctl_watch(struct ctl *ctl, const struct ctl_arguments *arguments)
     const struct sigaction interrupt = {.sa_handler = on_interrupt};
     const struct sigaction resume = {.sa_handler = on_continue, .sa_flags = SA_RESTART};
     struct screen screen = {0};
-    struct traffic before = {0};
+    struct traffic_history history = {0};
     int code = 0;
     (void)sigaction(SIGINT, &interrupt, NULL);
     (void)sigaction(SIGCONT, &resume, NULL);
@@ -158,7 +158,7 @@ int ctl_watch(struct ctl *ctl, const struct ctl_arguments *arguments)
             (void)nanosleep(&second, NULL);
         if (interrupted != 0)
             break;
-        struct ctl_answer answer = ask(ctl, &before);
+        struct ctl_answer answer = ask(ctl, &history);
         if (shown > 0 && !paints && !ctl->json)
             (void)fputc('\n', stdout);
         code = paints ? paint(ctl, &screen, &answer) : ctl_finish(ctl, &answer, show);

@@ -122,6 +122,11 @@ if(TARGET cairn-relay)
     cairn_python_test(integration_relay integration 240 integration/test_relay.py ${with_cluster} NEEDS ${all_programs})
     cairn_python_test(integration_relay_erasure integration 240 integration/test_relay_erasure.py ${with_cluster}
         NEEDS cairnd cairn-relay)
+    if(NOT CAIRN_SANITIZE)
+        cairn_python_test(integration_proxy_long integration 900 integration/test_proxy.py
+            NEEDS ${all_programs} cairn-follow)
+        set_tests_properties(integration_proxy_long PROPERTIES RUN_SERIAL ON)
+    endif()
 endif()
 
 # The tests of the HTTP interface again, as NAME_threads, with three HTTP worker threads in each node.

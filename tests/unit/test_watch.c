@@ -224,6 +224,24 @@ static void a_node_that_was_started_again_has_no_rates_yet(void **state)
     (void)compare(PAGE("10", "5", "0", "5", "5"), PAGE("1", "9", "0", "9", "9"), false);
 }
 
+static void a_scrape_is_compared_with_the_last_of_the_same_node(void **state)
+{
+    (void)state;
+    struct traffic_history history = {0};
+    struct traffic scrape;
+    assert_true(traffic_read(
+        &scrape, "cairn_start_time_seconds 1790000000.000001\n" PAGE("10", "5", "0", "5", "5")));
+    const struct traffic first = scrape;
+    for (unsigned node = 0; node <= NODES_MAX; node++) {
+        assert_near(traffic_record(&history, &first).up_s, node > 0 ? 10 : 0);
+        scrape.started_s += 0.00001;
+        scrape.up_s = 20 + node;
+        assert_int_equal(traffic_record(&history, &scrape).bucket_count, 0);
+        if (node == NODES_MAX - 1) /* one node too many has replaced the oldest */
+            assert_int_equal(traffic_record(&history, &first).bucket_count, 0);
+    }
+}
+
 static void other_pages_are_refused(void **state)
 {
     (void)state;
@@ -251,6 +269,7 @@ int main(void)
         cmocka_unit_test(rates_are_of_the_time_between_two_pages),
         cmocka_unit_test(without_claims_there_is_no_latency),
         cmocka_unit_test(a_node_that_was_started_again_has_no_rates_yet),
+        cmocka_unit_test(a_scrape_is_compared_with_the_last_of_the_same_node),
         cmocka_unit_test(other_pages_are_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
