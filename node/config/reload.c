@@ -22,14 +22,14 @@
 #define WHOLE_TOKEN_LENGTH_MIN 16
 
 /* Files that are loaded together. */
-struct watch {
+struct watched_files {
     enum config_secret first, last;
     uint64_t seen;  /* their digest at the last poll */
     uint64_t tried; /* and at the last attempt to load them; 0: try again */
 };
 
 struct role {
-    struct watch watch;
+    struct watched_files watch;
     struct token_set *tokens;
     const char *name;
 };
@@ -47,7 +47,7 @@ struct reload {
     /* The thread's own. */
     const struct config *config; /* settings.config or `reloaded` */
     struct config reloaded;
-    struct watch tls;
+    struct watched_files tls;
     struct certificate current;
     uint64_t retry_s; /* when to reconsider a certificate that was rejected as expired, or 0 */
     struct role roles[2];
@@ -88,7 +88,7 @@ static uint64_t digest_file(const struct secret_source *source)
 }
 
 /* Returns 0 if there is nothing to reload. */
-static uint64_t digest_watch(const struct reload *reload, const struct watch *watch)
+static uint64_t digest_watch(const struct reload *reload, const struct watched_files *watch)
 {
     uint64_t digest = 0;
     for (enum config_secret secret = watch->first; secret <= watch->last; secret++) {
@@ -102,7 +102,7 @@ static uint64_t digest_watch(const struct reload *reload, const struct watch *wa
 }
 
 /* Polls the files. Returns true if they are to be loaded now. */
-static bool is_due(const struct reload *reload, struct watch *watch, bool requested)
+static bool is_due(const struct reload *reload, struct watched_files *watch, bool requested)
 {
     const uint64_t before = watch->seen;
     watch->seen = digest_watch(reload, watch);
@@ -111,7 +111,7 @@ static bool is_due(const struct reload *reload, struct watch *watch, bool reques
 }
 
 /* Call after loading. Returns false if the files changed meanwhile: a later poll loads them. */
-static bool was_stable(const struct reload *reload, struct watch *watch)
+static bool was_stable(const struct reload *reload, struct watched_files *watch)
 {
     const bool stable = digest_watch(reload, watch) == watch->seen;
     watch->tried = stable ? watch->seen : 0;
