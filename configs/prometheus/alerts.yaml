@@ -151,6 +151,25 @@ groups:
           description: Raise the limit with cairnctl settings set players_max, or delete a hunt.
           runbook: docs/troubleshoot.md#the-cluster-is-full
 
+      # --- Memory ---
+      - alert: CairnMemoryHigh
+        expr: cairn_resident_bytes / cairn_memory_limit_bytes > 0.85
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit"
+          description: The kernel kills it at the limit. Give it more memory, add nodes, or delete a hunt.
+          runbook: docs/troubleshoot.md#memory-is-short
+
+      - alert: CairnMemoryTooSmall
+        expr: cairn_warning{cause="memory_limit"} == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The share of players_max on {{ $labels.instance }} does not fit its memory limit"
+          description: Its /readyz says how much memory it needs.
+          runbook: docs/troubleshoot.md#memory-is-short
+
       # --- Epochs ---
       - alert: CairnBoardsLate
         expr: cairn_epoch_lag_seconds > 3 * cairn_epoch_length_seconds

@@ -30,6 +30,7 @@ const char *alarm_cause(enum alarm_kind kind)
         [ALARM_CAPACITY_LOW] = "capacity_low",
         [ALARM_CAPACITY_FULL] = "capacity_full",
         [ALARM_FEW_RANGES] = "few_ranges",
+        [ALARM_MEMORY] = "memory_limit",
     };
     CHECK(kind < ALARM_COUNT && causes[kind] != NULL);
     return causes[kind];
@@ -243,6 +244,34 @@ static void add_few_ranges(char text[ALARM_BYTES], const struct system_state *sy
               "), so some nodes lead no range and add no write throughput; cluster.ranges can "
               "only be chosen when a cluster is founded",
               nodes, settings->ranges);
+}
+
+/* The costs in docs/sizing.md. Finds are left out, because their number cannot be foreseen. */
+#define MIB          (UINT64_C(1) << 20)
+#define BASE_BYTES   (64 * MIB)
+#define PLAYER_BYTES 560
+
+/* The default players_max says nothing about the players that are expected, and cannot be lowered.
+ * So the smallest recommended machine (512 MB, less its kernel) is fine until it is half full. */
+#define DEFAULT_PLAYERS     1000000
+#define SMALL_MACHINE_BYTES (400 * MIB)
+
+void alarms_add_memory(char text[ALARM_BYTES], const struct memory_budget *budget)
+{
+    const uint64_t players = (uint64_t)budget->players_max * budget->replicas / budget->ranges;
+    const uint64_t needed_bytes = BASE_BYTES + players * PLAYER_BYTES;
+    const bool has_room = budget->players_max <= DEFAULT_PLAYERS &&
+                          budget->limit_bytes >= SMALL_MACHINE_BYTES &&
+                          budget->resident_bytes < budget->limit_bytes / 2;
+    if (needed_bytes <= budget->limit_bytes || has_room)
+        return;
+    alarm_add(text,
+              "this node's share of players_max (%" PRIu64 " of %" PRIu32
+              " players) needs about %" PRIu64 " MiB, but its memory limit is %" PRIu64
+              " MiB, so it may be killed before the cluster is full: give it more memory, or add "
+              "nodes until each holds fewer ranges",
+              players, budget->players_max, (needed_bytes + MIB - 1) / MIB,
+              budget->limit_bytes / MIB);
 }
 
 static void add_slow_pings(char text[ALARM_BYTES], const struct system_state *system,

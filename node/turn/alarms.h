@@ -28,6 +28,7 @@ enum alarm_kind {
     ALARM_CAPACITY_LOW,   /* a range is nearly full */
     ALARM_CAPACITY_FULL,  /* a range is full */
     ALARM_FEW_RANGES,     /* nodes outnumber ranges */
+    ALARM_MEMORY,         /* this node's share of players_max does not fit its memory */
     ALARM_COUNT,
 };
 
@@ -51,5 +52,12 @@ void alarms_add_health(struct alarms *alarms, const struct system_state *system,
                        const struct cluster_health *health);
 void alarms_add_stalls(struct alarms *alarms, const struct system_state *system,
                        const struct cluster_stalls *stalls);
+
+struct memory_budget {
+    uint32_t players_max;
+    uint32_t replicas, ranges; /* ranges placed on this node, and in the cluster */
+    uint64_t limit_bytes, resident_bytes;
+};
+void alarms_add_memory(char text[ALARM_BYTES], const struct memory_budget *budget);
 
 #endif

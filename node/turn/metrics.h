@@ -41,6 +41,10 @@ struct metrics {
     /* Memory use when the node became ready, as a baseline for growth. */
     uint64_t resident_at_ready_bytes;
     uint64_t heap_at_ready_bytes; /* of blocks in use */
+
+    /* Sampled every few seconds, because reading the cgroup takes several files. */
+    uint64_t memory_limit_bytes, resident_bytes;
+    uint64_t memory_due_us;
 };
 
 /* Records the publication of a complete board. `end_us` is the wall-clock end of its epoch. */

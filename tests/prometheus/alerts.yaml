@@ -336,3 +336,18 @@ tests:
         eval_time: 8m
         exp_samples:
           - { labels: '{alertname="CairnSettlingLate"}', value: 1 }
+
+  - name: memory close to the limit fires, and so does a capacity that does not fit
+    interval: 1m
+    input_series:
+      - { series: 'cairn_memory_limit_bytes{job="cairn", instance="n1"}', values: "1000+0x19" }
+      - { series: 'cairn_resident_bytes{job="cairn", instance="n1"}', values: "860+0x19" }
+      - { series: 'cairn_memory_limit_bytes{job="cairn", instance="n2"}', values: "1000+0x19" }
+      - { series: 'cairn_resident_bytes{job="cairn", instance="n2"}', values: "840+0x19" }
+      - { series: 'cairn_warning{job="cairn", instance="n2", cause="memory_limit"}', values: "1+0x19" }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 17m
+        exp_samples:
+          - { labels: '{alertname="CairnMemoryHigh", instance="n1"}', value: 1 }
+          - { labels: '{alertname="CairnMemoryTooSmall", instance="n2"}', value: 1 }

@@ -13,6 +13,7 @@
 
 #include "cluster/base/rng.h"
 #include "node/base/cpus.h"
+#include "node/base/memory_limit.h"
 #include "tests/lib/folder.h"
 
 #define OTHER_MOUNT "22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw\n"
@@ -140,6 +141,22 @@ static void the_affinity_mask_limits_the_cpus(void **state)
     assert_int_equal(sched_setaffinity(0, sizeof all, &all), 0);
 }
 
+static void the_memory_limit_is_the_lowest_of_the_cgroups_and_the_machine(void **state)
+{
+    (void)state;
+    const uint64_t machine = memory_limit_bytes(root);
+    assert_in_range(machine, 1 << 28, UINT64_C(1) << 50);
+    put("proc/self/mountinfo", V2_MOUNT "31 22 0:27 / /v1 rw - cgroup cgroup rw,memory\n");
+    put("proc/self/cgroup", "4:memory:/c\n0::/pod/container\n");
+    put("sys/fs/cgroup/pod/container/memory.max", "max\n");
+    put("v1/c/memory.limit_in_bytes", "9223372036854771712\n");
+    assert_int_equal(memory_limit_bytes(root), machine);
+    put("sys/fs/cgroup/pod/memory.max", "268435456\n");
+    assert_int_equal(memory_limit_bytes(root), 1 << 28);
+    put("v1/c/memory.limit_in_bytes", "134217728\n");
+    assert_int_equal(memory_limit_bytes(root), 1 << 27);
+}
+
 #define IN_FOLDER(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -150,6 +167,7 @@ int main(void)
         IN_FOLDER(the_lowest_quota_of_all_ancestors_counts),
         IN_FOLDER(v1_is_read_from_the_mount_of_the_cpu_controller),
         IN_FOLDER(damaged_files_give_the_quota_or_none),
+        IN_FOLDER(the_memory_limit_is_the_lowest_of_the_cgroups_and_the_machine),
         cmocka_unit_test(the_affinity_mask_limits_the_cpus),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
