@@ -5,10 +5,15 @@
 #include <time.h>
 
 #include "node/base/certificate.h"
+#include "node/base/memory_limit.h"
+#include "node/base/vitals.h"
 #include "node/turn/node_parts.h"
 
 #define CHECK_INTERVAL_US UINT64_C(1000000)
 #define REPEAT_US         UINT64_C(60000000)
+
+/* A container's memory limit can change while it runs. */
+#define MEMORY_INTERVAL_US UINT64_C(10000000)
 
 /* A start or a join may take this long, with this many round trips, before it counts as stalled. */
 #define JOINING_MS    3000
@@ -110,6 +115,35 @@ static void check_other_cluster(const struct node *node, char text[ALARM_BYTES])
               measures.other_cluster_from);
 }
 
+void node_sample_memory(struct node *node)
+{
+    struct vitals vitals;
+    vitals_read(&vitals);
+    node->metrics.resident_bytes = vitals.resident_bytes;
+    node->metrics.memory_limit_bytes = memory_limit_bytes("");
+    node->metrics.memory_due_us = clock_monotonic_us() + MEMORY_INTERVAL_US;
+}
+
+static void check_memory(const struct node *node, char text[ALARM_BYTES])
+{
+    const struct system_state *system = cluster_system(node->cluster);
+    const struct settings *settings = system_state_settings(system);
+    if (settings == NULL)
+        return;
+    struct memory_budget budget = {
+        .players_max = system_state_live_settings(system)->players_max,
+        .ranges = settings->ranges,
+        .limit_bytes = node->metrics.memory_limit_bytes,
+        .resident_bytes = node->metrics.resident_bytes,
+    };
+    for (uint32_t range = 0; range < settings->ranges; range++) {
+        uint64_t number;
+        budget.replicas +=
+            placement_find(system_state_placement(system), range, node->identity.node, &number);
+    }
+    alarms_add_memory(text, &budget);
+}
+
 static void check_cluster(const struct node *node, struct alarms *alarms)
 {
     const struct system_state *system = cluster_system(node->cluster);
@@ -123,6 +157,7 @@ static void check_cluster(const struct node *node, struct alarms *alarms)
     struct cluster_stalls stalls;
     cluster_stalls(node->cluster, &stalls);
     alarms_add_stalls(alarms, system, &stalls);
+    check_memory(node, alarms->text[ALARM_MEMORY]);
     check_joining(node, alarms->text[ALARM_JOINING]);
 }
 
@@ -136,7 +171,7 @@ void node_alarms(const struct node *node, struct alarms *ret_alarms)
     check_clock(node, ret_alarms);
     check_certificate(node, ret_alarms->text[ALARM_CERTIFICATE]);
     check_other_cluster(node, ret_alarms->text[ALARM_OTHER_CLUSTER]);
-    if (!cluster_stays_out(node->cluster))
+    if (!cluster_stays_out(node->cluster) && !cluster_checks_clock(node->cluster))
         check_cluster(node, ret_alarms);
 }
 
@@ -148,7 +183,8 @@ static void log_alarm(struct logged_alarm *logged, enum alarm_kind kind, const c
     const bool active = *text != '\0';
     const bool repeats = kind != ALARM_COPIES && kind != ALARM_UNSYNCHRONISED &&
                          kind != ALARM_CLOCK_SET && kind != ALARM_CERTIFICATE &&
-                         kind != ALARM_CAPACITY_LOW && kind != ALARM_FEW_RANGES;
+                         kind != ALARM_CAPACITY_LOW && kind != ALARM_FEW_RANGES &&
+                         kind != ALARM_MEMORY;
     if (kind == ALARM_DISK || kind == ALARM_MOVES || (!active && logged->since_us == 0))
         return;
     if (!active) {
@@ -169,6 +205,8 @@ void node_log_alarms(struct node *node)
     if (now_us < node->alarms_due_us)
         return;
     node->alarms_due_us = now_us + CHECK_INTERVAL_US;
+    if (now_us >= node->metrics.memory_due_us)
+        node_sample_memory(node);
     struct alarms alarms;
     node_alarms(node, &alarms);
     for (int kind = 0; kind < ALARM_COUNT; kind++)

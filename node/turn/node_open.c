@@ -15,10 +15,6 @@
 #include "node/turn/node_parts.h"
 #include "node/turn/restore_marker.h"
 
-/* A clock this far ahead of the newest stamp in the logs is probably wrong, and the error would be
- * permanent because stamps never decrease. */
-#define CLOCK_JUMP_US (UINT64_C(30) * 86400 * 1000000)
-
 #define DATA_PATH_BYTES 4096
 
 /* --- Opening ---------------------------------------------------------------------------------- */
@@ -160,6 +156,7 @@ static enum status make_core(struct node *node, const struct node_settings *sett
         .level_marked = store_level(node->store),
         .level_wait_ms = LEVEL_WAIT_MS,
         .round_trip_ms = config->cluster.round_trip_ms,
+        .allow_clock_jump = settings->allow_clock_jump,
         .seed = node->identity.node ^ node->identity.boot * UINT64_C(0x9e3779b97f4a7c15),
         .self = {.id = node->identity.node, .boot = node->identity.boot},
         .directory = node->identity.directory,
@@ -260,26 +257,34 @@ static void start_without_replicas(struct node *node)
         node_bootstrap(node);
 }
 
-static bool clock_is_plausible(const struct node *node, bool allow_jump)
+/* The core decides whether a clock that is far ahead is right (cluster/step/nodes/clock_jump.h). */
+static void log_clock(const struct node *node)
 {
     const uint64_t now_us = node_now(node).physical_us;
     const uint64_t last_us = hlc_us(cluster_restored_stamp(node->cluster));
-    /* Replicas that have received nothing yet have no stamp. */
-    if (last_us != 0 && now_us > last_us && now_us - last_us > CLOCK_JUMP_US) {
-        log_write(allow_jump ? LOG_LEVEL_WARNING : LOG_LEVEL_ERROR,
-                  "the clock is more than 30 days ahead of the newest entry in the log; if it is "
-                  "right, start with --allow-clock-jump",
+    const bool ahead = cluster_clock_jumped(node->cluster, now_us);
+    if (ahead || last_us > now_us + HLC_MAX_OFFSET_US)
+        log_write(LOG_LEVEL_WARNING,
+                  ahead ? "the clock is more than 30 days ahead of the newest entry in the log"
+                        : "the clock is behind the newest entry in the log; stamps continue from "
+                          "that entry",
                   LOG_FIELDS(log_number("clock_ms", now_us / 1000),
                              log_number("newest_ms", last_us / 1000)));
-        return allow_jump;
-    }
-    if (last_us > now_us + HLC_MAX_OFFSET_US)
-        log_write(
-            LOG_LEVEL_WARNING,
-            "the clock is behind the newest entry in the log; stamps continue from that entry",
-            LOG_FIELDS(log_number("clock_ms", now_us / 1000),
-                       log_number("newest_ms", last_us / 1000)));
-    return true;
+}
+
+void node_follow_clock(struct node *node)
+{
+    if (!cluster_checks_clock(node->cluster))
+        return;
+    /* The cached error bound may be from before the system clock was set. */
+    struct clock fresh = {0};
+    struct clock_reading reading;
+    clock_read(&fresh, &reading);
+    clock_init(&node->clock, &reading);
+    struct now *started = &node->metrics.started;
+    const uint64_t up_us = reading.monotonic_us - started->monotonic_us;
+    const uint64_t now_us = node_now(node).physical_us;
+    started->physical_us = now_us > up_us ? now_us - up_us : 0;
 }
 
 /* Must run before the first snapshot. Retention uses log time, because the clock may be wrong. */
@@ -308,7 +313,7 @@ static enum status open_archive(struct node *node, int *ret_exit_code)
     return status;
 }
 
-static enum status begin(struct node *node, bool allow_clock_jump, int *ret_exit_code)
+static enum status begin(struct node *node, int *ret_exit_code)
 {
     uint32_t groups = 0;
     enum status status = restore_groups(node, &groups, ret_exit_code);
@@ -318,11 +323,7 @@ static enum status begin(struct node *node, bool allow_clock_jump, int *ret_exit
         log_write(LOG_LEVEL_INFO,
                   "cluster.found is ignored: the data directory belongs to a cluster already",
                   NULL);
-    /* Without replicas there is no stamp to compare the clock with. */
-    if (groups > 0 && !clock_is_plausible(node, allow_clock_jump)) {
-        *ret_exit_code = EXIT_CONFIGURATION;
-        return STATUS_SKEW;
-    }
+    log_clock(node);
     node_snapshots_clean(node);
     status = open_archive(node, ret_exit_code);
     if (status != STATUS_OK)
@@ -366,5 +367,6 @@ enum status node_open(struct node *node, const struct node_settings *settings, i
                          log_id("id", node->identity.node), log_number("boot", node->identity.boot),
                          log_text("data", node->config->node.data)));
     node_purge_open(node);
-    return begin(node, settings->allow_clock_jump, ret_exit_code);
+    node_sample_memory(node);
+    return begin(node, ret_exit_code);
 }
