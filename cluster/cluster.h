@@ -66,6 +66,7 @@ struct cluster_config {
     uint32_t level_wait_ms; /* time without member restarts before the level rises; LEVEL_WAIT_MS,
                                shorter in tests */
     uint32_t round_trip_ms; /* applies until the cluster has a setting: cluster_round_trip_ms() */
+    bool allow_clock_jump;  /* skip the check of step/nodes/clock_jump.h */
     struct member self;     /* this node's member record, including id and boot */
     struct cluster_directory directory;
     struct caps caps;
@@ -525,6 +526,10 @@ uint64_t cluster_log_bytes(const struct cluster *cluster);
 
 /* The newest stamp in the restored snapshots and entries; 0 if nothing was restored. */
 uint64_t cluster_restored_stamp(const struct cluster *cluster);
+/* Returns true if this time is so far beyond that stamp that the clock may be wrong. */
+bool cluster_clock_jumped(const struct cluster *cluster, uint64_t physical_us);
+/* Returns true while such a node has yet to accept its clock. Until then physical_us may jump. */
+bool cluster_checks_clock(const struct cluster *cluster);
 
 /* For tests and invariant checks. */
 

@@ -99,7 +99,8 @@ static const struct argp_option options[] = {
      .doc = "Print the effective configuration and exit"},
     {.name = "allow-clock-jump",
      .key = OPTION_JUMP,
-     .doc = "Start even if the newest log entry is more than 30 days old"},
+     .doc = "Trust a clock that is more than 30 days ahead of the log, without waiting for NTP or "
+            "for peers"},
     {.name = "recover",
      .key = OPTION_RECOVER,
      .doc = "After the permanent loss of a quorum: report what survives, and create a new cluster "

@@ -2,6 +2,7 @@ cairn_sources(cairn_node
     address.c
     allocations.c
     certificate.c
+    cgroup.c
     clock.c
     cpus.c
     directory.c
@@ -12,6 +13,7 @@ cairn_sources(cairn_node
     log.c
     log_limit.c
     loop.c
+    memory_limit.c
     mailbox.c
     metrics_text.c
     peak.c

@@ -88,6 +88,7 @@ static void on_tick(void *context)
         turn_deliver(node);
     }
     peers_set_timeouts(node->peers, cluster_timeouts(node->cluster));
+    node_follow_clock(node);
     node_watch_disk_space(node);
     node_purge_tick(node, now_us);
     node_log_alarms(node);

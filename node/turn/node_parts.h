@@ -160,6 +160,8 @@ struct node {
 /* Runs startup, from opening the data directory to the first step. Logs failures. */
 MUST_USE enum status node_open(struct node *node, const struct node_settings *settings,
                                int *ret_exit_code);
+/* Adopts the system clock's time without slewing, while the core has yet to accept the clock. */
+void node_follow_clock(struct node *node);
 /* Handles EFFECT_FOUND: bootstraps a new cluster. */
 void node_bootstrap(struct node *node);
 /* Handles EFFECT_REFUSE: exits instead of founding a second cluster. */
@@ -262,6 +264,9 @@ void node_purge_deleting(struct node *node);
 void node_purge_tick(struct node *node, uint64_t now_us);
 
 /* node_alarms.c */
+
+/* Reads the memory limit and the resident memory into the metrics. */
+void node_sample_memory(struct node *node);
 
 /* Logs changed alarms. May be called often; checks once a second. */
 void node_log_alarms(struct node *node);

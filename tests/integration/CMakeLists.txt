@@ -86,6 +86,20 @@ cairn_python_test(integration_reload integration 240 integration/test_reload.py 
 cairn_python_test(integration_reload_long integration 240 integration/test_reload.py --long NEEDS cairnd)
 set_property(TEST integration_reload_long APPEND PROPERTY ENVIRONMENT CAIRN_HTTP_THREADS=3)
 set_property(TEST integration_reload_long APPEND PROPERTY LABELS threads)
+
+# Preloaded libraries and a memory limit do not go with a sanitizer.
+if(NOT CAIRN_SANITIZE)
+    add_library(kernel_clock MODULE EXCLUDE_FROM_ALL)
+    cairn_sources(kernel_clock kernel_clock.c)
+    target_link_libraries(kernel_clock PRIVATE cairn_test_flags)
+    target_compile_definitions(kernel_clock PRIVATE ${CAIRN_SYSTEM_DEFINITIONS})
+    cairn_python_test(integration_year_off integration 240 integration/test_year_off.py $<TARGET_FILE:kernel_clock>
+        NEEDS cairnd kernel_clock)
+    cairn_python_test(integration_year_off_long integration 240 integration/test_year_off.py
+        $<TARGET_FILE:kernel_clock> --long NEEDS cairnd kernel_clock)
+    cairn_python_test(integration_memory_limit integration 240 integration/test_memory_limit.py NEEDS cairnd cairnctl)
+endif()
+
 cairn_python_test(integration_purge integration 400 integration/test_purge.py NEEDS ${all_programs})
 if(NOT CAIRN_SANITIZE)
     cairn_python_test(integration_purge_long integration 600 integration/test_purge.py --long NEEDS ${all_programs})

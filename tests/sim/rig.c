@@ -36,7 +36,7 @@ static struct now now_of(const struct rig *rig, uint32_t node)
         .monotonic_us = MONOTONIC_US + rig->now_us,
         .physical_us =
             (uint64_t)((int64_t)(RIG_START_US + rig->now_us) + rig->nodes[node].offset_us),
-        .uncertainty_us = 500,
+        .uncertainty_us = rig->nodes[node].unsynchronised ? 16000000 : 500,
     };
 }
 

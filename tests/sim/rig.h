@@ -34,6 +34,7 @@ struct rig_node {
     bool mute, deaf;                   /* drops outgoing; drops incoming messages */
     uint32_t deaf_to;                  /* drops this group's messages; or RIG_NO_GROUP */
     int64_t offset_us;                 /* of its clock */
+    bool unsynchronised;               /* its kernel has no error bound for the clock */
     uint64_t linked[RIG_NODES_MAX];    /* the boot of each peer it is linked to; 0: none */
     uint64_t heard[RIG_NODES_MAX];     /* the boot of each peer that it last heard from */
     uint64_t redial_us[RIG_NODES_MAX]; /* time of the next connection attempt */

@@ -1,4 +1,5 @@
 cairn_sources(cairn_cluster
+    clock_jump.c
     clocks.c
     health.c
     inquiry.c

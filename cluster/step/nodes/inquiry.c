@@ -123,7 +123,7 @@ static void ask(struct cluster *cluster, uint32_t place)
 }
 
 /* Returns true if the response is final. A node that stays out keeps probing, to learn which peers
- * are out too. */
+ * are out too, and one that checks its clock, to learn their time. */
 static bool has_answered(const struct cluster *cluster, uint32_t place)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
@@ -131,7 +131,7 @@ static bool has_answered(const struct cluster *cluster, uint32_t place)
     const struct inquiry_asked *asked = &inquiry->asked[place];
     /* A late response may be from the slot's previous contact. */
     return cluster->starting.asks && !cluster->starting.out && peer->says == START_SAYS_MEMBER &&
-           !peer->hears_us && !peer->forgot &&
+           !peer->hears_us && !peer->forgot && !cluster_checks_clock(cluster) &&
            (asked->kind == ASKED_CONTACT || peer->node == asked->to);
 }
 
