@@ -1,5 +1,5 @@
 # docker build -t cairn . && docker run -p 7801:7801 -v cairn:/var/lib/cairn cairn
-# For three nodes, see compose.yaml.
+# For three nodes, see compose.yaml. The image also contains cairnctl and cairn-relay: select one with --entrypoint.
 FROM debian:bookworm-slim AS build
 WORKDIR /src
 COPY dev .
@@ -10,12 +10,17 @@ RUN ./dev package
 
 FROM debian:bookworm-slim
 COPY --from=build /src/build/release/package/ /tmp/package/
-RUN apt-get update \
-    && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /tmp/package/cairn_*.deb \
+# The ids must never change: they own the files of existing volumes.
+RUN groupadd --system --gid 999 cairn \
+    && useradd --system --uid 999 --gid 999 --home-dir /var/lib/cairn --shell /usr/sbin/nologin cairn \
+    && apt-get update \
+    && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+        /tmp/package/cairn_*.deb /tmp/package/cairn-relay_*.deb ca-certificates \
     && rm -rf /var/lib/apt/lists/* /tmp/package \
     && install -d -o cairn -g cairn -m 0700 /etc/cairn/keys
 COPY configs/ /etc/cairn/
-USER cairn
+# Numeric, so that Kubernetes can verify runAsNonRoot.
+USER 999:999
 WORKDIR /var/lib/cairn
 VOLUME /var/lib/cairn
 EXPOSE 7801

@@ -3,14 +3,15 @@
 #   docker compose exec n1 cairnctl status
 x-node: &node
   image: cairn
-  build: .
-  restart: on-failure
+  pull_policy: never
+  restart: unless-stopped
   stop_grace_period: 30s
   depends_on: { key: { condition: service_completed_successfully } }
   healthcheck: { test: [CMD, cairnctl, status], interval: 10s, start_period: 60s }
 
 services:
-  # Generates the key for peer encryption on the first start.
+  # Generates the key for peer encryption on the first start. It alone builds the image, because parallel builds of
+  # one tag can collide.
   key:
     image: cairn
     build: .

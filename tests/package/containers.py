@@ -1,13 +1,13 @@
-"""compose.yaml without an engine for containers: each service's own command, in a tree with the package
-and what the Dockerfile adds, as its user, in a network with its name."""
+"""compose.yaml without an engine for containers: each service's own command, in a tree that the
+Dockerfile's steps have made, as its user, in a network with its name."""
 
-import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
 
 import yaml  # type: ignore[import]
 
+from image import Image
 from machine import Machine
 
 NETWORK = "10.78.0.%d"
@@ -16,12 +16,13 @@ NETWORK = "10.78.0.%d"
 class Containers:
     """Needs a network namespace that is ours already."""
 
-    def __init__(self, source: Path, folder: Path, layers: list[Path]) -> None:
+    def __init__(self, source: Path, folder: Path, image: Image) -> None:
+        self.image = image
         self.folder = folder
         self.services: dict[str, Any] = yaml.safe_load((source / "compose.yaml").read_text())["services"]
         self.keys = folder / "keys"
         self.processes: list["subprocess.Popen[bytes]"] = []
-        self.machines = {name: Machine("container-" + name, folder, layers) for name in self.services}
+        self.machines = {name: Machine("container-" + name, folder, image.layers) for name in self.services}
         # Named networks are files in /run/netns, which shall not outlive this.
         subprocess.run(["mount", "-t", "tmpfs", "run", "/run"], check=True)
         self.ip("link", "add", "containers", "type", "bridge")
@@ -29,10 +30,8 @@ class Containers:
         self.ip("link", "set", "containers", "up")
         for number, (name, machine) in enumerate(self.machines.items(), 1):
             self.connect(name, NETWORK % number)
-            shutil.copytree(source / "configs", machine.root / "etc/cairn", dirs_exist_ok=True)
             (machine.root / "etc/hosts").write_text("127.0.0.1 localhost\n" + "".join(
                 "%s %s\n" % (NETWORK % at, one) for at, one in enumerate(self.services, 1)))
-            machine.run("install", "-d", "-o", "cairn", "-g", "cairn", "-m", "0700", "/etc/cairn/keys")
             if not self.keys.exists():  # a new volume begins as the folder in the image
                 subprocess.run(["cp", "-a", machine.root / "etc/cairn/keys", self.keys], check=True)
             subprocess.run(["mount", "--bind", self.keys, machine.root / "etc/cairn/keys"], check=True)
@@ -50,7 +49,7 @@ class Containers:
 
     def inside(self, name: str, *command: str) -> list[str]:
         """As the image's user, in the service's tree and network: what `docker compose exec` does."""
-        return ["ip", "netns", "exec", name, "chroot", "--userspec=cairn:cairn", str(self.machines[name].root), *command]
+        return ["ip", "netns", "exec", name, *self.image.inside(self.machines[name], *command)]
 
     def start(self) -> None:
         key = self.services["key"]
@@ -60,7 +59,7 @@ class Containers:
                 continue
             with open(self.folder / ("container-%s.log" % name), "ab") as log:
                 self.processes.append(subprocess.Popen(
-                    self.inside(name, "/usr/bin/cairnd", *service["command"]), stdin=subprocess.DEVNULL, stdout=log,
+                    self.inside(name, *self.image.entrypoint, *service["command"]), stdin=subprocess.DEVNULL, stdout=log,
                     stderr=log))
 
     def are_healthy(self) -> bool:

@@ -3,6 +3,7 @@ systemd in such a tree, so this starts what ExecStart names, as its user, and li
 
 import os
 import re
+import shlex
 import shutil
 import signal
 import socket
@@ -95,6 +96,17 @@ class Machine:
                  *unit["ExecStart"].split()],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=dict(os.environ, NOTIFY_SOCKET="/" + NOTIFY))
         self.wait_told("READY=1")
+
+    def reload(self) -> None:
+        """Runs ExecReload as the unit's user, and checks it against the unit's system call filter."""
+        assert self.process is not None
+        text = (self.root / UNIT).read_text()
+        user, group, line = (confined.settings(text, name)[0] for name in ("User", "Group", "ExecReload"))
+        command = [re.sub(r"^\$MAINPID$|\$\{MAINPID\}", str(self.process.pid), word) for word in shlex.split(line)]
+        tracer = confined.tracer(text, self.calls) if confined.can_be_watched() else []
+        subprocess.run([*tracer, "chroot", "--userspec=%s:%s" % (user, group), self.root, *command], check=True,
+                       stdin=subprocess.DEVNULL, stdout=subprocess.PIPE)  # waits for the tracer too
+        assert not tracer or not confined.refused(text, self.calls, command[0]), self.calls.read_text()
 
     def wait_told(self, line: str) -> None:
         assert self.told is not None and self.process is not None

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """The Debian package on bare machines: what its installation does and leaves to the operator; then three
 nodes, set up as README.Debian says, play the sample hunt, are upgraded one by one meanwhile, lose the
-package and get it again, and every acknowledged claim is still there. compose.yaml has its turn as well,
-and the commands of the operator's manual (drill.py).
+package and get it again, and every acknowledged claim is still there. The Dockerfile (image.py, pod.py) and
+compose.yaml have their turn as well, and the commands of the operator's manual (drill.py).
 
     test_package.py FOLDER PACKAGES    FOLDER: what tests/package/tree made; PACKAGES: a folder with one
 
@@ -31,9 +31,12 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "up"))
 import cluster
 import confined
 import drill
+import pod
 from containers import Containers
+from image import Image
 from machine import CONFIGURATION, UNIT, Machine
 
+SOURCE = Path(__file__).resolve().parent.parent.parent
 CLONE_NEWNET = 0x40000000
 ADDRESS = "10.77.0.%d"
 PLAYERS = "200"
@@ -122,6 +125,28 @@ def check_unit(machine: Machine) -> None:
                            stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     complaints = [line for line in found.stdout.splitlines() if "cairnd" in line]
     assert found.returncode == 0 and not complaints, found.stdout
+
+
+def check_wait_services(machine: Machine) -> None:
+    """The services that the manual tells the operator to enable exist, and delay the unit. Needs the network."""
+    assert "time-sync.target" in confined.settings((machine.root / UNIT).read_text(), "After")[0].split()
+    manual = (machine.root / "usr/share/doc/cairn/docs/deploy.md").read_text()
+    services = re.findall(r"`systemctl enable (\S*wait\S*)`", manual)
+    assert len(services) == 2, services
+    machine.run("sh", "-c", "cd /tmp && apt-get download chrony systemd && for one in *.deb; do dpkg -x $one .; done")
+    for service in services:
+        (path,) = (machine.root / "tmp").rglob(service + ".service")
+        for setting in ("Before", "Wants"):
+            assert "time-sync.target" in confined.settings(path.read_text(), setting)[0].split(), path
+    machine.run("find", "/tmp", "-mindepth", "1", "-delete")
+
+
+def check_reload(machine: Machine) -> None:
+    """On a machine with nothing but the package's dependencies."""
+    machine.start()
+    machine.reload()
+    cluster.wait_for("the reload", PATIENCE_S, lambda: "reloaded the configuration" in machine.log.read_text())
+    machine.stop()
 
 
 def check_nothing_begins(machine: Machine, told: str) -> None:
@@ -258,9 +283,9 @@ def play(machines: list[Machine], package: Path) -> None:
         machine.stop()
 
 
-def check_containers(folder: Path, layers: list[Path]) -> None:
+def check_containers(folder: Path, image: Image) -> None:
     """The file for docker compose founds one cluster of three, and a hunt can be put there."""
-    containers = Containers(Path(__file__).resolve().parent.parent.parent, folder, layers)
+    containers = Containers(SOURCE, folder, image)
     containers.start()
     cluster.wait_for("the containers to be healthy", PATIENCE_S, containers.are_healthy)
     members = subprocess.run(containers.inside("n1", "cairnctl", "--json", "members"), check=True, text=True,
@@ -295,19 +320,25 @@ def main(folder: Path, package: Path) -> None:
     older_package = older(package, work)
     told = install_first(first, older_package, folder / "archives")
     say("the package is installed on a bare machine")
+    check_wait_services(first)
+    image = Image(SOURCE, work, bare, package.parent, folder / "archives")
+    say("the image is built")
     own_network()
     check_files(first)
     check_keys(first)
     check_unit(first)
     first.run("cp", "-a", "/etc/cairn/cairnd.yaml", "/srv/cairnd.yaml")
     check_nothing_begins(first, told)
+    check_reload(first)
     # apt would read its lists again each time.
     first.run("sh", "-c", "rm -r /var/lib/cairn/* /var/lib/apt/lists/* && mv /srv/cairnd.yaml /etc/cairn/cairnd.yaml")
     first.close()
     say("it founds nothing by itself")
     play([Machine("n%d" % number, work, [first.changes, bare]) for number in (1, 2, 3)], package)
-    check_containers(work, [first.changes, bare])
+    check_containers(work, image)
     say("so do three containers")
+    pod.run(image, work)
+    say("the image runs a node and a relay on a read-only root")
     drill.run(work, [first.changes, bare], older_package, package, say)
 
 

@@ -1,0 +1,21 @@
+"""Properties of compose.yaml that matter only to a container engine. test_package.py runs its commands.
+
+    test_compose.py FILE
+"""
+
+import sys
+from pathlib import Path
+
+import yaml
+
+services = yaml.safe_load(Path(sys.argv[1]).read_text())["services"]
+builders = [name for name, service in services.items() if "build" in service]
+assert len(builders) == 1, "parallel builds of one tag can collide: %s" % builders
+builder = services.pop(builders[0])
+assert "restart" not in builder, "the nodes wait for it to exit"
+assert len(services) == 3
+for name, service in services.items():
+    assert service["image"] == builder["image"], name
+    assert service.get("pull_policy") == "never", name + " would look for the local image in a registry"
+    assert service["depends_on"][builders[0]]["condition"] == "service_completed_successfully", name
+    assert service["restart"] == "unless-stopped", name + " would stay down after a reboot"
