@@ -40,12 +40,13 @@ info:
     pages all belong to one epoch, and return 410 once it is no longer retained. For other lists, see their routes.
 servers:
   - { url: .., description: "Relative to `/v1/openapi.yaml`, so that it also holds below a proxy's path prefix." }
+security: [] # an operation needs no token unless it lists some
 tags:
   - { name: actions, description: Claims and reactions }
-  - { name: players }
+  - { name: players, description: Players and their records }
   - { name: boards, description: Leaderboards and awards }
-  - { name: hunts }
-  - { name: cluster }
+  - { name: hunts, description: Hunts and their definitions }
+  - { name: cluster, description: The cluster's state and administration }
   - { name: node, description: The responding node }
 paths:
   /hunt:
