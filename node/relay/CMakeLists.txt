@@ -13,12 +13,16 @@ cairn_library(cairn_events SYSTEM
 
 set(sources
     feed.c
+    interrupt_timer.c
     jetstream.c
     main.c
     postgres.c
+    postgres_charset.c
+    postgres_connect.c
     postgres_erasure.c
     postgres_query.c
     relay.c
+    secrets.c
     sink.c
     stall_log.c
     stop.c
@@ -26,7 +30,7 @@ set(sources
     webhook_call.c)
 if(CURL_FOUND AND PQ_FOUND AND NATS_FOUND)
     cairn_program(cairn-relay
-        LINKS cairn_events cairn_option PkgConfig::CURL PkgConfig::PQ PkgConfig::NATS
+        LINKS cairn_events cairn_option PkgConfig::CURL PkgConfig::PQ PkgConfig::NATS PkgConfig::UTF8PROC
         SOURCES ${sources})
 else()
     message(STATUS "cairn-relay is not built: libcurl, libpq or libnats is missing")

@@ -9,6 +9,8 @@
 
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
+#include "node/base/log.h"
+#include "node/base/token_file.h"
 #include "node/relay/sse.h"
 #include "node/relay/stop.h"
 #include "node/relay/stall_log.h"
@@ -35,6 +37,8 @@ struct relay_feed {
     bool full;         /* the transfer is paused until `inflow` drains */
     struct sse sse;
     struct stall_log stall_log;
+    char token[TOKEN_BYTES]; /* "": none */
+    struct stall_log token_log;
     char inflow[INFLOW_BYTES]; /* received, not yet parsed */
     size_t read, used;
 };
@@ -45,6 +49,8 @@ struct relay_feed *feed_new(const struct feed_settings *settings)
     if (feed == NULL)
         return NULL;
     feed->settings = settings;
+    if (settings->token != NULL)
+        (void)snprintf(feed->token, sizeof feed->token, "%s", settings->token);
     feed->multi = curl_multi_init();
     if (feed->multi == NULL) {
         free(feed);
@@ -100,6 +106,24 @@ static void add_field(struct relay_feed *feed, const char *name, const char *val
     feed->fields = longer;
 }
 
+/* Keeps the previous token if the file is unusable, as it may be while it is rewritten. */
+static void reload_token(struct relay_feed *feed)
+{
+    char token[TOKEN_BYTES], why[sizeof feed->token_log.logged];
+    const char *path = feed->settings->token_file;
+    const enum status status = token_file_read(token, path);
+    if (status != STATUS_OK) {
+        (void)snprintf(why, sizeof why, "%s: %s", path, token_file_refusal(status));
+        stall_log_report(&feed->token_log, "cannot reload the token: keeping the previous one",
+                         why);
+        return;
+    }
+    stall_log_recovered(&feed->token_log, "the token file is valid again");
+    if (strcmp(token, feed->token) != 0)
+        log_write(LOG_LEVEL_INFO, "reloaded the token", LOG_FIELDS(log_text("file", path)));
+    (void)snprintf(feed->token, sizeof feed->token, "%s", token);
+}
+
 static void ask_node(struct relay_feed *feed, const char *cursor)
 {
     char address[ADDRESS_BYTES];
@@ -110,9 +134,11 @@ static void ask_node(struct relay_feed *feed, const char *cursor)
     add_field(feed, "Accept", MEDIA_TYPE);
     if (cursor[0] != '\0' && !latest)
         add_field(feed, "Last-Event-ID", cursor);
-    if (settings->token != NULL) {
-        char value[4096 + 8];
-        (void)snprintf(value, sizeof value, "Bearer %s", settings->token);
+    if (settings->token_file != NULL)
+        reload_token(feed);
+    if (feed->token[0] != '\0') {
+        char value[TOKEN_BYTES + 8];
+        (void)snprintf(value, sizeof value, "Bearer %s", feed->token);
         add_field(feed, "Authorization", value);
     }
     CURL *call = curl_easy_init();

@@ -14,8 +14,9 @@ struct feed_settings {
     const char *nodes[FEED_NODES_MAX]; /* http://HOST:PORT */
     uint32_t nodes_count;
     const char *hunt;
-    const char *token;   /* NULL: none */
-    const char *ca_file; /* NULL: the system's trust store */
+    const char *token;      /* NULL: none */
+    const char *token_file; /* read again for each connection; NULL: `token` never changes */
+    const char *ca_file;    /* NULL: the system's trust store */
 };
 
 struct relay_feed;

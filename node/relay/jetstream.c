@@ -15,11 +15,16 @@
 
 #include <jansson.h>
 #include <nats/nats.h>
+#include <sodium.h>
 
 #include "node/base/token_file.h"
+#include "node/relay/interrupt_timer.h"
 #include "node/relay/sink.h"
 
 #define ANSWER_MS    5000
+#define CONNECT_S    10
+#define PING_MS      10000
+#define PINGS_MAX    2 /* unanswered, before the connection is closed */
 #define SERVERS_MAX  16
 #define ADDRESS_MAX  2048
 #define NAME_BYTES   128
@@ -72,16 +77,14 @@ static natsStatus set_servers(natsOptions *options, const char *to)
     return natsOptions_SetServers(options, servers, count);
 }
 
-/* The secret is a credentials file as written by `nsc`, USER:PASSWORD, or a token. */
+/* The secret is USER:PASSWORD or a token. */
 static natsStatus set_secret(natsOptions *options, const struct sink_settings *settings)
 {
     char user[TOKEN_BYTES];
+    if (settings->credentials_file != NULL)
+        return natsOptions_SetUserCredentialsFromFiles(options, settings->credentials_file, NULL);
     if (settings->secret == NULL)
         return NATS_OK;
-    if (strncmp(settings->secret, "-----BEGIN", strlen("-----BEGIN")) == 0)
-        return settings->secret_file != NULL
-                   ? natsOptions_SetUserCredentialsFromFiles(options, settings->secret_file, NULL)
-                   : NATS_INVALID_ARG;
     (void)snprintf(user, sizeof user, "%s", settings->secret);
     char *colon = strchr(user, ':');
     if (colon == NULL)
@@ -105,7 +108,24 @@ static natsStatus set_options(natsOptions *options, const struct sink_settings *
     if (status == NATS_OK)
         status = natsOptions_SetSendAsap(options, true);
     if (status == NATS_OK)
+        status = natsOptions_SetWriteDeadline(options, ANSWER_MS);
+    if (status == NATS_OK)
+        status = natsOptions_SetPingInterval(options, PING_MS);
+    if (status == NATS_OK)
+        status = natsOptions_SetMaxPingsOut(options, PINGS_MAX);
+    if (status == NATS_OK)
         status = natsOptions_SetName(options, "cairn-relay");
+    return status;
+}
+
+/* The library's connection timeout does not cover the TLS handshake. */
+static natsStatus connect_interruptibly(struct jetstream *jetstream, natsOptions *options)
+{
+    timer_t timer;
+    if (interrupt_timer_start(&timer, CONNECT_S) != STATUS_OK)
+        return NATS_SYS_ERROR;
+    const natsStatus status = natsConnection_Connect(&jetstream->connection, options);
+    interrupt_timer_stop(timer);
     return status;
 }
 
@@ -118,7 +138,7 @@ static enum status connect_jetstream(struct jetstream *jetstream, struct sink_fa
     if (status == NATS_OK)
         status = set_options(options, jetstream->settings);
     if (status == NATS_OK)
-        status = natsConnection_Connect(&jetstream->connection, options);
+        status = connect_interruptibly(jetstream, options);
     if (status == NATS_OK)
         status = natsConnection_JetStream(&jetstream->context, jetstream->connection, NULL);
     if (status == NATS_OK)
@@ -262,18 +282,22 @@ static void subject_of(const struct jetstream *jetstream, uint32_t range, char r
         (void)snprintf(ret, NAME_BYTES, "cairn.%s.%" PRIu32, jetstream->settings->hunt, range);
 }
 
-/* Everything up to `cursor` must be in the stream. The message id includes the cluster id, because
- * the server drops duplicate ids for some minutes and a restored cluster repeats its events. */
-static natsStatus publish(struct jetstream *jetstream, const struct relay_event *event,
-                          const char *cursor)
+/* The message id is CLUSTER.RANGE-HLC, because the server drops duplicate ids for some minutes and
+ * a restored cluster repeats its events. `salted` appends a random number to CLUSTER. */
+static natsStatus publish(struct jetstream *jetstream, const struct relay_batch *batch,
+                          const struct relay_event *event, bool salted)
 {
+    /* Everything up to this cursor is in the stream. */
+    const char *cursor = event->range == EVENT_RANGE_NONE ? batch->cursor : jetstream->cursor;
     char subject[NAME_BYTES], answer[NAME_BYTES + 16], before[24],
-        id[CURSOR_BYTES + EVENT_ID_BYTES];
+        salt[16] = "", id[CURSOR_BYTES + sizeof salt + EVENT_ID_BYTES];
     natsMsg *message = NULL;
     subject_of(jetstream, event->range, subject);
     (void)snprintf(answer, sizeof answer, "%s.%" PRIu32, jetstream->inbox, event->range);
     (void)snprintf(before, sizeof before, "%" PRIu64, jetstream->sequences[event->range]);
-    (void)snprintf(id, sizeof id, "%.*s.%s", (int)strcspn(cursor, "."), cursor, event->id);
+    if (salted)
+        (void)snprintf(salt, sizeof salt, "%08" PRIx32, randombytes_random());
+    (void)snprintf(id, sizeof id, "%.*s%s.%s", (int)strcspn(cursor, "."), cursor, salt, event->id);
     natsStatus status = natsMsg_Create(&message, subject, answer, event->text, (int)event->bytes);
     if (status == NATS_OK)
         status = natsMsgHeader_Set(message, "Nats-Msg-Id", id);
@@ -289,11 +313,33 @@ static natsStatus publish(struct jetstream *jetstream, const struct relay_event 
     return status;
 }
 
-/* {"stream":"S","seq":7} or {"error":{"err_code":10071,"description":"wrong last sequence: 9"}} */
-static enum status read_answer(struct jetstream *jetstream, natsMsg *message,
-                               struct sink_fault *fault)
+/* The subject's last message is not the expected one. Returns STATUS_CONFLICT if there is a newer
+ * one, which only another relay can have published. */
+static enum status explain_mismatch(struct jetstream *jetstream, uint32_t range,
+                                    struct sink_fault *fault)
 {
-    const uint32_t range = range_of(natsMsg_GetSubject(message));
+    char subject[NAME_BYTES];
+    natsMsg *last = NULL;
+    subject_of(jetstream, range, subject);
+    const natsStatus got =
+        js_GetLastMsg(&last, jetstream->context, jetstream->stream, subject, NULL, NULL);
+    const bool newer = got == NATS_OK && natsMsg_GetSequence(last) > jetstream->sequences[range];
+    natsMsg_Destroy(last);
+    if (newer)
+        return STATUS_CONFLICT;
+    if (got != NATS_OK && got != NATS_NOT_FOUND)
+        return fail(fault, subject, got);
+    sink_fault_set(fault, jetstream->stream,
+                   ": messages have expired, or were purged or deleted; resuming from those that "
+                   "remain");
+    return STATUS_IO;
+}
+
+/* {"stream":"S","seq":7}, possibly with "duplicate":true, or
+ * {"error":{"err_code":10071,"description":"wrong last sequence: 9"}} */
+static enum status read_answer(struct jetstream *jetstream, natsMsg *message, uint32_t range,
+                               bool *ret_duplicate, struct sink_fault *fault)
+{
     if (natsMsg_IsNoResponders(message)) {
         sink_fault_set(fault, "no server responds for stream ", jetstream->stream);
         return STATUS_IO;
@@ -302,47 +348,69 @@ static enum status read_answer(struct jetstream *jetstream, natsMsg *message,
         json_loadb(natsMsg_GetData(message), (size_t)natsMsg_GetDataLength(message), 0, NULL);
     const json_t *error = json_object_get(answer, "error");
     const json_int_t sequence = json_integer_value(json_object_get(answer, "seq"));
+    const char *words = json_string_value(json_object_get(error, "description"));
     enum status status = STATUS_OK;
-    if (error == NULL && sequence > 0 &&
-        (uint64_t)sequence <= jetstream->sequences[EVENT_RANGE_NONE] && range != EVENT_RANGE_NONE) {
-        sink_fault_set(fault, "",
-                       "the server dropped an event as a duplicate of one from before the restore; "
-                       "it remembers ids for some minutes");
-        status = STATUS_IO;
+    if (json_is_true(json_object_get(answer, "duplicate"))) {
+        *ret_duplicate = true;
     } else if (error == NULL && sequence > 0) {
         jetstream->sequences[range] = (uint64_t)sequence;
+    } else if (json_integer_value(json_object_get(error, "err_code")) ==
+               JSStreamWrongLastSequenceErr) {
+        status = explain_mismatch(jetstream, range, fault);
     } else {
-        const char *words = json_string_value(json_object_get(error, "description"));
-        const json_int_t code = json_integer_value(json_object_get(error, "err_code"));
         sink_fault_set(
             fault, "the server rejected a message: ", words != NULL ? words : "no reason given");
-        status = code == JSStreamWrongLastSequenceErr ? STATUS_CONFLICT : STATUS_IO;
+        status = STATUS_IO;
     }
     json_decref(answer);
     return status;
 }
 
-static enum status put_round(struct jetstream *jetstream, const struct relay_batch *batch,
-                             const struct relay_round *round, struct sink_fault *fault)
+/* Publishes the batch's events at the indexes `at`, and waits for the acknowledgements. Leaves in
+ * `at` and `count` those that the server dropped as duplicates. */
+static enum status publish_all(struct jetstream *jetstream, const struct relay_batch *batch,
+                               uint32_t *at, uint32_t *count, bool salted, struct sink_fault *fault)
 {
-    for (uint32_t i = 0; i < round->count; i++) {
-        const struct relay_event *event = &batch->events[round->at[i]];
-        const char *cursor = event->range == EVENT_RANGE_NONE ? batch->cursor : jetstream->cursor;
-        const natsStatus status = publish(jetstream, event, cursor);
+    bool duplicate[RANGES_MAX + 1] = {false};
+    for (uint32_t i = 0; i < *count; i++) {
+        const natsStatus status = publish(jetstream, batch, &batch->events[at[i]], salted);
         if (status != NATS_OK)
             return fail(fault, "", status);
     }
-    for (uint32_t i = 0; i < round->count; i++) {
+    for (uint32_t i = 0; i < *count; i++) {
         natsMsg *answer = NULL;
         const natsStatus got = natsSubscription_NextMsg(&answer, jetstream->answers, ANSWER_MS);
         if (got != NATS_OK)
             return fail(fault, "no acknowledgement: ", got);
-        const enum status status = read_answer(jetstream, answer, fault);
+        const uint32_t range = range_of(natsMsg_GetSubject(answer));
+        const enum status status = read_answer(jetstream, answer, range, &duplicate[range], fault);
         natsMsg_Destroy(answer);
         if (status != STATUS_OK)
             return status;
     }
+    uint32_t left = 0;
+    for (uint32_t i = 0; i < *count; i++) {
+        if (duplicate[batch->events[at[i]].range])
+            at[left++] = at[i];
+    }
+    *count = left;
     return STATUS_OK;
+}
+
+/* "Duplicate" does not mean that the message is in the stream: the server also remembers the ids of
+ * purged messages. Under a new id, the expected sequence alone decides. */
+static enum status put_round(struct jetstream *jetstream, const struct relay_batch *batch,
+                             const struct relay_round *round, struct sink_fault *fault)
+{
+    uint32_t at[ROUND_MAX], count = round->count;
+    memcpy(at, round->at, count * sizeof at[0]);
+    enum status status = publish_all(jetstream, batch, at, &count, false, fault);
+    if (status == STATUS_OK && count > 0)
+        status = publish_all(jetstream, batch, at, &count, true, fault);
+    if (status != STATUS_OK || count == 0)
+        return status;
+    sink_fault_set(fault, "", "the server dropped a message with a new id as a duplicate");
+    return STATUS_IO;
 }
 
 static enum status put_jetstream(struct sink *sink, struct relay_batch *batch,
@@ -350,6 +418,11 @@ static enum status put_jetstream(struct sink *sink, struct relay_batch *batch,
 {
     struct jetstream *jetstream = (struct jetstream *)sink;
     struct relay_round round = {.count = 0};
+    /* A batch without events would not notice. */
+    if (natsConnection_IsClosed(jetstream->connection)) {
+        sink_fault_set(fault, "", "the server closed the connection or stopped answering pings");
+        return STATUS_IO;
+    }
     while (round_next(&round, batch)) {
         const enum status status = put_round(jetstream, batch, &round, fault);
         if (status != STATUS_OK)
@@ -365,6 +438,19 @@ static size_t count_servers(const char *to)
     for (; *to != '\0'; to++)
         count += *to == ',';
     return count;
+}
+
+/* After an unescaped comma in a password, the library would take the part before it for a port, and
+ * quote it in its message. */
+static bool has_numeric_ports(const char *to)
+{
+    for (const char *colon = strchr(to, ':'); colon != NULL; colon = strchr(colon + 1, ':')) {
+        const char *rest = colon + 1;
+        const size_t bytes = strcspn(rest, ",@/]");
+        if (rest[bytes] == ',' && strspn(rest, "0123456789 ") < bytes)
+            return false;
+    }
+    return true;
 }
 
 struct sink *jetstream_sink(const struct sink_settings *settings)
@@ -384,6 +470,12 @@ struct sink *jetstream_sink(const struct sink_settings *settings)
     }
     if (count_servers(settings->to) > SERVERS_MAX) {
         (void)fprintf(stderr, "cairn-relay: --to lists more than %d servers\n", SERVERS_MAX);
+        return NULL;
+    }
+    if (!has_numeric_ports(settings->to)) {
+        (void)fputs("cairn-relay: invalid --to: expected nats://HOST:PORT[,...]; put a password "
+                    "with a comma in --secret-file or CAIRN_RELAY_SECRET\n",
+                    stderr);
         return NULL;
     }
     jetstream.settings = settings;

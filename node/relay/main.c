@@ -12,18 +12,14 @@
 #include "node/base/exit_code.h"
 #include "node/base/log.h"
 #include "node/base/option.h"
-#include "node/base/token_file.h"
 #include "node/relay/relay.h"
+#include "node/relay/secrets.h"
 #include "node/relay/stop.h"
 
-#define NODE_VARIABLE   "CAIRN_NODE"
-#define CA_VARIABLE     "CAIRN_CA"
-#define TOKEN_VARIABLE  "CAIRN_TOKEN_FILE"
-#define SECRET_VARIABLE "CAIRN_RELAY_SECRET"
-#define ADDRESS_MAX     512
-#define NODES_BYTES     8192
-#define ATTEMPTS        12
-#define ATTEMPTS_MAX    100
+#define ADDRESS_MAX  512
+#define NODES_BYTES  8192
+#define ATTEMPTS     12
+#define ATTEMPTS_MAX 100
 
 const char *argp_program_version = "cairn-relay " CAIRN_VERSION;
 
@@ -37,9 +33,15 @@ static const char about[] =
     "the sink, so it can be killed at any time, stay down indefinitely, or run twice. It retries "
     "while a node or the sink is unavailable.\n\nFiles with secrets must not be world-readable. "
     "--secret-file holds the database password; USER:PASSWORD, a token or credentials for NATS; or "
-    "the webhook secret (whsec_...). CAIRN_RELAY_SECRET and libpq's own settings also work. As for "
-    "cairnctl, CAIRN_NODE, CAIRN_TOKEN_FILE and CAIRN_CA are the defaults for --from, --token-file "
-    "and --ca.\n\nExit code: 0 if stopped by a signal, 1 on an unrecoverable error, 2 on a usage "
+    "the webhook secret (whsec_...). libpq's own settings also work. The token file is read again "
+    "for each "
+    "connection to a node.\n\nEnvironment variables supply defaults:\n\n"
+    "  CAIRN_NODE\n      For --from.\n  CAIRN_CA\n      For --ca.\n"
+    "  CAIRN_TOKEN_FILE\n      For --token-file.\n"
+    "  CAIRN_TOKEN\n      The token itself, if there is no token file.\n"
+    "  CAIRN_RELAY_TO\n      For --to. It keeps a password out of the process list.\n"
+    "  CAIRN_RELAY_SECRET\n      The secret itself, if there is no --secret-file."
+    "\n\nExit code: 0 if stopped by a signal, 1 on an unrecoverable error, 2 on a usage "
     "error.";
 
 enum { KEY_CA = 256, KEY_TO_CA, KEY_STATE, KEY_STREAM, KEY_CURSOR, KEY_ATTEMPTS, KEY_AGAIN };
@@ -47,10 +49,10 @@ enum { KEY_CA = 256, KEY_TO_CA, KEY_STATE, KEY_STREAM, KEY_CURSOR, KEY_ATTEMPTS,
 struct relay_arguments {
     struct relay_settings relay;
     struct sink_settings sink;
-    const char *token_file;
+    struct relay_secrets secrets;
     bool json;
+    const char *nodes_variable;
     char nodes[NODES_BYTES];
-    char token[TOKEN_BYTES], secret[TOKEN_BYTES];
 };
 
 static const struct argp_option choices[] = {
@@ -78,10 +80,20 @@ static const struct argp_option choices[] = {
     {0},
 };
 
-static const char *variable(const char *name)
+/* Returns a copy that lasts until the exit, or NULL if the variable is unset or empty. Drops the
+ * newline that ends a value which was made from a file. */
+static const char *variable(const char *name, struct argp_state *state)
 {
     const char *value = getenv(name);
-    return value != NULL && value[0] != '\0' ? value : NULL;
+    size_t length = value != NULL ? strlen(value) : 0;
+    while (length > 0 && (value[length - 1] == '\n' || value[length - 1] == '\r'))
+        length--;
+    if (length == 0)
+        return NULL;
+    const char *copy = strndup(value, length);
+    if (copy == NULL)
+        argp_failure(state, EXIT_FAILURE, errno, "%s", name);
+    return copy;
 }
 
 static void take_nodes(struct relay_arguments *arguments, const char *text,
@@ -117,16 +129,30 @@ static void take_hunt(struct relay_arguments *arguments, const char *text, struc
     arguments->relay.feed.hunt = arguments->sink.hunt = text;
 }
 
+static void take_environment(struct relay_arguments *arguments, struct argp_state *state)
+{
+    if (arguments->relay.feed.nodes_count == 0)
+        arguments->nodes_variable = variable("CAIRN_NODE", state);
+    if (arguments->nodes_variable != NULL)
+        take_nodes(arguments, arguments->nodes_variable, state);
+    if (arguments->relay.feed.ca_file == NULL)
+        arguments->relay.feed.ca_file = variable("CAIRN_CA", state);
+    if (arguments->sink.to == NULL)
+        arguments->sink.to = variable("CAIRN_RELAY_TO", state);
+    if (arguments->secrets.token_file == NULL)
+        arguments->secrets.token_file = variable("CAIRN_TOKEN_FILE", state);
+    arguments->secrets.token_value = variable("CAIRN_TOKEN", state);
+    arguments->secrets.secret_value = variable("CAIRN_RELAY_SECRET", state);
+}
+
 static void check_whole(struct relay_arguments *arguments, struct argp_state *state)
 {
-    if (arguments->relay.feed.nodes_count == 0 && variable(NODE_VARIABLE) != NULL)
-        take_nodes(arguments, variable(NODE_VARIABLE), state);
     if (arguments->relay.feed.nodes_count == 0)
-        argp_error(state, "--from is required");
+        argp_error(state, "--from or CAIRN_NODE is required");
     if (arguments->sink.hunt == NULL)
         argp_error(state, "--hunt is required");
     if (arguments->sink.to == NULL)
-        argp_error(state, "--to is required");
+        argp_error(state, "--to or CAIRN_RELAY_TO is required");
 }
 
 static error_t parse(int key, char *text, struct argp_state *state)
@@ -146,10 +172,10 @@ static error_t parse(int key, char *text, struct argp_state *state)
         arguments->sink.to = text;
         return 0;
     case 'T':
-        arguments->token_file = text;
+        arguments->secrets.token_file = text;
         return 0;
     case 's':
-        arguments->sink.secret_file = text;
+        arguments->secrets.secret_file = text;
         return 0;
     case KEY_CA:
         arguments->relay.feed.ca_file = text;
@@ -181,25 +207,12 @@ static error_t parse(int key, char *text, struct argp_state *state)
         argp_error(state, "unexpected argument '%s'", text);
         return 0;
     case ARGP_KEY_END:
+        take_environment(arguments, state);
         check_whole(arguments, state);
         return 0;
     default:
         return ARGP_ERR_UNKNOWN;
     }
-}
-
-/* Reads the first line of `path`, which may be NULL. On failure, prints why and returns false. */
-static bool read_secret(const char **ret_secret, char place[TOKEN_BYTES], const char *path)
-{
-    if (path == NULL)
-        return true;
-    const enum status status = token_file_read(place, path);
-    if (status != STATUS_OK) {
-        (void)fprintf(stderr, "cairn-relay: %s: %s\n", path, token_file_refusal(status));
-        return false;
-    }
-    *ret_secret = place;
-    return true;
 }
 
 static struct sink *choose_sink(const struct sink_settings *settings)
@@ -226,21 +239,16 @@ int main(int argc, char **argv)
     static struct relay_arguments arguments = {.relay = {.begin = ""},
                                                .sink = {.attempts = ATTEMPTS}};
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
-    option_parse(&argp, argc, argv, &arguments);
-    log_setup(LOG_LEVEL_INFO, arguments.json ? LOG_FORMAT_JSON : LOG_FORMAT_TEXT);
-    if (arguments.relay.feed.ca_file == NULL)
-        arguments.relay.feed.ca_file = variable(CA_VARIABLE);
-    arguments.sink.secret = variable(SECRET_VARIABLE);
-    if (!read_secret(&arguments.relay.feed.token, arguments.token,
-                     arguments.token_file != NULL ? arguments.token_file
-                                                  : variable(TOKEN_VARIABLE)) ||
-        !read_secret(&arguments.sink.secret, arguments.secret, arguments.sink.secret_file))
-        return EXIT_FAILURE;
-    if (sodium_init() < 0 || curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK ||
-        stop_setup() != STATUS_OK) {
+    /* First, because PID 1 of a container ignores a signal that has no handler. */
+    if (stop_setup() != STATUS_OK || sodium_init() < 0 ||
+        curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK) {
         (void)fprintf(stderr, "cairn-relay: cannot start: %s\n", strerror(errno));
         return EXIT_FAILURE;
     }
+    option_parse(&argp, argc, argv, &arguments);
+    log_setup(LOG_LEVEL_INFO, arguments.json ? LOG_FORMAT_JSON : LOG_FORMAT_TEXT);
+    if (!secrets_load(&arguments.secrets, &arguments.relay.feed, &arguments.sink))
+        return EXIT_FAILURE;
     struct sink *sink = choose_sink(&arguments.sink);
     return sink != NULL ? relay_run(&arguments.relay, sink) : EXIT_USAGE;
 }

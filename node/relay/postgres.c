@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "node/base/log.h"
+#include "node/relay/postgres_charset.h"
+#include "node/relay/postgres_connect.h"
 #include "node/relay/postgres_erasure.h"
 #include "node/relay/postgres_query.h"
 #include "node/relay/sink.h"
-
-#define CONNECT_S "10"
 
 struct postgres {
     struct sink sink;
@@ -17,6 +17,7 @@ struct postgres {
     PGconn *connection;
     char cursor[CURSOR_BYTES]; /* as stored in the database */
     struct postgres_erasure erasure;
+    struct postgres_charset *charset;
 };
 
 /* "create table if not exists" needs the CREATE privilege even if the tables exist. */
@@ -59,37 +60,11 @@ static enum status ask(struct postgres *postgres, const struct postgres_statemen
     return postgres_query(postgres->connection, statement, ret_answer, fault);
 }
 
-static void ignore_notice(void *context, const char *notice)
-{
-    (void)context;
-    (void)notice;
-}
-
 static void close_postgres(struct sink *sink)
 {
     struct postgres *postgres = (struct postgres *)sink;
     PQfinish(postgres->connection);
     postgres->connection = NULL;
-}
-
-static enum status connect_postgres(struct postgres *postgres, struct sink_fault *fault)
-{
-    /* Later entries win: the URL overrides the defaults, and the secret overrides the URL. */
-    const char *const names[] = {"connect_timeout", "tcp_user_timeout", "application_name",
-                                 "dbname",          "password",         NULL};
-    const char *const values[] = {CONNECT_S,
-                                  POSTGRES_SILENCE_MS,
-                                  "cairn-relay",
-                                  postgres->settings->to,
-                                  postgres->settings->secret,
-                                  NULL};
-    postgres->connection = PQconnectdbParams(names, values, 1);
-    if (PQstatus(postgres->connection) != CONNECTION_OK) {
-        sink_fault_set(fault, "", PQerrorMessage(postgres->connection));
-        return STATUS_IO;
-    }
-    (void)PQsetNoticeProcessor(postgres->connection, ignore_notice, NULL);
-    return STATUS_OK;
 }
 
 static enum status make_tables(struct postgres *postgres, struct sink_fault *fault)
@@ -111,9 +86,11 @@ static enum status open_postgres(struct sink *sink, struct relay_position *ret_p
     struct postgres *postgres = (struct postgres *)sink;
     const char *hunt = postgres->settings->hunt;
     char cursor[CURSOR_BYTES] = "";
-    enum status status = connect_postgres(postgres, fault);
-    if (status == STATUS_OK)
-        status = make_tables(postgres, fault);
+    postgres->connection = postgres_connect(postgres->settings, fault);
+    if (postgres->connection == NULL)
+        return STATUS_IO;
+    postgres_charset_open(postgres->charset, postgres->connection);
+    enum status status = make_tables(postgres, fault);
     if (status == STATUS_OK)
         status = ask(postgres, &(struct postgres_statement){make_cursor, 1, {hunt}}, cursor, fault);
     if (status == STATUS_OK)
@@ -131,13 +108,11 @@ static enum status open_postgres(struct sink *sink, struct relay_position *ret_p
     return STATUS_OK;
 }
 
-static enum status insert_batch(struct postgres *postgres, struct relay_batch *batch,
-                                struct sink_fault *fault)
+static enum status insert_batch(struct postgres *postgres, const struct relay_batch *batch,
+                                const char *array, struct sink_fault *fault)
 {
     const struct postgres_statement statement = {
-        put_events,
-        4,
-        {postgres->settings->hunt, batch_array(batch), batch->cursor, postgres->cursor}};
+        put_events, 4, {postgres->settings->hunt, array, batch->cursor, postgres->cursor}};
     char moved[CURSOR_BYTES] = "";
     const enum status status = ask(postgres, &statement, moved, fault);
     if (status != STATUS_OK)
@@ -146,12 +121,12 @@ static enum status insert_batch(struct postgres *postgres, struct relay_batch *b
 }
 
 /* Inserts first, because the batch may also hold earlier events of the erased players. */
-static enum status insert_and_erase(struct postgres *postgres, struct relay_batch *batch,
-                                    struct sink_fault *fault)
+static enum status insert_and_erase(struct postgres *postgres, const struct relay_batch *batch,
+                                    const char *array, struct sink_fault *fault)
 {
     enum status status = postgres_begin(postgres->connection, fault);
     if (status == STATUS_OK)
-        status = insert_batch(postgres, batch, fault);
+        status = insert_batch(postgres, batch, array, fault);
     if (status == STATUS_OK)
         status = postgres_erasure_apply(&postgres->erasure, postgres->connection, batch, fault);
     return status == STATUS_OK ? postgres_commit(postgres->connection, fault) : status;
@@ -161,12 +136,16 @@ static enum status put_postgres(struct sink *sink, struct relay_batch *batch,
                                 struct sink_fault *fault)
 {
     struct postgres *postgres = (struct postgres *)sink;
+    const char *array = NULL;
     enum status status =
         postgres_erasure_retry(&postgres->erasure, postgres->connection, postgres->cursor, fault);
     if (status == STATUS_OK)
+        status =
+            postgres_charset_fit(postgres->charset, postgres->connection, batch, &array, fault);
+    if (status == STATUS_OK)
         status = postgres_erasure_is_due(&postgres->erasure, batch)
-                     ? insert_and_erase(postgres, batch, fault)
-                     : insert_batch(postgres, batch, fault);
+                     ? insert_and_erase(postgres, batch, array, fault)
+                     : insert_batch(postgres, batch, array, fault);
     if (status == STATUS_OK)
         memcpy(postgres->cursor, batch->cursor, sizeof batch->cursor);
     return status;
@@ -196,14 +175,15 @@ struct sink *postgres_sink(const struct sink_settings *settings)
                                                 .put = put_postgres,
                                                 .drop = drop_postgres,
                                                 .close = close_postgres}};
+    static struct postgres_charset charset; /* apart, to keep its zeros out of the executable */
     /* libpq's error message would quote the URL, which may contain a password. */
-    PQconninfoOption *read = PQconninfoParse(settings->to, NULL);
-    if (read == NULL) {
-        (void)fputs("cairn-relay: invalid --to: expected postgresql://USER@HOST/DATABASE\n",
+    if (postgres_connect_setup(settings->to) != STATUS_OK) {
+        (void)fputs("cairn-relay: invalid --to: expected postgresql://USER@HOST/DATABASE; "
+                    "percent-encode special characters in a password\n",
                     stderr);
         return NULL;
     }
-    PQconninfoFree(read);
+    postgres.charset = &charset;
     postgres.settings = settings;
     postgres.erasure.hunt = settings->hunt;
     return &postgres.sink;

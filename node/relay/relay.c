@@ -14,6 +14,7 @@
 #include "node/relay/stall_log.h"
 
 #define PAUSE_MAX_MS 10000
+#define STEADY_MS    10000 /* an idle sink that stays open this long has recovered */
 #define STATUS_MS    60000
 
 struct relay {
@@ -118,13 +119,26 @@ static enum status keep_begin(struct relay *relay, struct sink_fault *fault)
     return relay->sink->put(relay->sink, &relay->none, fault);
 }
 
+/* Resets the backoff. Opening is not enough for that, and neither is storing a cursor: a full
+ * stream or a table without the privilege to insert fails only on an event. */
+static void note_success(struct relay *relay, uint64_t opened_ms)
+{
+    relay->events += relay->batch.count;
+    if (relay->stall_log.times == 0 ||
+        (relay->batch.count == 0 && clock_monotonic_ms() < opened_ms + STEADY_MS))
+        return;
+    stall_log_recovered(&relay->stall_log, "the sink is available again");
+    log_status(relay, "relaying");
+}
+
 /* Relays events from the sink's position until the sink fails. */
 static enum status pass_on(struct relay *relay, struct sink_fault *fault)
 {
     enum status status = STATUS_OK;
     char cursor[CURSOR_BYTES];
+    const uint64_t opened_ms = clock_monotonic_ms();
     feed_reset(relay->feed);
-    while (status == STATUS_OK && !stop_asked()) {
+    while (!stop_asked()) {
         memcpy(cursor, relay->place.cursor, sizeof cursor);
         batch_clear(&relay->batch);
         if (feed_read(relay->feed, &relay->place, &relay->batch, relay->restart) != STATUS_OK)
@@ -132,11 +146,11 @@ static enum status pass_on(struct relay *relay, struct sink_fault *fault)
         const bool moved = strcmp(cursor, relay->batch.cursor) != 0;
         if (moved && strcmp(cursor, CURSOR_LATEST) == 0)
             status = keep_begin(relay, fault);
-        if (status == STATUS_OK &&
-            (relay->batch.count > 0 || moved || find_waiting(relay) != NULL)) {
+        if (status == STATUS_OK && (relay->batch.count > 0 || moved || find_waiting(relay) != NULL))
             status = relay->sink->put(relay->sink, &relay->batch, fault);
-            relay->events += status == STATUS_OK ? relay->batch.count : 0;
-        }
+        if (status != STATUS_OK)
+            break;
+        note_success(relay, opened_ms);
         if (clock_monotonic_ms() >= relay->status_ms)
             log_status(relay, "relaying");
     }
@@ -158,10 +172,10 @@ int relay_run(const struct relay_settings *settings, struct sink *sink)
         relay.place = (struct relay_position){.cursor = ""};
         enum status status = sink->open(sink, &relay.place, &fault);
         if (status == STATUS_OK) {
-            stall_log_recovered(&relay.stall_log, "the sink is available again");
             if (relay.place.cursor[0] == '\0')
                 place_set_cursor(&relay.place, relay.begin);
-            log_status(&relay, "relaying");
+            if (relay.stall_log.times == 0 || clock_monotonic_ms() >= relay.status_ms)
+                log_status(&relay, "relaying");
             status = pass_on(&relay, &fault);
         }
         if (status != STATUS_OK)

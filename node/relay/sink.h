@@ -20,14 +20,14 @@ void sink_fault_set(struct sink_fault *fault, const char *begin, const char *tex
 /* Settings for all kinds of sink. */
 struct sink_settings {
     const char *hunt;
-    const char *to;          /* URL; may contain a password */
-    const char *secret;      /* NULL: none */
-    const char *secret_file; /* the file that `secret` came from, or NULL */
-    const char *ca_file;     /* NULL: the system's trust store */
-    const char *stream;      /* JetStream; NULL: named after the hunt */
-    const char *state_file;  /* webhooks */
-    uint32_t attempts;       /* webhooks: rejections before dead-lettering */
-    bool again;              /* webhooks: first redeliver the dead letters */
+    const char *to;               /* URL; may contain a password */
+    const char *secret;           /* NULL: none */
+    const char *credentials_file; /* NATS credentials in place of `secret`, or NULL */
+    const char *ca_file;          /* NULL: the system's trust store */
+    const char *stream;           /* JetStream; NULL: named after the hunt */
+    const char *state_file;       /* webhooks */
+    uint32_t attempts;            /* webhooks: rejections before dead-lettering */
+    bool again;                   /* webhooks: first redeliver the dead letters */
 };
 
 /* STATUS_UNSUPPORTED from any operation is permanent. Every other failure is retryable. */

@@ -166,6 +166,8 @@ static void send_delivery(struct webhook *webhook, struct delivery *delivery, ui
     struct webhook_call *call = call_of(webhook, delivery);
     call_begin(call, &webhook->caller, delivery->id);
     (void)curl_easy_setopt(call->handle, CURLOPT_PRIVATE, delivery);
+    /* The pool may hold more dead connections, and each would cost a timeout. */
+    (void)curl_easy_setopt(call->handle, CURLOPT_FRESH_CONNECT, (long)(delivery->failures > 0));
     delivery_send(&webhook->deliveries, delivery, now_ms);
     CHECK(curl_multi_add_handle(webhook->multi, call->handle) == CURLM_OK);
 }
@@ -352,7 +354,8 @@ struct sink *webhook_sink(const struct sink_settings *settings)
                                               .close = close_webhook}};
     if (settings->secret == NULL ||
         webhook_secret_parse(&webhook.caller.secret, settings->secret) != STATUS_OK) {
-        (void)fputs("cairn-relay: webhooks need a signing secret in --secret-file: whsec_ followed "
+        (void)fputs("cairn-relay: webhooks need a signing secret in --secret-file or "
+                    "CAIRN_RELAY_SECRET: whsec_ followed "
                     "by 24 to 64 bytes in base64; create one with `echo whsec_$(head -c 32 "
                     "/dev/urandom | base64)`\n",
                     stderr);

@@ -6,7 +6,6 @@ doing. tests/integration/relay/ has both sides.
     test_relay.py [cluster]    then with three real nodes, of which one dies beside its relays, too
 """
 
-import base64
 import contextlib
 import json
 import os
@@ -91,12 +90,10 @@ class Ways:
         self.all = [self.rows, self.stream, self.webhooks]
 
     def in_postgres(self) -> list[Event]:
-        text = self.postgres.ask("select coalesce(json_agg(event order by range, hlc), '[]') from hunt_events")
-        events: list[Event] = json.loads(text)
-        return events
+        return self.postgres.events()
 
     def in_stream(self) -> list[Event]:
-        return [json.loads(base64.b64decode(one["data"])) for one in self.nats.messages(STREAM)]
+        return self.nats.events(STREAM)
 
     def received(self) -> list[Event]:
         """What came twice is the same, and counts as the first, unless all was to be forgotten."""

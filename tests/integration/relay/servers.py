@@ -95,29 +95,41 @@ class Postgres(Server):
     def is_ready(self) -> bool:
         return subprocess.run([self.bin + "/pg_isready", "-q", "-h", str(self.folder)], check=False).returncode == 0
 
-    def ask(self, question: str) -> str:
-        done = subprocess.run(["psql", "-XAtq", self.url, "-c", question], env=dict(os.environ, PGPASSWORD=PASSWORD),
+    def ask(self, question: str, url: Optional[str] = None) -> str:
+        done = subprocess.run(["psql", "-XAtq", url or self.url, "-c", question],
+                              env=dict(os.environ, PGPASSWORD=PASSWORD, PGCLIENTENCODING="UTF8"),
                               capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stderr
         return done.stdout.strip()
 
+    def events(self, url: Optional[str] = None) -> list[dict[str, Any]]:
+        """None if the table does not exist yet."""
+        if not self.ask("select to_regclass('hunt_events')", url):
+            return []
+        return json.loads(self.ask("select coalesce(json_agg(event order by range, hlc), '[]') from hunt_events", url))
+
 
 class Nats(Server):
-    def __init__(self, folder: Path) -> None:
+    """`authentication` replaces the password in its configuration; client() then does not work."""
+
+    def __init__(self, folder: Path, authentication: Optional[str] = None) -> None:
         super().__init__(folder)
+        self.authentication = authentication
         folder.mkdir()
         with socket.socket() as free:
             free.bind(("127.0.0.1", 0))
             self.port: int = free.getsockname()[1]
         (folder / "conf").write_text(
-            'listen: "127.0.0.1:%d"\njetstream { store_dir: "%s" }\n'
-            'authorization { user: relay, password: "%s" }\n' % (self.port, folder, PASSWORD))
+            'listen: "127.0.0.1:%d"\njetstream { store_dir: "%s" }\n' % (self.port, folder) +
+            (authentication or 'authorization { user: relay, password: "%s" }\n' % PASSWORD))
         assert NATS is not None
         self.command = [NATS, "-c", "conf"]
         self.url = "nats://127.0.0.1:%d" % self.port
         self.start()
 
     def is_ready(self) -> bool:
+        if self.authentication is not None:
+            return "Server is ready" in self.log.read_text()
         try:
             with self.client() as client:
                 return "error" not in client.ask("$JS.API.INFO")
@@ -135,7 +147,10 @@ class Nats(Server):
             state = client.ask("$JS.API.STREAM.INFO." + stream).get("state", {"messages": 0})
             numbers = range(state["first_seq"], state["last_seq"] + 1) if state["messages"] else range(0)
             answers = client.ask_all("$JS.API.STREAM.MSG.GET." + stream, [{"seq": number} for number in numbers])
-        return [answer["message"] for answer in answers]
+        return [answer["message"] for answer in answers if "message" in answer]
+
+    def events(self, stream: str) -> list[dict[str, Any]]:
+        return [json.loads(base64.b64decode(one["data"])) for one in self.messages(stream)]
 
 
 class NatsClient:
@@ -217,6 +232,11 @@ class Receiver:
         self.clients: dict[Any, Any] = {}  # the address of each open connection
         self.server = Server(("127.0.0.1", 0), Handler)
         self.url = "http://127.0.0.1:%d/cairn" % self.server.server_port
+
+    def events(self) -> list[dict[str, Any]]:
+        """Without duplicates."""
+        with self.lock:
+            return [body["data"] for body in dict(self.taken).values()]
 
     def drain(self) -> None:
         """Waits until the requests of relays that have exited are handled. Connections are accepted in order."""
