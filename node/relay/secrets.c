@@ -30,17 +30,9 @@ static bool load_token(struct relay_secrets *secrets, struct feed_settings *feed
     }
     if (secrets->token_value == NULL)
         return true;
-    /* The value may be a node's list of tokens, of which clients send the first. */
-    const char *value = secrets->token_value;
-    const size_t bytes = strcspn(value, ",\r\n");
-    enum status status = bytes == 0 ? STATUS_INVALID : STATUS_OK;
-    for (size_t i = 0; i < bytes; i++) {
-        if (value[i] <= ' ' || value[i] > '~')
-            status = STATUS_INVALID;
-    }
+    const struct secret_source source = {.name = "CAIRN_TOKEN", .value = secrets->token_value};
     feed->token = secrets->token;
-    (void)snprintf(secrets->token, TOKEN_BYTES, "%.*s", (int)bytes, value);
-    return succeeded(bytes < TOKEN_BYTES - 1 ? status : STATUS_TOO_LARGE, "CAIRN_TOKEN");
+    return succeeded(token_read_first(secrets->token, &source), source.name);
 }
 
 static bool is_credentials(const char *text)

@@ -141,6 +141,12 @@ if(TARGET cairn-relay)
             NEEDS ${all_programs} cairn-follow)
         set_tests_properties(integration_proxy_long PROPERTIES RUN_SERIAL ON)
     endif()
+    cairn_python_test(integration_relay_settings integration 240 integration/test_relay_settings.py NEEDS cairn-relay)
+    cairn_python_test(integration_relay_sinks integration 240 integration/test_relay_sinks.py NEEDS cairn-relay)
+    cairn_python_test(integration_relay_sinks_long integration 240 integration/test_relay_sinks.py --long
+        NEEDS cairn-relay)
+    cairn_python_test(integration_relay_network_long integration 240 integration/test_relay_network.py
+        NEEDS cairnd cairn-relay)
 endif()
 
 # The tests of the HTTP interface again, as NAME_threads, with three HTTP worker threads in each node.
