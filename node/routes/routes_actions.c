@@ -334,6 +334,8 @@ static void receipt_read(void *context, const struct query_reply *reply)
         if (!routes_reply_signed(waiting, &reply->receipt))
             routes_refuse(waiting->request, 409, "nothing_to_prove", "seq",
                           "only finds and claims of limited treasures have proofs");
+    } else if (waiting->request != NULL && reply->status == STATUS_NOT_LEADER) {
+        routes_retry_leaderless(waiting);
     } else if (waiting->request != NULL) {
         reply_receipt(waiting->request, reply);
     }
@@ -367,6 +369,7 @@ static void get_receipt(const struct call *call, bool is_signed)
     query.before = query.generation == 0 || is_signed ? routes_frozen_since(call, hunt) : 0;
     waiting->hunt = hunt->number;
     waiting->is_signed = is_signed;
+    waiting->retry_until_ms = routes_retry_deadline_ms(call);
     node_query(call->routes->node, &query, receipt_read, waiting);
 }
 

@@ -84,7 +84,7 @@ static void done_read(void *context, const struct query_reply *reply)
         if (reply->status == STATUS_OK)
             reply_done(waiting, reply);
         else
-            routes_refuse_leaderless(waiting->request);
+            routes_retry_leaderless(waiting);
     }
     free(waiting);
 }
@@ -104,5 +104,6 @@ void routes_get_corrections(const struct call *call)
     query.hunt = hunt->number;
     waiting->hunt = hunt->number;
     waiting->player = query.player;
+    waiting->retry_until_ms = routes_retry_deadline_ms(call);
     node_query(call->routes->node, &query, done_read, waiting);
 }

@@ -7,16 +7,23 @@
  *
  * An idempotent request (a read, a claim, a correction) is retried once if the RPC or its response
  * is lost. Any other write may have taken effect, so its client learns that the outcome is
- * unknown, and should check before retrying. */
+ * unknown, and should check before retrying.
+ *
+ * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
+ * The node that has the client's connection retries it with a backoff until RETRY_MS after the
+ * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
 
+#include <jansson.h>
+
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "node/base/address.h"
 #include "node/base/loop.h"
+#include "node/http/http_head.h"
 #include "node/peers/rpc.h"
 #include "node/peers/rpc_http.h"
 #include "node/routes/routes.h"
@@ -34,6 +41,11 @@
 /* Round trips in an attempt: two hops, a failover behind them, and the largest payload. */
 #define CALL_TRIPS (2 + TIMEOUTS_FAILOVER_TRIPS + RPC_TRANSFER_TRIPS)
 
+/* A read is retried for this long, which covers a failover. The backoff ends at the next tick after
+ * BACKOFF_MS. */
+#define RETRY_MS   1000
+#define BACKOFF_MS 10
+
 /* Peers are greeted and health-checked every LOOK_TICKS, and on each of the first NEW_TICKS. */
 #define LOOK_TICKS 5
 #define NEW_TICKS  60
@@ -45,17 +57,18 @@
  * take at most a quarter of the RPC memory. */
 #define SHARE_UNIT_BYTES (RPC_HELD_BYTES_MAX / 4 / SHARE_FORWARDS_MAX)
 
-/* A request that has been forwarded. */
+/* A request that has been forwarded, or waits for a retry. */
 struct forwarded_request {
     TAILQ_ENTRY(forwarded_request)
-    entry; /* in forwarder->lost, until it is retried */
+    entry; /* in forwarder->retries, until it is retried */
     struct forwarder *forwarder;
     struct http_request *request;
     struct http_amendment amendment;
     char *head;
     uint64_t node;
-    uint64_t number; /* of the RPC; 0 if it was lost */
-    bool again;      /* this is the retry */
+    uint64_t number; /* of the RPC; 0 while it waits for a retry */
+    uint64_t retry_at_ms, retry_until_ms;
+    uint64_t lost_by; /* the node that lost an earlier attempt, or 0 */
 };
 TAILQ_HEAD(in_flight, forwarded_request);
 
@@ -65,9 +78,10 @@ struct forwarder {
     struct rpc *rpc;
     struct loop_event *tick, *work;
     uint32_t ticks;
-    struct in_flight lost;
+    struct in_flight retries;
     const struct http_request *again; /* the request being retried */
     uint64_t lost_by;                 /* the node that the retry should avoid */
+    uint64_t retry_until_ms;          /* of the request being retried */
 };
 
 /* --- Choosing the node */
@@ -75,6 +89,11 @@ struct forwarder {
 static const struct cluster *core_of(const struct call *call)
 {
     return node_cluster(call->routes->node);
+}
+
+static uint64_t now_ms(const struct routes *routes)
+{
+    return node_monotonic_us(routes->node) / 1000;
 }
 
 static uint64_t unless_own(const struct call *call, uint64_t node)
@@ -100,14 +119,18 @@ uint64_t routes_system_node(const struct call *call)
     return unless_own(call, cluster_system_leader(core_of(call)));
 }
 
-static uint64_t whole_node(const struct call *call)
+static uint64_t lost_by(const struct call *call)
 {
     const struct forwarder *forwarder = call->routes->forwarder;
-    const uint64_t but = forwarder->again == call->request ? forwarder->lost_by : 0;
-    return unless_own(call, cluster_scatter_node(core_of(call), but));
+    return forwarder->again == call->request ? forwarder->lost_by : 0;
 }
 
-/* --- Forwarding by RPC */
+static uint64_t whole_node(const struct call *call)
+{
+    return unless_own(call, cluster_scatter_node(core_of(call), lost_by(call)));
+}
+
+/* --- Retries */
 
 /* Returns true if the request is safe to retry. Writes to a whole hunt are not, because they can
  * occupy the system group for the entire timeout. Forwarded POSTs are idempotent: claims are
@@ -134,8 +157,88 @@ static void on_released(void *state)
     if (forwarded->number != 0)
         rpc_cancel(forwarded->forwarder->rpc, forwarded->number);
     else
-        TAILQ_REMOVE(&forwarded->forwarder->lost, forwarded, entry);
+        TAILQ_REMOVE(&forwarded->forwarder->retries, forwarded, entry);
     free_forwarded(forwarded);
+}
+
+uint64_t routes_retry_deadline_ms(const struct call *call)
+{
+    const struct forwarder *forwarder = call->routes->forwarder;
+    const enum http_verb verb = http_request_verb(call->request);
+    if (forwarder->again == call->request)
+        return forwarder->retry_until_ms;
+    if ((verb != HTTP_VERB_GET && verb != HTTP_VERB_HEAD) ||
+        http_request_is_inside(call->request) || proxy_was_forwarded(call->request))
+        return 0;
+    return now_ms(call->routes) +
+           timeouts_extend(cluster_timeouts(core_of(call)), RETRY_MS, TIMEOUTS_FAILOVER_TRIPS);
+}
+
+static void queue_retry(struct forwarded_request *forwarded, uint32_t backoff_ms)
+{
+    struct forwarder *forwarder = forwarded->forwarder;
+    forwarded->retry_at_ms = now_ms(forwarder->routes) + backoff_ms;
+    TAILQ_INSERT_TAIL(&forwarder->retries, forwarded, entry);
+    loop_timer_now(forwarder->work);
+}
+
+void routes_retry_leaderless(const struct waiting *waiting)
+{
+    const struct call call = {.routes = waiting->routes, .request = waiting->request};
+    if (now_ms(call.routes) >= waiting->retry_until_ms) {
+        routes_refuse_leaderless(call.request);
+        return;
+    }
+    http_request_detach(call.request);
+    if (!routes_admit_share(&call, &(struct share_need){.kind = SHARE_FORWARDS}))
+        return;
+    struct forwarded_request *forwarded = malloc(sizeof *forwarded);
+    if (forwarded == NULL) {
+        routes_refuse_memory(call.request);
+        return;
+    }
+    *forwarded = (struct forwarded_request){.forwarder = call.routes->forwarder,
+                                            .request = call.request,
+                                            .retry_until_ms = waiting->retry_until_ms};
+    http_request_hold(call.request, forwarded, on_released);
+    queue_retry(forwarded, BACKOFF_MS);
+}
+
+/* Dispatches a request from the start, as the leader may have changed, even to this node. Returns
+ * false if none is due. */
+static bool retry_next(struct forwarder *forwarder)
+{
+    struct forwarded_request *forwarded = TAILQ_FIRST(&forwarder->retries);
+    if (forwarded == NULL || now_ms(forwarder->routes) < forwarded->retry_at_ms)
+        return false;
+    struct http_request *request = forwarded->request;
+    forwarder->again = request;
+    forwarder->lost_by = forwarded->lost_by;
+    forwarder->retry_until_ms = forwarded->retry_until_ms;
+    TAILQ_REMOVE(&forwarder->retries, forwarded, entry);
+    http_request_detach(request);
+    free_forwarded(forwarded);
+    http_request_handle_again(request);
+    forwarder->again = NULL;
+    return true;
+}
+
+/* --- Forwarding by RPC */
+
+/* Returns true if another node's response is 503 `no_leader`. */
+static bool is_leaderless(const char *answer, size_t bytes)
+{
+    static const char status[] = "HTTP/1.1 503 ";
+    struct http_scan scan = {0};
+    size_t head_bytes = 0;
+    if (bytes < sizeof status || memcmp(answer, status, sizeof status - 1) != 0 ||
+        http_head_scan(&scan, answer, bytes, &head_bytes) != STATUS_OK)
+        return false;
+    json_t *problem = json_loadb(answer + head_bytes, bytes - head_bytes, 0, NULL);
+    const char *code = json_string_value(json_object_get(problem, "code"));
+    const bool leaderless = code != NULL && strcmp(code, "no_leader") == 0;
+    json_decref(problem);
+    return leaderless;
 }
 
 static void reject_overload(struct http_request *request)
@@ -163,9 +266,14 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
     struct forwarder *forwarder = forwarded->forwarder;
     struct http_request *request = forwarded->request;
     forwarded->number = 0;
-    if (end == RPC_LOST && is_idempotent(request) && !forwarded->again) {
-        TAILQ_INSERT_TAIL(&forwarder->lost, forwarded, entry);
-        loop_timer_now(forwarder->work);
+    if (end == RPC_LOST && is_idempotent(request) && forwarded->lost_by == 0) {
+        forwarded->lost_by = forwarded->node;
+        queue_retry(forwarded, 0);
+        return;
+    }
+    if ((end == RPC_LOST || (end == RPC_ANSWERED && is_leaderless(answer, bytes))) &&
+        now_ms(forwarder->routes) < forwarded->retry_until_ms) {
+        queue_retry(forwarded, BACKOFF_MS);
         return;
     }
     http_request_detach(request);
@@ -178,7 +286,6 @@ static void start_rpc(const struct call *call, uint64_t node)
 {
     struct forwarder *forwarder = call->routes->forwarder;
     struct http_request *request = call->request;
-    const uint64_t now_ms = node_monotonic_us(call->routes->node) / 1000;
     struct rpc_call outgoing = {.node = node, .ended = ended};
     struct forwarded_request *forwarded = calloc(1, sizeof *forwarded);
     outgoing.text.body = http_request_body(request);
@@ -196,11 +303,12 @@ static void start_rpc(const struct call *call, uint64_t node)
                                             .amendment = call->amendment,
                                             .head = head,
                                             .node = node,
-                                            .again = forwarder->again == request};
+                                            .retry_until_ms = routes_retry_deadline_ms(call),
+                                            .lost_by = lost_by(call)};
     outgoing.text.head = head;
-    outgoing.until_ms =
-        now_ms + timeouts_extend(cluster_timeouts(core_of(call)),
-                                 is_idempotent(request) ? READ_MS : CHANGE_MS, CALL_TRIPS);
+    outgoing.until_ms = now_ms(call->routes) +
+                        timeouts_extend(cluster_timeouts(core_of(call)),
+                                        is_idempotent(request) ? READ_MS : CHANGE_MS, CALL_TRIPS);
     outgoing.context = forwarded;
     forwarded->number = rpc_start(forwarder->rpc, &outgoing);
     if (forwarded->number != 0) {
@@ -318,24 +426,6 @@ static bool answer_next(struct forwarder *forwarder)
     return true;
 }
 
-/* Dispatches a lost request from the start, as the leader may have changed, even to this node. */
-static bool retry_next(struct forwarder *forwarder)
-{
-    struct forwarded_request *forwarded = TAILQ_FIRST(&forwarder->lost);
-    if (forwarded == NULL)
-        return false;
-    struct http_request *request = forwarded->request;
-    const uint64_t lost_by = forwarded->node;
-    TAILQ_REMOVE(&forwarder->lost, forwarded, entry);
-    http_request_detach(request);
-    free_forwarded(forwarded);
-    forwarder->again = request;
-    forwarder->lost_by = lost_by;
-    http_request_handle_again(request);
-    forwarder->again = NULL;
-    return true;
-}
-
 /* --- Peer connections */
 
 static void on_work(void *context)
@@ -391,10 +481,11 @@ static void on_tick(void *context)
     if (forwarder->ticks < NEW_TICKS || forwarder->ticks % LOOK_TICKS == 0)
         check_peers(forwarder);
     forwarder->ticks++;
-    const uint64_t now_ms = node_monotonic_us(forwarder->routes->node) / 1000;
     rpc_set_timeouts(forwarder->rpc, cluster_timeouts(node_cluster(forwarder->routes->node)));
-    rpc_tick(forwarder->rpc, now_ms);
-    proxy_tick(forwarder->routes->proxy, now_ms);
+    rpc_tick(forwarder->rpc, now_ms(forwarder->routes));
+    proxy_tick(forwarder->routes->proxy, now_ms(forwarder->routes));
+    if (!TAILQ_EMPTY(&forwarder->retries))
+        loop_timer_now(forwarder->work);
     routes_update_origins(forwarder->routes);
     loop_timer_aligned(forwarder->tick, RPC_TICK_MS * 1000);
 }
@@ -407,7 +498,7 @@ struct forwarder *routes_forwarder_new(struct routes *routes)
     const struct rpc_settings settings = {.send = on_send, .asked = on_asked, .context = forwarder};
     struct event_base *base = node_base(routes->node);
     forwarder->routes = routes;
-    TAILQ_INIT(&forwarder->lost);
+    TAILQ_INIT(&forwarder->retries);
     forwarder->rpc = rpc_new(&settings);
     forwarder->tick = loop_timer_new(base, LOOP_REQUESTS, on_tick, forwarder);
     forwarder->work = loop_timer_new(base, LOOP_REQUESTS, on_work, forwarder);
@@ -421,7 +512,7 @@ void routes_forwarder_free(struct forwarder *forwarder)
 {
     if (forwarder == NULL)
         return;
-    CHECK(TAILQ_EMPTY(&forwarder->lost)); /* closing the server released them */
+    CHECK(TAILQ_EMPTY(&forwarder->retries)); /* closing the server released them */
     loop_event_free(forwarder->tick);
     loop_event_free(forwarder->work);
     rpc_free(forwarder->rpc);

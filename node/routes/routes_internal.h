@@ -68,7 +68,8 @@ struct call {
 struct waiting {
     struct http_request *request;
     const struct routes *routes;
-    uint16_t hunt; /* the hunt's number, as in the logs */
+    uint64_t retry_until_ms; /* for routes_retry_leaderless() */
+    uint16_t hunt;           /* the hunt's number, as in the logs */
     struct name name;
     struct player_id player;
     uint16_t treasure; /* whose finders are listed, or LIST_CURSOR_PLAYERS */

@@ -169,7 +169,7 @@ static void page_read(void *context, const struct query_reply *reply)
         else if (reply->status == STATUS_CONFLICT)
             routes_refuse_generation(waiting->request, reply);
         else
-            routes_refuse_leaderless(waiting->request);
+            routes_retry_leaderless(waiting);
     }
     free(waiting);
 }
@@ -188,6 +188,7 @@ static void get_page(const struct call *call, struct query query)
     waiting->brief = query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_all(call);
     waiting->hunt = hunt->number;
     waiting->player = query.player;
+    waiting->retry_until_ms = routes_retry_deadline_ms(call);
     node_query(call->routes->node, &query, page_read, waiting);
 }
 

@@ -423,6 +423,81 @@ static void a_read_lost_twice_fails(void **state)
     assert_int_equal(frame_count, 2);
 }
 
+#define UNAVAILABLE(code)                                                                          \
+    "HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/problem+json\r\n\r\n"           \
+    "{\"code\":\"" code "\"}"
+
+static const struct asking a_read = {.method = "GET", .path = "/v1/hunts"};
+
+/* Runs the event loop without advancing the node's clock. */
+static void spin(struct stage *stage, time_t since)
+{
+    assert_true(time(NULL) - since < WAIT_S);
+    assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
+}
+
+/* Rejects the latest attempt, lets `ms` pass, and waits for the next one. */
+static void reject_and_await_retry(struct stage *stage, uint64_t ms)
+{
+    const time_t since = time(NULL);
+    const uint32_t count = frame_count;
+    say_text(stage, RPC_FRAME_RESPONSE, frames[count - 1].number, UNAVAILABLE("no_leader"));
+    spin(stage, since);
+    assert_int_equal(frame_count, count); /* it backs off */
+    stage_pass(&stage->node, ms * 1000);
+    while (frame_count == count)
+        spin(stage, since);
+}
+
+static int begin_read(struct stage *stage)
+{
+    const time_t since = time(NULL);
+    const int fd = begin(stage, &a_read);
+    while (frame_count == 0)
+        spin(stage, since);
+    return fd;
+}
+
+static void a_read_without_a_leader_is_retried_for_a_second(void **state)
+{
+    struct stage *stage = *state;
+    const int fd = begin_read(stage);
+    reject_and_await_retry(stage, 900);
+    reject_and_await_retry(stage, 100);
+    say_text(stage, RPC_FRAME_RESPONSE, frames[2].number, UNAVAILABLE("no_leader"));
+    end(stage, fd);
+    assert_problem(503, "no_leader", "");
+    assert_int_equal(frame_count, 3);
+}
+
+/* A stopping node first rejects a read, and then no longer responds. */
+static void a_read_that_is_rejected_and_then_lost_is_retried(void **state)
+{
+    struct stage *stage = *state;
+    const int fd = begin_read(stage);
+    reject_and_await_retry(stage, 100);
+    stage_pass(&stage->node, 4900 * UINT64_C(1000));
+    wait_for_frames(stage, 3);
+    say_text(stage, RPC_FRAME_RESPONSE, frames[2].number, "HTTP/1.1 200 OK\r\n\r\ngood");
+    end(stage, fd);
+    assert_status(200);
+}
+
+static void other_rejections_and_writes_are_not_retried(void **state)
+{
+    struct stage *stage = *state;
+    int fd = begin_read(stage);
+    say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, UNAVAILABLE("overloaded"));
+    end(stage, fd);
+    assert_problem(503, "overloaded", "");
+    fd = begin(stage, &(struct asking){.method = "DELETE", .path = "/v1/hunts/a/players/b/ban"});
+    wait_for_frames(stage, 2);
+    say_text(stage, RPC_FRAME_RESPONSE, frames[1].number, UNAVAILABLE("no_leader"));
+    end(stage, fd);
+    assert_problem(503, "no_leader", "");
+    assert_int_equal(frame_count, 2);
+}
+
 static void a_rejected_rpc_is_not_retried(void **state)
 {
     struct stage *stage = *state;
@@ -612,6 +687,83 @@ static void an_rpc_is_not_forwarded_again(void **state)
     assert_int_equal(other_asked, 0);
 }
 
+/* --- Reads that this node's core rejects */
+
+#define PAGE "/v1/hunts/harbour/players/" PLAYER
+
+/* Waits for a query that the stage has withheld from the core, and rejects it. */
+static void reject_query(struct stage *stage)
+{
+    const time_t since = time(NULL);
+    struct asked *asked = &stage->node.asked[0];
+    while (asked->token == 0)
+        spin(stage, since);
+    asked->token = 0;
+    asked->on_answer(asked->context, &(struct query_reply){.status = STATUS_NOT_LEADER});
+}
+
+static int begin_rejected(struct stage *stage, const char *path, const char *headers)
+{
+    const int fd = stage_connect(stage);
+    stage->node.deaf = true;
+    stage_send(fd, &(struct asking){.method = "GET", .path = path, .headers = headers});
+    reject_query(stage);
+    return fd;
+}
+
+static void a_players_reads_are_retried_locally(void **state)
+{
+    static const char *const paths[] = {PAGE, PAGE "/actions/1", PAGE "/corrections"};
+    struct stage *stage = *state;
+    play_harbour(stage, HARBOUR);
+    claim_at(stage, PLAYER, 1, 0, 0);
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        const int fd = begin_rejected(stage, paths[i], NULL);
+        stage->node.deaf = false;
+        end(stage, fd);
+        assert_status(200);
+    }
+}
+
+static void local_retries_end_after_a_second(void **state)
+{
+    struct stage *stage = *state;
+    play_harbour(stage, HARBOUR);
+    const int fd = begin_rejected(stage, PAGE, NULL);
+    stage_pass(&stage->node, 900 * UINT64_C(1000));
+    reject_query(stage);
+    stage_pass(&stage->node, 100 * UINT64_C(1000));
+    reject_query(stage);
+    end(stage, fd);
+    assert_problem(503, "no_leader", "");
+}
+
+static void local_retries_count_against_the_clients_share(void **state)
+{
+    static int fds[SHARE_FORWARDS_MAX + 1];
+    struct stage *stage = *state;
+    play_harbour(stage, HARBOUR);
+    for (size_t i = 0; i <= SHARE_FORWARDS_MAX; i++)
+        fds[i] = begin_rejected(stage, PAGE, "Via: 1.1 a\r\n");
+    assert_int_equal(shares_throttled(stage->routes->shares, SHARE_FORWARDS), 1);
+    for (size_t i = 0; i <= SHARE_FORWARDS_MAX; i++)
+        (void)close(fds[i]);
+}
+
+/* Only the node with the client's connection can send the retry to another node. */
+static void a_forwarded_read_is_rejected_at_once(void **state)
+{
+    struct stage *stage = *state;
+    play_harbour(stage, HARBOUR);
+    stage->node.deaf = true;
+    say_text(stage, RPC_FRAME_REQUEST, 1, "GET " PAGE " HTTP/1.1\r\nHost: cairn\r\n\r\n");
+    reject_query(stage);
+    wait_for_frames(stage, 1);
+    assert_true(says(frames[0].text, "no_leader"));
+}
+
+/* --- Malformed input */
+
 static void a_malformed_frame_is_counted_as_dropped(void **state)
 {
     struct stage *stage = *state;
@@ -658,6 +810,9 @@ int main(void)
                                         close_pair),
         TEST(a_lost_read_is_retried_once),
         TEST(a_read_lost_twice_fails),
+        TEST(a_read_without_a_leader_is_retried_for_a_second),
+        TEST(a_read_that_is_rejected_and_then_lost_is_retried),
+        TEST(other_rejections_and_writes_are_not_retried),
         TEST(a_rejected_rpc_is_not_retried),
         TEST(a_lost_write_has_an_unknown_outcome),
         TEST(an_answer_that_cannot_be_read_is_none),
@@ -669,6 +824,10 @@ int main(void)
         TEST(forwarded_event_requests_are_authorised_here),
         TEST(a_forwarded_stream_request_tells_whether_the_hunt_exists),
         TEST(an_rpc_is_not_forwarded_again),
+        TEST(a_players_reads_are_retried_locally),
+        TEST(local_retries_end_after_a_second),
+        TEST(local_retries_count_against_the_clients_share),
+        TEST(a_forwarded_read_is_rejected_at_once),
         TEST(a_malformed_frame_is_counted_as_dropped),
         TEST(what_is_no_request_is_refused),
     };

@@ -1,0 +1,67 @@
+#!/usr/bin/python3
+"""Reads of a player's page, receipt and corrections succeed at every node while drains transfer leaderships."""
+
+import collections
+import concurrent.futures
+import contextlib
+import itertools
+import json
+import sys
+import threading
+
+sys.dont_write_bytecode = True
+
+from test_backup import contract  # noqa: E402
+from test_public_hunt import Node, has_three_voters  # noqa: E402
+from directory import player  # noqa: E402
+from make import act, put  # noqa: E402
+
+HUNT = "hunt: park\nplane: flat\ntreasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 10, points: 10 }]\n"
+PLAYERS = [player(number) for number in range(1, 33)]
+READS = ("", "?consistent=true", "/actions/1", "/corrections")
+
+
+def read_until(done: threading.Event, node: Node, suffix: str) -> collections.Counter[str]:
+    results: collections.Counter[str] = collections.Counter()
+    with node.connect() as connection:
+        for one in itertools.takewhile(lambda _: not done.is_set(), itertools.cycle(PLAYERS)):
+            answer = contract.send(node, "GET", f"/v1/hunts/park/players/{one}{suffix}", connection=connection)
+            results["ok" if answer.status == 200 else f"{answer.status} {json.loads(answer.body)['code']}"] += 1
+    return results
+
+
+def drain_leader(node: Node) -> None:
+    """Drains the first range's leader until it leads nothing, and undrains it."""
+    def leaders() -> list[str]:
+        return [one.get("leader") for one in node.get("/v1/cluster")[1]["ranges"]]
+
+    name = contract.wait_until("a leader", lambda: leaders()[0])
+    target = f"/v1/cluster/nodes/{name}/drain"
+    contract.wait_until("the drain", lambda: contract.send(node, "POST", target + "?force=true").status == 200)
+    contract.wait_until("the transfers", lambda: not {name, None} & set(leaders()))
+    contract.wait_until("the undrain", lambda: contract.send(node, "DELETE", target).status == 200)
+
+
+def main() -> None:
+    with contextlib.ExitStack() as stack:
+        nodes = [stack.enter_context(Node(epoch_ms=200))]
+        nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer)) for name in ("n2", "n3")]
+        contract.wait_until("three voters", lambda: has_three_voters(nodes[0]))
+        put(nodes[0], "park", HUNT)
+        claims = [{"player": one, "seq": 1, "x": 0, "y": 0, "time_ms": 0} for one in PLAYERS]
+        assert set(act(nodes[0], "park", claims)) == {"found"}
+
+        done = threading.Event()
+        pool = stack.enter_context(concurrent.futures.ThreadPoolExecutor(len(nodes) * len(READS)))
+        stack.callback(done.set)
+        readers = [pool.submit(read_until, done, node, suffix) for node in nodes for suffix in READS]
+        for _ in range(2):
+            drain_leader(nodes[0])
+        done.set()
+        results = sum((reader.result() for reader in readers), collections.Counter[str]())
+        print(dict(results))
+        assert set(results) == {"ok"}, results
+
+
+if __name__ == "__main__":
+    main()
