@@ -288,6 +288,9 @@ bool cluster_stays_out(const struct cluster *cluster);
  * votes in has a quorum without it. It can then rejoin as a new member with an empty directory.
  * Returns false if its address has changed, since it may be a clone of a node that will return. */
 bool cluster_rejoins(const struct cluster *cluster);
+/* Returns true once a member has reported a committed record that excludes this node: its removal,
+ * or a level raised without it. No group counts on its data any more. */
+bool cluster_is_excluded(const struct cluster *cluster);
 
 /* Returns true while start-up is undecided and EVENT_OVERHEARD is useful. */
 bool cluster_listens(const struct cluster *cluster);

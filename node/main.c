@@ -63,8 +63,9 @@ struct program {
     uint32_t stop_waited_ms;
     bool delaying; /* the stop is announced, and waits for http.shutdown_delay_ms */
     bool stopping, node_stopping, node_stopped;
-    bool rejoin;           /* restart with an empty data directory */
-    struct contacts known; /* the other members' addresses, for rejoining */
+    bool rejoin;             /* restart with an empty data directory */
+    enum rejoin_aside aside; /* whether the old data may be deleted later */
+    struct contacts known;   /* the other members' addresses, for rejoining */
     int exit_code;
 };
 
@@ -348,13 +349,14 @@ static void on_terminate(void *context)
 
 /* Stops gracefully, in order to restart with an empty data directory. The supervisor is not
  * notified, because it would then make sure that the process exits. */
-static void on_rejoin(void *context)
+static void on_rejoin(void *context, enum rejoin_aside aside)
 {
     struct program *program = context;
     if (program->stopping || program->delaying)
         return;
     program->known = *node_contacts(program->node);
     program->rejoin = true;
+    program->aside = aside;
     begin_to_stop(program);
 }
 
@@ -549,7 +551,7 @@ static bool rejoin_cluster(struct program *program)
     char aside[REJOIN_PATH_BYTES];
     if (!program->rejoin || program->exit_code != EXIT_SUCCESS)
         return false;
-    if (rejoin_set_aside(data, (uint64_t)time(NULL), aside) != STATUS_OK) {
+    if (rejoin_set_aside(data, program->aside, (uint64_t)time(NULL), aside) != STATUS_OK) {
         log_write(LOG_LEVEL_ERROR, "cannot move the contents of the data directory aside",
                   LOG_FIELDS(log_text("data", data), log_text("why", strerror(errno))));
         program->exit_code = EXIT_DISK;

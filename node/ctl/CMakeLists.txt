@@ -26,6 +26,7 @@ cairn_library(cairn_ctl SYSTEM
         pause_commands.c
         player_commands.c
         print.c
+        scale_command.c
         screen.c
         settings_command.c
         sorted_rows.c

@@ -36,7 +36,9 @@ const struct argp_option ctl_options[] = {
     LONG(REASON, "reason", "TEXT", "The reason, for the log"),
     LONG(BY, "by", "NAME", "The person responsible, for the log"),
     SHORT(YES, 'y', "yes", NULL, "Do not ask for confirmation"),
-    LONG(WAIT, "wait", NULL, "Show progress until the node can be stopped"),
+    LONG(WAIT, "wait", NULL,
+         "With drain, show progress until the node can be stopped. With scale, retry while the "
+         "cluster is unavailable or a node has yet to stop"),
     LONG(FORCE, "force", NULL,
          "If too few nodes remain to take its replicas, move only its leaderships"),
     LONG(RATE, "rate", "MB", "Copy at most MB megabytes a second (default: 32)"),
@@ -71,6 +73,15 @@ const struct ctl_command_info ctl_commands[] = {
     {"undrain", "NODE", ctl_undrain, 1, 1,
      .summary = "Cancel a drain, and rebalance onto the node"},
     {"remove", "NODE", ctl_remove, 1, 1, .summary = "Remove a dead node permanently"},
+    {"scale prepare", "SET COUNT", ctl_prepare_scale, 2, 2,
+     "Drain the nodes that a numbered set is about to lose", .options = TAKES(WAIT),
+     .details =
+         "The nodes are named SET-0, SET-1 and so on, like the pods of a StatefulSet. Drains "
+         "those from SET-COUNT upwards, one at a time, and cancels the drains of the others. "
+         "COUNT is at least 3."},
+    {"scale finish", "SET COUNT", ctl_finish_scale, 2, 2,
+     "Remove the stopped nodes that a numbered set has lost", .options = TAKES(WAIT),
+     .details = "Removes the nodes from SET-COUNT upwards, and cancels the drains of the others."},
     {"backup", "FILE", ctl_backup, 1, 1, "Back up the running cluster to a new file",
      .options = TAKES(RATE) | TAKES(VERIFY) | TAKES(NOW) | TAKES(KEEP),
      .details = "A FILE of - is standard output, or standard input with --verify."},

@@ -14,7 +14,7 @@
 struct ctl_arguments {
     const char *words[CTL_WORDS_MAX + 1]; /* the positional arguments; end with NULL */
     bool dry_run;
-    bool wait, force;    /* drain */
+    bool wait, force;    /* drain, scale */
     const char *without; /* level raise: comma-separated nodes, or NULL */
     uint32_t limit;      /* 0 for the default */
     bool wrong_codes;    /* misses */
@@ -45,6 +45,7 @@ typedef int ctl_command(struct ctl *ctl, const struct ctl_arguments *arguments);
 
 ctl_command ctl_status, ctl_members, ctl_ranges, ctl_epoch, ctl_watch;
 ctl_command ctl_drain, ctl_undrain, ctl_remove;
+ctl_command ctl_prepare_scale, ctl_finish_scale;
 ctl_command ctl_settings, ctl_set_setting;
 ctl_command ctl_level, ctl_raise_level, ctl_hold_level, ctl_release_level;
 ctl_command ctl_hunts, ctl_put_hunt, ctl_get_hunt, ctl_import_hunt;
@@ -62,6 +63,12 @@ ctl_command ctl_adjust, ctl_withdraw, ctl_void, ctl_corrections;
 /* The two halves of `status`, which `watch` shares. */
 struct ctl_answer ctl_get_status(struct ctl *ctl);
 void ctl_show_status(const json_t *status);
+
+/* The requests of `drain`, `undrain` and `remove`. With `wait`, draining prints its progress and
+ * returns the member once it can be stopped. */
+struct ctl_answer ctl_drain_node(struct ctl *ctl, const char *name, bool force, bool wait);
+struct ctl_answer ctl_undrain_node(struct ctl *ctl, const char *name);
+struct ctl_answer ctl_remove_node(struct ctl *ctl, const char *name);
 
 /* Prints one line with the cluster's level and what the next level is waiting for. */
 void ctl_print_level(const json_t *level);

@@ -98,29 +98,44 @@ static struct ctl_answer wait_drained(struct ctl *ctl, const char *name)
     }
 }
 
+struct ctl_answer ctl_drain_node(struct ctl *ctl, const char *name, bool force, bool wait)
+{
+    const struct ctl_answer answer = change_node(
+        ctl, "POST", force ? "/v1/cluster/nodes/{}/drain?force=true" : "/v1/cluster/nodes/{}/drain",
+        name);
+    if (!wait || !answer.ok)
+        return answer;
+    json_decref(answer.json);
+    return wait_drained(ctl, name);
+}
+
+struct ctl_answer ctl_undrain_node(struct ctl *ctl, const char *name)
+{
+    return change_node(ctl, "DELETE", "/v1/cluster/nodes/{}/drain", name);
+}
+
+struct ctl_answer ctl_remove_node(struct ctl *ctl, const char *name)
+{
+    return change_node(ctl, "DELETE", "/v1/cluster/nodes/{}", name);
+}
+
+/* --- Commands --------------------------------------------------------------------------------- */
+
 int ctl_drain(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer = change_node(
-        ctl, "POST",
-        arguments->force ? "/v1/cluster/nodes/{}/drain?force=true" : "/v1/cluster/nodes/{}/drain",
-        arguments->words[0]);
-    if (!arguments->wait || !answer.ok)
-        return ctl_finish(ctl, &answer, show_done);
-    json_decref(answer.json);
-    answer = wait_drained(ctl, arguments->words[0]);
-    return ctl_finish(ctl, &answer, show_drained);
+    struct ctl_answer answer =
+        ctl_drain_node(ctl, arguments->words[0], arguments->force, arguments->wait);
+    return ctl_finish(ctl, &answer, arguments->wait ? show_drained : show_done);
 }
 
 int ctl_undrain(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer =
-        change_node(ctl, "DELETE", "/v1/cluster/nodes/{}/drain", arguments->words[0]);
+    struct ctl_answer answer = ctl_undrain_node(ctl, arguments->words[0]);
     return ctl_finish(ctl, &answer, show_done);
 }
 
 int ctl_remove(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer =
-        change_node(ctl, "DELETE", "/v1/cluster/nodes/{}", arguments->words[0]);
+    struct ctl_answer answer = ctl_remove_node(ctl, arguments->words[0]);
     return ctl_finish(ctl, &answer, show_done);
 }

@@ -25,6 +25,16 @@ static bool is_ready(struct node *node)
     return node->durable >= node->ready_ticket;
 }
 
+static void watch_rejoin(struct node *node)
+{
+    const bool removed = node->config->cluster.rejoin && cluster_is_excluded(node->cluster);
+    if (!removed && !cluster_rejoins(node->cluster))
+        return;
+    void (*rejoin)(void *context, enum rejoin_aside aside) = node->rejoin;
+    node->rejoin = NULL;
+    rejoin(node->ready_context, removed ? REJOIN_ASIDE_KEPT : REJOIN_ASIDE_EXPIRING);
+}
+
 /* Calls the ready, rejoin and stopped callbacks when their conditions are met. */
 static void watch(struct node *node)
 {
@@ -38,11 +48,8 @@ static void watch(struct node *node)
         node->metrics.heap_at_ready_bytes = vitals.heap_used_bytes + vitals.heap_mapped_bytes;
         ready(node->ready_context);
     }
-    if (node->rejoin != NULL && node->running && cluster_rejoins(node->cluster)) {
-        void (*rejoin)(void *context) = node->rejoin;
-        node->rejoin = NULL;
-        rejoin(node->ready_context);
-    }
+    if (node->rejoin != NULL && node->running)
+        watch_rejoin(node);
     if (node->stopped == NULL || node->stop_due || requests_count(node->requests) > 0)
         return;
     if (node->running && (node->more || cluster_busy(node->cluster) || node->unsubmitted != 0 ||

@@ -20,6 +20,7 @@
 #include "node/store/store.h"
 #include "node/turn/admission.h"
 #include "node/turn/alarms.h"
+#include "node/turn/rejoin.h"
 
 #define NODE_REQUEST_MS 10000
 
@@ -37,9 +38,9 @@ struct node_settings {
     bool allow_clock_jump;        /* start even if the newest stamp is a month old */
     const struct contacts *known; /* seeds in addition to cluster.join; may be NULL */
     void (*ready)(void *context); /* called once, when all local replicas are serving */
-    /* Called once if the directory was rolled back and the cluster does not need it, so that the
-     * node can rejoin with an empty one (cluster_rejoins). */
-    void (*rejoin)(void *context);
+    /* Called once if the node should rejoin with an empty directory: it was rolled back and the
+     * cluster does not need it (cluster_rejoins), or it was removed and cluster.rejoin is set. */
+    void (*rejoin)(void *context, enum rejoin_aside aside);
     void *context;
 };
 

@@ -147,8 +147,8 @@ struct node {
     bool found_due; /* EFFECT_FOUND */
     struct log_readings readings;
 
-    void (*ready)(void *context);  /* NULL once called */
-    void (*rejoin)(void *context); /* NULL once called */
+    void (*ready)(void *context);                           /* NULL once called */
+    void (*rejoin)(void *context, enum rejoin_aside aside); /* NULL once called */
     void *ready_context;
     uint64_t ready_ticket;          /* last write before becoming ready; 0: not ready yet */
     void (*stopped)(void *context); /* NULL unless a stop is in progress */

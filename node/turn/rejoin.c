@@ -46,7 +46,8 @@ static bool mark_as_expiring(const char *aside)
     return fd >= 0 && close(fd) == 0;
 }
 
-enum status rejoin_set_aside(const char *data, uint64_t now_s, char ret_path[REJOIN_PATH_BYTES])
+enum status rejoin_set_aside(const char *data, enum rejoin_aside kind, uint64_t now_s,
+                             char ret_path[REJOIN_PATH_BYTES])
 {
     const time_t seconds = (time_t)now_s;
     char stamp[32];
@@ -59,7 +60,8 @@ enum status rejoin_set_aside(const char *data, uint64_t now_s, char ret_path[REJ
         errno = ENAMETOOLONG;
         return STATUS_IO;
     }
-    if (mkdir(ret_path, 0700) != 0 || !mark_as_expiring(ret_path))
+    if (mkdir(ret_path, 0700) != 0 ||
+        (kind == REJOIN_ASIDE_EXPIRING && !mark_as_expiring(ret_path)))
         return STATUS_IO;
     for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++) {
         if (!move_to(data, kept[i], ret_path))

@@ -198,6 +198,11 @@ static void hear_left_out(struct cluster *cluster)
                  "ignore it: start it with an empty data directory to join as a new member");
 }
 
+bool cluster_is_excluded(const struct cluster *cluster)
+{
+    return cluster->levels.left_out;
+}
+
 static void hear_command(struct cluster *cluster, const struct level_command *command)
 {
     if (command->stamp <= cluster->levels.command.stamp)
