@@ -1,0 +1,122 @@
+# docs/kubernetes.md explains how to install, scale and maintain the cluster.
+
+# The number of nodes, from 3 to 64. Change it with `helm upgrade`, never with `kubectl scale`.
+replicas: 3
+
+image:
+  # Built from the project's Dockerfile.
+  repository: cairn
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# Any keys of docs/configuration.md. The chart itself sets the node's name, data directory, zone, addresses, secrets,
+# path prefix and shutdown delay, and how it founds or joins the cluster.
+config:
+  http:
+    # `auto` would count the machine's CPUs, since the pod has no CPU limit. Raise it with the CPU request.
+    threads: 0
+
+# See docs/sizing.md. A CPU limit would stall the event loop, and can cause elections.
+resources:
+  requests: { cpu: "1", memory: 1Gi }
+  limits: { memory: 1Gi }
+
+# Each node's volume. Kubernetes does not allow changing these after the installation.
+storage:
+  size: 10Gi
+  # Default: the cluster's default class.
+  className: ""
+
+secrets:
+  # A Secret with the keys admin.token, backend.token and cluster.key. Default: generate one at installation.
+  existingSecret: ""
+  # The Secret's keys that hold cluster keys. Nodes encrypt with the first, and accept all.
+  clusterKeys: [cluster.key]
+
+tls:
+  # A Secret of the type kubernetes.io/tls, with which the nodes serve HTTPS. Default: plain HTTP.
+  secretName: ""
+  # That Secret's key for the issuer, which the chart's own clients trust. "" for the system's trust store.
+  caKey: ca.crt
+
+service:
+  type: ClusterIP
+  port: 7801
+  annotations: {}
+
+# How long a terminating pod keeps serving, until proxies and load balancers have stopped using it.
+shutdownDelaySeconds: 10
+
+# Pods that start while this is true wait in the init container `maintenance`, for a restore or a recovery.
+maintenance: false
+
+spread:
+  # ScheduleAnyway prefers, and DoNotSchedule requires, an even spread of the pods over zones and over machines.
+  zones: ScheduleAnyway
+  machines: ScheduleAnyway
+
+# The Jobs that drain and remove nodes when `replicas` falls. Give `helm upgrade` a --timeout as long.
+scaleTimeoutSeconds: 1800
+
+ingress:
+  enabled: false
+  className: ""
+  host: ""
+  # Such as /cairn, to share the host with other applications.
+  path: /
+  # A Secret with the host's certificate.
+  tlsSecretName: ""
+  annotations: {}
+
+# A ServiceMonitor, and a PrometheusRule with the alerts. Needs the Prometheus Operator.
+monitoring:
+  enabled: false
+  interval: 15s
+  # The labels by which your Prometheus selects them.
+  labels: {}
+
+# Verified backups, onto a volume that outlives the release.
+backup:
+  enabled: false
+  schedule: "20 4 * * *"
+  keep: 7
+  size: 10Gi
+  className: ""
+  # An existing PersistentVolumeClaim, instead of a new one.
+  existingClaim: ""
+  # Verification needs memory for the largest range.
+  resources:
+    requests: { cpu: 100m, memory: 256Mi }
+    limits: { memory: 1Gi }
+
+# One cairn-relay for each entry. The Secret has the key `to` (the destination's URL) and, if needed, `secret`.
+#   scores: { hunt: harbour, secretName: scores-database }
+#   shop:   { hunt: harbour, secretName: shop-webhook, webhook: true, args: [--attempts=20] }
+relays: {}
+
+# For the relays and the scaling Jobs.
+toolResources:
+  requests: { cpu: 50m, memory: 64Mi }
+  limits: { memory: 256Mi }
+
+# For every pod. Where the platform assigns ids, as OpenShift does, set the three ids to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 999
+  runAsGroup: 999
+  fsGroup: 999
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: { type: RuntimeDefault }
+nodeSelector: {}
+tolerations: []
+
+# For the nodes' pods.
+affinity: {}
+priorityClassName: ""
+podAnnotations: {}
+podLabels: {}
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []

@@ -1,0 +1,302 @@
+#!/usr/bin/python3
+"""The commands of docs/kubernetes.md, from the installation to a restore, while players claim."""
+
+import base64
+import contextlib
+import http.server
+import json
+import os
+import ssl
+import threading
+
+import container
+import control_plane
+from control_plane import NAMESPACE, ControlPlane, namespaced
+from custom_resources import define_monitoring_resources
+from kubelet import Kubelet
+from manual import Manual
+from players import Client, Players
+from sandbox import run, sandbox, say, wait_until
+from volumes import read_data
+
+UPGRADE = "helm upgrade cairn packaging/helm/cairn --reuse-values "
+SERVICE = "cairn.%s.svc" % NAMESPACE
+NODES = "--selector app.kubernetes.io/component=node"
+
+
+class Shop(http.server.ThreadingHTTPServer):
+    """Receives the relay's webhooks."""
+
+    daemon_threads = True
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        protocol_version = "HTTP/1.1"
+
+        def do_POST(self):
+            event = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            self.server.players.add(event["data"].get("player"))
+            self.send_response(204)
+            self.end_headers()
+
+        def log_message(self, *_):
+            pass
+
+    def __init__(self, address):
+        super().__init__((address, 0), self.Handler)
+        self.players = set()
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
+class Release:
+    """The installed chart, seen from outside."""
+
+    def __init__(self, api, kubelet, manual):
+        self.api, self.kubelet, self.manual = api, kubelet, manual
+        self.tls = self.cluster_id = None
+
+    def secret(self):
+        return read_data(self.api, "secrets", "cairn")
+
+    def token(self, name):
+        return self.secret()[name + ".token"].decode().splitlines()[0]
+
+    def client(self, pod=None):
+        """Connects to a pod, or through kube-proxy to the Service."""
+        address = self.kubelet.pod(pod).address if pod else self.api.get(namespaced("services/cairn"))["spec"]["clusterIP"]
+        return Client(address, 7801, SERVICE, self.tls)
+
+    def get(self, pod, path, token=None):
+        with contextlib.closing(self.client(pod)) as client:
+            return client.send("GET", path, token or self.token("admin"))
+
+    def pods(self, count=3):
+        return [self.kubelet.pod("cairn-%d" % number) for number in range(count)]
+
+    def members(self):
+        return {member["name"]: member for member in self.get("cairn-0", "/v1/cluster")[1]["members"]}
+
+    def is_settled(self, count):
+        names = ["cairn-%d" % number for number in range(count)]
+        for name in names:
+            pod = self.kubelet.pod(name)
+            if not pod or pod.kill_at or not pod.reported or not pod.reported[2]:
+                return False
+            status, cluster = self.get(name, "/v1/cluster")
+            if status != 200:
+                return False
+            self.cluster_id = self.cluster_id or cluster["cluster"]
+            assert cluster["cluster"] == self.cluster_id, "%s is in a second cluster" % name
+            members = cluster["members"]
+            if (sorted(one["name"] for one in members) != names or sum(one["replicas"] for one in members) != 48 or
+                    any(one["state"] != "alive" or one["draining"] or not one["leads"] for one in members)):
+                return False
+        return True
+
+    def settle(self, count=3):
+        """Waits until exactly these pods are ready members of the one cluster, and each has a share."""
+        wait_until("%d nodes to settle" % count, lambda: self.is_settled(count))
+        assert not self.kubelet.incidents, self.kubelet.incidents
+
+    def issue_certificate(self):
+        """Writes the TLS Secret as cert-manager would. Returns the certificate in DER."""
+        folder = self.manual.folder
+        new = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"]
+        if not (folder / "ca.crt").exists():
+            run(*new, "-subj", "/CN=issuer", "-addext", "keyUsage=keyCertSign", "-keyout", "ca.key", "-out", "ca.crt",
+                cwd=folder)
+        run(*new, "-subj", "/CN=cairn", "-CA", "ca.crt", "-CAkey", "ca.key", "-keyout", "tls.key", "-out", "tls.crt",
+            "-days", "90", "-addext", "basicConstraints=CA:FALSE", "-addext",
+            "subjectAltName=DNS:%s,DNS:*.cairn-nodes.%s.svc" % (SERVICE, NAMESPACE), cwd=folder)
+        self.manual.shell("kubectl create secret generic cairn-tls --type=kubernetes.io/tls --from-file=tls.crt "
+                          "--from-file=tls.key --from-file=ca.crt --dry-run=client -o yaml | kubectl apply -f -")
+        return ssl.PEM_cert_to_DER_cert((folder / "tls.crt").read_text())
+
+    def certificate_of(self, pod):
+        with self.client(pod.name).connect() as connection:
+            return connection.getpeercert(binary_form=True)
+
+
+def the_installation_founds_one_cluster(release, manual):
+    manual.run("helm install")
+    release.settle()
+    manual.run("cairnctl status", "hunts put")
+    assert manual.run("get secret") == release.token("admin") != release.token("backend")
+    assert {member["zone"] for member in release.members().values()} == {"zone-a", "zone-b", "zone-c"}
+    assert manual.shell("kubectl exec cairn-0 -- id -u") == "999\n"
+    assert "Read-only" in manual.shell("kubectl exec cairn-0 -- touch /tmp/file", code=1)
+
+
+def the_optional_parts_are_added(release, manual, shop):
+    define_monitoring_resources(release.api)
+    release.issue_certificate()
+    os.environ.update(WEBHOOK_URL="http://%s:%d/" % shop.server_address,
+                      WEBHOOK_SECRET="whsec_" + base64.b64encode(os.urandom(32)).decode())
+    (manual.folder / "values.yaml").write_text(manual.yaml_block("ingress:"))
+    manual.run("create secret generic shop", "--values values.yaml")
+    release.tls = ssl.create_default_context(cafile=manual.folder / "ca.crt")
+    release.settle()
+    manual.run("cairnctl status")
+
+
+def scaling_out_restarts_no_pod(release, manual, players):
+    before = release.pods()
+    with players.without_failures():
+        manual.run("replicas=5")
+        release.settle(5)
+    assert release.pods() == before
+
+
+def only_one_pod_can_be_evicted(release, manual, players):
+    def evict(name):
+        return release.api.send("POST", namespaced("pods/%s/eviction" % name), {
+            "apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}})[0]
+
+    evicted = release.kubelet.pod("cairn-3")
+    with players.without_failures():
+        wait_until("the eviction", lambda: evict("cairn-3") == 201)
+        assert evict("cairn-0") == 429
+        evicted.join()
+        release.settle(5)
+
+
+def scaling_in_drains_and_removes(release, manual, players):
+    before = release.pods(5)
+    assert "must be from 3 to 64" in manual.shell(UPGRADE + "--set replicas=2", code=1)
+    with players.without_failures():
+        manual.run("replicas=3")
+    assert sorted(release.members()) == ["cairn-0", "cairn-1", "cairn-2"]
+    log = (release.kubelet.pod("cairn-scale-prepare-*").folder / "cairnctl.log").read_text()
+    assert log.endswith("drained: cairn-4, cairn-3\n"), log
+    release.settle()
+    assert release.pods() == before[:3] and [pod.exit_codes[-1] for pod in before[3:]] == [0, 0]
+
+
+def a_removed_volume_rejoins_and_a_rollback_scales_in(release, manual, players):
+    with players.without_failures():
+        manual.shell(UPGRADE + "--set replicas=4 --wait")
+        release.settle(4)
+        old, = release.kubelet.provisioner.path_of("data-cairn-3").glob("node/old-*")
+        assert any((old / "log").iterdir()) and not (old / "expires").exists()
+        manual.shell("helm rollback cairn --wait")
+        release.settle()
+
+
+def a_rolling_update_swaps_addresses(release, manual, players):
+    before = release.pods()
+    with players.without_failures():
+        manual.run("rollout restart")
+        release.settle()
+    owners = {pod.address: pod.name for pod in before}
+    assert sum(owners.get(pod.address, pod.name) != pod.name for pod in release.pods()) >= 2
+    assert [pod.exit_codes[-1] for pod in before] == [0, 0, 0]
+
+
+def all_pods_are_killed_at_once(release, manual, players):
+    before = release.pods()
+    manual.shell("kubectl delete pod --force --grace-period=0 " + NODES)
+    for pod in before:
+        pod.join()
+    release.settle()
+    assert all(old.exit_codes[-1] == 137 and old.address != new.address for old, new in zip(before, release.pods()))
+
+
+def a_lost_volume_is_replaced(release, manual, players):
+    before = release.members()["cairn-1"]["id"]
+    with players.without_failures():
+        manual.run("delete pvc data-cairn-1")
+        release.settle()
+    assert release.members()["cairn-1"]["id"] != before
+
+
+def the_certificate_and_a_token_rotate_without_a_restart(release, manual, players):
+    def accept(text, token, status):
+        release.api.send("PATCH", namespaced("secrets/cairn"), {"stringData": {"backend.token": text}})
+        wait_until("the token", lambda: all(
+            release.get(pod.name, "/v1/hunts/harbour/players?limit=1", token)[0] == status for pod in before))
+
+    before, old, new = release.pods(), players.token, "rotated-" + players.token
+    with players.without_failures():
+        certificate = release.issue_certificate()
+        wait_until("the certificate", lambda: all(release.certificate_of(pod) == certificate for pod in before))
+        accept("%s\nalso-accept: %s\n" % (old, new), new, 200)
+        players.token = new
+        players.await_finds()
+        accept(new, old, 401)
+    assert release.pods() == before
+
+
+def the_cron_job_backs_up(release, manual, players):
+    manual.run("create job")
+    manual.shell("kubectl wait --for=condition=complete --timeout=180s job/backup-now")
+    assert len(list(release.kubelet.provisioner.path_of("cairn-backups").glob("*.cairn"))) == 1
+
+
+def a_new_installation_resumes_the_cluster(release, manual):
+    secret = release.secret()
+    manual.shell("helm uninstall cairn --wait --cascade=foreground")
+    manual.shell(manual.find("helm install") + " --values values.yaml")
+    release.settle()
+    assert release.secret() == secret
+
+
+def a_backup_restores_through_a_pipe(release, manual):
+    manual.run("backup - >")
+    manual.run("--verify -")
+    before, old_id = release.pods(), release.cluster_id
+    manual.run("maintenance=true", "delete pvc,pod")
+    for pod in before:
+        pod.join()
+    wait_until("the init container", release.kubelet.exec_script("cairn-0", "maintenance").exists)
+    manual.run("--restore -", "maintenance=false")
+    release.cluster_id = None
+    release.settle()
+    assert release.cluster_id != old_id
+
+
+def an_installation_of_seven_founds_one_cluster(release, manual):
+    manual.shell("helm uninstall cairn --wait --cascade=foreground && kubectl delete pvc " + NODES)
+    release.tls = release.cluster_id = None
+    manual.shell(manual.find("helm install") + " --set replicas=7")
+    release.settle(7)
+
+
+def step(test, *arguments):
+    test(*arguments)
+    say(test.__name__.replace("_", " "))
+
+
+def operate(release, manual):
+    shop = Shop(release.kubelet.network.gateway)
+    step(the_installation_founds_one_cluster, release, manual)
+    secret = release.secret()
+    step(the_optional_parts_are_added, release, manual, shop)
+    with Players(lambda _: release.client(), release.token("backend"), "/cairn") as players:
+        for test in (scaling_out_restarts_no_pod, only_one_pod_can_be_evicted, scaling_in_drains_and_removes,
+                     a_removed_volume_rejoins_and_a_rollback_scales_in, a_rolling_update_swaps_addresses,
+                     all_pods_are_killed_at_once, a_lost_volume_is_replaced, the_cron_job_backs_up):
+            step(test, release, manual, players)
+        assert release.secret() == secret
+        step(the_certificate_and_a_token_rotate_without_a_restart, release, manual, players)
+    wait_until("the relay", lambda: shop.players.issuperset(players.acknowledged))
+    step(a_new_installation_resumes_the_cluster, release, manual)
+    players.check_counted_once(players.acknowledged)
+    say("%d acknowledged claims count once; %d requests failed while all pods were down" % (
+        len(players.acknowledged), len(players.failures)))
+    step(a_backup_restores_through_a_pipe, release, manual)
+    players.check_counted_once(players.acknowledged)
+    step(an_installation_of_seven_founds_one_cluster, release, manual)
+    for words in ("docker build", "port-forward"):
+        manual.find(words)
+    assert not manual.unused, "the manual's commands were not all run: %s" % manual.unused
+
+
+def main():
+    with sandbox(*control_plane.PROGRAMS, *container.PROGRAMS, "iptables") as folder, ControlPlane(folder) as api:
+        with Kubelet(api, folder) as kubelet:
+            api.start_controllers()
+            manual = Manual("kubernetes.md", folder)
+            operate(Release(api, kubelet, manual), manual)
+
+
+if __name__ == "__main__":
+    main()
