@@ -263,6 +263,17 @@ install_postgresql() (
     install_missing postgresql
 )
 
+# Debian packages neither Helm nor the Kubernetes servers.
+install_kubernetes_tools() {
+    install_missing bubblewrap procps
+    extract_program etcd /usr/bin etcd-server
+    if [[ -x build/tools/kubernetes/bin/helm ]]; then return; fi
+    command -v micromamba >/dev/null || die "Helm and Kubernetes come from conda-forge: install micromamba first"
+    say "installing Helm and Kubernetes from conda-forge"
+    micromamba create --yes --quiet --prefix "$PWD/build/tools/kubernetes" --override-channels --channel conda-forge \
+        'kubernetes-helm=4.2' 'kubernetes-server=1.34' 'kubernetes-client=1.34'
+}
+
 install_lint_tools() {
     install_missing "${BUILD_PACKAGES[@]}" "${LINT_PACKAGES[@]}"
     get_browser_tools

@@ -144,7 +144,7 @@ dev_test() {
 
 soak_tests() {
     build release
-    run_ctest release -LE '^(gate|lint|package)$' -E '^integration_(cluster_large|journey_.*)$'
+    run_ctest release -LE '^(gate|lint|package|kubernetes)$' -E '^integration_(cluster_large|journey_.*)$'
 }
 
 soak_asan() {
@@ -165,6 +165,11 @@ soak_fuzz() {
 }
 
 soak_package() { test_some '^package_' release; }
+
+soak_kubernetes() {
+    install_kubernetes_tools
+    test_some '^kubernetes_' release
+}
 
 # In Debian 13, webkit2gtk-driver is a transitional package for webkitgtk-webdriver.
 soak_browsers() {
@@ -199,7 +204,7 @@ soak_recovery() {
 soak_chaos() { tally_command ./dev chaos --all; }
 
 dev_soak() {
-    local parts='tests asan tsan analyzer fuzz package browsers nodes seeds recovery chaos' part
+    local parts='tests asan tsan analyzer fuzz package kubernetes browsers nodes seeds recovery chaos' part
     [[ $# == 0 || ($# == 1 && " $parts " == *" $1 "*) ]] || die "soak takes one of: $parts; or nothing for all"
     begin dev_install
     for part in ${1-$parts}; do step "soak: $part" "soak_$part"; done

@@ -1,6 +1,6 @@
 # Functions that declare tests, and the choice of what ./dev test runs. The tests themselves are declared in the
-# subfolders. Each has a kind (unit, sim, integration, chaos, fuzz, package, lint, style) as its label, and a target
-# build_NAME that builds what it needs. Test programs go to build/<preset>/tests.
+# subfolders. Each has a kind (unit, sim, integration, chaos, fuzz, package, kubernetes, lint, style) as its
+# label, and a target build_NAME that builds what it needs. Test programs go to build/<preset>/tests.
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/tests")
 
@@ -21,7 +21,7 @@ elseif(CAIRN_SANITIZE)
     set(not_gate "^$")
 else()
     set(gate ".")
-    set(not_gate "^package_|^lint_analyzer$|^integration_(.*_long|bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)$")
+    set(not_gate "^(kubernetes|package)_|^lint_analyzer$|^integration_(.*_long|bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)$")
     string(APPEND not_gate "|^integration_(bad_clients|cluster_rpc|contract|overload|proof|public_hunt|shedding.*|stop)_threads$")
 endif()
 add_custom_target(gate)
@@ -124,7 +124,7 @@ add_subdirectory(fuzz)
 
 # These test scripts, pages and packages, or measure memory: a sanitizer adds nothing, or is in the way.
 if(NOT CAIRN_SANITIZE)
-    foreach(folder IN ITEMS mixed bench browser chaos package style up)
+    foreach(folder IN ITEMS mixed bench browser chaos kubernetes package style up)
         add_subdirectory(${folder})
     endforeach()
 else()

@@ -86,10 +86,8 @@ backup:
   className: ""
   # An existing PersistentVolumeClaim, instead of a new one.
   existingClaim: ""
-  # Verification needs memory for the largest range.
-  resources:
-    requests: { cpu: 100m, memory: 256Mi }
-    limits: { memory: 1Gi }
+  # Default: those of a node. Verifying a backup needs as much memory as a node that holds all ranges.
+  resources: {}
 
 # One cairn-relay for each entry. The Secret has the key `to` (the destination's URL) and, if needed, `secret`.
 #   scores: { hunt: harbour, secretName: scores-database }

@@ -10,7 +10,7 @@ spec:
     - name: cairnctl
       {{- include "cairn.container" $root | nindent 6 }}
       command: {{ last . | toJson }}
-      resources: {{- toYaml $root.Values.backup.resources | nindent 8 }}
+      resources: {{- $root.Values.backup.resources | default $root.Values.resources | toYaml | nindent 8 }}
       env: {{- include "cairn.clientEnv" $root | nindent 8 }}
       volumeMounts:
         - { name: client, mountPath: /etc/cairn/client, readOnly: true }

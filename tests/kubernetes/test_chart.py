@@ -1,0 +1,148 @@
+#!/usr/bin/python3
+"""The chart is linted, and accepted by a real API server with every option and with awkward release names."""
+
+import json
+import re
+import subprocess
+
+import yaml
+
+import control_plane
+from control_plane import ControlPlane, namespaced
+from custom_resources import define_monitoring_resources
+from sandbox import BIN, SOURCE, run, sandbox, say
+
+CHART = SOURCE / "packaging/helm/cairn"
+EVERYTHING = {
+    "replicas": 64,
+    "image": {"repository": "registry.example.org/cairn", "tag": "1.0", "pullSecrets": [{"name": "pull"}]},
+    "config": {"cluster": {"players_max": 50000000, "replicas": 5}, "http": {"cors": ["*"]}},
+    "storage": {"className": "fast"},
+    "secrets": {"clusterKeys": ["new.key", "cluster.key"]},
+    "tls": {"secretName": "tls"},
+    "service": {"type": "LoadBalancer", "port": 443, "annotations": {"example.org/a": "b"}},
+    "spread": {"zones": "DoNotSchedule"},
+    "ingress": {"enabled": True, "className": "nginx", "host": "*.example.org", "path": "/a/b", "tlsSecretName": "play",
+                "annotations": {"example.org/a": "b"}},
+    "monitoring": {"enabled": True, "labels": {"release": "prometheus"}},
+    "backup": {"enabled": True, "className": "slow"},
+    "relays": {"scores": {"hunt": "harbour", "secretName": "database"},
+               "shop": {"hunt": 2027, "secretName": "shop", "webhook": True, "args": ["--attempts=20"]}},
+    "nodeSelector": {"disk": "ssd"},
+    "tolerations": [{"key": "dedicated", "operator": "Exists"}],
+    "affinity": {"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [
+        {"weight": 1, "preference": {"matchExpressions": [{"key": "disk", "operator": "Exists"}]}}]}},
+    "priorityClassName": "high",
+    "podAnnotations": {"example.org/a": "b"},
+    "podLabels": {"team": "games"},
+    "extraEnv": [{"name": "CAIRN_ARCHIVE_DIRECTORY", "value": "/archive"}],
+    "extraVolumes": [{"name": "archive", "persistentVolumeClaim": {"claimName": "archive"}}],
+    "extraVolumeMounts": [{"name": "archive", "mountPath": "/archive"}],
+}
+EXISTING = {
+    "secrets": {"existingSecret": "mine"}, "tls": {"secretName": "tls", "caKey": ""}, "maintenance": True,
+    "backup": {"enabled": True, "existingClaim": "mine"}, "monitoring": {"enabled": True},
+    "podSecurityContext": {"runAsUser": None, "runAsGroup": None, "fsGroup": None},
+}
+
+
+def helm(*words, values=None):
+    return run("helm", *words, "--values=-", input=json.dumps(values or {}))
+
+
+def render(values, release="cairn"):
+    return [one for one in yaml.safe_load_all(helm("template", release, CHART, values=values)) if one]
+
+
+def only(kind, values):
+    found, = (one for one in render(values) if one["kind"] == kind and one["metadata"]["name"] == "cairn")
+    return found
+
+
+def the_chart_lints():
+    for values in ({}, EVERYTHING, EXISTING):
+        helm("lint", "--strict", CHART, values=values)
+    chart = yaml.safe_load((CHART / "Chart.yaml").read_text())
+    assert run(BIN / "cairnd", "--version").split()[1] == chart["version"] == chart["appVersion"]
+    assert "cairn:" + chart["appVersion"] in (SOURCE / "docs/kubernetes.md").read_text()
+
+
+def the_api_server_accepts_every_object():
+    """Including the hooks. A pod that is not restricted causes a warning."""
+    for release in ("cairn", "demo", "2027", "summer.festival", "a" * 53, "x" * 24 + "-" + "y" * 20):
+        for values in ({}, EVERYTHING, EXISTING):
+            objects = helm("template", release, CHART, values=values)
+            run("kubectl", "create", "--dry-run=server", "--validate=strict", "--warnings-as-errors", "--filename=-",
+                input=objects)
+            # The controller appends a hash of ten characters, for a label of at most 63.
+            assert all(len(one["metadata"]["name"]) <= 52 for one in yaml.safe_load_all(objects)
+                       if one and one["kind"] == "StatefulSet")
+
+
+def mistakes_are_rejected():
+    for setting, reason in (("replicas=2", "from 3 to 64"), ("replicas=65", "from 3 to 64"), ("replicaCount=5", "replicaCount"),
+                            ("config.cluster.replicas=5", "at least config.cluster.replicas"),
+                            ("config.cluster.found=true", "remove config.cluster.found"),
+                            ("ingress.enabled=true", "ingress.host is required"), ("relays.a.hunt=x", "secretName"),
+                            ("relays.{0}.hunt=x,relays.{0}.secretName=x".format("a" * 41), "too long")):
+        done = subprocess.run(["helm", "template", CHART, "--set", setting], capture_output=True, text=True)
+        assert done.returncode == 1 and reason in done.stderr, (setting, done.stderr)
+
+
+def only_a_change_of_the_nodes_restarts_them():
+    template = only("StatefulSet", {})["spec"]["template"]
+    assert only("StatefulSet", {"replicas": 9, "maintenance": True})["spec"]["template"] == template
+    assert only("StatefulSet", {"config": {"log": {"format": "json"}}})["spec"]["template"] != template
+
+
+def large_numbers_reach_the_node(folder):
+    (folder / "cairnd.yaml").write_text(only("ConfigMap", EVERYTHING)["data"]["cairnd.yaml"])
+    assert "players_max: 50000000" in run(BIN / "cairnd", "--config", folder / "cairnd.yaml", "--set=node.name=a",
+                                          "--set=node.data=a", "--print-config")
+
+
+def the_alerts_pass_their_tests_for_this_release_only(folder):
+    """The rules' own tests, with the release's job; with another job, they must fail."""
+    rules = only("PrometheusRule", EVERYTHING)["spec"]
+    relabeling = only("ServiceMonitor", EVERYTHING)["spec"]["endpoints"][0]["relabelings"][0]
+    assert relabeling == {"action": "replace", "targetLabel": "job", "replacement": "hunts/cairn"}
+    assert all("hunts/cairn" in rule["expr"] for group in rules["groups"] for rule in group["rules"])
+    (folder / "alerts.yaml").write_text(yaml.safe_dump(rules))
+    cases = SOURCE / "tests/prometheus/alerts.yaml"
+    for job, code in (("hunts/cairn", 0), ("other/cairn", 1)):
+        text = re.sub(r'(job=\\?"|job: )cairn', r"\g<1>" + job, cases.read_text().replace("../../configs/prometheus/", ""))
+        (folder / "cases.yaml").write_text(text)
+        done = subprocess.run(["promtool", "test", "rules", folder / "cases.yaml"], capture_output=True, text=True)
+        assert done.returncode == code, done.stdout + done.stderr
+
+
+def secrets_survive_and_a_broken_cluster_can_be_upgraded(api):
+    """No pod runs here, so a hook would never finish."""
+    def secret():
+        return api.get(namespaced("secrets/cairn"))["data"]
+
+    helm("install", "cairn", CHART, values={"replicas": 5})
+    generated = secret()
+    assert len(set(generated.values())) == 3
+    helm("upgrade", "cairn", CHART, "--timeout=10s", values={"replicas": 5, "maintenance": True})
+    done = subprocess.run(["helm", "upgrade", "cairn", CHART, "--timeout=2s"], capture_output=True, text=True)
+    assert done.returncode == 1 and "pre-upgrade" in done.stderr, done.stderr
+    assert api.get(namespaced("statefulsets/cairn", "/apis/apps/v1"))["spec"]["replicas"] == 5
+    run("helm", "uninstall", "cairn")
+    helm("install", "cairn", CHART)
+    assert secret() == generated
+
+
+def main():
+    with sandbox(*control_plane.PROGRAMS, "promtool") as folder, ControlPlane(folder) as api:
+        define_monitoring_resources(api)
+        for test, *arguments in ([the_chart_lints], [the_api_server_accepts_every_object], [mistakes_are_rejected],
+                                 [only_a_change_of_the_nodes_restarts_them], [large_numbers_reach_the_node, folder],
+                                 [the_alerts_pass_their_tests_for_this_release_only, folder],
+                                 [secrets_survive_and_a_broken_cluster_can_be_upgraded, api]):
+            test(*arguments)
+            say(test.__name__.replace("_", " "))
+
+
+if __name__ == "__main__":
+    main()
