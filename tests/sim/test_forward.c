@@ -244,6 +244,28 @@ static void other_ranges_do_not_notice_a_range_without_a_leader(void **state)
     play_fini(&play);
 }
 
+/* Some are in flight when the leader steps down, and some arrive while it cannot propose. */
+static void claims_that_meet_a_leadership_transfer_are_judged_once(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const uint32_t leader = rig_leader(&play.rig, 1), first = play.sent_count;
+    assert_int_equal(STATUS_OK, roster_order(&play, leader, MEMBER_STATE_DRAINING, true));
+    while (rig_leader(&play.rig, 1) == leader || rig_leader(&play.rig, 1) == RIG_NO_NODE) {
+        for (uint32_t node = 0; node < NODES; node++)
+            (void)claim_at(node, 1, node, PLAY_OWN);
+        rig_run(&play.rig, 1);
+    }
+    rig_run(&play.rig, 500);
+    assert_true(play.sent_count > first + NODES);
+    for (uint32_t i = first; i < play.sent_count; i++) {
+        assert_non_null(answer(&play.sent[i]));
+        assert_int_equal(i < first + NODES ? OUTCOME_FOUND : OUTCOME_ALREADY,
+                         answer(&play.sent[i])->outcome);
+    }
+    play_fini(&play);
+}
+
 static void a_node_that_stops_answers_what_it_forwarded(void **state)
 {
     (void)state;
@@ -518,6 +540,7 @@ int main(void)
         cmocka_unit_test(a_message_that_is_lost_is_sent_again),
         cmocka_unit_test(without_any_leader_a_claim_is_unavailable_after_a_while),
         cmocka_unit_test(other_ranges_do_not_notice_a_range_without_a_leader),
+        cmocka_unit_test(claims_that_meet_a_leadership_transfer_are_judged_once),
         cmocka_unit_test(a_node_that_stops_answers_what_it_forwarded),
         cmocka_unit_test(no_seq_from_a_client_locks_its_player_out),
         cmocka_unit_test(a_conflict_returns_the_first_result_at_every_node),

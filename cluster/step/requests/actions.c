@@ -39,10 +39,6 @@ static bool batch_grow(struct batch *batch)
 {
     if (batch->count == batch->count_max) {
         const uint32_t count_max = batch->count_max == 0 ? 64 : 2 * batch->count_max;
-        struct action_key *keys = realloc(batch->keys, count_max * sizeof *keys);
-        if (keys == NULL)
-            return false;
-        batch->keys = keys;
         struct origin *origins = realloc(batch->origins, count_max * sizeof *origins);
         if (origins == NULL)
             return false;
@@ -89,7 +85,7 @@ static void batch_add(struct batch *batch, const struct action *action, struct o
     action_encode(action, &writer);
     CHECK(writer_ok(&writer));
     batch->used += writer.used;
-    batch->keys[batch->count] = (struct action_key){.player = action->player, .seq = action->seq};
+    origin.generation = action->generation;
     batch->origins[batch->count] = origin;
     batch->count++;
 }
@@ -184,10 +180,18 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
     }
     struct action logged = *action;
     spell_emoji(local, &logged);
-    if (batch->count == 0)
+    if (batch->count == 0) {
+        batch->term = group_term(local->replica.group);
         worklists_touch(cluster, range);
+    }
     batch_add(batch, &logged, origin);
     return TAKEN;
+}
+
+/* A stopping node accepts nothing new. */
+static bool may_forward(const struct cluster *cluster)
+{
+    return !cluster->stopping && cluster->started && cluster_settings(cluster) != NULL;
 }
 
 /* Batches a local client's action, or forwards it to the range's leader. */
@@ -198,8 +202,7 @@ static void take(struct cluster *cluster, const struct action *action, struct or
     if (taken == TAKEN)
         return;
     if (taken == TAKEN_ELSEWHERE) {
-        /* A stopping node accepts nothing new. */
-        if (!cluster->stopping && cluster->started && cluster_settings(cluster) != NULL &&
+        if (may_forward(cluster) &&
             forward_take(cluster, range_of(cluster, action), action, origin))
             return;
         refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
@@ -216,19 +219,16 @@ void actions_take(struct cluster *cluster, const struct cluster_event *event)
     }
 }
 
-/* Copies the batch's keys and origins. Returns NULL if out of memory. */
+/* Copies the batch. Returns NULL if out of memory. */
 static struct flight *make_flight(const struct batch *batch)
 {
-    const size_t keys = batch->count * sizeof(struct action_key);
     const size_t origins = batch->count * sizeof(struct origin);
-    struct flight *flight = malloc(sizeof *flight + origins + keys);
+    struct flight *flight = malloc(sizeof *flight + origins + batch->used);
     if (flight == NULL)
         return NULL;
-    *flight = (struct flight){.count = batch->count};
-    flight->origins = (struct origin *)(void *)(flight + 1);
-    flight->keys = (struct action_key *)(void *)(flight->origins + batch->count);
-    memcpy(flight->origins, batch->origins, origins);
-    memcpy(flight->keys, batch->keys, keys);
+    *flight = (struct flight){.count = batch->count, .used = batch->used};
+    flight->origins = memcpy(flight + 1, batch->origins, origins);
+    flight->bytes = memcpy(flight->origins + batch->count, batch->bytes, batch->used);
     return flight;
 }
 
@@ -265,19 +265,15 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
 }
 
 static void reply_to_requests(struct cluster *cluster, const struct flight *flight,
-                              const struct result *results)
+                              const struct result *results, const bool *retried)
 {
     struct reply *replies = arena_take(&cluster->arena, flight->count * sizeof *replies);
     uint32_t count = 0;
     for (uint32_t i = 0; i < flight->count; i++) {
-        if (flight->origins[i].node != 0)
-            continue;
-        struct reply *reply = &replies[count++];
-        reply->token = flight->origins[i].token;
-        reply->place = flight->origins[i].place;
-        reply->result = results != NULL ? results[i]
-                                        : result_refused(&flight->keys[i].player,
-                                                         flight->keys[i].seq, OUTCOME_UNAVAILABLE);
+        const struct origin *origin = &flight->origins[i];
+        if (origin->node == 0 && (retried == NULL || !retried[i]))
+            replies[count++] = (struct reply){
+                .token = origin->token, .place = origin->place, .result = results[i]};
     }
     if (count == 0)
         return;
@@ -286,11 +282,30 @@ static void reply_to_requests(struct cluster *cluster, const struct flight *flig
     effect->reply.count = count;
 }
 
-static void reply_to_flight(struct cluster *cluster, const struct flight *flight,
-                            const struct result *results)
+/* Ends a flight that has no results. */
+static void abandon(struct cluster *cluster, const struct range_replica *local,
+                    const struct flight *flight)
 {
-    reply_to_requests(cluster, flight, results);
-    forward_answer(cluster, flight, results);
+    const uint32_t range = local->replica.number;
+    const bool superseded = group_term(local->replica.group) > flight->term;
+    struct result *refusals = arena_take(&cluster->arena, flight->count * sizeof *refusals);
+    bool *retried = arena_take(&cluster->arena, flight->count * sizeof *retried);
+    struct reader reader;
+    reader_init(&reader, flight->bytes, flight->used);
+    for (uint32_t i = 0; i < flight->count; i++) {
+        struct action action;
+        const bool decoded = action_decode(&action, &reader);
+        CHECK(decoded); /* batch_add encoded it */
+        action.generation = flight->origins[i].generation;
+        refusals[i] = result_refused(&action.player, action.seq, OUTCOME_UNAVAILABLE);
+        retried[i] = superseded && flight->origins[i].node == 0 && may_forward(cluster) &&
+                     forward_take(cluster, range, &action, flight->origins[i]);
+    }
+    reply_to_requests(cluster, flight, refusals, retried);
+    if (superseded)
+        forward_redirect(cluster, flight, range);
+    else
+        forward_answer(cluster, flight, refusals);
 }
 
 static struct flight *pop_flight(struct cluster *cluster, struct range_replica *local)
@@ -313,22 +328,32 @@ void actions_applied(struct cluster *cluster, struct range_replica *local, uint6
         const bool ours =
             flight->index == index && flight->term == term && applied->count == flight->count;
         membership_count_actions(cluster, flight->count);
-        reply_to_flight(cluster, flight, ours ? applied->results : NULL);
+        if (ours) {
+            reply_to_requests(cluster, flight, applied->results, NULL);
+            forward_answer(cluster, flight, applied->results);
+        } else {
+            abandon(cluster, local, flight);
+        }
         free(flight);
         if (!effects_have_space(cluster->effects, GROUP_EFFECTS_MAX))
             break;
     }
 }
 
-/* Replies `unavailable` to the actions that were batched but never proposed. */
+/* Abandons the actions that were batched but never proposed. */
 static void drop_batch(struct cluster *cluster, struct range_replica *local)
 {
     struct batch *batch = &local->actions.batch;
     if (batch->count == 0)
         return;
     const struct flight flight = {
-        .count = batch->count, .keys = batch->keys, .origins = batch->origins};
-    reply_to_flight(cluster, &flight, NULL);
+        .term = batch->term,
+        .count = batch->count,
+        .origins = batch->origins,
+        .bytes = batch->bytes,
+        .used = batch->used,
+    };
+    abandon(cluster, local, &flight);
     batch->count = 0;
     batch->used = 0;
 }
@@ -342,7 +367,7 @@ void actions_check_term(struct cluster *cluster, struct range_replica *local)
         if (!cluster_has_capacity(cluster))
             return;
         struct flight *flight = pop_flight(cluster, local);
-        reply_to_flight(cluster, flight, NULL);
+        abandon(cluster, local, flight);
         free(flight);
     }
     if (!leads && cluster_has_capacity(cluster))
@@ -367,6 +392,5 @@ void actions_free(struct range_actions *actions)
         free(flight);
     }
     free(actions->batch.bytes);
-    free(actions->batch.keys);
     free(actions->batch.origins);
 }

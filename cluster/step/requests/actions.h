@@ -1,7 +1,8 @@
 /* cluster/step/requests/actions.h -- Action batching and replies. A range's leader collects actions
  * in a batch, and EVENT_FLUSH proposes each batch as one entry. If the entry is applied in the same
- * term, its results are the replies. If leadership is lost first, the outcome is unknown and the
- * client retries with the same seq. */
+ * term, its results are the replies. If a later term begins first, as in a leadership transfer, the
+ * node that has the client retries each action at the new leader; that is idempotent. A leader that
+ * steps down for lack of a quorum replies `unavailable`, and the client retries. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 
@@ -19,21 +20,19 @@ struct range_replica;
 
 /* The source of an action: a local request or a forwarding node. */
 struct origin {
-    uint64_t node;  /* 0: this node */
-    uint64_t token; /* the request's token, or the forwarder's id for the action */
-    uint32_t place; /* the index in the request */
+    uint64_t node;       /* 0: this node */
+    uint64_t token;      /* the request's token, or the forwarder's id for the action */
+    uint32_t place;      /* the index in the request */
+    uint16_t generation; /* in a batch: of the player's token, which the log does not hold */
 };
 
 /* The actions collected for the next entry. */
 struct batch {
     uint8_t *bytes; /* encoded actions */
     size_t used, capacity;
-    struct action_key {
-        struct player_id player;
-        uint32_t seq;
-    } * keys; /* for the replies on failure */
     struct origin *origins;
     uint32_t count, count_max;
+    uint64_t term; /* in which it was begun */
 };
 
 /* A proposed batch, awaiting replies. Flights are kept in log order. */
@@ -41,8 +40,9 @@ struct flight {
     struct flight *next;
     uint64_t index, term;
     uint32_t count;
-    struct action_key *keys;
     struct origin *origins;
+    const uint8_t *bytes; /* the encoded actions, for a retry */
+    size_t used;
 };
 
 /* One range's pending actions. */
@@ -76,7 +76,7 @@ void actions_flush(struct cluster *cluster, struct range_replica *local);
 void actions_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
                      uint64_t term, const struct range_applied *applied);
 
-/* Replies `unavailable` to the actions proposed in a lost term, whose outcome is unknown. */
+/* Retries or fails the actions of a lost term, whose outcome is unknown. */
 void actions_check_term(struct cluster *cluster, struct range_replica *local);
 
 /* Replies to a local request. Adds at most one effect. */

@@ -363,22 +363,28 @@ void forward_received(struct cluster *cluster, uint64_t node, const struct forwa
         send_results(cluster, node, answers, count);
 }
 
+/* A flight's results or, without them, the redirect for all of its actions. */
+struct flight_outcome {
+    const struct result *results;
+    struct forwarded_result redirect;
+};
+
 static struct forwarded_result answer_of(const struct flight *flight, uint32_t at,
-                                         const struct result *results)
+                                         const struct flight_outcome *outcome)
 {
-    struct forwarded_result answer = {.number = flight->origins[at].token, .judged = true};
-    if (results != NULL)
-        answer.result = results[at];
-    else
-        answer.result =
-            result_refused(&flight->keys[at].player, flight->keys[at].seq, OUTCOME_UNAVAILABLE);
-    answer.result.treasure_id = NULL;
+    struct forwarded_result answer = outcome->redirect;
+    answer.number = flight->origins[at].token;
+    if (outcome->results != NULL) {
+        answer.judged = true;
+        answer.result = outcome->results[at];
+        answer.result.treasure_id = NULL;
+    }
     return answer;
 }
 
 /* Sends all results for the node of action `first`, and marks them in `done`. */
 static void answer_node(struct cluster *cluster, const struct flight *flight,
-                        const struct result *results, uint32_t first, bool *done)
+                        const struct flight_outcome *outcome, uint32_t first, bool *done)
 {
     const uint64_t node = flight->origins[first].node;
     struct forwarded_result *list = NULL;
@@ -391,7 +397,7 @@ static void answer_node(struct cluster *cluster, const struct flight *flight,
             const uint32_t capacity = left < FORWARD_ACTIONS_MAX ? left : FORWARD_ACTIONS_MAX;
             list = arena_take(&cluster->arena, capacity * sizeof *list);
         }
-        list[count++] = answer_of(flight, i, results);
+        list[count++] = answer_of(flight, i, outcome);
         done[i] = true;
         if (count == caps_or(cluster->config.caps.message_actions, FORWARD_ACTIONS_MAX)) {
             send_results(cluster, node, list, count);
@@ -403,8 +409,8 @@ static void answer_node(struct cluster *cluster, const struct flight *flight,
         send_results(cluster, node, list, count);
 }
 
-void forward_answer(struct cluster *cluster, const struct flight *flight,
-                    const struct result *results)
+static void answer_nodes(struct cluster *cluster, const struct flight *flight,
+                         const struct flight_outcome *outcome)
 {
     bool *done = NULL;
     for (uint32_t i = 0; i < flight->count; i++) {
@@ -414,8 +420,21 @@ void forward_answer(struct cluster *cluster, const struct flight *flight,
             done = arena_take(&cluster->arena, flight->count * sizeof *done);
             memset(done, 0, flight->count * sizeof *done);
         }
-        answer_node(cluster, flight, results, i, done);
+        answer_node(cluster, flight, outcome, i, done);
     }
+}
+
+void forward_answer(struct cluster *cluster, const struct flight *flight,
+                    const struct result *results)
+{
+    answer_nodes(cluster, flight, &(struct flight_outcome){.results = results});
+}
+
+void forward_redirect(struct cluster *cluster, const struct flight *flight, uint32_t range)
+{
+    struct flight_outcome outcome = {.results = NULL};
+    leaders_fill_hint(cluster, range, &outcome.redirect);
+    answer_nodes(cluster, flight, &outcome);
 }
 
 /* --- Responses -------------------------------------------------------------------------------- */

@@ -72,9 +72,11 @@ void forward_answered(struct cluster *cluster, uint64_t node,
 void forward_remarked(struct cluster *cluster, uint64_t node,
                       const struct remarks_message *message);
 
-/* Sends a flight's results to the nodes that forwarded its actions, batched per node. NULL
- * `results` means that the outcome is unknown. Local actions are skipped. */
+/* Sends a flight's results to the nodes that forwarded its actions, batched per node. Local
+ * actions are skipped. */
 void forward_answer(struct cluster *cluster, const struct flight *flight,
                     const struct result *results);
+/* Instead tells those nodes to retry at the range's new leader. */
+void forward_redirect(struct cluster *cluster, const struct flight *flight, uint32_t range);
 
 #endif
