@@ -19,6 +19,9 @@ static void draw_core(struct rng *rng, uint32_t ranges, struct caps *caps)
     caps->waiting_actions = draw(rng, 4, 16);
     caps->forwards = draw(rng, 4, 16);
     caps->message_actions = draw(rng, 1, 3);
+    /* The replies to a full entry would exceed EFFECTS_MAX in such small messages. */
+    if (caps->message_actions != 0 && caps->entry_actions == 0)
+        caps->entry_actions = 256;
     caps->player_commands = draw(rng, 1, 1);
     caps->queries = draw(rng, 1, 2);
     caps->query_looks = draw(rng, 8 * ranges, 32 * ranges);
