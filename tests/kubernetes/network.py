@@ -50,7 +50,8 @@ class Network:
         run("ip", "address", "add", self.gateway, "dev", name, *at_once)
         for command in (["link", "set", "lo", "up"], ["link", "set", "eth0", "up"],
                         ["address", "add", address, "dev", "eth0", *at_once],
-                        ["route", "add", self.gateway, "dev", "eth0"], ["route", "add", "default", "via", self.gateway]):
+                        ["route", "add", self.gateway, "dev", "eth0"],
+                        ["route", "add", "default", "via", self.gateway]):
             run("ip", family, "-n", name, *command)
         run("ip", "route", "add", address, "dev", name)
         try:

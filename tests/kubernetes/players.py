@@ -1,4 +1,4 @@
-"""Players who claim without pause and never retry, so that every failed request shows."""
+"""Players who claim and read their page, and never retry, so that every failed request shows."""
 
 import contextlib
 import http.client
@@ -45,7 +45,7 @@ class Client:
 
 
 class Players:
-    """Each claim is a new player's find of the harbour's gate. `new_client` takes the connection's number."""
+    """Each claim is a new player's find of the harbour's gate. `new_client` returns a Client."""
 
     def __init__(self, new_client, token, prefix=""):
         self.new_client, self.token, self.prefix = new_client, token, prefix
@@ -64,13 +64,16 @@ class Players:
             thread.join()
 
     def play(self, number):
-        client = self.new_client(number)
+        client = self.new_client()
         while not self.stopped.wait(PAUSE_S):
             player = str(uuid.uuid4())
             status, body = client.send("POST", self.prefix + "/hunt", self.token, {"hunt": "harbour", "claims": [
                 {"player": player, "seq": 1, "x": 0, "y": 0, "time_ms": int(time.time() * 1000)}]})
             if status == 200 and body["results"][0]["outcome"] == "found":
                 self.acknowledged.append(player)
+                status, body = client.send("GET", self.prefix + "/v1/hunts/harbour/players/" + player, self.token)
+                if status != 200:
+                    self.failures.append((time.strftime("%H:%M:%S"), status, body))
             else:
                 self.failures.append((time.strftime("%H:%M:%S"), status, body))
             if number % 2:  # half of them never reuse a connection
@@ -97,7 +100,7 @@ class Players:
             len(self.failures) - before, self.failures[before:before + 10])
 
     def check_counted_once(self, players):
-        with contextlib.closing(self.new_client(0)) as client:
+        with contextlib.closing(self.new_client()) as client:
             for player in players:
                 status, body = client.send("GET", "/v1/hunts/harbour/players/" + player, self.token)
                 assert status == 200 and int(body["score"]) == 10, (player, status, body)

@@ -110,7 +110,8 @@ class Pod(threading.Thread):
                     time.sleep(STEP_S)
                     continue
                 state = {"terminated": {"exitCode": code}}
-                if self.spec["restartPolicy"] == "Never" or self.kill_at is not None or (code == 0 and spec is not main):
+                is_done = self.spec["restartPolicy"] == "Never" or (code == 0 and spec is not main)
+                if is_done or self.kill_at is not None:
                     break
                 self.kubelet.incidents.append("%s exited with %d, and was restarted" % (self.name, code))
                 self.report("Running")
@@ -138,7 +139,8 @@ class Pod(threading.Thread):
         if "secretKeyRef" in source:
             reference = source["secretKeyRef"]
             data = read_data(self.api, "secrets", reference["name"])
-            return None if reference.get("optional") and reference["key"] not in data else data[reference["key"]].decode()
+            is_omitted = reference.get("optional") and reference["key"] not in data
+            return None if is_omitted else data[reference["key"]].decode()
         field = source["fieldRef"]["fieldPath"]
         if label := re.fullmatch(r"metadata\.labels\['(.*)'\]", field):
             return self.about["labels"].get(label[1], "")

@@ -35,6 +35,7 @@ EVERYTHING = {
     "priorityClassName": "high",
     "podAnnotations": {"example.org/a": "b"},
     "podLabels": {"team": "games"},
+    "extraArgs": ["--allow-clock-jump"],
     "extraEnv": [{"name": "CAIRN_ARCHIVE_DIRECTORY", "value": "/archive"}],
     "extraVolumes": [{"name": "archive", "persistentVolumeClaim": {"claimName": "archive"}}],
     "extraVolumeMounts": [{"name": "archive", "mountPath": "/archive"}],
@@ -80,7 +81,8 @@ def the_api_server_accepts_every_object():
 
 
 def mistakes_are_rejected():
-    for setting, reason in (("replicas=2", "from 3 to 64"), ("replicas=65", "from 3 to 64"), ("replicaCount=5", "replicaCount"),
+    for setting, reason in (("replicas=2", "from 3 to 64"), ("replicas=65", "from 3 to 64"),
+                            ("replicaCount=5", "replicaCount"),
                             ("config.cluster.replicas=5", "at least config.cluster.replicas"),
                             ("config.cluster.found=true", "remove config.cluster.found"),
                             ("ingress.enabled=true", "ingress.host is required"), ("relays.a.hunt=x", "secretName"),
@@ -108,9 +110,9 @@ def the_alerts_pass_their_tests_for_this_release_only(folder):
     assert relabeling == {"action": "replace", "targetLabel": "job", "replacement": "hunts/cairn"}
     assert all("hunts/cairn" in rule["expr"] for group in rules["groups"] for rule in group["rules"])
     (folder / "alerts.yaml").write_text(yaml.safe_dump(rules))
-    cases = SOURCE / "tests/prometheus/alerts.yaml"
+    cases = (SOURCE / "tests/prometheus/alerts.yaml").read_text().replace("../../configs/prometheus/", "")
     for job, code in (("hunts/cairn", 0), ("other/cairn", 1)):
-        text = re.sub(r'(job=\\?"|job: )cairn', r"\g<1>" + job, cases.read_text().replace("../../configs/prometheus/", ""))
+        text = re.sub(r'(job=\\?"|job: )cairn', r"\g<1>" + job, cases)
         (folder / "cases.yaml").write_text(text)
         done = subprocess.run(["promtool", "test", "rules", folder / "cases.yaml"], capture_output=True, text=True)
         assert done.returncode == code, done.stdout + done.stderr

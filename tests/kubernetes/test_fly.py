@@ -67,15 +67,16 @@ class App:
 
     def resolve(self, name):
         domain = CONFIG["app"] + ".internal"
-        return [one.address for one in self.machines if one.is_started() and name in (domain, "%s.vm.%s" % (one.id, domain))]
+        return [one.address for one in self.machines
+                if one.is_started() and name in (domain, "%s.vm.%s" % (one.id, domain))]
 
     def is_settled(self):
         for machine in self.machines:
             if not machine.is_healthy():
                 return False
             cluster = machine.get("/v1/cluster")[1]
-            self.cluster_id = self.cluster_id or cluster["cluster"]
-            assert cluster["cluster"] == self.cluster_id, "there is a second cluster"
+            self.cluster_id = self.cluster_id or cluster["cluster_id"]
+            assert cluster["cluster_id"] == self.cluster_id, "there is a second cluster"
             members = {(one["name"], one.get("zone")) for one in cluster["members"] if one["replicas"]}
             if members != {(one.id, one.region) for one in self.machines}:
                 return False
@@ -124,7 +125,7 @@ def operate(app, manual):
     manual.run("cairnctl status", "hunts put")
     assert "ams" in manual.shell("%s cairnctl members" % " ".join(map(repr, first.words)))
     say("three machines found one cluster")
-    with Players(lambda _: Proxied(app), app.secrets["CAIRN_BACKEND_TOKEN"]) as players, players.without_failures():
+    with Players(lambda: Proxied(app), app.secrets["CAIRN_BACKEND_TOKEN"]) as players, players.without_failures():
         for machine in app.machines:
             machine.stop()
             machine.start()

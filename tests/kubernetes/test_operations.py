@@ -62,8 +62,9 @@ class Release:
 
     def client(self, pod=None):
         """Connects to a pod, or through kube-proxy to the Service."""
-        address = self.kubelet.pod(pod).address if pod else self.api.get(namespaced("services/cairn"))["spec"]["clusterIP"]
-        return Client(address, 7801, SERVICE, self.tls)
+        if pod:
+            return Client(self.kubelet.pod(pod).address, 7801, SERVICE, self.tls)
+        return Client(self.api.get(namespaced("services/cairn"))["spec"]["clusterIP"], 7801, SERVICE, self.tls)
 
     def get(self, pod, path, token=None):
         with contextlib.closing(self.client(pod)) as client:
@@ -84,8 +85,8 @@ class Release:
             status, cluster = self.get(name, "/v1/cluster")
             if status != 200:
                 return False
-            self.cluster_id = self.cluster_id or cluster["cluster"]
-            assert cluster["cluster"] == self.cluster_id, "%s is in a second cluster" % name
+            self.cluster_id = self.cluster_id or cluster["cluster_id"]
+            assert cluster["cluster_id"] == self.cluster_id, "%s is in a second cluster" % name
             members = cluster["members"]
             if (sorted(one["name"] for one in members) != names or sum(one["replicas"] for one in members) != 48 or
                     any(one["state"] != "alive" or one["draining"] or not one["leads"] for one in members)):
@@ -270,7 +271,7 @@ def operate(release, manual):
     step(the_installation_founds_one_cluster, release, manual)
     secret = release.secret()
     step(the_optional_parts_are_added, release, manual, shop)
-    with Players(lambda _: release.client(), release.token("backend"), "/cairn") as players:
+    with Players(release.client, release.token("backend"), "/cairn") as players:
         for test in (scaling_out_restarts_no_pod, only_one_pod_can_be_evicted, scaling_in_drains_and_removes,
                      a_removed_volume_rejoins_and_a_rollback_scales_in, a_rolling_update_swaps_addresses,
                      all_pods_are_killed_at_once, a_lost_volume_is_replaced, the_cron_job_backs_up):

@@ -115,6 +115,7 @@ affinity: {}
 priorityClassName: ""
 podAnnotations: {}
 podLabels: {}
+extraArgs: []
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []

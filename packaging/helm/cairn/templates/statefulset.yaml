@@ -127,7 +127,11 @@ spec:
             - |
               case $CAIRN_NODE_NAME in *-[012]) export CAIRN_CLUSTER_EXPECT=3 ;; esac
               case $POD_IP in *:*) export CAIRN_HTTP_LISTEN='[::]:7801' CAIRN_PEER_LISTEN='tcp://[::]:7901' ;; esac
-              exec cairnd --config /etc/cairn/config/cairnd.yaml
+              exec cairnd --config /etc/cairn/config/cairnd.yaml "$@"
+            - cairnd
+            {{- range .Values.extraArgs }}
+            - {{ quote . }}
+            {{- end }}
           {{- include "cairn.node" . | nindent 10 }}
           ports:
             - { name: http, containerPort: 7801 }
