@@ -123,7 +123,7 @@ def operate(app, manual):
     os.environ.update(CAIRN_NODE="http://[%s]:%d" % (first.address, PORT), CAIRN_TOKEN_FILE="admin.token",
                       PATH="%s:%s" % (BIN, os.environ["PATH"]))
     manual.run("cairnctl status", "hunts put")
-    assert "ams" in manual.shell("%s cairnctl members" % " ".join(map(repr, first.words)))
+    assert first.id in manual.shell("%s cairnctl members" % " ".join(map(repr, first.words)))
     say("three machines found one cluster")
     with Players(lambda: Proxied(app), app.secrets["CAIRN_BACKEND_TOKEN"]) as players, players.without_failures():
         for machine in app.machines:
