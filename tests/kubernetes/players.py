@@ -63,19 +63,22 @@ class Players:
         for thread in self.threads:
             thread.join()
 
+    def succeeds(self, client, method, path, body=None):
+        began = time.strftime("%H:%M:%S")
+        status, response = client.send(method, self.prefix + path, self.token, body)
+        if status == 200 and (not body or response["results"][0]["outcome"] == "found"):
+            return True
+        self.failures.append((began, time.strftime("%H:%M:%S"), client.address, method, status, response))
+        return False
+
     def play(self, number):
         client = self.new_client()
         while not self.stopped.wait(PAUSE_S):
             player = str(uuid.uuid4())
-            status, body = client.send("POST", self.prefix + "/hunt", self.token, {"hunt": "harbour", "claims": [
-                {"player": player, "seq": 1, "x": 0, "y": 0, "time_ms": int(time.time() * 1000)}]})
-            if status == 200 and body["results"][0]["outcome"] == "found":
+            claim = {"player": player, "seq": 1, "x": 0, "y": 0, "time_ms": int(time.time() * 1000)}
+            if self.succeeds(client, "POST", "/hunt", {"hunt": "harbour", "claims": [claim]}):
                 self.acknowledged.append(player)
-                status, body = client.send("GET", self.prefix + "/v1/hunts/harbour/players/" + player, self.token)
-                if status != 200:
-                    self.failures.append((time.strftime("%H:%M:%S"), status, body))
-            else:
-                self.failures.append((time.strftime("%H:%M:%S"), status, body))
+                self.succeeds(client, "GET", "/v1/hunts/harbour/players/" + player)
             if number % 2:  # half of them never reuse a connection
                 client.close()
 

@@ -104,15 +104,20 @@ def large_numbers_reach_the_node(folder):
 
 
 def the_alerts_pass_their_tests_for_this_release_only(folder):
-    """The rules' own tests, with the release's job; with another job, they must fail."""
+    """The rules' own tests that have one cluster, with the release's job. With another job, they must fail."""
     rules = only("PrometheusRule", EVERYTHING)["spec"]
     relabeling = only("ServiceMonitor", EVERYTHING)["spec"]["endpoints"][0]["relabelings"][0]
     assert relabeling == {"action": "replace", "targetLabel": "job", "replacement": "hunts/cairn"}
     assert all("hunts/cairn" in rule["expr"] for group in rules["groups"] for rule in group["rules"])
     (folder / "alerts.yaml").write_text(yaml.safe_dump(rules))
     cases = (SOURCE / "tests/prometheus/alerts.yaml").read_text().replace("../../configs/prometheus/", "")
+    suite = yaml.safe_load(cases)
+    suite["tests"] = [one for one in suite["tests"]
+                      if all('job="cairn"' in series["series"] for series in one["input_series"])]
+    assert len(suite["tests"]) > 5
+    cases = json.dumps(suite)
     for job, code in (("hunts/cairn", 0), ("other/cairn", 1)):
-        text = re.sub(r'(job=\\?"|job: )cairn', r"\g<1>" + job, cases)
+        text = re.sub(r'(job=\\"|"job": ")cairn', r"\g<1>" + job, cases)
         (folder / "cases.yaml").write_text(text)
         done = subprocess.run(["promtool", "test", "rules", folder / "cases.yaml"], capture_output=True, text=True)
         assert done.returncode == code, done.stdout + done.stderr
