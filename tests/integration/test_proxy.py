@@ -41,8 +41,6 @@ SETTINGS = {"http.trusted_proxies": "127.0.0.1", "http.shutdown_delay_ms": 5000}
 BODY_BYTES = 1 << 20
 LONG_POLL_MS = 60000
 VISITOR_CONNECTIONS, VISITOR_BURST = 1000, 10000  # of nginx.conf
-# The cluster's own answers to a request that meets a change of leader, with or without a proxy.
-LEADER_CHANGE = {"503 no_leader", "503 unavailable"}
 
 proxies: list[Proxy] = []
 nodes: list[Node] = []
@@ -373,7 +371,8 @@ class RollingRestart(unittest.TestCase):
                     results, report = play.result(), load.result()
                     print(f"{proxy.name}: {dict(results)}; cairn-load: {report['claims']} claims,",
                           f"{report['retries']} retries")
-                    self.assertEqual(set(results) - LEADER_CHANGE, {"found", "read"})
+                    self.assertEqual(set(results), {"found", "read"})
+                    self.assertEqual(report["retries"], 0, report)
                     self.assertEqual(report["acknowledged"], report["claims"], report)
 
     def test_a_stream_ends_with_its_node_and_resumes_without_a_gap(self) -> None:

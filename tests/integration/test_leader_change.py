@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Reads of a player's page, receipt and corrections succeed at every node while drains transfer leaderships."""
+"""Claims, and reads of a player's page, receipt and corrections, succeed at every node while drains transfer
+leaderships."""
 
 import collections
 import concurrent.futures
@@ -8,6 +9,7 @@ import itertools
 import json
 import sys
 import threading
+import uuid
 
 sys.dont_write_bytecode = True
 
@@ -30,6 +32,18 @@ def read_until(done: threading.Event, node: Node, suffix: str) -> collections.Co
     return results
 
 
+def claim_until(done: threading.Event, node: Node) -> collections.Counter[str]:
+    results: collections.Counter[str] = collections.Counter()
+    with node.connect() as connection:
+        while not done.is_set():
+            claims = [{"player": str(uuid.uuid4()), "seq": 1, "x": 0, "y": 0, "time_ms": 0} for _ in range(4)]
+            answer = contract.send(node, "POST", "/hunt", [("Content-Type", "application/json")],
+                                   json.dumps({"hunt": "park", "claims": claims}).encode(), connection)
+            outcomes = [one["outcome"] for one in json.loads(answer.body).get("results", [])] or [str(answer.status)]
+            results.update("ok" if outcome == "found" else outcome for outcome in outcomes)
+    return results
+
+
 def drain_leader(node: Node) -> None:
     """Drains the first range's leader until it leads nothing, and undrains it."""
     def leaders() -> list[str]:
@@ -44,7 +58,7 @@ def drain_leader(node: Node) -> None:
 
 def main() -> None:
     with contextlib.ExitStack() as stack:
-        nodes = [stack.enter_context(Node(epoch_ms=200))]
+        nodes = [stack.enter_context(Node(epoch_ms=200, players_max=1000000))]
         nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer)) for name in ("n2", "n3")]
         contract.wait_until("three voters", lambda: has_three_voters(nodes[0]))
         put(nodes[0], "park", HUNT)
@@ -52,13 +66,14 @@ def main() -> None:
         assert set(act(nodes[0], "park", claims)) == {"found"}
 
         done = threading.Event()
-        pool = stack.enter_context(concurrent.futures.ThreadPoolExecutor(len(nodes) * len(READS)))
+        pool = stack.enter_context(concurrent.futures.ThreadPoolExecutor(len(nodes) * (len(READS) + 1)))
         stack.callback(done.set)
-        readers = [pool.submit(read_until, done, node, suffix) for node in nodes for suffix in READS]
+        clients = [pool.submit(read_until, done, node, suffix) for node in nodes for suffix in READS]
+        clients += [pool.submit(claim_until, done, node) for node in nodes]
         for _ in range(2):
             drain_leader(nodes[0])
         done.set()
-        results = sum((reader.result() for reader in readers), collections.Counter[str]())
+        results = sum((client.result() for client in clients), collections.Counter[str]())
         print(dict(results))
         assert set(results) == {"ok"}, results
 
