@@ -173,15 +173,13 @@ static void parse_arguments(struct program *program, int count, char **arguments
         .options = options,
         .parser = on_option,
         .children = option_children,
-        .doc =
-            "Run a node of a Cairn cluster.\vEvery key can also be set by an environment variable, "
-            "such as CAIRN_NODE_NAME for node.name, which overrides the file.\nPrints one line "
-            "that begins with \"ready\" once it "
-            "is serving. SIGTERM stops it gracefully. A second one skips http.shutdown_delay_ms "
-            "or, if that has passed, stops it immediately. SIGHUP "
-            "reloads http.tls, the tokens, log.level and log.format.\nExit codes: 0 stopped, 1 "
-            "failure, 2 "
-            "usage error, 74 disk error, 75 restart required, 78 configuration error.",
+        .doc = "Run a node of a Cairn cluster.\vEvery key can also be set by an environment "
+               "variable, such as CAIRN_NODE_NAME for node.name, which overrides the file.\nPrints "
+               "one line that begins with \"ready\" once it is serving. SIGTERM stops it "
+               "gracefully. A second one skips http.shutdown_delay_ms or, if that has passed, "
+               "stops it immediately. SIGHUP reloads http.tls, the tokens, log.level and "
+               "log.format.\nExit codes: 0 stopped, 1 failure, 2 usage error, 74 disk error, 75 "
+               "restart required, 78 configuration error.",
     };
     program->settings = calloc((size_t)count, sizeof *program->settings);
     program->others = calloc((size_t)count, sizeof *program->others);
