@@ -124,7 +124,7 @@ def the_alerts_pass_their_tests_for_this_release_only(folder):
 
 
 def secrets_survive_and_a_broken_cluster_can_be_upgraded(api):
-    """No pod runs here, so a hook would never finish."""
+    """No pod runs here, so a hook never finishes, and the count must then not fall."""
     def secret():
         return api.get(namespaced("secrets/cairn"))["data"]
 
@@ -132,7 +132,8 @@ def secrets_survive_and_a_broken_cluster_can_be_upgraded(api):
     generated = secret()
     assert len(set(generated.values())) == 3
     helm("upgrade", "cairn", CHART, "--timeout=10s", values={"replicas": 5, "maintenance": True})
-    done = subprocess.run(["helm", "upgrade", "cairn", CHART, "--timeout=2s"], capture_output=True, text=True)
+    done = subprocess.run(["helm", "upgrade", "cairn", CHART, "--set=replicas=3", "--timeout=2s"],
+                          capture_output=True, text=True)
     assert done.returncode == 1 and "pre-upgrade" in done.stderr, done.stderr
     assert api.get(namespaced("statefulsets/cairn", "/apis/apps/v1"))["spec"]["replicas"] == 5
     run("helm", "uninstall", "cairn")
