@@ -66,7 +66,7 @@ struct cluster_config {
     uint32_t level_wait_ms; /* time without member restarts before the level rises; LEVEL_WAIT_MS,
                                shorter in tests */
     uint32_t round_trip_ms; /* applies until the cluster has a setting: cluster_round_trip_ms() */
-    bool allow_clock_jump;  /* skip the check of step/nodes/clock_jump.h */
+    bool allow_clock_jump;  /* skip the check of step/nodes/time_jump.h */
     struct member self;     /* this node's member record, including id and boot */
     struct cluster_directory directory;
     struct caps caps;

@@ -14,7 +14,7 @@
 #include "cluster/cluster.h"
 #include "cluster/step/snapshots/backup.h"
 #include "cluster/step/reads/stale_reads.h"
-#include "cluster/step/nodes/clock_jump.h"
+#include "cluster/step/nodes/time_jump.h"
 #include "cluster/step/nodes/clocks.h"
 #include "cluster/step/requests/player_commands.h"
 #include "cluster/step/hunts/epochs.h"
@@ -117,7 +117,7 @@ struct cluster {
     struct system_changes system_changes;
     struct membership membership;
     struct round_trip round_trip;
-    struct clock_jump clock_jump;
+    struct time_jump time_jump;
     struct clocks clocks;
     struct levels levels;
     struct member_commands member_commands;

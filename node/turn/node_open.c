@@ -257,7 +257,7 @@ static void start_without_replicas(struct node *node)
         node_bootstrap(node);
 }
 
-/* The core decides whether a clock that is far ahead is right (cluster/step/nodes/clock_jump.h). */
+/* The core decides whether a clock that is far ahead is right (cluster/step/nodes/time_jump.h). */
 static void log_clock(const struct node *node)
 {
     const uint64_t now_us = node_now(node).physical_us;

@@ -1,5 +1,4 @@
 cairn_sources(cairn_cluster
-    clock_jump.c
     clocks.c
     health.c
     inquiry.c
@@ -18,4 +17,5 @@ cairn_sources(cairn_cluster
     system.c
     system_changes.c
     system_copy.c
+    time_jump.c
     watermark.c)

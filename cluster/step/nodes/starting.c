@@ -9,7 +9,7 @@
 #include "cluster/step/requests/actions.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/replicas/grow.h"
-#include "cluster/step/nodes/clock_jump.h"
+#include "cluster/step/nodes/time_jump.h"
 #include "cluster/step/nodes/inquiry.h"
 #include "cluster/step/nodes/join.h"
 #include "cluster/step/nodes/last_addresses.h"
@@ -340,7 +340,7 @@ static void pass_links(struct cluster *cluster)
 static enum status resume(struct cluster *cluster, const struct start_view *view, uint64_t heard)
 {
     struct starting *starting = &cluster->starting;
-    const char *doubt = clock_jump_check(cluster);
+    const char *doubt = time_jump_check(cluster);
     if (doubt != NULL) {
         set_reason(cluster, "%s", doubt);
         log_reason(cluster);
@@ -584,7 +584,7 @@ enum status starts_restored(struct cluster *cluster)
 {
     CHECK(!cluster->started);
     begin(cluster);
-    clock_jump_begin(cluster);
+    time_jump_begin(cluster);
     last_addresses_begin(cluster);
     for (uint32_t i = 0; i < cluster->last_addresses.count; i++)
         inquiry_add_member(cluster, cluster->last_addresses.list[i].id,

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/step/nodes/clock_jump.h"
+#include "cluster/step/nodes/time_jump.h"
 #include "cluster/step/nodes/starting.h"
 #include "cluster/step/state.h"
 
@@ -294,7 +294,7 @@ enum status watermark_received(struct cluster *cluster, const struct cluster_eve
         return STATUS_OK;
     }
     if (message->kind == WATERMARK_RESPONSE) {
-        clock_jump_heard(cluster, event);
+        time_jump_heard(cluster, event);
         return starts_answered(cluster, message);
     }
     struct watermark *watermark = find_or_add(cluster, event->received.node);

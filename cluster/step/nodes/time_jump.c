@@ -1,4 +1,4 @@
-#include "cluster/step/nodes/clock_jump.h"
+#include "cluster/step/nodes/time_jump.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -21,28 +21,28 @@ bool cluster_clock_jumped(const struct cluster *cluster, uint64_t physical_us)
 {
     /* Replicas that have received nothing yet have no stamp. */
     const uint64_t newest_us = hlc_us(cluster_restored_stamp(cluster));
-    return newest_us != 0 && physical_us > newest_us + CLOCK_JUMP_DAYS * DAY_US;
+    return newest_us != 0 && physical_us > newest_us + TIME_JUMP_DAYS * DAY_US;
 }
 
 bool cluster_checks_clock(const struct cluster *cluster)
 {
-    return cluster->clock_jump.pending;
+    return cluster->time_jump.pending;
 }
 
-void clock_jump_begin(struct cluster *cluster)
+void time_jump_begin(struct cluster *cluster)
 {
-    cluster->clock_jump.pending = cluster->starting.asks && !cluster->config.allow_clock_jump &&
-                                  cluster_clock_jumped(cluster, cluster->now.physical_us);
+    cluster->time_jump.pending = cluster->starting.asks && !cluster->config.allow_clock_jump &&
+                                 cluster_clock_jumped(cluster, cluster->now.physical_us);
 }
 
-void clock_jump_heard(struct cluster *cluster, const struct cluster_event *event)
+void time_jump_heard(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct watermark_message *answer = &event->received.message->watermark;
-    if (!cluster->clock_jump.pending || answer->node != cluster->config.node ||
+    if (!cluster->time_jump.pending || answer->node != cluster->config.node ||
         answer->boot != cluster->config.self.boot || answer->place >= cluster->inquiry.count ||
         !answer->member || answer->from == cluster->config.node)
         return;
-    cluster->clock_jump.peers[answer->place] = (struct peer_clock){
+    cluster->time_jump.peers[answer->place] = (struct peer_clock){
         .node = answer->from,
         .heard_ms = cluster_now_ms(cluster),
         .offset_us = (int64_t)hlc_us(event->received.stamp) - (int64_t)cluster->now.monotonic_us,
@@ -62,20 +62,20 @@ static bool have_same_host(const char *a, const char *b)
 
 static bool is_fresh(const struct cluster *cluster, const struct peer_clock *peer)
 {
-    return peer->node != 0 && cluster_now_ms(cluster) - peer->heard_ms < CLOCK_JUMP_FRESH_MS;
+    return peer->node != 0 && cluster_now_ms(cluster) - peer->heard_ms < TIME_JUMP_FRESH_MS;
 }
 
 static bool agrees(const struct cluster *cluster, const struct peer_clock *peer)
 {
     const int64_t apart_us =
         (int64_t)cluster->now.monotonic_us + peer->offset_us - (int64_t)cluster->now.physical_us;
-    return apart_us <= CLOCK_JUMP_AGREE_US && apart_us >= -CLOCK_JUMP_AGREE_US;
+    return apart_us <= TIME_JUMP_AGREE_US && apart_us >= -TIME_JUMP_AGREE_US;
 }
 
 static bool member_agrees(const struct cluster *cluster, uint64_t node)
 {
     for (uint32_t i = 0; i < cluster->inquiry.count; i++) {
-        const struct peer_clock *peer = &cluster->clock_jump.peers[i];
+        const struct peer_clock *peer = &cluster->time_jump.peers[i];
         if (peer->node == node && is_fresh(cluster, peer) && agrees(cluster, peer))
             return true;
     }
@@ -86,7 +86,7 @@ static struct clock_votes count_votes(const struct cluster *cluster)
 {
     struct clock_votes votes = {0};
     for (uint32_t i = 0; i < cluster->inquiry.count; i++) {
-        const struct peer_clock *peer = &cluster->clock_jump.peers[i];
+        const struct peer_clock *peer = &cluster->time_jump.peers[i];
         if (!peer->runs || !is_fresh(cluster, peer))
             continue;
         votes.voter_agrees |= agrees(cluster, peer);
@@ -116,7 +116,7 @@ static const char *find_evidence(const struct cluster *cluster, const struct clo
 
 static const char *explain(struct cluster *cluster, const struct clock_votes *votes)
 {
-    struct clock_jump *jump = &cluster->clock_jump;
+    struct time_jump *jump = &cluster->time_jump;
     const uint64_t ahead_us = cluster->now.physical_us - hlc_us(cluster_restored_stamp(cluster));
     const char *awaited = votes->voter_differs ? "it to agree with the running nodes"
                           : cluster->inquiry.count > 0
@@ -129,9 +129,9 @@ static const char *explain(struct cluster *cluster, const struct clock_votes *vo
     return jump->reason;
 }
 
-const char *clock_jump_check(struct cluster *cluster)
+const char *time_jump_check(struct cluster *cluster)
 {
-    if (!cluster->clock_jump.pending)
+    if (!cluster->time_jump.pending)
         return NULL;
     /* Nothing has been logged since the start, and the clock may have been set back. */
     hlc_init(&cluster->hlc);
@@ -139,7 +139,7 @@ const char *clock_jump_check(struct cluster *cluster)
     const char *evidence = find_evidence(cluster, &votes);
     if (evidence == NULL)
         return explain(cluster, &votes);
-    cluster->clock_jump.pending = false;
+    cluster->time_jump.pending = false;
     cluster_note(cluster, NOTE_INFO, "the clock is accepted: %s", evidence);
     return NULL;
 }

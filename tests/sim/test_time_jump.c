@@ -1,4 +1,4 @@
-/* tests/sim/test_clock_jump.c -- Nodes that start with a clock far ahead of their logs, because
+/* tests/sim/test_time_jump.c -- Nodes that start with a clock far ahead of their logs, because
  * they were off for a year or because the clock is wrong. */
 #include <stdarg.h>
 #include <stddef.h>
@@ -6,7 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "cluster/step/nodes/clock_jump.h"
+#include "cluster/step/nodes/time_jump.h"
 #include "tests/sim/play.h"
 
 #define RANGES   4
@@ -94,10 +94,10 @@ static void a_jump_within_the_limit_needs_no_evidence(void **state)
 {
     (void)state;
     begin_and_switch_off(1);
-    start(0, CLOCK_JUMP_DAYS * DAY_US + 60000000, false);
+    start(0, TIME_JUMP_DAYS * DAY_US + 60000000, false);
     assert_waits(0, "30 days");
-    start(0, CLOCK_JUMP_DAYS * DAY_US - 60000000, false);
-    assert_plays_at(CLOCK_JUMP_DAYS * DAY_US - 60000000);
+    start(0, TIME_JUMP_DAYS * DAY_US - 60000000, false);
+    assert_plays_at(TIME_JUMP_DAYS * DAY_US - 60000000);
 }
 
 static void a_corrected_clock_leaves_no_trace_in_the_stamps(void **state)
@@ -115,7 +115,7 @@ static void a_majority_with_the_same_time_starts_without_the_outlier(void **stat
     (void)state;
     begin_and_switch_off(3);
     start(0, YEAR_US, false);
-    start(1, YEAR_US + CLOCK_JUMP_AGREE_US + 1000000, false);
+    start(1, YEAR_US + TIME_JUMP_AGREE_US + 1000000, false);
     assert_waits(0, "most members");
     assert_waits(1, "most members");
     start(2, YEAR_US - 100000, false);
@@ -142,7 +142,7 @@ static void a_peer_that_has_stopped_no_longer_counts(void **state)
     start(1, YEAR_US, false);
     assert_waits(0, "most members");
     rig_off(&play.rig, 1);
-    rig_run(&play.rig, CLOCK_JUMP_FRESH_MS);
+    rig_run(&play.rig, TIME_JUMP_FRESH_MS);
     start(2, YEAR_US, false);
     assert_waits(0, "most members");
 }

@@ -1,4 +1,4 @@
-/* cluster/step/nodes/clock_jump.h -- The start-up check of a clock that is far ahead of the log.
+/* cluster/step/nodes/time_jump.h -- The start-up check of a clock that is far ahead of the log.
  *
  * Either the node was off for that long, or its clock is wrong. Stamps never decrease, so a leader
  * with a wrong clock would end hunts and expire archives for good. The node therefore starts no
@@ -11,8 +11,8 @@
  *
  * A peer's time is the stamp on its response to a start-up probe (inquiry.h), so peers of earlier
  * releases take part. Clocks that are wrong together, and a wrong time server, are not detected. */
-#ifndef CAIRN_CLUSTER_STEP_NODES_CLOCK_JUMP_H
-#define CAIRN_CLUSTER_STEP_NODES_CLOCK_JUMP_H
+#ifndef CAIRN_CLUSTER_STEP_NODES_TIME_JUMP_H
+#define CAIRN_CLUSTER_STEP_NODES_TIME_JUMP_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -22,16 +22,16 @@
 struct cluster;
 struct cluster_event;
 
-#define CLOCK_JUMP_DAYS 30
+#define TIME_JUMP_DAYS 30
 
 /* Clocks this close have the same time. Free-running clocks drift by minutes in a year; once the
  * node runs, clocks.h applies the precise bound. */
-#define CLOCK_JUMP_AGREE_US INT64_C(3600000000)
+#define TIME_JUMP_AGREE_US INT64_C(3600000000)
 
 /* A peer's time is forgotten this long after its last response. */
-#define CLOCK_JUMP_FRESH_MS 5000
+#define TIME_JUMP_FRESH_MS 5000
 
-struct clock_jump {
+struct time_jump {
     bool pending; /* the clock was far ahead at the start, and the check has not passed yet */
     char reason[256];
     struct peer_clock {
@@ -43,13 +43,13 @@ struct clock_jump {
 };
 
 /* Call when everything is restored. */
-void clock_jump_begin(struct cluster *cluster);
+void time_jump_begin(struct cluster *cluster);
 
 /* Call for each response to a probe, before it is handled. */
-void clock_jump_heard(struct cluster *cluster, const struct cluster_event *event);
+void time_jump_heard(struct cluster *cluster, const struct cluster_event *event);
 
 /* Call when nothing else keeps the node from starting. Returns NULL if it may start, and otherwise
  * what it waits for. */
-const char *clock_jump_check(struct cluster *cluster);
+const char *time_jump_check(struct cluster *cluster);
 
 #endif
