@@ -74,13 +74,13 @@ const struct ctl_command_info ctl_commands[] = {
      .summary = "Cancel a drain, and rebalance onto the node"},
     {"remove", "NODE", ctl_remove, 1, 1, .summary = "Remove a dead node permanently"},
     {"scale prepare", "SET COUNT", ctl_prepare_scale, 2, 2,
-     "Drain the nodes that a numbered set is about to lose", .options = TAKES(WAIT),
+     "Drain the surplus nodes of a numbered set", .options = TAKES(WAIT),
      .details =
          "The nodes are named SET-0, SET-1 and so on, like the pods of a StatefulSet. Drains "
          "those from SET-COUNT upwards, one at a time, and cancels the drains of the others. "
          "COUNT is at least 3."},
     {"scale finish", "SET COUNT", ctl_finish_scale, 2, 2,
-     "Remove the stopped nodes that a numbered set has lost", .options = TAKES(WAIT),
+     "Remove the stopped surplus nodes of a set", .options = TAKES(WAIT),
      .details = "Removes the nodes from SET-COUNT upwards, and cancels the drains of the others."},
     {"backup", "FILE", ctl_backup, 1, 1, "Back up the running cluster to a new file",
      .options = TAKES(RATE) | TAKES(VERIFY) | TAKES(NOW) | TAKES(KEEP),

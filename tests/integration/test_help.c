@@ -119,7 +119,7 @@ static bool is_accepted(const struct ctl_command_info *command, const struct arg
     else if (command->run == ctl_verify)
         assert_printed("invalid or incomplete key");
     else if (option == &ctl_options[CTL_VERIFY])
-        assert_printed("-: No such file");
+        assert_printed("standard input: it is not a Cairn backup");
     else
         assert_printed("invalid URL");
     return true;
