@@ -100,6 +100,8 @@ if(NOT CAIRN_SANITIZE)
     cairn_python_test(integration_year_off_long integration 240 integration/test_year_off.py
         $<TARGET_FILE:kernel_clock> --long NEEDS cairnd kernel_clock)
     cairn_python_test(integration_memory_limit integration 240 integration/test_memory_limit.py NEEDS cairnd cairnctl)
+else()
+    cairn_listed(kernel_clock.c)
 endif()
 
 cairn_python_test(integration_purge integration 400 integration/test_purge.py NEEDS ${all_programs})
