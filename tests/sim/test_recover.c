@@ -449,6 +449,17 @@ static void old_nodes_are_notified_and_stay_out(void **state)
         .kind = QUERY_AWARDS, .token = ++play.token, .hunt = PLAY_HUNT, .limit = 10};
     rig_ask(&play.rig, 0, &waits);
     assert_true(play.rig.answer_token != waits.token);
+    /* Notifications are limited, but one for another node in the same instant is no obstacle. */
+    const struct cluster_event other = {
+        .kind = EVENT_FORMER,
+        .former = {.node = play.rig.members[1].id, .address = play.rig.members[1].peer},
+    };
+    for (uint32_t i = 0; i < NODES_MAX; i++)
+        rig_event(&play.rig, FIRST, &other);
+    rig_event(&play.rig, FIRST, &again);
+    rig_run(&play.rig, 200);
+    assert_true(play.rig.answer_token != waits.token);
+    rig_event(&play.rig, FIRST, &other);
     rig_event(&play.rig, FIRST, &again);
     rig_run(&play.rig, 100);
     assert_true(play.rig.answer_token == waits.token);

@@ -25,8 +25,9 @@
 /* The tick interval before the node has started. */
 #define TICK_US 10000
 
-/* Rate limit for notifying the former cluster's nodes. They keep sending, so all are reached. */
-#define FORMER_MS 20
+/* The former cluster's nodes get at most NODES_MAX notifications in this time. Nodes that started
+ * together probe in step, so with a smaller burst the same ones could always come too late. */
+#define FORMER_MS 200
 
 /* The delay before rejoining: peers may have been rolled back too, and not have noticed yet. */
 #define REJOIN_AFTER_MS 3000
@@ -522,10 +523,14 @@ void starts_former(struct cluster *cluster, const struct cluster_event *event)
     struct starting *starting = &cluster->starting;
     const struct settings *settings = cluster_settings(cluster);
     const uint64_t now_ms = cluster_now_ms(cluster);
+    if (now_ms >= starting->former_ms + FORMER_MS) {
+        starting->former_ms = now_ms;
+        starting->former_count = 0;
+    }
     if (!cluster->started || settings == NULL || event->former.address[0] == '\0' ||
-        now_ms < starting->former_ms + FORMER_MS || !effects_have_space(cluster->effects, 1))
+        starting->former_count == NODES_MAX || !effects_have_space(cluster->effects, 1))
         return;
-    starting->former_ms = now_ms;
+    starting->former_count++;
     const struct message message = {
         .kind = MESSAGE_WATERMARK,
         .watermark = {.kind = WATERMARK_RESPONSE,

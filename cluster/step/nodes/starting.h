@@ -30,8 +30,9 @@ struct starting {
     bool out;                                /* rolled back, or replaced by a recovery */
     uint64_t out_ms;                         /* since when */
     uint64_t replaced_by;                    /* the cluster recovered from ours, or 0 */
-    uint64_t former_ms; /* when a node of the former cluster was last notified */
-    uint64_t lost;      /* the highest watermark seen by peers but missing here */
+    uint32_t former_count; /* notifications of the former cluster's nodes since `former_ms` */
+    uint64_t former_ms;
+    uint64_t lost; /* the highest watermark seen by peers but missing here */
     uint64_t began_ms, logged_ms;
     char reason[256]; /* why this node is not ready; "": started */
 };
