@@ -359,7 +359,7 @@ def play_until(proxy: Proxy, done: Callable[[], bool]) -> Counter[str]:
 
 
 class RollingRestart(unittest.TestCase):
-    def test_every_request_reaches_a_node(self) -> None:
+    def test_no_request_fails(self) -> None:
         options = {"rate": 25, "players": 100, "connections": 8, "seconds": 30, "token-file": folder / "token"}
         with ThreadPoolExecutor(1 + 2 * len(proxies)) as pool:
             loads = [pool.submit(run_json, load_command(BIN, [proxy], options), PATIENCE_S) for proxy in proxies]
@@ -374,6 +374,17 @@ class RollingRestart(unittest.TestCase):
                     self.assertEqual(set(results), {"found", "read"})
                     self.assertEqual(report["retries"], 0, report)
                     self.assertEqual(report["acknowledged"], report["claims"], report)
+
+    def test_a_claim_waits_while_every_health_check_has_failed(self) -> None:
+        name = new_hunt()
+        with ThreadPoolExecutor(len(proxies)) as pool, contextlib.ExitStack() as paused:
+            for node in nodes:
+                node.process.send_signal(signal.SIGSTOP)
+                paused.callback(node.process.send_signal, signal.SIGCONT)
+            time.sleep(3.5)  # the Caddyfile's health_interval and health_timeout
+            finds = [pool.submit(find, proxy, name) for proxy in proxies]
+            time.sleep(0.5)
+        self.assertEqual(len({one.result() for one in finds}), len(proxies))
 
     def test_a_stream_ends_with_its_node_and_resumes_without_a_gap(self) -> None:
         name = new_hunt()
