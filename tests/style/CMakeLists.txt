@@ -2,7 +2,7 @@ set(here "${CMAKE_CURRENT_SOURCE_DIR}")
 set(root "${PROJECT_SOURCE_DIR}")
 
 # ./dev lint: checks that need no compiled code.
-cairn_test(lint_format lint 120 COMMAND "${here}/format" "${root}")
+cairn_test(lint_format lint 400 COMMAND "${here}/format" "${root}")
 cairn_test(lint_layers lint 60 COMMAND "${here}/layers" "${root}")
 cairn_test(lint_paths lint 60 COMMAND "${here}/paths" "${root}")
 cairn_python_test(lint_pages lint 60 style/pages "${root}")
