@@ -36,6 +36,27 @@
 #define EMOJI_MAX            16
 #define EMOJI_BYTES_MAX      32
 
+/* Display content, typed answers, routes and late claims. */
+#define QUESTION_BYTES_MAX         1000
+#define GREETING_BYTES_MAX         2000 /* `welcome` and `farewell` */
+#define LANGUAGE_BYTES_MAX         35
+#define TREASURE_DISPLAY_BYTES_MAX 4096
+#define HUNT_DISPLAY_BYTES_MAX     16384
+#define ANSWERS_MAX                8 /* per treasure */
+#define ANSWER_BYTES_MAX           200
+#define ONE_OF_MIN                 2 /* treasures in a group */
+#define ONE_OF_MAX                 16
+#define STATIONS_MIN               2
+#define STATIONS_MAX               64
+#define STARTS_MAX                 256
+#define LATE_MS_MAX                86400000 /* a day */
+
+/* Pictures. */
+#define FILE_BYTES_MAX          (UINT32_C(512) << 10)
+#define HUNT_FILES_MAX          256
+#define HUNT_FILES_BYTES_MAX    (UINT32_C(8) << 20)
+#define CLUSTER_FILES_BYTES_MAX (UINT32_C(64) << 20)
+
 /* Corrections. */
 #define REASON_BYTES_MAX     200
 #define REASON_BY_POINTS_MAX 40 /* code points, of at most four bytes */

@@ -1,6 +1,7 @@
 #include "cluster/hunt/definition.h"
 
 #include <stdarg.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +18,7 @@ struct definition_texts {
     struct definition_texts *before;
     size_t capacity;
     size_t used;
-    char bytes[];
+    _Alignas(max_align_t) char bytes[];
 };
 
 struct definition *definition_new(uint16_t treasures)
@@ -79,6 +80,18 @@ const char *definition_text(struct definition *definition, const char *text, siz
     copy[length] = '\0';
     block->used += length + 1;
     return copy;
+}
+
+void *definition_array(struct definition *definition, uint16_t count, size_t item_bytes)
+{
+    const size_t alignment = _Alignof(max_align_t);
+    const size_t size = count * item_bytes;
+    struct definition_texts *block = text_block(definition, size + alignment);
+    if (block == NULL)
+        return NULL;
+    const size_t start = (block->used + alignment - 1) / alignment * alignment;
+    block->used = start + size;
+    return memset(block->bytes + start, 0, size);
 }
 
 static bool has_delay(const struct definition *definition)

@@ -40,13 +40,19 @@ enum ties {
     TIES_SHARED = 1, /* equal scores share a rank */
 };
 
+/* An accepted answer to a treasure's question. The core compares only codes. */
+struct treasure_answer {
+    const char *text; /* as the organiser wrote it */
+    struct code code; /* derived from the text and the treasure's id (proto/answer_code.h) */
+};
+
 struct treasure {
     struct name id;
     uint16_t number;  /* short form of `id`, stable across versions; see definition_number */
     int32_t x, y;     /* geo: longitude, latitude in 1e-7 degrees */
     uint32_t radius;  /* units or metres */
     struct code code; /* if set, only claims with this code match the treasure */
-    bool placeless;   /* the code alone suffices: x, y and radius are 0 */
+    bool placeless;   /* a code or an answer suffices: x, y and radius are 0 */
     uint32_t points;
     uint32_t supply;  /* 0: unlimited, once per player */
     bool shown;       /* players to whom it is open see its position */
@@ -62,6 +68,42 @@ struct treasure {
     uint32_t decay_points;
     uint32_t decay_floor;
     int64_t decay_delay_ms; /* postpones the start of the decay */
+
+    /* The definition owns what these point to. NULL: none. */
+    const char *title;
+    const char *display; /* JSON for the pages (`question`, `picture`, `area`); opaque here */
+    const char *one_of;  /* the name of a group, of which each player is assigned one treasure */
+    struct treasure_answer *answers; /* instead of `code`; two may have the same code */
+    uint16_t answer_count;
+};
+
+/* Returns true if only a claim with a code, printed or derived from an answer, matches. */
+static inline bool treasure_needs_code(const struct treasure *treasure)
+{
+    return code_given(&treasure->code) || treasure->answer_count > 0;
+}
+
+enum route_order {
+    ROUTE_ORDER_NONE = 0, /* the hunt has no route */
+    ROUTE_ORDER_ROTATE = 1,
+    ROUTE_ORDER_SHUFFLE = 2,
+};
+
+struct route_start {
+    struct player_id player;
+    struct name station;
+};
+
+/* The settings for personal routes (`route`); all zeros if there are none. A station is named by a
+ * treasure's id or by a `one_of` group. itinerary.h has the rules. */
+struct hunt_route {
+    enum route_order order;
+    uint32_t ahead; /* how many of a player's next stations are open */
+    uint16_t station_count;
+    struct name *stations;
+    struct name last; /* empty: none */
+    uint16_t start_count;
+    struct route_start *starts; /* in ascending order of player_id_compare */
 };
 
 /* The settings for self-registration (`join`). */
@@ -70,6 +112,7 @@ struct entrance {
     uint32_t max;     /* maximum number of players; 0: unlimited */
     bool reuse;       /* banned and erased players do not count towards `max` */
     bool closed;      /* no new player may join */
+    bool fixed_names; /* `rename: false`: players cannot rename themselves */
 };
 
 struct definition {
@@ -96,6 +139,9 @@ struct definition {
     struct emoji emoji[EMOJI_MAX];
     uint16_t treasure_count;
     struct treasure *treasures;
+    const char *display; /* JSON for the pages (`language`, `look`, `map`); NULL: none */
+    struct hunt_route route;
+    uint32_t late_ms; /* how long after `closes_at` earlier claims still count; 0: not at all */
 
     /* Identifies this creation of the hunt; 0: it was created below LEVEL_HUNT_INSTANCE. The system
      * group sets it, never a file. It is part of every version, so that the ranges have it too and
@@ -109,7 +155,7 @@ struct definition {
     bool keeps_freeze;    /* with `paused_at_ms`: a `frozen_at` that had passed by then stays */
     bool ends;            /* this version deletes the hunt */
 
-    struct definition_texts *texts; /* storage of title and hints */
+    struct definition_texts *texts; /* storage of texts, answers and the route */
     const void *interned;           /* its encoding, if it is shared (definition_share.h) */
 };
 
@@ -140,6 +186,10 @@ void definition_free(struct definition *definition);
 /* Copies a text into the definition and zero-terminates it. The pointer is valid until
  * definition_free; NULL if out of memory. The caller must reject texts with an embedded zero. */
 const char *definition_text(struct definition *definition, const char *text, size_t length);
+
+/* Returns a zeroed array for answers, stations or starts. It is valid until definition_free; NULL
+ * if out of memory. */
+void *definition_array(struct definition *definition, uint16_t count, size_t item_bytes);
 
 /* Returns the length of the longest prefix that is valid UTF-8 (RFC 3629). */
 size_t utf8_prefix(const char *text, size_t length);

@@ -364,6 +364,9 @@ bool engine_player_tag(const struct engine *engine, uint16_t hunt, const struct 
  * treasure numbers, ascending. One that was lost but has since become pending or won is not in
  * `lost`. */
 struct player_page {
+    /* Treasures that the player can still find, now or later; a `one_of` group counts once. Those
+     * that would count but are sold out are in `sold_out`. */
+    uint16_t remaining, sold_out;
     bool known;
     bool banned;
     int64_t score;

@@ -9,7 +9,7 @@
 
 /* The level at which every log starts, and the highest that this program supports. */
 #define RULES_FIRST  1
-#define RULES_NEWEST 9
+#define RULES_NEWEST 10
 
 /* Level 2. */
 #define LEVEL_UPGRADES       2 /* RECORD_LEVEL; members that an upgrade left out */
@@ -62,5 +62,13 @@
 #define LEVEL_RANGE_SIZES     9 /* ranges report their sizes, so that small ones move together */
 #define LEVEL_PAGE_EXTRAS     9 /* leaders add `info` and `neighbours` to a player's page */
 #define LEVEL_PACKED_CURSORS  9 /* an event cursor holds more than 64 ranges */
+
+/* Level 10. */
+#define LEVEL_DISPLAY     10 /* titles, questions, pictures and areas; `language`, `look`, `map` */
+#define LEVEL_ANSWERS     10 /* treasures with `answers`, and claims with an `answer` */
+#define LEVEL_ROUTES      10 /* `route` and `one_of` */
+#define LEVEL_FIXED_NAMES 10 /* `join.rename: false` */
+#define LEVEL_LATE_CLAIMS 10 /* `late_ms` */
+#define LEVEL_FILES       10 /* pictures in the system group */
 
 #endif
