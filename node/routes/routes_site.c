@@ -137,7 +137,7 @@ static const char *type_of(const char *path)
 /* --- Content Security Policy */
 
 #define POLICY                                                                                     \
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "              \
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "        \
     "manifest-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; "                \
     "frame-ancestors 'none'; connect-src 'self'"
 #define POLICY_BYTES (sizeof POLICY + (size_t)NODES_MAX * (1 + ADDRESS_LENGTH_MAX))
