@@ -8,7 +8,8 @@
  */
 
 /** @typedef {{ x?: number, y?: number, lat?: number, lon?: number }} Place */
-/** @typedef {Place & { code?: string, to?: string, emoji?: string }} Action a claim, or a reaction if it has `to` */
+/** @typedef {Place & { code?: string, treasure?: string, answer?: string }} Claim with `code`, or the other two, or none */
+/** @typedef {Claim & { to?: string, emoji?: string }} Action a claim, or a reaction if it has `to` */
 /** @typedef {{ outcome: string, why?: string, treasure?: string, points?: number, score?: string, last_seq?: string }} Result */
 /** @typedef {{ code: string, field?: string, detail?: string }} Rejection */
 
@@ -17,6 +18,7 @@
  * @property {Action} action
  * @property {string} [instance] of the hunt in which the player made it
  * @property {number} [accuracy] of the position, in metres
+ * @property {number} [ahead_ms] how far the cluster's clock was ahead of the phone's, if that was known
  * @property {true} [unplaced] a code that may need a position, which the phone has not supplied
  */
 
@@ -39,7 +41,16 @@
 
 /** @typedef {Draft & Progress} Entry */
 /** @typedef {{ last_id: number, last_seq: number, entries: Entry[] }} State */
-/** @typedef {{ instance?: string, rate?: { claims: number, per_ms: number }, timing?: string }} Limits of the hunt */
+
+/**
+ * @typedef {object} Limits of the hunt
+ * @property {string} [instance]
+ * @property {{ claims: number, per_ms: number }} [rate]
+ * @property {string} [timing]
+ * @property {number} [closes_at_ms]
+ * @property {number} [late_ms]
+ */
+
 /** @typedef {"unavailable" | "paused" | "rate" | "speed"} Delay */
 
 export const WAITING_MAX = 1000;
@@ -83,6 +94,39 @@ export function isAccepted(entry) {
 /** @param {Entry} entry */
 function hasPlace({ action }) {
   return action.x !== undefined || action.lat !== undefined;
+}
+
+/**
+ * Until when the hunt accepts claims that were made before it closed.
+ *
+ * @param {Limits} hunt
+ * @returns {number | undefined} undefined if it accepts no late claims
+ */
+export function lateUntilMs({ closes_at_ms, late_ms }) {
+  return closes_at_ms !== undefined && late_ms ? closes_at_ms + late_ms : undefined;
+}
+
+/**
+ * Whether the phone must queue nothing new, even offline. Without `late_ms` the cluster alone decides, since an offline
+ * phone would not know of an extension.
+ *
+ * @param {Limits} hunt
+ * @param {number} clusterNowMs
+ */
+export function isClosed(hunt, clusterNowMs) {
+  return lateUntilMs(hunt) !== undefined && clusterNowMs >= Number(hunt.closes_at_ms);
+}
+
+/**
+ * The latest `time_ms` with which the entry may be sent. A claim that was made in time must say so, however far the
+ * hunt's limits have moved it, and even if the phone's clock is fast.
+ *
+ * @param {Entry} entry
+ * @param {Limits} hunt
+ */
+function latestTimeMs({ made_ms, ahead_ms = 0 }, hunt) {
+  const inTime = lateUntilMs(hunt) !== undefined && !isClosed(hunt, made_ms + ahead_ms);
+  return inTime ? Number(hunt.closes_at_ms) - 1 : Infinity;
 }
 
 /**
@@ -133,7 +177,7 @@ export function prepare(state, hunt, nowMs, random) {
   if (entry.seq === undefined) {
     state.last_seq = Math.min(SEQ_MAX, state.last_seq + 1 + Math.floor(random * SEQ_STEP_MAX));
     Object.assign(entry, { seq: state.last_seq, numbered_ms: nowMs, sends: 0 });
-    entry.time_ms = Math.min(entry.time_ms, nowMs);
+    entry.time_ms = Math.min(entry.time_ms, nowMs, latestTimeMs(entry, hunt));
   }
   entry.sends = (entry.sends ?? 0) + 1;
   return entry;
@@ -160,12 +204,13 @@ function renumber(entry) {
  *
  * @param {State} state
  * @param {Entry} entry
+ * @param {Limits} hunt
  * @param {{ why: Delay, delayMs: number, nowMs: number, ownClock: boolean }} how
  */
-function postpone(state, entry, { why, delayMs, nowMs, ownClock }) {
+function postpone(state, entry, hunt, { why, delayMs, nowMs, ownClock }) {
   renumber(entry);
   let forMs = delayMs;
-  if (ownClock) {
+  if (ownClock && entry.time_ms < latestTimeMs(entry, hunt)) {
     for (const later of state.entries) {
       if (isWaiting(later) && later.seq === undefined) later.time_ms += delayMs;
     }
@@ -180,13 +225,14 @@ function postpone(state, entry, { why, delayMs, nowMs, ownClock }) {
  * @param {Limits} hunt
  * @param {number} nowMs
  */
-function awaitToken(state, entry, { rate, timing }, nowMs) {
+function awaitToken(state, entry, hunt, nowMs) {
+  const { rate, timing } = hunt;
   const tokenMs = rate === undefined ? RETRY_MS : Math.ceil(rate.per_ms / rate.claims);
   // An older node reports neither `rate` nor `timing`.
   const ownClock = timing === "player" || rate === undefined;
   // Another phone of the same player may have drained the bucket much later than this claim was made.
   const catchUpMs = Math.min(tokenMs * 2 ** (entry.retries ?? 0), nowMs - entry.time_ms);
-  postpone(state, entry, { why: "rate", delayMs: Math.max(tokenMs, ownClock ? catchUpMs : 0), nowMs, ownClock });
+  postpone(state, entry, hunt, { why: "rate", delayMs: Math.max(tokenMs, ownClock ? catchUpMs : 0), nowMs, ownClock });
 }
 
 /**
@@ -212,11 +258,16 @@ function compressionMs(state, lagMs) {
  */
 function recordJudged(state, entry, result, hunt, nowMs) {
   const ownClock = hunt.timing === "player";
-  if (result.outcome === "rate_limited") return awaitToken(state, entry, hunt, nowMs);
-  if (result.outcome === "too_fast") {
+  // The limits go by `time_ms`, which has reached the end of the hunt, so they would reject every retry.
+  const outOfTime =
+    ownClock &&
+    entry.time_ms >= latestTimeMs(entry, hunt) &&
+    isClosed(hunt, (entry.numbered_ms ?? nowMs) + (entry.ahead_ms ?? 0));
+  if (result.outcome === "rate_limited" && !outOfTime) return awaitToken(state, entry, hunt, nowMs);
+  if (result.outcome === "too_fast" && !outOfTime) {
     const missingMs = compressionMs(state, (ownClock ? entry.time_ms : (entry.numbered_ms ?? nowMs)) - entry.made_ms);
     const delayMs = Math.min(missingMs, RETRY_MS * 2 ** (entry.retries ?? 0));
-    if (missingMs > JITTER_MS) return postpone(state, entry, { why: "speed", delayMs, nowMs, ownClock });
+    if (missingMs > JITTER_MS) return postpone(state, entry, hunt, { why: "speed", delayMs, nowMs, ownClock });
   }
   if (result.outcome === "nothing" && entry.fallback !== undefined) return retryAt(entry, entry.fallback);
   entry.lag_ms = (ownClock ? entry.time_ms : nowMs) - entry.made_ms;

@@ -134,6 +134,72 @@ test("with the player's timing, rate-limited claims move forward together, never
   assert.ok(phone.send().time_ms <= phone.now);
 });
 
+/** A phone whose hunt closes in `inMs` and then accepts late claims. */
+function closingIn(inMs, hunt) {
+  const phone = new Phone();
+  phone.hunt = { closes_at_ms: phone.now + inMs, late_ms: 900000, ...hunt };
+  return phone;
+}
+
+test("only a hunt with late_ms closes the queue", () => {
+  const hunt = { closes_at_ms: 1000, late_ms: 500 };
+  assert.deepEqual(
+    [rules.isClosed(hunt, 999), rules.isClosed(hunt, 1000), rules.lateUntilMs(hunt)],
+    [false, true, 1500],
+  );
+  for (const late_ms of [0, undefined]) assert.equal(rules.isClosed({ ...hunt, late_ms }, 2000), false);
+});
+
+test("the limits never move a claim that was made in time past the end", () => {
+  for (const outcome of ["rate_limited", "too_fast"]) {
+    const phone = closingIn(10000, { rate: RATE, timing: "player" });
+    phone.add();
+    phone.state.entries[0].time_ms += 9000; // as if the limits had moved it
+    const entry = phone.add();
+    phone.now += 60000;
+    phone.exchange("found");
+    const times = [];
+    while (rules.isWaiting(entry) && times.length < 20) times.push(phone.exchange(outcome).time_ms);
+    assert.ok(Math.max(...times) < phone.hunt.closes_at_ms, outcome);
+    assert.equal(entry.result.outcome, outcome, "it must not hold up the queue for ever");
+    if (outcome === "rate_limited") assert.equal(times.at(-1), phone.hunt.closes_at_ms - 1);
+  }
+});
+
+test("with the cluster's timing, a late claim waits for the rate limit and keeps its time", () => {
+  const phone = closingIn(1, { rate: RATE });
+  const { made_ms } = phone.add();
+  phone.now += 60000;
+  for (let round = 0; round < 5; round++) assert.equal(phone.exchange("rate_limited").time_ms, made_ms);
+});
+
+test("a fast clock does not make a claim late, and a claim after the end is not backdated", () => {
+  const phone = closingIn(-60000, { rate: RATE, timing: "player" });
+  phone.add(HERE, { ahead_ms: -120000 });
+  const late = phone.add();
+  const began = phone.now;
+  assert.equal(phone.exchange("rate_limited").time_ms, phone.hunt.closes_at_ms - 1);
+  phone.exchange("found");
+  assert.ok(phone.now - began >= 6000, "the hunt is still open, so waiting helps");
+  assert.equal(phone.send().time_ms, late.made_ms);
+});
+
+test("an answer is sent, and resent, as it was typed", () => {
+  const phone = new Phone();
+  const action = { treasure: "zoo", answer: "L’Éléphant !" };
+  assert.ok(rules.isClaim(phone.add(action)));
+  assert.deepEqual([phone.exchange("stale", { last_seq: "9" }).action, phone.send().action], [action, action]);
+});
+
+test("a queue that was stored before late claims existed is sent", () => {
+  const phone = closingIn(5, {});
+  const entry = { id: 3, action: { code: "A" }, made_ms: phone.now, time_ms: phone.now, seq: 40, sends: 1 };
+  phone.state = { last_id: 4, last_seq: 40, entries: [entry, { id: 4, action: HERE, made_ms: 1e6, time_ms: 1e6 }] };
+  phone.now += 60000;
+  const sent = [phone.exchange("found"), phone.exchange("found")].map(({ seq, time_ms }) => `${seq} ${time_ms}`);
+  assert.deepEqual(sent, ["40 1000000", "41 1000000"]);
+});
+
 test("a claim that is too fast only because it waited is retried, until its original gap has passed", () => {
   const phone = new Phone();
   phone.add();
