@@ -14,17 +14,29 @@ import { clockAhead } from "./screen-state.js";
 
 /** @typedef {import("./play-identity.js").Me} Me */
 /** @typedef {import("./play-rules.js").Entry} Entry */
+/** @typedef {import("./play-rules.js").Place} Place */
 
 /**
  * @typedef {import("./screen-state.js").Hunt & import("./play-rules.js").Limits &
- *   { plane: "flat" | "geo", reactions?: string[], placed_codes?: boolean }} Hunt
+ *   { plane: "flat" | "geo", reactions?: string[], placed_codes?: boolean, display?: Display, late_ms?: number,
+ *   tiles?: { url: string, attribution: string } }} Hunt
+ */
+
+/**
+ * @typedef {object} Display
+ * @property {string} [language]
+ * @property {{ colour?: string, logo?: string, welcome?: string, farewell?: string, teams?: boolean }} [look]
+ * @property {{ picture?: string, bounds?: Place[], tiles?: boolean }} [map]
  */
 
 /**
  * @typedef {object} Open a treasure that this player may find now
  * @property {string} id
  * @property {number} points
+ * @property {string} [title]
  * @property {string} [hint]
+ * @property {{ question?: string, picture?: string, area?: { at: Place, radius: number } }} [display]
+ * @property {true} [by_answer]
  * @property {number} [supply_left]
  * @property {number} [reactions_missing]
  * @property {true} [by_code]
@@ -47,6 +59,9 @@ import { clockAhead } from "./screen-state.js";
  * @property {string[]} won
  * @property {string[]} lost
  * @property {Open[]} open
+ * @property {Record<string, string>} [titles] of claimed treasures
+ * @property {Record<string, Place>} [places] of found treasures, if they were shown
+ * @property {number} [remaining]
  * @property {Record<string, number>} reactions
  * @property {string} last_seq
  */
@@ -56,6 +71,7 @@ import { clockAhead } from "./screen-state.js";
 
 /**
  * @typedef {{ kind: "late" } | { kind: "won", treasure: string } | { kind: "lost", treasure: string } |
+ *   { kind: "found" | "pending", treasure: string, points: number, entry: Entry } |
  *   { kind: "reactions", emoji: string[] } | { kind: "forgotten" }} News
  */
 
@@ -171,6 +187,12 @@ export class Game {
       this.followOtherTabs(); // a suspended tab gets no storage events
       this.deliver();
     });
+  }
+
+  /** @param {string} id of a treasure that is open or was claimed */
+  titleOf(id) {
+    const { open = [], titles = {} } = this.page ?? {};
+    return Object.hasOwn(titles, id) ? titles[id] : open.find((one) => one.id === id)?.title;
   }
 
   isIn() {
@@ -373,9 +395,12 @@ export class Game {
 
   /** @param {Entry[]} ended */
   take(ended) {
-    for (const { result } of ended.filter(isAccepted)) {
-      if (result?.outcome === "pending") this.undecided.add(result.treasure);
-      if (result !== undefined) this.addFind(result);
+    for (const entry of ended.filter(isAccepted)) {
+      const { result = { outcome: "" } } = entry;
+      const { outcome, treasure = "", points = 0 } = result;
+      if (outcome === "pending") this.undecided.add(treasure);
+      this.addFind(result);
+      if (outcome !== "lost") this.tell({ kind: outcome === "pending" ? "pending" : "found", treasure, points, entry });
     }
     if (this.outbox?.late().length) this.tell({ kind: "late" });
     this.changed();
@@ -390,8 +415,11 @@ export class Game {
     const { page } = this;
     const kind = /** @type {"found" | "pending" | "won" | "lost"} */ (outcome);
     if (page === undefined || [page.found, page.pending, page.won, page.lost].flat().includes(treasure)) return;
+    const title = this.titleOf(treasure);
     this.page = {
       ...page,
+      titles: { ...page.titles, ...(title !== undefined && { [treasure]: title }) },
+      remaining: page.remaining && page.remaining - 1,
       score: score ?? page.score,
       open: page.open.filter(({ id }) => id !== treasure),
       [kind]: [...page[kind], treasure],

@@ -3,8 +3,7 @@ import { huntOfPage } from "./base.js";
 import { titleOf } from "./names.js";
 import { Game } from "./play-game.js";
 import { isAccepted } from "./play-rules.js";
-import * as tables from "./play-words.js";
-import { choose, count } from "./words.js";
+import { count, wordsOf } from "./words.js";
 
 /** @typedef {import("./play-rules.js").Entry} Entry */
 
@@ -14,7 +13,8 @@ const DOUBTFUL_M = 30;
 export const COARSE_M = 100;
 const READING_MS = 5000;
 
-export const words = choose(tables);
+/** @type {typeof import("./words/play-en.js").default} */
+export const words = wordsOf("play");
 export const hunt = huntOfPage();
 export const game = new Game(hunt, draw, tell);
 
@@ -44,6 +44,15 @@ export function say(text, good = false) {
   draw();
 }
 
+/**
+ * The organiser's title, or else the id in words.
+ *
+ * @param {string} id
+ */
+export function titleOfTreasure(id) {
+  return game.titleOf(id) ?? titleOf(id);
+}
+
 /** @param {number} accuracy in metres */
 export function accuracyAdvice(accuracy) {
   const only = words.onlyAccurateTo(count(Math.ceil(accuracy)));
@@ -71,10 +80,10 @@ function describeMiss({ action, accuracy = 0, unplaced }) {
 export function describe(entry) {
   if (entry.rejection !== undefined) return describeRejection(entry.rejection);
   const { outcome = "", why, treasure = "", points = 0 } = entry.result ?? {};
-  if (outcome === "found") return words.saidFound(titleOf(treasure), points);
-  if (outcome === "pending") return words.saidPending(titleOf(treasure));
-  if (outcome === "won") return words.saidWon(titleOf(treasure));
-  if (outcome === "lost") return words.saidLost(titleOf(treasure));
+  if (outcome === "found") return words.saidFound(titleOfTreasure(treasure), points);
+  if (outcome === "pending") return words.saidPending(titleOfTreasure(treasure));
+  if (outcome === "won") return words.saidWon(titleOfTreasure(treasure));
+  if (outcome === "lost") return words.saidLost(titleOfTreasure(treasure));
   if (outcome === "nothing") return describeMiss(entry);
   if (why === "banned") return words.banned;
   return words.said[outcome] ?? outcome;
@@ -114,15 +123,24 @@ function tellLate() {
   if (!late.some(isMiss) && outbox?.waiting().length === 0 && !document.hidden) outbox.acknowledge(late);
 }
 
+/** @type {((news: import("./play-game.js").News) => void)[]} */
+const listeners = [];
+
+/** @param {(typeof listeners)[number]} listener gets all news from now on */
+export function onNews(listener) {
+  listeners.push(listener);
+}
+
 /** @param {import("./play-game.js").News} news */
 function tell(news) {
+  for (const listener of listeners) listener(news);
   if (news.kind === "late") tellLate();
-  else if (news.kind === "won") say(words.saidWon(titleOf(news.treasure)), true);
-  else if (news.kind === "lost") say(words.saidLost(titleOf(news.treasure)));
+  else if (news.kind === "won") say(words.saidWon(titleOfTreasure(news.treasure)), true);
+  else if (news.kind === "lost") say(words.saidLost(titleOfTreasure(news.treasure)));
   else if (news.kind === "reactions") {
     // The poll that brings them often follows a claim, whose result the player must be able to read.
     if (Date.now() - view.said.at > READING_MS) say(words.reactionReceived(news.emoji.join(" ")), true);
-  } else {
+  } else if (news.kind === "forgotten") {
     announced = "";
     Object.assign(view, { said: { text: "", good: false, at: 0 }, locating: false, codeForm: undefined });
   }

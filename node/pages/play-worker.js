@@ -14,6 +14,7 @@ const FILES = [
   "/pages/base.js",
   "/pages/cluster.js",
   "/pages/icon.svg",
+  "/pages/languages.js",
   "/pages/logo.js",
   "/pages/names.js",
   "/pages/plan.js",
@@ -34,7 +35,6 @@ const FILES = [
   "/pages/play-store.js",
   "/pages/play-transfer.js",
   "/pages/play-treasures.js",
-  "/pages/play-words.js",
   "/pages/play.css",
   "/pages/play.html",
   "/pages/play.js",
@@ -43,6 +43,10 @@ const FILES = [
   "/pages/vendor/preact.js",
   "/pages/words.js",
 ].map((file) => BASE_PATH + file);
+
+/** The tables of texts that the page needs offline, as named for wordsOf(). Only the languages in use are kept. */
+const TABLES = ["play"];
+const WORDS = `${BASE_PATH}/pages/words/`;
 
 const worker = /** @type {any} */ (self); // a checker takes it for a window
 
@@ -59,23 +63,50 @@ async function kept() {
 }
 
 /** @param {string} name */
-async function isComplete(name) {
-  const paths = (await (await caches.open(name)).keys()).map((request) => new URL(request.url).pathname);
-  return FILES.every((file) => paths.includes(file));
+async function pathsIn(name) {
+  return (await (await caches.open(name)).keys()).map((request) => new URL(request.url).pathname);
 }
 
-/** Fetches the release that the node has now, unless it is here. */
-async function renew() {
+/**
+ * The browser's own cache usually has the file, from loading the page.
+ *
+ * @param {string} file
+ * @param {string} name of the release's cache
+ */
+async function fetchOfRelease(file, name) {
+  for (const cache of /** @type {const} */ (["force-cache", "no-cache"])) {
+    const answer = await fetch(file, { cache });
+    if (answer.ok && tagOf(answer) === name) return answer;
+  }
+  throw new Error("the page's files come from different releases");
+}
+
+/**
+ * Fetches what is missing of the release that the node has now.
+ *
+ * @param {string} [language] to keep from now on
+ */
+async function renew(language) {
   const name = tagOf(await fetch(PAGE, { cache: "no-cache" }));
   const before = await kept();
-  // The worker of an earlier release may have fetched this one by its own, shorter list of files.
-  if (before[0] === name && (await isComplete(name))) return;
-  const answers = await Promise.all(FILES.map((file) => fetch(file, { cache: "no-cache" })));
-  if (answers.some((answer) => tagOf(answer) !== name))
-    throw new Error("the page's files come from different releases");
+  const paths = before.length > 0 ? await pathsIn(before[0]) : [];
+  const languages = new Set(paths.filter((path) => path.startsWith(WORDS)).map((path) => path.slice(-5, -3)));
+  if (language !== undefined) languages.add(language);
+  const texts = [...languages].flatMap((one) => TABLES.map((table) => `${WORDS}${table}-${one}.js`));
+  const missing = [...FILES, ...texts].filter((file) => before[0] !== name || !paths.includes(file));
+  const answers = await Promise.all(missing.map((file) => fetchOfRelease(file, name)));
   const cache = await caches.open(name);
-  await Promise.all(answers.map((answer, at) => cache.put(FILES[at], answer)));
+  await Promise.all(answers.map((answer, at) => cache.put(missing[at], answer)));
   await Promise.all(before.filter((old) => old !== name).map((old) => caches.delete(old)));
+}
+
+/** The last renewal. They run one at a time. */
+let renewal = Promise.resolve();
+
+/** @param {string} [language] */
+function renewNext(language) {
+  renewal = renewal.catch(() => {}).then(() => renew(language));
+  return renewal;
 }
 
 /** @param {Request} request */
@@ -93,13 +124,19 @@ async function answer(request) {
  */
 const isPage = (path) => !path.slice(`${BASE_PATH}/play/`.length).includes("/");
 
-worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(renew()));
+/** @param {string} path */
+const isPart = (path) => FILES.includes(path) || path.startsWith(WORDS);
+
+/* The page names its language during the first renewal, and the installation waits for that one too. */
+worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(renewNext().then(() => renewal)));
 worker.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(worker.clients.claim()));
 worker.addEventListener("fetch", (/** @type {any} */ event) => {
   const url = new URL(event.request.url);
   const ours = url.origin === location.origin && event.request.method === "GET";
-  if (ours && (event.request.mode === "navigate" ? isPage(url.pathname) : FILES.includes(url.pathname)))
+  if (ours && (event.request.mode === "navigate" ? isPage(url.pathname) : isPart(url.pathname)))
     event.respondWith(answer(event.request));
 });
 /* The page says when it has all its files: only then may they be replaced. */
-worker.addEventListener("message", (/** @type {any} */ event) => event.waitUntil(renew().catch(() => {})));
+worker.addEventListener("message", (/** @type {any} */ event) =>
+  event.waitUntil(renewNext(event.data?.language).catch(() => {})),
+);

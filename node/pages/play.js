@@ -1,5 +1,7 @@
 /** The player's page, /play/{hunt}. Its link may carry a treasure's code (`#c=`), the join code (`#j=`) or a token (`#t=`). */
 import { BASE_PATH } from "./base.js";
+import { sleep } from "./cluster.js";
+import { Languages } from "./languages.js";
 import { Logo } from "./logo.js";
 import { titleOf } from "./names.js";
 import { claimCode, claimHeldCode, claimHere } from "./play-actions.js";
@@ -12,10 +14,12 @@ import { Transfer } from "./play-transfer.js";
 import { Finds, PlanOfPlaces, Treasures } from "./play-treasures.js";
 import { phaseOf } from "./screen-state.js";
 import { html, render, useCallback } from "./vendor/preact.js";
-import { other, switchLanguage } from "./words.js";
+import { language, loadWords } from "./words.js";
 
 /** Characters from which a message gets a smaller font, so that it leaves room for the page. */
 const LONG_MESSAGE = 60;
+/** How long a first visit waits for the hunt's language. */
+const LANGUAGE_MS = 3000;
 
 function Top() {
   const waiting = game.outbox?.waiting().length ?? 0;
@@ -103,17 +107,21 @@ function Body() {
   return html`<${Entrance} />`;
 }
 
+/** @param {boolean} loaded */
+function onLanguage(loaded) {
+  say(loaded ? "" : words.noLanguage);
+  keepOffline();
+}
+
 function App() {
   return html`<${Announcement} /><${Top} /><${Body} />
-    <footer>
-      <button class="plain" lang=${other === "Deutsch" ? "de" : "en"} onClick=${switchLanguage}>${other}</button>
-    </footer>`;
+    <footer><${Languages} onChange=${onLanguage} /></footer>`;
 }
 
 /** The player's standing when the page was last drawn, and whether it listed late results. */
 let drawn = { standing: "", missed: false };
 
-view.render = () => {
+function renderPage() {
   // A notice at the top explains each change of it.
   const standing = [game.access, game.isIn(), game.page?.banned].join();
   const missed = game.outbox?.late().some(isMiss) ?? false;
@@ -124,7 +132,7 @@ view.render = () => {
   const deck = root.querySelector(".deck")?.clientHeight ?? 0;
   document.documentElement.style.setProperty("--deck", `${deck}px`);
   claimHeldCode();
-};
+}
 
 /**
  * Whoever made the link may play as its player, too, and would get the finds of all who open it.
@@ -155,14 +163,45 @@ async function takeLink() {
   draw();
 }
 
-const root = document.body.appendChild(document.createElement("div"));
-game.start();
-takeLink();
-addEventListener("hashchange", takeLink);
-draw();
+/** Has the service worker keep the page and its language for a reload without a network, and fetch newer files. */
+async function keepOffline() {
+  try {
+    const { installing, waiting, active } = await navigator.serviceWorker.register(
+      `${BASE_PATH}/pages/play-worker.js`,
+      { scope: `${BASE_PATH}/play/` },
+    );
+    (installing ?? waiting ?? active)?.postMessage({ language });
+  } catch {
+    // Without HTTPS there is none.
+  }
+}
 
-/* Kept for a reload without a network. Its worker fetches newer files when this page has all of its own. */
-navigator.serviceWorker?.register(`${BASE_PATH}/pages/play-worker.js`, { scope: `${BASE_PATH}/play/` }).then(
-  (registration) => registration.active?.postMessage("renew"),
-  () => {}, // without HTTPS there is none
-);
+/** The hunt's language when the words were last loaded. */
+let huntLanguage = /** @type {string | undefined} */ (undefined);
+
+async function followHuntLanguage() {
+  if (game.info === undefined || game.info.display?.language === huntLanguage) return;
+  huntLanguage = game.info.display?.language;
+  await loadWords(huntLanguage ?? "");
+  draw();
+  keepOffline();
+}
+
+async function main() {
+  // The hunt may have a language, which a first visit has to ask for.
+  if (game.info === undefined) await Promise.race([game.lookAtHunt().catch(() => {}), sleep(LANGUAGE_MS)]);
+  huntLanguage = game.info?.display?.language;
+  await loadWords(huntLanguage ?? "");
+  view.render = () => {
+    renderPage();
+    followHuntLanguage();
+  };
+  game.start();
+  takeLink();
+  addEventListener("hashchange", takeLink);
+  draw();
+  keepOffline();
+}
+
+const root = document.body.appendChild(document.createElement("div"));
+main();
