@@ -33,6 +33,7 @@ cairn_sources(cairn_cluster
     given.c
     graveyard.c
     hunts.c
+    itinerary.c
     names.c
     nearest.c
     places.c
@@ -40,7 +41,10 @@ cairn_sources(cairn_cluster
     rank_index.c
     receipts.c
     received.c
+    route_codec.c
     rules.c
+    stations.c
+    stations_check.c
     tap_pool.c
     taps.c
     window.c)

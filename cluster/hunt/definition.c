@@ -112,8 +112,47 @@ static bool has_code(const struct definition *definition)
     return false;
 }
 
+/* The first feature of level 10 that a definition uses. */
+struct game_feature {
+    uint32_t level; /* 0: none */
+    struct definition_feature feature;
+};
+
+static struct game_feature treasure_feature(const struct treasure *treasure)
+{
+    if (treasure->answer_count > 0)
+        return (struct game_feature){LEVEL_ANSWERS, {"treasures", "`answers`"}};
+    if (treasure->one_of != NULL)
+        return (struct game_feature){LEVEL_ROUTES, {"treasures", "`one_of`"}};
+    if (treasure->title != NULL)
+        return (struct game_feature){LEVEL_DISPLAY, {"treasures", "a treasure's `title`"}};
+    if (treasure->display != NULL)
+        return (struct game_feature){LEVEL_DISPLAY,
+                                     {"treasures", "`question`, `picture` or `area`"}};
+    return (struct game_feature){0};
+}
+
+static struct game_feature game_feature(const struct definition *definition)
+{
+    if (definition->route.order != ROUTE_ORDER_NONE)
+        return (struct game_feature){LEVEL_ROUTES, {"route", "`route`"}};
+    if (definition->late_ms != 0)
+        return (struct game_feature){LEVEL_LATE_CLAIMS, {"late_ms", "`late_ms`"}};
+    if (definition->join.fixed_names)
+        return (struct game_feature){LEVEL_FIXED_NAMES, {"join.rename", "`join.rename: false`"}};
+    if (definition->display != NULL)
+        return (struct game_feature){LEVEL_DISPLAY, {"look", "`language`, `look` or `map`"}};
+    struct game_feature found = {0};
+    for (uint16_t i = 0; i < definition->treasure_count && found.level == 0; i++)
+        found = treasure_feature(&definition->treasures[i]);
+    return found;
+}
+
 uint32_t definition_rules(const struct definition *definition)
 {
+    const uint32_t level = game_feature(definition).level;
+    if (level != 0)
+        return level;
     if (definition->unlisted)
         return LEVEL_UNLISTED;
     if (definition->instance != 0)
@@ -141,6 +180,9 @@ uint32_t definition_rules(const struct definition *definition)
 
 struct definition_feature definition_feature(const struct definition *definition)
 {
+    const struct game_feature game = game_feature(definition);
+    if (game.level != 0)
+        return game.feature;
     if (definition->unlisted)
         return (struct definition_feature){"listed", "`listed: false`"};
     if (definition->join.reuse)

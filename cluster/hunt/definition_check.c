@@ -1,10 +1,13 @@
 #include "cluster/hunt/definition.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition_index.h"
+#include "cluster/hunt/stations.h"
+#include "cluster/hunt/treasure_codes.h"
 
 /* Returns the length of the UTF-8 sequence at `bytes`, or 0 if it is invalid: RFC 3629, table 3-7
  * of the Unicode standard (no surrogates, nothing above U+10FFFF, no overlong forms). */
@@ -153,16 +156,20 @@ static void check_emoji(const struct definition *definition, struct definition_f
     }
 }
 
-static void check_join(const struct definition_position *place, const struct entrance *join)
+static bool code_is_well_formed(const struct code *code)
 {
     struct code same;
-    const char *text = join->code.text;
-    const char *end = memchr(text, 0, sizeof join->code.text);
-    if (!code_given(&join->code) && (join->max != 0 || join->reuse || join->closed))
+    const char *end = memchr(code->text, 0, sizeof code->text);
+    return end != NULL && code_set(&same, code->text, (size_t)(end - code->text)) == STATUS_OK &&
+           memcmp(&same, code, sizeof same) == 0;
+}
+
+static void check_join(const struct definition_position *place, const struct entrance *join)
+{
+    if (!code_given(&join->code) &&
+        (join->max != 0 || join->reuse || join->closed || join->fixed_names))
         fault_at(place, "join.code", "is missing");
-    if (code_given(&join->code) &&
-        (end == NULL || code_set(&same, text, (size_t)(end - text)) != STATUS_OK ||
-         memcmp(&same, &join->code, sizeof same) != 0))
+    if (code_given(&join->code) && !code_is_well_formed(&join->code))
         fault_at(place, "join.code", "must be 1 to 24 letters A-Z and digits");
     check_range(place, "join.max", join->max, (const int64_t[]){0, PLAYERS_MAX_LIMIT});
 }
@@ -172,6 +179,7 @@ static void check_head(const struct definition *definition, struct definition_fa
     const struct definition_position place = {.faults = faults, .prefix = ""};
     check_name(&definition->hunt, "hunt", faults);
     check_text(definition->title, TITLE_BYTES_MAX, "title", faults);
+    check_text(definition->display, HUNT_DISPLAY_BYTES_MAX, "look", faults);
     if (definition->plane != PLANE_FLAT && definition->plane != PLANE_GEO)
         definition_fault(faults, "plane", "must be flat or geo");
     if (definition->ties != TIES_FIRST && definition->ties != TIES_SHARED)
@@ -189,6 +197,10 @@ static void check_head(const struct definition *definition, struct definition_fa
     if (definition->has_opens_at && definition->has_closes_at &&
         definition->opens_at_ms >= definition->closes_at_ms)
         definition_fault(faults, "closes_at", "must be after opens_at");
+    if (definition->late_ms != 0)
+        check_range(&place, "late_ms", definition->late_ms, (const int64_t[]){1, LATE_MS_MAX});
+    if (definition->late_ms != 0 && !definition->has_closes_at)
+        fault_at(&place, "late_ms", "needs `closes_at`");
 
     check_range(&place, "claim_ttl_ms", definition->claim_ttl_ms,
                 (const int64_t[]){0, CLAIM_TTL_MS_MAX});
@@ -229,17 +241,44 @@ _Static_assert(CODE_LENGTH_MAX == 24, "the messages state this limit");
 
 static void check_code(const struct definition_position *place, const struct treasure *treasure)
 {
-    struct code same;
-    const char *text = treasure->code.text;
-    if (!code_given(&treasure->code)) {
-        if (treasure->placeless)
-            fault_at(place, "code", "is missing: a treasure without `at` needs one");
+    if (treasure->placeless && !treasure_needs_code(treasure))
+        fault_at(place, "code", "is missing: a treasure without `at` needs one");
+    if (code_given(&treasure->code) && !code_is_well_formed(&treasure->code))
+        fault_at(place, "code", "must be 1 to 24 letters A-Z and digits");
+}
+
+static void check_answers(const struct definition_position *place, const struct treasure *treasure)
+{
+    char field[48];
+    (void)snprintf(field, sizeof field, "%sanswers", place->prefix);
+    if (treasure->answer_count > 0 && code_given(&treasure->code))
+        definition_fault(place->faults, field, "cannot be combined with `code`");
+    if (treasure->answer_count > ANSWERS_MAX) {
+        definition_fault(place->faults, field, "%u items; at most %d",
+                         (unsigned)treasure->answer_count, ANSWERS_MAX);
         return;
     }
-    const char *end = memchr(text, 0, sizeof treasure->code.text);
-    if (end == NULL || code_set(&same, text, (size_t)(end - text)) != STATUS_OK ||
-        memcmp(&same, &treasure->code, sizeof same) != 0)
-        fault_at(place, "code", "must be 1 to 24 letters A-Z and digits");
+    for (uint16_t i = 0; i < treasure->answer_count; i++) {
+        const struct treasure_answer *answer = &treasure->answers[i];
+        const uint32_t before = place->faults->count;
+        (void)snprintf(field, sizeof field, "%sanswers[%u]", place->prefix, (unsigned)i);
+        check_text(answer->text != NULL ? answer->text : "", ANSWER_BYTES_MAX, field,
+                   place->faults);
+        if (place->faults->count == before && !code_is_well_formed(&answer->code))
+            definition_fault(place->faults, field, "has no valid code");
+    }
+}
+
+static void check_texts(const struct definition_position *place, const struct treasure *treasure)
+{
+    char field[48];
+    (void)snprintf(field, sizeof field, "%shint", place->prefix);
+    check_text(treasure->hint, HINT_BYTES_MAX, field, place->faults);
+    (void)snprintf(field, sizeof field, "%stitle", place->prefix);
+    check_text(treasure->title, TITLE_BYTES_MAX, field, place->faults);
+    (void)snprintf(field, sizeof field, "%squestion", place->prefix);
+    check_text(treasure->display, TREASURE_DISPLAY_BYTES_MAX, field, place->faults);
+    check_answers(place, treasure);
 }
 
 /* Checks the treasure's position and radius, or that its code alone suffices. */
@@ -331,8 +370,7 @@ static void check_treasure(const struct definition *definition, uint16_t at,
     /* 0 means absent here, so the file parser must reject an explicit 0. */
     if (treasure->supply != 0)
         check_range(&place, "supply", treasure->supply, (const int64_t[]){SUPPLY_MIN, SUPPLY_MAX});
-    (void)snprintf(field, sizeof field, "%shint", prefix);
-    check_text(treasure->hint, HINT_BYTES_MAX, field, faults);
+    check_texts(&place, treasure);
     check_requires(&place, definition, at);
     check_window(&place, treasure);
     check_taps(&place, treasure);
@@ -380,29 +418,85 @@ static void check_distinct(const struct definition *definition, struct definitio
     }
 }
 
-/* Reports duplicate codes: a claim could only ever match one of the treasures. */
-static void check_codes(const struct definition *definition, struct definition_faults *faults)
+struct coded_place {
+    uint64_t hash;
+    uint16_t place;
+};
+
+static int compare_coded(const void *left, const void *right)
 {
-    uint64_t hashes[TREASURES_MAX];
-    uint16_t places[TREASURES_MAX];
+    const struct coded_place *a = left, *b = right;
+    if (a->hash != b->hash)
+        return a->hash < b->hash ? -1 : 1;
+    return (int)a->place - (int)b->place;
+}
+
+/* Sets twins[i] to an earlier treasure that has a code of treasure i, or else to i. */
+static void find_twins(const struct definition *definition, uint16_t twins[TREASURES_MAX])
+{
+    struct coded_place list[TREASURES_MAX * ANSWERS_MAX];
     uint32_t count = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct code *code = &definition->treasures[i].code;
-        if (!code_given(code))
-            continue;
-        hashes[count] = code_hash(code);
-        places[count] = i;
-        uint32_t same = 0;
-        while (hashes[same] != hashes[count])
-            same++;
-        if (same < count) {
-            char field[48];
-            (void)snprintf(field, sizeof field, "treasures[%u].code", (unsigned)i);
-            definition_fault(faults, field, "is the same as treasures[%u].code",
-                             (unsigned)places[same]);
+        const struct treasure *treasure = &definition->treasures[i];
+        twins[i] = i;
+        for (uint16_t k = 0; k < treasure_code_count(treasure) && k < ANSWERS_MAX; k++) {
+            if (code_given(treasure_code(treasure, k)))
+                list[count++] = (struct coded_place){code_hash(treasure_code(treasure, k)), i};
         }
-        count++;
     }
+    qsort(list, count, sizeof list[0], compare_coded);
+    for (uint32_t i = 0, first = 0; i < count; i++) {
+        first = list[i].hash == list[first].hash ? first : i;
+        if (list[i].place != list[first].place)
+            twins[list[i].place] = list[first].place;
+    }
+}
+
+static const char *code_key(const struct treasure *treasure)
+{
+    return treasure->answer_count > 0 ? "answers" : "code";
+}
+
+/* Reports codes that two treasures share: a claim could only ever match one of them. */
+static void check_codes(const struct definition *definition, struct definition_faults *faults)
+{
+    uint16_t twins[TREASURES_MAX];
+    find_twins(definition, twins);
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        char field[48];
+        if (twins[i] == i)
+            continue;
+        (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)i,
+                       code_key(&definition->treasures[i]));
+        definition_fault(faults, field, "is the same as treasures[%u].%s", (unsigned)twins[i],
+                         code_key(&definition->treasures[twins[i]]));
+    }
+}
+
+static size_t text_bytes(const char *text)
+{
+    return text != NULL ? strlen(text) : 0;
+}
+
+/* A definition must fit into one log entry. The limit is on the texts rather than on the encoding,
+ * which hunt commands lengthen. */
+static void check_size(const struct definition *definition, struct definition_faults *faults)
+{
+    _Static_assert(HUNT_FILE_BYTES_MAX + TREASURES_MAX * (512 + ANSWERS_MAX * 32) < ENTRY_BYTES_MAX,
+                   "the texts leave enough space for everything else");
+    size_t bytes = 0;
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        bytes += text_bytes(treasure->hint) + text_bytes(treasure->title) +
+                 text_bytes(treasure->display);
+        for (uint16_t k = 0; k < treasure->answer_count; k++)
+            bytes += text_bytes(treasure->answers[k].text);
+    }
+    if (bytes > HUNT_FILE_BYTES_MAX)
+        definition_fault(
+            faults, "treasures",
+            "their titles, hints, questions and answers have %zu bytes in all; at most %u", bytes,
+            HUNT_FILE_BYTES_MAX);
 }
 
 enum colour {
@@ -488,4 +582,6 @@ void definition_check(const struct definition *definition, struct definition_fau
     check_distinct(definition, faults);
     check_codes(definition, faults);
     check_cycles(definition, faults);
+    stations_check(definition, faults);
+    check_size(definition, faults);
 }

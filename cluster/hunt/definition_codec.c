@@ -6,20 +6,26 @@
  *   u8 more flags, only with flag 128 and never 0: 1 join, 2 finds are public; from level 7:
  *             4 join.reuse, 8 join.closed, 16 max_speed_misses, 32 keeps_freeze; from level 8:
  *             64 instance, 128 further flags follow
- *   u8 further flags, only with that flag and never 0: 1 unlisted
+ *   u8 further flags, only with that flag and never 0: 1 unlisted; from level 10: 2 display,
+ *             4 route, 8 late_ms, 16 join.fixed_names
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
  *   code join (code_encode)   u32 max   u64 instance      each only with its flag
  *   u32 claim_ttl_ms, clock_tolerance_ms, max_speed, rate_claims, rate_per_ms
  *   u8 emoji_count, then each as a name
+ *   text display   u32 late_ms   route (route_codec.h)    each only with its flag
  *   u16 treasure_count, then each:
- *     u8 flags: 1 shown, 2 window; from level 3: 4 decay_delay; from level 4: 8 code, 16 placeless
+ *     u8 flags: 1 shown, 2 window; from level 3: 4 decay_delay; from level 4: 8 code, 16 placeless;
+ *               from level 10: 32 game flags follow
  *     name id   u16 number   i32 x   i32 y
  *     u32 radius, points, supply   text hint   u8 requires_count, u16 each
  *     i64 from   i64 to                         only with the window flag
  *     u32 taps_count, taps_within_ms, unlock_reactions, decay_per_ms, decay_points, decay_floor
  *     i64 decay_delay_ms                        only with its flag
  *     code (code_encode)                        only with its flag
+ *     u8 game flags, only with flag 32 and never 0: 1 title, 2 display, 4 one_of, 8 answers
+ *     text title, display, one_of               each only with its flag
+ *     u8 answer_count, each: text, code         only with its flag
  *
  * A name is a u8 length and its bytes; a text is a u16 length (0 for none) and its bytes. Every
  * field has exactly one encoding, so decoding and encoding again gives the same bytes. */
@@ -29,6 +35,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/route_codec.h"
 
 #define DEFINITION_FORMAT 1
 
@@ -49,11 +56,20 @@
 #define FLAG_INSTANCE  64u
 #define FLAG_FURTHER   128u
 #define FLAG_UNLISTED  1u
+#define FLAG_LOOK      2u
+#define FLAG_ROUTE     4u
+#define FLAG_LATE      8u
+#define FLAG_FIXED     16u
 #define FLAG_SHOWN     1u
 #define FLAG_WINDOW    2u
 #define FLAG_DELAY     4u
 #define FLAG_CODE      8u
 #define FLAG_PLACELESS 16u
+#define FLAG_GAME      32u
+#define FLAG_TITLE     1u
+#define FLAG_DISPLAY   2u
+#define FLAG_ONE_OF    4u
+#define FLAG_ANSWERS   8u
 
 /* Sizes without the variable-length texts, names and lists. */
 #define DEFINITION_FIXED_BYTES (4 + 1 + 2 + 5 * 4 + 1 + 2)
@@ -64,17 +80,46 @@ static size_t text_length(const char *text)
     return text != NULL ? strlen(text) : 0;
 }
 
+/* The size of a text that is encoded only if it is present. */
+static size_t flagged_text_bytes(const char *text)
+{
+    return text != NULL ? 2 + strlen(text) : 0;
+}
+
+static uint8_t game_flags(const struct treasure *treasure)
+{
+    return (uint8_t)((treasure->title != NULL ? FLAG_TITLE : 0u) |
+                     (treasure->display != NULL ? FLAG_DISPLAY : 0u) |
+                     (treasure->one_of != NULL ? FLAG_ONE_OF : 0u) |
+                     (treasure->answer_count > 0 ? FLAG_ANSWERS : 0u));
+}
+
+static size_t game_bytes(const struct treasure *treasure)
+{
+    if (game_flags(treasure) == 0)
+        return 0;
+    size_t size = 1 + flagged_text_bytes(treasure->title) + flagged_text_bytes(treasure->display) +
+                  flagged_text_bytes(treasure->one_of) + (treasure->answer_count > 0 ? 1 : 0);
+    for (uint16_t i = 0; i < treasure->answer_count; i++)
+        size += 2 + text_length(treasure->answers[i].text) + code_bytes(&treasure->answers[i].code);
+    return size;
+}
+
 static size_t treasure_bytes(const struct treasure *treasure)
 {
     return TREASURE_FIXED_BYTES + strlen(treasure->id.text) + text_length(treasure->hint) +
            2 * (size_t)treasure->requires_count + (treasure->has_window ? 16 : 0) +
            (treasure->decay_delay_ms != 0 ? 8 : 0) +
-           (code_given(&treasure->code) ? code_bytes(&treasure->code) : 0);
+           (code_given(&treasure->code) ? code_bytes(&treasure->code) : 0) + game_bytes(treasure);
 }
 
 static uint8_t further_flags(const struct definition *definition)
 {
-    return definition->unlisted ? FLAG_UNLISTED : 0u;
+    return (uint8_t)((definition->unlisted ? FLAG_UNLISTED : 0u) |
+                     (definition->display != NULL ? FLAG_LOOK : 0u) |
+                     (definition->route.order != ROUTE_ORDER_NONE ? FLAG_ROUTE : 0u) |
+                     (definition->late_ms != 0 ? FLAG_LATE : 0u) |
+                     (definition->join.fixed_names ? FLAG_FIXED : 0u));
 }
 
 static uint8_t more_flags(const struct definition *definition)
@@ -98,7 +143,10 @@ size_t definition_bytes(const struct definition *definition)
                   (definition->has_closes_at ? 8 : 0) + (definition->has_frozen_at ? 8 : 0) +
                   (definition->resumes != 0 ? 4 : 0) + (definition->paused_at_ms != 0 ? 8 : 0) +
                   (more_flags(definition) != 0 ? 1 : 0) + (further_flags(definition) != 0 ? 1 : 0) +
-                  (definition->instance != 0 ? 8 : 0);
+                  (definition->instance != 0 ? 8 : 0) + flagged_text_bytes(definition->display) +
+                  (definition->late_ms != 0 ? 4 : 0);
+    if (definition->route.order != ROUTE_ORDER_NONE)
+        size += route_codec_bytes(&definition->route);
     if (code_given(&definition->join.code))
         size += code_bytes(&definition->join.code) + 4;
     for (uint16_t i = 0; i < definition->emoji_count; i++)
@@ -116,6 +164,27 @@ static void put_text(struct writer *writer, const char *text)
     put_bytes(writer, text, length);
 }
 
+static void put_flagged_text(struct writer *writer, const char *text)
+{
+    if (text != NULL)
+        put_text(writer, text);
+}
+
+static void put_game(struct writer *writer, const struct treasure *treasure)
+{
+    CHECK(treasure->answer_count <= UINT8_MAX);
+    put_u8(writer, game_flags(treasure));
+    put_flagged_text(writer, treasure->title);
+    put_flagged_text(writer, treasure->display);
+    put_flagged_text(writer, treasure->one_of);
+    if (treasure->answer_count > 0)
+        put_u8(writer, (uint8_t)treasure->answer_count);
+    for (uint16_t i = 0; i < treasure->answer_count; i++) {
+        put_text(writer, treasure->answers[i].text);
+        code_encode(&treasure->answers[i].code, writer);
+    }
+}
+
 static void put_treasure(struct writer *writer, const struct treasure *treasure)
 {
     CHECK(treasure->requires_count <= REQUIRES_MAX);
@@ -123,7 +192,8 @@ static void put_treasure(struct writer *writer, const struct treasure *treasure)
                              (treasure->has_window ? FLAG_WINDOW : 0u) |
                              (treasure->decay_delay_ms != 0 ? FLAG_DELAY : 0u) |
                              (code_given(&treasure->code) ? FLAG_CODE : 0u) |
-                             (treasure->placeless ? FLAG_PLACELESS : 0u)));
+                             (treasure->placeless ? FLAG_PLACELESS : 0u) |
+                             (game_flags(treasure) != 0 ? FLAG_GAME : 0u)));
     put_string(writer, treasure->id.text);
     put_u16(writer, treasure->number);
     put_i32(writer, treasure->x);
@@ -149,6 +219,17 @@ static void put_treasure(struct writer *writer, const struct treasure *treasure)
         put_i64(writer, treasure->decay_delay_ms);
     if (code_given(&treasure->code))
         code_encode(&treasure->code, writer);
+    if (game_flags(treasure) != 0)
+        put_game(writer, treasure);
+}
+
+static void put_further(struct writer *writer, const struct definition *definition)
+{
+    put_flagged_text(writer, definition->display);
+    if (definition->late_ms != 0)
+        put_u32(writer, definition->late_ms);
+    if (definition->route.order != ROUTE_ORDER_NONE)
+        route_codec_encode(&definition->route, writer);
 }
 
 void definition_encode(const struct definition *definition, struct writer *writer)
@@ -197,6 +278,7 @@ void definition_encode(const struct definition *definition, struct writer *write
     for (uint16_t i = 0; i < definition->emoji_count; i++) {
         put_counted(writer, definition->emoji[i].text, definition->emoji[i].length);
     }
+    put_further(writer, definition);
     put_u16(writer, definition->treasure_count);
     for (uint16_t i = 0; i < definition->treasure_count; i++)
         put_treasure(writer, &definition->treasures[i]);
@@ -248,6 +330,56 @@ static enum status take_text(struct reader *reader, struct definition *definitio
     return STATUS_OK;
 }
 
+/* Reads a text that is encoded only if it is present, and so must not be empty. */
+static enum status take_flagged_text(struct reader *reader, struct definition *definition,
+                                     bool present, const char **ret_text)
+{
+    if (!present)
+        return STATUS_OK;
+    const enum status status = take_text(reader, definition, ret_text);
+    return status == STATUS_OK && *ret_text == NULL ? STATUS_INVALID : status;
+}
+
+static enum status take_answers(struct reader *reader, struct definition *definition,
+                                struct treasure *treasure)
+{
+    const uint8_t count = take_u8(reader);
+    if (count == 0 || count > ANSWERS_MAX)
+        return STATUS_INVALID;
+    treasure->answers = definition_array(definition, count, sizeof treasure->answers[0]);
+    if (treasure->answers == NULL)
+        return STATUS_NO_MEMORY;
+    treasure->answer_count = count;
+    for (uint16_t i = 0; i < count; i++) {
+        const enum status status = take_text(reader, definition, &treasure->answers[i].text);
+        if (status != STATUS_OK)
+            return status;
+        if (!code_decode(&treasure->answers[i].code, reader))
+            return STATUS_INVALID;
+    }
+    return STATUS_OK;
+}
+
+static enum status take_game(struct reader *reader, struct definition *definition,
+                             struct treasure *treasure)
+{
+    const uint8_t flags =
+        take_flags(reader, FLAG_TITLE | FLAG_DISPLAY | FLAG_ONE_OF | FLAG_ANSWERS);
+    if (flags == 0 || !reader_ok(reader))
+        return STATUS_INVALID;
+    enum status status =
+        take_flagged_text(reader, definition, (flags & FLAG_TITLE) != 0, &treasure->title);
+    if (status == STATUS_OK)
+        status =
+            take_flagged_text(reader, definition, (flags & FLAG_DISPLAY) != 0, &treasure->display);
+    if (status == STATUS_OK)
+        status =
+            take_flagged_text(reader, definition, (flags & FLAG_ONE_OF) != 0, &treasure->one_of);
+    if (status == STATUS_OK && (flags & FLAG_ANSWERS) != 0)
+        status = take_answers(reader, definition, treasure);
+    return status;
+}
+
 static void take_emoji(struct reader *reader, struct definition *definition)
 {
     definition->emoji_count = take_u8(reader);
@@ -290,8 +422,8 @@ static int64_t take_nonzero(struct reader *reader)
 static enum status take_treasure(struct reader *reader, struct definition *definition,
                                  struct treasure *treasure)
 {
-    const uint8_t flags =
-        take_flags(reader, FLAG_SHOWN | FLAG_WINDOW | FLAG_DELAY | FLAG_CODE | FLAG_PLACELESS);
+    const uint8_t flags = take_flags(reader, FLAG_SHOWN | FLAG_WINDOW | FLAG_DELAY | FLAG_CODE |
+                                                 FLAG_PLACELESS | FLAG_GAME);
     treasure->shown = (flags & FLAG_SHOWN) != 0;
     treasure->has_window = (flags & FLAG_WINDOW) != 0;
     treasure->placeless = (flags & FLAG_PLACELESS) != 0;
@@ -320,6 +452,8 @@ static enum status take_treasure(struct reader *reader, struct definition *defin
         treasure->decay_delay_ms = take_nonzero(reader);
     if ((flags & FLAG_CODE) != 0)
         (void)code_decode(&treasure->code, reader);
+    if ((flags & FLAG_GAME) != 0)
+        return take_game(reader, definition, treasure);
     return reader_ok(reader) ? STATUS_OK : STATUS_INVALID;
 }
 
@@ -343,11 +477,33 @@ static void take_optional(struct reader *reader, struct definition *definition, 
         definition->paused_at_ms = take_nonzero(reader);
 }
 
-static void take_further(struct reader *reader, struct definition *definition)
+static uint8_t take_further_flags(struct reader *reader, struct definition *definition,
+                                  uint8_t more)
 {
-    const uint8_t further = take_flags(reader, FLAG_UNLISTED);
+    if ((more & FLAG_FURTHER) == 0)
+        return 0;
+    const uint8_t further =
+        take_flags(reader, FLAG_UNLISTED | FLAG_LOOK | FLAG_ROUTE | FLAG_LATE | FLAG_FIXED);
     reader->failed |= further == 0;
     definition->unlisted = (further & FLAG_UNLISTED) != 0;
+    definition->join.fixed_names = (further & FLAG_FIXED) != 0;
+    return further;
+}
+
+static enum status take_further(struct reader *reader, struct definition *definition,
+                                uint8_t further)
+{
+    const enum status status =
+        take_flagged_text(reader, definition, (further & FLAG_LOOK) != 0, &definition->display);
+    if (status != STATUS_OK)
+        return status;
+    if ((further & FLAG_LATE) != 0) {
+        definition->late_ms = take_u32(reader);
+        reader->failed |= definition->late_ms == 0;
+    }
+    if (!reader_ok(reader))
+        return STATUS_INVALID;
+    return (further & FLAG_ROUTE) != 0 ? route_codec_decode(definition, reader) : STATUS_OK;
 }
 
 static uint8_t take_more(struct reader *reader, struct definition *definition, uint8_t flags)
@@ -363,8 +519,6 @@ static uint8_t take_more(struct reader *reader, struct definition *definition, u
     definition->join.closed = (more & FLAG_CLOSED) != 0;
     definition->max_speed_misses = (more & FLAG_MISSES) != 0;
     definition->keeps_freeze = (more & FLAG_KEEPS) != 0;
-    if ((more & FLAG_FURTHER) != 0)
-        take_further(reader, definition);
     return more;
 }
 
@@ -383,6 +537,7 @@ static enum status take_head(struct reader *reader, struct definition *definitio
         take_flags(reader, FLAG_OPENS | FLAG_CLOSES | FLAG_TIMING | FLAG_FROZEN | FLAG_RESUMES |
                                FLAG_PAUSED | FLAG_ENDS | FLAG_MORE);
     const uint8_t more = take_more(reader, definition, flags);
+    const uint8_t further = take_further_flags(reader, definition, more);
     definition->player_timing = (flags & FLAG_TIMING) != 0;
     definition->ends = (flags & FLAG_ENDS) != 0;
     take_name(reader, &definition->hunt);
@@ -400,7 +555,7 @@ static enum status take_head(struct reader *reader, struct definition *definitio
     definition->rate_claims = take_u32(reader);
     definition->rate_per_ms = take_u32(reader);
     take_emoji(reader, definition);
-    return reader_ok(reader) ? STATUS_OK : STATUS_INVALID;
+    return take_further(reader, definition, further);
 }
 
 /* The declared count sizes the allocation, so it is checked against the remaining bytes first. */

@@ -13,9 +13,14 @@ void name_index_init(struct name_index *index)
 
 void name_index_add(struct name_index *index, const struct name *name, uint16_t place)
 {
+    name_index_add_text(index, name->text, place);
+}
+
+void name_index_add_text(struct name_index *index, const char *text, uint16_t place)
+{
     CHECK(index->count < TREASURE_NUMBERS_MAX);
     CHECK(place != NAME_INDEX_NONE);
-    index->entries[index->count++] = (struct name_index_entry){.name = name, .place = place};
+    index->entries[index->count++] = (struct name_index_entry){.text = text, .place = place};
 }
 
 /* No two entries are equal, so the result does not depend on qsort's stability. */
@@ -23,7 +28,7 @@ static int compare_entries(const void *left, const void *right)
 {
     const struct name_index_entry *a = left;
     const struct name_index_entry *b = right;
-    const int order = strcmp(a->name->text, b->name->text);
+    const int order = strcmp(a->text, b->text);
     return order != 0 ? order : (a->place > b->place) - (a->place < b->place);
 }
 
@@ -40,12 +45,12 @@ uint16_t name_index_find(const struct name_index *index, const struct name *name
     uint32_t high = index->count;
     while (low < high) {
         const uint32_t middle = low + (high - low) / 2;
-        if (strcmp(index->entries[middle].name->text, name->text) < 0)
+        if (strcmp(index->entries[middle].text, name->text) < 0)
             low = middle + 1;
         else
             high = middle;
     }
-    if (low == index->count || !name_equal(index->entries[low].name, name))
+    if (low == index->count || strcmp(index->entries[low].text, name->text) != 0)
         return NAME_INDEX_NONE;
     return index->entries[low].place;
 }

@@ -13,7 +13,7 @@
 struct name_index {
     uint16_t count;
     struct name_index_entry {
-        const struct name *name;
+        const char *text;
         uint16_t place; /* the caller's value for the name */
     } entries[TREASURE_NUMBERS_MAX];
 };
@@ -22,6 +22,7 @@ void name_index_init(struct name_index *index);
 
 /* The index holds at most TREASURE_NUMBERS_MAX names. */
 void name_index_add(struct name_index *index, const struct name *name, uint16_t place);
+void name_index_add_text(struct name_index *index, const char *text, uint16_t place);
 
 /* Must be called after the last add and before the first find. */
 void name_index_sort(struct name_index *index);

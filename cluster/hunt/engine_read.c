@@ -4,6 +4,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
+#include "cluster/hunt/itinerary.h"
 #include "cluster/hunt/nearest.h"
 #include "cluster/hunt/rules.h"
 
@@ -46,22 +47,27 @@ static void list_claims(const struct engine *engine, const struct player *player
     engine_page_outcomes(page, outcomes);
 }
 
-/* Lists the treasures claimable now as open, or as locked if only reactions are missing. */
-static void list_open(const struct engine *engine, const struct hunt_state *hunt,
-                      const struct player *player, uint64_t t_us, struct player_page *page)
+/* Counts the treasures that the player can still find. If `playing`, also lists those claimable now
+ * as open, or as locked if only reactions are missing. */
+static void list_remaining(const struct hunt_state *hunt, struct itinerary *itinerary,
+                           uint64_t t_us, bool playing, struct player_page *page)
 {
     const struct definition *definition = hunt->definition;
-    struct holdings holdings;
-    if (!rules_hunt_open(definition, t_us))
-        return;
-    holdings_init(&holdings, player, &engine->receipts);
+    struct holdings *holdings = itinerary->holdings;
     for (uint16_t place = 0; place < definition->treasure_count; place++) {
         const struct treasure *treasure = &definition->treasures[place];
-        if (!rules_requires_met(definition, treasure, &holdings) ||
-            !rules_in_window(treasure, t_us) || holdings_own(&holdings, treasure->number) ||
-            holdings_pending(&holdings, treasure->number))
+        if (holdings_own(holdings, treasure->number) ||
+            holdings_pending(holdings, treasure->number) || rules_window_ended(treasure, t_us) ||
+            !itinerary_assigns(itinerary, place))
             continue;
-        if (rules_unlocked(treasure, player))
+        if (treasure->supply > 0 && hunt_state_left(hunt, treasure->number) == 0)
+            page->sold_out++;
+        else
+            page->remaining++;
+        if (!playing || !rules_requires_met(definition, treasure, holdings) ||
+            !rules_in_window(treasure, t_us) || !itinerary_allows(itinerary, place))
+            continue;
+        if (rules_unlocked(treasure, holdings->player))
             page->open[page->open_count++] = place;
         else
             page->locked[page->locked_count++] = place;
@@ -83,8 +89,19 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
         list_claims(engine, known, ret_page);
     }
     const struct hunt_state *played = engine_hunt(engine, hunt);
-    if (played != NULL && played->definition != NULL && !moment_pauses(moment, hunt))
-        list_open(engine, played, known != NULL ? known : &newcomer, hlc_us(moment->hlc), ret_page);
+    if (played == NULL || played->definition == NULL)
+        return;
+    struct holdings holdings;
+    holdings_init(&holdings, known != NULL ? known : &newcomer, &engine->receipts);
+    struct itinerary itinerary = {
+        .definition = played->definition,
+        .stations = played->stations,
+        .player = player,
+        .holdings = &holdings,
+    };
+    const uint64_t t_us = hlc_us(moment->hlc);
+    const bool playing = rules_hunt_open(played->definition, t_us) && !moment_pauses(moment, hunt);
+    list_remaining(played, &itinerary, t_us, playing, ret_page);
 }
 
 uint32_t engine_points(const struct engine *engine, uint16_t hunt, uint16_t place, uint64_t hlc)

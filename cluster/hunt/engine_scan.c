@@ -192,7 +192,7 @@ bool engine_is_over(const struct engine *engine, uint16_t hunt, uint64_t before)
     const struct hunt_state *found = engine_hunt(engine, hunt);
     if (found == NULL || found->definition == NULL || !found->definition->has_closes_at)
         return false;
-    const int64_t closes_ms = found->definition->closes_at_ms;
+    const int64_t closes_ms = found->definition->closes_at_ms + found->definition->late_ms;
     const uint64_t end_ms = closes_ms > 0 ? (uint64_t)closes_ms : 0;
     if (end_ms > hlc_us(before) / 1000)
         return false;

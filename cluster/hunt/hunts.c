@@ -26,6 +26,7 @@ void hunt_state_free(struct hunt_state *hunt)
     if (hunt == NULL)
         return;
     places_release(hunt->places);
+    intern_release(hunt->stations);
     intern_release(hunt->facts);
     intern_release(hunt->emoji);
     for (uint32_t i = 0; i < hunt->name_block_count; i++)
@@ -207,16 +208,22 @@ enum status hunt_state_activate(struct hunt_state *hunt, uint32_t version,
         (void)add_emoji(&list, &definition->emoji[i]);
     const struct emoji *emoji = share_emoji(hunt, &list);
     const struct places *places = places_share(hunt->pool, definition);
-    if (emoji == NULL || places == NULL || enter_treasures(hunt, definition, epoch) != STATUS_OK) {
+    const bool routed = stations_needed(definition);
+    const struct stations *stations = routed ? stations_share(hunt->pool, definition) : NULL;
+    if (emoji == NULL || places == NULL || (routed && stations == NULL) ||
+        enter_treasures(hunt, definition, epoch) != STATUS_OK) {
         intern_release(emoji);
         places_release(places);
+        intern_release(stations);
         return STATUS_NO_MEMORY;
     }
     intern_release(hunt->emoji);
     hunt->emoji = emoji;
     hunt->emoji_count = list.count;
     places_release(hunt->places);
+    intern_release(hunt->stations);
     hunt->places = places;
+    hunt->stations = stations;
     hunt->definition = definition;
     hunt->version = version;
     return STATUS_OK;
@@ -225,7 +232,9 @@ enum status hunt_state_activate(struct hunt_state *hunt, uint32_t version,
 void hunt_state_end(struct hunt_state *hunt)
 {
     places_release(hunt->places);
+    intern_release(hunt->stations);
     hunt->places = NULL;
+    hunt->stations = NULL;
     hunt->definition = NULL;
     hunt->version = 0;
 }

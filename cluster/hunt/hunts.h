@@ -16,6 +16,7 @@
 #include "cluster/hunt/board.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/hunt/places.h"
+#include "cluster/hunt/stations.h"
 
 /* The limit on distinct emoji counted individually, over all versions that were ever active.
  * Further emoji count only in players' totals. */
@@ -51,6 +52,7 @@ struct hunt_state {
     const struct definition *definition; /* owned by the caller */
     uint32_t version;
     const struct places *places;
+    const struct stations *stations; /* NULL: it has no route and no groups */
 
     /* By treasure number. */
     uint16_t names_count;  /* of `facts`; numbers below this may have a name */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/treasure_codes.h"
 
 struct places_site {
     struct spot spot;
@@ -21,7 +22,7 @@ struct places {
     uint16_t starts[BUCKETS + 1]; /* the first site in each bucket, or after it */
     int64_t widest;               /* the largest reach */
     int64_t *firsts;              /* the sites' first coordinates, packed for the search */
-    uint32_t coded;               /* additional sites, for treasures with a code */
+    uint32_t coded;               /* additional sites, one for each code */
     uint64_t *codes;              /* the hashes of those codes */
     struct places_site sites[];
 };
@@ -56,7 +57,15 @@ static uint32_t count_coded(const struct definition *definition)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < definition->treasure_count; i++)
-        count += code_given(&definition->treasures[i].code);
+        count += treasure_code_count(&definition->treasures[i]);
+    return count;
+}
+
+static uint32_t count_uncoded(const struct definition *definition)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < definition->treasure_count; i++)
+        count += !treasure_needs_code(&definition->treasures[i]);
     return count;
 }
 
@@ -66,28 +75,32 @@ static void fill_sites(struct places *places, const struct definition *definitio
     uint32_t open = 0, coded = 0;
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
-        const bool has_code = code_given(&treasure->code);
-        struct places_site *site = &places->sites[has_code ? places->count + coded : open];
-        site->spot = geo_spot(definition->plane, treasure->x, treasure->y);
-        site->reach = geo_reach(definition->plane, treasure->radius);
-        site->place = (uint16_t)i;
-        if (has_code)
-            places->codes[coded++] = code_hash(&treasure->code);
-        else if (site->reach > places->widest)
-            places->widest = site->reach;
-        open += !has_code;
+        const struct places_site site = {
+            .spot = geo_spot(definition->plane, treasure->x, treasure->y),
+            .reach = geo_reach(definition->plane, treasure->radius),
+            .place = (uint16_t)i,
+        };
+        for (uint16_t k = 0; k < treasure_code_count(treasure); k++) {
+            places->sites[places->count + coded] = site;
+            places->codes[coded++] = code_hash(treasure_code(treasure, k));
+        }
+        if (treasure_needs_code(treasure))
+            continue;
+        places->sites[open++] = site;
+        if (site.reach > places->widest)
+            places->widest = site.reach;
     }
 }
 
 struct places *places_new(const struct definition *definition)
 {
     CHECK(definition->treasure_count <= TREASURES_MAX);
-    const uint32_t all = definition->treasure_count;
-    struct places *places = calloc(1, sizeof *places + all * sizeof places->sites[0]);
+    const uint32_t count = count_uncoded(definition), coded = count_coded(definition);
+    struct places *places = calloc(1, sizeof *places + (count + coded) * sizeof places->sites[0]);
     if (places == NULL)
         return NULL;
-    places->coded = count_coded(definition);
-    places->count = all - places->coded;
+    places->coded = coded;
+    places->count = count;
     places->firsts = calloc(places->count + 1, sizeof places->firsts[0]);
     places->codes = calloc(places->coded + 1, sizeof places->codes[0]);
     if (places->firsts == NULL || places->codes == NULL) {
@@ -112,12 +125,13 @@ void places_free(struct places *places)
     free(places);
 }
 
-/* Everything about one treasure that the index depends on. It has no padding. */
+/* Everything about one site that the index depends on. It has no padding. */
 struct places_key {
     uint64_t code; /* its hash */
     int32_t x, y;
     uint32_t radius;
-    uint16_t plane, has_code;
+    uint16_t plane;
+    uint16_t code_number; /* among the treasure's codes, from 1; 0: it has none */
 };
 
 static void free_shared(void *places)
@@ -127,22 +141,27 @@ static void free_shared(void *places)
 
 static const void *intern_key(struct intern_pool *pool, const struct definition *definition)
 {
-    struct places_key *keys = calloc((size_t)definition->treasure_count + 1, sizeof *keys);
+    const size_t all = (size_t)count_uncoded(definition) + count_coded(definition);
+    struct places_key *keys = calloc(all + 1, sizeof *keys);
     if (keys == NULL)
         return NULL;
+    size_t count = 0;
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
-        const bool has_code = code_given(&treasure->code);
-        keys[i] = (struct places_key){
-            .code = has_code ? code_hash(&treasure->code) : 0,
+        struct places_key key = {
             .x = treasure->x,
             .y = treasure->y,
             .radius = treasure->radius,
             .plane = (uint16_t)definition->plane,
-            .has_code = has_code,
         };
+        if (!treasure_needs_code(treasure))
+            keys[count++] = key;
+        while (key.code_number < treasure_code_count(treasure)) {
+            key.code = code_hash(treasure_code(treasure, key.code_number++));
+            keys[count++] = key;
+        }
     }
-    const void *key = intern(pool, keys, definition->treasure_count * sizeof *keys, free_shared);
+    const void *key = intern(pool, keys, count * sizeof *keys, free_shared);
     free(keys);
     return key;
 }

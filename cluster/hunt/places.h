@@ -3,8 +3,8 @@
  * radius spans around it. Its start is found through equal-width buckets, then by binary search in
  * the bucket.
  *
- * Treasures with a code are kept separately: a claim with a code matches only the treasure with
- * that code, and a claim without one matches none of them. */
+ * Treasures with a code or answers are kept separately: a claim with a code matches only the
+ * treasure with that code, and a claim without one matches none of them. */
 #ifndef CAIRN_CLUSTER_HUNT_PLACES_H
 #define CAIRN_CLUSTER_HUNT_PLACES_H
 

@@ -4,6 +4,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/itinerary.h"
 
 /* Client times and the times in a hunt file can overflow when converted to microseconds, so the
  * arithmetic saturates. */
@@ -146,11 +147,30 @@ bool rules_in_window(const struct treasure *treasure, uint64_t t_us)
     return !is_before(t_us, treasure->window_from_ms) && is_before(t_us, treasure->window_to_ms);
 }
 
+bool rules_window_ended(const struct treasure *treasure, uint64_t t_us)
+{
+    return treasure->has_window && !is_before(t_us, treasure->window_to_ms);
+}
+
+static bool has_closed(const struct definition *definition, uint64_t t_us)
+{
+    return definition->has_closes_at && !is_before(t_us, definition->closes_at_ms);
+}
+
+/* Rule 2, once the hunt has closed: a claim that was made before then may arrive `late_ms` late. */
+static bool is_within_grace(const struct trial *trial)
+{
+    const struct definition *definition = trial->hunt->definition;
+    return trial->action->kind == ACTION_CLAIM &&
+           trial->action->time_ms < definition->closes_at_ms &&
+           is_before(trial->t_us, definition->closes_at_ms + definition->late_ms);
+}
+
 bool rules_hunt_open(const struct definition *definition, uint64_t t_us)
 {
     if (definition->has_opens_at && is_before(t_us, definition->opens_at_ms))
         return false;
-    return !definition->has_closes_at || is_before(t_us, definition->closes_at_ms);
+    return !has_closed(definition, t_us);
 }
 
 /* Rule 7: the state of a treasure that is open to the player. The lowest class wins. */
@@ -169,9 +189,12 @@ static enum candidate_class classify(const struct trial *trial, const struct tre
         return CLASS_ALREADY;
     if (!rules_in_window(treasure, trial->t_us))
         return CLASS_CLOSED;
-    if (treasure->supply > 0 && hunt_state_left(trial->hunt, treasure->number) == 0)
-        return CLASS_SOLD_OUT;
-    return CLASS_FREE;
+    if (treasure->supply == 0)
+        return CLASS_FREE;
+    /* Late claims win no prizes, so that awards and proofs settle on time. */
+    if (has_closed(trial->hunt->definition, trial->t_us))
+        return CLASS_CLOSED;
+    return hunt_state_left(trial->hunt, treasure->number) == 0 ? CLASS_SOLD_OUT : CLASS_FREE;
 }
 
 struct rules_candidate {
@@ -190,12 +213,16 @@ static bool is_better(const struct rules_candidate *a, const struct rules_candid
 }
 
 static struct rules_candidate candidate_of(const struct trial *trial, const struct places_hit *hit,
-                                           struct holdings *holdings)
+                                           struct itinerary *itinerary)
 {
+    struct holdings *holdings = itinerary->holdings;
     const struct definition *definition = trial->hunt->definition;
     const struct treasure *treasure = &definition->treasures[hit->place];
     if (!rules_unlocked(treasure, trial->player) ||
         !rules_requires_met(definition, treasure, holdings))
+        return (struct rules_candidate){.class = CLASS_NONE};
+    if (itinerary->stations != NULL && !holdings_own(holdings, treasure->number) &&
+        !itinerary_allows(itinerary, hit->place))
         return (struct rules_candidate){.class = CLASS_NONE};
     return (struct rules_candidate){
         .class = classify(trial, treasure, holdings),
@@ -212,12 +239,19 @@ static struct rules_candidate best_candidate(const struct trial *trial, const st
     struct rules_candidate best = {.class = CLASS_NONE};
     struct holdings holdings;
     holdings_init(&holdings, trial->player, trial->receipts);
+    struct itinerary itinerary = {
+        .definition = trial->hunt->definition,
+        .stations = trial->hunt->stations,
+        .player = &trial->action->player,
+        .holdings = &holdings,
+    };
     struct places_hit hit;
     if (code_given(code))
-        return places_coded(places, code, spot, &hit) ? candidate_of(trial, &hit, &holdings) : best;
+        return places_coded(places, code, spot, &hit) ? candidate_of(trial, &hit, &itinerary)
+                                                      : best;
     struct places_scan scan = places_around(places, spot);
     while (places_next(&scan, &hit)) {
-        const struct rules_candidate candidate = candidate_of(trial, &hit, &holdings);
+        const struct rules_candidate candidate = candidate_of(trial, &hit, &itinerary);
         if (is_better(&candidate, &best))
             best = candidate;
     }
@@ -336,7 +370,7 @@ void rules_judge(const struct trial *trial, struct verdict *ret_verdict)
         ret_verdict->outcome = OUTCOME_NOT_OPEN;
         return;
     }
-    if (definition->has_closes_at && !is_before(trial->t_us, definition->closes_at_ms)) {
+    if (has_closed(definition, trial->t_us) && !is_within_grace(trial)) {
         ret_verdict->outcome = OUTCOME_ENDED;
         return;
     }

@@ -48,6 +48,9 @@ bool rules_unlocked(const struct treasure *treasure, const struct player *player
 /* Returns true if the treasure's window includes `t_us`, or it has no window. */
 bool rules_in_window(const struct treasure *treasure, uint64_t t_us);
 
+/* Returns true if the treasure has a window that has ended by `t_us`. */
+bool rules_window_ended(const struct treasure *treasure, uint64_t t_us);
+
 /* Returns true if the hunt has opened and not closed at `t_us`. */
 bool rules_hunt_open(const struct definition *definition, uint64_t t_us);
 

@@ -1,0 +1,81 @@
+#include "cluster/hunt/stations.h"
+
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/hunt/definition_index.h"
+
+_Static_assert(STATIONS_NONE == NAME_INDEX_NONE, "results of name_index_find are stored as is");
+
+bool stations_needed(const struct definition *definition)
+{
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        if (definition->treasures[i].one_of != NULL)
+            return true;
+    }
+    return definition->route.order != ROUTE_ORDER_NONE;
+}
+
+/* Indexes each treasure by the name that a route uses for it: its group's, or else its id. */
+static void index_stations(struct name_index *index, const struct definition *definition)
+{
+    name_index_init(index);
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        name_index_add_text(index, treasure->one_of != NULL ? treasure->one_of : treasure->id.text,
+                            i);
+    }
+    name_index_sort(index);
+}
+
+/* The index is sorted by name and then by place, so each group is a run in ascending order. */
+static void link_groups(struct stations *stations, const struct name_index *index)
+{
+    uint16_t start = 0;
+    for (uint16_t i = 0; i < index->count; i++) {
+        const bool continues =
+            i + 1 < index->count && strcmp(index->entries[i].text, index->entries[i + 1].text) == 0;
+        stations->treasures[index->entries[i].place] = (struct stations_treasure){
+            .next = index->entries[continues ? i + 1 : start].place,
+            .station = STATIONS_NONE,
+        };
+        if (!continues)
+            start = (uint16_t)(i + 1);
+    }
+}
+
+static void mark_station(struct stations *stations, uint16_t station)
+{
+    uint16_t place = stations->first[station];
+    while (place != STATIONS_NONE && stations->treasures[place].station == STATIONS_NONE) {
+        stations->treasures[place].station = station;
+        place = stations->treasures[place].next;
+    }
+}
+
+void stations_resolve(union stations_storage *ret_storage, const struct definition *definition)
+{
+    const struct hunt_route *route = &definition->route;
+    struct stations *stations = &ret_storage->stations;
+    CHECK(definition->treasure_count <= TREASURES_MAX);
+    CHECK(route->station_count <= STATIONS_MAX);
+    struct name_index index;
+    index_stations(&index, definition);
+    link_groups(stations, &index);
+    for (uint16_t i = 0; i < STATIONS_MAX; i++) {
+        stations->first[i] =
+            i < route->station_count ? name_index_find(&index, &route->stations[i]) : STATIONS_NONE;
+        mark_station(stations, i);
+    }
+    stations->last =
+        route->last.text[0] != '\0' ? name_index_find(&index, &route->last) : STATIONS_NONE;
+}
+
+const struct stations *stations_share(struct intern_pool *pool, const struct definition *definition)
+{
+    union stations_storage storage;
+    stations_resolve(&storage, definition);
+    const size_t bytes =
+        sizeof(struct stations) + definition->treasure_count * sizeof(struct stations_treasure);
+    return intern(pool, &storage, bytes, NULL);
+}

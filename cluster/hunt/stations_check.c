@@ -1,0 +1,182 @@
+/* Validation of a definition's route and `one_of` groups. */
+#include <stdio.h>
+#include <string.h>
+
+#include "cluster/hunt/definition_index.h"
+#include "cluster/hunt/stations.h"
+
+#define FIELD_BYTES sizeof((struct definition_fault *)0)->field
+
+struct stations_checker {
+    const struct definition *definition;
+    const struct stations *stations;
+    struct name_index ids;
+    struct definition_faults *faults;
+};
+
+static const char *treasure_field(char field[FIELD_BYTES], uint16_t place, const char *key)
+{
+    (void)snprintf(field, FIELD_BYTES, "treasures[%u].%s", (unsigned)place, key);
+    return field;
+}
+
+/* Reports a group's faults once, at its first member. */
+static void check_group(const struct stations_checker *checker, uint16_t place)
+{
+    const char *group = checker->definition->treasures[place].one_of;
+    uint32_t members = 1;
+    uint16_t at = checker->stations->treasures[place].next;
+    for (; at > place; at = checker->stations->treasures[at].next)
+        members++;
+    if (at != place)
+        return;
+    char field[FIELD_BYTES];
+    struct name name;
+    treasure_field(field, place, "one_of");
+    if (name_set(&name, group, strlen(group)) != STATUS_OK)
+        definition_fault(checker->faults, field, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
+    else if (name_index_find(&checker->ids, &name) != NAME_INDEX_NONE)
+        definition_fault(checker->faults, field, "a group cannot have a treasure's id");
+    else if (members < ONE_OF_MIN || members > ONE_OF_MAX)
+        definition_fault(checker->faults, field, "a group must have %d to %d treasures; %s has %u",
+                         ONE_OF_MIN, ONE_OF_MAX, group, members);
+}
+
+/* Returns the key that could keep a station closed and so block the route, or NULL. */
+static const char *blocking_key(const struct treasure *treasure)
+{
+    if (treasure->requires_count > 0)
+        return "requires";
+    if (treasure->unlock_reactions > 0)
+        return "unlock";
+    if (treasure->has_window)
+        return "window";
+    return treasure->supply > 0 ? "supply" : NULL;
+}
+
+static void check_treasure(const struct stations_checker *checker, uint16_t place)
+{
+    static const char member[] = "a `one_of` member cannot have `supply` or be required";
+    const struct definition *definition = checker->definition;
+    const struct treasure *treasure = &definition->treasures[place];
+    const char *key = blocking_key(treasure);
+    char field[FIELD_BYTES];
+    if (checker->stations->treasures[place].station != STATIONS_NONE && key != NULL)
+        definition_fault(checker->faults, treasure_field(field, place, key),
+                         "a station cannot have `requires`, `unlock`, `window` or `supply`");
+    else if (treasure->one_of != NULL && treasure->supply > 0)
+        definition_fault(checker->faults, treasure_field(field, place, "supply"), "%s", member);
+    if (treasure->one_of != NULL)
+        check_group(checker, place);
+    for (uint16_t i = 0; i < treasure->requires_count && i < REQUIRES_MAX; i++) {
+        const uint16_t required = treasure->requires[i];
+        if (required >= definition->treasure_count ||
+            definition->treasures[required].one_of == NULL)
+            continue;
+        (void)snprintf(field, sizeof field, "treasures[%u].requires[%u]", (unsigned)place,
+                       (unsigned)i);
+        definition_fault(checker->faults, field, "%s", member);
+    }
+}
+
+static void check_station(const struct stations_checker *checker, uint16_t station)
+{
+    const struct definition *definition = checker->definition;
+    const uint16_t first = checker->stations->first[station];
+    const uint16_t member = name_index_find(&checker->ids, &definition->route.stations[station]);
+    char field[FIELD_BYTES];
+    (void)snprintf(field, sizeof field, "route.stations[%u]", (unsigned)station);
+    if (first == STATIONS_NONE && member != NAME_INDEX_NONE)
+        definition_fault(checker->faults, field, "is a `one_of` member; list its group %s instead",
+                         definition->treasures[member].one_of);
+    else if (first == STATIONS_NONE)
+        definition_fault(checker->faults, field, "names no treasure or group");
+    else if (checker->stations->treasures[first].station != station)
+        definition_fault(checker->faults, field, "is listed twice");
+}
+
+static void check_last(const struct stations_checker *checker)
+{
+    const uint16_t last = checker->stations->last;
+    if (checker->definition->route.last.text[0] == '\0')
+        return;
+    if (last == STATIONS_NONE || checker->definition->treasures[last].one_of != NULL ||
+        checker->stations->treasures[last].station != STATIONS_NONE)
+        definition_fault(checker->faults, "route.last",
+                         "`last` must be a treasure outside stations and groups");
+}
+
+static void check_start(const struct hunt_route *route, uint16_t at,
+                        struct definition_faults *faults)
+{
+    const struct route_start *start = &route->starts[at];
+    char player[PLAYER_TEXT_LENGTH + 1], field[FIELD_BYTES];
+    player_id_format(player, &start->player);
+    (void)snprintf(field, sizeof field, "route.starts.%s", player);
+    const int order =
+        at > 0 ? player_id_compare(&route->starts[at - 1].player, &start->player) : -1;
+    if (order >= 0)
+        definition_fault(faults, field, order == 0 ? "is listed twice" : "is out of order");
+    for (uint16_t i = 0; i < route->station_count; i++) {
+        if (name_equal(&route->stations[i], &start->station))
+            return;
+    }
+    definition_fault(faults, field, "names none of `route.stations`");
+}
+
+static void check_route(const struct stations_checker *checker)
+{
+    const struct hunt_route *route = &checker->definition->route;
+    struct definition_faults *faults = checker->faults;
+    if (route->order != ROUTE_ORDER_ROTATE && route->order != ROUTE_ORDER_SHUFFLE)
+        definition_fault(faults, "route.order", "must be rotate or shuffle");
+    if (route->ahead < 1 || route->ahead > STATIONS_MAX)
+        definition_fault(faults, "route.ahead", "must be from 1 to %d", STATIONS_MAX);
+    if (route->station_count < STATIONS_MIN)
+        definition_fault(faults, "route.stations", "must list at least %d stations", STATIONS_MIN);
+    for (uint16_t i = 0; i < route->station_count; i++)
+        check_station(checker, i);
+    check_last(checker);
+    if (route->start_count > 0 && route->order == ROUTE_ORDER_SHUFFLE) {
+        definition_fault(faults, "route.starts", "`starts` needs `order: rotate`");
+    } else if (route->start_count > STARTS_MAX) {
+        definition_fault(faults, "route.starts", "%u items; at most %d",
+                         (unsigned)route->start_count, STARTS_MAX);
+    } else {
+        for (uint16_t i = 0; i < route->start_count; i++)
+            check_start(route, i, faults);
+    }
+}
+
+static bool has_route(const struct hunt_route *route)
+{
+    return route->order != ROUTE_ORDER_NONE || route->ahead != 0 || route->station_count > 0 ||
+           route->last.text[0] != '\0' || route->start_count > 0;
+}
+
+void stations_check(const struct definition *definition, struct definition_faults *faults)
+{
+    if (!has_route(&definition->route) && !stations_needed(definition))
+        return;
+    if (definition->route.station_count > STATIONS_MAX) {
+        definition_fault(faults, "route.stations", "%u items; at most %d",
+                         (unsigned)definition->route.station_count, STATIONS_MAX);
+        return;
+    }
+    union stations_storage storage;
+    stations_resolve(&storage, definition);
+    struct stations_checker checker = {
+        .definition = definition,
+        .stations = &storage.stations,
+        .faults = faults,
+    };
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        if (definition->treasures[i].id.text[0] != '\0')
+            name_index_add(&checker.ids, &definition->treasures[i].id, i);
+    }
+    name_index_sort(&checker.ids);
+    if (has_route(&definition->route))
+        check_route(&checker);
+    for (uint16_t i = 0; i < definition->treasure_count; i++)
+        check_treasure(&checker, i);
+}
