@@ -23,6 +23,7 @@ cairn_library(cairn_proto
     SOURCES
         actions.c
         actions_scan.c
+        answer_code.c
         base64.c
         envelope.c
         fold.c
