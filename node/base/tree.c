@@ -136,6 +136,14 @@ const struct tree_node *tree_member(const struct tree_node *map, const char *key
     return member(map, key, strlen(key));
 }
 
+uint32_t tree_length(const struct tree_node *node)
+{
+    uint32_t length = 0;
+    for (const struct tree_node *child = node->first; child != NULL; child = child->next)
+        length++;
+    return length;
+}
+
 bool tree_is_null(const struct tree_node *node)
 {
     static const char *const nulls[] = {"~", "null", "Null", "NULL"};

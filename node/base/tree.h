@@ -13,8 +13,8 @@
 
 #include "cluster/base/status.h"
 
-/* The largest hunt needs 40 tree nodes per treasure, 41 thousand in all, and four levels of
- * nesting. The limits guard against hostile input. */
+/* The largest hunt needs 58 tree nodes per treasure, just under 60 thousand in all, and five levels
+ * of nesting. The limits guard against hostile input. */
 #define TREE_NODES_MAX 60000
 #define TREE_DEPTH_MAX 8
 
@@ -68,6 +68,9 @@ MUST_USE enum status tree_read(struct tree *tree, enum tree_format format, const
 
 /* Returns the first member with this key, or NULL if there is none or the node is not a map. */
 const struct tree_node *tree_member(const struct tree_node *map, const char *key);
+
+/* Returns the number of children of a list or a map. */
+uint32_t tree_length(const struct tree_node *node);
 
 /* Returns true for the scalars null and ~. */
 bool tree_is_null(const struct tree_node *node);

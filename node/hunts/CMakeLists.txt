@@ -2,13 +2,17 @@ cairn_sources(cairn_node
     event_cursor.c
     event_cursor_packed.c
     event_json.c
+    hunt_display.c
     hunt_extent.c
     hunt_file.c
+    hunt_file_display.c
     hunt_file_fault.c
     hunt_file_notes.c
     hunt_file_play_notes.c
+    hunt_file_route.c
     hunt_file_scalar.c
     hunt_file_section.c
+    hunt_file_treasure.c
     hunt_json.c
     hunt_summary.c
     joiners.c

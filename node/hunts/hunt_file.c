@@ -5,20 +5,13 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/hunt/definition_index.h"
 #include "node/base/tree.h"
+#include "node/hunts/hunt_file_display.h"
 #include "node/hunts/hunt_file_notes.h"
+#include "node/hunts/hunt_file_route.h"
 #include "node/hunts/hunt_file_section.h"
+#include "node/hunts/hunt_file_treasure.h"
 #include "proto/typed_code.h"
-
-static uint32_t list_length(const struct tree_node *list)
-{
-    uint32_t length = 0;
-    for (const struct tree_node *item = list != NULL ? list->first : NULL; item != NULL;
-         item = item->next)
-        length++;
-    return length;
-}
 
 static void read_rate(const struct section *top)
 {
@@ -38,11 +31,9 @@ static void read_emoji(const struct section *section)
 {
     struct definition *definition = section->definition;
     const struct tree_node *list = section_get_list(section, "reactions");
-    if (list_length(list) > EMOJI_MAX)
-        section_fault(section, list->line, "reactions", "has %u items; at most %d are allowed",
-                      (unsigned)list_length(list), EMOJI_MAX);
+    const uint16_t count = section_count(section, list, EMOJI_MAX);
     const struct tree_node *item = list != NULL ? list->first : NULL;
-    for (; item != NULL && definition->emoji_count < EMOJI_MAX; item = item->next) {
+    for (; item != NULL && definition->emoji_count < count; item = item->next) {
         struct emoji *emoji = &definition->emoji[definition->emoji_count];
         const char *text = section_word(section, item);
         const size_t length = text != NULL ? strlen(text) : 0;
@@ -61,7 +52,7 @@ static void read_emoji(const struct section *section)
 
 static void read_join(const struct section *top)
 {
-    static const char *const known[] = {"code", "max", "reuse", "closed", NULL};
+    static const char *const known[] = {"code", "max", "reuse", "closed", "rename", NULL};
     struct entrance *join = &top->definition->join;
     struct section section;
     if (!section_enter(top, "join", &section))
@@ -80,6 +71,9 @@ static void read_join(const struct section *top)
     (void)section_get_number(&section, "max", (struct limits){1, PLAYERS_MAX_LIMIT}, &join->max);
     section_get_flag(&section, "reuse", &join->reuse);
     section_get_flag(&section, "closed", &join->closed);
+    bool rename = true;
+    section_get_flag(&section, "rename", &rename);
+    join->fixed_names = !rename;
 }
 
 /* Reads what is public in addition to boards and awards. */
@@ -98,7 +92,7 @@ static void read_public(const struct section *section)
     }
 }
 
-static void read_plane_and_ties(const struct section *section, bool *ret_plane_known)
+static void read_plane_and_ties(struct section *section)
 {
     static const char *const planes[] = {"flat", "geo"};
     static const char *const ties[] = {"first", "shared"};
@@ -106,8 +100,8 @@ static void read_plane_and_ties(const struct section *section, bool *ret_plane_k
     struct definition *definition = section->definition;
     unsigned which;
     section_require(section, "plane");
-    *ret_plane_known = section_get_word(section, "plane", planes, &which) == GOT_VALUE;
-    if (*ret_plane_known)
+    section->plane_known = section_get_word(section, "plane", planes, &which) == GOT_VALUE;
+    if (section->plane_known)
         definition->plane = which == 0 ? PLANE_FLAT : PLANE_GEO;
     if (section_get_word(section, "ties", ties, &which) == GOT_VALUE)
         definition->ties = which == 0 ? TIES_FIRST : TIES_SHARED;
@@ -137,6 +131,11 @@ static enum status read_head(const struct section *section)
                                         "listed",
                                         "reactions",
                                         "treasures",
+                                        "language",
+                                        "look",
+                                        "map",
+                                        "route",
+                                        "late_ms",
                                         "version",
                                         "active_from_epoch",
                                         "play",
@@ -152,6 +151,8 @@ static enum status read_head(const struct section *section)
         section_get_time(section, "closes_at", &definition->closes_at_ms) == GOT_VALUE;
     definition->has_frozen_at =
         section_get_time(section, "frozen_at", &definition->frozen_at_ms) == GOT_VALUE;
+    (void)section_get_number(section, "late_ms", (struct limits){1, LATE_MS_MAX},
+                             &definition->late_ms);
     (void)section_get_number(section, "claim_ttl_ms", (struct limits){0, CLAIM_TTL_MS_MAX},
                              &definition->claim_ttl_ms);
     (void)section_get_number(section, "clock_tolerance_ms",
@@ -168,205 +169,6 @@ static enum status read_head(const struct section *section)
     read_public(section);
     read_emoji(section);
     return section_get_prose(section, "title", &definition->title);
-}
-
-static void read_place(const struct section *outer, struct treasure *treasure, bool plane_known)
-{
-    static const char *const flat[] = {"x", "y", NULL};
-    static const char *const geo[] = {"lat", "lon", NULL};
-    struct section section;
-    section_require(outer, "at");
-    if (!section_enter(outer, "at", &section) || !plane_known)
-        return;
-    if (outer->definition->plane == PLANE_FLAT) {
-        section_keys(&section, flat);
-        (void)section_get_coordinate(&section, "x", &treasure->x);
-        (void)section_get_coordinate(&section, "y", &treasure->y);
-        return;
-    }
-    section_keys(&section, geo);
-    section_get_degrees(&section, "lat", LATITUDE_MAX, &treasure->y);
-    section_get_degrees(&section, "lon", LONGITUDE_MAX, &treasure->x);
-}
-
-/* A treasure with a code needs no place, and without a place it has no radius. */
-static void read_site(const struct section *section, struct treasure *treasure, bool plane_known)
-{
-    const enum got code = section_get_code(section, "code", &treasure->code);
-    treasure->placeless = code != GOT_NOTHING && !section_has(section, "at");
-    if (!treasure->placeless) {
-        read_place(section, treasure, plane_known);
-        section_require(section, "radius");
-    }
-    (void)section_get_number(section, "radius", (struct limits){RADIUS_MIN, RADIUS_MAX},
-                             &treasure->radius);
-}
-
-static void read_window(const struct section *outer, struct treasure *treasure)
-{
-    static const char *const known[] = {"from", "to", NULL};
-    struct section section;
-    if (!section_enter(outer, "window", &section))
-        return;
-    section_keys(&section, known);
-    section_require(&section, "from");
-    section_require(&section, "to");
-    const enum got from = section_get_time(&section, "from", &treasure->window_from_ms);
-    const enum got to = section_get_time(&section, "to", &treasure->window_to_ms);
-    treasure->has_window = from == GOT_VALUE && to == GOT_VALUE;
-}
-
-static void read_taps(const struct section *outer, struct treasure *treasure)
-{
-    static const char *const known[] = {"count", "within_ms", NULL};
-    struct section section;
-    if (!section_enter(outer, "taps", &section))
-        return;
-    section_keys(&section, known);
-    (void)section_get_pair(&section,
-                           (const struct hunt_file_section_pair[]){
-                               {"count", {TAPS_MIN, TAPS_MAX}, &treasure->taps_count},
-                               {"within_ms", {1, TAPS_WITHIN_MS_MAX}, &treasure->taps_within_ms}});
-}
-
-static void read_unlock(const struct section *outer, struct treasure *treasure)
-{
-    static const char *const known[] = {"reactions", NULL};
-    struct section section;
-    if (!section_enter(outer, "unlock", &section))
-        return;
-    section_keys(&section, known);
-    section_require(&section, "reactions");
-    (void)section_get_number(&section, "reactions", (struct limits){1, UNLOCK_REACTIONS_MAX},
-                             &treasure->unlock_reactions);
-}
-
-/* The floor is compared with the points only if those are valid. */
-static void read_decay(const struct section *outer, struct treasure *treasure, bool points_known)
-{
-    static const char *const known[] = {"per_ms", "points", "floor", "delay_ms", NULL};
-    struct section section;
-    if (!section_enter(outer, "decay", &section))
-        return;
-    section_keys(&section, known);
-    const bool whole =
-        section_get_pair(&section, (const struct hunt_file_section_pair[]){
-                                       {"per_ms", {1, DECAY_PER_MS_MAX}, &treasure->decay_per_ms},
-                                       {"points", {1, POINTS_MAX}, &treasure->decay_points}});
-    (void)section_get_number(&section, "floor", (struct limits){0, POINTS_MAX},
-                             &treasure->decay_floor);
-    (void)section_get_int64(&section, "delay_ms", (struct limits){0, MOMENT_MS_MAX},
-                            &treasure->decay_delay_ms);
-    if (points_known && !whole && treasure->decay_floor > treasure->points)
-        section_fault(&section, tree_member(section.map, "floor")->line, "floor",
-                      "must not be above points");
-    if (!points_known || !whole)
-        treasure->decay_per_ms = treasure->decay_points = treasure->decay_floor = 0;
-    if (treasure->decay_per_ms == 0)
-        treasure->decay_delay_ms = 0;
-}
-
-/* Reads everything except `requires`, which needs the ids of all treasures. */
-static enum status read_treasure(const struct section *section, struct treasure *treasure,
-                                 bool plane_known)
-{
-    static const char *const known[] = {"id",     "at",     "radius",   "points", "hint",
-                                        "shown",  "supply", "requires", "window", "taps",
-                                        "unlock", "decay",  "code",     NULL};
-    section_keys(section, known);
-    section_get_name(section, "id", &treasure->id);
-    read_site(section, treasure, plane_known);
-    section_require(section, "points");
-    const enum got points =
-        section_get_number(section, "points", (struct limits){0, POINTS_MAX}, &treasure->points);
-    (void)section_get_number(section, "supply", (struct limits){SUPPLY_MIN, SUPPLY_MAX},
-                             &treasure->supply);
-    section_get_flag(section, "shown", &treasure->shown);
-    read_window(section, treasure);
-    read_taps(section, treasure);
-    read_unlock(section, treasure);
-    read_decay(section, treasure, points == GOT_VALUE);
-    return section_get_prose(section, "hint", &treasure->hint);
-}
-
-/* Returns the index of a required treasure. An unknown one becomes an out-of-range index, so that
- * the indexes in definition_check's errors match the file. */
-static uint16_t resolve(const struct section *section, const struct name_index *ids,
-                        const struct tree_node *item, uint16_t at)
-{
-    struct name id;
-    char key[24];
-    char shown[QUOTED_BYTES];
-    const char *text = section_word(section, item);
-    (void)snprintf(key, sizeof key, "requires[%u]", (unsigned)at);
-    if (text == NULL) {
-        section_fault(section, item->line, key, "must be the id of a treasure");
-        return UINT16_MAX;
-    }
-    uint16_t place = NAME_INDEX_NONE;
-    if (name_set(&id, text, strlen(text)) == STATUS_OK)
-        place = name_index_find(ids, &id);
-    if (place == NAME_INDEX_NONE)
-        section_fault(section, item->line, key, "no treasure has the id \"%s\"",
-                      quoted(shown, text));
-    return place;
-}
-
-static void read_requires(const struct section *section, const struct name_index *ids,
-                          struct treasure *treasure)
-{
-    const struct tree_node *list = section_get_list(section, "requires");
-    if (list_length(list) > REQUIRES_MAX)
-        section_fault(section, list->line, "requires", "has %u items; at most %d are allowed",
-                      (unsigned)list_length(list), REQUIRES_MAX);
-    const struct tree_node *item = list != NULL ? list->first : NULL;
-    for (; item != NULL && treasure->requires_count < REQUIRES_MAX; item = item->next) {
-        const uint16_t at = treasure->requires_count++;
-        treasure->requires[at] = resolve(section, ids, item, at);
-    }
-}
-
-static bool enter_treasure(const struct section *top, const struct tree_node *item, uint16_t at,
-                           struct section *ret_section)
-{
-    *ret_section = *top;
-    ret_section->map = item;
-    (void)snprintf(ret_section->path, sizeof ret_section->path, "treasures[%u].", (unsigned)at);
-    return item->kind == TREE_MAP;
-}
-
-/* Reads at most TREASURES_MAX. definition_check reports any excess. */
-static enum status read_treasures(const struct section *top, const struct tree_node *list,
-                                  bool plane_known)
-{
-    struct definition *definition = top->definition;
-    struct name_index ids;
-    struct section section;
-    uint16_t at = 0;
-    name_index_init(&ids);
-    for (const struct tree_node *item = list->first; item != NULL && at < TREASURES_MAX;
-         item = item->next, at++) {
-        if (!enter_treasure(top, item, at, &section)) {
-            char key[24];
-            (void)snprintf(key, sizeof key, "treasures[%u]", (unsigned)at);
-            section_fault(top, item->line, key, "must be a mapping of keys to values");
-            continue;
-        }
-        struct treasure *treasure = &definition->treasures[at];
-        const enum status status = read_treasure(&section, treasure, plane_known);
-        if (status != STATUS_OK)
-            return status;
-        name_index_add(&ids, &treasure->id, at);
-    }
-    if (definition->treasure_count > TREASURES_MAX)
-        return STATUS_OK;
-    name_index_sort(&ids);
-    at = 0;
-    for (const struct tree_node *item = list->first; item != NULL; item = item->next, at++) {
-        if (enter_treasure(top, item, at, &section))
-            read_requires(&section, &ids, &definition->treasures[at]);
-    }
-    return STATUS_OK;
 }
 
 static void check_hunt(const struct section *top, const struct name *hunt)
@@ -426,19 +228,21 @@ static enum status check_definition(const struct tree *tree, const struct defini
     return STATUS_OK;
 }
 
-static enum status read_hunt(const struct section *top, const struct tree *tree,
-                             const struct name *hunt)
+static enum status read_hunt(struct section *top, const struct tree *tree, const struct name *hunt)
 {
-    bool plane_known;
     enum status status = read_head(top);
     if (status != STATUS_OK)
         return status;
-    read_plane_and_ties(top, &plane_known);
+    read_plane_and_ties(top);
     check_hunt(top, hunt);
     section_require(top, "treasures");
     const struct tree_node *list = section_get_list(top, "treasures");
     if (list != NULL)
-        status = read_treasures(top, list, plane_known);
+        status = hunt_file_read_treasures(top, list);
+    if (status == STATUS_OK)
+        status = hunt_file_read_display(top);
+    if (status == STATUS_OK)
+        status = hunt_file_read_route(top);
     if (status == STATUS_OK)
         status = check_definition(tree, top->definition, top->faults);
     return status;
@@ -461,15 +265,15 @@ static enum status read_definition(const struct hunt_file *file, const struct tr
         return STATUS_INVALID;
     }
     const struct tree_node *list = tree_member(tree->root, "treasures");
-    const uint32_t count = list != NULL && list->kind == TREE_LIST ? list_length(list) : 0;
+    const uint32_t count = list != NULL && list->kind == TREE_LIST ? tree_length(list) : 0;
     CHECK(count < UINT16_MAX);
     struct definition *definition = definition_new((uint16_t)count);
     if (definition == NULL)
         return STATUS_NO_MEMORY;
-    const struct section top = {.map = tree->root,
-                                .faults = faults,
-                                .definition = definition,
-                                .json = file->format == HUNT_FILE_JSON};
+    struct section top = {.map = tree->root,
+                          .faults = faults,
+                          .definition = definition,
+                          .json = file->format == HUNT_FILE_JSON};
     enum status status = read_hunt(&top, tree, file->hunt);
     if (status == STATUS_OK && faults->count > 0)
         status = STATUS_INVALID;

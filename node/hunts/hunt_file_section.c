@@ -51,7 +51,12 @@ static bool is_unquoted(const struct tree_node *node)
 
 static bool is_prose_key(const char *key)
 {
-    return strcmp(key, "title") == 0 || strcmp(key, "hint") == 0;
+    static const char *const keys[] = {"title", "hint", "question", "welcome", "farewell"};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (strcmp(key, keys[i]) == 0)
+            return true;
+    }
+    return false;
 }
 
 /* Returns true for a free text that may have ended at a comma. */
@@ -178,8 +183,7 @@ static const struct tree_node *member(const struct section *section, const char 
     return node;
 }
 
-/* Returns the member, or NULL if it is missing or null. */
-static const struct tree_node *find(const struct section *section, const char *key)
+const struct tree_node *section_find(const struct section *section, const char *key)
 {
     const struct tree_node *node = member(section, key);
     return node != NULL && !tree_is_null(node) ? node : NULL;
@@ -187,7 +191,7 @@ static const struct tree_node *find(const struct section *section, const char *k
 
 bool section_has(const struct section *section, const char *key)
 {
-    return find(section, key) != NULL;
+    return section_find(section, key) != NULL;
 }
 
 void section_require(const struct section *section, const char *key)
@@ -197,10 +201,8 @@ void section_require(const struct section *section, const char *key)
         section_fault(section, node != NULL ? node->line : section->map->line, key, "is missing");
 }
 
-/* Reports an invalid value, quoting it after the requirement. */
-PRINTF_LIKE(4, 5)
-static enum got reject_value(const struct section *section, const struct tree_node *node,
-                             const char *key, const char *must, ...)
+enum got section_reject(const struct section *section, const struct tree_node *node,
+                        const char *key, const char *must, ...)
 {
     char text[sizeof((struct hunt_fault *)0)->detail - QUOTED_BYTES - sizeof ", got ''"];
     char shown[QUOTED_BYTES];
@@ -248,7 +250,7 @@ static bool has_decimal_comma(const char *text)
 enum got section_get_int64(const struct section *section, const char *key, struct limits limits,
                            int64_t *ret_value)
 {
-    const struct tree_node *node = find(section, key);
+    const struct tree_node *node = section_find(section, key);
     if (node == NULL)
         return GOT_NOTHING;
     int64_t value = 0;
@@ -257,8 +259,8 @@ enum got section_get_int64(const struct section *section, const char *key, struc
         *ret_value = value;
         return GOT_VALUE;
     }
-    return reject_value(section, node, key, "must be a whole number from %lld to %lld",
-                        (long long)limits.low, (long long)limits.high);
+    return section_reject(section, node, key, "must be a whole number from %lld to %lld",
+                          (long long)limits.low, (long long)limits.high);
 }
 
 enum got section_get_number(const struct section *section, const char *key, struct limits limits,
@@ -271,35 +273,52 @@ enum got section_get_number(const struct section *section, const char *key, stru
     return got;
 }
 
-enum got section_get_coordinate(const struct section *section, const char *key, int32_t *ret_value)
+static void get_coordinate(const struct section *section, const char *key, int32_t *ret_value)
 {
     int64_t value = 0;
     section_require(section, key);
-    const enum got got =
-        section_get_int64(section, key, (struct limits){-COORDINATE_MAX, COORDINATE_MAX}, &value);
-    if (got == GOT_VALUE)
+    if (section_get_int64(section, key, (struct limits){-COORDINATE_MAX, COORDINATE_MAX}, &value) ==
+        GOT_VALUE)
         *ret_value = (int32_t)value;
-    return got;
 }
 
-void section_get_degrees(const struct section *section, const char *key, int32_t limit,
-                         int32_t *ret_value)
+static void get_degrees(const struct section *section, const char *key, int32_t limit,
+                        int32_t *ret_value)
 {
     section_require(section, key);
-    const struct tree_node *node = find(section, key);
+    const struct tree_node *node = section_find(section, key);
     if (node == NULL)
         return;
     const int degrees = (int)(limit / 10000000);
     if (node->kind == TREE_SCALAR && has_decimal_comma(node->word))
-        (void)reject_value(section, node, key, "needs a decimal point, not a comma");
+        (void)section_reject(section, node, key, "needs a decimal point, not a comma");
     else if (node->kind != TREE_SCALAR || scalar_degrees(node->word, limit, ret_value) != STATUS_OK)
-        (void)reject_value(section, node, key, "must be degrees from -%d to %d, such as 43.6942",
-                           degrees, degrees);
+        (void)section_reject(section, node, key, "must be degrees from -%d to %d, such as 43.6942",
+                             degrees, degrees);
+}
+
+bool section_get_position(const struct section *section, int32_t *ret_x, int32_t *ret_y)
+{
+    static const char *const flat[] = {"x", "y", NULL};
+    static const char *const geo[] = {"lat", "lon", NULL};
+    const uint32_t faults_before = section->faults->count;
+    if (!section->plane_known)
+        return false;
+    if (section->definition->plane == PLANE_FLAT) {
+        section_keys(section, flat);
+        get_coordinate(section, "x", ret_x);
+        get_coordinate(section, "y", ret_y);
+    } else {
+        section_keys(section, geo);
+        get_degrees(section, "lat", LATITUDE_MAX, ret_y);
+        get_degrees(section, "lon", LONGITUDE_MAX, ret_x);
+    }
+    return section->faults->count == faults_before;
 }
 
 enum got section_get_time(const struct section *section, const char *key, int64_t *ret_time_ms)
 {
-    const struct tree_node *node = find(section, key);
+    const struct tree_node *node = section_find(section, key);
     if (node == NULL)
         return GOT_NOTHING;
     /* No unquoted JSON value can look like a time, so the format need not be checked. */
@@ -307,12 +326,12 @@ enum got section_get_time(const struct section *section, const char *key, int64_
     case STATUS_OK:
         return GOT_VALUE;
     case STATUS_TOO_LARGE:
-        return reject_value(section, node, key, "must be in the years 1970 to 9999");
+        return section_reject(section, node, key, "must be in the years 1970 to 9999");
     case STATUS_TRUNCATED:
-        return reject_value(section, node, key,
-                            "needs a time zone: Z for UTC, or an offset such as +02:00");
+        return section_reject(section, node, key,
+                              "needs a time zone: Z for UTC, or an offset such as +02:00");
     default:
-        return reject_value(
+        return section_reject(
             section, node, key,
             "must be a time such as 2026-12-01T18:00:00Z, no finer than milliseconds");
     }
@@ -320,17 +339,17 @@ enum got section_get_time(const struct section *section, const char *key, int64_
 
 void section_get_flag(const struct section *section, const char *key, bool *ret_flag)
 {
-    const struct tree_node *node = find(section, key);
+    const struct tree_node *node = section_find(section, key);
     if (node == NULL)
         return;
     if (node->kind != TREE_SCALAR || !word_parse_bool(node->word, ret_flag))
-        (void)reject_value(section, node, key, "must be true or false");
+        (void)section_reject(section, node, key, "must be true or false");
 }
 
 enum got section_get_word(const struct section *section, const char *key,
                           const char *const words[2], unsigned *ret_which)
 {
-    const struct tree_node *node = find(section, key);
+    const struct tree_node *node = section_find(section, key);
     if (node == NULL)
         return GOT_NOTHING;
     for (unsigned i = 0; is_text(section, node) && i < 2; i++) {
@@ -339,28 +358,36 @@ enum got section_get_word(const struct section *section, const char *key,
             return GOT_VALUE;
         }
     }
-    return reject_value(section, node, key, "must be %s or %s", words[0], words[1]);
+    return section_reject(section, node, key, "must be %s or %s", words[0], words[1]);
+}
+
+bool section_parse_name(const struct section *section, const struct tree_node *node,
+                        const char *key, struct name *ret_name)
+{
+    if (!is_text(section, node))
+        (void)section_reject(section, node, key, "must be a string");
+    else if (name_set(ret_name, node->word, strlen(node->word)) != STATUS_OK)
+        (void)section_reject(section, node, key, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
+    else
+        return true;
+    return false;
 }
 
 void section_get_name(const struct section *section, const char *key, struct name *ret_name)
 {
     section_require(section, key);
-    const struct tree_node *node = find(section, key);
-    if (node == NULL)
-        return;
-    if (!is_text(section, node))
-        (void)reject_value(section, node, key, "must be a string");
-    else if (name_set(ret_name, node->word, strlen(node->word)) != STATUS_OK)
-        (void)reject_value(section, node, key, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
+    const struct tree_node *node = section_find(section, key);
+    if (node != NULL)
+        (void)section_parse_name(section, node, key, ret_name);
 }
 
 enum got section_get_code(const struct section *section, const char *key, struct code *ret_code)
 {
-    const struct tree_node *node = find(section, key);
+    const struct tree_node *node = section_find(section, key);
     if (node == NULL)
         return GOT_NOTHING;
     if (!is_text(section, node))
-        return reject_value(section, node, key, "must be a string");
+        return section_reject(section, node, key, "must be a string");
     struct code_fault fault;
     if (typed_code_read(ret_code, node->word, strlen(node->word), &fault) == STATUS_OK)
         return GOT_VALUE;
@@ -368,17 +395,25 @@ enum got section_get_code(const struct section *section, const char *key, struct
     return GOT_FAULT;
 }
 
+/* Returns the node of a free text, or NULL if it is absent, empty or not a string (an error). */
+static const struct tree_node *find_prose(const struct section *section, const char *key)
+{
+    CHECK(is_prose_key(key));
+    const struct tree_node *node = section_find(section, key);
+    if (node == NULL || (node->kind == TREE_SCALAR && node->text[0] == '\0'))
+        return NULL;
+    if (is_text(section, node))
+        return node;
+    (void)section_reject(section, node, key, "must be a string: put the text in quotes");
+    return NULL;
+}
+
 enum status section_get_prose(const struct section *section, const char *key,
                               const char **ret_prose)
 {
-    CHECK(is_prose_key(key));
-    const struct tree_node *node = find(section, key);
-    if (node == NULL || (node->kind == TREE_SCALAR && node->text[0] == '\0'))
+    const struct tree_node *node = find_prose(section, key);
+    if (node == NULL)
         return STATUS_OK;
-    if (!is_text(section, node)) {
-        (void)reject_value(section, node, key, "must be a string: put the text in quotes");
-        return STATUS_OK;
-    }
     const char *copy = definition_text(section->definition, node->text, strlen(node->text));
     if (copy == NULL)
         return STATUS_NO_MEMORY;
@@ -386,30 +421,92 @@ enum status section_get_prose(const struct section *section, const char *key,
     return STATUS_OK;
 }
 
-bool section_enter(const struct section *outer, const char *key, struct section *ret_inner)
+/* As for `hint`: all of C0 and C1 but line feed and tab, since terminals would interpret them. */
+static bool is_control(const char *text)
 {
-    const struct tree_node *node = find(outer, key);
+    const uint8_t byte = (uint8_t)text[0];
+    return (byte < 0x20 && byte != '\n' && byte != '\t') || byte == 0x7f ||
+           (byte == 0xc2 && (uint8_t)text[1] < 0xa0);
+}
+
+void section_get_text(const struct section *section, const char *key, char *ret_text,
+                      size_t capacity)
+{
+    static const char spaces[] = " \t\r\n";
+    const struct tree_node *node = find_prose(section, key);
     if (node == NULL)
-        return false;
-    if (node->kind != TREE_MAP) {
-        (void)reject_value(outer, node, key, "must be a mapping of keys to values");
-        return false;
+        return;
+    const char *from = node->text + strspn(node->text, spaces), *end = from + strlen(from);
+    while (end > from && strchr(spaces, end[-1]) != NULL)
+        end--;
+    size_t bytes = 0;
+    bool control = false;
+    for (; from < end; from++, bytes++) {
+        from += from[0] == '\r' && from[1] == '\n';
+        control = control || is_control(from);
+        if (bytes < capacity)
+            ret_text[bytes] = *from;
     }
+    if (control)
+        section_fault(section, node->line, key, "must not contain control characters");
+    else if (bytes >= capacity)
+        section_fault(section, node->line, key, "has %zu bytes; at most %zu", bytes, capacity - 1);
+    ret_text[control || bytes >= capacity ? 0 : bytes] = '\0';
+}
+
+static struct section descend(const struct section *outer, const struct tree_node *node,
+                              const char *key)
+{
     struct section inner = *outer;
     inner.map = node;
     const int length = snprintf(inner.path, sizeof inner.path, "%s%s.", outer->path, key);
     CHECK(length > 0 && length < SECTION_PATH_BYTES);
-    *ret_inner = inner;
+    return inner;
+}
+
+bool section_enter(const struct section *outer, const char *key, struct section *ret_inner)
+{
+    const struct tree_node *node = section_find(outer, key);
+    if (node == NULL)
+        return false;
+    if (node->kind != TREE_MAP) {
+        (void)section_reject(outer, node, key, "must be a mapping of keys to values");
+        return false;
+    }
+    *ret_inner = descend(outer, node, key);
     return true;
+}
+
+bool section_enter_item(const struct section *outer, const struct tree_node *list,
+                        const struct tree_node *item, uint16_t at, struct section *ret_inner)
+{
+    char key[24];
+    (void)snprintf(key, sizeof key, "%s[%u]", list->key, (unsigned)at);
+    if (item->kind != TREE_MAP) {
+        section_fault(outer, item->line, key, "must be a mapping of keys to values");
+        return false;
+    }
+    *ret_inner = descend(outer, item, key);
+    return true;
+}
+
+uint16_t section_count(const struct section *section, const struct tree_node *node, uint16_t max)
+{
+    const uint32_t count = node != NULL ? tree_length(node) : 0;
+    if (count <= max)
+        return (uint16_t)count;
+    section_fault(section, node->line, node->key, "has %u items; at most %u are allowed",
+                  (unsigned)count, (unsigned)max);
+    return max;
 }
 
 const struct tree_node *section_get_list(const struct section *section, const char *key)
 {
-    const struct tree_node *node = find(section, key);
+    const struct tree_node *node = section_find(section, key);
     if (node != NULL && node->kind == TREE_LIST)
         return node;
     if (node != NULL)
-        (void)reject_value(section, node, key, "must be a list");
+        (void)section_reject(section, node, key, "must be a list");
     return NULL;
 }
 

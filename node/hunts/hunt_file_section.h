@@ -12,11 +12,11 @@
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"
 
-/* Fits the longest path before a key, "treasures[60000].window.", and a NUL. */
+/* Fits the longest path before a key, "treasures[60000].area.at.", and a NUL. */
 #define SECTION_PATH_BYTES 40
 
 /* The maximum number of known keys in a mapping, including the final NULL. */
-#define SECTION_KEYS_MAX 24
+#define SECTION_KEYS_MAX 32
 
 /* The longest excerpt that an error quotes, including the NUL. */
 #define QUOTED_BYTES 40
@@ -26,6 +26,7 @@ struct section {
     struct hunt_faults *faults;
     struct definition *definition; /* being filled in */
     bool json;
+    bool plane_known;              /* otherwise positions cannot be read */
     char path[SECTION_PATH_BYTES]; /* "treasures[3].window."; "" at the top */
 };
 
@@ -53,6 +54,14 @@ void section_fault(const struct section *section, uint32_t line, const char *key
  * comma has cut short inside { }. `known` ends with NULL. Of duplicates, the first counts. */
 void section_keys(const struct section *section, const char *const *known);
 
+/* Reports an invalid value, quoting it after the requirement. Returns GOT_FAULT. */
+PRINTF_LIKE(4, 5)
+enum got section_reject(const struct section *section, const struct tree_node *node,
+                        const char *key, const char *must, ...);
+
+/* Returns the member, or NULL if it is missing or null. */
+const struct tree_node *section_find(const struct section *section, const char *key);
+
 /* Returns true if the member exists and is not null. */
 bool section_has(const struct section *section, const char *key);
 
@@ -75,11 +84,15 @@ enum got section_get_word(const struct section *section, const char *key,
 
 void section_get_flag(const struct section *section, const char *key, bool *ret_flag);
 
-/* These three keys are required. */
-enum got section_get_coordinate(const struct section *section, const char *key, int32_t *ret_value);
-void section_get_degrees(const struct section *section, const char *key, int32_t limit,
-                         int32_t *ret_value);
+/* Reads the whole mapping as `x` and `y`, or `lat` and `lon`. Returns true if it is valid. */
+bool section_get_position(const struct section *section, int32_t *ret_x, int32_t *ret_y);
+
+/* Reads a required name. */
 void section_get_name(const struct section *section, const char *key, struct name *ret_name);
+
+/* Reads any node as a name, and reports an error under `key`. Returns true if it is valid. */
+bool section_parse_name(const struct section *section, const struct tree_node *node,
+                        const char *key, struct name *ret_name);
 
 /* Reads a code, normalised as in proto/typed_code.h. */
 enum got section_get_code(const struct section *section, const char *key, struct code *ret_code);
@@ -98,8 +111,21 @@ bool section_get_pair(const struct section *section, const struct hunt_file_sect
 MUST_USE enum status section_get_prose(const struct section *section, const char *key,
                                        const char **ret_prose);
 
+/* Copies and validates a free text, without the white space around it, and with CR LF as LF.
+ * `ret_text` must be empty, and stays so if the text is absent or invalid. */
+void section_get_text(const struct section *section, const char *key, char *ret_text,
+                      size_t capacity);
+
 /* Enters the mapping under `key`. Returns false if absent or of another type (an error). */
 bool section_enter(const struct section *outer, const char *key, struct section *ret_inner);
+
+/* Enters `item`, which has index `at` in `list`. Returns false if it is no mapping (an error). */
+bool section_enter_item(const struct section *outer, const struct tree_node *list,
+                        const struct tree_node *item, uint16_t at, struct section *ret_inner);
+
+/* Returns the length of a member that is a list or a mapping, or 0 for NULL. Above `max`, it
+ * reports an error and returns `max`. */
+uint16_t section_count(const struct section *section, const struct tree_node *node, uint16_t max);
 
 /* Returns the list under `key`, or NULL if it is absent or of another type (an error). */
 const struct tree_node *section_get_list(const struct section *section, const char *key);

@@ -4,6 +4,7 @@
 #include <stddef.h>
 
 #include "cluster/base/check.h"
+#include "node/hunts/hunt_display.h"
 #include "node/hunts/hunt_file_scalar.h"
 
 /* Callers chain `ok = ok && set(...)`. Nothing leaks, because jansson's *_new functions free the
@@ -48,13 +49,50 @@ static json_t *emoji_json(const struct definition *definition)
     return NULL;
 }
 
-/* Division by 10^7 gives the double nearest to the decimal value, which prints exactly with
- * HUNT_JSON_DIGITS digits. */
-static json_t *place_json(const struct definition *definition, const struct treasure *treasure)
+static bool append(json_t *list, const char *text)
 {
-    if (definition->plane == PLANE_FLAT)
-        return json_pack("{s:i, s:i}", "x", (int)treasure->x, "y", (int)treasure->y);
-    return json_pack("{s:f, s:f}", "lat", treasure->y / 1e7, "lon", treasure->x / 1e7);
+    return json_array_append_new(list, json_string(text)) == 0;
+}
+
+/* The outer object owns the list or object that is being filled, so a failure leaks nothing. */
+static bool set_answers(json_t *object, const struct treasure *treasure)
+{
+    json_t *list = json_array();
+    bool ok = set(object, "answers", list);
+    for (uint16_t i = 0; ok && i < treasure->answer_count; i++)
+        ok = append(list, treasure->answers[i].text);
+    return ok;
+}
+
+static bool set_stations(json_t *object, const struct hunt_route *route)
+{
+    json_t *list = json_array();
+    bool ok = set(object, "stations", list);
+    for (uint16_t i = 0; ok && i < route->station_count; i++)
+        ok = append(list, route->stations[i].text);
+    return ok;
+}
+
+static bool set_starts(json_t *object, const struct hunt_route *route)
+{
+    json_t *starts = json_object();
+    bool ok = set(object, "starts", starts);
+    for (uint16_t i = 0; ok && i < route->start_count; i++) {
+        char player[PLAYER_TEXT_LENGTH + 1];
+        player_id_format(player, &route->starts[i].player);
+        ok = set(starts, player, json_string(route->starts[i].station.text));
+    }
+    return ok;
+}
+
+static bool set_route(json_t *object, const struct hunt_route *route)
+{
+    json_t *inner =
+        json_pack("{s:s, s:i}", "order", route->order == ROUTE_ORDER_ROTATE ? "rotate" : "shuffle",
+                  "ahead", (int)route->ahead);
+    return set(object, "route", inner) && set_stations(inner, route) &&
+           (route->last.text[0] == '\0' || set(inner, "last", json_string(route->last.text))) &&
+           (route->start_count == 0 || set_starts(inner, route));
 }
 
 static json_t *decay_json(const struct treasure *treasure)
@@ -92,11 +130,23 @@ static json_t *treasure_json(const struct definition *definition, const struct t
     json_t *object = json_object();
     bool ok = object != NULL;
     ok = ok && set(object, "id", json_string(treasure->id.text));
+    if (treasure->title != NULL)
+        ok = ok && set(object, "title", json_string(treasure->title));
+    if (treasure->one_of != NULL)
+        ok = ok && set(object, "one_of", json_string(treasure->one_of));
     if (!treasure->placeless)
-        ok = ok && set(object, "at", place_json(definition, treasure)) &&
+        ok = ok &&
+             set(object, "at",
+                 hunt_point_json(definition->plane,
+                                 (struct hunt_point){treasure->x, treasure->y})) &&
              set(object, "radius", json_integer(treasure->radius));
     if (code_given(&treasure->code))
         ok = ok && set(object, "code", json_string(treasure->code.text));
+    struct treasure_display display;
+    ok = ok && treasure_display_unpack(&display, definition->plane, treasure) &&
+         treasure_display_add(object, definition->plane, &display);
+    if (treasure->answer_count > 0)
+        ok = ok && set_answers(object, treasure);
     ok = ok && set(object, "points", json_integer(treasure->points));
     if (treasure->hint != NULL)
         ok = ok && set(object, "hint", json_string(treasure->hint));
@@ -128,7 +178,8 @@ static json_t *join_json(const struct entrance *join)
     json_t *object = json_pack("{s:s}", "code", join->code.text);
     if (object != NULL && (join->max == 0 || set(object, "max", json_integer(join->max))) &&
         (!join->reuse || set(object, "reuse", json_true())) &&
-        (!join->closed || set(object, "closed", json_true())))
+        (!join->closed || set(object, "closed", json_true())) &&
+        (!join->fixed_names || set(object, "rename", json_false())))
         return object;
     json_decref(object);
     return NULL;
@@ -144,6 +195,8 @@ static bool set_head(json_t *object, const struct definition *definition)
         ok = ok && set(object, "opens_at", time_json(definition->opens_at_ms));
     if (definition->has_closes_at)
         ok = ok && set(object, "closes_at", time_json(definition->closes_at_ms));
+    if (definition->late_ms > 0)
+        ok = ok && set(object, "late_ms", json_integer(definition->late_ms));
     if (definition->has_frozen_at)
         ok = ok && set(object, "frozen_at", time_json(definition->frozen_at_ms));
     ok =
@@ -172,6 +225,11 @@ json_t *hunt_json(const struct definition *definition)
     json_t *object = json_object();
     bool ok = object != NULL;
     ok = ok && set_head(object, definition);
+    struct hunt_display display;
+    ok = ok && hunt_display_unpack(&display, definition) &&
+         hunt_display_add(object, definition->plane, &display);
+    if (definition->route.order != ROUTE_ORDER_NONE)
+        ok = ok && set_route(object, &definition->route);
     ok = ok && set(object, "treasures", treasures_json(definition));
     if (ok)
         return object;

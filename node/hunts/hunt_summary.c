@@ -110,12 +110,22 @@ static bool same_rules(const struct treasure *a, const struct treasure *b)
            a->decay_floor == b->decay_floor && a->decay_delay_ms == b->decay_delay_ms;
 }
 
+static bool same_answers(const struct treasure *a, const struct treasure *b)
+{
+    bool same = a->answer_count == b->answer_count;
+    for (uint16_t i = 0; same && i < a->answer_count; i++)
+        same = same_text(a->answers[i].text, b->answers[i].text);
+    return same;
+}
+
 static bool same_treasure(const struct definition *before, const struct treasure *a,
                           const struct definition *after, const struct treasure *b)
 {
     return a->placeless == b->placeless && strcmp(a->code.text, b->code.text) == 0 &&
            a->x == b->x && a->y == b->y && a->radius == b->radius && a->points == b->points &&
            a->supply == b->supply && a->shown == b->shown && same_text(a->hint, b->hint) &&
+           same_text(a->title, b->title) && same_text(a->display, b->display) &&
+           same_text(a->one_of, b->one_of) && same_answers(a, b) &&
            same_requires(before, a, after, b) && same_rules(a, b);
 }
 

@@ -1,0 +1,91 @@
+#include "node/hunts/hunt_file_route.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* An invalid station leaves an empty entry, so that definition_check's indexes match the file. */
+static enum status read_stations(const struct section *section, struct hunt_route *route)
+{
+    section_require(section, "stations");
+    const struct tree_node *list = section_get_list(section, "stations");
+    const uint16_t count = section_count(section, list, STATIONS_MAX);
+    if (count == 0)
+        return STATUS_OK;
+    route->stations = definition_array(section->definition, count, sizeof *route->stations);
+    if (route->stations == NULL)
+        return STATUS_NO_MEMORY;
+    for (const struct tree_node *item = list->first; route->station_count < count;
+         item = item->next) {
+        char key[24];
+        (void)snprintf(key, sizeof key, "stations[%u]", (unsigned)route->station_count);
+        (void)section_parse_name(section, item, key, &route->stations[route->station_count++]);
+    }
+    return STATUS_OK;
+}
+
+static int compare_starts(const void *left, const void *right)
+{
+    const struct route_start *a = left, *b = right;
+    return player_id_compare(&a->player, &b->player);
+}
+
+static bool read_start(const struct section *section, const struct tree_node *item,
+                       struct route_start *ret_start)
+{
+    const struct hunt_route *route = &section->definition->route;
+    if (player_id_parse(&ret_start->player, item->key, strlen(item->key)) != STATUS_OK) {
+        section_fault(section, item->line, item->key,
+                      "must be a player's id (a UUID), not a name: `cairnctl export` lists both");
+        return false;
+    }
+    for (uint16_t i = 0; i < route->start_count; i++) {
+        if (player_id_equal(&route->starts[i].player, &ret_start->player)) {
+            section_fault(section, item->line, item->key, "is listed twice");
+            return false;
+        }
+    }
+    return section_parse_name(section, item, item->key, &ret_start->station);
+}
+
+static enum status read_starts(const struct section *outer, struct hunt_route *route)
+{
+    struct section section;
+    if (!section_enter(outer, "starts", &section))
+        return STATUS_OK;
+    const uint16_t count = section_count(outer, section.map, STARTS_MAX);
+    if (count == 0)
+        return STATUS_OK;
+    route->starts = definition_array(section.definition, count, sizeof *route->starts);
+    if (route->starts == NULL)
+        return STATUS_NO_MEMORY;
+    const struct tree_node *item = section.map->first;
+    for (uint16_t i = 0; i < count; i++, item = item->next) {
+        struct route_start start = {0};
+        if (read_start(&section, item, &start))
+            route->starts[route->start_count++] = start;
+    }
+    qsort(route->starts, route->start_count, sizeof *route->starts, compare_starts);
+    return STATUS_OK;
+}
+
+enum status hunt_file_read_route(const struct section *top)
+{
+    static const char *const known[] = {"order", "ahead", "stations", "last", "starts", NULL};
+    static const char *const orders[] = {"rotate", "shuffle"};
+    struct hunt_route *route = &top->definition->route;
+    struct section section;
+    if (!section_enter(top, "route", &section))
+        return STATUS_OK;
+    section_keys(&section, known);
+    unsigned which = 0;
+    if (section_get_word(&section, "order", orders, &which) == GOT_NOTHING)
+        section_fault(&section, section.map->line, "order", "is missing: rotate or shuffle");
+    route->order = which == 0 ? ROUTE_ORDER_ROTATE : ROUTE_ORDER_SHUFFLE;
+    route->ahead = 1;
+    (void)section_get_number(&section, "ahead", (struct limits){1, STATIONS_MAX}, &route->ahead);
+    if (section_has(&section, "last"))
+        section_get_name(&section, "last", &route->last);
+    const enum status status = read_stations(&section, route);
+    return status == STATUS_OK ? read_starts(&section, route) : status;
+}

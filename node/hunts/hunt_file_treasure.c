@@ -1,0 +1,266 @@
+#include "node/hunts/hunt_file_treasure.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/hunt/definition_index.h"
+#include "node/hunts/hunt_file_display.h"
+#include "proto/answer_code.h"
+
+/* Any scalar is taken as it is written, even in JSON: 1789, 007 and no are all answers. Returns the
+ * text, or NULL after reporting an error. */
+static const char *read_answer(const struct section *section, const struct tree_node *item,
+                               const char *key, const struct name *id, struct code *ret_code)
+{
+    if (item->kind != TREE_SCALAR || tree_is_null(item) || (tree_is_empty(item) && item->remark)) {
+        section_fault(section, item->line, key, "must be a string: put the text in quotes");
+        return NULL;
+    }
+    const size_t bytes = strlen(item->word);
+    const enum status status = answer_code(ret_code, id, item->word, bytes);
+    if (status == STATUS_TOO_LARGE)
+        section_fault(section, item->line, key, "has %zu bytes; at most %d", bytes,
+                      ANSWER_BYTES_MAX);
+    else if (status != STATUS_OK)
+        section_fault(section, item->line, key, "has only spaces or punctuation");
+    return status == STATUS_OK ? item->word : NULL;
+}
+
+/* Replaces an invalid answer, so that the indexes in definition_check's errors match the file, and
+ * it reports nothing twice. */
+static struct treasure_answer placeholder(const struct name *id)
+{
+    struct treasure_answer answer = {.text = "x"};
+    const enum status status = answer_code(&answer.code, id, answer.text, 1);
+    CHECK(status == STATUS_OK);
+    return answer;
+}
+
+/* A single answer needs no list. */
+static enum status read_answers(const struct section *section, struct treasure *treasure)
+{
+    const struct tree_node *node = section_find(section, "answers");
+    if (node == NULL)
+        return STATUS_OK;
+    const bool listed = node->kind == TREE_LIST;
+    const struct tree_node *item = listed ? node->first : node;
+    const uint16_t count = listed && item != NULL ? section_count(section, node, ANSWERS_MAX) : 1;
+    treasure->answers = definition_array(section->definition, count, sizeof *treasure->answers);
+    if (treasure->answers == NULL)
+        return STATUS_NO_MEMORY;
+    treasure->answer_count = count;
+    if (item == NULL || tree_is_empty(node)) {
+        section_fault(section, node->line, "answers", "must contain at least one answer%s",
+                      node->remark ? ": put a text that begins with # in quotes" : "");
+        treasure->answers[0] = placeholder(&treasure->id);
+        return STATUS_OK;
+    }
+    for (uint16_t i = 0; i < count; i++, item = item->next) {
+        struct treasure_answer *answer = &treasure->answers[i];
+        char key[24];
+        (void)snprintf(key, sizeof key, "answers[%u]", (unsigned)i);
+        const char *text = read_answer(section, item, key, &treasure->id, &answer->code);
+        if (text == NULL)
+            *answer = placeholder(&treasure->id);
+        else
+            answer->text = definition_text(section->definition, text, strlen(text));
+        if (answer->text == NULL)
+            return STATUS_NO_MEMORY;
+    }
+    return STATUS_OK;
+}
+
+static enum status read_group(const struct section *section, struct treasure *treasure)
+{
+    struct name group;
+    const struct tree_node *node = section_find(section, "one_of");
+    if (node == NULL)
+        return STATUS_OK;
+    if (node->kind == TREE_LIST) {
+        section_fault(section, node->line, "one_of",
+                      "must be a name, not a list: give each treasure of the group the same name");
+        return STATUS_OK;
+    }
+    if (!section_parse_name(section, node, "one_of", &group))
+        return STATUS_OK;
+    treasure->one_of = definition_text(section->definition, group.text, strlen(group.text));
+    return treasure->one_of != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+/* A treasure with a code or answers needs no place, and without a place it has no radius. Returns
+ * true if it has a valid place. */
+static bool read_site(const struct section *section, struct treasure *treasure)
+{
+    const enum got code = section_get_code(section, "code", &treasure->code);
+    struct section at;
+    bool placed = false;
+    treasure->placeless =
+        (code != GOT_NOTHING || section_has(section, "answers")) && !section_has(section, "at");
+    if (!treasure->placeless) {
+        section_require(section, "at");
+        placed = section_enter(section, "at", &at) &&
+                 section_get_position(&at, &treasure->x, &treasure->y);
+        section_require(section, "radius");
+    }
+    (void)section_get_number(section, "radius", (struct limits){RADIUS_MIN, RADIUS_MAX},
+                             &treasure->radius);
+    return placed;
+}
+
+static void read_window(const struct section *outer, struct treasure *treasure)
+{
+    static const char *const known[] = {"from", "to", NULL};
+    struct section section;
+    if (!section_enter(outer, "window", &section))
+        return;
+    section_keys(&section, known);
+    section_require(&section, "from");
+    section_require(&section, "to");
+    const enum got from = section_get_time(&section, "from", &treasure->window_from_ms);
+    const enum got to = section_get_time(&section, "to", &treasure->window_to_ms);
+    treasure->has_window = from == GOT_VALUE && to == GOT_VALUE;
+}
+
+static void read_taps(const struct section *outer, struct treasure *treasure)
+{
+    static const char *const known[] = {"count", "within_ms", NULL};
+    struct section section;
+    if (!section_enter(outer, "taps", &section))
+        return;
+    section_keys(&section, known);
+    (void)section_get_pair(&section,
+                           (const struct hunt_file_section_pair[]){
+                               {"count", {TAPS_MIN, TAPS_MAX}, &treasure->taps_count},
+                               {"within_ms", {1, TAPS_WITHIN_MS_MAX}, &treasure->taps_within_ms}});
+}
+
+static void read_unlock(const struct section *outer, struct treasure *treasure)
+{
+    static const char *const known[] = {"reactions", NULL};
+    struct section section;
+    if (!section_enter(outer, "unlock", &section))
+        return;
+    section_keys(&section, known);
+    section_require(&section, "reactions");
+    (void)section_get_number(&section, "reactions", (struct limits){1, UNLOCK_REACTIONS_MAX},
+                             &treasure->unlock_reactions);
+}
+
+/* The floor is compared with the points only if those are valid. */
+static void read_decay(const struct section *outer, struct treasure *treasure, bool points_known)
+{
+    static const char *const known[] = {"per_ms", "points", "floor", "delay_ms", NULL};
+    struct section section;
+    if (!section_enter(outer, "decay", &section))
+        return;
+    section_keys(&section, known);
+    const bool whole =
+        section_get_pair(&section, (const struct hunt_file_section_pair[]){
+                                       {"per_ms", {1, DECAY_PER_MS_MAX}, &treasure->decay_per_ms},
+                                       {"points", {1, POINTS_MAX}, &treasure->decay_points}});
+    (void)section_get_number(&section, "floor", (struct limits){0, POINTS_MAX},
+                             &treasure->decay_floor);
+    (void)section_get_int64(&section, "delay_ms", (struct limits){0, MOMENT_MS_MAX},
+                            &treasure->decay_delay_ms);
+    if (points_known && !whole && treasure->decay_floor > treasure->points)
+        section_fault(&section, tree_member(section.map, "floor")->line, "floor",
+                      "must not be above points");
+    if (!points_known || !whole)
+        treasure->decay_per_ms = treasure->decay_points = treasure->decay_floor = 0;
+    if (treasure->decay_per_ms == 0)
+        treasure->decay_delay_ms = 0;
+}
+
+/* Reads everything except `requires`, which needs the ids of all treasures. */
+static enum status read_treasure(const struct section *section, struct treasure *treasure)
+{
+    static const char *const known[] = {"id",      "at",     "radius",   "points", "hint",
+                                        "shown",   "supply", "requires", "window", "taps",
+                                        "unlock",  "decay",  "code",     "title",  "question",
+                                        "picture", "area",   "answers",  "one_of", NULL};
+    section_keys(section, known);
+    section_get_name(section, "id", &treasure->id);
+    const bool placed = read_site(section, treasure);
+    section_require(section, "points");
+    const enum got points =
+        section_get_number(section, "points", (struct limits){0, POINTS_MAX}, &treasure->points);
+    (void)section_get_number(section, "supply", (struct limits){SUPPLY_MIN, SUPPLY_MAX},
+                             &treasure->supply);
+    section_get_flag(section, "shown", &treasure->shown);
+    read_window(section, treasure);
+    read_taps(section, treasure);
+    read_unlock(section, treasure);
+    read_decay(section, treasure, points == GOT_VALUE);
+    enum status status = section_get_prose(section, "hint", &treasure->hint);
+    if (status == STATUS_OK)
+        status = read_answers(section, treasure);
+    if (status == STATUS_OK)
+        status = read_group(section, treasure);
+    if (status == STATUS_OK)
+        status = hunt_file_read_treasure_display(section, treasure, placed);
+    return status;
+}
+
+/* Returns the index of a required treasure. An unknown one becomes an out-of-range index, so that
+ * the indexes in definition_check's errors match the file. */
+static uint16_t resolve(const struct section *section, const struct name_index *ids,
+                        const struct tree_node *item, uint16_t at)
+{
+    struct name id;
+    char key[24];
+    char shown[QUOTED_BYTES];
+    const char *text = section_word(section, item);
+    (void)snprintf(key, sizeof key, "requires[%u]", (unsigned)at);
+    if (text == NULL) {
+        section_fault(section, item->line, key, "must be the id of a treasure");
+        return UINT16_MAX;
+    }
+    uint16_t place = NAME_INDEX_NONE;
+    if (name_set(&id, text, strlen(text)) == STATUS_OK)
+        place = name_index_find(ids, &id);
+    if (place == NAME_INDEX_NONE)
+        section_fault(section, item->line, key, "no treasure has the id \"%s\"",
+                      quoted(shown, text));
+    return place;
+}
+
+static void read_requires(const struct section *section, const struct name_index *ids,
+                          struct treasure *treasure)
+{
+    const struct tree_node *list = section_get_list(section, "requires");
+    const uint16_t count = section_count(section, list, REQUIRES_MAX);
+    const struct tree_node *item = list != NULL ? list->first : NULL;
+    for (; item != NULL && treasure->requires_count < count; item = item->next) {
+        const uint16_t at = treasure->requires_count++;
+        treasure->requires[at] = resolve(section, ids, item, at);
+    }
+}
+
+enum status hunt_file_read_treasures(const struct section *top, const struct tree_node *list)
+{
+    struct definition *definition = top->definition;
+    struct name_index ids;
+    struct section section;
+    uint16_t at = 0;
+    name_index_init(&ids);
+    for (const struct tree_node *item = list->first; item != NULL && at < TREASURES_MAX;
+         item = item->next, at++) {
+        if (!section_enter_item(top, list, item, at, &section))
+            continue;
+        struct treasure *treasure = &definition->treasures[at];
+        const enum status status = read_treasure(&section, treasure);
+        if (status != STATUS_OK)
+            return status;
+        name_index_add(&ids, &treasure->id, at);
+    }
+    if (definition->treasure_count > TREASURES_MAX)
+        return STATUS_OK;
+    name_index_sort(&ids);
+    at = 0;
+    for (const struct tree_node *item = list->first; item != NULL; item = item->next, at++) {
+        if (item->kind == TREE_MAP && section_enter_item(top, list, item, at, &section))
+            read_requires(&section, &ids, &definition->treasures[at]);
+    }
+    return STATUS_OK;
+}
