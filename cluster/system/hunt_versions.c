@@ -61,7 +61,7 @@ bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch)
     return hunt->version_count > 0;
 }
 
-/* `closes_at` may lie before its version took effect. Until then the previous version decided. */
+/* The end may lie before its version took effect. Until then the previous version decided. */
 uint64_t hunt_versions_closed_from(const struct hunt *hunt, uint32_t epoch_ms)
 {
     uint64_t closed = UINT64_MAX;
@@ -71,7 +71,8 @@ uint64_t hunt_versions_closed_from(const struct hunt *hunt, uint32_t epoch_ms)
             continue;
         if (version->definition == NULL || !version->definition->has_closes_at)
             break;
-        const uint64_t own = (uint64_t)version->definition->closes_at_ms / epoch_ms + 1;
+        const int64_t end_ms = version->definition->closes_at_ms + version->definition->late_ms;
+        const uint64_t own = (uint64_t)end_ms / epoch_ms + 1;
         if (own > version->active_from_epoch)
             return own < closed ? own : closed;
         closed = version->active_from_epoch;

@@ -21,7 +21,7 @@ bool hunt_versions_opened(const struct hunt *hunt, uint64_t epoch, int64_t now_m
  * `listed: false`. False once a deleted hunt's versions are discarded. */
 bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch);
 
-/* Returns the first epoch from which no version accepts claims, or UINT64_MAX. */
+/* Returns the first epoch from which no version accepts claims, even late ones, or UINT64_MAX. */
 uint64_t hunt_versions_closed_from(const struct hunt *hunt, uint32_t epoch_ms);
 
 /* Returns the index of the version to evict from a full list under these rules. */
