@@ -72,6 +72,21 @@ static bool read_degrees(const struct request_reading *reading, const char *memb
     return (value >= -limit && value <= limit) || request_refuse_degrees(reading, member, limit);
 }
 
+static bool has_answer(const Cairn__V1__Claim *claim)
+{
+    return claim->treasure[0] != '\0' || claim->answer[0] != '\0';
+}
+
+static bool read_answer(const struct request_reading *reading, const Cairn__V1__Claim *claim,
+                        struct code *code)
+{
+    const struct request_answer answer = {
+        .treasure = claim->treasure[0] != '\0' ? claim->treasure : NULL,
+        .text = claim->answer[0] != '\0' ? claim->answer : NULL,
+    };
+    return request_check_answer(reading, &answer, code);
+}
+
 static bool read_claim(const struct request_reading *reading, const Cairn__V1__Claim *claim,
                        struct action *action)
 {
@@ -85,6 +100,8 @@ static bool read_claim(const struct request_reading *reading, const Cairn__V1__C
         return false;
     if (claim->code[0] != '\0' &&
         !request_check_code(reading, claim->code, strlen(claim->code), &action->code))
+        return false;
+    if (has_answer(claim) && !read_answer(reading, claim, &action->code))
         return false;
     action->placeless =
         code_given(&action->code) && !claim->placed && claim->x == 0 && claim->y == 0;
@@ -114,6 +131,8 @@ static bool read_all(struct request_reading *reading, const Cairn__V1__HuntReque
         reading->at = i;
         if (!read_claim(reading, message->claims[i], &actions->list[actions->count++]))
             return false;
+        if (has_answer(message->claims[i]))
+            request_note_answer(actions);
     }
     reading->list = "reactions";
     for (size_t i = 0; i < message->n_reactions; i++) {

@@ -23,8 +23,9 @@ struct actions_field {
 static const struct actions_field request_fields[] = {
     {"hunt", FORM_TEXT}, {"claims", FORM_CLAIM}, {"reactions", FORM_REACTION}};
 static const struct actions_field claim_fields[] = {
-    {"player", FORM_BYTES},  {"seq", FORM_WHOLE}, {"x", FORM_WHOLE_32},  {"y", FORM_WHOLE_32},
-    {"time_ms", FORM_WHOLE}, {"code", FORM_TEXT}, {"placed", FORM_WHOLE}};
+    {"player", FORM_BYTES}, {"seq", FORM_WHOLE},     {"x", FORM_WHOLE_32},
+    {"y", FORM_WHOLE_32},   {"time_ms", FORM_WHOLE}, {"code", FORM_TEXT},
+    {"placed", FORM_WHOLE}, {"treasure", FORM_TEXT}, {"answer", FORM_TEXT}};
 static const struct actions_field reaction_fields[] = {{"player", FORM_BYTES},
                                                        {"seq", FORM_WHOLE},
                                                        {"to", FORM_BYTES},

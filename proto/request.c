@@ -7,6 +7,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "proto/answer_code.h"
 #include "proto/typed_code.h"
 
 /* Truncates at the first invalid UTF-8: client input may be binary, or cut within a character. */
@@ -66,12 +67,18 @@ bool request_refuse_degrees(const struct request_reading *reading, const char *m
                           limit / 10000000, limit / 10000000);
 }
 
+static bool check_name(const struct request_reading *reading, const char *member, const char *text,
+                       size_t bytes, struct name *ret_name)
+{
+    if (name_set(ret_name, text, bytes) != STATUS_OK)
+        return request_refuse_range(reading, member, "1 to 63 of a-z 0-9 -");
+    return true;
+}
+
 bool request_check_hunt(const struct request_reading *reading, const char *text, size_t bytes,
                         struct name *ret_hunt)
 {
-    if (name_set(ret_hunt, text, bytes) != STATUS_OK)
-        return request_refuse_range(reading, "hunt", "1 to 63 of a-z 0-9 -");
-    return true;
+    return check_name(reading, "hunt", text, bytes, ret_hunt);
 }
 
 bool request_check_seq(const struct request_reading *reading, uint64_t seq, uint32_t *ret_seq)
@@ -98,6 +105,30 @@ bool request_check_code(const struct request_reading *reading, const char *text,
     if (typed_code_read(ret_code, text, bytes, &fault) != STATUS_OK)
         return request_refuse(reading, 422, "out_of_range", "code", "%s", fault.text);
     return true;
+}
+
+bool request_check_answer(const struct request_reading *reading,
+                          const struct request_answer *answer, struct code *code)
+{
+    struct name treasure;
+    if (answer->text == NULL)
+        return request_refuse(reading, 400, "missing_field", "answer",
+                              "answer is missing; a claim names a treasure only with an answer");
+    if (code_given(code))
+        return request_refuse(reading, 400, "malformed", "answer",
+                              "a claim has either a code or an answer, not both");
+    if (answer->treasure == NULL)
+        return request_refuse(reading, 400, "missing_field", "treasure",
+                              "treasure is missing; an answer needs the id of its treasure");
+    if (!check_name(reading, "treasure", answer->treasure, strlen(answer->treasure), &treasure))
+        return false;
+    const enum status status = answer_code(code, &treasure, answer->text, strlen(answer->text));
+    if (status == STATUS_TRUNCATED)
+        return request_refuse(reading, 422, "out_of_range", "answer",
+                              "must have more than spaces and punctuation");
+    return status == STATUS_OK ||
+           request_refuse(reading, 422, "out_of_range", "answer",
+                          "must be at most %d bytes of UTF-8", ANSWER_BYTES_MAX);
 }
 
 bool request_check_emoji(const struct request_reading *reading, const char *text, size_t bytes,

@@ -43,8 +43,9 @@ static struct json_value scalar_of(const json_t *value)
     return (struct json_value){.kind = JSON_KIND_OTHER};
 }
 
+/* Appends the action to `actions`. */
 static bool take_action(const struct request_reading *reading, const json_t *object,
-                        const struct json_schema *schema, struct action *ret_action)
+                        const struct json_schema *schema, struct request_actions *actions)
 {
     if (!json_is_object(object))
         return request_refuse_type(reading, "", "an object");
@@ -57,8 +58,11 @@ static bool take_action(const struct request_reading *reading, const json_t *obj
         scalars[i] = scalar_of(value);
         members.values[i] = value != NULL ? &scalars[i] : NULL;
     }
-    *ret_action = (struct action){0};
-    return schema->read(reading, &members, ret_action);
+    struct action *action = &actions->list[actions->count++];
+    *action = (struct action){0};
+    if (json_members_have_answer(&members))
+        request_note_answer(actions);
+    return schema->read(reading, &members, action);
 }
 
 static bool take_list(struct request_reading *reading, const json_t *root,
@@ -68,9 +72,8 @@ static bool take_list(struct request_reading *reading, const json_t *root,
     reading->list = schema->list;
     for (size_t i = 0; i < json_array_size(list); i++) {
         reading->at = i;
-        if (!take_action(reading, json_array_get(list, i), schema, &actions->list[actions->count]))
+        if (!take_action(reading, json_array_get(list, i), schema, actions))
             return false;
-        actions->count++;
     }
     return true;
 }

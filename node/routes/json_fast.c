@@ -7,8 +7,8 @@
 #include "node/base/json_scan.h"
 #include "node/routes/json_members.h"
 
-_Static_assert(JSON_SCAN_VALUES_MAX >= 4 + 7 * ACTIONS_PER_REQUEST_MAX,
-               "the root, its three members, and the most claims, each with six members");
+_Static_assert(JSON_SCAN_VALUES_MAX >= 4 + 8 * ACTIONS_PER_REQUEST_MAX,
+               "the root, its three members, and the most claims, each with seven members");
 
 /* Puts each member at its name's index in `values`, which must be all NULL. Returns false for an
  * unknown or repeated member, or if it is not an object. */
@@ -56,7 +56,10 @@ static bool take_list(struct json_fast *fast, struct request_reading *reading,
         *action = (struct action){0};
         if (!schema->read(reading, &members, action))
             return false;
+        if (json_members_have_answer(&members))
+            request_note_answer(actions);
     }
+    fast->answered_plus_1 = actions->answered_plus_1;
     return true;
 }
 
@@ -135,6 +138,7 @@ enum status json_fast_actions(struct request_actions *ret_actions, const struct 
         list[i] = decoded[i];
         list[i].hunt = reading->hunt;
     }
-    *ret_actions = (struct request_actions){.list = list, .count = fast->count};
+    *ret_actions = (struct request_actions){
+        .list = list, .count = fast->count, .answered_plus_1 = fast->answered_plus_1};
     return STATUS_OK;
 }

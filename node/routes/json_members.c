@@ -1,11 +1,14 @@
 #include "node/routes/json_members.h"
 
+#include <inttypes.h>
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 /* Indexes into the schemas' names. The first three are common to both. */
 enum { MEMBER_PLAYER, MEMBER_SEQ, MEMBER_TIME };
-enum { CLAIM_X = MEMBER_TIME + 1, CLAIM_Y, CLAIM_LAT, CLAIM_LON, CLAIM_CODE, CLAIM_MEMBERS };
+enum { CLAIM_X = MEMBER_TIME + 1, CLAIM_Y, CLAIM_LAT, CLAIM_LON, CLAIM_CODE };
+enum { CLAIM_TREASURE = CLAIM_CODE + 1, CLAIM_ANSWER, CLAIM_MEMBERS };
 enum { REACTION_TO = MEMBER_TIME + 1, REACTION_EMOJI, REACTION_MEMBERS };
 
 /* Parses an optional minus sign and digits without leading zeros. Saturates at the limits of int64,
@@ -124,6 +127,33 @@ static bool take_code(const struct request_reading *reading, const struct json_v
     return request_check_code(reading, value->text, value->size, ret_code);
 }
 
+/* An integer is taken as its digits. Other numbers are rejected, because the
+ * parser has lost their spelling: 3.10 and 3.1 are different answers. */
+static bool take_answer(const struct request_reading *reading, const struct json_value *treasure,
+                        const struct json_value *value, struct code *code)
+{
+    char digits[sizeof "-9223372036854775808"];
+    struct request_answer answer = {0};
+    if (treasure != NULL && treasure->kind != JSON_KIND_STRING)
+        return request_refuse_type(reading, "treasure", "a string");
+    if (treasure != NULL)
+        answer.treasure = treasure->text;
+    if (value != NULL && value->kind == JSON_KIND_INTEGER) {
+        (void)snprintf(digits, sizeof digits, "%" PRId64, value->integer);
+        answer.text = digits;
+    } else if (value != NULL && value->kind == JSON_KIND_STRING) {
+        answer.text = value->text;
+    } else if (value != NULL) {
+        return request_refuse_type(reading, "answer", "a string, or an integer,");
+    }
+    return request_check_answer(reading, &answer, code);
+}
+
+bool json_members_have_answer(const struct json_members *members)
+{
+    return members->values[CLAIM_ANSWER] != NULL;
+}
+
 /* Reads the members that claims and reactions share. */
 static bool take_common(const struct request_reading *reading, const struct json_members *members,
                         struct action *action)
@@ -183,6 +213,9 @@ static bool take_claim(const struct request_reading *reading, const struct json_
     if (!take_common(reading, members, action) ||
         !take_code(reading, values[CLAIM_CODE], &action->code) || !check_plane(reading, members))
         return false;
+    if ((values[CLAIM_TREASURE] != NULL || values[CLAIM_ANSWER] != NULL) &&
+        !take_answer(reading, values[CLAIM_TREASURE], values[CLAIM_ANSWER], &action->code))
+        return false;
     action->placeless =
         code_given(&action->code) && !json_members_use_plane(members, reading->plane);
     if (action->placeless)
@@ -205,7 +238,7 @@ static bool take_reaction(const struct request_reading *reading, const struct js
 
 const struct json_schema json_claim_schema = {
     .list = "claims",
-    .names = {"player", "seq", "time_ms", "x", "y", "lat", "lon", "code"},
+    .names = {"player", "seq", "time_ms", "x", "y", "lat", "lon", "code", "treasure", "answer"},
     .count = CLAIM_MEMBERS,
     .read = take_claim,
 };

@@ -113,6 +113,19 @@ static bool refuses_codes(const struct call *call, const struct request_actions 
     return false;
 }
 
+/* The same for an answer. Older nodes could apply its code, but no hunt can have answers yet. */
+static bool refuses_answers(const struct call *call, const struct request_actions *actions)
+{
+    if (actions->answered_plus_1 == 0 ||
+        cluster_level(node_cluster(call->routes->node)) >= LEVEL_ANSWERS)
+        return false;
+    char field[32];
+    (void)snprintf(field, sizeof field, "claims[%u].answer",
+                   (unsigned)(actions->answered_plus_1 - 1));
+    routes_refuse_level(call, field, "`answer`", LEVEL_ANSWERS);
+    return true;
+}
+
 /* Finds the hunt that the body names, or the path for NULL, and its plane. Returns NULL once the
  * request is answered. */
 static const struct hunt *find_hunt(const struct call *call, const struct name *name,
@@ -143,8 +156,8 @@ static bool admit_writes(const struct call *call, const struct request_actions *
 static bool admit_actions(const struct call *call, const struct hunt *hunt,
                           const struct request_actions *actions)
 {
-    return !refuses_codes(call, actions) && routes_admit_actions(call, hunt, actions) &&
-           admit_writes(call, actions);
+    return !refuses_answers(call, actions) && !refuses_codes(call, actions) &&
+           routes_admit_actions(call, hunt, actions) && admit_writes(call, actions);
 }
 
 /* Resolves the hunt, then decodes and authorises the actions. `status` and `fault` come from

@@ -64,7 +64,7 @@ static void write_protobuf(void)
         {.kind = ACTION_REACTION, .seq = 2, .player = fuzz_player(1), .to = fuzz_player(2)},
     };
     list[3].emoji = (struct emoji){.length = 4, .text = "\xf0\x9f\x94\xa5"};
-    const struct request_actions actions = {list, 4};
+    const struct request_actions actions = {.list = list, .count = 4};
     const struct result result = {.player = fuzz_player(1),
                                   .seq = 1,
                                   .outcome = OUTCOME_FOUND,

@@ -492,7 +492,7 @@ static void what_a_client_writes_is_read(void **state)
     (void)state;
     struct action list[2] = {{.kind = ACTION_CLAIM, .seq = 5, .x = -7, .y = 9, .time_ms = -1},
                              {.kind = ACTION_REACTION, .seq = 6, .emoji = {2, "\xc3\xa9"}}};
-    const struct request_actions actions = {list, 2};
+    const struct request_actions actions = {.list = list, .count = 2};
     const struct actions_bytes bytes = actions_request_write(&arena, "harbour", &actions);
     struct body body = {0};
     put(&body, bytes.data, bytes.bytes);

@@ -106,7 +106,7 @@ static struct actions_bytes protobuf_request(const char *hunt)
     for (size_t i = 0; i < 4; i++)
         assert_int_equal(player_id_parse(&list[i].player, PLAYER, PLAYER_TEXT_LENGTH), STATUS_OK);
     assert_int_equal(player_id_parse(&list[3].to, OTHER, PLAYER_TEXT_LENGTH), STATUS_OK);
-    return actions_request_write(&arena, hunt, &(struct request_actions){list, 4});
+    return actions_request_write(&arena, hunt, &(struct request_actions){.list = list, .count = 4});
 }
 
 static struct actions_bytes request_in(bool protobuf)

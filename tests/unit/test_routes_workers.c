@@ -154,7 +154,7 @@ static void expect_protobuf(struct stage *stage, const char *hunt, int32_t x, in
     assert_int_equal(player_id_parse(&list[1].player, OTHER, strlen(OTHER)), STATUS_OK);
     arena_init(&arena);
     const struct actions_bytes body =
-        actions_request_write(&arena, hunt, &(struct request_actions){list, 2});
+        actions_request_write(&arena, hunt, &(struct request_actions){.list = list, .count = 2});
     expect(stage,
            (struct asking){
                .path = "/hunt", .type = PROTOBUF, .body = body.data, .body_bytes = body.bytes},
