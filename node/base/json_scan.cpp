@@ -79,13 +79,27 @@ bool add_value(scanner &scan, const char *key, dom::element element, unsigned de
     }
 }
 
+bool has_byte_order_mark(std::string_view text)
+{
+    return text.substr(0, 3) == "\xef\xbb\xbf";
+}
+
 /* jansson rejects a byte order mark, which newer versions of simdjson skip, and U+0000. */
 bool is_stricter_in_jansson(std::string_view text)
 {
-    return text.substr(0, 3) == "\xef\xbb\xbf" || text.find("\\u0000") != std::string_view::npos;
+    return has_byte_order_mark(text) || text.find("\\u0000") != std::string_view::npos;
 }
 
 } // namespace
+
+bool json_scan_is_object(const void *text, size_t bytes)
+{
+    const char *characters = static_cast<const char *>(text);
+    dom::element root;
+    return !has_byte_order_mark({characters, bytes}) &&
+           thread_scanner.parser.parse(characters, bytes).get(root) == simdjson::SUCCESS &&
+           root.is_object();
+}
 
 const json_value *json_scan(const void *text, size_t bytes)
 {

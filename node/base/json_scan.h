@@ -10,6 +10,7 @@
 #ifndef CAIRN_NODE_BASE_JSON_SCAN_H
 #define CAIRN_NODE_BASE_JSON_SCAN_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -47,6 +48,10 @@ struct json_value {
  * thread's next call. The text needs no padding. Returns NULL if the document is invalid, exceeds a
  * limit or may be read differently by jansson, or if memory ran out. */
 const struct json_value *json_scan(const void *text, size_t bytes);
+
+/* Returns true if the text is one valid JSON object, of any depth. It counts as a call of
+ * json_scan(), and returns false if memory ran out. */
+bool json_scan_is_object(const void *text, size_t bytes);
 
 /* Returns the value's next sibling, or its parent's `end`. */
 static inline const struct json_value *json_scan_next(const struct json_value *value)

@@ -24,7 +24,7 @@ static void on_interrupt(int number)
     interrupted = 1;
 }
 
-/* "2026-12-17 18:04:13.924517  found     gate +10  Anna" */
+/* "2026-12-17 18:04:13.924517  found     gate (Harbour gate) +10  Anna" */
 static void show_event(const json_t *event)
 {
     char time[STAMP_TEXT_BYTES];
@@ -37,6 +37,11 @@ static void show_event(const json_t *event)
     if (strcmp(print_text(event, "type"), "erased") == 0)
         (void)fputs("replacement id", stdout);
     print_clean(stdout, treasure[0] != '\0' ? treasure : print_text(event, "key"));
+    if (json_object_get(event, "title") != NULL) {
+        (void)fputs(" (", stdout);
+        print_clean(stdout, print_text(event, "title"));
+        (void)fputc(')', stdout);
+    }
     if (points != NULL)
         (void)printf(" %+lld", (long long)json_integer_value(points));
     (void)fputs("  ", stdout);

@@ -28,13 +28,13 @@ enum export_table { PLAYERS, FINDS, AWARDS, TABLES };
 
 static const char *const names[TABLES] = {"players.csv", "finds.csv", "awards.csv"};
 
-static const char *const heads[TABLES][12] = {
+static const char *const heads[TABLES][13] = {
     {"rank", "player", "name", "score", "found", "won", "joined (UTC)", "misses", "wrong codes",
      NULL},
     {"treasure", "player", "name", "outcome", "voided", "points", "time (UTC)", "seq", "range",
-     "log index", "stamp", NULL},
+     "log index", "stamp", "title", NULL},
     {"treasure", "place", "player", "name", "time (UTC)", "clock +- us", "voided", "banned",
-     "range", "log index", "stamp", NULL},
+     "range", "log index", "stamp", "title", NULL},
 };
 
 struct tables {
@@ -152,18 +152,20 @@ static bool take_finders(void *context, const json_t *page)
         put_number(csv, finder, "range");
         csv_text(csv, print_text(finder, "log_index"));
         csv_text(csv, print_text(finder, "hlc"));
+        csv_text(csv, print_text(page, "title"));
         csv_end_row(csv);
         tables->lines[FINDS]++;
     }
     return true;
 }
 
-static void take_winners(struct tables *tables, const char *treasure, const json_t *winners)
+static void take_winners(struct tables *tables, const json_t *award)
 {
+    const json_t *winners = json_object_get(award, "winners");
     struct csv_file *csv = &tables->csv[AWARDS];
     for (size_t i = 0; i < json_array_size(winners); i++) {
         const json_t *winner = json_array_get(winners, i);
-        csv_text(csv, treasure);
+        csv_text(csv, print_text(award, "treasure"));
         put_number(csv, winner, "place");
         csv_text(csv, print_text(winner, "player"));
         csv_text(csv, print_text(winner, "name"));
@@ -174,6 +176,7 @@ static void take_winners(struct tables *tables, const char *treasure, const json
         put_number(csv, winner, "range");
         csv_text(csv, print_text(winner, "log_index"));
         csv_text(csv, print_text(winner, "hlc"));
+        csv_text(csv, print_text(award, "title"));
         csv_end_row(csv);
         tables->lines[AWARDS]++;
     }
@@ -186,7 +189,7 @@ static bool take_awards(void *context, const json_t *page)
     for (size_t i = 0; i < json_array_size(awards); i++) {
         const json_t *award = json_array_get(awards, i);
         const char *treasure = print_text(award, "treasure");
-        take_winners(tables, treasure, json_object_get(award, "winners"));
+        take_winners(tables, award);
         /* It may have claims even without a winner. */
         (void)json_object_set_new(tables->treasures, treasure, json_true());
     }

@@ -114,8 +114,9 @@ int ctl_board(struct ctl *ctl, const struct ctl_arguments *arguments)
 static void show_treasures(const json_t *awards)
 {
     static const char *const heads[] = {"TREASURE", ">SUPPLY", ">AWARDED", NULL};
-    static const char *const keys[] = {"treasure", "supply", "awarded"};
-    print_table(awards, heads, keys);
+    static const char *const titled[] = {"TREASURE", ">SUPPLY", ">AWARDED", "TITLE", NULL};
+    static const char *const keys[] = {"treasure", "supply", "awarded", "title"};
+    print_table(awards, any_has(awards, "title") ? titled : heads, keys);
 }
 
 static size_t count_winners(const json_t *awards)

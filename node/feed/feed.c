@@ -14,7 +14,7 @@
 bool feed_knows_treasures(const struct feed_hunt *hunt, const struct events_answer *answer)
 {
     for (uint32_t i = 0; i < answer->count; i++) {
-        if (!event_json_can_name(hunt->names, &answer->list[i]))
+        if (!event_json_can_name(hunt->labels.names, &answer->list[i]))
             return false;
     }
     return true;
@@ -42,7 +42,7 @@ void feed_write(struct feeds *feeds, const struct feed_batch *batch)
         /* Skip the comma that precedes every value but the first. */
         feeds->written[i].at = json->used + (json->used > 0 ? 1 : 0);
         if (is_visible(batch, types, &answer->list[i]))
-            event_json_write(json, batch->hunt->names, &answer->list[i], batch->view);
+            event_json_write(json, &batch->hunt->labels, &answer->list[i], batch->view);
         feeds->written[i].end = json->used;
     }
 }

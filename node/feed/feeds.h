@@ -36,11 +36,11 @@ struct http_request;
 struct feed_hunt {
     uint64_t cluster; /* the cluster id, for cursors */
     uint32_t ranges;
-    bool whole;                           /* this node holds every range */
-    uint64_t heartbeat;                   /* changes when a local replica advances */
-    const struct definition_names *names; /* the treasures' ids */
-    bool public_finds;                    /* EVENT_VIEW_FINDS is allowed */
-    uint64_t before; /* that view hides this stamp and later ones; 0: it hides none */
+    bool whole;         /* this node holds every range */
+    uint64_t heartbeat; /* changes when a local replica advances */
+    struct event_labels labels;
+    bool public_finds; /* EVENT_VIEW_FINDS is allowed */
+    uint64_t before;   /* that view hides this stamp and later ones; 0: it hides none */
 };
 
 struct feeds_settings {

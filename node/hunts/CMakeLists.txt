@@ -1,4 +1,5 @@
 cairn_sources(cairn_node
+    display_json.c
     event_cursor.c
     event_cursor_packed.c
     event_json.c

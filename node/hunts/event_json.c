@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "cluster/base/hlc.h"
+#include "node/hunts/display_json.h"
 
 #define ID_BYTES 40 /* "1023-18446744073709551615" */
 
@@ -44,11 +45,13 @@ static void write_points(struct json_text *text, const struct hunt_event *event)
     json_text_add_signed(text, "points", event->points);
 }
 
-static void write_treasure(struct json_text *text, const struct definition_names *names,
+static void write_treasure(struct json_text *text, const struct event_labels *labels,
                            const struct hunt_event *event)
 {
-    if (event->type <= HUNT_EVENT_VOIDED)
-        write_text(text, "treasure", names->names[event->treasure].text);
+    if (event->type > HUNT_EVENT_VOIDED)
+        return;
+    write_text(text, "treasure", labels->names->names[event->treasure].text);
+    display_write_title(text, labels->definition, event->treasure);
 }
 
 static void write_won(struct json_text *text, const struct hunt_event *event)
@@ -58,7 +61,7 @@ static void write_won(struct json_text *text, const struct hunt_event *event)
     json_text_add_number(text, "uncertainty_us", event->uncertainty_us);
 }
 
-static void write_whole(struct json_text *text, const struct definition_names *names,
+static void write_whole(struct json_text *text, const struct event_labels *labels,
                         const struct hunt_event *event)
 {
     json_text_add_quoted(text, "log_index", event->log_index);
@@ -68,7 +71,7 @@ static void write_whole(struct json_text *text, const struct definition_names *n
     write_text(text, "name", event->name.text);
     if (event->type <= HUNT_EVENT_VOIDED)
         json_text_add_quoted(text, "seq", event->seq);
-    write_treasure(text, names, event);
+    write_treasure(text, labels, event);
     if (event->texts != NULL)
         write_text(text, event->type == HUNT_EVENT_ERASED ? "was_hash" : "key",
                    event->texts->key.text);
@@ -88,17 +91,22 @@ bool event_json_can_name(const struct definition_names *names, const struct hunt
     return event->type > HUNT_EVENT_VOIDED || event->treasure < names->count;
 }
 
-void event_json_write(struct json_text *text, const struct definition_names *names,
+struct event_labels event_labels_of(const struct hunt *hunt)
+{
+    return (struct event_labels){.names = &hunt->names, .definition = display_definition(hunt)};
+}
+
+void event_json_write(struct json_text *text, const struct event_labels *labels,
                       const struct hunt_event *event, enum event_view view)
 {
     json_text_object(text);
     write_head(text, event);
     if (view == EVENT_VIEW_WHOLE) {
-        write_whole(text, names, event);
+        write_whole(text, labels, event);
     } else {
         json_text_add_number(text, "time_ms", hlc_us(event->hlc) / 1000);
         write_text(text, "name", event->name.text);
-        write_treasure(text, names, event);
+        write_treasure(text, labels, event);
         write_points(text, event);
     }
     json_text_object_end(text);

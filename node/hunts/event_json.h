@@ -22,8 +22,15 @@ uint32_t event_view_types(enum event_view view);
 /* Returns false if this node does not know the event's treasure yet; delay delivery briefly. */
 bool event_json_can_name(const struct definition_names *names, const struct hunt_event *event);
 
-/* Writes one object. `names` are those of the hunt's treasures. */
-void event_json_write(struct json_text *text, const struct definition_names *names,
+/* The source of the ids and titles of a hunt's treasures. */
+struct event_labels {
+    const struct definition_names *names;
+    const struct definition *definition; /* NULL: no titles */
+};
+struct event_labels event_labels_of(const struct hunt *hunt);
+
+/* Writes one object. */
+void event_json_write(struct json_text *text, const struct event_labels *labels,
                       const struct hunt_event *event, enum event_view view);
 
 /* Writes the members `play` (as of the epoch `present`), `version` and `message` of the hunt. */

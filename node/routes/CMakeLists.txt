@@ -9,6 +9,7 @@ cairn_sources(cairn_node
     json_results.c
     origins.c
     page_cache.c
+    page_treasures.c
     params.c
     prepared_actions.c
     proof_gather.c

@@ -2607,11 +2607,22 @@ components:
         lat: { $ref: "#/components/schemas/Latitude" }
         lon: { $ref: "#/components/schemas/Longitude" }
         code: { $ref: "#/components/schemas/TreasureCode", description: Restricts the claim to the treasure with this code. A claim with a code may omit the position. }
+        treasure: { $ref: "#/components/schemas/Id", description: "With `answer`: the treasure whose question it answers." }
+        answer:
+          type: [string, integer]
+          minLength: 1
+          maxLength: 200
+          description: |
+            The answer as the player typed it, of at most 200 bytes, instead of `code`. Case, width, accents, spaces and
+            punctuation are ignored. A claim with an answer may omit the position. Needs level 10.
         time_ms: { type: integer, description: The time on the client's clock. }
+      dependentRequired: { treasure: [answer], answer: [treasure] }
+      dependentSchemas: { answer: { properties: { code: false } } }
       oneOf:
         - { required: [x, y], properties: { lat: false, lon: false } }
         - { required: [lat, lon], properties: { x: false, y: false } }
         - { required: [code], properties: { x: false, y: false, lat: false, lon: false } }
+        - { required: [answer], properties: { x: false, y: false, lat: false, lon: false } }
     TreasureCode:
       type: string
       description: 1 to 24 letters (A-Z) and digits. Case, width, accents, spaces and punctuation are ignored, and the digits of other scripts count as 0-9.
@@ -2823,7 +2834,10 @@ components:
         pending: [last_seq]
         won: [last_seq]
         lost: [last_seq]
+        titles: [last_seq]
+        places: [last_seq]
         open: [last_seq]
+        remaining: [last_seq]
         reactions: [last_seq]
       properties:
         player: { $ref: "#/components/schemas/Player16" }
@@ -2836,6 +2850,23 @@ components:
         pending: { $ref: "#/components/schemas/Treasures" }
         won: { $ref: "#/components/schemas/Treasures" }
         lost: { $ref: "#/components/schemas/Treasures", description: Excludes treasures that the player has claimed again and that are pending or won. }
+        titles:
+          type: object
+          description: The titles of the treasures in those four lists, by ID. Absent if none has a title.
+          minProperties: 1
+          propertyNames: { $ref: "#/components/schemas/Id" }
+          additionalProperties: { $ref: "#/components/schemas/TreasureTitle" }
+        places:
+          type: object
+          description: The positions of the `shown` treasures in `found` and `won`, by ID. Absent if there are none.
+          minProperties: 1
+          propertyNames: { $ref: "#/components/schemas/Id" }
+          additionalProperties: { $ref: "#/components/schemas/DisplayPoint" }
+        remaining:
+          $ref: "#/components/schemas/Count"
+          description: |
+            How many treasures the player can still find, now or later; a `one_of` group counts once. During a freeze it
+            includes those that have sold out since, and callers without a token do not get it.
         open: { type: array, description: "The treasures that the player can claim next, including those that are locked only until the player receives more reactions.", items: { $ref: "#/components/schemas/OpenTreasure" } }
         last_seq: { $ref: "#/components/schemas/Quoted", description: The player's highest `seq` so far; see `Result`. }
         reactions:
@@ -2922,6 +2953,7 @@ components:
         withdrawn: { const: true, description: The adjustment has since been withdrawn. }
         seq: { $ref: "#/components/schemas/Quoted" }
         treasure: { $ref: "#/components/schemas/Id" }
+        title: { $ref: "#/components/schemas/TreasureTitle" }
         reason: { type: string, description: Absent if no reason was given., minLength: 1, maxLength: 200 }
         by: { type: string, description: Who made the correction., minLength: 1, maxLength: 40 }
         range: { $ref: "#/components/schemas/Count" }
@@ -2945,6 +2977,57 @@ components:
         The last public epoch, present for every caller while the hunt's leaderboards are frozen. Without a token, the
         response is as of that epoch.
     Treasures: { type: array, items: { $ref: "#/components/schemas/Id" }, description: A list of treasure IDs. }
+    TreasureTitle: { type: string, minLength: 1, maxLength: 200, description: "The treasure's title in the hunt's current version, if it has one." }
+    DisplayPoint:
+      type: object
+      description: A position on the hunt's plane.
+      additionalProperties: false
+      properties:
+        x: { $ref: "#/components/schemas/X" }
+        y: { $ref: "#/components/schemas/X" }
+        lat: { $ref: "#/components/schemas/Latitude" }
+        lon: { $ref: "#/components/schemas/Longitude" }
+      oneOf:
+        - { required: [x, y], properties: { lat: false, lon: false } }
+        - { required: [lat, lon], properties: { x: false, y: false } }
+    DisplayPicture: { type: string, pattern: "^[0-9a-f]{64}$", description: The SHA-256 of one of the hunt's files. }
+    TreasureDisplay:
+      type: object
+      description: The treasure's content for pages, from the hunt file. Texts are plain, without markup.
+      additionalProperties: false
+      properties:
+        area:
+          type: object
+          description: A circle that contains the treasure.
+          additionalProperties: false
+          required: [at, radius]
+          properties:
+            at: { $ref: "#/components/schemas/DisplayPoint" }
+            radius: { type: integer, minimum: 1 }
+        picture: { $ref: "#/components/schemas/DisplayPicture" }
+        question: { type: string, minLength: 1, maxLength: 1000 }
+    HuntDisplay:
+      type: object
+      description: The hunt's content for pages, from the hunt file. It is public, and texts are plain, without markup.
+      additionalProperties: false
+      properties:
+        language: { type: string, minLength: 1, maxLength: 35, description: A BCP 47 tag. }
+        look:
+          type: object
+          additionalProperties: false
+          properties:
+            colour: { type: string, pattern: "^#[0-9a-fA-F]{6}$" }
+            farewell: { type: string, maxLength: 2000 }
+            logo: { $ref: "#/components/schemas/DisplayPicture" }
+            teams: { type: boolean, description: Pages say "team" instead of "player". }
+            welcome: { type: string, maxLength: 2000 }
+        map:
+          type: object
+          additionalProperties: false
+          properties:
+            bounds: { type: array, minItems: 2, maxItems: 2, items: { $ref: "#/components/schemas/DisplayPoint" }, description: The south-west and north-east corners. }
+            picture: { $ref: "#/components/schemas/DisplayPicture" }
+            tiles: { type: boolean }
     OpenTreasure:
       type: object
       description: |
@@ -2958,12 +3041,15 @@ components:
         reactions_missing: { properties: { radius: false }, description: How many more reactions the player must receive to unlock it. }
       properties:
         id: { $ref: "#/components/schemas/Id" }
+        title: { $ref: "#/components/schemas/TreasureTitle" }
         hint: { type: string, minLength: 1 }
+        display: { $ref: "#/components/schemas/TreasureDisplay" }
         points: { $ref: "#/components/schemas/Count" }
         supply_left: { $ref: "#/components/schemas/Count", description: "While leaderboards are frozen, a player sees the count at the freeze, or none if the node does not know it." }
         reactions_missing: { type: integer, minimum: 1 }
         by_code: { const: true, description: The treasure is claimed with a code posted at its location. }
-        placeless: { const: true, description: "With `by_code`: the code alone suffices, so the claim needs no position." }
+        by_answer: { const: true, description: The treasure is claimed with `treasure` and `answer`. }
+        placeless: { const: true, description: "With `by_code` or `by_answer`: that alone suffices, so the claim needs no position." }
         x: { $ref: "#/components/schemas/X" }
         y: { $ref: "#/components/schemas/X" }
         lat: { $ref: "#/components/schemas/Latitude" }
@@ -2995,8 +3081,9 @@ components:
         final:
           const: true
           description: |
-            The hunt has closed, and this leaderboard counts every claim and award. Only a correction or a new version
-            can change the result. Absent if the request names an epoch or a cursor, and on a frozen leaderboard.
+            The hunt has closed, its `late_ms` has passed, and this leaderboard counts every claim and award. Only a
+            correction or a new version can change the result. Absent if the request names an epoch or a cursor, and on
+            a frozen leaderboard.
         entries:
           type: array
           maxItems: 1000
@@ -3041,6 +3128,7 @@ components:
             required: [treasure, awarded, winners]
             properties:
               treasure: { $ref: "#/components/schemas/Id" }
+              title: { $ref: "#/components/schemas/TreasureTitle", description: Present only with `winners`. }
               supply: { type: integer, description: Absent if the treasure has been removed from the hunt., minimum: 1, maximum: 1000000 }
               awarded: { $ref: "#/components/schemas/Count" }
               winners: { type: array, items: { $ref: "#/components/schemas/Winner" } }
@@ -3068,7 +3156,7 @@ components:
       properties:
         hunt: { $ref: "#/components/schemas/Id" }
         epoch: { $ref: "#/components/schemas/Quoted", description: The epoch of the leaderboard that the list reflects. }
-        final: { type: boolean, description: "The hunt has ended, no claim is pending and the leaderboard includes all points, so no player action can change the list." }
+        final: { type: boolean, description: "The hunt has ended, its `late_ms` has passed, no claim is pending and the leaderboard includes all points, so no player action can change the list." }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         players:
           type: array
@@ -3095,6 +3183,7 @@ components:
       additionalProperties: false
       required: [finders]
       properties:
+        title: { $ref: "#/components/schemas/TreasureTitle" }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         finders:
           type: array
@@ -3153,6 +3242,7 @@ components:
         time_ms: { $ref: "#/components/schemas/Count" }
         name: { $ref: "#/components/schemas/PlayerName" }
         treasure: { $ref: "#/components/schemas/Id" }
+        title: { $ref: "#/components/schemas/TreasureTitle" }
         points: { type: integer, minimum: 0, maximum: 1000000 }
     Event:
       type: object
@@ -3173,6 +3263,7 @@ components:
         name: { $ref: "#/components/schemas/PlayerName", description: The player's current name. }
         seq: { $ref: "#/components/schemas/Quoted", description: The claim's `seq`. }
         treasure: { $ref: "#/components/schemas/Id" }
+        title: { $ref: "#/components/schemas/TreasureTitle" }
         key: { $ref: "#/components/schemas/Id", description: The adjustment's key. }
         was_hash: { type: string, description: "With `erased`: the first 16 bytes of the SHA-256 of the old ID's 36 lower-case characters.", pattern: "^[0-9a-f]{32}$" }
         points: { type: integer, description: "The points added, or deducted if negative.", minimum: -1000000, maximum: 1000000 }
@@ -3185,7 +3276,7 @@ components:
       allOf:
         - if: { properties: { type: { enum: [found, pending, won, lost, voided] } } }
           then: { required: [seq, treasure], properties: { key: false } }
-          else: { properties: { seq: false, treasure: false } }
+          else: { properties: { seq: false, treasure: false, title: false } }
         - if: { properties: { type: { enum: [found, won, voided, adjusted] } } }
           then: { required: [points] }
           else: { properties: { points: false } }
@@ -3526,6 +3617,9 @@ components:
             per_ms: { type: integer, minimum: 1, maximum: 3600000 }
         timing: { const: player, description: "`max_speed` and `rate` use each claim's `time_ms`." }
         max_speed: { type: integer, description: In units or metres per second., minimum: 1, maximum: 1000000 }
+        late_ms: { type: integer, description: How long after `closes_at_ms` a claim with an earlier `time_ms` still counts., minimum: 1, maximum: 86400000 }
+        join_rename: { const: false, description: Players cannot rename themselves. }
+        display: { $ref: "#/components/schemas/HuntDisplay" }
         instance:
           type: string
           minLength: 1
@@ -3783,7 +3877,9 @@ x-protobuf: |
     sint32 y = 4;          // flat hunts: the hunt's units; geo hunts: latitude in 1e-7 degrees
     int64 time_ms = 5;     // the client's clock, ms since 1970 UTC
     string code = 6;       // the code posted at the treasure; "" if the claim has none
-    bool placed = 7;       // with a code: x = y = 0 is a real position, not an omitted one
+    bool placed = 7;       // with a code or an answer: x = y = 0 is a real position, not an omitted one
+    string treasure = 8;   // with an answer: the id of the treasure whose question it answers
+    string answer = 9;     // instead of a code: the answer as the player typed it
   }
 
   // An emoji that one player sends in reaction to another player's score.

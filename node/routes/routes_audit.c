@@ -3,6 +3,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "node/hunts/display_json.h"
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
@@ -43,6 +44,7 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
         /* The range can be ahead of this node's view of the system group. */
         if (done->treasure < hunt->names.count)
             write_text(text, "treasure", hunt->names.names[done->treasure].text);
+        display_write_title(text, display_definition(hunt), done->treasure);
     }
     write_text(text, "key", done->key.text);
     if (done->kind != CORRECTION_BAN && done->kind != CORRECTION_UNBAN)

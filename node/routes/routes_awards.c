@@ -3,6 +3,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/system/hunt_versions.h"
+#include "node/hunts/display_json.h"
 #include "node/routes/routes_cursor.h"
 #include "node/routes/auth.h"
 #include "node/routes/forward.h"
@@ -37,6 +38,9 @@ static void write_treasure(struct json_text *text, const struct hunt *hunt,
 {
     json_text_object(text);
     json_text_add_string(text, "treasure", hunt->names.names[won->treasure].text);
+    /* The title of a treasure that nobody has won can give its place away. */
+    if (won->winners > 0)
+        display_write_title(text, display_definition(hunt), won->treasure);
     if (won->supply > 0)
         json_text_add_number(text, "supply", won->supply);
     json_text_add_number(text, "awarded", won->awarded);

@@ -237,6 +237,7 @@ static bool routes_write_events(struct json_text *text, const struct routes *rou
     char next[EVENT_CURSOR_BYTES];
     if (hunt == NULL || !can_name_all(hunt, answer))
         return false;
+    const struct event_labels labels = event_labels_of(hunt);
     advance_cursor(&wanted->cursor, routes, wanted, answer);
     wanted->newest = false;
     event_cursor_format(next, &wanted->cursor);
@@ -248,7 +249,7 @@ static bool routes_write_events(struct json_text *text, const struct routes *rou
     json_text_add_array(text, "events");
     for (uint32_t i = 0; i < answer->count; i++) {
         if (event_cursor_covers(&wanted->cursor, &answer->list[i]))
-            event_json_write(text, &hunt->names, &answer->list[i], wanted->access.view);
+            event_json_write(text, &labels, &answer->list[i], wanted->access.view);
     }
     json_text_array_end(text);
     /* The last epoch whose events have all been delivered, by this page or earlier ones. */

@@ -2,6 +2,7 @@
 
 #include "cluster/hunt_numbers.h"
 #include "cluster/system/hunt_versions.h"
+#include "node/hunts/display_json.h"
 #include "node/routes/auth.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
@@ -127,6 +128,10 @@ static void write_rules(struct json_text *text, const struct definition *definit
         json_text_add_string(text, "timing", "player");
     if (definition->max_speed > 0)
         json_text_add_number(text, "max_speed", definition->max_speed);
+    if (definition->late_ms > 0)
+        json_text_add_number(text, "late_ms", definition->late_ms);
+    if (definition->join.fixed_names)
+        json_text_add_bool(text, "join_rename", false);
     json_text_add_bool(text, "placed_codes", has_placed_code(definition));
 }
 
@@ -142,6 +147,7 @@ void routes_write_info(struct json_text *text, const struct call *call, const st
     json_text_object(text);
     write_entry(text, call, hunt, version);
     write_rules(text, version->definition);
+    display_write(text, version->definition->display);
     /* A node that is behind may describe an earlier hunt with this id. A client that already knows
      * the later one would take that for a change, and discard its data. */
     if (version->definition->instance != 0 &&

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/hlc.h"
+#include "node/hunts/display_json.h"
 #include "node/routes/routes_cursor.h"
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
@@ -85,6 +86,7 @@ static void reply_finders(const struct waiting *waiting, const struct query_repl
     const struct list_answer *list = &reply->list;
     struct json_text text = {0};
     json_text_object(&text);
+    display_write_title(&text, display_definition(routes_waiting_hunt(waiting)), waiting->treasure);
     routes_write_behind(&text, reply->behind_since_ms);
     json_text_add_array(&text, "finders");
     for (uint32_t i = 0; i < list->count; i++)

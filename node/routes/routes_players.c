@@ -8,6 +8,7 @@
 #include "cluster/system/hunt_versions.h"
 #include "node/routes/auth.h"
 #include "node/routes/forward.h"
+#include "node/routes/page_treasures.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/routes_around.h"
@@ -52,58 +53,6 @@ static void finish_page(const struct call *call, const struct hunt *hunt,
 
 /* --- The page --------------------------------------------------------------------------------- */
 
-static void write_place(struct json_text *text, enum plane plane, const struct treasure *treasure)
-{
-    if (plane == PLANE_GEO) {
-        json_text_add_degrees(text, "lat", treasure->y);
-        json_text_add_degrees(text, "lon", treasure->x);
-    } else {
-        json_text_add_signed(text, "x", treasure->x);
-        json_text_add_signed(text, "y", treasure->y);
-    }
-    json_text_add_number(text, "radius", treasure->radius);
-}
-
-/* The position of a locked treasure is withheld, even if it is `shown` once unlocked. */
-static void write_open_one(struct json_text *text, enum plane plane,
-                           const struct treasure *treasure, const struct open_treasure *open)
-{
-    json_text_object(text);
-    json_text_add_string(text, "id", treasure->id.text);
-    if (treasure->hint != NULL)
-        json_text_add_string(text, "hint", treasure->hint);
-    json_text_add_number(text, "points", open->points);
-    if (treasure->supply > 0 && open->supply_left != SUPPLY_HIDDEN)
-        json_text_add_number(text, "supply_left", open->supply_left);
-    if (open->reactions_missing > 0)
-        json_text_add_number(text, "reactions_missing", open->reactions_missing);
-    routes_write_flag(text, "by_code", code_given(&treasure->code));
-    routes_write_flag(text, "placeless", treasure->placeless);
-    if (treasure->shown && open->reactions_missing == 0)
-        write_place(text, plane, treasure);
-    json_text_object_end(text);
-}
-
-static void write_open_list(struct json_text *text, const struct definition *definition,
-                            const uint16_t *places, const struct open_treasure *list,
-                            uint16_t count)
-{
-    for (uint16_t i = 0; i < count; i++) {
-        CHECK(places[i] < definition->treasure_count);
-        write_open_one(text, definition->plane, &definition->treasures[places[i]], &list[i]);
-    }
-}
-
-/* Lists the open treasures, then those that lack only reactions. */
-static void write_open(struct json_text *text, const struct player_answer *answer)
-{
-    const struct player_page *page = &answer->page;
-    json_text_add_array(text, "open");
-    write_open_list(text, answer->definition, page->open, answer->open, page->open_count);
-    write_open_list(text, answer->definition, page->locked, answer->locked, page->locked_count);
-    json_text_array_end(text);
-}
-
 static void write_reactions(struct json_text *text, const struct player_answer *answer)
 {
     json_text_add_object(text, "reactions");
@@ -133,13 +82,8 @@ static void write_progress(struct json_text *text, const struct hunt *hunt,
                            const struct query_reply *reply)
 {
     const struct player_answer *answer = &reply->player;
-    const struct player_page *page = &answer->page;
-    routes_write_treasures(text, "found", hunt, page->found, page->found_count);
-    routes_write_treasures(text, "pending", hunt, page->pending, page->pending_count);
-    routes_write_treasures(text, "won", hunt, page->won, page->won_count);
-    routes_write_treasures(text, "lost", hunt, page->lost, page->lost_count);
-    write_open(text, answer);
-    json_text_add_quoted(text, "last_seq", page->last_seq);
+    page_treasures_write(text, hunt, answer);
+    json_text_add_quoted(text, "last_seq", answer->page.last_seq);
     write_reactions(text, answer);
     json_text_add_quoted(text, "epoch", answer->epoch);
     routes_write_settled(text, answer->settled, answer->settled_through);

@@ -41,7 +41,7 @@ static bool look(void *context, uint16_t number, struct feed_hunt *ret_hunt)
         return false;
     *ret_hunt = (struct feed_hunt){.cluster = settings->cluster_id,
                                    .ranges = settings->ranges,
-                                   .names = &hunt->names,
+                                   .labels = event_labels_of(hunt),
                                    .public_finds = routes_finds_are_public(routes, hunt),
                                    .before = routes_frozen_from(routes, hunt)};
     look_at_ranges(cluster, ret_hunt);

@@ -87,7 +87,7 @@ static bool look(void *context, uint16_t hunt, struct feed_hunt *ret_hunt)
     assert_int_equal(hunt, HUNT);
     *ret_hunt = (struct feed_hunt){.cluster = CLUSTER,
                                    .ranges = RANGES,
-                                   .names = &scene->names,
+                                   .labels = {.names = &scene->names},
                                    .public_finds = !scene->secret,
                                    .before = scene->before};
     return !scene->hunt_gone;

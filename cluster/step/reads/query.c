@@ -168,6 +168,8 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     player->settled = find_settled(cluster, local, &player->settled_through);
     if (places.hidden == 0)
         rank_player(cluster, local, query, player);
+    else
+        query_freeze_remaining(player);
     query_answer(cluster, query->token, reply);
 }
 

@@ -61,6 +61,9 @@ uint64_t query_hidden_from_player(const struct cluster *cluster, const struct qu
 /* Sets each `supply_left` to what the frozen board leaves. */
 void query_freeze_supplies(const struct cluster *cluster, const struct open_places *places,
                            struct open_treasure *list);
+/* Recounts `remaining` and `sold_out` from the frozen supplies that the page shows, so that they do
+ * not reveal what has sold out since. */
+void query_freeze_remaining(struct player_answer *player);
 
 /* Serves the query as of query->before. */
 void query_answer_before(struct cluster *cluster, const struct range_replica *local,

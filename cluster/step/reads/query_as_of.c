@@ -63,6 +63,28 @@ void query_freeze_supplies(const struct cluster *cluster, const struct open_plac
     global_board_release(board);
 }
 
+static uint16_t count_sold_out(const struct definition *definition, const uint16_t *places,
+                               const struct open_treasure *list, uint16_t count)
+{
+    uint16_t sold_out = 0;
+    for (uint16_t i = 0; i < count; i++) {
+        if (definition->treasures[places[i]].supply > 0 && list[i].supply_left == 0)
+            sold_out++;
+    }
+    return sold_out;
+}
+
+void query_freeze_remaining(struct player_answer *player)
+{
+    struct player_page *page = &player->page;
+    const int unheld = page->remaining + page->sold_out;
+    const int seen =
+        count_sold_out(player->definition, page->open, player->open, page->open_count) +
+        count_sold_out(player->definition, page->locked, player->locked, page->locked_count);
+    page->sold_out = (uint16_t)(seen < unheld ? seen : unheld);
+    page->remaining = (uint16_t)(unheld - page->sold_out);
+}
+
 /* Returns STATUS_UNSUPPORTED if the action happened or became final after the freeze. */
 static enum status read_receipt(const struct cluster *cluster, const struct engine *engine,
                                 const struct query *query, struct result *ret_result)

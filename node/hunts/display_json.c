@@ -1,0 +1,43 @@
+#include "node/hunts/display_json.h"
+
+#include <string.h>
+
+#include "node/base/json_scan.h"
+
+const struct definition *display_definition(const struct hunt *hunt)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    return version != NULL ? version->definition : NULL;
+}
+
+/* A treasure's number is its index until an edit moves it, usually by little. So the search starts
+ * there and widens. */
+const struct treasure *display_treasure(const struct definition *definition, uint16_t number)
+{
+    const uint32_t count = definition != NULL ? definition->treasure_count : 0;
+    uint32_t below = number < count ? number : count;
+    uint32_t above = below;
+    while (above < count || below > 0) {
+        if (above < count && definition->treasures[above++].number == number)
+            return &definition->treasures[above - 1];
+        if (below > 0 && definition->treasures[--below].number == number)
+            return &definition->treasures[below];
+    }
+    return NULL;
+}
+
+void display_write_title(struct json_text *text, const struct definition *definition,
+                         uint16_t number)
+{
+    const struct treasure *treasure = display_treasure(definition, number);
+    if (treasure != NULL && treasure->title != NULL)
+        json_text_add_string(text, "title", treasure->title);
+}
+
+void display_write(struct json_text *text, const char *display)
+{
+    if (display == NULL || !json_scan_is_object(display, strlen(display)))
+        return;
+    json_text_key(text, "display");
+    json_text_json(text, display);
+}
