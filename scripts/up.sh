@@ -3,6 +3,8 @@
 
 URL=http://127.0.0.1:7801
 HUNT=harbour
+# The hunt for playing in a browser. Its pictures are in the folder of the same name.
+ISLAND=configs/hunts/island
 NODES=3
 PLAY_SECONDS=15
 
@@ -117,6 +119,31 @@ load_hunt() {
     wait_for 60 "epoch $from" number_reached /v1/cluster epoch "$from"
 }
 
+# An existing hunt may have been edited, so it stays. Uploads are idempotent, and complete an interrupted run.
+load_island() {
+    if curl -fs -o /dev/null "$URL/v1/hunts/island"; then
+        say "the hunt island already exists"
+    else
+        "$BIN/cairnctl" --node "$URL" hunts put "$ISLAND.yaml" || die "cannot publish $ISLAND.yaml"
+    fi
+    "$BIN/cairnctl" --node "$URL" files put island "$ISLAND"/*.webp >/dev/null ||
+        die "cannot upload the pictures in $ISLAND"
+}
+
+# Takes the join code from the cluster, where it may have been changed. Prints nothing if the hunt is gone.
+island_links() {
+    local code
+    code=$( (curl -fs "$URL/v1/hunts/island" || true) | sed -n 's/.*"join" *: *{[^}]*"code" *: *"\([^"]*\)".*/\1/p')
+    [[ -n $code ]] || return 0
+    cat <<TEXT
+
+Play a hunt with riddles, pictures and a map in your browser:
+  $URL/play/island#j=$code
+  $URL/screen/island    (the big screen)
+  $URL/admin            (for organisers)
+TEXT
+}
+
 # Kills a node under load, and restarts it.
 kill_and_restart() { # number
     local pid ranges began
@@ -182,6 +209,7 @@ dev_up() {
     if [[ -n $running ]]; then
         say "these nodes are already running; ./dev down stops them:"
         for node in $running; do say "  n$node (pid $(running_pid "$node"), $(url_of "$node"))"; done
+        island_links
         return
     fi
     TARGETS=$URL
@@ -191,6 +219,7 @@ dev_up() {
     start_nodes
     ask wait --members "$NODES" --leader n2
     load_hunt
+    load_island
     play
     compare_boards
     say
@@ -198,6 +227,7 @@ dev_up() {
     say
     "$BIN/cairnctl" --node "$URL" board "$HUNT" --limit 10
     where_to_look
+    island_links
 }
 
 all_are_gone() { [[ -z $(running_nodes) ]]; }
