@@ -20,16 +20,20 @@ static const char *treasure_field(char field[FIELD_BYTES], uint16_t place, const
     return field;
 }
 
-/* Reports a group's faults once, at its first member. */
+/* Returns the size of the group if `place` is its first member, and otherwise 0. */
+static uint32_t group_size(const struct stations *stations, uint16_t place)
+{
+    uint32_t members = 1;
+    uint16_t at = stations->treasures[place].next;
+    for (; at > place; at = stations->treasures[at].next)
+        members++;
+    return at == place ? members : 0;
+}
+
 static void check_group(const struct stations_checker *checker, uint16_t place)
 {
     const char *group = checker->definition->treasures[place].one_of;
-    uint32_t members = 1;
-    uint16_t at = checker->stations->treasures[place].next;
-    for (; at > place; at = checker->stations->treasures[at].next)
-        members++;
-    if (at != place)
-        return;
+    const uint32_t members = group_size(checker->stations, place);
     char field[FIELD_BYTES];
     struct name name;
     treasure_field(field, place, "one_of");
@@ -37,7 +41,7 @@ static void check_group(const struct stations_checker *checker, uint16_t place)
         definition_fault(checker->faults, field, "must be 1 to %d of a-z 0-9 -", NAME_LENGTH_MAX);
     else if (name_index_find(&checker->ids, &name) != NAME_INDEX_NONE)
         definition_fault(checker->faults, field, "a group cannot have a treasure's id");
-    else if (members < ONE_OF_MIN || members > ONE_OF_MAX)
+    else if (members != 0 && (members < ONE_OF_MIN || members > ONE_OF_MAX))
         definition_fault(checker->faults, field, "a group must have %d to %d treasures; %s has %u",
                          ONE_OF_MIN, ONE_OF_MAX, group, members);
 }
