@@ -1,4 +1,6 @@
-/** The phone's position. */
+/** The phone's position: once for a claim, and continuously for distances and the map. */
+import { draw, say, view, words } from "./play-session.js";
+import { useEffect } from "./vendor/preact.js";
 
 /**
  * @typedef {object} Fix
@@ -128,4 +130,71 @@ export function distance(from, to) {
   const haversine = (/** @type {number} */ degrees) => Math.sin((degrees * radians) / 2) ** 2;
   const across = Math.cos(from.lat * radians) * Math.cos(to.lat * radians) * haversine(to.lon - from.lon);
   return 2 * 6371009 * Math.asin(Math.min(1, Math.sqrt(haversine(to.lat - from.lat) + across)));
+}
+
+// --- The live position, which stays on the phone
+
+/** @type {boolean | undefined} */
+let permitted;
+/** @type {Fix | undefined} */
+let live;
+let users = 0;
+/** @type {(() => void) | undefined} */
+let unwatch;
+
+/** @type {Watcher} */
+const follower = {
+  onFix(next) {
+    live = next;
+    draw();
+  },
+  onFailure(why) {
+    live = undefined;
+    if (why === "unknown") return draw();
+    view.located = false;
+    setPermitted(false);
+    say(words.noPosition[why]);
+  },
+};
+
+function startOrStop() {
+  if (users > 0 && permitted) unwatch ??= watch(follower);
+  else {
+    unwatch?.();
+    unwatch = live = undefined;
+  }
+}
+
+/** @param {boolean} value */
+function setPermitted(value) {
+  permitted = value;
+  startOrStop();
+  draw();
+}
+
+/** Starts to follow the phone. The browser may ask for permission. */
+export const askForPosition = () => setPermitted(true);
+
+/**
+ * Follows the phone while any component wants that. It asks for permission only when the player calls `ask`.
+ *
+ * @param {boolean} wanted
+ * @returns {{ fix?: Fix, ask?: () => void }}
+ */
+export function usePosition(wanted) {
+  // The player may have given permission for a claim. Safari reports "prompt" even then.
+  useEffect(() => {
+    if (wanted && !permitted) isPermitted().then((granted) => permitted || setPermitted(granted || view.located));
+  }, [wanted, view.locating]);
+  useEffect(() => {
+    if (!wanted) return undefined;
+    users++;
+    startOrStop();
+    return () => {
+      users--;
+      startOrStop();
+    };
+  }, [wanted]);
+  if (!wanted) return {};
+  return permitted === false && isSecureContext ? { ask: askForPosition } : { fix: live };
 }

@@ -1,0 +1,25 @@
+/** The map's texts in English. */
+
+export default {
+  map: "Map",
+  keys: "Arrow keys move the map. Enter selects its centre.",
+  zoomIn: "Zoom in",
+  zoomOut: "Zoom out",
+  showAll: "Show everything",
+  showMe: "Show my position",
+  enlarge: "Enlarge the map",
+  shrink: "Close the large map",
+  area: "Search area",
+  target: "Destination",
+  showWay: "Show the way",
+  noPosition: "Waiting for your position…",
+  useCompass: "Use the compass",
+  inArea: "You are in the search area.",
+  atPlace: "You have arrived.",
+  bearings: ["north", "north-east", "east", "south-east", "south", "south-west", "west", "north-west"],
+  turns: ["straight ahead", "to your right", "behind you", "to your left"],
+  tap: "Tap the map where you think a treasure is.",
+  tapForCode: "Now tap the map where this treasure is.",
+  withoutPlace: "Send without a location",
+  needsAnswer: "Answer this treasure's question in the list.",
+};

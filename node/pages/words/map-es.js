@@ -1,0 +1,26 @@
+/** The map's texts in Spanish. */
+
+/** @type {typeof import("./map-en.js").default} */
+export default {
+  map: "Mapa",
+  keys: "Las flechas mueven el mapa. Intro selecciona su centro.",
+  zoomIn: "Acercar",
+  zoomOut: "Alejar",
+  showAll: "Mostrar todo",
+  showMe: "Mostrar mi ubicación",
+  enlarge: "Ampliar el mapa",
+  shrink: "Cerrar el mapa grande",
+  area: "Zona de búsqueda",
+  target: "Destino",
+  showWay: "Mostrar la dirección",
+  noPosition: "Buscando tu ubicación…",
+  useCompass: "Usar la brújula",
+  inArea: "Estás en la zona de búsqueda.",
+  atPlace: "Has llegado.",
+  bearings: ["al norte", "al noreste", "al este", "al sureste", "al sur", "al suroeste", "al oeste", "al noroeste"],
+  turns: ["todo recto", "a tu derecha", "detrás de ti", "a tu izquierda"],
+  tap: "Toca el mapa donde creas que hay un tesoro.",
+  tapForCode: "Ahora toca el mapa donde está este tesoro.",
+  withoutPlace: "Enviar sin ubicación",
+  needsAnswer: "Responde a la pregunta de este tesoro en la lista.",
+};
