@@ -1,5 +1,6 @@
 /* Command: u64 number, u8 record kind (from LEVEL_TOKENS on, bit 128: u16 generation of the
- *    player's token follows), u16 hunt, 16 bytes player, the record's body.
+ *    player's token follows; from level 10, bit 64: an ENTER `by_admin`), u16 hunt, 16 bytes
+ *    player, the record's body.
  *
  *  Result: u64 number, u8 known, then
  *    known:     u8 status, u64 hlc, i64 score; if the player has a token and it was requested:
@@ -12,12 +13,14 @@
 #include "cluster/base/bounds.h"
 
 #define WITH_TOKEN 128
+#define BY_ADMIN   64
 
 void peer_player_command_write(const struct player_command_message *message, struct writer *writer)
 {
     const struct player_command *command = &message->command;
     put_u64(writer, message->number);
-    put_u8(writer, (uint8_t)(command->kind | (command->generation != 0 ? WITH_TOKEN : 0)));
+    put_u8(writer, (uint8_t)(command->kind | (command->generation != 0 ? WITH_TOKEN : 0) |
+                             (command->by_admin ? BY_ADMIN : 0)));
     if (command->generation != 0)
         put_u16(writer, command->generation);
     put_u16(writer, command->hunt);
@@ -30,8 +33,10 @@ bool peer_player_command_read(struct player_command_message *message, struct rea
     *message = (struct player_command_message){.number = take_u64(reader)};
     struct player_command *command = &message->command;
     const uint8_t first = take_u8(reader);
-    const uint8_t kind = first & (WITH_TOKEN - 1);
+    const uint8_t kind = first & (BY_ADMIN - 1);
     command->kind = (enum record_kind)kind;
+    command->by_admin = (first & BY_ADMIN) != 0;
+    reader->failed |= command->by_admin && kind != RECORD_ENTER;
     if ((first & WITH_TOKEN) != 0) {
         command->generation = take_u16(reader);
         reader->failed |= command->generation == 0;

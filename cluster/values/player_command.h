@@ -10,7 +10,8 @@
  *                its leader, then an optional name
  *    RENEW       replaces the player's token (engine_renew_token): u16 generation, which is only
  *                raised. The node that took the request sends 0 to read it, then sends that plus
- *                1. Each step carries an absolute value, so a duplicate changes nothing
+ *                1. Each step carries an absolute value, so a duplicate changes nothing.
+ *                Generation 1 reads the current token, and issues one only if there is none
  *    BAN_JOINED  bans one batch of a range's players (engine_ban_joined): a struct ban_joined
  *                (correction.h). `player` is any id that hashes to the range */
 #ifndef CAIRN_CLUSTER_VALUES_PLAYER_COMMAND_H
@@ -31,6 +32,8 @@ struct player_command {
     struct player_id player;
     uint16_t generation; /* of the caller's player token, which the leader checks; not stored. 0:
                             the caller may act for any player */
+    bool by_admin;       /* an ENTER that `join.closed` does not stop; not stored. Only from
+                            LEVEL_FIXED_NAMES */
     uint32_t bytes;
     uint8_t body[PLAYER_COMMAND_BYTES_MAX]; /* of the record */
 };

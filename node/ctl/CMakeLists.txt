@@ -32,6 +32,8 @@ cairn_library(cairn_ctl SYSTEM
         sorted_rows.c
         stamp_text.c
         status_command.c
+        team_commands.c
+        team_names.c
         traffic.c
         typed_time.c
         verify_command.c

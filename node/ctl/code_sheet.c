@@ -1,7 +1,7 @@
 #include "node/ctl/code_sheet.h"
 
 #include <errno.h>
-#include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,6 +9,7 @@
 #include <sodium.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/status.h"
 #include "node/ctl/print.h"
 
 /* Cards per page, in rows of two. */
@@ -30,13 +31,26 @@ void code_generate(char ret_code[DRAWN_CODE_LENGTH + 1])
     ret_code[DRAWN_CODE_LENGTH] = '\0';
 }
 
-char *code_link(const char *base, const char *hunt, const char *code)
+bool code_read_base(char ret_base[CODE_BASE_BYTES], const char *url)
 {
-    static const char form[] = "%s/play/%s#c=%s";
-    const size_t bytes = sizeof form + strlen(base) + strlen(hunt) + strlen(code);
+    size_t length = strlen(url);
+    const bool web = strncmp(url, "https://", 8) == 0 || strncmp(url, "http://", 7) == 0;
+    while (length > 0 && url[length - 1] == '/')
+        length--;
+    if (!web || length >= CODE_BASE_BYTES || url[strcspn(url, " ?#\"<>\\")] != '\0')
+        return false;
+    memcpy(ret_base, url, length);
+    ret_base[length] = '\0';
+    return true;
+}
+
+char *code_link(const char *base, const char *hunt, char key, const char *secret)
+{
+    static const char form[] = "%s/play/%s#%c=%s";
+    const size_t bytes = sizeof form + strlen(base) + strlen(hunt) + strlen(secret);
     char *link = malloc(bytes);
     if (link != NULL)
-        (void)snprintf(link, bytes, form, base, hunt, code);
+        (void)snprintf(link, bytes, form, base, hunt, key, secret);
     return link;
 }
 
@@ -115,27 +129,22 @@ static void write_grouped(FILE *file, const char *code)
     (void)fputs("</code>", file);
 }
 
-/* The fields that all cards share. */
-struct code_sheet {
-    FILE *file;
-    const char *hunt, *title, *base;
-};
-
-static enum status write_card(const struct code_sheet *sheet, const char *treasure,
-                              const char *code)
+static enum status write_card(FILE *file, const char *title, const json_t *card,
+                              const char *heading)
 {
-    char *link = code_link(sheet->base, sheet->hunt, code);
-    if (link == NULL)
+    const char *link = print_text(card, "link"), *code = print_text(card, "code");
+    char *address = link[0] != '\0' ? strndup(link, strcspn(link, "#")) : NULL;
+    if (address == NULL)
         return STATUS_NO_MEMORY;
-    (void)fputs("<section>", sheet->file);
-    write_element(sheet->file, "h1", sheet->title);
-    write_element(sheet->file, "h2", treasure);
-    const enum status status = write_link(sheet->file, link);
-    write_grouped(sheet->file, code);
-    link[strcspn(link, "#")] = '\0';
-    write_element(sheet->file, "p", link);
-    (void)fputs("</section>\n", sheet->file);
-    free(link);
+    (void)fputs("<section>", file);
+    write_element(file, "h1", title);
+    write_element(file, "h2", print_text(card, heading));
+    const enum status status = write_link(file, link);
+    if (code[0] != '\0')
+        write_grouped(file, code);
+    write_element(file, "p", address);
+    (void)fputs("</section>\n", file);
+    free(address);
     return status;
 }
 
@@ -163,27 +172,36 @@ static const char head[] =
     "p { font-size: 3mm }\n"
     "</style>\n";
 
-enum status code_sheet_write(FILE *file, const json_t *hunt, const char *base)
+static enum status write_sheet(FILE *file, const char *title, const json_t *cards,
+                               const char *heading)
 {
-    const char *title = print_text(hunt, "title");
-    const json_t *treasures = json_object_get(hunt, "treasures");
-    struct code_sheet sheet = {.file = file, .hunt = print_text(hunt, "hunt"), .base = base};
-    sheet.title = title[0] != '\0' ? title : sheet.hunt;
+    const size_t count = json_array_size(cards);
     enum status status = STATUS_OK;
-    unsigned cards = 0;
     (void)fputs(head, file);
-    write_element(file, "title", sheet.title);
+    write_element(file, "title", title);
     (void)fputc('\n', file);
-    for (size_t i = 0; status == STATUS_OK && i < json_array_size(treasures); i++) {
-        const json_t *treasure = json_array_get(treasures, i);
-        const char *code = print_text(treasure, "code");
-        if (code[0] == '\0')
-            continue;
-        if (cards % PAGE_CARDS == 0)
-            (void)fputs(cards > 0 ? "</main>\n<main>\n" : "<main>\n", file);
-        cards++;
-        status = write_card(&sheet, print_text(treasure, "id"), code);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        if (i % PAGE_CARDS == 0)
+            (void)fputs(i > 0 ? "</main>\n<main>\n" : "<main>\n", file);
+        status = write_card(file, title, json_array_get(cards, i), heading);
     }
-    (void)fputs(cards > 0 ? "</main>\n</html>\n" : "</html>\n", file);
+    (void)fputs(count > 0 ? "</main>\n</html>\n" : "</html>\n", file);
     return status;
+}
+
+const char *code_sheet_print(const json_t *hunt, const json_t *cards, const char *heading)
+{
+    const char *title = print_text(hunt, print_text(hunt, "title")[0] != '\0' ? "title" : "hunt");
+    char *text = NULL;
+    size_t size = 0;
+    FILE *file = open_memstream(&text, &size);
+    enum status status = file != NULL ? write_sheet(file, title, cards, heading) : STATUS_NO_MEMORY;
+    if (file != NULL && fclose(file) != 0)
+        status = STATUS_NO_MEMORY;
+    if (status == STATUS_OK)
+        (void)fwrite(text, 1, size, stdout);
+    free(text);
+    if (status == STATUS_TOO_LARGE)
+        return "the URL is too long for a QR code";
+    return status == STATUS_OK ? NULL : "out of memory";
 }

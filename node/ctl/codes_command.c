@@ -40,7 +40,8 @@ static size_t count_coded(const json_t *hunt)
 
 /* --- New codes -------------------------------------------------------------------------------- */
 
-/* Generates codes for the named treasures that have none. Returns false if out of memory. */
+/* Generates codes for the named treasures that have neither a code nor answers. Returns false if
+ * out of memory. */
 static bool draw_codes(json_t *hunt, const char *names, unsigned *ret_drawn)
 {
     json_t *treasures = json_object_get(hunt, "treasures");
@@ -48,6 +49,7 @@ static bool draw_codes(json_t *hunt, const char *names, unsigned *ret_drawn)
         json_t *treasure = json_array_get(treasures, i);
         char code[DRAWN_CODE_LENGTH + 1];
         if (json_object_get(treasure, "code") != NULL ||
+            json_object_get(treasure, "answers") != NULL ||
             !is_named(names, print_text(treasure, "id")))
             continue;
         code_generate(code);
@@ -79,40 +81,7 @@ static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
     return 0;
 }
 
-/* --- Cards ------------------------------------------------------------------------------------ */
-
-/* Copies the base URL of the players' pages without trailing slashes. Returns false if invalid. */
-static bool read_base(char *base, size_t size, const char *url)
-{
-    size_t length = strlen(url);
-    const bool web = strncmp(url, "https://", 8) == 0 || strncmp(url, "http://", 7) == 0;
-    while (length > 0 && url[length - 1] == '/')
-        length--;
-    if (!web || length >= size || url[strcspn(url, " ?#\"<>\\")] != '\0')
-        return false;
-    memcpy(base, url, length);
-    base[length] = '\0';
-    return true;
-}
-
-static int write_sheet(const struct ctl *ctl, const json_t *hunt, const char *base)
-{
-    char *text = NULL;
-    size_t size = 0;
-    FILE *file = open_memstream(&text, &size);
-    enum status status = file != NULL ? code_sheet_write(file, hunt, base) : STATUS_NO_MEMORY;
-    if (file != NULL && fclose(file) != 0)
-        status = STATUS_NO_MEMORY;
-    if (status == STATUS_OK)
-        (void)fwrite(text, 1, size, stdout);
-    free(text);
-    return status == STATUS_OK
-               ? 0
-               : fail(ctl, status == STATUS_TOO_LARGE ? "the URL is too long for a QR code"
-                                                      : "out of memory");
-}
-
-/* --- Listing ---------------------------------------------------------------------------------- */
+/* --- Listing and cards ------------------------------------------------------------------------ */
 
 static json_t *list_codes(const json_t *hunt, const char *base)
 {
@@ -125,7 +94,7 @@ static json_t *list_codes(const json_t *hunt, const char *base)
             continue;
         json_t *line =
             json_pack("{s:s, s:s}", "treasure", print_text(treasure, "id"), "code", code);
-        char *link = base != NULL ? code_link(base, print_text(hunt, "hunt"), code) : NULL;
+        char *link = base != NULL ? code_link(base, print_text(hunt, "hunt"), 'c', code) : NULL;
         if (link != NULL)
             (void)json_object_set_new(line, "link", json_string(link));
         free(link);
@@ -139,30 +108,30 @@ static int show_list(const struct ctl *ctl, const json_t *hunt, const char *base
     static const char *const heads[] = {"TREASURE", "CODE", NULL};
     static const char *const keys[] = {"treasure", "code"};
     json_t *list = list_codes(hunt, base);
+    const char *failure = NULL;
     if (ctl->json) {
         json_t *object = json_pack("{s:s, s:O}", "hunt", print_text(hunt, "hunt"), "codes", list);
         print_json(object);
         json_decref(object);
+    } else if (base != NULL) {
+        failure = code_sheet_print(hunt, list, "treasure");
     } else {
         print_table(list, heads, keys);
     }
     json_decref(list);
-    return 0;
+    return failure != NULL ? fail(ctl, failure) : 0;
 }
 
 static int show(const struct ctl *ctl, json_t *hunt, const struct ctl_arguments *arguments)
 {
-    char base[256];
+    char base[CODE_BASE_BYTES];
     if (arguments->new_codes)
         return write_file(ctl, hunt, arguments->words[1]);
-    if (arguments->url != NULL && !read_base(base, sizeof base, arguments->url))
-        return fail(ctl, "--url must be the address at which players reach the cluster, such as "
-                         "https://play.example.org");
+    if (arguments->url != NULL && !code_read_base(base, arguments->url))
+        return fail(ctl, CODE_BASE_REFUSAL);
     if (count_coded(hunt) == 0)
         return fail(ctl, "no treasure has a code; to generate codes, run: cairnctl codes HUNT "
                          "--new > FILE.json");
-    if (arguments->url != NULL && !ctl->json)
-        return write_sheet(ctl, hunt, base);
     return show_list(ctl, hunt, arguments->url != NULL ? base : NULL);
 }
 

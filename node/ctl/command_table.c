@@ -145,6 +145,18 @@ const struct ctl_command_info ctl_commands[] = {
 
     {"player", "HUNT PLAYER", ctl_player, 2, 2, "Show a player's score, finds and open treasures",
      .heading = "Player"},
+    {"teams list", "HUNT", ctl_teams, 1, 1, "List the teams with their player ids",
+     .details = "A team is a player, so this lists all players. route.starts takes their ids. The "
+                "teams commands wait for the current epoch's leaderboard."},
+    {"teams add", "HUNT NAME...", ctl_add_teams, 2, CTL_WORDS_MAX, "Create teams", TAKES(URL),
+     .details =
+         "A NAME of - reads one name per line from standard input. A team that exists is "
+         "kept, so the command can be repeated. join.max applies, but join.closed does not."},
+    {"teams cards", "HUNT [TEAM...]", ctl_team_cards, 1, CTL_WORDS_MAX, "Print the teams' cards",
+     TAKES(URL),
+     .details = "Requires --url. TEAM is a name or a player id; the default is all teams. A card "
+                "holds the team's current token, so earlier cards stay valid until `token` "
+                "replaces it."},
     {"misses", "HUNT", ctl_misses, 1, 1, "List the players who most often found nothing",
      TAKES(LIMIT) | TAKES(WRONG_CODES),
      .details = "A claim that finds nothing is a wrong code if it has a code, and a miss "

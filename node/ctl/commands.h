@@ -33,7 +33,7 @@ struct ctl_arguments {
     char separator;  /* export */
 
     bool new_codes;  /* codes: generate */
-    const char *url; /* codes: the base URL for cards, or NULL */
+    const char *url; /* codes, teams: the base URL for cards, or NULL */
 
     /* Manual changes to hunts and players. */
     bool yes;                /* skip the confirmation */
@@ -52,6 +52,7 @@ ctl_command ctl_hunts, ctl_put_hunt, ctl_get_hunt, ctl_import_hunt;
 ctl_command ctl_pause, ctl_resume, ctl_message, ctl_delete_hunt;
 ctl_command ctl_close_joining, ctl_reopen_joining;
 ctl_command ctl_codes;
+ctl_command ctl_teams, ctl_add_teams, ctl_team_cards;
 ctl_command ctl_backup;
 ctl_command ctl_board, ctl_awards, ctl_player, ctl_misses, ctl_events;
 ctl_command ctl_export, ctl_first, ctl_proof, ctl_verify;

@@ -65,6 +65,8 @@ static void check_options(const struct options *options, struct argp_state *stat
     }
     if (command->run == ctl_export && arguments->out == NULL)
         argp_error(state, "`export` requires --out DIR");
+    if (command->run == ctl_team_cards && arguments->url == NULL)
+        argp_error(state, "`teams cards` requires --url URL");
     if (arguments->new_codes && arguments->url != NULL)
         argp_error(state, "--new cannot be combined with --url: publish new codes before printing");
     if (command->run == ctl_codes && arguments->words[1] != NULL && !arguments->new_codes)

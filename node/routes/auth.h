@@ -32,7 +32,7 @@ enum route_access {
     ACCESS_PLAYER_PAGE,
     /* Like ACCESS_PLAYER_PAGE, but in a hunt with `join` other callers get 401. */
     ACCESS_RECEIPT,
-    /* Anyone whose body has the hunt's join code. */
+    /* Anyone whose body has the hunt's join code, or ACCESS_ADMIN. */
     ACCESS_JOIN_CODE,
     /* ACCESS_BACKEND, but anyone may read finds if the hunt says so (routes_admit_events()). */
     ACCESS_EVENTS,

@@ -381,7 +381,8 @@ paths:
         "403":
           description: |
             The token belongs to another player (`other_player`). Or it is the player's own, and they are banned
-            (`banned`) or their name was removed by someone else (`name_locked`).
+            (`banned`), their name was removed by someone else (`name_locked`), or the hunt has `join.rename: false`
+            (`admin_only`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -419,6 +420,12 @@ paths:
         same key returns the same player and token, even if an earlier response was lost. The token
         (`Authorization: Bearer p1....`) lets the player submit claims and read their own state and receipts. A client
         that has lost track of its `seq` continues with `last_seq` + 1. A player who already has a name keeps it.
+        With `join.rename: false`, only a player's first join sets a name.
+
+        The administrator creates a player, such as a team, by joining without `code`. `join.max` applies to that, but
+        `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it. Adding a
+        player while joining is closed requires level 10.
+      security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       requestBody:
@@ -476,6 +483,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/players/{player}/token:
     put:
@@ -484,11 +492,12 @@ paths:
       summary: Issue a new token for a player
       description: |
         For a lost phone or a stolen token. Revokes the previous token and the key that the player joined with. Each
-        request issues a different token.
+        request issues a different token, unless it has `keep=true`.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
+        - { name: keep, in: query, description: "Return the current token and revoke nothing, for example to reprint a team's card. A player without a token gets one.", schema: { type: boolean, default: false } }
       responses:
         "200":
           description: The player's only valid token.
@@ -2796,11 +2805,11 @@ components:
     JoinRequest:
       type: object
       additionalProperties: false
-      required: [key, code]
+      required: [key]
       properties:
         key: { type: string, description: "A random secret: anyone who guesses it can act as the player.", pattern: "^[A-Za-z0-9_-]{22,64}$" }
         name: { type: string, description: Follows the same rules as `name` in `NameRequest`., maxLength: 40 }
-        code: { type: string, description: "The hunt's join code. It is compared like a `TreasureCode`." }
+        code: { type: string, description: "The hunt's join code, which only the administrator may omit. It is compared like a `TreasureCode`." }
     Joined:
       type: object
       additionalProperties: false

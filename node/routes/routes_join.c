@@ -1,4 +1,4 @@
-/* Self-service joining, and replacement of a lost or stolen player token. */
+/* Joining, by players or by the administrator for them, and reissuing a player's token. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -6,6 +6,7 @@
 #include <jansson.h>
 #include <sodium.h>
 
+#include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
 #include "node/hunts/hunt_file_notes.h"
@@ -20,6 +21,7 @@
 
 struct join_request {
     char key[PLAYER_KEY_MAX + 1];
+    bool has_code;                /* only the administrator may omit it */
     struct code code;             /* empty if it is malformed, which counts as a wrong code */
     struct code_fault code_fault; /* set if so */
     struct player_name name;
@@ -57,13 +59,30 @@ static bool take_known(const struct call *call, const json_t *body)
     return true;
 }
 
+/* Returns "" if the administrator has omitted the code, or NULL after replying with an error. */
+static const char *take_code(const struct call *call, const json_t *body)
+{
+    if (json_object_get(body, "code") != NULL)
+        return take_text(call, body, "code");
+    /* A node that is behind forwards the request without telling the admin token from a back
+     * end's. It soon catches up. */
+    if (http_request_is_inside(call->request) && routes_sees_all(call))
+        routes_refuse_stale(call->request);
+    else if (http_request_is_inside(call->request) || !routes_is_admin(call))
+        routes_refuse(call->request, 400, "missing_field", "code",
+                      "the field is required, unless the request has the admin token");
+    else
+        return "";
+    return NULL;
+}
+
 static bool take_members(const struct call *call, const json_t *body,
                          struct join_request *ret_request)
 {
     if (!take_known(call, body))
         return false;
     const char *key = take_text(call, body, "key");
-    const char *code = key != NULL ? take_text(call, body, "code") : NULL;
+    const char *code = key != NULL ? take_code(call, body) : NULL;
     const bool named = json_object_get(body, "name") != NULL;
     const char *name = code != NULL && named ? take_text(call, body, "name") : "";
     if (code == NULL || name == NULL)
@@ -74,6 +93,7 @@ static bool take_members(const struct call *call, const json_t *body,
         return false;
     }
     memcpy(ret_request->key, key, strlen(key) + 1);
+    ret_request->has_code = json_object_get(body, "code") != NULL;
     if (typed_code_read(&ret_request->code, code, strlen(code), &ret_request->code_fault) !=
         STATUS_OK)
         ret_request->code = (struct code){""};
@@ -162,6 +182,20 @@ static void entered(void *context, const struct query_reply *reply)
     free(waiting);
 }
 
+/* A closed entrance stops the administrator only while older nodes may lead a range. */
+static void entered_below_level(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (waiting->request == NULL || reply->status != STATUS_OK ||
+        reply->done.status != STATUS_FORBIDDEN) {
+        entered(waiting, reply);
+        return;
+    }
+    routes_refuse_level(&(struct call){.routes = waiting->routes, .request = waiting->request},
+                        NULL, "adding a player while joining is closed", LEVEL_FIXED_NAMES);
+    free(waiting);
+}
+
 /* --- Joining */
 
 /* Returns the hunt's entrance, or NULL after replying with an error. */
@@ -235,14 +269,23 @@ static const struct player_keys *open_entrance(const struct call *call, const st
         .hunt = hunt->name.text,
         .now_us = node_monotonic_us(call->routes->node),
     };
-    if (!admit_attempt(call, &attempt) || !take_request(call, ret_request) ||
-        !check_code(call, &attempt, hunt, ret_request))
+    if (!take_request(call, ret_request))
+        return NULL;
+    if (ret_request->has_code &&
+        !(admit_attempt(call, &attempt) && check_code(call, &attempt, hunt, ret_request)))
         return NULL;
     const struct player_keys *keys = routes_player_keys(call);
     if (keys == NULL)
         routes_refuse(call->request, 503, "not_ready", NULL,
                       "the cluster has not generated its secret yet; retry shortly");
     return keys;
+}
+
+/* Without an admin token every local browser is the administrator, so one that sends a code is
+ * treated as a player. */
+static bool is_by_admin(const struct call *call, const struct join_request *request)
+{
+    return !request->has_code || (routes_has_token(call) && routes_is_admin(call));
 }
 
 void routes_join_hunt(const struct call *call)
@@ -252,7 +295,10 @@ void routes_join_hunt(const struct call *call)
     const struct player_keys *keys = hunt != NULL ? open_entrance(call, hunt, &wanted) : NULL;
     if (keys == NULL || !routes_admit_growth(call))
         return;
-    struct player_command command = {.kind = RECORD_ENTER, .hunt = hunt->number};
+    const bool by_admin = is_by_admin(call, &wanted);
+    const bool supported = cluster_level(node_cluster(call->routes->node)) >= LEVEL_FIXED_NAMES;
+    struct player_command command = {
+        .kind = RECORD_ENTER, .hunt = hunt->number, .by_admin = by_admin && supported};
     command.player = player_of_key(keys, &hunt->name, wanted.key);
     sodium_memzero(wanted.key, sizeof wanted.key);
     struct waiting *waiting = routes_admit_write(call, &command.player) ? routes_wait(call) : NULL;
@@ -263,7 +309,8 @@ void routes_join_hunt(const struct call *call)
     waiting->hunt = hunt->number;
     waiting->name = hunt->name;
     waiting->player = command.player;
-    node_player_command(call->routes->node, &command, entered, waiting);
+    node_player_command(call->routes->node, &command,
+                        by_admin && !supported ? entered_below_level : entered, waiting);
 }
 
 /* --- Replacing a token */
@@ -296,8 +343,13 @@ static void renewed(void *context, const struct query_reply *reply)
 void routes_renew_token(const struct call *call)
 {
     struct player_command command = {.kind = RECORD_RENEW, .bytes = RENEW_BYTES};
-    if (!routes_path_player(call, 4, &command.player) || routes_settings(call) == NULL)
+    bool keep;
+    if (!routes_path_player(call, 4, &command.player) ||
+        !routes_flag_parameter(call, "keep", &keep) || routes_settings(call) == NULL)
         return;
+    struct writer writer;
+    writer_init(&writer, command.body, RENEW_BYTES);
+    put_u16(&writer, keep ? 1 : 0);
     if (routes_player_keys(call) == NULL) {
         if (routes_admit_level(call))
             routes_refuse(call->request, 503, "not_ready", NULL,

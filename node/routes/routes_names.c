@@ -141,6 +141,21 @@ static const struct hunt *find_hunt(const struct call *call, const struct player
                                                                                          : NULL;
 }
 
+/* Checks that a player token is the named player's own, and that the hunt lets players rename. */
+static bool admit_own_name(const struct call *call, const struct hunt *hunt, uint16_t generation)
+{
+    const struct entrance *entrance = hunt_entrance(hunt);
+    if (generation == 0)
+        routes_refuse(call->request, 403, "other_player", "player",
+                      "the token belongs to another player");
+    else if (entrance != NULL && entrance->fixed_names)
+        routes_refuse(call->request, 403, "admin_only", NULL,
+                      "the organiser sets names in this hunt");
+    else
+        return true;
+    return false;
+}
+
 void routes_put_name(const struct call *call)
 {
     struct player_command command = {.kind = RECORD_NAME};
@@ -151,11 +166,8 @@ void routes_put_name(const struct call *call)
     if (hunt == NULL ||
         !routes_verify_player_token(call, hunt, &command.player, &command.generation))
         return;
-    if (routes_is_player(call) && command.generation == 0) {
-        routes_refuse(call->request, 403, "other_player", "player",
-                      "the token belongs to another player");
+    if (routes_is_player(call) && !admit_own_name(call, hunt, command.generation))
         return;
-    }
     if (!take_name(call, &name))
         return;
     struct naming *naming = calloc(1, sizeof *naming);

@@ -42,6 +42,7 @@ import steps_pages
 import steps_proof
 import steps_paths
 import steps_rest
+import steps_teams
 from asking import BACKEND, SOURCE, TOKEN, Contract
 from node import Node
 
@@ -100,6 +101,10 @@ STEPS = [
     steps_pages.a_cluster_of_two_is_told_by_both,
     steps_pages.a_node_without_replicas_serves_players,
     steps_join.players_come_in_at_any_node,
+    steps_teams.only_the_administrator_creates_teams,
+    steps_teams.teams_are_created_and_reprinted_at_any_node,
+    steps_teams.older_nodes_keep_a_closed_hunt_closed,
+    steps_teams.only_the_organiser_renames,
     steps_pages.nodes_are_drained_and_removed,
     steps_pages.what_is_backed_up_is_told,
     steps_pages.the_node_is_well,

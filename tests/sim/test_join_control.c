@@ -240,6 +240,19 @@ static void a_closed_hunt_admits_only_those_who_have_joined(void **state)
     play_fini(&play);
 }
 
+static void the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit(void **state)
+{
+    (void)state;
+    begin((struct entrance){.closed = true, .max = NODES});
+    for (uint32_t node = 0; node <= NODES; node++) {
+        struct player_command team = entry(0, node);
+        team.by_admin = true;
+        assert_int_equal(command(node % NODES, team), node < NODES ? STATUS_OK : STATUS_TOO_LARGE);
+    }
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
 static void a_rename_in_flight_does_not_undo_the_removal_of_a_name(void **state)
 {
     (void)state;
@@ -269,6 +282,7 @@ int main(void)
         cmocka_unit_test(without_reuse_an_unban_takes_no_place),
         cmocka_unit_test(joins_bans_and_restarts_in_any_order_keep_the_limit),
         cmocka_unit_test(a_closed_hunt_admits_only_those_who_have_joined),
+        cmocka_unit_test(the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit),
         cmocka_unit_test(a_rename_in_flight_does_not_undo_the_removal_of_a_name),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

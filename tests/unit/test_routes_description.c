@@ -204,7 +204,7 @@ static const struct expected_access {
     [ACCESS_SELF_OR_BACKEND] = {"player backend admin ", 401, 0},
     [ACCESS_PLAYER_PAGE] = {"player backend admin ", 0, 0},
     [ACCESS_RECEIPT] = {"player backend admin ", 0, 0},
-    [ACCESS_JOIN_CODE] = {"", 0, 0},
+    [ACCESS_JOIN_CODE] = {"admin ", 0, 0},
     [ACCESS_EVENTS] = {"backend admin ", 401, 0},
     [ACCESS_UNTIL_FROZEN] = {"", 0, 0},
 };

@@ -119,7 +119,7 @@ static void only_the_code_opens(void **state)
     assert_problem(422, "invalid_key", "key");
     join(stage, KEY, "\\u0007", "HAFEN");
     assert_problem(422, "invalid_name", "name");
-    ask(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\"}");
+    ask(stage, "POST", PATH "/join", PUBLICLY, "{\"key\":\"" KEY "\"}");
     assert_problem(400, "missing_field", "code");
     ask(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":7}");
     assert_problem(400, "wrong_type", "code");

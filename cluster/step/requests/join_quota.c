@@ -124,9 +124,13 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
     /* A retry and a revoked key need no place; the engine answers them. */
     const struct engine *engine = range_state_engine(local->state);
     if (engine_generation(engine, hunt->number, &command->player) != 0 ||
-        engine_was_erased(engine, hunt->number, &command->player))
+        engine_was_erased(engine, hunt->number, &command->player)) {
+        /* Joining again would name a player who has no name. */
+        if (entrance != NULL && entrance->fixed_names && !command->by_admin)
+            command->bytes = ENTER_NAME_AT;
         return JOIN_QUOTA_GRANTED;
-    if (entrance != NULL && entrance->closed)
+    }
+    if (entrance != NULL && entrance->closed && !command->by_admin)
         return JOIN_QUOTA_CLOSED;
     if (unreserved == 0)
         return JOIN_QUOTA_RESERVED;

@@ -20,7 +20,7 @@ enum join_quota {
 };
 
 /* `command` must be an ENTER (a player's join) for this range, which this node leads. It has waited
- * for `waited_ms`. */
+ * for `waited_ms`. With `join.rename: false`, a repeated join loses its name. */
 enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *local,
                                  struct player_command *command, uint64_t waited_ms);
 

@@ -1,0 +1,138 @@
+#!/usr/bin/python3
+"""`cairnctl teams` at a real node: creating teams, listing them, and printing and reprinting their cards."""
+
+import ctypes
+import ctypes.util
+import json
+import os
+import subprocess
+import sys
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
+sys.dont_write_bytecode = True
+
+from node import Node, send, wait_until  # noqa: E402
+from test_codes import BIN, Sheet, pixels_of, read_symbols  # noqa: E402
+
+TOKEN = "sesame"
+URL = "https://play.example"
+TEAMS_MAX = 1000
+HUNT = "hunt: %s\ntitle: Cup\nplane: flat\n%s\ntreasures: [{ id: a, code: A, points: 1 }]\n"
+
+
+def ctl(node, *words, code=0, stdin=b""):
+    done = subprocess.run([BIN + "/cairnctl", "--node", "http://127.0.0.1:%d" % node.port, *words], input=stdin,
+                          env=dict(os.environ, CAIRN_TOKEN=TOKEN), capture_output=True, check=False)
+    assert done.returncode == code, (words, done.returncode, done.stderr.decode())
+    assert code == 0 or not done.stdout, done.stdout
+    return done.stdout.decode(), done.stderr.decode()
+
+
+def teams(node, *words, **more):
+    return json.loads(ctl(node, "--json", "teams", *words, **more)[0])["teams"]
+
+
+def put(node, name, keys):
+    ctl(node, "hunts", "put", "-", stdin=(HUNT % (name, keys)).encode())
+    wait_until("the hunt", lambda: send(node, "GET", "/v1/hunts/%s/leaderboard" % name).status == 200)
+
+
+def status_of(node, hunt, team):
+    """Of the team's page, with the token of its card."""
+    address, token = team["link"].split("#t=")
+    assert address == URL + "/play/" + hunt, address
+    path = "/v1/hunts/%s/players/%s" % (hunt, team["player"])
+    return send(node, "GET", path, [("Authorization", "Bearer " + token)]).status
+
+
+def teams_are_created_once_before_the_hunt_opens(node):
+    put(node, "cup", "opens_at: 2090-01-01T00:00:00Z\njoin: { code: HAFEN, closed: true, max: 4 }")
+    assert "no teams" in ctl(node, "teams", "cards", "cup", "--url", URL, code=1)[1]
+    first = teams(node, "add", "cup", "Füchse", "<b>Owls & co")
+    out, err = ctl(node, "teams", "add", "cup", "Fu\u0308chse", "ぞう")
+    assert "Created 1 of 2 teams; 1 existed already." in err, err
+    assert out.splitlines()[1].split() == [first[0]["player"], "Füchse"], out
+    err = ctl(node, "teams", "add", "cup", "Four", "Five", code=1)[1]
+    assert "Created 1 of 2" in err and "join.max" in err, err
+    assert sorted(team["name"] for team in teams(node, "list", "cup")) == ["<b>Owls & co", "Four", "Füchse", "ぞう"]
+
+
+def cards_stay_valid_until_the_token_is_replaced(node):
+    cards = teams(node, "cards", "cup", "--url", URL + "/")
+    sheet = Sheet(ctl(node, "teams", "cards", "cup", "--url", URL)[0])
+    assert len(sheet.cards) == len(cards) == 4
+    zbar = ctypes.util.find_library("zbar")
+    for team, (title, name, box, outlines, address) in zip(cards, sheet.cards):
+        assert (title, name, address) == ("Cup", team["name"], URL + "/play/cup")
+        assert zbar is None or read_symbols(ctypes.CDLL(zbar), *pixels_of(box, outlines)) == [team["link"]]
+        assert status_of(node, "cup", team) == 200
+    old = cards[0]
+    ctl(node, "token", "cup", old["player"])
+    [new] = teams(node, "cards", "cup", old["name"], "--url", URL)
+    assert [status_of(node, "cup", team) for team in (old, new, cards[1])] == [401, 200, 200]
+    assert teams(node, "cards", "cup", old["player"].upper(), "--url", URL) == [new]
+    ctl(node, "name", "cup", cards[1]["player"], old["name"])
+    assert "several players" in ctl(node, "teams", "cards", "cup", old["name"], "--url", URL, code=1)[1]
+    assert "no team `Nobody`" in ctl(node, "teams", "cards", "cup", "Nobody", "--url", URL, code=1)[1]
+
+
+def names_are_read_as_people_save_them(node):
+    put(node, "lists", "join: { code: HAFEN }")
+    text = "Les Éléphants\t\r\n\r\n  Größe 2 \r\nlast"
+    for encoding in ("utf-8", "utf-8-sig", "utf-16", "cp1252"):
+        added = teams(node, "add", "lists", "-", stdin=text.encode(encoding))
+        assert [team["name"] for team in added] == ["Les Éléphants", "Größe 2", "last"], (encoding, added)
+    assert len(Sheet(ctl(node, "teams", "add", "lists", "last", "new", "--url", URL)[0]).cards) == 2
+    assert len(teams(node, "list", "lists")) == 4
+
+
+def lines(count):
+    return "".join("Team %d\n" % number for number in range(count)).encode()
+
+
+def bad_input_creates_nothing(node):
+    put(node, "app", "")
+    for words, stdin, message in [
+        (["lists", "ok", "x" * 41], b"", "name 2 "),
+        (["lists", "ok", ""], b"", "name 2 is empty"),
+        (["lists", "ok", b"\xff"], b"", "name 2 "),
+        (["lists", "ok", "-"], b"ok\n", "`ok` is listed twice"),
+        (["lists", "ok", "--url", "play.example"], b"", "--url must be"),
+        (["lists", "-"], b"\n \n", "no names"),
+        (["lists", "-"], b"PK\x03\x04\x00\x00\x00\xff\x00", "must be text"),
+        (["lists", "-"], b"\n" * (2 ** 20 + 1), "more than 1 MiB"),
+        (["lists", "-"], lines(TEAMS_MAX + 1), "at most 1000 names"),
+        (["app", "ok"], b"", "no `join`"),
+        (["none", "ok"], b"", "no such hunt"),
+    ]:
+        err = ctl(node, "teams", "add", *words, stdin=stdin, code=1)[1]
+        assert message in err, (words, err)
+    assert len(teams(node, "list", "lists")) == 4
+
+
+def every_place_of_the_limit_can_be_used(node):
+    """Although each range has its own share of them."""
+    for number in range(3):
+        put(node, "exact-%d" % number, "join: { code: HAFEN, max: 16 }")
+        assert len(teams(node, "add", "exact-%d" % number, "-", stdin=lines(16))) == 16
+
+
+def a_crowd_gets_no_cards_by_accident(node):
+    assert len(teams(node, "add", "lists", "-", stdin=lines(TEAMS_MAX))) == TEAMS_MAX
+    assert len(teams(node, "list", "lists")) == TEAMS_MAX + 4
+    assert "more than 1000 players" in ctl(node, "teams", "cards", "lists", "--url", URL, code=1)[1]
+
+
+def main():
+    with Node(ranges=8, token=TOKEN, players_max=10000) as node:
+        teams_are_created_once_before_the_hunt_opens(node)
+        cards_stay_valid_until_the_token_is_replaced(node)
+        names_are_read_as_people_save_them(node)
+        bad_input_creates_nothing(node)
+        every_place_of_the_limit_can_be_used(node)
+        a_crowd_gets_no_cards_by_accident(node)
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
