@@ -6,10 +6,12 @@
  * Converts configs/hunts/island/sources/NAME.svg to island/NAME.webp, by default for all of them, and updates the hash
  * on the line of island.yaml that ends in `# NAME.webp`. It needs the Chromium of `./dev install`, and DejaVu Serif.
  */
+import { Buffer } from "node:buffer";
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join } from "node:path";
+import process from "node:process";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));

@@ -8,32 +8,8 @@ import { choose, language, other, switchLanguage } from "./words.js";
 
 /** @typedef {import("./screen-state.js").Hunt} Hunt */
 
-const en = {
-  what: "Live treasure hunts: go to where a treasure is hidden, and Cairn tells you what you have found.",
-  none: "No public hunts. If you were invited to one, open its link.",
-  silent: "Cannot reach the server. Try again in a moment.",
-  play: "Play",
-  screen: "Big screen",
-  admin: "For organisers",
-  api: "API",
-  phases: { early: "Not open yet", open: "Open", paused: "Paused", over: "Ended" },
-  opens: (/** @type {string} */ time) => `Opens ${time}`,
-};
-
-/** @type {typeof en} */
-const de = {
-  what: "Schatzsuchen: Du gehst dahin, wo etwas versteckt ist, und Cairn sagt, was du gefunden hast.",
-  none: "Hier gibt es keine öffentliche Suche. Wenn du zu einer eingeladen bist, öffne ihren Link.",
-  silent: "Der Server ist nicht erreichbar. Versuch es gleich noch einmal.",
-  play: "Mitspielen",
-  screen: "Leinwand",
-  admin: "Für Veranstalter",
-  api: "API",
-  phases: { early: "Noch nicht offen", open: "Offen", paused: "Pause", over: "Vorbei" },
-  opens: (time) => `Beginnt ${time}`,
-};
-
-const w = choose({ en, de });
+/** @type {typeof import("./words/index-en.js").default} */
+const w = wordsOf("index");
 
 /** @param {Hunt} hunt */
 function stateOf(hunt) {
