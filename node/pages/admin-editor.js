@@ -5,7 +5,7 @@ import { discardDraft, readDraft, useDraft } from "./admin-draft.js";
 import { exampleHunt } from "./admin-example.js";
 import { Dialog, Trouble } from "./admin-parts.js";
 import { check, fileOf, huntOf, publish, read, readAtLeast, UNPUBLISHED } from "./admin-publish.js";
-import { Verdict } from "./admin-verdict.js";
+import { labelsOf, Verdict } from "./admin-verdict.js";
 import { w } from "./admin-words.js";
 
 /**
@@ -83,7 +83,7 @@ const Sure = ({ removed, stale, close, act }) =>
       removed.length > 0 &&
       html`<p>${w.removesHelp}</p>
         <ul>
-          ${removed.map((id) => html`<li key=${id}>${id}</li>`)}
+          ${removed.map((label) => html`<li key=${label}>${label}</li>`)}
         </ul>`
     }
   <//>`;
@@ -222,5 +222,5 @@ export function Editor({ id, doer }) {
     </div>
     ${asked === "delete" && html`<${Delete} ...${{ id, close, doer }} />`}
     ${asked === "discard" && html`<${Discard} close=${close} act=${discard} />`}
-    ${asked === "sure" && checked && html`<${Sure} removed=${checked.removed} act=${save} ...${{ stale, close }} />`}`;
+    ${asked === "sure" && checked && html`<${Sure} removed=${checked.removed.map(labelsOf(stored.hunt))} act=${save} ...${{ stale, close }} />`}`;
 }

@@ -5,7 +5,7 @@ import { hasDraft } from "./admin-draft.js";
 import { Badge, Trouble, usePolled } from "./admin-parts.js";
 import { moment, w } from "./admin-words.js";
 import { BASE_PATH } from "./base.js";
-import { isFrozen, phaseOf } from "./screen-state.js";
+import { isFrozen, isLate, phaseOf } from "./screen-state.js";
 
 /** @typedef {import("./screen-state.js").Hunt & { treasures: number, plane: string }} Hunt */
 
@@ -18,6 +18,7 @@ export function State({ hunt, frozen = isFrozen(hunt, Date.now()) }) {
   const since = phase === "paused" && hunt.paused_since_ms ? ` ${w.since(moment(hunt.paused_since_ms))}` : "";
   return html`<span class="badges">
     <${Badge} kind=${phase}>${w.phases[phase]}${since}<//>
+    ${isLate(hunt, Date.now()) && html`<${Badge}>${w.lateUntil(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)))}<//>`}
     ${frozen && html`<${Badge} kind="frozen">${w.frozen}<//>`}
     ${hunt.join_closed && html`<${Badge}>${w.joinClosed}<//>`}
     ${hunt.listed === false && html`<${Badge}>${w.unlisted}<//>`}

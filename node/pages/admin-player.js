@@ -1,34 +1,39 @@
 // One player: what he has, and the organiser's hand on it.
 import { html, useEffect, useState } from "./vendor/preact.js";
 import { correct, send } from "./admin-api.js";
-import { readHunts } from "./admin-hunts.js";
 import { Dialog, Reason, Trouble, usePolled } from "./admin-parts.js";
-import { clock, signed, w, whatHappened } from "./admin-words.js";
+import { read, titlesOf } from "./admin-publish.js";
+import { clock, signed, treasureName, w, whatHappened } from "./admin-words.js";
 import { BASE_URL } from "./base.js";
-import { titleOf } from "./names.js";
 
 /**
  * @typedef {import("./admin-parts.js").Doer} Doer
  * @typedef {{ player: string, name?: string, score: string, banned?: boolean, rank?: number, last_seq: string,
- *             found: string[], pending: string[], won: string[], lost: string[] }} Player
- * @typedef {Pick<Player, "player" | "name" | "score"> & { won?: string[] }} Subject
+ *             found: string[], pending: string[], won: string[], lost: string[], titles?: Map<string, string | undefined> }} Player
+ * @typedef {Pick<Player, "player" | "name" | "score" | "titles"> & { won?: string[] }} Subject
  * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number }} Claim
  * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
  *             treasure?: string, reason?: string, by?: string }} Correction
  * @typedef {{ hunt: string, player: Player, close: () => void, again: () => Promise<void>, doer: Doer }} Asked
  */
 
-/** Whether players let themselves in hardly ever changes. */
-const HUNTS_MS = 60_000;
+/** The hunt's titles and its `join` hardly ever change. */
+const HUNT_MS = 60_000;
 
 /** @param {Subject} player */
 const callHim = (player) => player.name || player.player.slice(0, 8);
+
+/**
+ * @param {Subject} player
+ * @param {string} treasure
+ */
+const nameFor = (player, treasure) => treasureName(treasure, player.titles?.get(treasure));
 
 /** Whom an order hits: the name alone may be another's, too. */
 const Whom = (/** @type {{ player: Subject }} */ { player }) =>
   html`<p class="whom">
     <b>${callHim(player)}</b> ${w.hasPoints(Number(player.score))}
-    ${player.won !== undefined && player.won.length > 0 && html`<br />★ ${player.won.map(titleOf).join(", ")}`}
+    ${player.won !== undefined && player.won.length > 0 && html`<br />★ ${player.won.map((id) => nameFor(player, id)).join(", ")}`}
     <br /><small>${player.player}</small>
   </p>`;
 
@@ -94,10 +99,10 @@ function Void({ hunt, player, treasure, close, again, doer }) {
       reason: fields.get("reason"),
     });
     await again();
-    doer.tell(w.isVoided(titleOf(treasure), callHim(player)));
+    doer.tell(w.isVoided(nameFor(player, treasure), callHim(player)));
   };
   return html`<${Dialog}
-    title=${w.voidTitle(titleOf(treasure))}
+    title=${w.voidTitle(nameFor(player, treasure))}
     label=${w.void}
     danger
     ready=${claim !== undefined}
@@ -221,11 +226,11 @@ function Finds({ player, ask }) {
         player[list].map(
           (treasure) =>
             html`<li key=${list + treasure}>
-              <span>${list === "won" ? "★ " : ""}${titleOf(treasure)}</span>
+              <span>${list === "won" ? "★ " : ""}${nameFor(player, treasure)}</span>
               <span class="quiet">${w.has[list]}</span>
               ${
                 (list === "found" || list === "won") &&
-                html`<button onClick=${() => ask(treasure)} aria-label=${w.voidTitle(titleOf(treasure))}>
+                html`<button onClick=${() => ask(treasure)} aria-label=${w.voidTitle(nameFor(player, treasure))}>
                   ${w.void}
                 </button>`
               }
@@ -252,8 +257,9 @@ function standing(list) {
 /** @param {Omit<Asked, "close">} props */
 function Corrections({ hunt, player, again, doer }) {
   const path = `/v1/hunts/${hunt}/players/${player.player}`;
-  const read = async () => /** @type {Correction[]} */ ((await send("GET", `${path}/corrections`)).value.corrections);
-  const { value: list, again: anew } = usePolled(read, 4000, [path]);
+  const readList = async () =>
+    /** @type {Correction[]} */ ((await send("GET", `${path}/corrections`)).value.corrections);
+  const { value: list, again: anew } = usePolled(readList, 4000, [path]);
   if (!list || list.length === 0) return null;
   const stand = standing(list);
   const withdraw = (/** @type {Correction} */ one) =>
@@ -265,7 +271,9 @@ function Corrections({ hunt, player, again, doer }) {
         (one) =>
           html`<li key=${`${one.range} ${one.hlc}`}>
             <time>${clock(one.time_ms)}</time>
-            <span>${whatHappened(one)}${one.by ? `, ${one.by}` : ""}</span>
+            <span
+              >${whatHappened({ ...one, title: player.titles?.get(one.treasure ?? "") })}${one.by ? `, ${one.by}` : ""}</span
+            >
             <b>${signed(one.points)}</b>
             ${stand.includes(one) && html`<button onClick=${() => withdraw(one)}>${w.undo}</button>`}
           </li>`,
@@ -277,17 +285,16 @@ function Corrections({ hunt, player, again, doer }) {
 /** @param {{ hunt: string, id: string, doer: Doer }} props */
 export function PlayerPage({ hunt, id, doer }) {
   const path = `/v1/hunts/${hunt}/players/${id}`;
-  const { value, trouble, again } = usePolled(
-    async () => /** @type {Player} */ ((await send("GET", path)).value),
-    4000,
-    [path],
-  );
-  const { value: hunts } = usePolled(readHunts, HUNTS_MS, []);
+  const { value: page, trouble, again } = usePolled(async () => (await send("GET", path)).value, 4000, [path]);
+  const { value: file } = usePolled(async () => (await read(hunt)).hunt, HUNT_MS, [hunt]);
   const [asked, ask] = useState("");
   const close = () => ask("");
-  if (!value)
+  if (!page)
     return html`<h1 tabindex="-1">${w.player}</h1>
       <${Trouble} trouble=${trouble} />`;
+  // The page lacks the titles of voided finds, and the file those of removed treasures.
+  /** @type {Player} */
+  const value = { ...page, titles: new Map([...titlesOf(file), ...Object.entries(page.titles ?? {})]) };
   const all = { hunt, player: value, close, again, doer };
   const unban = () => doer.run(() => liftBan(`${path}/ban`).then(again), w.isUnbanned(callHim(value)));
   return html`<p><a href=${`#/hunt/${hunt}`}>← ${hunt}</a></p>
@@ -313,7 +320,7 @@ export function PlayerPage({ hunt, id, doer }) {
           <h2 id="hand">${w.hand}</h2>
           <p class="buttons">
             ${value.banned ? html`<button onClick=${unban}>${w.unban}</button>` : html`<button onClick=${() => ask("ban")}>${w.ban}…</button>`}
-            ${hunts?.some((one) => one.hunt === hunt && one.join) && html`<button onClick=${() => ask("token")}>${w.newToken}…</button>`}
+            ${file?.join && html`<button onClick=${() => ask("token")}>${w.newToken}…</button>`}
             <button class="danger" onClick=${() => ask("erase")}>${w.erase}…</button>
           </p>
         </section>

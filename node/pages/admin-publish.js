@@ -26,6 +26,14 @@ export const huntOf = (/** @type {string} */ text) => /^["']?hunt["']?\s*:\s*["'
 export const fileOf = (/** @type {Stored} */ stored) => (stored.hunt ? toYaml(stored.hunt) : "");
 
 /**
+ * The titles of a hunt's treasures, by id.
+ *
+ * @param {Tree} [hunt]
+ * @returns {Map<string, string | undefined>}
+ */
+export const titlesOf = (hunt) => new Map(hunt?.treasures.map((/** @type {Tree} */ one) => [one.id, one.title]));
+
+/**
  * @param {string} text
  * @returns {Promise<Verdict>}
  */

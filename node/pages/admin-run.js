@@ -26,8 +26,8 @@ const PEOPLE = 50;
 /** So many players a search looks through before it asks whether to go on. */
 const PAGES = 20;
 
-/** The join code is read again with each new version, and after this long in case that request failed. */
-const CODE_MS = 30_000;
+/** The join code and `late_ms` are read again with each new version, and after this long in case that failed. */
+const FILE_MS = 30_000;
 
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
@@ -250,8 +250,9 @@ export function Run({ id, doer }) {
   const hunt = hunts?.find((one) => one.hunt === id);
   const readBoard = async () => (await send("GET", `/v1/hunts/${id}/leaderboard?limit=${PEOPLE}`)).value;
   const { value: board } = usePolled(readBoard, 4000, [id]);
-  const readCode = async () => (hunt?.join ? (await read(id)).hunt?.join?.code : undefined);
-  const { value: code } = usePolled(readCode, CODE_MS, [id, hunt?.active_from_epoch, hunt?.version]);
+  const readFile = async () => (hunt?.join || hunt?.closes_at_ms ? (await read(id)).hunt : undefined);
+  const { value: file } = usePolled(readFile, FILE_MS, [id, hunt?.active_from_epoch, hunt?.version]);
+  const code = file?.join?.code;
   // The list drops `frozen_at_ms` before the reveal takes effect; the board says when it has.
   const frozen = hunt !== undefined && (isFrozen(hunt, Date.now()) || board?.frozen_epoch !== undefined);
   return html`<div class="title">
@@ -266,7 +267,7 @@ export function Run({ id, doer }) {
       hunt &&
       html`<div class="columns">
         <div>
-          <${Pause} ...${{ hunt, frozen, again, doer }} />
+          <${Pause} hunt=${{ ...hunt, late_ms: file?.late_ms }} ...${{ frozen, again, doer }} />
           <${Message} ...${{ hunt, again, doer }} />
           ${hunt.join && html`<${Joining} ...${{ hunt, code, again, doer }} />`}
           <${Events} hunt=${id} />

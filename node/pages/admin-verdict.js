@@ -3,7 +3,8 @@ import { html } from "./vendor/preact.js";
 import { PositionNeedsHttps } from "./admin-links.js";
 import { Trouble } from "./admin-parts.js";
 import { Plan } from "./admin-plan.js";
-import { w } from "./admin-words.js";
+import { titlesOf } from "./admin-publish.js";
+import { treasureName, w } from "./admin-words.js";
 import { differences } from "./admin-yaml.js";
 
 /**
@@ -36,6 +37,16 @@ const Differences = ({ title, list }) =>
     ${list.map(({ field, before, after }) => html`<br key=${field} /><code>${field}</code> ${before ?? w.nothing} → ${after ?? w.nothing}`)}
   </li>`;
 
+/**
+ * Returns a function from a treasure's id to that id with its title.
+ *
+ * @param {Tree} [hunt]
+ */
+export function labelsOf(hunt) {
+  const titles = titlesOf(hunt);
+  return (/** @type {string} */ id) => (titles.get(id) ? treasureName(id, titles.get(id)) : id);
+}
+
 /** @param {{ stored: Stored, checked: Checked }} props */
 function Changes({ stored, checked }) {
   const { added, changed, removed, understood } = checked;
@@ -44,11 +55,12 @@ function Changes({ stored, checked }) {
   const own = stored.hunt ? differences(stored.hunt, understood) : [];
   if (!stored.hunt) return html`<p>${w.isNew(understood.treasures.length)}</p>`;
   if (added.length + changed.length + removed.length + own.length === 0) return html`<p>${w.noChange}</p>`;
+  const [labelBefore, labelAfter] = [stored.hunt, understood].map(labelsOf);
   return html`<ul class="changes">
     ${own.length > 0 && html`<${Differences} title=${w.theHunt} list=${own} />`}
-    ${removed.map((id) => html`<li key=${id} class="removed"><b>− ${id}</b> ${w.goes}</li>`)}
-    ${changed.map((id) => html`<${Differences} key=${id} title=${id} list=${differences(find(stored.hunt, id), find(understood, id) ?? {})} />`)}
-    ${added.map((id) => html`<li key=${id}><b>+ ${id}</b></li>`)}
+    ${removed.map((id) => html`<li key=${id} class="removed"><b>− ${labelBefore(id)}</b> ${w.goes}</li>`)}
+    ${changed.map((id) => html`<${Differences} key=${id} title=${labelAfter(id)} list=${differences(find(stored.hunt, id), find(understood, id) ?? {})} />`)}
+    ${added.map((id) => html`<li key=${id}><b>+ ${labelAfter(id)}</b></li>`)}
   </ul>`;
 }
 
@@ -66,7 +78,7 @@ function warningsOf({ notes, understood }) {
 /** @param {{ stored: Stored, checked: Checked, go: (line: number) => void, pick: (id: string) => void }} props */
 function Valid({ stored, checked, go, pick }) {
   const warnings = warningsOf(checked);
-  const { join, plane, closes_at, treasures } = checked.understood;
+  const { hunt, join, plane, closes_at, late_ms, map, treasures } = checked.understood;
   return html`${join && html`<${PositionNeedsHttps} plane=${plane} />`}
     ${
       warnings.length > 0 &&
@@ -75,8 +87,8 @@ function Valid({ stored, checked, go, pick }) {
     }
     <h2>${w.changes}</h2>
     <${Changes} ...${{ stored, checked }} />
-    ${join && closes_at && html`<p class="advice">${w.lateFinds}</p>`}
-    <${Plan} marked=${[...checked.added, ...checked.changed]} ...${{ treasures, pick }} />`;
+    ${join && closes_at && !late_ms && html`<p class="advice">${w.lateFinds}</p>`}
+    <${Plan} marked=${[...checked.added, ...checked.changed]} ...${{ hunt, map, treasures, pick }} />`;
 }
 
 /**

@@ -31,9 +31,18 @@ export function age(/** @type {number} */ time) {
     : words.format(Math.round(minutes / 1440), "day");
 }
 
-/** @param {{ type: string, treasure?: string, reason?: string }} event */
-export const whatHappened = ({ type, treasure, reason }) =>
-  [w.happened[type] ?? type, treasure && titleOf(treasure), reason && `(${reason})`].filter(Boolean).join(" ");
+/**
+ * Players know a treasure by its title; the hunt file and cairnctl know it by its id.
+ * @param {string} id
+ * @param {string} [title]
+ */
+export const treasureName = (id, title) => (title ? `${title} (${id})` : titleOf(id));
+
+/** @param {{ type: string, treasure?: string, title?: string, reason?: string }} event */
+export const whatHappened = ({ type, treasure, title, reason }) =>
+  [w.happened[type] ?? type, treasure && treasureName(treasure, title), reason && `(${reason})`]
+    .filter(Boolean)
+    .join(" ");
 
 /** Points that came or went. 0 is nothing to tell. */
 export const signed = (points = 0) => (points === 0 ? "" : `${points > 0 ? "+" : "−"}${number(Math.abs(points))}`);

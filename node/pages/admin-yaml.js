@@ -20,6 +20,11 @@ const DEFAULTS = {
   requires: [],
 };
 
+/** Keys whose members get a line each. */
+const NESTED = ["look", "map", "route", "starts"];
+/** A treasure with one of these is too long for one line. */
+const LONG = ["title", "question", "picture", "answers", "area"];
+
 /** Words that YAML's readers take for something else than text. */
 const SPECIAL = /^(null|true|false|yes|no|on|off|y|n)$/;
 
@@ -53,13 +58,42 @@ function flow(value) {
 }
 
 /** @param {Tree} object */
-const members = (object) =>
-  Object.entries(object)
-    .filter(([key, value]) => !isDefault(key, value))
-    .map(([key, value]) => `${key}: ${flow(value)}`);
+const entries = (object) => Object.entries(object).filter(([key, value]) => !isDefault(key, value));
+
+/** @param {Tree} object */
+const members = (object) => entries(object).map(([key, value]) => `${key}: ${flow(value)}`);
+
+/**
+ * Whether a text has several lines, and a literal block keeps all of it in plain sight.
+ * @param {unknown} value
+ * @returns {value is string}
+ */
+const isLiteral = (value) =>
+  typeof value === "string" &&
+  value.includes("\n") &&
+  !/^\s|\s$|[^\S\n]\n|(?!\n)[\p{Cc}\u2028\u2029\ufeff\ufffe\uffff]/u.test(value);
+
+const indent = (/** @type {string} */ line) => line && `  ${line}`;
+
+/**
+ * The lines of a mapping in block style.
+ * @param {Tree} object
+ * @returns {string[]}
+ */
+function block(object) {
+  return entries(object).flatMap(([key, value]) => {
+    if (isLiteral(value)) return [`${key}: |-`, ...value.split("\n").map(indent)];
+    const lines = NESTED.includes(key) ? block(value) : [];
+    return lines.length > 0 ? [`${key}:`, ...lines.map(indent)] : `${key}: ${flow(value)}`;
+  });
+}
 
 /** @param {Tree} treasure */
-function treasureLine(treasure) {
+function treasureEntry(treasure) {
+  if (LONG.some((key) => key in treasure)) {
+    const [first, ...others] = block(treasure);
+    return [`- ${first}`, ...others.map(indent)].map(indent).join("\n");
+  }
   const { hint, ...rest } = treasure;
   const last = hint === undefined ? "" : `,\n      hint: ${scalar(hint)}`;
   return `  - { ${members(rest).join(", ")}${last} }`;
@@ -72,7 +106,7 @@ function treasureLine(treasure) {
 export function toYaml(hunt) {
   const { treasures, ...rest } = hunt;
   for (const key of ADDED) delete rest[key];
-  return `${members(rest).join("\n")}\ntreasures:\n${treasures.map(treasureLine).join("\n")}\n`;
+  return `${block(rest).join("\n")}\ntreasures:\n${treasures.map(treasureEntry).join("\n")}\n`;
 }
 
 /**
@@ -88,7 +122,11 @@ export function differences(before, after) {
   for (const key of [...ADDED, "treasures"]) keys.delete(key);
   const text = (/** @type {Tree | undefined} */ tree, /** @type {string} */ key) =>
     tree === undefined || tree[key] === undefined || isDefault(key, tree[key]) ? undefined : flow(tree[key]);
+  const inner = (/** @type {string} */ key) =>
+    differences(before?.[key], after[key] ?? {}).map((one) => ({ ...one, field: `${key}.${one.field}` }));
   return [...keys]
-    .map((field) => ({ field, before: text(before, field), after: text(after, field) }))
+    .flatMap((field) =>
+      NESTED.includes(field) ? inner(field) : { field, before: text(before, field), after: text(after, field) },
+    )
     .filter((one) => one.before !== one.after);
 }

@@ -12,7 +12,8 @@ import { Run } from "./admin-run.js";
 import { w } from "./admin-words.js";
 import { BASE_PATH } from "./base.js";
 import { learnNodes } from "./cluster.js";
-import { other, switchLanguage } from "./words.js";
+import { Languages } from "./languages.js";
+import { language, loadWords } from "./words.js";
 
 /** @typedef {import("./admin-parts.js").Doer} Doer */
 
@@ -58,9 +59,10 @@ function Page({ doer }) {
   const [part, id = "", player] = route;
   const first = useRef(true);
   useEffect(() => {
-    const heading = main.current?.querySelector("h1");
-    document.title = `${heading?.textContent ?? ""} – Cairn`;
-    if (!first.current) heading?.focus();
+    document.title = `${main.current?.querySelector("h1")?.textContent ?? ""} – Cairn`;
+  }, [route, language]);
+  useEffect(() => {
+    if (!first.current) main.current?.querySelector("h1")?.focus();
     first.current = false;
   }, [route]);
   const pages = {
@@ -78,6 +80,7 @@ function Page({ doer }) {
 
 function Admin() {
   const [refusal, refuse] = useState(/** @type {import("./admin-api.js").Refusal | undefined | null} */ (null));
+  const [, redraw] = useState({});
   const doer = useDoer();
   const again = () => findRefusal().then(refuse);
   useEffect(() => {
@@ -99,7 +102,7 @@ function Admin() {
       >
       ${refusal === undefined && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
       <span class="end">
-        <button type="button" class="plain" onClick=${switchLanguage}>${other}</button>
+        <${Languages} onChange=${() => redraw({})} />
         ${refusal === undefined && token() !== "" && html`<button type="button" class="plain" onClick=${askToLeave}>${w.signOut}</button>`}
       </span>
     </header>
@@ -114,4 +117,5 @@ function Admin() {
     <${Told} doer=${doer} />`;
 }
 
+await loadWords();
 render(html`<${Admin} />`, document.body);

@@ -2,9 +2,10 @@
 import { html, render, useEffect, useState } from "./vendor/preact.js";
 import { BASE_PATH } from "./base.js";
 import { ask } from "./cluster.js";
+import { Languages } from "./languages.js";
 import { titleOf } from "./names.js";
 import { phaseOf } from "./screen-state.js";
-import { choose, language, other, switchLanguage } from "./words.js";
+import { language, loadWords, wordsOf } from "./words.js";
 
 /** @typedef {import("./screen-state.js").Hunt} Hunt */
 
@@ -39,6 +40,7 @@ const Card = ({ hunt }) => {
 function Index() {
   const [hunts, set] = useState(/** @type {Hunt[] | undefined} */ (undefined));
   const [silent, fail] = useState(false);
+  const [, redraw] = useState({});
   useEffect(() => {
     ask("/v1/hunts").then(
       // A browser on the node's own machine may be trusted, but it should see what the public sees.
@@ -60,8 +62,9 @@ function Index() {
     <footer>
       <a href="${BASE_PATH}/admin">${w.admin}</a>
       <a href="${BASE_PATH}/v1/openapi.yaml">${w.api}</a>
-      <button type="button" class="plain" onClick=${switchLanguage}>${other}</button>
+      <${Languages} onChange=${() => redraw({})} />
     </footer>`;
 }
 
+await loadWords();
 render(html`<${Index} />`, document.body);

@@ -12,6 +12,7 @@ import { makeReader } from "./screen-stream.js";
  * @property {string} [player]
  * @property {string} [name]
  * @property {string} [treasure]
+ * @property {string} [title]
  * @property {string} [seq]
  * @property {number} [points]
  * @property {string} [reason]

@@ -17,6 +17,8 @@
  * @property {number} [opens_at_ms]
  * @property {number} [closes_at_ms]
  * @property {number} [frozen_at_ms]
+ * @property {number} [late_ms] Not in the list.
+ * @property {{ language?: unknown, look?: any }} [display] Not in the list.
  *
  * @typedef {object} Entry
  * @property {string} player
@@ -41,12 +43,14 @@
  *
  * @typedef {object} Award
  * @property {string} treasure
+ * @property {string} [title]
  * @property {number} [supply]
  * @property {number} awarded
  * @property {Winner[]} winners
  *
  * @typedef {object} Cheer
  * @property {string} treasure
+ * @property {string} [title]
  * @property {string} [name]
  * @property {number} until By `performance.now()`.
  * @property {HuntEvent} [event] The win, if an event reported it.
@@ -77,6 +81,13 @@ export function phaseOf(hunt, now) {
 export const isFrozen = (hunt, now) => hunt.frozen_at_ms !== undefined && now >= hunt.frozen_at_ms;
 
 /**
+ * Whether the hunt has closed but still counts finds that were made offline.
+ * @param {Hunt} hunt
+ * @param {number} now
+ */
+export const isLate = ({ closes_at_ms: end = Infinity, late_ms = 0 }, now) => now >= end && now < end + late_ms;
+
+/**
  * The board to show after a response. A node that lags must not take the screen back; only a freeze does that.
  * @param {Board | undefined} held
  * @param {Board} board
@@ -86,24 +97,26 @@ export const isFrozen = (hunt, now) => hunt.frozen_at_ms !== undefined && now >=
  */
 export function nextBoard(held, board, hunt, now) {
   const frozen = isFrozen(hunt, now);
-  const settled = held?.final === true && !frozen && phaseOf(hunt, now) === "over";
+  const late = isLate(hunt, now);
+  const settled = held?.final === true && !frozen && !late && phaseOf(hunt, now) === "over";
   const older = held !== undefined && Number(board.epoch) < Number(held.epoch);
   if (held && ((older && !frozen) || (settled && !board.final))) return held;
   // A board from before the version that revealed it may lack the corrections that were made during the freeze.
   const current = settled || Number(board.epoch) >= Number(hunt.active_from_epoch) - 1;
-  return { ...board, final: board.final === true && current && !frozen };
+  return { ...board, final: board.final === true && current && !frozen && !late };
 }
 
 /**
- * What a board stands for. "counting": the hunt is over, but the board is not its result, and must not pass for it.
+ * What a board stands for. "late" and then "counting": the hunt is over, but the board must not pass for its result.
  * @param {Hunt} hunt
  * @param {Board | undefined} board
  * @param {number} now
- * @returns {"live" | "frozen" | "counting" | "final"}
+ * @returns {"live" | "frozen" | "late" | "counting" | "final"}
  */
 export function standingOf(hunt, board, now) {
   if (isFrozen(hunt, now) || board?.frozen_epoch !== undefined) return "frozen";
   if (phaseOf(hunt, now) !== "over") return "live";
+  if (isLate(hunt, now)) return "late";
   return board?.final ? "final" : "counting";
 }
 
@@ -179,14 +192,14 @@ export function sortAwards(awards) {
  * Who has won since: whom a screen cheers.
  * @param {Award[]} before
  * @param {Award[]} after
- * @returns {{ treasure: string, winner: Winner }[]}
+ * @returns {{ treasure: string, title?: string, winner: Winner }[]}
  */
 export function newWinners(before, after) {
   const known = new Set(before.flatMap(({ treasure, winners }) => winners.map(({ place }) => `${treasure} ${place}`)));
-  return after.flatMap(({ treasure, winners }) =>
+  return after.flatMap(({ treasure, title, winners }) =>
     winners
       .filter((winner) => !winner.voided && !winner.banned && !known.has(`${treasure} ${winner.place}`))
-      .map((winner) => ({ treasure, winner })),
+      .map((winner) => ({ treasure, ...(title && { title }), winner })),
   );
 }
 

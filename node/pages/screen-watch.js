@@ -186,7 +186,7 @@ class Watcher {
     if (awardsFrozen && this.view.board !== undefined && this.standing() !== "frozen") return; // the node lags
     const won = this.seen && !this.view.told ? newWinners(this.view.awards, awards) : [];
     const until = performance.now() + CHEER_MS;
-    const cheers = won.map(({ treasure, winner }) => ({ treasure, place: winner.place, until }));
+    const cheers = won.map(({ treasure, title, winner }) => ({ treasure, title, place: winner.place, until }));
     this.seen = true;
     this.set({ awards: sortAwards(awards), awardsFrozen, cheers: cheers.length > 0 ? cheers : this.view.cheers });
   }
@@ -233,7 +233,8 @@ class Watcher {
   onEvent(event) {
     if (this.standing() === "frozen") return;
     const finds = event.time_ms < this.completeMs ? this.view.finds : addFind(this.view.finds, event);
-    const cheer = { treasure: event.treasure ?? "", name: event.name, event, until: performance.now() + CHEER_MS };
+    const { treasure = "", title, name } = event;
+    const cheer = { treasure, title, name, event, until: performance.now() + CHEER_MS };
     this.set({ finds, ...(event.type === "won" && event.time_ms >= this.begun && { cheers: [cheer] }) });
     if (event.type === "won") this.unsettled = SETTLING;
   }

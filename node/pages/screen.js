@@ -1,27 +1,52 @@
 // The big screen: board, finds, what is left of the limited treasures, and the organiser's word.
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
 import { BASE_PATH, BASE_URL, huntOfPage } from "./base.js";
+import { Languages } from "./languages.js";
 import { namesOf, titleOf } from "./names.js";
+import { Picture } from "./picture.js";
 import { QrCode } from "./qr.js";
 import { keepAwake } from "./screen-awake.js";
 import { givenJoinCode, isThisMachine, readableCode, withJoinCode } from "./screen-link.js";
-import { duration, phaseOf, standingOf } from "./screen-state.js";
+import { duration, isLate, phaseOf, standingOf } from "./screen-state.js";
 import { NOTHING, watch } from "./screen-watch.js";
-import { w } from "./screen-words.js";
-import { count, language } from "./words.js";
+import { count, language, loadWords, wordsOf } from "./words.js";
 
 /**
  * @typedef {import("./screen-watch.js").View} View
  * @typedef {import("./screen-state.js").Hunt} Hunt
  */
 
+/** @type {typeof import("./words/screen-en.js").default} */
+const w = wordsOf("screen");
+
 /** A row glides to its new rank. */
 const GLIDE_MS = 900;
 /** Rows that do not fit are not seen, but read aloud. */
 const ROWS = 20;
+const DAY_MS = 86_400_000;
 
 const clockTime = (/** @type {number | string} */ time) =>
   new Date(time).toLocaleTimeString(language, { timeStyle: "short", hourCycle: "h23" });
+
+/** @param {{ treasure?: string, title?: string }} about An event, an award or a cheer. */
+const treasureName = ({ treasure = "", title }) => title || titleOf(treasure);
+
+/** @param {View} view */
+const hasTeams = (view) => view.hunt?.display?.look?.teams === true;
+
+/** Stands in for a missing name. */
+const somebody = (/** @type {View} */ view) => (hasTeams(view) ? w.someTeam : w.somebody);
+
+/**
+ * Loads the texts, by default in the hunt's language. Returns whether they are ready.
+ * @param {Hunt} [hunt]
+ */
+function useWords(hunt) {
+  const tag = typeof hunt?.display?.language === "string" ? hunt.display.language : "";
+  const [loaded, setLoaded] = useState(/** @type {string | undefined} */ (undefined));
+  useEffect(() => void loadWords(tag).then(() => setLoaded(tag)), [tag]);
+  return loaded === tag;
+}
 
 /** Rows that change places glide there, unless somebody has asked for less motion. */
 function useGlide(/** @type {string} */ epoch) {
@@ -61,15 +86,15 @@ function Board(/** @type {{ view: View, gold: boolean }} */ { view, gold }) {
   </ol>`;
 }
 
-function Finds(/** @type {{ finds: View["finds"] }} */ { finds }) {
+function Finds(/** @type {{ view: View, finds: View["finds"] }} */ { view, finds }) {
   return html`<section aria-labelledby="finds">
     <h2 id="finds">${w.finds}</h2>
     <ul class="rows finds" role="list">
       ${finds.map(
         (find) =>
           html`<li key=${find.id} class=${find.type}>
-            <span class="name">${find.name || w.somebody}</span>
-            <span class="what">${find.type === "won" && "★ "}${titleOf(find.treasure ?? "")}</span>
+            <span class="name">${find.name || somebody(view)}</span>
+            <span class="what">${find.type === "won" && "★ "}${treasureName(find)}</span>
             ${find.points !== undefined && html`<span class="score">+${count(find.points)}</span>`}
           </li>`,
       )}
@@ -93,7 +118,7 @@ function Awards(/** @type {{ awards: View["awards"] }} */ { awards }) {
       ${awards.map(
         (award) =>
           html`<li key=${award.treasure}>
-            <span class="what">${titleOf(award.treasure)}</span>
+            <span class="what">${treasureName(award)}</span>
             <${Winners} award=${award} />
           </li>`,
       )}
@@ -102,17 +127,33 @@ function Awards(/** @type {{ awards: View["awards"] }} */ { awards }) {
 }
 
 /** The way in for phones; those cannot reach an address that means this machine itself. */
-function Join(/** @type {{ id: string }} */ { id }) {
+function Join(/** @type {{ id: string, teams: boolean }} */ { id, teams }) {
   const code = givenJoinCode();
   const address = withJoinCode(`${BASE_URL}/play/${id}`, code);
   return html`<section class="join" aria-labelledby="join">
     <${QrCode} text=${address} label=${w.code} />
     <div>
-      <h2 id="join">${w.join}</h2>
+      <h2 id="join">${teams ? w.joinAsTeam : w.join}</h2>
       <p>${location.host}<wbr />${BASE_PATH}/<wbr />play/<wbr />${id}</p>
     </div>
     ${code && html`<p class="code">${w.huntCode} <b>${readableCode(code)}</b></p>`}
   </section>`;
+}
+
+const lateAdvice = (/** @type {Hunt} */ hunt) => w.lateUntil(clockTime((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)));
+
+/** Takes the place of the board between the end of the hunt and its result. */
+function Waiting(/** @type {{ hunt: Hunt, now: number }} */ { hunt, now }) {
+  return html`<p class="wait">
+    ${hunt.late_ms ? w.late : w.counting}${isLate(hunt, now) && html`<small>${lateAdvice(hunt)}</small>`}
+  </p>`;
+}
+
+/** A hunt that ends in over a year is as good as always open. */
+function Ends(/** @type {{ leftMs: number }} */ { leftMs }) {
+  const days = Math.floor(leftMs / DAY_MS);
+  if (days > 365) return null;
+  return html`<p class="ends" role="timer">${w.ends(days >= 2 ? w.days(days) : duration(leftMs))}</p>`;
 }
 
 /** What everybody must read: the organiser's word before all. */
@@ -124,6 +165,8 @@ function Notice(/** @type {{ hunt: Hunt, now: number, frozenAt?: number }} */ { 
   if (hunt.message) lines.push(html`<p class="message">${hunt.message}</p>`);
   if (phase === "paused" && hunt.paused_since_ms)
     lines.push(html`<p>${w.pausedSince(clockTime(hunt.paused_since_ms))}</p>`);
+  // A frozen board stays, so `Waiting` is not shown.
+  if (frozenAt !== undefined && isLate(hunt, now)) lines.push(html`<p>${w.late}. ${lateAdvice(hunt)}</p>`);
   if (frozenAt !== undefined) lines.push(html`<p>${w.frozen(clockTime(frozenAt))}</p>`);
   return html`<div class="notice ${phase}" role="status">${lines}</div>`;
 }
@@ -131,12 +174,12 @@ function Notice(/** @type {{ hunt: Hunt, now: number, frozenAt?: number }} */ { 
 function Cheer(/** @type {{ view: View }} */ { view }) {
   const shown = view.cheers.filter(({ until }) => performance.now() < until).slice(0, 3);
   return html`<div class="cheer" role="status">
-    ${shown.map(({ treasure, name }) => html`<p key=${treasure}>★ ${w.won(name || w.somebody, titleOf(treasure))}</p>`)}
+    ${shown.map((one) => html`<p key=${one.treasure}>★ ${w.won(one.name || somebody(view), treasureName(one))}</p>`)}
   </div>`;
 }
 
 /** Until when: the beginning in large figures, the next board as a bar that fills. */
-function Foot(/** @type {{ view: View, live: boolean }} */ { view, live }) {
+function Foot(/** @type {{ view: View, live: boolean, redraw: () => void }} */ { view, live, redraw }) {
   const left = view.due - performance.now();
   const players = view.board?.players ?? 0;
   return html`<footer>
@@ -148,7 +191,8 @@ function Foot(/** @type {{ view: View, live: boolean }} */ { view, live }) {
         ${left > 0 ? w.next(duration(left)) : w.coming}
       </span>`
     }
-    ${players > 0 && html`<span>${w.players(players)}</span>`}
+    ${players > 0 && html`<span>${hasTeams(view) ? w.teams(players) : w.players(players)}</span>`}
+    ${!document.fullscreenElement && html`<${Languages} onChange=${redraw} />`}
     ${
       document.fullscreenEnabled &&
       !document.fullscreenElement &&
@@ -183,10 +227,11 @@ function Missing(/** @type {{ id: string }} */ { id }) {
 function Screen(/** @type {{ id: string }} */ { id }) {
   const [view, change] = useState(NOTHING);
   const [, tick] = useState(0);
+  const redraw = () => tick((ticks) => ticks + 1);
   useEffect(() => {
     const stop = new AbortController();
     watch(id, stop.signal, change);
-    const timer = setInterval(() => tick((count) => count + 1), 1000);
+    const timer = setInterval(redraw, 1000);
     return () => {
       stop.abort();
       clearInterval(timer);
@@ -194,6 +239,7 @@ function Screen(/** @type {{ id: string }} */ { id }) {
   }, [id]);
 
   const { hunt } = view;
+  if (!useWords(hunt)) return html`<main aria-busy="true"></main>`;
   if (view.missing) return html`<${Missing} id=${id} />`;
   if (!hunt) return html`<main aria-busy="true"><p class="wait">${view.silent ? w.silent : ""}</p></main>`;
   const now = Date.now() + view.ahead;
@@ -202,15 +248,19 @@ function Screen(/** @type {{ id: string }} */ { id }) {
   document.title = title;
   const standing = standingOf(hunt, view.board, now);
   const awards = shownAwards(view, phase, standing);
+  const waiting = standing === "late" || standing === "counting";
   // Events do not say which wins were voided, so the result lists winners from the awards alone.
-  const isResult = standing === "counting" || standing === "final";
+  const isResult = waiting || standing === "final";
   const finds = view.told ? view.finds.filter(({ type }) => !isResult || type !== "won") : [];
   const join = hunt.join && phase !== "over" && (hunt.join_closed || !isThisMachine);
   const aside = finds.length > 0 || awards.length > 0 || join;
-  const entrance = hunt.join_closed ? html`<p class="closed">${w.joinClosed}</p>` : html`<${Join} id=${hunt.hunt} />`;
+  const entrance = hunt.join_closed
+    ? html`<p class="closed">${w.joinClosed}</p>`
+    : html`<${Join} id=${hunt.hunt} teams=${hasTeams(view)} />`;
   return html`<header>
+      <${Picture} hunt=${id} file=${hunt.display?.look?.logo} class="emblem" />
       <h1>${title}</h1>
-      ${phase === "open" && hunt.closes_at_ms && html`<p class="ends" role="timer">${w.ends(duration(hunt.closes_at_ms - now))}</p>`}
+      ${phase === "open" && hunt.closes_at_ms && html`<${Ends} leftMs=${hunt.closes_at_ms - now} />`}
     </header>
     <${Notice} hunt=${hunt} now=${now} frozenAt=${standing === "frozen" ? frozenAt(view) : undefined} />
     <main class=${aside ? "two" : "one"}>
@@ -219,20 +269,20 @@ function Screen(/** @type {{ id: string }} */ { id }) {
           ? html`<p class="countdown" role="timer">${w.begins}<b>${duration(hunt.opens_at_ms - now)}</b></p>`
           : html`<section aria-labelledby="board">
               <h2 id="board">${w.board}</h2>
-              ${standing === "counting" ? html`<p class="wait">${w.counting}</p>` : html`<${Board} view=${view} gold=${phase !== "over" || standing === "final"} />`}
+              ${waiting ? html`<${Waiting} hunt=${hunt} now=${now} />` : html`<${Board} view=${view} gold=${phase !== "over" || standing === "final"} />`}
             </section>`
       }
       ${
         aside &&
         html`<div class="aside">
-          ${finds.length > 0 && html`<${Finds} finds=${finds} />`}
+          ${finds.length > 0 && html`<${Finds} view=${view} finds=${finds} />`}
           ${awards.length > 0 && html`<${Awards} awards=${awards} />`} ${join && entrance}
         </div>`
       }
     </main>
     <${Cheer} view=${view} />
     ${view.silent && html`<p class="silent" role="alert">${w.silent}</p>`}
-    <${Foot} view=${view} live=${standing === "live"} />`;
+    <${Foot} view=${view} live=${standing === "live"} redraw=${redraw} />`;
 }
 
 keepAwake();

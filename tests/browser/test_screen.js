@@ -148,8 +148,8 @@ export const tests = {
     await shows(screen, ".finds li", /Nora.*\+12\.000/);
     await shows(screen, ".awards li", /noch 24\.999 von 25\.000.*Nora/);
     await stage.picture(screen, "screen-german");
-    const spanish = await visit(stage, await stage.screen({ locale: "es-ES" }), "/screen/large");
-    await shows(spanish, ".awards li", "24.999 of 25.000 left");
+    const italian = await visit(stage, await stage.screen({ locale: "it-IT" }), "/screen/large");
+    await shows(italian, ".awards li", "24.999 of 25.000 left");
 
     await shows(admin, "tbody tr", /Nora.*12\.345/);
     await shows(admin, ".events li", /Nora.*gewonnen.*\+12\.000/);

@@ -36,7 +36,6 @@ export default {
   freezes: (time) => `Ranglisten stehen ab ${time}`,
   closes: (time) => `endet ${time}`,
   lateUntil: (time) => `verspätete Funde zählen bis ${time}`,
-  late: "wartet auf verspätete Funde",
   treasureCount: (treasures) => counted(treasures, "Schatz", "Schätze"),
   noHunts: "Es gibt noch keine Suche.",
   newHunt: "Neue Suche",

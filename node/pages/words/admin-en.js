@@ -37,7 +37,6 @@ export default {
   freezes: (/** @type {string} */ time) => `leaderboard freezes ${time}`,
   closes: (/** @type {string} */ time) => `closes ${time}`,
   lateUntil: (/** @type {string} */ time) => `late finds count until ${time}`,
-  late: "waiting for late finds",
   treasureCount: (/** @type {number} */ treasures) => counted(treasures, "treasure", "treasures"),
   noHunts: "No hunts yet.",
   newHunt: "New hunt",

@@ -36,7 +36,6 @@ export default {
   freezes: (time) => `congelación de la clasificación: ${time}`,
   closes: (time) => `fin: ${time}`,
   lateUntil: (time) => `límite para hallazgos tardíos: ${time}`,
-  late: "esperando hallazgos tardíos",
   treasureCount: (treasures) => counted(treasures, "tesoro", "tesoros"),
   noHunts: "Todavía no hay búsquedas.",
   newHunt: "Nueva búsqueda",
@@ -199,7 +198,9 @@ export default {
   removesTitle: "¿Eliminar tesoros?",
   removesHelp: "Quienes han encontrado estos tesoros los conservan, pero nadie más podrá encontrarlos:",
   isPut: (version, seconds) =>
-    seconds > 0 ? `La versión ${version} entra en vigor en ${count(seconds)} s.` : `La versión ${version} está en vigor.`,
+    seconds > 0
+      ? `La versión ${version} entra en vigor en ${count(seconds)} s.`
+      : `La versión ${version} está en vigor.`,
   delete: "Eliminar",
   deleteTitle: (hunt) => `Eliminar ${hunt}`,
   deleteHelp: "La búsqueda se eliminará con todos sus participantes, hallazgos y clasificaciones.",

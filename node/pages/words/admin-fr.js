@@ -36,7 +36,6 @@ export default {
   freezes: (time) => `gel du classement\u00a0: ${time}`,
   closes: (time) => `fin\u00a0: ${time}`,
   lateUntil: (time) => `limite des trouvailles tardives\u00a0: ${time}`,
-  late: "en attente des trouvailles tardives",
   treasureCount: (treasures) => counted(treasures, "trésor", "trésors"),
   noHunts: "Aucune chasse pour le moment.",
   newHunt: "Nouvelle chasse",
@@ -201,7 +200,9 @@ export default {
   removesTitle: "Retirer des trésors\u202f?",
   removesHelp: "Les joueurs qui ont trouvé ces trésors les gardent, mais plus personne ne pourra les trouver\u00a0:",
   isPut: (version, seconds) =>
-    seconds > 0 ? `La version ${version} prend effet dans ${count(seconds)}\u00a0s.` : `La version ${version} est en ligne.`,
+    seconds > 0
+      ? `La version ${version} prend effet dans ${count(seconds)}\u00a0s.`
+      : `La version ${version} est en ligne.`,
   delete: "Supprimer",
   deleteTitle: (hunt) => `Supprimer ${hunt}`,
   deleteHelp: "La chasse sera supprimée avec tous ses joueurs, ses trouvailles et ses classements.",

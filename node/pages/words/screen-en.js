@@ -16,7 +16,8 @@ export default {
   days: (/** @type {number} */ days) => counted(days, "day", "days"),
   over: "The hunt is over",
   late: "Waiting for late finds",
-  lateUntil: (/** @type {string} */ time) => `Played offline? Open the hunt on your phone and reconnect before ${time}.`,
+  lateUntil: (/** @type {string} */ time) =>
+    `Played offline? Open the hunt on your phone and reconnect before ${time}.`,
   counting: "Counting the final scores…",
   paused: "Paused",
   pausedSince: (/** @type {string} */ time) => `Since ${time}. Your finds are safe.`,

@@ -17,7 +17,8 @@ export default {
   days: (days) => counted(days, "jour", "jours"),
   over: "La chasse est terminée",
   late: "En attente des dernières trouvailles",
-  lateUntil: (time) => `Vous avez joué hors ligne\u202f? Ouvrez la chasse sur votre téléphone et reconnectez-vous avant ${time}.`,
+  lateUntil: (time) =>
+    `Vous avez joué hors ligne\u202f? Ouvrez la chasse sur votre téléphone et reconnectez-vous avant ${time}.`,
   counting: "Calcul des scores définitifs…",
   paused: "En pause",
   pausedSince: (time) => `Depuis ${time}. Vos trouvailles sont conservées.`,
