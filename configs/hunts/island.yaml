@@ -31,7 +31,7 @@ late_ms: 900000
 route:
   order: rotate
   ahead: 2
-  stations: [signal, sketch, ship, summit, beach, riddle]
+  stations: [signal, postcard, ship, summit, beach, riddle]
   last: prize
 
 treasures:
@@ -72,10 +72,10 @@ treasures:
     points: 20
 
   # A hidden place. The map shows its search area, whose centre is somewhere else.
-  - id: sketch
+  - id: postcard
     title: Grüße aus dem Süden
     hint: The captain drew this postcard. Find the spot on the map.
-    picture: 35af4b396684f9d2ed7c6576d51d165aafa531fc14d1d88a8bd466c31f48ad9c # sketch.webp
+    picture: 35af4b396684f9d2ed7c6576d51d165aafa531fc14d1d88a8bd466c31f48ad9c # postcard.webp
     at: { x: 705, y: 305 }
     radius: 70
     area: { at: { x: 640, y: 370 }, radius: 190 }
