@@ -90,6 +90,9 @@ static inline void check_actions(const struct request_actions *actions, enum pla
 {
     CHECK(actions->count >= 1);
     CHECK(actions->count <= ACTIONS_PER_REQUEST_MAX);
+    CHECK(actions->answered_plus_1 <= actions->count);
+    CHECK(actions->answered_plus_1 == 0 ||
+          code_given(&actions->list[actions->answered_plus_1 - 1].code));
     for (uint32_t i = 0; i < actions->count; i++) {
         uint32_t same = 0;
         check_limits(&actions->list[i], plane);
