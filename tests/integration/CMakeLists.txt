@@ -83,6 +83,7 @@ foreach(name IN ITEMS against backup backup_command capacity clients codes descr
 endforeach()
 
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_game integration 240 integration/test_game.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_leader_change integration 240 integration/test_leader_change.py NEEDS cairnd)
 cairn_python_test(integration_reload integration 240 integration/test_reload.py NEEDS cairnd)
 cairn_python_test(integration_reload_long integration 240 integration/test_reload.py --long NEEDS cairnd)

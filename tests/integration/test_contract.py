@@ -30,6 +30,7 @@ except ImportError as error:
     sys.exit(SKIPPED)
 
 import steps_actions
+import steps_answers
 import steps_codes
 import steps_corrections
 import steps_events
@@ -68,6 +69,10 @@ STEPS = [
     steps_codes.codes_are_brought,
     steps_codes.protobuf_has_them_too,
     steps_codes.older_nodes_read_no_codes,
+    steps_answers.answers_are_judged,
+    steps_answers.bad_answers_are_rejected_by_the_node_and_the_description,
+    steps_answers.answers_need_level_10,
+    steps_answers.titles_and_display_content_are_shown,
     steps_corrections.players_are_banned,
     steps_corrections.points_are_adjusted,
     steps_corrections.claims_are_voided,

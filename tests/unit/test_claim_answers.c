@@ -59,7 +59,8 @@ static struct decoded_claim from_json(const char *members)
     const struct decoded_claim fast = decode_json(body, true), slow = decode_json(body, false);
     assert_int_equal(fast.status, slow.status);
     assert_int_equal(fast.answered_plus_1, slow.answered_plus_1);
-    assert_int_equal(action_content(&fast.action), action_content(&slow.action));
+    assert_string_equal(fast.action.code.text, slow.action.code.text);
+    assert_int_equal(fast.action.placeless, slow.action.placeless);
     assert_string_equal(fast.fault.detail, slow.fault.detail);
     return fast;
 }

@@ -38,7 +38,7 @@
 #define RANGES      4
 #define HUNT        3
 #define EVENTS_MAX  20000
-#define ANSWERS_MAX 64
+#define QUERIES_MAX 64
 #define READERS     8
 #define CLUSTER     UINT64_C(0x6f3c0a1e9d2b7710)
 
@@ -76,7 +76,7 @@ struct scene {
     unsigned version;
     unsigned asked, pages; /* all queries; those for catch-up pages */
 
-    struct answer *answers[ANSWERS_MAX];
+    struct answer *answers[QUERIES_MAX];
     uint32_t answer_count;
     unsigned woken;
 };
@@ -158,7 +158,7 @@ static void ask(void *context, const struct query *query, node_answer_fn *fn, vo
     struct scene *scene = context;
     struct answer *answer = calloc(1, sizeof *answer);
     assert_non_null(answer);
-    assert_true(scene->answer_count < ANSWERS_MAX);
+    assert_true(scene->answer_count < QUERIES_MAX);
     assert_int_equal(query->kind, QUERY_EVENTS);
     answer->fn = fn;
     answer->context = fn_context;

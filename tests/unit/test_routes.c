@@ -614,7 +614,8 @@ static void a_page_tells_what_a_player_has_and_what_is_open(void **state)
     assert_non_null(strstr(
         reply.body, "\"found\":[\"anchor\"],\"pending\":[],\"won\":[],\"lost\":[],"
                     "\"open\":[{\"id\":\"gate\",\"hint\":\"Ships\",\"points\":10,\"x\":0,\"y\":0,"
-                    "\"radius\":50}],\"last_seq\":\"4293918719\",\"reactions\":{},\"epoch\":\""));
+                    "\"radius\":50}],\"remaining\":1,\"last_seq\":\"4293918719\",\"reactions\":{},"
+                    "\"epoch\":\""));
     pass_epochs(stage, 2);
     get(stage, "/v1/hunts/harbour/players/" PLAYER);
     assert_non_null(strstr(reply.body, "{\"player\":\"" PLAYER "\",\"score\":\"100\",\"rank\":1,"

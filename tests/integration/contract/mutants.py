@@ -19,6 +19,9 @@ OPTIONAL = {
     "behind_since_ms",                                                     # without a majority
     "misses", "wrong_codes",                                               # from level 7
     "listed", "instance", "placeless",                                     # from level 8
+    "remaining", "titles", "places", "display", "by_answer", "late_ms",    # from level 10
+    "question", "picture", "area", "language", "look", "map", "bounds", "tiles",
+    "colour", "logo", "welcome", "farewell", "teams",
     "more",                                                                # events
     "why", "voided", "banned", "reason", "by", "withdrawn",                # an organiser's hand
 }
@@ -26,8 +29,8 @@ OPTIONAL = {
 # Further ones, by operation.
 OPTIONAL_IN = {"getHuntInfo": {"reactions", "timing", "max_speed"}}
 
-# Whose members have names of the players' own choice.
-FREE = {"reactions"}
+# Whose members have names of the players' or the organiser's choice.
+FREE = {"reactions", "titles", "places"}
 
 
 def objects(value, path=()):
