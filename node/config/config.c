@@ -48,6 +48,8 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     LIST(http, cors),
     LIST(http, trusted_proxies),
     NUMBER(http, shutdown_delay_ms, "0", 0, 600000),
+    TEXT(http, map_tiles, ""),
+    TEXT(http, map_attribution, ""),
     TEXT(peer, listen, "tcp://127.0.0.1:7901"),
     TEXT(peer, advertise, ""),
     LIST(peer, keys),

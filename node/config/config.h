@@ -16,6 +16,7 @@
 #define CONFIG_FILE_BYTES_MAX  (UINT32_C(1) << 20)
 #define CONFIG_LIST_MAX        64  /* items in a list */
 #define CONFIG_PATH_PREFIX_MAX 128 /* characters of http.path_prefix */
+#define CONFIG_MAP_TEXT_MAX    500 /* bytes of http.map_tiles, and of http.map_attribution */
 
 #define CONFIG_AUTO UINT32_MAX /* the value `auto` of a number that allows it */
 
@@ -56,6 +57,8 @@ struct config {
         struct config_list cors;
         struct config_list trusted_proxies; /* CIDR blocks */
         uint32_t shutdown_delay_ms;
+        char *map_tiles; /* "https://tile.example.org/{z}/{x}/{y}.png", or "" */
+        char *map_attribution;
     } http;
     struct {
         char *listen; /* "tcp://127.0.0.1:7901", numeric */

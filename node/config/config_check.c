@@ -5,6 +5,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/ids.h"
+#include "cluster/hunt/definition.h"
 #include "node/base/address.h"
 #include "node/base/ip.h"
 #include "node/config/config_parts.h"
@@ -227,6 +228,71 @@ static void check_public(struct config_loader *loader)
                     public);
 }
 
+/* Returns true if the text has only characters of URLs, and placeholders that Leaflet fills in. */
+static bool is_tile_path(const char *path)
+{
+    while (*(path += strspn(path, WORD_LETTERS "-.~/?&=%+,:;@!*()")) != '\0') {
+        if (strncmp(path, "{-y}", 4) == 0)
+            path += 4;
+        else if (path[0] == '{' && strspn(path + 1, "xyzr") == 1 && path[2] == '}')
+            path += 3;
+        else
+            return false;
+    }
+    return true;
+}
+
+/* Returns what is wrong with a template, or NULL. Its origin becomes part of the pages' policy. */
+static const char *tiles_fault(const char *url)
+{
+    char origin[CONFIG_MAP_TEXT_MAX + 1];
+    if (strncmp(url, "https://", 8) != 0)
+        return "must begin with https://";
+    const char *path = strchrnul(url + 8, '/');
+    (void)snprintf(origin, sizeof origin, "%.*s", (int)(path - url), url);
+    if (!is_origin(origin) || strpbrk(origin, "[]_") != NULL)
+        return "must name one host in lower case, without a user, an IPv6 address or the port 443";
+    if (!is_tile_path(path))
+        return "may contain only the characters of a URL, and {z}, {x}, {y}, {-y} and {r}";
+    if (strstr(path, "{z}") == NULL || strstr(path, "{x}") == NULL ||
+        (strstr(path, "{y}") == NULL && strstr(path, "{-y}") == NULL))
+        return "must contain {z}, {x} and {y}";
+    return NULL;
+}
+
+static void check_map_tiles(struct config_loader *loader)
+{
+    const size_t field = FIELD(http, map_tiles);
+    char *url = loader->config->http.map_tiles;
+    /* Providers publish templates in which {s} stands for any of the subdomains a, b and c. */
+    char *subdomain = strstr(url, "{s}");
+    if (subdomain != NULL) {
+        subdomain[0] = 'a';
+        memmove(subdomain + 1, subdomain + 3, strlen(subdomain + 3) + 1);
+    }
+    /* The messages do not quote it, since it may contain an API key. */
+    if (strlen(url) > CONFIG_MAP_TEXT_MAX)
+        config_fail(loader, field, -1, "has at most %d bytes", CONFIG_MAP_TEXT_MAX);
+    else if (tiles_fault(url) != NULL)
+        config_fail(loader, field, -1, "%s, as in https://tile.example.org/{z}/{x}/{y}.png",
+                    tiles_fault(url));
+    else if (loader->config->http.map_attribution[0] == '\0')
+        config_fail(loader, field, -1, "needs http.map_attribution, the credit for the tiles");
+}
+
+static void check_map_attribution(struct config_loader *loader)
+{
+    const size_t field = FIELD(http, map_attribution);
+    const char *text = loader->config->http.map_attribution;
+    const size_t length = strlen(text);
+    if (length > CONFIG_MAP_TEXT_MAX || utf8_prefix(text, length) != length)
+        config_fail(loader, field, -1, "must be UTF-8 text of at most %d bytes",
+                    CONFIG_MAP_TEXT_MAX);
+    else if (strstr(text, "</") != NULL || strstr(text, "&copy;") != NULL)
+        config_fail(loader, field, -1, "is shown as plain text: remove the HTML from '%.80s'",
+                    text);
+}
+
 /* Replaces a host name by its local address, in the key and in *address. `scheme` precedes the
  * address in the key. Returns true if the address is now numeric. */
 static bool resolve_listen(struct config_loader *loader, size_t field, const char *scheme,
@@ -260,6 +326,9 @@ static void check_http(struct config_loader *loader)
     check_path_prefix(loader);
     check_origins(loader);
     check_proxies(loader);
+    if (config->http.map_tiles[0] != '\0')
+        check_map_tiles(loader);
+    check_map_attribution(loader);
 }
 
 static void check_advertise(struct config_loader *loader, const struct address *listen)

@@ -3629,6 +3629,14 @@ components:
         late_ms: { type: integer, description: How long after `closes_at_ms` a claim with an earlier `time_ms` still counts., minimum: 1, maximum: 86400000 }
         join_rename: { const: false, description: Players cannot rename themselves. }
         display: { $ref: "#/components/schemas/HuntDisplay" }
+        tiles:
+          type: object
+          description: Only if the hunt has `map.tiles` and the node has `http.map_tiles`.
+          additionalProperties: false
+          required: [url, attribution]
+          properties:
+            url: { type: string, description: "A template with `{z}`, `{x}` and `{y}`." }
+            attribution: { type: string, description: Plain text to show with the tiles. }
         instance:
           type: string
           minLength: 1

@@ -1,5 +1,7 @@
 #include "node/routes/routes_hunt_list.h"
 
+#include <string.h>
+
 #include "cluster/hunt_numbers.h"
 #include "cluster/system/hunt_versions.h"
 #include "node/hunts/display_json.h"
@@ -135,6 +137,19 @@ static void write_rules(struct json_text *text, const struct definition *definit
     json_text_add_bool(text, "placed_codes", has_placed_code(definition));
 }
 
+/* Writes `tiles` if both the hunt and this node enable them. Every poll comes here, so `display` is
+ * searched, not parsed: it is compact, only `map` has this key, and strings escape their quotes. */
+static void write_tiles(struct json_text *text, const struct config *config, const char *display)
+{
+    if (config->http.map_tiles[0] == '\0' || display == NULL ||
+        strstr(display, "\"tiles\":true") == NULL)
+        return;
+    json_text_add_object(text, "tiles");
+    json_text_add_string(text, "url", config->http.map_tiles);
+    json_text_add_string(text, "attribution", config->http.map_attribution);
+    json_text_object_end(text);
+}
+
 bool routes_has_info(const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
@@ -148,6 +163,7 @@ void routes_write_info(struct json_text *text, const struct call *call, const st
     write_entry(text, call, hunt, version);
     write_rules(text, version->definition);
     display_write(text, version->definition->display);
+    write_tiles(text, node_config(call->routes->node), version->definition->display);
     /* A node that is behind may describe an earlier hunt with this id. A client that already knows
      * the later one would take that for a change, and discard its data. */
     if (version->definition->instance != 0 &&

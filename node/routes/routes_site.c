@@ -5,7 +5,8 @@
  * ETag to check that its cached files belong together, whichever nodes served them.
  *
  * The Content Security Policy (Level 3) lets a page run only our scripts, and connect only to its
- * own node and to the origins of the members' `http.public` URLs.
+ * own node and to the origins of the members' `http.public` URLs. Images may also come from the
+ * origin of `http.map_tiles`.
  *
  * A proxy may serve the pages below a path that the node does not know, so all their URLs are
  * relative (pages/base.js). */
@@ -136,11 +137,14 @@ static const char *type_of(const char *path)
 
 /* --- Content Security Policy */
 
-#define POLICY                                                                                     \
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "        \
-    "manifest-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; "                \
+#define POLICY_TO_IMAGES                                                                           \
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:"
+#define POLICY_TO_NODES                                                                            \
+    "; manifest-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; "              \
     "frame-ancestors 'none'; connect-src 'self'"
-#define POLICY_BYTES (sizeof POLICY + (size_t)NODES_MAX * (1 + ADDRESS_LENGTH_MAX))
+#define POLICY_BYTES                                                                               \
+    (sizeof POLICY_TO_IMAGES + 1 + CONFIG_MAP_TEXT_MAX + sizeof POLICY_TO_NODES +                  \
+     (size_t)NODES_MAX * (1 + ADDRESS_LENGTH_MAX))
 
 /* The origin comes from another node, so it must not be able to inject a policy directive. */
 static bool is_plain(const char *origin, size_t length)
@@ -151,7 +155,9 @@ static bool is_plain(const char *origin, size_t length)
 static void write_policy(const struct routes *routes, char text[POLICY_BYTES])
 {
     const struct system_state *system = cluster_system(node_cluster(routes->node));
-    size_t used = (size_t)snprintf(text, POLICY_BYTES, "%s", POLICY);
+    const char *tiles = node_config(routes->node)->http.map_tiles;
+    size_t used = (size_t)snprintf(text, POLICY_BYTES, POLICY_TO_IMAGES "%s%.*s" POLICY_TO_NODES,
+                                   tiles[0] != '\0' ? " " : "", (int)origins_length(tiles), tiles);
     for (uint32_t i = 0; i < system_state_members(system); i++) {
         const char *url = system_state_member(system, i)->public;
         const size_t length = origins_length(url);

@@ -516,6 +516,7 @@ static inline struct token_set *stage_token(const char *token)
 }
 
 static char stage_no_token[] = "";
+static char stage_no_tiles[] = "";
 static const char *stage_path_prefix = "";
 static unsigned stage_threads;  /* HTTP worker threads */
 static bool stage_was_prepared; /* the last request, by one of them */
@@ -536,6 +537,7 @@ static inline void stage_open_to(struct stage *stage, char *token_file, struct c
     stage->node.config.http.admin_token_file = token_file;
     stage->node.config.http.backend_token_file = stage_no_token;
     stage->node.config.http.cors = cors;
+    stage->node.config.http.map_tiles = stage_no_tiles;
     stage->node.config.limits.body_bytes = stage_body_bytes;
     stage->node.config.limits.waiting_actions = 50000;
     stage->node.config.limits.readers = stage_readers;

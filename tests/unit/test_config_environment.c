@@ -427,6 +427,53 @@ static void the_public_url_may_have_a_path(void **state)
                  "must be a URL such as");
 }
 
+#define TILES  "https://t.example/{z}/{x}/{y}"
+#define CREDIT "CAIRN_HTTP_MAP_ATTRIBUTION=© Us & <them>"
+
+static void a_tile_template_names_one_https_origin(void **state)
+{
+    (void)state;
+    static const char *const right[][2] = {
+        {TILES ".png", TILES ".png"},
+        {"https://{s}.t.example/{z}/{x}/{y}{r}.png", "https://a.t.example/{z}/{x}/{y}{r}.png"},
+        {"https://t:8443/?z={z}&x={x}&y={-y}&k=A%2B", "https://t:8443/?z={z}&x={x}&y={-y}&k=A%2B"}};
+    static const char *const wrong[][2] = {
+        {"http://t.example/{z}/{x}/{y}", "must begin with https://"},
+        {"https:///{z}/{x}/{y}", "must name one host"},
+        {"https://*.example/{z}/{x}/{y}", "must name one host"},
+        {"https://t.example; script-src */{z}/{x}/{y}", "must name one host"},
+        {"https://me@t.example/{z}/{x}/{y}", "must name one host"},
+        {"https://{z}.example/{z}/{x}/{y}", "must name one host"},
+        {TILES "?key={key}", "may contain only"},
+        {TILES "{", "may contain only"},
+        {TILES " .png", "may contain only"},
+        {"https://t.example/{z}/{x}", "must contain {z}, {x} and {y}"},
+        {"https://t.example", "must contain {z}, {x} and {y}"}};
+    for (size_t i = 0; i < sizeof right / sizeof right[0]; i++) {
+        assert_loads(ENVIRONMENT(CREDIT, text("CAIRN_HTTP_MAP_TILES=%s", right[i][0])));
+        assert_string_equal(config.http.map_tiles, right[i][1]);
+    }
+    for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++)
+        assert_fault(ENVIRONMENT(CREDIT, text("CAIRN_HTTP_MAP_TILES=%s", wrong[i][0])),
+                     wrong[i][1]);
+    const int room = CONFIG_MAP_TEXT_MAX - (int)strlen(TILES);
+    assert_loads(ENVIRONMENT(CREDIT, text("CAIRN_HTTP_MAP_TILES=" TILES "%0*d", room, 0)));
+    assert_fault(ENVIRONMENT(CREDIT, text("CAIRN_HTTP_MAP_TILES=" TILES "%0*d", room + 1, 0)),
+                 "has at most 500 bytes");
+}
+
+static void tiles_need_an_attribution_in_plain_text(void **state)
+{
+    (void)state;
+    assert_fault(ENVIRONMENT("CAIRN_HTTP_MAP_TILES=" TILES), "needs http.map_attribution");
+    assert_fault(ENVIRONMENT("CAIRN_HTTP_MAP_ATTRIBUTION=<a href=x>Us</a>"), "remove the HTML");
+    assert_fault(ENVIRONMENT("CAIRN_HTTP_MAP_ATTRIBUTION=&copy; Us"), "remove the HTML");
+    assert_fault(ENVIRONMENT("CAIRN_HTTP_MAP_ATTRIBUTION=\xa9 Us"), "UTF-8");
+    assert_loads(ENVIRONMENT(text("CAIRN_HTTP_MAP_ATTRIBUTION=%0*d", CONFIG_MAP_TEXT_MAX, 0)));
+    assert_fault(ENVIRONMENT(text("CAIRN_HTTP_MAP_ATTRIBUTION=%0*d", CONFIG_MAP_TEXT_MAX + 1, 0)),
+                 "at most 500 bytes");
+}
+
 static int set_up(void **state)
 {
     (void)state;
@@ -462,6 +509,8 @@ int main(void)
         cmocka_unit_test(a_path_prefix_is_normalised),
         cmocka_unit_test(a_path_prefix_must_not_begin_like_any_route),
         cmocka_unit_test(the_public_url_may_have_a_path),
+        cmocka_unit_test(a_tile_template_names_one_https_origin),
+        cmocka_unit_test(tiles_need_an_attribution_in_plain_text),
     };
     return cmocka_run_group_tests(tests, set_up, tear_down);
 }

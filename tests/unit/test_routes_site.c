@@ -175,6 +175,18 @@ static void a_public_url_with_a_path_allows_exactly_its_origin(void **state)
     }
 }
 
+static void only_images_may_come_from_the_tile_server(void **state)
+{
+    static char tiles[] = "https://tile.example.org:8443/{z}/{x}/{y}.png?key=1";
+    struct stage *stage = *state;
+    get(stage, "/play/harbour");
+    assert_true(has("; img-src 'self' data: blob:; "));
+    stage->node.config.http.map_tiles = tiles;
+    get(stage, "/play/harbour");
+    assert_true(has("; img-src 'self' data: blob: https://tile.example.org:8443; "));
+    assert_true(has("; connect-src 'self'\r\n"));
+}
+
 #define TEST(name)   cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
 #define PUBLIC(name) cmocka_unit_test_setup_teardown(name, open_public, close_stage)
 
@@ -188,6 +200,7 @@ int main(void)
         TEST(links_may_carry_what_others_append),
         TEST(all_files_of_a_release_have_one_tag),
         TEST(a_page_is_gzipped_once_and_small),
+        TEST(only_images_may_come_from_the_tile_server),
         TEST(only_the_worker_may_look_after_pages),
         PUBLIC(pages_may_ask_the_nodes_that_say_where_they_are),
         PUBLIC(pages_of_members_may_read_answers_and_others_not),
