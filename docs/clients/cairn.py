@@ -4,6 +4,8 @@
     [result] = cairn.claim("harbour", [{"player": PLAYER, "seq": 1, "x": 0, "y": 0, "time_ms": now_ms()}])
     if result["outcome"] == "found": ...
 
+Devices that share a player, such as the phones of a team, each send their claims through a Device.
+
 The standard library is all it needs. Several threads may use one client. Each request has a
 connection of its own: a server with many players sends many claims in one request (up to 1000, 16
 of them of one player).
@@ -13,11 +15,12 @@ from __future__ import annotations
 
 import http.client
 import json
+import random
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
-from typing import Any, Dict, Iterator, List, Optional, Sequence, Tuple, TypedDict, Union
+from typing import Any, Callable, Dict, Iterator, List, Optional, Sequence, Tuple, TypedDict, Union, cast
 
 
 class FlatClaim(TypedDict):
@@ -43,7 +46,25 @@ class CodeClaim(TypedDict):
     time_ms: int
 
 
-Claim = Union[FlatClaim, GeoClaim, CodeClaim]
+class AnswerClaim(TypedDict):
+    player: str
+    seq: int
+    treasure: str  # the id of the treasure whose question it answers
+    answer: str  # as the player typed it
+    time_ms: int
+
+
+class FlatAnswerClaim(AnswerClaim):  # for a treasure that is not `placeless`
+    x: int
+    y: int
+
+
+class GeoAnswerClaim(AnswerClaim):
+    lat: float
+    lon: float
+
+
+Claim = Union[FlatClaim, GeoClaim, CodeClaim, AnswerClaim, FlatAnswerClaim, GeoAnswerClaim]
 
 # As in the description that every node serves (/v1/openapi.yaml). Later versions may add members.
 Result = Dict[str, Any]
@@ -131,6 +152,28 @@ class Cairn:
         joined: Dict[str, Any] = self._ask(path, body, time.monotonic() + self._patience_s)
         return joined
 
+    def create_team(self, hunt: str, key: str, name: str) -> Dict[str, Any]:
+        """Creates a team, which is one player for several devices. Returns the same as join().
+
+        Needs the admin token, and works while joining is closed. The key is as for join().
+        """
+        path = "/v1/hunts/%s/join" % hunt
+        team: Dict[str, Any] = self._ask(path, {"key": key, "name": name}, time.monotonic() + self._patience_s)
+        return team
+
+    def player_token(self, hunt: str, player: str, renew: bool = False) -> str:
+        """A player's current token. Needs the admin token.
+
+        With `renew` it is a new one, and the previous one is revoked.
+        """
+        path = "/v1/hunts/%s/players/%s/token?keep=%s" % (hunt, player, "false" if renew else "true")
+        return str(self._ask(path, None, time.monotonic() + self._patience_s, "PUT")["token"])
+
+    def info(self, hunt: str) -> Dict[str, Any]:
+        """The hunt's public description."""
+        info: Dict[str, Any] = self._ask("/v1/hunts/%s/info" % hunt, None, time.monotonic() + self._patience_s)
+        return info
+
     def player(self, hunt: str, player: str) -> Dict[str, Any]:
         """What a player has, and what is open. The next `seq` is `last_seq` + 1."""
         path = "/v1/hunts/%s/players/%s" % (hunt, player)
@@ -159,13 +202,13 @@ class Cairn:
             if page["events"]:
                 yield page
 
-    def _ask(self, path: str, body: Optional[Dict[str, Any]], until: float) -> Any:
+    def _ask(self, path: str, body: Optional[Dict[str, Any]], until: float, method: Optional[str] = None) -> Any:
         """Asks one node after the other, with the same bytes. TimeoutError: none has answered."""
         data = None if body is None else json.dumps(body).encode()
         failures = 0
         while time.monotonic() < until:
             request = urllib.request.Request(
-                self._nodes[self._at] + path, data, self._headers
+                self._nodes[self._at] + path, data, self._headers, method=method
             )
             try:
                 status, retry_after, answer = _send(request)
@@ -181,3 +224,90 @@ class Cairn:
             self._at = (self._at + 1) % len(self._nodes)
             time.sleep(min(pause_s, max(0, until - time.monotonic())))
         raise TimeoutError("no node has answered")
+
+
+class Queue(TypedDict):
+    """A device's unsent claims, the oldest first. It is plain JSON."""
+
+    last_seq: int
+    waiting: List[Dict[str, Any]]
+
+
+class Device:
+    """One of several devices that share a player. For one thread.
+
+    It sends one claim at a time, in order, and numbers each just before sending it, so that the
+    devices need no coordination.
+
+        device = Device(Cairn(nodes, token=token), "park", player, stored, store)
+        device.add({"treasure": "zoo", "answer": "L'éléphant", "time_ms": now_ms()})
+        while result := device.send_next(): ...
+    """
+
+    def __init__(self, cairn: Cairn, hunt: str, player: str, queue: Optional[Queue] = None,
+                 save: Callable[[Queue], object] = lambda queue: None) -> None:
+        """`save` stores the queue durably. Pass the stored one after a restart, or with a new token."""
+        self.queue: Queue = queue or {"last_seq": 0, "waiting": []}
+        self._cairn, self._hunt, self._player, self._save = cairn, hunt, player, save
+
+    def add(self, attempt: Dict[str, Any]) -> None:
+        """Queues a claim without `player` and `seq`."""
+        self.queue["waiting"].append(dict(attempt))
+        self._save(self.queue)
+
+    def send_next(self) -> Optional[Result]:
+        """Sends the oldest claim until it is judged, waiting for the hunt's `rate` if necessary.
+
+        Returns None if no claim is waiting, no node responds or the hunt is paused: call it again
+        later. A Problem leaves the queue as it is, unless the claim itself is invalid.
+        """
+        limited = 0
+        while self.queue["waiting"]:
+            claim = self.queue["waiting"][0]
+            if "seq" not in claim:
+                # A random step keeps the devices from choosing the same number again and again.
+                claim["seq"] = self.queue["last_seq"] = self.queue["last_seq"] + random.randint(1, 64)
+                self._save(self.queue)
+            result = self._send(cast(Claim, {**claim, "player": self._player}))
+            if result["outcome"] == "unavailable" or result.get("why") == "paused":
+                return None
+            try:
+                if result["outcome"] in ("stale", "conflict"):
+                    self.queue["last_seq"] = int(result["last_seq"])
+                elif result["outcome"] == "rate_limited" and self._await_rate(limited):
+                    limited += 1
+                else:
+                    self._remove()
+                    return result
+            except TimeoutError:
+                return None
+            del claim["seq"]
+        return None
+
+    def _send(self, claim: Claim) -> Result:
+        try:
+            return self._cairn.claim(self._hunt, [claim])[0]
+        except Problem as problem:
+            if problem.status in (400, 422) and problem.code:
+                self._remove()
+            raise
+
+    def _remove(self) -> None:
+        del self.queue["waiting"][0]
+        self._save(self.queue)
+
+    def _await_rate(self, retries: int) -> bool:
+        """Returns whether a retry can succeed."""
+        info = self._cairn.info(self._hunt)
+        token_ms = -(-info["rate"]["per_ms"] // info["rate"]["claims"]) if "rate" in info else 0
+        own_clock = info.get("timing") == "player"
+        last_ms = info.get("closes_at_ms", 2**63) - 1
+        if own_clock and self.queue["waiting"][0]["time_ms"] >= last_ms:
+            return False
+        time.sleep(min(token_ms / 1000, 60))
+        # With the player's timing the limit goes by `time_ms`, so the claims move forward in time,
+        # but not past the end of the hunt.
+        latest = min(int(time.time() * 1000), last_ms)
+        for claim in self.queue["waiting"] if own_clock else []:
+            claim["time_ms"] = max(claim["time_ms"], min(latest, claim["time_ms"] + token_ms * 2**retries))
+        return True

@@ -10,16 +10,24 @@
  *     const me = await cairn.join("park", key, "HAFEN", "Anna"); // the key was drawn and stored before
  *     const mine = new Cairn(nodes, 30_000, me.token);
  *
+ * Devices that share a player, such as the phones of a team, each send their claims through a `Device`.
+ *
  * All it needs is `fetch`: Node 18, Deno, Bun, browsers. A server with many players sends many claims in one
  * request (up to 1000, 16 of them of one player).
  */
 
-export type Claim = {
-  player: string; // a UUID
-  seq: number; // the player's own number for this claim; the same one when it is sent again
+/** A claim without its player and number. */
+export type Attempt = {
   time_ms: number; // when it was made, by the player's clock; stays as it is, too
   code?: string; // what the card at the treasure says, as the player typed it
-} & ({ x: number; y: number } | { lat: number; lon: number } | { code: string });
+  treasure?: string; // with `answer`, instead of `code`: the id of the treasure whose question it answers
+  answer?: string; // as the player typed it
+} & ({ x: number; y: number } | { lat: number; lon: number } | { code: string } | { treasure: string; answer: string });
+
+export type Claim = Attempt & {
+  player: string; // a UUID
+  seq: number; // the player's own number for this claim; the same one when it is sent again
+};
 
 export type Outcome =
   | "found" | "pending" | "won" | "lost" | "tap" | "nothing" | "already" | "sold_out" | "closed" | "not_open"
@@ -47,7 +55,15 @@ export interface Player {
   pending: string[];
   won: string[];
   lost: string[];
-  open: { id: string; points: number; hint?: string }[];
+  open: {
+    id: string;
+    points: number;
+    title?: string;
+    hint?: string;
+    by_answer?: true; // claim it with `treasure` and `answer`, and with a position unless it is `placeless`
+    placeless?: true;
+    display?: { question?: string; picture?: string };
+  }[];
   last_seq: string; // the next `seq` is one more
 }
 
@@ -57,6 +73,14 @@ export interface Joined {
   token: string; // whoever has it is he
   name?: string;
   last_seq: string; // the next `seq` is one more
+}
+
+/** The hunt's public description. */
+export interface Info {
+  rate?: { claims: number; per_ms: number };
+  timing?: "server" | "player";
+  closes_at_ms?: number;
+  late_ms?: number;
 }
 
 /** The members that all have; what else there is depends on `type`. */
@@ -153,6 +177,24 @@ export class Cairn {
     return this.ask<Joined>(`/v1/hunts/${hunt}/join`, Date.now() + this.patienceMs, body);
   }
 
+  /**
+   * Creates a team, which is one player for several devices. Needs the admin token, and works while joining is closed.
+   * The key is as for `join`.
+   */
+  createTeam(hunt: string, key: string, name: string): Promise<Joined> {
+    return this.ask<Joined>(`/v1/hunts/${hunt}/join`, Date.now() + this.patienceMs, JSON.stringify({ key, name }));
+  }
+
+  /** A player's current token. With `renew` it is a new one, and the previous one is revoked. Needs the admin token. */
+  async playerToken(hunt: string, player: string, { renew = false } = {}): Promise<string> {
+    const path = `/v1/hunts/${hunt}/players/${player}/token?keep=${!renew}`;
+    return (await this.ask<{ token: string }>(path, Date.now() + this.patienceMs, "", "PUT")).token;
+  }
+
+  info(hunt: string): Promise<Info> {
+    return this.ask<Info>(`/v1/hunts/${hunt}/info`, Date.now() + this.patienceMs);
+  }
+
   /** What a player has, and what is open. */
   player(hunt: string, player: string): Promise<Player> {
     return this.ask<Player>(`/v1/hunts/${hunt}/players/${player}`, Date.now() + this.patienceMs);
@@ -180,14 +222,14 @@ export class Cairn {
   }
 
   /** Asks one node after the other, with the same bytes. */
-  private async ask<T>(path: string, until: number, body?: string): Promise<T> {
+  private async ask<T>(path: string, until: number, body?: string, method = "POST"): Promise<T> {
     for (let failures = 0; Date.now() < until; this.at = (this.at + 1) % this.nodes.length) {
       let pauseMs = 0;
       const timeout = new AbortController();
       const timer = setTimeout(() => timeout.abort(), 5000);
       try {
         const answer = await fetch(this.nodes[this.at] + path, {
-          method: body === undefined ? "GET" : "POST",
+          method: body === undefined ? "GET" : method,
           headers: {
             ...(body !== undefined && { "Content-Type": "application/json" }),
             ...(this.token && { Authorization: `Bearer ${this.token}` }),
@@ -209,5 +251,93 @@ export class Cairn {
       await sleep(Math.min(pauseMs, Math.max(0, until - Date.now())));
     }
     throw new Silence("no node has answered");
+  }
+}
+
+/** A device's unsent claims, the oldest first. It is plain JSON. */
+export interface Queue {
+  last_seq: number;
+  waiting: (Attempt & { seq?: number })[];
+}
+
+/**
+ * One of several devices that share a player. It sends one claim at a time, in order, and numbers each just before
+ * sending it, so that the devices need no coordination.
+ *
+ *     const device = new Device(new Cairn(nodes, 30_000, token), "park", player, stored, store);
+ *     await device.add({ treasure: "zoo", answer: "L'éléphant", time_ms: Date.now() });
+ *     for (let result; (result = await device.sendNext()); ) show(result);
+ */
+export class Device {
+  /** `save` stores the queue durably. Pass the stored one after a restart, or with a new token. */
+  constructor(
+    private readonly cairn: Cairn,
+    private readonly hunt: string,
+    private readonly player: string,
+    readonly queue: Queue = { last_seq: 0, waiting: [] },
+    private readonly save: (queue: Queue) => unknown = () => {},
+  ) {}
+
+  async add(attempt: Attempt): Promise<void> {
+    this.queue.waiting.push({ ...attempt });
+    await this.save(this.queue);
+  }
+
+  /**
+   * Sends the oldest claim until it is judged, waiting for the hunt's `rate` if necessary. Do not call it concurrently.
+   * Resolves to undefined if no claim is waiting, no node responds or the hunt is paused: call it again later.
+   * A Problem leaves the queue as it is, unless the claim itself is invalid.
+   */
+  async sendNext(): Promise<Result | undefined> {
+    const { queue } = this;
+    for (let limited = 0; queue.waiting.length > 0; ) {
+      const [claim] = queue.waiting;
+      // A random step keeps the devices from choosing the same number again and again.
+      claim.seq ??= queue.last_seq += 1 + Math.floor(Math.random() * 64);
+      await this.save(queue);
+      const result = await this.send({ ...claim, player: this.player, seq: claim.seq });
+      if (result.outcome === "unavailable" || result.why === "paused") return undefined;
+      if (result.outcome === "stale" || result.outcome === "conflict") {
+        queue.last_seq = Number(result.last_seq);
+      } else {
+        const again = result.outcome === "rate_limited" && (await this.awaitRate(limited++));
+        if (again === undefined) return undefined;
+        if (!again) return this.remove().then(() => result);
+      }
+      delete claim.seq;
+    }
+    return undefined;
+  }
+
+  private async send(claim: Claim): Promise<Result> {
+    try {
+      return (await this.cairn.claim(this.hunt, [claim]))[0];
+    } catch (error) {
+      if (error instanceof Problem && [400, 422].includes(error.status) && error.code !== "") await this.remove();
+      throw error;
+    }
+  }
+
+  private async remove(): Promise<void> {
+    this.queue.waiting.shift();
+    await this.save(this.queue);
+  }
+
+  /** Resolves to whether a retry can succeed, or to undefined if no node responds. */
+  private async awaitRate(retries: number): Promise<boolean | undefined> {
+    const info = await this.cairn.info(this.hunt).catch((error) => {
+      if (!(error instanceof Silence)) throw error;
+    });
+    if (!info) return undefined;
+    const { rate, timing, closes_at_ms = Infinity } = info;
+    const tokenMs = rate ? Math.ceil(rate.per_ms / rate.claims) : 0;
+    if (timing === "player" && this.queue.waiting[0].time_ms >= closes_at_ms - 1) return false;
+    await sleep(Math.min(tokenMs, 60_000));
+    if (timing !== "player") return true;
+    // The limit goes by `time_ms`, so the claims move forward in time, but not past the end of the hunt.
+    const latest = Math.min(Date.now(), closes_at_ms - 1);
+    for (const claim of this.queue.waiting)
+      claim.time_ms = Math.max(claim.time_ms, Math.min(latest, claim.time_ms + tokenMs * 2 ** retries));
+    return true;
   }
 }

@@ -4,7 +4,7 @@
 Both are held against their types first. Then each is given two addresses: nobody listens at the
 first, and at the second a relay stands before the node, which loses answers, says 503, and says of
 one claim that it is not known what became of it. A player must come in once and the claims count once
-all the same, and what is sent again must be the same bytes.
+all the same, and what is sent again must be the same bytes. Then each plays a team with two devices.
 """
 
 import http.client
@@ -29,7 +29,7 @@ sys.path.insert(0, os.path.join(HERE, "contract"))
 from node import Node, send, wait_until
 
 PYTHON_FILES = ["docs/clients/cairn.py", "docs/clients/verify.py", "docs/clients/against_redis.py",
-                "tests/integration/clients/play.py"]
+                "tests/integration/clients/play.py", "tests/integration/clients/team.py"]
 
 
 class Relay(http.server.ThreadingHTTPServer):
@@ -60,6 +60,8 @@ class Passing(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         self.server.bodies.append(body)
         self.pass_on(body)
+
+    do_PUT = do_POST
 
     def pass_on(self, body):
         fault = self.server.faults.pop(0) if self.server.faults else None
@@ -108,8 +110,13 @@ treasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 10, points: 10 }]
 """
 
 
+ADMIN = "sesame"
+DIRECT = dict(os.environ, NO_PROXY="127.0.0.1", no_proxy="127.0.0.1")
+
+
 def put_hunt(node, name, text):
-    answer = send(node, "PUT", "/v1/hunts/" + name, [("Content-Type", "application/yaml")], text)
+    headers = [("Content-Type", "application/yaml"), ("Authorization", "Bearer " + ADMIN)]
+    answer = send(node, "PUT", "/v1/hunts/" + name, headers, text)
     assert answer.status == 200, answer.body
     epoch = int(json.loads(answer.body)["active_from_epoch"])
     wait_until("the hunt", lambda: int(json.loads(send(node, "GET", "/v1/cluster").body)["epoch"]) >= epoch)
@@ -121,9 +128,8 @@ def play(node, command):
     relay = Relay(node)
     with free_port() as held:
         nobody = "http://127.0.0.1:%d" % held.getsockname()[1]
-        environment = dict(os.environ, NO_PROXY="127.0.0.1", no_proxy="127.0.0.1")
         done = subprocess.run(command + [player, str(int(time.time() * 1000)), nobody, relay.url()],
-                              stdout=subprocess.PIPE, env=environment, timeout=60, check=True)
+                              stdout=subprocess.PIPE, env=DIRECT, timeout=60, check=True)
     relay.shutdown()
     relay.server_close()
     assert json.loads(done.stdout) == [
@@ -144,11 +150,46 @@ def play(node, command):
     assert json.loads(rest)["claims"] == json.loads(lost)["claims"][1:]
 
 
+def put_team_hunts(node):
+    """A chain of five questions: a claim that overtakes its predecessor finds nothing."""
+    chain = [{"id": "q%d" % at, "answers": ["éléphant"], "points": 10, "requires": ["q%d" % (at - 1)] if at else []}
+             for at in range(5)]
+    gate = {"id": "gate", "at": {"x": 0, "y": 0}, "radius": 5, "answers": ["42"], "points": 1}
+    own_clock = {"timing": "player", "claim_ttl_ms": 3600000}
+    closed = {"closes_at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 60)), "late_ms": 3600000}
+    for name, keys in (("server", {}), ("player", own_clock), ("late", {**own_clock, **closed})):
+        hunt = {"hunt": name, "plane": "flat", "join": {"code": "HAFEN", "closed": True},
+                "rate": {"claims": 2, "per_ms": 100}, "treasures": [gate, *chain], **keys}
+        put_hunt(node, name, json.dumps(hunt).encode())
+
+
+def play_team(node, command):
+    relay = Relay(node)
+    relay.faults = [None, None, "lost"] + [None] * 6 + ["lost"]
+    relay.faults *= 3
+    done = subprocess.run(command + [ADMIN, relay.url(), relay.url()], stdout=subprocess.PIPE, env=DIRECT,
+                          timeout=120, check=True)
+    relay.shutdown()
+    relay.server_close()
+    team = [
+        ["Foxes", True],  # the token is kept
+        [422, 0],  # an invalid claim leaves the queue
+        ["found"],
+        [401, 5],  # a revoked token leaves it alone
+        ["found"] * 5,
+        "51",
+    ]
+    # Made just before the end: the bucket has two tokens, and gets one more.
+    late = [["found", "found", "found", "rate_limited"]]
+    assert json.loads(done.stdout) == team + team + late, done.stdout
+    assert not relay.faults
+
+
 def compile_typescript(folder):
     subprocess.run(["tsc", "--strict", "--noUnusedLocals", "--target", "es2022", "--lib", "es2022,dom",
                     "--typeRoots", folder, "--module", "commonjs", "--rootDir", SOURCE, "--outDir", folder,
-                    os.path.join(HERE, "clients/play.ts")], check=True)
-    return os.path.join(folder, "tests/integration/clients/play.js")
+                    os.path.join(HERE, "clients/play.ts"), os.path.join(HERE, "clients/team.ts")], check=True)
+    return os.path.join(folder, "tests/integration/clients")
 
 
 def main():
@@ -156,14 +197,18 @@ def main():
     if missing:
         print("skipped: %s is missing (./dev install brings it)" % missing[0])
         return SKIPPED
-    with tempfile.TemporaryDirectory() as folder, Node(level=4) as node:
+    with tempfile.TemporaryDirectory() as folder, Node(level=4) as node, Node(token=ADMIN) as current:
         with open(os.path.join(SOURCE, "configs/hunts/harbour.yaml"), "rb") as file:
             put_hunt(node, "harbour", file.read())
         put_hunt(node, "club", CLUB)
         subprocess.run(["mypy", "--strict", "--cache-dir", folder + "/mypy"] + PYTHON_FILES,
                        cwd=SOURCE, env=dict(os.environ, MYPYPATH="docs/clients"), check=True)
         play(node, [sys.executable, "-B", os.path.join(HERE, "clients/play.py")])
-        play(node, ["node", compile_typescript(folder + "/js")])
+        compiled = compile_typescript(folder + "/js")
+        play(node, ["node", compiled + "/play.js"])
+        put_team_hunts(current)
+        play_team(current, [sys.executable, "-B", os.path.join(HERE, "clients/team.py")])
+        play_team(current, ["node", compiled + "/team.js"])
     return 0
 
 
