@@ -20,6 +20,8 @@ const struct argp_option ctl_options[] = {
     LONG(POINTS, "points", "N", "Points for places without any (default: 10)"),
     LONG(NEUTRAL_IDS, "neutral-ids", NULL,
          "Number the places instead of deriving their ids, which players see, from their names"),
+    LONG(NO_TITLES, "no-titles", NULL,
+         "Leave out titles, questions and answers, which need level 10"),
     LONG(NEW, "new", NULL, "Print the hunt as JSON, with new codes for treasures that have none"),
     LONG(URL, "url", "URL",
          "Print QR code cards as HTML, linking to the players' address of the cluster, such as "
@@ -103,13 +105,15 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "FILE is read as JSON if its name ends in .json, and as YAML otherwise. If FILE "
                 "is -, standard input is read, in either format."},
     {"hunts import", "FILE", ctl_import_hunt, 1, 1, "Convert a list of places to a hunt file",
-     TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS) | TAKES(NEUTRAL_IDS),
-     .details = "Reads CSV, GPX, KML, KMZ or GeoJSON, and prints the hunt for review. Works "
-                "offline. A table needs the columns lat and lon, a column of coordinates, map "
-                "links or plus codes, or a column of codes. A place that cannot be read is "
-                "reported with its line and left out, and the exit code is then 1. "
-                "Neutral ids follow the order of the file, with each place's name in a comment. "
-                "To keep them when you import again, add new places at the end and delete none."},
+     TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS) | TAKES(NEUTRAL_IDS) | TAKES(NO_TITLES),
+     .details =
+         "Reads CSV, GPX, KML, KMZ or GeoJSON, and prints the hunt for review. Works "
+         "offline. A table needs the columns lat and lon, a column of coordinates, map "
+         "links or plus codes, or a column of codes or answers. A place that cannot be read is "
+         "reported with its line and left out, and the exit code is then 1. "
+         "Names become titles, except with --neutral-ids. "
+         "Neutral ids follow the order of the file, with each place's name in a comment. "
+         "To keep them when you import again, add new places at the end and delete none."},
     {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",
      .options = TAKES(YES)},
     {"codes", "HUNT [TREASURE,...]", ctl_codes, 1, 2, "List, generate or print treasure codes",

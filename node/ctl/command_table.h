@@ -21,6 +21,7 @@ enum ctl_option {
     CTL_RADIUS,
     CTL_POINTS,
     CTL_NEUTRAL_IDS,
+    CTL_NO_TITLES,
     CTL_NEW,
     CTL_URL,
     CTL_EXTEND,

@@ -29,6 +29,7 @@ struct ctl_arguments {
     const struct name *hunt;
     uint32_t radius, points;
     bool neutral_ids;
+    bool no_titles;
     const char *out; /* export: the folder */
     char separator;  /* export */
 

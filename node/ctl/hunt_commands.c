@@ -184,11 +184,28 @@ static void show_join(const json_t *object)
     (void)printf("join      %s", json_is_true(json_object_get(join, "closed")) ? "closed" : "open");
     if (json_object_get(join, "max") != NULL)
         (void)printf(", at most %lld players", print_integer(join, "max"));
+    if (json_is_false(json_object_get(join, "rename")))
+        (void)fputs("; the organiser sets names", stdout);
     (void)puts(json_is_true(json_object_get(join, "reuse")) ? "; bans and erasures free places"
                                                             : "");
     /* Not a warning, since most hunts with `join` have an end. */
-    if (json_object_get(object, "closes_at") != NULL)
+    if (json_object_get(object, "closes_at") != NULL && json_object_get(object, "late_ms") == NULL)
         (void)puts("offline   finds made offline count only if they arrive before closes_at");
+}
+
+/* "route     6 stations, rotate, 2 open at a time, then prize" */
+static void show_route(const json_t *object)
+{
+    const json_t *route = json_object_get(object, "route");
+    if (route == NULL)
+        return;
+    (void)printf("route     %lld stations, ", print_integer(route, "stations"));
+    print_clean(stdout, print_text(route, "order"));
+    (void)printf(", %lld open at a time", print_integer(route, "ahead"));
+    if (json_object_get(route, "last") != NULL)
+        (void)fputs(", then ", stdout);
+    print_clean(stdout, print_text(route, "last"));
+    (void)fputc('\n', stdout);
 }
 
 static void show_changed_keys(const json_t *object)
@@ -218,8 +235,12 @@ static void show_put(const json_t *object, bool dry_run)
     show_member(object, "title", "title");
     show_member(object, "opens_at", "opens");
     show_member(object, "closes_at", "closes");
+    if (json_object_get(object, "late_ms") != NULL)
+        (void)printf("late      finds made before it closes count for another %g s\n",
+                     print_number(object, "late_ms") / 1000);
     show_member(object, "frozen_at", "freezes");
     show_join(object);
+    show_route(object);
     if (json_is_true(json_object_get(object, "max_speed_misses")))
         (void)puts("speed     misses count for max_speed");
     if (json_is_false(json_object_get(object, "listed")))

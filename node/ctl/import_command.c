@@ -63,7 +63,7 @@ static void print_faults(const struct hunt_faults *faults, const char *file)
 static void print_id_hint(const struct definition *definition, const char *file)
 {
     uint16_t first = 0;
-    if (hunt_count_telling_ids(definition, &first) == 0)
+    if (hunt_count_telling_ids(definition, false, &first) == 0)
         return;
     print_file(file);
     (void)fprintf(stderr,
@@ -161,7 +161,8 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
     const char *file = input_name(path);
     struct import_places places = {.radius = arguments->radius,
                                    .points = arguments->points,
-                                   .neutral_ids = arguments->neutral_ids};
+                                   .neutral_ids = arguments->neutral_ids,
+                                   .no_titles = arguments->no_titles};
     struct name hunt = arguments->hunt != NULL ? *arguments->hunt : name_hunt(path);
     char *bytes;
     size_t size;

@@ -127,6 +127,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_VERIFY] = &arguments->verify,
         [CTL_NOW] = &arguments->now,
         [CTL_NEUTRAL_IDS] = &arguments->neutral_ids,
+        [CTL_NO_TITLES] = &arguments->no_titles,
         [CTL_WRONG_CODES] = &arguments->wrong_codes,
     };
     const char **const texts[CTL_OPTIONS] = {

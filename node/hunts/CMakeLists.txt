@@ -8,6 +8,7 @@ cairn_sources(cairn_node
     hunt_file.c
     hunt_file_display.c
     hunt_file_fault.c
+    hunt_file_game_notes.c
     hunt_file_notes.c
     hunt_file_play_notes.c
     hunt_file_route.c
@@ -15,6 +16,7 @@ cairn_sources(cairn_node
     hunt_file_section.c
     hunt_file_treasure.c
     hunt_json.c
+    hunt_route_notes.c
     hunt_summary.c
     joiners.c
     player_name.c)

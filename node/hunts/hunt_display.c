@@ -214,3 +214,17 @@ bool hunt_display_unpack(struct hunt_display *ret_display, const struct definiti
     json_decref(json);
     return ok;
 }
+
+bool treasure_locate(struct hunt_point *ret_point, enum plane plane,
+                     const struct treasure *treasure)
+{
+    if (!treasure->placeless) {
+        *ret_point = (struct hunt_point){treasure->x, treasure->y};
+        return true;
+    }
+    struct treasure_display display;
+    (void)treasure_display_unpack(&display, plane, treasure);
+    if (display.area_radius > 0)
+        *ret_point = display.area_at;
+    return display.area_radius > 0;
+}

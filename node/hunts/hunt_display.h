@@ -58,6 +58,10 @@ bool hunt_display_unpack(struct hunt_display *ret_display, const struct definiti
 bool treasure_display_add(json_t *object, enum plane plane, const struct treasure_display *display);
 bool hunt_display_add(json_t *object, enum plane plane, const struct hunt_display *display);
 
+/* Finds the treasure's place, or else the centre of its area. Returns false if it has neither. */
+bool treasure_locate(struct hunt_point *ret_point, enum plane plane,
+                     const struct treasure *treasure);
+
 /* Returns a new object with `x` and `y`, or `lat` and `lon`; NULL if out of memory. */
 json_t *hunt_point_json(enum plane plane, struct hunt_point point);
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "node/hunts/hunt_display.h"
 
 /* Along a great circle, at the earth's mean radius. Precise enough for a summary. */
 #define METRES_PER_DEGREE 111195.0
@@ -35,11 +36,11 @@ static void sort_axes(struct sorted_axes *axes, const struct definition *definit
     CHECK(definition->treasure_count <= TREASURES_MAX);
     axes->count = axes->west = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct treasure *treasure = &definition->treasures[i];
-        if (treasure->placeless)
+        struct hunt_point point;
+        if (!treasure_locate(&point, definition->plane, &definition->treasures[i]))
             continue;
-        axes->x[axes->count] = treasure->x;
-        axes->y[axes->count++] = treasure->y;
+        axes->x[axes->count] = point.x;
+        axes->y[axes->count++] = point.y;
     }
     qsort(axes->x, axes->count, sizeof axes->x[0], compare);
     qsort(axes->y, axes->count, sizeof axes->y[0], compare);
@@ -80,19 +81,19 @@ struct hunt_extent hunt_extent_measure(const struct definition *definition)
 }
 
 /* The haversine formula. */
-static int32_t metres_between(const struct treasure *treasure, int32_t x, int32_t y)
+static int32_t metres_between(struct hunt_point point, int32_t x, int32_t y)
 {
-    const double north = sin(((double)treasure->y - y) * RADIANS_PER_UNIT / 2);
-    const double east = sin(((double)treasure->x - x) * RADIANS_PER_UNIT / 2);
-    const double square = north * north + east * east * cos(treasure->y * RADIANS_PER_UNIT) *
-                                              cos(y * RADIANS_PER_UNIT);
+    const double north = sin(((double)point.y - y) * RADIANS_PER_UNIT / 2);
+    const double east = sin(((double)point.x - x) * RADIANS_PER_UNIT / 2);
+    const double square =
+        north * north + east * east * cos(point.y * RADIANS_PER_UNIT) * cos(y * RADIANS_PER_UNIT);
     return (int32_t)(2 * asin(sqrt(fmin(square, 1))) / RADIANS_PER_UNIT / 1e7 * METRES_PER_DEGREE);
 }
 
 void hunt_extent_find_far(const struct definition *definition, uint32_t ret_km[TREASURES_MAX])
 {
     struct sorted_axes axes;
-    int32_t metres[TREASURES_MAX];
+    int32_t metres[TREASURES_MAX], distances[TREASURES_MAX] = {0};
     uint16_t count = 0;
     memset(ret_km, 0, TREASURES_MAX * sizeof *ret_km);
     sort_axes(&axes, definition);
@@ -101,15 +102,15 @@ void hunt_extent_find_far(const struct definition *definition, uint32_t ret_km[T
     const int32_t x = axes.x[(axes.west + axes.count / 2) % axes.count];
     const int32_t y = axes.y[axes.count / 2];
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        if (!definition->treasures[i].placeless)
-            metres[count++] = metres_between(&definition->treasures[i], x, y);
+        struct hunt_point point;
+        if (treasure_locate(&point, PLANE_GEO, &definition->treasures[i]))
+            metres[count++] = distances[i] = metres_between(point, x, y);
     }
     qsort(metres, count, sizeof metres[0], compare);
     /* A third of the treasures in another town are no outliers. */
     const int64_t usual = metres[count == 3 ? 1 : count * 2 / 3];
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const struct treasure *treasure = &definition->treasures[i];
-        const int32_t distance = treasure->placeless ? 0 : metres_between(treasure, x, y);
+        const int32_t distance = distances[i];
         if (distance >= FAR_METRES && distance >= FAR_RATIO * usual)
             ret_km[i] = (uint32_t)(distance + 500) / 1000;
     }

@@ -1,5 +1,6 @@
 /* node/hunts/hunt_extent.h -- The bounding box of a hunt's treasures, and the treasures that lie
- * far from the others. Both work across the date line. */
+ * far from the others. Both work across the date line. A treasure without a place counts at the
+ * centre of its area, if it has one. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_EXTENT_H
 #define CAIRN_NODE_HUNTS_HUNT_EXTENT_H
 

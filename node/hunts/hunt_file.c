@@ -7,6 +7,7 @@
 #include "cluster/base/check.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_display.h"
+#include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_file_route.h"
 #include "node/hunts/hunt_file_section.h"
@@ -337,6 +338,8 @@ void hunt_file_note(const struct hunt_file *file, const struct definition *defin
         hunt_note_comments(tree, notes);
         hunt_note_places(tree, definition, notes);
         hunt_note_codes(tree, definition, notes);
+        hunt_note_answers(tree, definition, notes);
+        hunt_note_display(tree, definition, notes);
         hunt_note_join(tree, definition, notes);
     }
     tree_free(tree);

@@ -6,18 +6,19 @@
 
 #include "cluster/base/check.h"
 #include "node/hunts/hunt_extent.h"
+#include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_play_notes.h"
+#include "node/hunts/hunt_route_notes.h"
 
 static void note_remark(const struct tree_node *map, const char *key, const char *path,
                         struct hunt_faults *notes)
 {
     char field[80];
-    const struct tree_node *node = tree_member(map, key);
+    const struct tree_node *node = map != NULL ? tree_member(map, key) : NULL;
     if (node == NULL || !node->remark)
         return;
     (void)snprintf(field, sizeof field, "%s%s", path, key);
-    hunt_fault(notes, node->line, field,
-               "ends at the #, which starts a comment: quote the text if the # is part of it");
+    hunt_fault(notes, node->line, field, HUNT_NOTE_COMMENT);
 }
 
 void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes)
@@ -25,11 +26,15 @@ void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes)
     const struct tree_node *treasures = tree_member(tree->root, "treasures");
     unsigned at = 0;
     note_remark(tree->root, "title", "", notes);
+    note_remark(tree_member(tree->root, "look"), "welcome", "look.", notes);
+    note_remark(tree_member(tree->root, "look"), "farewell", "look.", notes);
     for (const struct tree_node *item = treasures != NULL ? treasures->first : NULL; item != NULL;
          item = item->next) {
         char path[32];
         (void)snprintf(path, sizeof path, "treasures[%u].", at++);
+        note_remark(item, "title", path, notes);
         note_remark(item, "hint", path, notes);
+        note_remark(item, "question", path, notes);
     }
 }
 
@@ -116,7 +121,8 @@ void hunt_note_places(const struct tree *tree, const struct definition *definiti
         char field[32];
         if (!swapped[i] && far_km[i] == 0)
             continue;
-        (void)snprintf(field, sizeof field, "treasures[%u].at", (unsigned)i);
+        (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)i,
+                       definition->treasures[i].placeless ? "area" : "at");
         hunt_fault(notes, tree_line(tree, field), field, "%s",
                    swapped[i] ? HUNT_NOTE_SWAPPED
                               : "is far from the other places: check its digits and signs");
@@ -174,7 +180,8 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
         hunt_fault(notes, tree_line(tree, field), field,
                    "is short enough to be guessed: `cairnctl codes` generates safe codes");
     }
-    if (codes > 0 && definition->rate_claims == 0)
+    /* With answers, hunt_note_answers asks for `rate`. */
+    if (codes > 0 && definition->rate_claims == 0 && !hunt_has_answers(definition))
         hunt_fault(notes, tree_line(tree, "rate"), "rate",
                    "is missing, so players can guess codes without limit%s",
                    rate_advice(definition));
@@ -185,37 +192,42 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
 #define LETTERS "abcdefghijklmnopqrstuvwxyz"
 
 /* Random letters rarely make a run of three with a vowel. */
-static bool is_telling_word(const char *word, const char *hint)
+static bool is_telling_word(const char *word, const char *hint, const char *title)
 {
-    static const char *const generic[] = {"card",  "clue", "code", "item",    "place",
-                                          "point", "spot", "stop", "treasure"};
+    static const char *const generic[] = {"card",   "clue",  "code",  "item",
+                                          "place",  "point", "prize", "question",
+                                          "riddle", "spot",  "stop",  "treasure"};
     for (size_t i = 0; i < sizeof generic / sizeof generic[0]; i++) {
         if (strcmp(word, generic[i]) == 0)
             return false;
     }
     return strlen(word) >= 3 && strpbrk(word, "aeiouy") != NULL &&
-           (hint == NULL || strcasestr(hint, word) == NULL);
+           (hint == NULL || strcasestr(hint, word) == NULL) &&
+           (title == NULL || strcasestr(title, word) == NULL);
 }
 
-static bool has_telling_id(const struct treasure *treasure)
+static bool has_telling_id(const struct treasure *treasure, bool titles_intended)
 {
     for (const char *at = treasure->id.text; *at != '\0'; at += strcspn(at, LETTERS)) {
         struct name word = {0};
         const size_t length = strspn(at, LETTERS);
         memcpy(word.text, at, length);
-        if (is_telling_word(word.text, treasure->hint))
+        if (is_telling_word(word.text, treasure->hint, titles_intended ? treasure->title : NULL))
             return true;
         at += length;
     }
     return false;
 }
 
-uint16_t hunt_count_telling_ids(const struct definition *definition, uint16_t *ret_first)
+uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles_intended,
+                                uint16_t *ret_first)
 {
     uint16_t count = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
-        if (!treasure->shown && has_telling_id(treasure) && count++ == 0)
+        const bool nowhere = treasure->placeless && treasure->answer_count > 0;
+        if (!treasure->shown && !nowhere && has_telling_id(treasure, titles_intended) &&
+            count++ == 0)
             *ret_first = i;
     }
     return count;
@@ -227,7 +239,7 @@ static void note_ids(const struct tree *tree, const struct definition *definitio
 {
     char field[32], others[48] = "";
     uint16_t first = 0;
-    const uint16_t count = hunt_count_telling_ids(definition, &first);
+    const uint16_t count = hunt_count_telling_ids(definition, true, &first);
     if (count == 0)
         return;
     if (count > 1)
@@ -261,7 +273,8 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
         hunt_fault(notes, tree_line(tree, "join"), "join.max",
                    "is missing, so anyone with the code can fill this hunt until the cluster has "
                    "little or no room for other players");
-    if (definition->rate_claims > 0 && has_guessable(definition))
+    /* Answers always call for `rate`, and no key makes them unguessable. */
+    if (definition->rate_claims > 0 && has_guessable(definition) && !hunt_has_answers(definition))
         hunt_fault(notes, tree_line(tree, "rate"), "rate",
                    "applies to each player, and one person can join many times: it does not stop "
                    "them from guessing short codes or hidden places");
@@ -270,7 +283,10 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
 void hunt_note_change(const struct definition *before, const struct definition *after,
                       struct hunt_faults *notes)
 {
-    if (before == NULL || !code_given(&before->join.code))
+    if (before == NULL)
+        return;
+    hunt_note_route_change(before, after, notes);
+    if (!code_given(&before->join.code))
         return;
     if (!code_given(&after->join.code))
         hunt_fault(notes, 0, "join",

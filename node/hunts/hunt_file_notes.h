@@ -9,8 +9,10 @@
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"
 
-/* Warns about an unquoted title or hint that ends at a comment: `title: Hunt #1` means "Hunt". */
+/* Warns about an unquoted text that ends at a comment: `title: Hunt #1` means "Hunt". */
 void hunt_note_comments(const struct tree *tree, struct hunt_faults *notes);
+#define HUNT_NOTE_COMMENT                                                                          \
+    "ends at the #, which starts a comment: quote the text if the # is part of it"
 
 /* Marks the treasures that are far from the others, but would be among them with latitude and
  * longitude swapped. */
@@ -36,11 +38,13 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
                     struct hunt_faults *notes);
 
 /* Counts the treasures that are not shown, but whose id has a word that their hint lacks, such as
- * old-mill. Sets *ret_first to the index of the first, if there is one. */
-uint16_t hunt_count_telling_ids(const struct definition *definition, uint16_t *ret_first);
+ * old-mill. With `titles_intended`, the title must lack it too. Sets *ret_first to the index of the
+ * first, if there is one. */
+uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles_intended,
+                                uint16_t *ret_first);
 
-/* Warns if `after` removes `join`, or reopens joining. `before` is NULL for a new hunt. These notes
- * have no line. */
+/* Warns if `after` removes `join`, reopens joining, or changes players' routes. `before` is NULL
+ * for a new hunt. These notes have no line. */
 void hunt_note_change(const struct definition *before, const struct definition *after,
                       struct hunt_faults *notes);
 

@@ -5,50 +5,58 @@
 #include <stdio.h>
 
 #include "cluster/base/check.h"
+#include "node/hunts/hunt_display.h"
+#include "node/hunts/hunt_file_game_notes.h"
 
-/* --- The plan of a flat hunt ------------------------------------------------------------------ */
+/* --- The map of a flat hunt ------------------------------------------------------------------- */
 
-/* These mirror frameOf() in node/pages/plan.js. */
-#define PLAN_MARGIN   0.15
-#define PLAN_TALLEST  1.4
-#define PLAN_FLATTEST 0.6
+/* Around its content, the map shows about this fraction more on each side. */
+#define MAP_MARGIN 0.15
 
-/* The bounding box of the shown places. It is empty while left > right. */
+/* The bounding box of the map's bounds, the shown places and the areas. It is empty while left >
+ * right. */
 struct shown_box {
     double left, right, low, high;
 };
 
-static void box_add(struct shown_box *box, const struct treasure *treasure)
+static void box_add(struct shown_box *box, struct hunt_point centre, uint32_t radius)
 {
-    box->left = fmin(box->left, (double)treasure->x - treasure->radius);
-    box->right = fmax(box->right, (double)treasure->x + treasure->radius);
-    box->low = fmin(box->low, (double)treasure->y - treasure->radius);
-    box->high = fmax(box->high, (double)treasure->y + treasure->radius);
+    box->left = fmin(box->left, (double)centre.x - radius);
+    box->right = fmax(box->right, (double)centre.x + radius);
+    box->low = fmin(box->low, (double)centre.y - radius);
+    box->high = fmax(box->high, (double)centre.y + radius);
 }
 
-static bool is_on_plan(const struct shown_box *box, const struct treasure *treasure)
+static void box_open(struct shown_box *box, const struct treasure *treasure)
 {
-    const double across = box->right - box->left, down = box->high - box->low;
-    const double width = fmax(across, down / PLAN_TALLEST) * (1 + 2 * PLAN_MARGIN);
-    const double height = fmax(down * (1 + 2 * PLAN_MARGIN), width * PLAN_FLATTEST);
-    const double beside = fabs(treasure->x - (box->left + box->right) / 2) - width / 2;
-    const double above = fabs(treasure->y - (box->low + box->high) / 2) - height / 2;
+    struct treasure_display display;
+    (void)treasure_display_unpack(&display, PLANE_FLAT, treasure);
+    if (treasure->shown)
+        box_add(box, (struct hunt_point){treasure->x, treasure->y}, treasure->radius);
+    if (display.area_radius > 0)
+        box_add(box, display.area_at, display.area_radius);
+}
+
+/* The map opens on a square around the box. */
+static bool is_in_view(const struct shown_box *box, const struct treasure *treasure)
+{
+    const double half = fmax(box->right - box->left, box->high - box->low) * (0.5 + MAP_MARGIN);
+    const double beside = fabs(treasure->x - (box->left + box->right) / 2) - half;
+    const double above = fabs(treasure->y - (box->low + box->high) / 2) - half;
     return hypot(fmax(beside, 0), fmax(above, 0)) < treasure->radius;
 }
 
-/* Returns why the page cannot claim an open treasure, or NULL if it can. */
+/* Returns why a player cannot find an open treasure on the page, or NULL if they can. */
 static const char *obstacle(const struct shown_box *box, const struct treasure *treasure)
 {
     if (treasure->placeless)
         return NULL;
-    if (code_given(&treasure->code))
-        return "on a flat hunt it sends a code without a position, so remove `at` or `code`";
     if (box->left > box->right)
-        return "there is no plan to tap until a place has `shown: true`; set that, or use a code "
+        return "there is no map to tap: add `map`, an `area` or `shown: true`, or use a code "
                "instead of `at`";
-    if (!is_on_plan(box, treasure))
-        return "it is outside the plan, which spans the shown places; show a place near it, or use "
-               "a code instead of `at`";
+    if (!is_in_view(box, treasure))
+        return "it is outside the map's first view; give it an `area`, show a place near it, or "
+               "use a code instead of `at`";
     return NULL;
 }
 
@@ -61,7 +69,7 @@ static bool is_open(const struct treasure *treasure, const bool found[TREASURES_
     return true;
 }
 
-/* Plays the hunt as far as the page allows: a find can open a shown place, which widens the plan.
+/* Plays the hunt as far as the page allows: a find can open a shown place, which widens the map.
  * Returns the number of treasures that stay unfound. */
 static unsigned play_through(const struct definition *definition, bool found[TREASURES_MAX],
                              struct shown_box *box)
@@ -74,8 +82,7 @@ static unsigned play_through(const struct definition *definition, bool found[TRE
             const struct treasure *treasure = &definition->treasures[i];
             if (!opened[i] && is_open(treasure, found)) {
                 opened[i] = progress = true;
-                if (treasure->shown)
-                    box_add(box, treasure);
+                box_open(box, treasure);
             }
             if (opened[i] && !found[i] && obstacle(box, treasure) == NULL) {
                 found[i] = progress = true;
@@ -93,6 +100,10 @@ void hunt_note_unplayable(const struct tree *tree, const struct definition *defi
         return;
     bool found[TREASURES_MAX] = {0};
     struct shown_box box = {HUGE_VAL, -HUGE_VAL, HUGE_VAL, -HUGE_VAL};
+    struct hunt_display display;
+    (void)hunt_display_unpack(&display, definition);
+    for (unsigned i = 0; display.map.has_bounds && i < 2; i++)
+        box_add(&box, display.map.bounds[i], 0);
     const unsigned left = play_through(definition, found, &box);
     if (left == 0)
         return;
@@ -132,7 +143,8 @@ void hunt_note_offline(const struct tree *tree, const struct definition *definit
     const char *limit = definition->rate_claims > 0 ? "rate"
                         : definition->max_speed > 0 ? "max_speed"
                                                     : NULL;
-    if (limit != NULL && !definition->player_timing)
+    /* With answers, `timing: player` would allow a burst of guesses. */
+    if (limit != NULL && !definition->player_timing && !hunt_has_answers(definition))
         hunt_fault(notes, tree_line(tree, limit), "timing",
                    "is `server`, so finds made offline arrive only as fast as `%s` allows: set "
                    "`timing: player` with `claim_ttl_ms: %u`",

@@ -7,7 +7,7 @@
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"
 
-/* Warns about the treasures of a flat hunt that can be neither tapped on the plan nor found with a
+/* Warns about the treasures of a flat hunt that can be neither tapped on the map nor found with a
  * code alone. One note covers all of them. */
 void hunt_note_unplayable(const struct tree *tree, const struct definition *definition,
                           struct hunt_faults *notes);

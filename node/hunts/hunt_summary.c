@@ -55,6 +55,19 @@ static void write_join(struct json_text *text, const struct entrance *join)
         json_text_add_bool(text, "reuse", true);
     if (join->closed)
         json_text_add_bool(text, "closed", true);
+    if (join->fixed_names)
+        json_text_add_bool(text, "rename", false);
+    json_text_object_end(text);
+}
+
+static void write_route(struct json_text *text, const struct hunt_route *route)
+{
+    json_text_add_object(text, "route");
+    json_text_add_string(text, "order", route->order == ROUTE_ORDER_ROTATE ? "rotate" : "shuffle");
+    json_text_add_number(text, "ahead", route->ahead);
+    json_text_add_number(text, "stations", route->station_count);
+    if (route->last.text[0] != '\0')
+        json_text_add_string(text, "last", route->last.text);
     json_text_object_end(text);
 }
 
@@ -66,6 +79,8 @@ void hunt_summary_write(struct json_text *text, const struct definition *definit
         write_time(text, "opens_at", definition->opens_at_ms);
     if (definition->has_closes_at)
         write_time(text, "closes_at", definition->closes_at_ms);
+    if (definition->late_ms > 0)
+        json_text_add_number(text, "late_ms", definition->late_ms);
     if (definition->has_frozen_at)
         write_time(text, "frozen_at", definition->frozen_at_ms);
     if (code_given(&definition->join.code))
@@ -74,6 +89,8 @@ void hunt_summary_write(struct json_text *text, const struct definition *definit
         json_text_add_bool(text, "listed", false);
     if (definition->max_speed_misses)
         json_text_add_bool(text, "max_speed_misses", true);
+    if (definition->route.order != ROUTE_ORDER_NONE)
+        write_route(text, &definition->route);
     json_text_add_number(text, "treasures", definition->treasure_count);
     write_extent(text, definition);
 }

@@ -242,6 +242,15 @@ static struct csv_column *find_code(struct csv_table *table)
     return code;
 }
 
+static bool has_answers(struct csv_table *table)
+{
+    for (struct csv_column *column = table->columns; column < csv_table_end(table); column++) {
+        if (column->heading.field == PLACE_FIELD_ANSWERS)
+            return true;
+    }
+    return false;
+}
+
 static bool choose_codes(struct csv_table *table, struct import_places *places)
 {
     struct csv_column *code = find_code(table), *obstacle = NULL;
@@ -260,11 +269,11 @@ static bool choose_codes(struct csv_table *table, struct import_places *places)
                       obstacle->heading.text, find_obstacle(obstacle));
     else if (code != NULL)
         code->heading.certainty = HEADING_SURE;
-    else if (rows)
+    else if (rows && !has_answers(table))
         places_report(&places->faults, table->line, "",
                       "no column has positions or codes, and addresses are not looked up: add the "
                       "columns lat and lon, coordinates, or code");
-    return obstacle == NULL && (code != NULL || !rows);
+    return obstacle == NULL && (code != NULL || has_answers(table) || !rows);
 }
 
 /* --- Assumptions ------------------------------------------------------------------------------ */

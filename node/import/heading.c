@@ -189,9 +189,10 @@ static void read_coordinate(struct heading *heading, const struct heading_scan *
 static bool read_value_field(struct heading *heading, const struct heading_scan *scan)
 {
     static const enum place_field fields[TERM_COUNT] = {
-        [TERM_RADIUS] = PLACE_FIELD_RADIUS, [TERM_POINTS] = PLACE_FIELD_POINTS,
-        [TERM_SUPPLY] = PLACE_FIELD_SUPPLY, [TERM_CODE] = PLACE_FIELD_CODE,
-        [TERM_HINT] = PLACE_FIELD_HINT,     [TERM_NOTE] = PLACE_FIELD_NOTE};
+        [TERM_RADIUS] = PLACE_FIELD_RADIUS,   [TERM_POINTS] = PLACE_FIELD_POINTS,
+        [TERM_SUPPLY] = PLACE_FIELD_SUPPLY,   [TERM_CODE] = PLACE_FIELD_CODE,
+        [TERM_HINT] = PLACE_FIELD_HINT,       [TERM_QUESTION] = PLACE_FIELD_QUESTION,
+        [TERM_ANSWERS] = PLACE_FIELD_ANSWERS, [TERM_NOTE] = PLACE_FIELD_NOTE};
     unsigned count = 0;
     for (enum term term = TERM_RADIUS; term <= TERM_NOTE; term++) {
         if (!has(scan, term))
@@ -203,9 +204,12 @@ static bool read_value_field(struct heading *heading, const struct heading_scan 
         heading->certainty = scan->terms[term].weak || compound ? HEADING_WEAK : HEADING_SURE;
         count++;
     }
-    if (count > 1 || scan->numbers > 0 || scan->first_word != AXIS_UNKNOWN ||
-        has(scan, TERM_NOT_DEGREES) || has(scan, TERM_MINUTES) || has(scan, TERM_SECONDS) ||
-        has(scan, TERM_HEMISPHERE) || has(scan, TERM_COORDINATES) || has(scan, TERM_CRS))
+    /* "Question no." is a reference too. */
+    const bool asks = has(scan, TERM_QUESTION) || has(scan, TERM_ANSWERS);
+    if (count > 1 || (asks && scan->names > 0) || scan->numbers > 0 ||
+        scan->first_word != AXIS_UNKNOWN || has(scan, TERM_NOT_DEGREES) ||
+        has(scan, TERM_MINUTES) || has(scan, TERM_SECONDS) || has(scan, TERM_HEMISPHERE) ||
+        has(scan, TERM_COORDINATES) || has(scan, TERM_CRS))
         heading->field = PLACE_FIELD_NONE;
     return count > 0;
 }

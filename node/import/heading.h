@@ -17,6 +17,8 @@ enum place_field {
     PLACE_FIELD_SUPPLY,
     PLACE_FIELD_CODE,
     PLACE_FIELD_HINT,
+    PLACE_FIELD_QUESTION,
+    PLACE_FIELD_ANSWERS,
     PLACE_FIELD_NOTE, /* for organisers; never shown to players */
     PLACE_FIELD_LATITUDE,
     PLACE_FIELD_LONGITUDE,

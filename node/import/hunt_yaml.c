@@ -104,13 +104,42 @@ static void write_site(FILE *file, const struct import_place *place)
     (void)fprintf(file, " }, radius: %" PRIu32, place->radius);
 }
 
-static void write_place(FILE *file, const struct import_place *place)
+/* Writes a member on a line of its own, unless the text is empty. */
+static void write_prose(FILE *file, const char *key, const char *text)
 {
-    if (strcmp(place->name, place->id.text) != 0)
+    if (text[0] == '\0')
+        return;
+    (void)fprintf(file, ",\n      %s: ", key);
+    write_quoted(file, text);
+}
+
+static void write_answers(FILE *file, const struct import_place *place)
+{
+    const char *answer = place->answers;
+    for (uint16_t i = 0; i < place->answer_count; i++, answer += strlen(answer) + 1) {
+        (void)fputs(i == 0 ? ",\n      answers: [" : ", ", file);
+        write_quoted(file, answer);
+    }
+    (void)fputs(place->answer_count > 0 ? "]" : "", file);
+}
+
+/* Pages show the id of a treasure without a title. */
+static bool has_own_name(const struct import_place *place)
+{
+    return place->name[0] != '\0' && strcmp(place->name, place->id.text) != 0;
+}
+
+static void write_place(FILE *file, const struct import_place *place, bool titles)
+{
+    if (has_own_name(place) && !titles)
         write_remark(file, "  ", place->name);
     write_remark(file, "  ", place->note);
     (void)fputs("  - { id: ", file);
     write_id(file, &place->id);
+    if (has_own_name(place) && titles) {
+        (void)fputs(", title: ", file);
+        write_quoted(file, place->name);
+    }
     if (code_given(&place->code))
         (void)fprintf(file, ", code: \"%s\"", place->code.text);
     if (!place->placeless)
@@ -118,11 +147,21 @@ static void write_place(FILE *file, const struct import_place *place)
     (void)fprintf(file, ", points: %" PRIu32, place->points);
     if (place->supply > 0)
         (void)fprintf(file, ", supply: %" PRIu32, place->supply);
-    if (place->hint[0] != '\0') {
-        (void)fputs(",\n      hint: ", file);
-        write_quoted(file, place->hint);
-    }
+    write_prose(file, "hint", place->hint);
+    write_prose(file, "question", place->question);
+    write_answers(file, place);
     (void)fputs(" }\n", file);
+}
+
+static bool needs_level_ten(const struct import_places *places)
+{
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct import_place *place = &places->list[i];
+        if ((places_have_titles(places) && has_own_name(place)) || place->question[0] != '\0' ||
+            place->answer_count > 0)
+            return true;
+    }
+    return false;
 }
 
 char *hunt_yaml_write(const struct import_places *places, const struct name *hunt,
@@ -135,6 +174,10 @@ char *hunt_yaml_write(const struct import_places *places, const struct name *hun
     if (file == NULL)
         return NULL;
     write_remark(file, "", source);
+    if (needs_level_ten(places))
+        write_remark(file, "",
+                     "Titles, questions and answers need cluster level 10. Below it, import with "
+                     "--no-titles.");
     (void)fputs("hunt: ", file);
     write_id(file, hunt);
     (void)fputs(
@@ -146,7 +189,7 @@ char *hunt_yaml_write(const struct import_places *places, const struct name *hun
         "treasures:\n",
         file);
     for (uint32_t i = 0; i < places->count; i++)
-        write_place(file, &places->list[i]);
+        write_place(file, &places->list[i], places_have_titles(places));
     const bool failed = ferror(file) != 0;
     if (fclose(file) == 0 && !failed)
         return text;

@@ -1,5 +1,5 @@
 /* node/import/hunt_yaml.h -- Output of `cairnctl hunts import` (import.h): a hunt file with one
- * line for each imported place, and its name in a comment above. */
+ * line for each imported place, whose name is its title or else a comment above it. */
 #ifndef CAIRN_NODE_IMPORT_HUNT_YAML_H
 #define CAIRN_NODE_IMPORT_HUNT_YAML_H
 

@@ -68,6 +68,6 @@ void place_ids_assign(struct import_places *places)
         while (is_taken(places, i, &place->id))
             place->id = with_number(&names[i], ++numbers[i]);
     }
-    if (!places->neutral_ids)
+    if (!places->neutral_ids && places->no_titles)
         note_lost_names(places, listed);
 }

@@ -4,10 +4,10 @@
 
 #include "node/import/places.h"
 
-/* Assigns ids after the last place, and warns about names that they cannot carry. Duplicate names
- * become hauptbuehne and hauptbuehne-2. Neutral ids are place-1, place-2 and so on, by `number`, so
- * correcting a place changes no id. A hash of the name or position would let players test their
- * guesses against the id. */
+/* Assigns ids after the last place, and warns about names that neither they nor titles carry.
+ * Duplicate names become hauptbuehne and hauptbuehne-2. Neutral ids are place-1, place-2 and so on,
+ * by `number`, so correcting a place changes no id. A hash of the name or position would let
+ * players test their guesses against the id. */
 void place_ids_assign(struct import_places *places);
 
 #endif

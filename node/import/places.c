@@ -1,5 +1,6 @@
 #include "node/import/places.h"
 
+#include <ctype.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,6 +11,7 @@
 #include "node/hunts/hunt_file_section.h"
 #include "node/import/plain.h"
 #include "node/import/quantity.h"
+#include "proto/answer_code.h"
 #include "proto/typed_code.h"
 
 void places_report(struct hunt_faults *list, uint32_t line, const char *name, const char *detail,
@@ -48,6 +50,15 @@ static const char *text_of(const struct places_reading *reading, enum place_fiel
     return reading->fields->texts[field].text;
 }
 
+/* Returns a question or answers, or "" if the cell is blank or they are not wanted. */
+static const char *riddle_text(const struct places_reading *reading, enum place_field field)
+{
+    const struct field_text *raw = &reading->fields->texts[field];
+    if (reading->places->no_titles && raw->text[0] != '\0')
+        ignored_add_name(&reading->places->ignored, raw->heading.text);
+    return reading->places->no_titles || strcmp(raw->text, "-") == 0 ? "" : raw->text;
+}
+
 static void read_position(struct places_reading *reading)
 {
     const struct position *position = &reading->fields->position;
@@ -63,7 +74,8 @@ static void read_position(struct places_reading *reading)
             WARN(reading, "%s", position->remark);
         if (position->decimals == 0)
             WARN(reading, "has whole-degree coordinates: were the decimals lost?");
-    } else if (text_of(reading, PLACE_FIELD_CODE)[0] != '\0') {
+    } else if (text_of(reading, PLACE_FIELD_CODE)[0] != '\0' ||
+               riddle_text(reading, PLACE_FIELD_ANSWERS)[0] != '\0') {
         reading->place.placeless = true;
     } else {
         REJECT(reading, "has neither a position nor a code: enter one of them");
@@ -123,7 +135,7 @@ static void copy_clean(char *out, size_t size, const char *text, const char *kep
     out[used] = '\0';
 }
 
-/* Copies one line for a YAML comment, and marks where it is truncated. */
+/* Copies one line for a title or a YAML comment, and marks where it is truncated. */
 static void copy_line(char out[PLACE_TEXT_BYTES], const char *text)
 {
     static const char dots[] = "...";
@@ -174,6 +186,68 @@ static void read_hint(struct places_reading *reading)
         REJECT(reading, "the hint has more than %d bytes: shorten it", HINT_BYTES_MAX);
     else
         WARN(reading, "the hint has more than %d bytes, and is left out", HINT_BYTES_MAX);
+}
+
+static void read_question(struct places_reading *reading)
+{
+    const char *text = riddle_text(reading, PLACE_FIELD_QUESTION);
+    if (strlen(text) > QUESTION_BYTES_MAX)
+        REJECT(reading, "the question has more than %d bytes: shorten it", QUESTION_BYTES_MAX);
+    else
+        copy_clean(reading->place.question, sizeof reading->place.question, text, "\n\t");
+}
+
+/* Returns false after reporting an error. */
+static bool check_answer(struct places_reading *reading, const char *answer)
+{
+    char shown[QUOTED_BYTES];
+    struct code code;
+    const enum status status = answer_code(&code, &reading->place.id, answer, strlen(answer));
+    (void)quoted(shown, answer);
+    if (status == STATUS_TOO_LARGE)
+        REJECT(reading, "the answer '%s' has more than %d bytes: shorten it", shown,
+               ANSWER_BYTES_MAX);
+    else if (status != STATUS_OK)
+        REJECT(reading, "the answer '%s' has only spaces or punctuation", shown);
+    else if (answer[0] == '#' && isupper((unsigned char)answer[1]) && is_missing_value(answer))
+        REJECT(reading, "the answer '%s' marks a missing value: enter one, or empty the cell",
+               shown);
+    else if (reading->place.answer_count == ANSWERS_MAX)
+        REJECT(reading, "has more than %d answers: remove some", ANSWERS_MAX);
+    else
+        return true;
+    return false;
+}
+
+/* Commas and slashes do not separate answers, because many answers contain them. */
+static void read_answers(struct places_reading *reading)
+{
+    struct import_place *place = &reading->place;
+    const char *text = riddle_text(reading, PLACE_FIELD_ANSWERS);
+    if (text[0] != '\0' && code_given(&place->code)) {
+        WARN(reading, "has a code, so its answer is left out: remove one of them");
+        return;
+    }
+    if (strlen(text) > QUESTION_BYTES_MAX) {
+        REJECT(reading, "the answers have more than %d bytes: shorten them", QUESTION_BYTES_MAX);
+        return;
+    }
+    char cell[PLACE_FIELD_BYTES], *rest = NULL, *out = place->answers;
+    copy_clean(cell, sizeof cell, text, "\n");
+    for (char *answer = strtok_r(cell, ";|\n", &rest); answer != NULL;
+         answer = strtok_r(NULL, ";|\n", &rest)) {
+        answer += strspn(answer, " ");
+        for (size_t end = strlen(answer); end > 0 && answer[end - 1] == ' '; end--)
+            answer[end - 1] = '\0';
+        if (answer[0] == '\0')
+            continue;
+        if (!check_answer(reading, answer))
+            return;
+        out = stpcpy(out, answer) + 1;
+        place->answer_count++;
+    }
+    if (text[0] != '\0' && place->answer_count == 0)
+        REJECT(reading, "the answer has only spaces or punctuation");
 }
 
 /* Detects a total row by its lack of a position; review.c finds those that have one. In a table of
@@ -234,6 +308,8 @@ enum status places_take(struct import_places *places, const struct place_fields 
     read_number(&reading, PLACE_FIELD_SUPPLY, (struct limits){SUPPLY_MIN, SUPPLY_MAX},
                 &place->supply);
     read_hint(&reading);
+    read_question(&reading);
+    read_answers(&reading);
     return places->faults.count > faults ? STATUS_OK : add(places, place);
 }
 

@@ -26,17 +26,21 @@ struct import_place {
     uint32_t radius, points;
     uint32_t supply;             /* 0 for unlimited */
     struct code code;            /* optional */
-    bool placeless;              /* has a code but no coordinates */
+    bool placeless;              /* has a code or answers, but no coordinates */
     enum aggregate label;        /* see place_fields */
     char name[PLACE_TEXT_BYTES]; /* one line; may be empty */
     char note[PLACE_TEXT_BYTES];
     char hint[HINT_BYTES_MAX + 1];
+    char question[QUESTION_BYTES_MAX + 1];
+    char answers[PLACE_FIELD_BYTES]; /* `answer_count` texts, each terminated by a zero */
+    uint16_t answer_count;
 };
 
-/* Initialise with zeros, except for radius, points and neutral_ids. */
+/* Initialise with zeros, except for radius, points, neutral_ids and no_titles. */
 struct import_places {
     uint32_t radius, points;   /* defaults */
     bool neutral_ids;          /* see place_ids_assign */
+    bool no_titles;            /* omit what needs level 10: titles, questions and answers */
     uint32_t seen;             /* places, valid or not */
     struct import_place *list; /* owned; the first TREASURES_MAX */
     uint32_t count;            /* valid places; may exceed TREASURES_MAX */
@@ -45,13 +49,19 @@ struct import_places {
     struct hunt_faults notes;  /* warnings */
     uint32_t at_zero;          /* places rejected because they are at 0, 0 */
     uint32_t too_large;        /* places rejected because their numbers cannot be degrees */
-    uint32_t lost_names;       /* places whose id does not carry their whole name */
+    uint32_t lost_names;       /* places without a title whose id does not carry their whole name */
     bool commas;               /* some numbers have a decimal comma */
     char form[80];             /* the detected format: "semicolons", "GPX" */
     struct ignored ignored;
 };
 
 #define PLACE_IS_TOTAL "looks like a row of totals: delete it, or rename it if it is a place"
+
+/* Returns true if names become titles. With neutral ids, they are secret. */
+static inline bool places_have_titles(const struct import_places *places)
+{
+    return !places->no_titles && !places->neutral_ids;
+}
 
 void places_fini(struct import_places *places);
 

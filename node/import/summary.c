@@ -42,16 +42,20 @@ char *summary_of_places(const struct import_places *places, const struct definit
 {
     char *line = NULL;
     size_t size;
-    unsigned codes = 0;
+    unsigned codes = 0, answers = 0;
     FILE *text = open_memstream(&line, &size);
     if (text == NULL)
         return NULL;
     (void)fprintf(text, "%u place%s (%s)", (unsigned)places->count, places->count == 1 ? "" : "s",
                   places->form);
-    for (uint32_t i = 0; i < places->count; i++)
+    for (uint32_t i = 0; i < places->count; i++) {
         codes += code_given(&places->list[i].code);
+        answers += places->list[i].answer_count > 0;
+    }
     if (codes > 0)
         (void)fprintf(text, ", %u need%s a code", codes, codes == 1 ? "s" : "");
+    if (answers > 0)
+        (void)fprintf(text, ", %u need%s an answer", answers, answers == 1 ? "s" : "");
     write_extent(text, definition);
     return finish(text, &line);
 }

@@ -47,6 +47,13 @@ static const struct {
     {{.term = TERM_HINT, .weak = true},
      " hints clue indice pista indizio dica aanwijzing ledtrad vihje wskazowka подсказка підказка "
      "ヒント 提示 힌트 "},
+    {{.term = TERM_QUESTION},
+     " question frage pregunta domanda pergunta vraag вопрос 質問 问题 riddle ratsel raetsel "
+     "enigme "
+     "devinette acertijo "},
+    {{.term = TERM_ANSWERS},
+     " answer answers antwort antworten reponse reponses respuesta respuestas risposta resposta "
+     "antwoord ответ 答え 答案 "},
     {{.term = TERM_NOTE},
      " note notes notiz bemerkung description beschreibung desc comment kommentar cmt comments "
      "remarque commentaire descripcion descrizione descricao beschrijving beskrivning opis popis "

@@ -16,6 +16,8 @@ enum term {
     TERM_SUPPLY,
     TERM_CODE,
     TERM_HINT,
+    TERM_QUESTION,
+    TERM_ANSWERS,
     TERM_NOTE,
     TERM_LATITUDE,
     TERM_LONGITUDE,

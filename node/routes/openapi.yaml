@@ -3315,6 +3315,7 @@ components:
         plane: { enum: [flat, geo], description: "`flat`: integer units. `geo`: degrees and metres." }
         opens_at: { $ref: "#/components/schemas/Moment" }
         closes_at: { $ref: "#/components/schemas/Moment" }
+        late_ms: { type: integer, description: "How long after `closes_at`, which it requires, a claim with an earlier `time_ms` still counts. Requires level 10.", minimum: 1, maximum: 86400000 }
         frozen_at: { $ref: "#/components/schemas/Moment", description: "From this time on, only organisers see new leaderboards." }
         ties: { enum: [first, shared], default: first, description: "How equal scores rank in the top 1000. `first`: whoever reached the score first ranks higher. `shared`: they share a rank." }
         claim_ttl_ms: { type: integer, description: A claim older than this is `expired`. 0 disables the check., minimum: 0, maximum: 86400000, default: 0 }
@@ -3348,9 +3349,29 @@ components:
             max: { type: integer, description: The maximum number of players who can join., minimum: 1, maximum: 100000000 }
             reuse: { type: boolean, description: Banned and erased players do not count towards `max`. Requires level 7., default: false }
             closed: { type: boolean, description: No new player can join. Tokens stay valid and required. Requires level 7., default: false }
+            rename: { type: boolean, description: "`false` lets only the organiser change names. Requires level 10.", default: true }
         public: { type: array, description: What is public in addition to leaderboards and awards. Requires level 4., items: { enum: [finds] } }
         listed: { type: boolean, description: "`false` leaves the hunt out of public lists. Anyone who knows its id can still read its leaderboard. Requires level 8.", default: true }
         reactions: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
+        language: { $ref: "#/components/schemas/HuntDisplay/properties/language", description: "The pages' default language, as a BCP 47 tag. Requires level 10." }
+        look: { $ref: "#/components/schemas/HuntDisplay/properties/look", description: "The pages' colour, logo and greetings, all of which are public. Requires level 10." }
+        map: { $ref: "#/components/schemas/HuntDisplay/properties/map", description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt. Requires level 10." }
+        route:
+          type: object
+          description: Gives each player their own order of the stations. Requires level 10.
+          additionalProperties: false
+          required: [order, stations]
+          properties:
+            order: { enum: [rotate, shuffle], description: "`rotate`: the listed order, from a personal start. `shuffle`: a personal order." }
+            ahead: { type: integer, description: How many of a player's next stations are open., minimum: 1, maximum: 64, default: 1 }
+            stations: { type: array, description: Treasures and `one_of` groups., minItems: 2, maxItems: 64, uniqueItems: true, items: { $ref: "#/components/schemas/Id" } }
+            last: { $ref: "#/components/schemas/Id", description: A treasure that opens after all stations. }
+            starts:
+              type: object
+              description: "With `rotate`: the first station, by player ID."
+              maxProperties: 256
+              propertyNames: { $ref: "#/components/schemas/PlayerId" }
+              additionalProperties: { $ref: "#/components/schemas/Id" }
         treasures: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
       if: { properties: { plane: { const: flat } } }
       then: { properties: { treasures: { items: { properties: { at: { required: [x, y] } } } } } }
@@ -3358,9 +3379,10 @@ components:
     HuntFile:
       description: |
         Parsing is more lenient than this schema. It also accepts quoted numbers and booleans, 12.0 for 12, times with a
-        space instead of the T or with an offset such as +0200, and null for an omitted field. The file may be UTF-8,
-        or UTF-16 with a byte order mark. The response of a GET is valid input: its `version`, `active_from_epoch`,
-        `play`, `paused_since_ms` and `message` are ignored.
+        space instead of the T or with an offset such as +0200, hashes in upper case, numbers as answers, a single
+        answer without a list, and null for an omitted field. The file may be UTF-8, or UTF-16 with a byte order mark.
+        The response of a GET is valid input: its `version`, `active_from_epoch`, `play`, `paused_since_ms` and
+        `message` are ignored.
       allOf: [{ $ref: "#/components/schemas/HuntMembers" }]
       properties: { version: true, active_from_epoch: true, play: true, paused_since_ms: true, message: true }
       unevaluatedProperties: false
@@ -3384,8 +3406,21 @@ components:
       anyOf:
         - { required: [at] }
         - { required: [code], properties: { shown: { const: false } } }
+        - { required: [answers], properties: { shown: { const: false } } }
+      dependentSchemas: { answers: { properties: { code: false } } }
       properties:
         id: { $ref: "#/components/schemas/Id" }
+        title: { type: string, description: The name that pages show. At most 200 bytes. Requires level 10., maxLength: 200 }
+        question: { type: string, description: At most 1000 bytes. Requires level 10., maxLength: 1000 }
+        picture: { $ref: "#/components/schemas/DisplayPicture", description: The SHA-256 of one of the hunt's files. Requires level 10. }
+        area: { $ref: "#/components/schemas/TreasureDisplay/properties/area", description: "A circle on the players' map, which must contain `at`. Requires level 10." }
+        answers:
+          type: array
+          description: Only claims with one of these answers match the treasure. Each has at most 200 bytes. Requires level 10.
+          minItems: 1
+          maxItems: 8
+          items: { type: string, minLength: 1, maxLength: 200 }
+        one_of: { $ref: "#/components/schemas/Id", description: "The name of a group of 2 to 16 treasures, of which each player gets one. Requires level 10." }
         code: { $ref: "#/components/schemas/TreasureCode", description: Only claims that carry this code match the treasure. Requires level 4. }
         at:
           oneOf:
@@ -3497,7 +3532,7 @@ components:
         changed: { $ref: "#/components/schemas/TreasureIds" }
         removed: { $ref: "#/components/schemas/TreasureIds" }
         changed_keys: { $ref: "#/components/schemas/ChangedKeys" }
-        notes: { $ref: "#/components/schemas/Notes", description: "Present if the version removes `join` or reopens joining." }
+        notes: { $ref: "#/components/schemas/Notes", description: "Present if the version removes `join`, reopens joining, or changes players' routes or groups." }
     TreasureIds:
       type: array
       description: The treasures that a version adds, changes or removes, compared with the previous version.
@@ -3538,13 +3573,24 @@ components:
             max: { type: integer, minimum: 1 }
             reuse: { const: true }
             closed: { const: true }
+            rename: { const: false }
+        late_ms: { type: integer, minimum: 1, maximum: 86400000 }
+        route:
+          type: object
+          additionalProperties: false
+          required: [order, ahead, stations]
+          properties:
+            order: { enum: [rotate, shuffle] }
+            ahead: { type: integer, minimum: 1, maximum: 64 }
+            stations: { type: integer, description: The number of stations., minimum: 2, maximum: 64 }
+            last: { $ref: "#/components/schemas/Id" }
         max_speed_misses: { const: true }
         listed: { const: false }
         treasures: { type: integer, description: The number of treasures., minimum: 1, maximum: 1024 }
         extent:
           description: >-
-            The bounding box of all treasures that have a position. Absent if none has one. Across the date line,
-            `west` is greater than `east`.
+            The bounding box of all treasures that have a position, or else an `area`. Absent if there are none. Across
+            the date line, `west` is greater than `east`.
           oneOf:
             - type: object
               additionalProperties: false

@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "node/hunts/hunt_file.h"
+#include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
 #include "tests/fuzz/fuzz.h"
 
@@ -65,6 +66,31 @@ static void check_log_form(struct definition *definition)
     free(names);
 }
 
+static void check_notes(const struct hunt_file *file, const struct definition *definition)
+{
+    struct hunt_faults notes = {0};
+    hunt_file_note(file, definition, &notes);
+    hunt_note_change(definition, definition, &notes);
+    for (uint32_t i = 0; i < notes.listed; i++)
+        CHECK(strlen(notes.list[i].detail) ==
+              utf8_prefix(notes.list[i].detail, strlen(notes.list[i].detail)));
+    hunt_faults_fini(&notes);
+}
+
+/* Replicas accept any text as `display`, and it must print. */
+static void check_display(const char *text, size_t size)
+{
+    struct definition *definition = definition_new(1);
+    CHECK(definition != NULL);
+    definition->plane = size % 2 == 0 ? PLANE_FLAT : PLANE_GEO;
+    definition->display = definition_text(definition, text, utf8_prefix(text, size));
+    definition->treasures[0].display = definition->display;
+    json_t *object = hunt_json(definition);
+    CHECK(object != NULL);
+    json_decref(object);
+    definition_free(definition);
+}
+
 static void check_faults(const struct hunt_faults *faults, const char *text, size_t size)
 {
     uint32_t lines = 1;
@@ -106,12 +132,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         CHECK(none.count == 0);
         CHECK(file.hunt == NULL || name_equal(&definition->hunt, &hunt));
         check_json_form(definition);
+        check_notes(&file, definition);
         check_log_form(definition);
         definition_free(definition);
     } else {
         CHECK(status == STATUS_INVALID);
         check_faults(&faults, file.text, file.size);
     }
+    if (file.size > 0)
+        check_display(file.text, file.size);
     hunt_faults_fini(&faults);
     free(text);
     return 0;

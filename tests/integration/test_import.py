@@ -36,14 +36,26 @@ def what_can_be_read_is_written_and_the_rest_is_named() -> None:
     expect("exit code", code, 1)
     expect("hunt", hunt["hunt"], "park")
     expect("treasures", hunt["treasures"], [
-        {"id": "hauptbuehne", "at": {"lat": 52.5163, "lon": 13.3777}, "radius": 20, "points": 5},
-        {"id": "am-brunnen", "at": {"lat": 52.521, "lon": 13.38}, "radius": 20, "points": 5}])
+        {"id": "hauptbuehne", "title": "Hauptbühne", "at": {"lat": 52.5163, "lon": 13.3777}, "radius": 20, "points": 5},
+        {"id": "am-brunnen", "title": "Am Brunnen", "at": {"lat": 52.521, "lon": 13.38}, "radius": 20, "points": 5}])
     expect("messages", err.splitlines(), [
         "orte.csv: 2 places (semicolons, decimal commas, Windows-1252), 0.5 km north to south, 0.2 km west to east, "
         "around 52.5187 N 13.3788 E",
         'orte.csv:4: "Alte Schmiede": the longitude is missing',
         "orte.csv: players see ids such as `hauptbuehne`: if the places are secret, add --neutral-ids"])
-    expect("names", "# Hauptbühne" in out, True)
+
+
+def titles_and_riddles_can_be_left_out_for_older_clusters() -> None:
+    table = "Name,Lat,Lon,Question,Answer\nUn año de café,52.5,13.4,¿Cuántos?,007 | no\n".encode()
+    place = {"id": "un-ano-de-cafe", "at": {"lat": 52.5, "lon": 13.4}, "radius": 30, "points": 10}
+    _, out, _ = run("-", text=table)
+    expect("treasures", yaml.safe_load(out)["treasures"],
+           [{**place, "title": "Un año de café", "question": "¿Cuántos?", "answers": ["007", "no"]}])
+    expect("advice", "--no-titles" in out, True)
+    _, out, err = run("-", "--no-titles", text=table)
+    expect("treasures", yaml.safe_load(out)["treasures"], [place])
+    expect("comments", ("# Un año de café" in out, "level 10" in out), (True, False))
+    expect("ignored", "ignored: the columns Question, Answer" in err, True)
 
 
 def standard_input_and_json_work_too() -> None:
@@ -67,6 +79,7 @@ def neutral_ids_say_nothing_and_survive_corrections() -> None:
     _, out, err = run("orte.csv", "--neutral-ids")
     expect("ids", [one["id"] for one in yaml.safe_load(out)["treasures"]], ["place-1", "place-3"])
     expect("names in comments", "  # Am Brunnen\n  - { id: place-3," in out, True)
+    expect("titles", "title" in out, False)
     expect("hint", "--neutral-ids" in err, False)
     corrected = TABLE.replace("52,5170;", "52,5170;13,3790").replace("Am Brunnen;52,5210", "Brunnen;52,5211")
     code, out, err = run("-", "--neutral-ids", "--json", text=corrected.encode())
@@ -93,12 +106,13 @@ def a_kmz_with_large_photos_is_read() -> None:
         with archive.open("doc.kml", "w", force_zip64=True) as kml:
             kml.write("<kml><Placemark><name>Ворота 2</name><Point><coordinates>37.6194,55.7522</coordinates></Point>"
                       "</Placemark></kml>".encode())
-    code, out, err = run("map.kmz")
+    expect("title", yaml.safe_load(run("map.kmz")[1])["treasures"][0]["title"], "Ворота 2")
+    code, out, err = run("map.kmz", "--no-titles")
     expect("exit code", code, 0)
     expect("place", "  # Ворота 2\n  - { id: place-1, at: { lat: 55.7522, lon: 37.6194 }" in out, True)
     expect("note", "an id cannot carry this name" in err, True)
     expect("join", yaml.safe_load(out.replace("# join:", "join:"))["join"], {"code": "", "max": 200})
-    expect("name without comments", "place-1 is Ворота 2" in run("map.kmz", "--json")[2], True)
+    expect("name without comments", "place-1 is Ворота 2" in run("map.kmz", "--json", "--no-titles")[2], True)
 
 
 def what_gives_no_hunt_writes_none() -> None:
@@ -121,6 +135,7 @@ with tempfile.TemporaryDirectory() as folder:
     with open("orte.csv", "wb") as file:
         file.write(TABLE.encode("cp1252"))
     what_can_be_read_is_written_and_the_rest_is_named()
+    titles_and_riddles_can_be_left_out_for_older_clusters()
     standard_input_and_json_work_too()
     exchanged_coordinates_are_noted()
     neutral_ids_say_nothing_and_survive_corrections()

@@ -39,6 +39,7 @@ void assert_hunt(struct import_places *places)
         assert_int_equal(treasure->x, place->longitude);
         assert_int_equal(treasure->y, place->latitude);
         assert_int_equal(treasure->supply, place->supply);
+        assert_int_equal(treasure->answer_count, place->answer_count);
         assert_string_equal(treasure->hint != NULL ? treasure->hint : "", place->hint);
     }
     import_hunt_fini(&hunt);
@@ -62,6 +63,11 @@ static void write_all(FILE *file, const struct import_places *places)
                           (unsigned)place->supply);
         if (place->hint[0] != '\0')
             (void)fprintf(file, " \"%s\"", place->hint);
+        if (place->question[0] != '\0')
+            (void)fprintf(file, " asks %s", place->question);
+        const char *answer = place->answers;
+        for (uint16_t j = 0; j < place->answer_count; j++, answer += strlen(answer) + 1)
+            (void)fprintf(file, " <%s>", answer);
         if (place->note[0] != '\0')
             (void)fprintf(file, " # %s", place->note);
         (void)fputc('\n', file);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "node/hunts/hunt_file.h"
+#include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_notes.h"
 
 #define HEAD           "hunt: h\nplane: geo\n"
@@ -185,11 +186,11 @@ static void unlock_without_reactions_is_noted(void **state)
     "- {id: " id ", at: {x: " #x ", y: " #y "}, radius: 10, points: 1" more "}\n"
 #define SHOWN ", shown: true"
 
-static void a_flat_hunt_without_a_shown_place_has_no_plan(void **state)
+static void a_flat_hunt_without_a_shown_place_has_no_map(void **state)
 {
     (void)state;
     assert_notes(FLAT XY("a", 0, 0, "") XY("b", 5, 5, ""), "5 treasures[0];");
-    assert_detail("cannot be found on /play (nor can 1 more): there is no plan");
+    assert_detail("cannot be found on /play (nor can 1 more): there is no map");
     assert_notes(FLAT XY("a", 0, 0, "") XY("b", 5, 5, SHOWN), "");
     assert_notes("hunt: h\nplane: flat\n" LIST XY("a", 0, 0, ""), "");
     /* The only shown place opens too late. */
@@ -198,27 +199,27 @@ static void a_flat_hunt_without_a_shown_place_has_no_plan(void **state)
     assert_notes(FLAT CARD("a", "K7QXM2PLRA") XY("b", 0, 0, ""), "1 rate;6 treasures[1];");
 }
 
-/* These two span a plan from -163 to 1163 in x, and from -398 to 398 in y. */
+/* These two span a view from -163 to 1163 in x, and from -663 to 663 in y. */
 #define SPAN XY("a", 0, 0, SHOWN) XY("b", 1000, 0, SHOWN)
 
-static void a_hidden_place_must_reach_into_the_plan(void **state)
+static void a_hidden_place_must_reach_into_the_view(void **state)
 {
     (void)state;
-    assert_notes(FLAT SPAN XY("c", 1170, 0, "") XY("d", 500, -405, ""), "");
+    assert_notes(FLAT SPAN XY("c", 1170, 0, "") XY("d", 500, -670, ""), "");
     assert_notes(FLAT SPAN XY("c", 1175, 0, ""), "7 treasures[2];");
-    assert_detail("/play: it is outside the plan");
-    assert_notes(FLAT SPAN XY("c", 500, -410, ""), "7 treasures[2];");
-    /* A place that opens later widens the plan, unless it waits for the hidden one. */
+    assert_detail("/play: it is outside the map's first view");
+    assert_notes(FLAT SPAN XY("c", 500, -675, ""), "7 treasures[2];");
+    /* A place that opens later widens the view, unless it waits for the hidden one. */
     assert_notes(FLAT SPAN XY("c", 2000, 0, "") XY("d", 2100, 0, SHOWN ", requires: [b]"), "");
     assert_notes(FLAT SPAN XY("c", 2000, 0, "") XY("d", 2100, 0, SHOWN ", requires: [c]"),
                  "7 treasures[2];");
 }
 
-static void a_flat_treasure_with_a_code_and_a_place_cannot_be_claimed(void **state)
+static void a_flat_treasure_with_a_code_and_a_place_needs_a_map(void **state)
 {
     (void)state;
-    assert_notes(FLAT XY("a", 0, 0, SHOWN ", code: K7QXM2PLRA") RATE, "5 treasures[0];");
-    assert_detail("remove `at` or `code`");
+    assert_notes(FLAT XY("a", 0, 0, SHOWN ", code: K7QXM2PLRA") RATE, "");
+    assert_notes(FLAT XY("a", 0, 0, ", code: K7QXM2PLRA") RATE, "5 treasures[0];");
     assert_notes(HEAD JOIN("") RATE LIST AT("a", ", code: K7QXM2PLRA"), "");
 }
 
@@ -231,6 +232,143 @@ static void the_longest_note_on_unplayable_treasures_is_whole(void **state)
         used += (size_t)snprintf(text + used, sizeof text - used, XY("t%u", 900, 0, ""), i);
     assert_notes(text, "6 treasures[1];");
     assert_detail("(nor can 1022 more)");
+}
+
+#define ASK(answers, more) "- {id: a, answers: " answers ", points: 1" more "}\n"
+#define ANSWERS(text)      HEAD RATE_ALONE LIST "- id: a\n  points: 1\n  answers: " text "\n"
+
+static void answers_that_can_be_guessed_are_noted(void **state)
+{
+    (void)state;
+    assert_notes(HEAD JOIN("") RATE_ALONE LIST ASK("cat", "") AT("b", ""), "");
+    assert_notes(HEAD LIST ASK("cat", "") CARD("b", "K7QXM2PLRA"), "1 rate;");
+    assert_notes(HEAD RATE LIST ASK("cat", ""), "4 timing;");
+    assert_notes(HEAD RATE_ALONE LIST ASK("cat", ", supply: 1"), "5 treasures[0].supply;");
+    assert_notes(HEAD RATE_ALONE LIST ASK("[b, Cat]", ", title: cat!"), "5 treasures[0].title;");
+    assert_notes(HEAD RATE_ALONE LIST ASK("A", ""), "5 treasures[0].id;");
+}
+
+static void answers_that_are_not_read_as_they_seem_are_noted(void **state)
+{
+    (void)state;
+    assert_notes(ANSWERS("[1789, 7, R2-D2, 'Paris, 5', St. 3]"), "");
+    assert_notes(ANSWERS("[pi, 3.14]"), "7 treasures[0].answers[1];");
+    assert_notes(ANSWERS("-5"), "7 treasures[0].answers[0];");
+    assert_notes(ANSWERS("[3,14]"), "7 treasures[0].answers[0];");
+    assert_notes(ANSWERS("cat, kitten"), "7 treasures[0].answers[0];");
+    assert_notes(ANSWERS("'veni, vidi, vici'"), "");
+    assert_notes(ANSWERS("Room #5"), "7 treasures[0].answers[0];");
+}
+
+static void display_texts_that_end_at_a_comment_are_noted(void **state)
+{
+    (void)state;
+    assert_notes(ANSWERS("x\n  title: No #1\n  question: #2 is?\nlook:\n  welcome: Hi #tag"),
+                 "8 treasures[0].title;9 treasures[0].question;11 look.welcome;");
+}
+
+static void a_speed_limit_for_teams_is_noted(void **state)
+{
+    (void)state;
+    assert_notes(HEAD "look: {teams: true}\nmax_speed: 5\n" ONE, "4 max_speed;");
+    assert_notes(HEAD "look: {teams: true}\n" ONE, "");
+}
+
+static void an_area_that_is_centred_on_a_hidden_place_is_noted(void **state)
+{
+    (void)state;
+    assert_notes(HEAD LIST AT("a", ", area: {at: {lat: 0, lon: 0}, radius: 99}"),
+                 "4 treasures[0].area;");
+    assert_notes(HEAD LIST AT("a", ", area: {at: {lat: 0, lon: 0}, radius: 99}, shown: true"), "");
+    assert_notes(HEAD LIST AT("a", ", area: {at: {lat: 0.0002, lon: 0}, radius: 99}"), "");
+}
+
+#define BOUNDS(west, east, more)                                                                   \
+    "map: {bounds: [{lat: -1, lon: " west "}, {lat: 1, lon: " east "}]" more "}\n"
+#define FAR_AREA ASK("x", ", area: {at: {lat: 0, lon: 180}, radius: 9}")
+
+static void places_outside_the_map_are_noted(void **state)
+{
+    (void)state;
+    assert_notes(HEAD BOUNDS("-1", "1", "") ONE, "");
+    assert_notes(HEAD BOUNDS("1", "2", "") ONE, "5 treasures[0].at;");
+    assert_notes(HEAD BOUNDS("1", "2", ", tiles: true") ONE, "");
+    assert_notes(HEAD BOUNDS("1", "2", ", tiles: true") ONE AT("b", ""), "3 map.bounds;");
+    assert_notes(HEAD BOUNDS("179", "-179", "") RATE_ALONE LIST FAR_AREA, "");
+    assert_notes(HEAD BOUNDS("1", "2", "") RATE_ALONE LIST FAR_AREA, "6 treasures[0].area;");
+    assert_notes(HEAD RATE_ALONE LIST FAR_AREA AT("b", "") AT("c", "") AT("d", ""),
+                 "5 treasures[0].area;");
+}
+
+#define HIDDEN(more)                                                                               \
+    "hunt: h\nplane: flat\n" JOIN("") LIST                                                         \
+        "- {id: a, at: {x: 50, y: 50}, radius: 5, points: 1" more "}\n"
+
+static void bounds_or_an_area_make_a_flat_hunt_playable(void **state)
+{
+    (void)state;
+    assert_notes(HIDDEN(""), "5 treasures[0];");
+    assert_notes(HIDDEN("") "map: {bounds: [{x: 0, y: 0}, {x: 99, y: 99}]}", "");
+    assert_notes(HIDDEN(", area: {at: {x: 40, y: 40}, radius: 30}"), "");
+}
+
+#define SHA(digit) digit "cd2e24daa7ef44fcf22a55bcb1ff1276aa016443a26e7bd32aae1d87281406f"
+
+static bool starts_with_one_of(const void *digits, const char *hash)
+{
+    return strchr(digits, hash[0]) != NULL;
+}
+
+static void missing_pictures_are_noted_together(void **state)
+{
+    (void)state;
+    struct definition *hunt = read_hunt(HEAD "look: {logo: " SHA("1") "}\n" BOUNDS(
+        "-1", "1", ", picture: " SHA("2")) ONE AT("b", ", picture: " SHA("A")));
+    struct hunt_faults notes = {0};
+    hunt_note_pictures(hunt, starts_with_one_of, "", &notes);
+    assert_fields(&notes, "0 look.logo;");
+    assert_non_null(strstr(last_detail, "(and 2 more)"));
+    hunt_note_pictures(hunt, starts_with_one_of, "12", &notes);
+    assert_fields(&notes, "0 treasures[1].picture;");
+    hunt_note_pictures(hunt, starts_with_one_of, "12a", &notes);
+    assert_fields(&notes, "");
+    definition_free(hunt);
+}
+
+#define THREE ONE AT("b", "") AT("c", "")
+#define ROUTE(order, stations, more)                                                               \
+    HEAD "route: {order: " order ", stations: [" stations "]" more "}\n" THREE
+
+static void route_edits_that_can_close_a_station_are_noted(void **state)
+{
+    (void)state;
+    const char *rotate = ROUTE("rotate", "a, b", ", ahead: 2"),
+               *shuffle = ROUTE("shuffle", "a, b, c", "");
+    assert_change(NULL, rotate, "");
+    assert_change(rotate, rotate, "");
+    assert_change(rotate, HEAD THREE, "");
+    assert_change(HEAD THREE, rotate, "0 route;");
+    assert_change(rotate, shuffle, "0 route.order;");
+    assert_change(rotate, ROUTE("rotate", "b, a", ", ahead: 2"), "0 route.stations;");
+    assert_change(rotate, ROUTE("rotate", "a, b", ""), "0 route.ahead;");
+    assert_change(rotate, ROUTE("rotate", "a, b", ", ahead: 2, last: c"), "0 route.last;");
+    assert_change(
+        rotate,
+        ROUTE("rotate", "a, b", ", ahead: 2, starts: {4be0643f-1d98-573b-97cd-ca98a65347dd: a}"),
+        "0 route.starts;");
+    assert_change(shuffle, ROUTE("shuffle", "c, a", ", ahead: 2"), "");
+    assert_change(ROUTE("shuffle", "c, a", ""), shuffle, "0 route.stations;");
+}
+
+static void a_changed_group_is_noted(void **state)
+{
+    (void)state;
+    const char *two = HEAD LIST AT("a", ", one_of: g") AT("b", ", one_of: g") AT("c", "");
+    const char *three =
+        HEAD LIST AT("a", ", one_of: g") AT("b", ", one_of: g") AT("c", ", one_of: g");
+    assert_change(two, three, "0 treasures[2].one_of;");
+    assert_change(three, two, "0 treasures;");
+    assert_change(two, HEAD THREE, "");
 }
 
 int main(void)
@@ -247,10 +385,20 @@ int main(void)
         cmocka_unit_test(a_ttl_shorter_than_an_outing_or_the_hunt_is_noted),
         cmocka_unit_test(the_note_that_asks_for_a_rate_names_what_follows_from_it),
         cmocka_unit_test(unlock_without_reactions_is_noted),
-        cmocka_unit_test(a_flat_hunt_without_a_shown_place_has_no_plan),
-        cmocka_unit_test(a_hidden_place_must_reach_into_the_plan),
-        cmocka_unit_test(a_flat_treasure_with_a_code_and_a_place_cannot_be_claimed),
+        cmocka_unit_test(a_flat_hunt_without_a_shown_place_has_no_map),
+        cmocka_unit_test(a_hidden_place_must_reach_into_the_view),
+        cmocka_unit_test(a_flat_treasure_with_a_code_and_a_place_needs_a_map),
         cmocka_unit_test(the_longest_note_on_unplayable_treasures_is_whole),
+        cmocka_unit_test(answers_that_can_be_guessed_are_noted),
+        cmocka_unit_test(answers_that_are_not_read_as_they_seem_are_noted),
+        cmocka_unit_test(display_texts_that_end_at_a_comment_are_noted),
+        cmocka_unit_test(a_speed_limit_for_teams_is_noted),
+        cmocka_unit_test(an_area_that_is_centred_on_a_hidden_place_is_noted),
+        cmocka_unit_test(places_outside_the_map_are_noted),
+        cmocka_unit_test(bounds_or_an_area_make_a_flat_hunt_playable),
+        cmocka_unit_test(missing_pictures_are_noted_together),
+        cmocka_unit_test(route_edits_that_can_close_a_station_are_noted),
+        cmocka_unit_test(a_changed_group_is_noted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -191,6 +191,34 @@ static void notes_have_the_format_of_errors(void **state)
     hunt_faults_fini(&notes);
 }
 
+#define GAME(head, a, b, c)                                                                        \
+    head FLAT "- {id: a, answers: " a ", points: 1}\n- {id: b, code: B, points: 1" b               \
+              "}\n- {id: c, code: C, points: 1" c "}\n"
+
+static void a_route_and_late_claims_are_summarised(void **state)
+{
+    (void)state;
+    assert_summary(
+        GAME("closes_at: 2027-01-01T00:00:00Z\nlate_ms: 5\njoin: {code: A, rename: no}\nroute: "
+             "{order: shuffle, stations: [a, b], last: c}\n",
+             "x", ", area: {at: {x: 3, y: 4}, radius: 9}", ""),
+        "{\"closes_at\":\"2027-01-01T00:00:00Z\",\"late_ms\":5,\"join\":{\"rename\":false},"
+        "\"route\":{\"order\":\"shuffle\",\"ahead\":1,\"stations\":2,\"last\":\"c\"},\"treasures\":"
+        "3,"
+        "\"extent\":{\"x_min\":3,\"y_min\":4,\"x_max\":3,\"y_max\":4}}");
+}
+
+static void changed_answers_texts_and_groups_are_listed(void **state)
+{
+    (void)state;
+    assert_change(GAME("", "x", "", ""),
+                  GAME("look: {welcome: Hi}\n", "y", ", title: B", ", question: C"),
+                  "{\"added\":[],\"changed\":[\"a\",\"b\",\"c\"],\"removed\":[],\"changed_keys\":["
+                  "\"look.welcome\"]}");
+    assert_change(GAME("", "x", "", ""), GAME("", "[x]", ", one_of: g", ", one_of: g"),
+                  "{\"added\":[],\"changed\":[\"b\",\"c\"],\"removed\":[]}");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -202,6 +230,8 @@ int main(void)
         cmocka_unit_test(the_summary_has_the_rules_for_joining_but_not_the_code),
         cmocka_unit_test(changed_keys_of_the_hunt_are_listed),
         cmocka_unit_test(notes_have_the_format_of_errors),
+        cmocka_unit_test(a_route_and_late_claims_are_summarised),
+        cmocka_unit_test(changed_answers_texts_and_groups_are_listed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

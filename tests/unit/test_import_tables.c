@@ -315,12 +315,20 @@ static void a_radius_is_rounded_to_metres(void **state)
 
 /* --- Names and limits ------------------------------------------------------------------------- */
 
-static void a_name_that_its_id_cannot_carry_is_pointed_out(void **state)
+static void a_name_that_no_id_or_title_carries_is_pointed_out(void **state)
 {
     (void)state;
-    assert_says("name,lat,lon\nTor,52.5,13.4\nВорота 2,52.5,13.4\n噴水,52.5,13.4",
-                "3? an id cannot carry this name (and 1 more), so players see `place-2`");
-    assert_says("name,lat,lon\nКафе Starbucks,52.5,13.4", "so players see `starbucks`");
+    const char *text = "name,lat,lon\nTor,52.5,13.4\nКафе Starbucks,52.5,13.4\n噴水,52.5,13.4";
+    for (unsigned no_titles = 0; no_titles < 2; no_titles++) {
+        struct import_places places = {.radius = 30, .points = 10, .no_titles = no_titles};
+        assert_int_equal(import_read(&places, text, strlen(text)), STATUS_OK);
+        assert_int_equal(places.notes.count, no_titles);
+        if (no_titles)
+            assert_non_null(
+                strstr(places.notes.list[0].detail,
+                       "an id cannot carry this name (and 1 more), so players see `starbucks`"));
+        places_fini(&places);
+    }
 }
 
 static void every_unused_column_is_named(void **state)
@@ -369,6 +377,32 @@ static void a_hunt_that_is_too_large_is_explained(void **state)
     free(row);
 }
 
+static void questions_and_answers_are_read(void **state)
+{
+    (void)state;
+    assert_read("Question no,Nom,Énigme,Réponses\n1,Zoo,Qui ?,\"éléphant; AC/DC, 1 |\n007;\"\n",
+                "zoo 0.0000 0.0000 asks Qui ? <éléphant> <AC/DC, 1> <007>\n(commas)\nignored: the "
+                "column Question no\n");
+    assert_says("name,lat,lon,answer\nA,52.5,13.4,1789\nB,52.5,13.4,-\n", "1 needs an answer");
+    assert_says("name,code,answer\nA,K7,cat\n", "2? has a code, so its answer is left out");
+    assert_rejected("name,answer\nA,?\n", "has only spaces or punctuation");
+    assert_rejected("name,answer\nA,|\n", "has only spaces or punctuation");
+    assert_rejected("name,answer\nA,#REF!\n", "marks a missing value");
+    assert_rejected("name,answer\nA,1|2|3|4|5|6|7|8|9\n", "more than 8 answers");
+}
+
+static void long_questions_and_answers_are_rejected(void **state)
+{
+    (void)state;
+    char text[2048];
+    (void)snprintf(text, sizeof text, "answer,question\na,%0*d\n", QUESTION_BYTES_MAX + 1, 1);
+    assert_rejected(text, "the question has more than 1000 bytes");
+    (void)snprintf(text, sizeof text, "name,answer\na,%0*d\n", ANSWER_BYTES_MAX + 1, 1);
+    assert_rejected(text, "has more than 200 bytes");
+    (void)snprintf(text, sizeof text, "name,answer\na,%0*d\n", 1500, 1);
+    assert_rejected(text, "the answers have more than 1000 bytes");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -395,10 +429,12 @@ int main(void)
         cmocka_unit_test(the_extent_crosses_the_date_line),
         cmocka_unit_test(whole_numbers_may_have_digit_grouping),
         cmocka_unit_test(a_radius_is_rounded_to_metres),
-        cmocka_unit_test(a_name_that_its_id_cannot_carry_is_pointed_out),
+        cmocka_unit_test(a_name_that_no_id_or_title_carries_is_pointed_out),
         cmocka_unit_test(every_unused_column_is_named),
         cmocka_unit_test(a_long_text_in_any_field_is_read_to_its_end),
         cmocka_unit_test(a_hunt_that_is_too_large_is_explained),
+        cmocka_unit_test(questions_and_answers_are_read),
+        cmocka_unit_test(long_questions_and_answers_are_rejected),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

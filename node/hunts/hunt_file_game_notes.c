@@ -1,0 +1,230 @@
+#include "node/hunts/hunt_file_game_notes.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "node/hunts/hunt_display.h"
+#include "node/hunts/hunt_file_notes.h"
+#include "proto/answer_code.h"
+
+#define DIGITS "0123456789"
+
+/* A treasure being examined. */
+struct noted_treasure {
+    const struct tree *tree;
+    struct hunt_faults *notes;
+    const struct treasure *treasure;
+    uint16_t at;
+};
+
+static void note(const struct noted_treasure *noted, const char *key, const char *detail)
+{
+    char field[48];
+    (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)noted->at, key);
+    hunt_fault(noted->notes, tree_line(noted->tree, field), field, "%s", detail);
+}
+
+/* --- Answers ---------------------------------------------------------------------------------- */
+
+bool hunt_has_answers(const struct definition *definition)
+{
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        if (definition->treasures[i].answer_count > 0)
+            return true;
+    }
+    return false;
+}
+
+static bool is_digit(char byte)
+{
+    return byte >= '0' && byte <= '9';
+}
+
+/* Matches 3.14, 1/2, 12:30 and -5. */
+static bool has_punctuated_number(const char *text)
+{
+    for (const char *at = text; *at != '\0'; at++) {
+        const bool first = at == text;
+        if (strchr(first ? "-." : "-.,/:", *at) != NULL && is_digit(at[1]) &&
+            (first || is_digit(at[-1])))
+            return true;
+    }
+    return false;
+}
+
+/* Matches the 3 of `[3,14]`, which YAML reads as two items. */
+static bool is_split_number(const struct tree_node *item)
+{
+    const struct tree_node *next = item->next;
+    const size_t digits = strspn(item->word, "-" DIGITS);
+    return item->plain && item->word[digits] == '\0' && next != NULL && next->line == item->line &&
+           next->column == item->column + digits + 1 && is_digit(next->word[0]);
+}
+
+static bool accepts(const struct treasure *treasure, const char *text)
+{
+    struct code code;
+    if (text == NULL || answer_code(&code, &treasure->id, text, strlen(text)) != STATUS_OK)
+        return false;
+    for (uint16_t i = 0; i < treasure->answer_count; i++) {
+        if (strcmp(treasure->answers[i].code.text, code.text) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* Returns the warning about one answer, or NULL. */
+static const char *answer_doubt(const struct tree_node *item, bool listed)
+{
+    if (item->remark)
+        return HUNT_NOTE_COMMENT;
+    if (has_punctuated_number(item->word))
+        return "is compared without punctuation, so 3.14 equals 314 and -5 equals 5: ask for a "
+               "whole, positive number if that matters";
+    if (listed && is_split_number(item))
+        return "ends at the comma, which starts the next answer: put a number with a comma in "
+               "quotes";
+    if (!listed && item->plain && strpbrk(item->word, ",;|") != NULL)
+        return "is one answer, and players must type all of it: to accept several, write a list "
+               "such as [cat, kitten]";
+    return NULL;
+}
+
+static void note_treasure_answers(const struct noted_treasure *noted, const struct tree_node *node)
+{
+    const bool listed = node->kind == TREE_LIST;
+    const struct tree_node *item = listed ? node->first : node;
+    for (uint16_t i = 0; i < noted->treasure->answer_count; i++, item = item->next) {
+        char key[24];
+        const char *doubt = answer_doubt(item, listed);
+        (void)snprintf(key, sizeof key, "answers[%u]", (unsigned)i);
+        if (doubt != NULL)
+            note(noted, key, doubt);
+    }
+    if (accepts(noted->treasure, noted->treasure->title))
+        note(noted, "title", "is visible to players, and is the answer");
+    if (accepts(noted->treasure, noted->treasure->id.text))
+        note(noted, "id", "is visible to players, and is the answer: use ids such as question-1");
+    if (noted->treasure->supply > 0)
+        note(noted, "supply",
+             "goes to the first correct answers, and answers can be guessed or passed on: give a "
+             "valuable prize a generated `code` instead");
+}
+
+void hunt_note_answers(const struct tree *tree, const struct definition *definition,
+                       struct hunt_faults *notes)
+{
+    if (!hunt_has_answers(definition))
+        return;
+    const struct tree_node *item = tree_member(tree->root, "treasures")->first;
+    for (uint16_t i = 0; i < definition->treasure_count; i++, item = item->next) {
+        const struct noted_treasure noted = {tree, notes, &definition->treasures[i], i};
+        if (noted.treasure->answer_count > 0)
+            note_treasure_answers(&noted, tree_member(item, "answers"));
+    }
+    if (definition->rate_claims == 0)
+        hunt_fault(notes, tree_line(tree, "rate"), "rate",
+                   "is missing, so players can guess answers without limit: add "
+                   "`rate: { claims: 10, per_ms: 60000 }`");
+    if (definition->player_timing)
+        hunt_fault(notes, tree_line(tree, "timing"), "timing",
+                   "is `player`, so a script can backdate its answers and make all the guesses "
+                   "that `rate` allows in `claim_ttl_ms` at once");
+}
+
+/* --- Display content -------------------------------------------------------------------------- */
+
+/* One note covers several findings, so that it does not bury the others. */
+struct noted_findings {
+    unsigned count;
+    char field[48]; /* of the first */
+    char others[32];
+};
+
+static void found(struct noted_findings *findings, const char *field)
+{
+    if (findings->count++ == 0)
+        (void)snprintf(findings->field, sizeof findings->field, "%s", field);
+    else
+        (void)snprintf(findings->others, sizeof findings->others, " (and %u more)",
+                       findings->count - 1);
+}
+
+static void note_area(const struct noted_treasure *noted, enum plane plane)
+{
+    const struct treasure *treasure = noted->treasure;
+    struct treasure_display display;
+    (void)treasure_display_unpack(&display, plane, treasure);
+    if (display.area_radius > 0 && !treasure->placeless && !treasure->shown &&
+        hunt_point_within(plane, display.area_at, (struct hunt_point){treasure->x, treasure->y},
+                          treasure->radius))
+        note(noted, "area",
+             "has its centre within the treasure's radius, so players need not search: move the "
+             "centre");
+}
+
+/* With tiles, the map continues beyond its bounds. */
+static void note_outside(const struct tree *tree, const struct definition *definition,
+                         const struct hunt_map *map, struct hunt_faults *notes)
+{
+    struct noted_findings outside = {0};
+    unsigned placed = 0;
+    for (uint16_t i = 0; map->has_bounds && i < definition->treasure_count; i++) {
+        char field[32];
+        struct hunt_point point;
+        if (!treasure_locate(&point, definition->plane, &definition->treasures[i]))
+            continue;
+        placed++;
+        (void)snprintf(field, sizeof field, "treasures[%u].%s", (unsigned)i,
+                       definition->treasures[i].placeless ? "area" : "at");
+        if (!hunt_map_contains(map, point))
+            found(&outside, field);
+    }
+    if (outside.count > 1 && outside.count == placed)
+        hunt_fault(notes, tree_line(tree, "map.bounds"), "map.bounds",
+                   "contains none of the places: check its digits, signs and axes");
+    else if (outside.count > 0 && !map->tiles)
+        hunt_fault(notes, tree_line(tree, outside.field), outside.field,
+                   "is outside `map.bounds`%s: check the place, or extend the map", outside.others);
+}
+
+void hunt_note_display(const struct tree *tree, const struct definition *definition,
+                       struct hunt_faults *notes)
+{
+    struct hunt_display display;
+    (void)hunt_display_unpack(&display, definition);
+    if (display.look.teams && definition->max_speed > 0)
+        hunt_fault(notes, tree_line(tree, "max_speed"), "max_speed",
+                   "applies to all of a team's phones together, so members who split up get "
+                   "`too_fast`");
+    for (uint16_t i = 0; i < definition->treasure_count; i++)
+        note_area(&(struct noted_treasure){tree, notes, &definition->treasures[i], i},
+                  definition->plane);
+    note_outside(tree, definition, &display.map, notes);
+}
+
+void hunt_note_pictures(const struct definition *definition,
+                        bool (*has_file)(const void *context, const char *hash),
+                        const void *context, struct hunt_faults *notes)
+{
+    struct noted_findings missing = {0};
+    struct hunt_display display;
+    (void)hunt_display_unpack(&display, definition);
+    if (display.look.logo[0] != '\0' && !has_file(context, display.look.logo))
+        found(&missing, "look.logo");
+    if (display.map.picture[0] != '\0' && !has_file(context, display.map.picture))
+        found(&missing, "map.picture");
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        char field[32];
+        struct treasure_display shown;
+        (void)treasure_display_unpack(&shown, definition->plane, &definition->treasures[i]);
+        (void)snprintf(field, sizeof field, "treasures[%u].picture", (unsigned)i);
+        if (shown.picture[0] != '\0' && !has_file(context, shown.picture))
+            found(&missing, field);
+    }
+    if (missing.count > 0)
+        hunt_fault(notes, 0, missing.field,
+                   "is not uploaded%s, so pages omit it: once the hunt exists, run `cairnctl "
+                   "files put`",
+                   missing.others);
+}

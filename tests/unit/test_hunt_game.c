@@ -1,0 +1,415 @@
+/* The hunt file's keys for display content, answers, routes and late claims. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/values/levels.h"
+#include "node/hunts/hunt_file.h"
+#include "node/hunts/hunt_json.h"
+
+#define SHA    "9cd2e24daa7ef44fcf22a55bcb1ff1276aa016443a26e7bd32aae1d87281406f"
+#define UPPER  "9CD2E24DAA7EF44FCF22A55BCB1FF1276AA016443A26E7BD32AAE1D87281406F"
+#define PLAYER "4be0643f-1d98-573b-97cd-ca98a65347dd"
+
+/* The head's own keys start on line 5, and those of the treasure on line 6. */
+#define HEAD(plane)                                                                                \
+    "hunt: h\nplane: " plane                                                                       \
+    "\ntreasures: [{id: a, code: A, points: 1},\n {id: b, code: B, points: 1}]\n"
+#define GEO      HEAD("geo")
+#define FLAT     HEAD("flat")
+#define TREASURE "hunt: h\nplane: geo\ntreasures:\n- id: zoo\n  points: 1\n"
+#define CARD     TREASURE "  code: A\n"
+#define PLACE    TREASURE "  at: {lat: 45, lon: 4}\n  radius: 30\n"
+
+/* Returns the errors, each as "LINE FIELD: message\n". */
+static const char *parse(struct definition **ret_definition, const char *text)
+{
+    static char all[1024];
+    const struct hunt_file file = {.text = text,
+                                   .size = strlen(text),
+                                   .format = text[0] == '{' ? HUNT_FILE_JSON : HUNT_FILE_YAML};
+    struct hunt_faults faults = {0};
+    const enum status status = hunt_file_read(ret_definition, &file, &faults);
+    assert_int_equal(status, faults.count > 0 ? STATUS_INVALID : STATUS_OK);
+    all[0] = '\0';
+    for (uint32_t i = 0; i < faults.listed; i++)
+        (void)snprintf(all + strlen(all), sizeof all - strlen(all), "%u %s: %s\n",
+                       (unsigned)faults.list[i].line, faults.list[i].field, faults.list[i].detail);
+    hunt_faults_fini(&faults);
+    return all;
+}
+
+static char *print(const struct definition *definition)
+{
+    json_t *json = hunt_json(definition);
+    char *text = json_dumps(json, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
+    assert_non_null(text);
+    json_decref(json);
+    return text;
+}
+
+/* Also checks that the hunt's JSON gives the same bytes again. */
+static struct definition *read_good(const char *text)
+{
+    struct definition *definition = NULL, *again = NULL;
+    size_t bytes, again_bytes;
+    assert_string_equal(parse(&definition, text), "");
+    char *json = print(definition);
+    assert_string_equal(parse(&again, json), "");
+    uint8_t *data = definition_encoded(definition, &bytes);
+    uint8_t *again_data = definition_encoded(again, &again_bytes);
+    assert_int_equal(bytes, again_bytes);
+    assert_memory_equal(data, again_data, bytes);
+    free(data);
+    free(again_data);
+    free(json);
+    definition_free(again);
+    return definition;
+}
+
+/* There must be exactly one error, which begins as expected. */
+static void assert_bad(const char *text, const char *expected)
+{
+    struct definition *definition = NULL;
+    const char *all = parse(&definition, text);
+    if (strncmp(all, expected, strlen(expected)) != 0 || strchr(all, '\n')[1] != '\0')
+        fail_msg("%.300s\ngives\n%snot\n%s", text, all, expected);
+}
+
+/* Compares the hunt's `display`, or else that of its first treasure. */
+static void assert_display(const char *text, const char *expected)
+{
+    struct definition *definition = read_good(text);
+    const char *display =
+        definition->display != NULL ? definition->display : definition->treasures[0].display;
+    assert_string_equal(display != NULL ? display : "", expected);
+    definition_free(definition);
+}
+
+/* Returns `before`, `count` times `part` with each @ as a number of twelve digits, and `after`. */
+static const char *repeated(const char *before, const char *part, unsigned count, const char *after)
+{
+    static char text[HUNT_FILE_BYTES_MAX];
+    char *end = stpcpy(text, before);
+    for (unsigned i = 0; i < count; i++) {
+        for (const char *at = part; *at != '\0'; at++) {
+            if (*at == '@')
+                end += snprintf(end, 13, "%012u", i);
+            else
+                *end++ = *at;
+        }
+    }
+    memcpy(end, after, strlen(after) + 1);
+    return text;
+}
+
+static void every_key_is_read_and_printed(void **state)
+{
+    (void)state;
+    struct definition *hunt = read_good(
+        "hunt: h\nplane: geo\nlanguage: fr\n"
+        "look: { colour: \"#C8102E\", logo: " UPPER
+        ", welcome: Bienvenue, farewell: Merci, teams: true }\n"
+        "map: { picture: " SHA ", tiles: yes,\n"
+        "       bounds: [{ lat: 45.77, lon: 4.84 }, { lat: 45.79, lon: 4.86 }] }\n"
+        "join: { code: K7QXM2PLRA, rename: false }\n"
+        "closes_at: 2027-06-01T16:00:00+02:00\nlate_ms: 900000\n"
+        "route: { order: rotate, ahead: 2, stations: [zoo, trees], last: finish, starts: {\n"
+        "  FFE0643F-1D98-573B-97CD-CA98A65347DD: trees, " PLAYER ": zoo } }\n"
+        "treasures:\n"
+        "- { id: zoo, title: Le zoo, question: \"Qui vit ici ?\", picture: " SHA ",\n"
+        "    answers: [éléphant, \"l'éléphant\"], points: 20 }\n"
+        "- { id: oak, one_of: trees, at: { lat: 45.78, lon: 4.85 }, radius: 30, points: 10,\n"
+        "    area: { at: { lat: 45.7806, lon: 4.8503 }, radius: 150 } }\n"
+        "- { id: elm, one_of: trees, code: ELM, points: 10 }\n"
+        "- { id: finish, code: END, points: 10 }\n");
+    assert_string_equal(hunt->display,
+                        "{\"language\":\"fr\",\"look\":{\"colour\":\"#c8102e\",\"farewell\":"
+                        "\"Merci\",\"logo\":\"" SHA
+                        "\",\"teams\":true,\"welcome\":\"Bienvenue\"},\"map\":{\"bounds\":[{"
+                        "\"lat\":45.77,\"lon\":4.84},"
+                        "{\"lat\":45.79,\"lon\":4.86}],\"picture\":\"" SHA "\",\"tiles\":true}}");
+    assert_true(hunt->join.fixed_names);
+    assert_int_equal(hunt->late_ms, 900000);
+    assert_int_equal(hunt->route.order, ROUTE_ORDER_ROTATE);
+    assert_int_equal(hunt->route.ahead, 2);
+    assert_string_equal(hunt->route.stations[1].text, "trees");
+    assert_string_equal(hunt->route.last.text, "finish");
+    assert_string_equal(hunt->route.starts[0].station.text, "zoo");
+    const struct treasure *zoo = &hunt->treasures[0], *oak = &hunt->treasures[1];
+    assert_true(zoo->placeless);
+    assert_string_equal(zoo->title, "Le zoo");
+    assert_string_equal(zoo->display, "{\"picture\":\"" SHA "\",\"question\":\"Qui vit ici ?\"}");
+    assert_string_equal(zoo->answers[1].text, "l'éléphant");
+    assert_string_equal(zoo->answers[1].code.text, "L5ZYQDQE3PL5TV7D26VENA65");
+    assert_string_equal(oak->one_of, "trees");
+    assert_string_equal(oak->display,
+                        "{\"area\":{\"at\":{\"lat\":45.7806,\"lon\":4.8503},\"radius\":150}}");
+    definition_free(hunt);
+}
+
+static void defaults_and_empty_texts_need_no_new_level(void **state)
+{
+    (void)state;
+    struct definition *hunt = read_good(
+        CARD
+        "  title: ' '\n  question: ''\n  answers: ~\n  picture: null\n"
+        "look: {teams: false, welcome: ''}\nmap: {tiles: false}\njoin: {code: A, rename: true}");
+    assert_int_equal(definition_rules(hunt), LEVEL_TOKENS);
+    definition_free(hunt);
+}
+
+static void answers_are_texts_whatever_they_look_like(void **state)
+{
+    (void)state;
+    static const char *const texts[] = {"1789", "007", "no", "1.50", "null", "象", "🐘"};
+    struct definition *hunt = read_good(TREASURE "  answers: [1789, 007, no, 1.50, 'null', 象, 🐘]");
+    for (unsigned i = 0; i < sizeof texts / sizeof texts[0]; i++)
+        assert_string_equal(hunt->treasures[0].answers[i].text, texts[i]);
+    definition_free(hunt);
+    hunt = read_good("{\"hunt\":\"h\",\"plane\":\"geo\",\"treasures\":["
+                     "{\"id\":\"a\",\"points\":1,\"answers\":[1.50,true]},"
+                     "{\"id\":\"b\",\"points\":1,\"answers\":1.50}]}");
+    assert_string_equal(hunt->treasures[0].answers[1].text, "true");
+    assert_string_equal(hunt->treasures[1].answers[0].text, "1.50");
+    definition_free(hunt);
+}
+
+static void bad_answers_are_reported_once(void **state)
+{
+    (void)state;
+    assert_bad(TREASURE "  answers:\n  - a\n  - '?! '",
+               "8 treasures[0].answers[1]: has only spaces or punctuation");
+    assert_bad(TREASURE "  answers: [null]", "6 treasures[0].answers[0]: must be a string");
+    assert_bad(TREASURE "  answers: [Room: 5]", "6 treasures[0].answers[0]: must be a string");
+    assert_bad(TREASURE "  answers: []", "6 treasures[0].answers: must contain at least one");
+    assert_bad(TREASURE "  answers: #1\n",
+               "6 treasures[0].answers: must contain at least one answer: put");
+    assert_bad(TREASURE "  answers: \"a\\eb\"",
+               "6 treasures[0].answers[0]: must not contain control");
+    assert_bad(CARD "  answers: a", "7 treasures[0].answers: cannot be combined with `code`");
+    assert_bad(CARD "  answer: a",
+               "7 treasures[0].answer: unknown key `answer`; did you mean `answers`?");
+    assert_bad(TREASURE "  answers: a\n  at: {lat: 1, lon: 1}",
+               "4 treasures[0].radius: is missing");
+}
+
+static void texts_keep_their_lines_but_not_the_space_around_them(void **state)
+{
+    (void)state;
+    assert_display(CARD "  question: |\n    Who is \"it\"?\n      <b>\\\n\n",
+                   "{\"question\":\"Who is \\\"it\\\"?\\n  <b>\\\\\"}");
+    assert_display(CARD "  question: \" a\\r\\nb\\r\\n\"", "{\"question\":\"a\\nb\"}");
+    assert_bad(CARD "  question: \"a\\rb\"", "7 treasures[0].question: must not contain control");
+    assert_bad(GEO "look: {welcome: \"a\\x9bb\"}", "5 look.welcome: must not contain control");
+    assert_bad(GEO "look: {farewell: Thanks, and goodbye}", "5 look.farewell: ends at the comma");
+    assert_bad(CARD "  question: [a]", "7 treasures[0].question: must be a string");
+}
+
+static void texts_may_reach_their_limits_even_if_all_of_them_is_escaped(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *before, *field;
+        unsigned max;
+    } texts[] = {
+        {CARD "  title: \"a", "7 treasures[0].title", TITLE_BYTES_MAX},
+        {CARD "  question: \"a", "7 treasures[0].question", QUESTION_BYTES_MAX},
+        {TREASURE "  answers: \"a", "6 treasures[0].answers[0]", ANSWER_BYTES_MAX},
+        {GEO "look:\n  welcome: \"a", "6 look.welcome", GREETING_BYTES_MAX},
+        {GEO "look:\n  farewell: \"a", "6 look.farewell", GREETING_BYTES_MAX},
+    };
+    for (unsigned i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        char error[80];
+        const unsigned max = texts[i].max;
+        (void)snprintf(error, sizeof error, "%s: has %u bytes; at most %u", texts[i].field, max + 1,
+                       max);
+        definition_free(read_good(repeated(texts[i].before, "\\t", max - 2, "z\"")));
+        assert_bad(repeated(texts[i].before, "\\t", max - 2, "é\""), error);
+    }
+}
+
+static void lists_are_bounded(void **state)
+{
+    (void)state;
+    definition_free(read_good(repeated(TREASURE "  answers: [", "@, ", ANSWERS_MAX, "]")));
+    assert_bad(repeated(TREASURE "  answers: [", "@, ", ANSWERS_MAX + 1, "]"),
+               "6 treasures[0].answers: has 9 items; at most 8");
+    assert_bad(repeated(TREASURE "  answers: [", "a,", 59000, "]"),
+               "6 treasures[0].answers: has 59000 items; at most 8");
+    const char *starts = GEO "route: {order: rotate, stations: [a, b], starts: {";
+    definition_free(
+        read_good(repeated(starts, "00000000-0000-0000-0000-@: a, ", STARTS_MAX, "}}")));
+    assert_bad(repeated(starts, "00000000-0000-0000-0000-@: a, ", STARTS_MAX + 1, "}}"),
+               "5 route.starts: has 257 items; at most 256");
+    for (unsigned count = STATIONS_MAX; count <= STATIONS_MAX + 1; count++) {
+        char *head = strdup(repeated("hunt: h\nplane: geo\nroute: {order: shuffle, stations: [",
+                                     "@, ", count, "]}\ntreasures:\n"));
+        assert_non_null(head);
+        const char *text = repeated(head, "- {id: @, answers: a, points: 1}\n", count, "");
+        free(head);
+        if (count == STATIONS_MAX)
+            definition_free(read_good(text));
+        else
+            assert_bad(text, "3 route.stations: has 65 items; at most 64");
+    }
+}
+
+static void languages_are_normalised(void **state)
+{
+    (void)state;
+    assert_display(GEO "language: fr_FR", "{\"language\":\"fr-FR\"}");
+    assert_display(GEO "language: ZH-hant-tw", "{\"language\":\"zh-Hant-TW\"}");
+    assert_display(GEO "language: es-419-u-CA-gregory", "{\"language\":\"es-419-u-ca-gregory\"}");
+    assert_display(GEO "language: no", "{\"language\":\"no\"}");
+    assert_bad(GEO "language: French", "5 language: must be a language tag");
+    assert_bad(GEO "language: fr_FR.UTF-8", "5 language: must be a language tag");
+    assert_bad(GEO "language: fr-", "5 language: must be a language tag");
+    assert_bad(GEO "language: [fr, en]", "5 language: must be a language tag");
+    definition_free(read_good(repeated(GEO "language: fr", "-ab", 11, "")));
+    assert_bad(repeated(GEO "language: fr", "-ab", 11, "c"),
+               "5 language: has 36 bytes; at most 35");
+}
+
+static void colours_and_hashes_are_checked(void **state)
+{
+    (void)state;
+    assert_bad(GEO "look:\n  colour: #C8102E\n", "6 look.colour: must be #rrggbb in quotes");
+    assert_bad(GEO "look: {colour: red}", "5 look.colour: must be #rrggbb");
+    assert_bad(GEO "look: {colour: '#c8102e80'}", "5 look.colour: must be #rrggbb");
+    assert_bad(GEO "look: {color: '#c8102e'}", "5 look.color: unknown key `color`; did you mean");
+    assert_bad(GEO "look: {logo: logo.png}", "5 look.logo: must be a file's SHA-256");
+    assert_bad(CARD "  picture: " SHA "0", "7 treasures[0].picture: must be a file's SHA-256");
+}
+
+static void a_map_needs_its_corners_in_order(void **state)
+{
+    (void)state;
+    assert_bad(GEO "map: {bounds: [{lat: 2, lon: 1}, {lat: 1, lon: 2}]}",
+               "5 map.bounds: must be the south-west corner, then the north-east: the first needs "
+               "the lower `lat`\n");
+    assert_bad(GEO "map: {bounds: [{lat: 1, lon: 2}, {lat: 2, lon: 2}]}",
+               "5 map.bounds: must be the south-west corner, then the north-east: the first needs "
+               "the lower `lon`\n");
+    assert_bad(FLAT "map: {bounds: [{x: 2000000000, y: 9}, {x: -2000000000, y: 0}]}",
+               "5 map.bounds: must be two opposite corners: the first needs the lower `y` and `x`");
+    assert_bad(GEO "map: {bounds: [45, 4, 46, 5]}", "5 map.bounds: must be two positions");
+    assert_bad(GEO "map: {bounds: [{lat: 45, lon: 4}, [46, 5]]}",
+               "5 map.bounds[1]: must be a mapping");
+    assert_bad(GEO "map: {bounds: [{lat: 91, lon: 4}, {lat: 0, lon: 0}]}",
+               "5 map.bounds[0].lat: must be degrees");
+    assert_bad(GEO "map: {picture: " SHA "}", "5 map.bounds: is missing");
+    assert_bad(FLAT "map: {tiles: true}", "5 map.tiles: needs `plane: geo`");
+}
+
+static void positions_are_exact_and_may_cross_the_date_line(void **state)
+{
+    (void)state;
+    assert_display(GEO "map: {bounds: [{lat: -89.9999999, lon: 179.9999999}, {lat: 0.0000001, lon: "
+                       "-179.1234567}]}",
+                   "{\"map\":{\"bounds\":[{\"lat\":-89.9999999,\"lon\":179.9999999},{\"lat\":1e-7,"
+                   "\"lon\":-179.1234567}]}}");
+    assert_display(
+        FLAT "map: {bounds: [{x: -2147483647, y: 0}, {x: 2147483647, y: 1}]}",
+        "{\"map\":{\"bounds\":[{\"x\":-2147483647,\"y\":0},{\"x\":2147483647,\"y\":1}]}}");
+}
+
+static void an_area_contains_the_place_if_there_is_one(void **state)
+{
+    (void)state;
+    definition_free(read_good(PLACE "  area: {at: {lat: 45.001, lon: 4}, radius: 112}"));
+    assert_bad(PLACE "  area: {at: {lat: 45.001, lon: 4}, radius: 110}",
+               "8 treasures[0].area: must contain the treasure's place");
+    assert_bad(PLACE "  area: {radius: 110}", "8 treasures[0].area.at: is missing");
+    assert_bad(PLACE "  area: {at: {lat: 45, lon: 4}, radius: 1000001}",
+               "8 treasures[0].area.radius: must be");
+    assert_bad(TREASURE
+               "  at: {lat: x, lon: 4}\n  radius: 1\n  area: {at: {lat: 45, lon: 4}, radius: 9}",
+               "6 treasures[0].at.lat: must be degrees");
+    assert_display(CARD "  area: {at: {lat: 45.5, lon: 4.5}, radius: 9}",
+                   "{\"area\":{\"at\":{\"lat\":45.5,\"lon\":4.5},\"radius\":9}}");
+}
+
+#define ROUTE(more) GEO "route:\n  order: rotate\n  stations: [a, b]\n" more
+
+static void a_route_opens_one_station_by_default(void **state)
+{
+    (void)state;
+    struct definition *hunt = read_good(ROUTE(""));
+    assert_int_equal(hunt->route.ahead, 1);
+    definition_free(hunt);
+}
+
+static void route_errors_have_their_line_and_are_reported_once(void **state)
+{
+    (void)state;
+    assert_bad(GEO "route: {stations: [a, b]}", "5 route.order: is missing");
+    assert_bad(GEO "route: {order: random, stations: [a, b]}",
+               "5 route.order: must be rotate or shuffle");
+    assert_bad(GEO "route: {order: rotate}", "5 route.stations: is missing");
+    assert_bad(GEO "route: {order: rotate, stations: [a,\n B]}",
+               "6 route.stations[1]: must be 1 to 63");
+    assert_bad(GEO "route: {order: rotate, stations: [a,\n c]}",
+               "6 route.stations[1]: names no treasure");
+    assert_bad(ROUTE("  ahead: 65"), "8 route.ahead: must be a whole number from 1 to 64");
+    assert_bad(ROUTE("  last: a"), "8 route.last: `last` must be a treasure outside");
+    assert_bad(ROUTE("  starts: {Red team: a}"), "8 route.starts.Red team: must be a player's id");
+    assert_bad(ROUTE("  starts:\n    " PLAYER ": c"), "9 route.starts." PLAYER ": names none");
+    assert_bad(ROUTE("  starts:\n    " PLAYER ": a\n    " PLAYER ": b"),
+               "10 route.starts." PLAYER ": is listed twice");
+    assert_bad(CARD "  one_of: [a, b]", "7 treasures[0].one_of: must be a name, not a list");
+    assert_bad(GEO "late_ms: 1", "5 late_ms: needs `closes_at`");
+    assert_bad(GEO "late_ms: 86400001", "5 late_ms: must be a whole number from 1 to 86400000");
+}
+
+static void printing_omits_malformed_display_content(void **state)
+{
+    (void)state;
+    const char *const texts[] = {
+        "{",
+        "7",
+        "[]",
+        "{\"question\":\"\\u0000\"}",
+        "{\"id\":\"x\",\"hunt\":\"x\",\"look\":[],\"question\":7}",
+        "{\"area\":{\"at\":{\"lat\":1e300,\"lon\":0},\"radius\":1},\"map\":{\"bounds\":[{},1]}}",
+        "{\"area\":{\"at\":{\"lat\":0,\"lon\":0},\"radius\":-1},\"picture\":\"" SHA "0\"}",
+        repeated("", "[", TREASURE_DISPLAY_BYTES_MAX, "")};
+    struct definition *hunt = read_good(CARD);
+    char *plain = print(hunt);
+    for (unsigned i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        hunt->display = hunt->treasures[0].display = texts[i];
+        char *printed = print(hunt);
+        assert_string_equal(printed, plain);
+        free(printed);
+    }
+    free(plain);
+    definition_free(hunt);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(every_key_is_read_and_printed),
+        cmocka_unit_test(defaults_and_empty_texts_need_no_new_level),
+        cmocka_unit_test(answers_are_texts_whatever_they_look_like),
+        cmocka_unit_test(bad_answers_are_reported_once),
+        cmocka_unit_test(texts_keep_their_lines_but_not_the_space_around_them),
+        cmocka_unit_test(texts_may_reach_their_limits_even_if_all_of_them_is_escaped),
+        cmocka_unit_test(lists_are_bounded),
+        cmocka_unit_test(languages_are_normalised),
+        cmocka_unit_test(colours_and_hashes_are_checked),
+        cmocka_unit_test(a_map_needs_its_corners_in_order),
+        cmocka_unit_test(positions_are_exact_and_may_cross_the_date_line),
+        cmocka_unit_test(an_area_contains_the_place_if_there_is_one),
+        cmocka_unit_test(a_route_opens_one_station_by_default),
+        cmocka_unit_test(route_errors_have_their_line_and_are_reported_once),
+        cmocka_unit_test(printing_omits_malformed_display_content),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
