@@ -129,6 +129,19 @@ static void write_grouped(FILE *file, const char *code)
     (void)fputs("</code>", file);
 }
 
+/* A title stays on one line, so that the code fits on the card. */
+static void write_heading(FILE *file, const char *heading, const char *title)
+{
+    if (title[0] == '\0') {
+        write_element(file, "h2", heading);
+        return;
+    }
+    (void)fputs("<h2 class=\"titled\">", file);
+    write_element(file, "small", heading);
+    write_element(file, "bdi", title);
+    (void)fputs("</h2>", file);
+}
+
 static enum status write_card(FILE *file, const char *title, const json_t *card,
                               const char *heading)
 {
@@ -138,7 +151,7 @@ static enum status write_card(FILE *file, const char *title, const json_t *card,
         return STATUS_NO_MEMORY;
     (void)fputs("<section>", file);
     write_element(file, "h1", title);
-    write_element(file, "h2", print_text(card, heading));
+    write_heading(file, print_text(card, heading), print_text(card, "title"));
     const enum status status = write_link(file, link);
     if (code[0] != '\0')
         write_grouped(file, code);
@@ -167,6 +180,8 @@ static const char head[] =
     "h1, h2, p { margin: 0; font-weight: normal; overflow-wrap: anywhere }\n"
     "h1 { font-size: 4mm; max-height: 10mm; overflow: hidden }\n"
     "h2 { font-size: 5mm; font-weight: bold }\n"
+    ".titled { white-space: nowrap; overflow: hidden; text-overflow: ellipsis }\n"
+    "small { font-size: 3mm; font-weight: normal; margin-right: 2mm }\n"
     "svg { display: block; width: 54mm; height: 54mm; margin: 0 auto }\n"
     "code { font: bold 6mm monospace }\n"
     "p { font-size: 3mm }\n"

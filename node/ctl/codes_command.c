@@ -83,7 +83,22 @@ static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
 
 /* --- Listing and cards ------------------------------------------------------------------------ */
 
-static json_t *list_codes(const json_t *hunt, const char *base)
+/* Returns true if every player sees the treasure's title from the start. */
+static bool is_public(const json_t *hunt, const json_t *treasure)
+{
+    const json_t *route = json_object_get(hunt, "route"), *id = json_object_get(treasure, "id");
+    const json_t *stations = json_object_get(route, "stations");
+    for (size_t i = 0; i < json_array_size(stations); i++) {
+        if (json_equal(json_array_get(stations, i), id))
+            return false;
+    }
+    return !json_equal(json_object_get(route, "last"), id) &&
+           json_object_get(treasure, "one_of") == NULL &&
+           json_array_size(json_object_get(treasure, "requires")) == 0;
+}
+
+/* Any passer-by can read a card, so cards get only public titles. */
+static json_t *list_codes(const json_t *hunt, const char *base, bool for_cards)
 {
     const json_t *treasures = json_object_get(hunt, "treasures");
     json_t *list = json_array();
@@ -94,6 +109,9 @@ static json_t *list_codes(const json_t *hunt, const char *base)
             continue;
         json_t *line =
             json_pack("{s:s, s:s}", "treasure", print_text(treasure, "id"), "code", code);
+        json_t *title = json_object_get(treasure, "title");
+        if (title != NULL && (!for_cards || is_public(hunt, treasure)))
+            (void)json_object_set(line, "title", title);
         char *link = base != NULL ? code_link(base, print_text(hunt, "hunt"), 'c', code) : NULL;
         if (link != NULL)
             (void)json_object_set_new(line, "link", json_string(link));
@@ -105,9 +123,13 @@ static json_t *list_codes(const json_t *hunt, const char *base)
 
 static int show_list(const struct ctl *ctl, const json_t *hunt, const char *base)
 {
-    static const char *const heads[] = {"TREASURE", "CODE", NULL};
-    static const char *const keys[] = {"treasure", "code"};
-    json_t *list = list_codes(hunt, base);
+    const char *heads[] = {"TREASURE", "CODE", NULL, NULL};
+    static const char *const keys[] = {"treasure", "code", "title"};
+    json_t *list = list_codes(hunt, base, base != NULL && !ctl->json);
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        if (json_object_get(json_array_get(list, i), "title") != NULL)
+            heads[2] = "TITLE";
+    }
     const char *failure = NULL;
     if (ctl->json) {
         json_t *object = json_pack("{s:s, s:O}", "hunt", print_text(hunt, "hunt"), "codes", list);

@@ -24,6 +24,11 @@ PARK: dict[str, Any] = {
                   {"id": "frog", "at": {"x": 9, "y": 0}, "radius": 5, "points": 1}] +
                  [{"id": f"card-{number}", "code": f"K7QXM2PLR{number}", "points": 1}
                   for number in range(7)]}
+TRAIL: dict[str, Any] = {
+    "hunt": "trail", "plane": "flat", "route": {"order": "rotate", "stations": ["b", "quiz"], "last": "c"},
+    "treasures": [{"id": "quiz", "answers": ["7"]}] + [
+        {"id": name, "title": f"<Café {name}>", "code": f"K7QXM2PLR{name.upper()}", **more}
+        for name, more in (("a", {}), ("b", {}), ("c", {}), ("d", {"requires": ["a"]}), ("e", {"one_of": "g"}))]}
 
 
 @contextlib.contextmanager
@@ -32,8 +37,8 @@ def a_node() -> Iterator[str]:
         protocol_version = "HTTP/1.1"
 
         def do_GET(self) -> None:  # pylint: disable=invalid-name
-            known = self.path == "/v1/hunts/park"
-            body = json.dumps(PARK if known else {"detail": "there is no such hunt"}).encode()
+            known = {"/v1/hunts/park": PARK, "/v1/hunts/trail": TRAIL}.get(self.path)
+            body = json.dumps(known or {"detail": "there is no such hunt"}).encode()
             self.send_response(200 if known else 404)
             self.send_header("Content-Length", str(len(body)))
             self.end_headers()
@@ -109,6 +114,14 @@ class Sheet(html.parser.HTMLParser):
             self.cards[-1].append(data)
 
 
+def cards_have_only_titles_that_all_players_see(node: str) -> None:
+    assert run(node, "trail")[0].splitlines()[2].split() == ["b", "K7QXM2PLRB", "<Café", "b>"]
+    cards = Sheet(run(node, "trail", "--url", "https://play.example")[0]).cards
+    assert [text for card in cards for text in card if "Café" in text] == ["<Café a>"], cards
+    assert [card[1] for card in cards] == list("abcde")
+    assert "code" not in json.loads(run(node, "trail", "--new")[0])["treasures"][0]
+
+
 def pixels_of(box: str, outlines: str) -> tuple[int, bytes]:
     size = int(box.split()[2])
     rows = [bytearray(b"\xff" * size) for _ in range(size)]
@@ -162,6 +175,7 @@ def main() -> int:
     with a_node() as node:
         new_codes_are_drawn_for_those_without(node)
         codes_are_listed(node)
+        cards_have_only_titles_that_all_players_see(node)
         cards_are_read_by_phones(node, zbar)
     if zbar is None:
         print("skipped: no libzbar reads the QR codes (./dev install brings it)")
