@@ -98,7 +98,7 @@ enum event_kind {
     EVENT_MEMBER_STATE,   /* drain, restore or remove a member */
     EVENT_SETTINGS,       /* change the live settings */
     EVENT_PLAYER_COMMAND, /* a write to one player */
-    EVENT_HUNT,           /* pause, resume, message or delete a hunt */
+    EVENT_HUNT,           /* a command for a hunt, such as a pause */
     EVENT_FOUND,          /* found a cluster with this node as a member */
     EVENT_JOIN, /* join through these contacts, replacing earlier ones; also after a start, while
                    cluster_needs_contacts. On an empty directory it may lead to EFFECT_FOUND or
@@ -150,10 +150,12 @@ struct settings_command {
  * with OK; NOT_LEADER; UNSUPPORTED (the level is too low); CONFLICT (a rollout is in progress);
  * INVALID (no such hunt, or nothing to resume); or NOT_FOUND, as for DEFINE. */
 enum hunt_command_kind {
-    HUNT_PAUSE,  /* `missing` lists the ranges that have yet to pause */
-    HUNT_RESUME, /* creates a version */
-    HUNT_TELL,   /* shows `text` to all players; empty: clears it */
-    HUNT_DELETE, /* creates a final version */
+    HUNT_PAUSE,    /* `missing` lists the ranges that have yet to pause */
+    HUNT_RESUME,   /* creates a version */
+    HUNT_TELL,     /* shows `text` to all players; empty: clears it */
+    HUNT_DELETE,   /* creates a final version */
+    HUNT_PUT_FILE, /* fails with FULL at a limit (system/hunt_files.h) */
+    HUNT_DELETE_FILE,
 };
 
 struct hunt_command {
@@ -163,6 +165,8 @@ struct hunt_command {
     bool extends;        /* RESUME: shift the hunt's times by the length of the pause */
     const uint8_t *text; /* TELL: the message; PAUSE: a remark for the log */
     size_t text_bytes;
+    struct file_info file;  /* PUT_FILE; DELETE_FILE: only its hash */
+    const uint8_t *content; /* PUT_FILE: `file.bytes` bytes */
 };
 
 struct cluster_event {

@@ -1,5 +1,6 @@
 cairn_sources(cairn_cluster
     arena.c
+    blob.c
     bytes.c
     check.c
     cut.c

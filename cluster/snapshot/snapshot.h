@@ -29,6 +29,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cluster/base/blob.h"
 #include "cluster/base/status.h"
 #include "cluster/epochs/summary.h"
 #include "cluster/hunt/definition.h"
@@ -46,6 +47,7 @@ enum snapshot_section {
     SECTION_DEFINITION = 3, /* a version of a hunt */
     SECTION_PART = 4,       /* a part of an incomplete settlement */
     SECTION_SUMMARY = 5,    /* a summary of closed epochs */
+    SECTION_FILES = 6,      /* the contents of one or more files */
     SECTION_LIST = 16,      /* + enum engine_list: a block of the list */
     SECTION_END = 255,
 };
@@ -64,6 +66,9 @@ void snapshot_writer_free(struct snapshot_writer *writer);
 MUST_USE enum status snapshot_add(struct snapshot_writer *writer, enum snapshot_section section,
                                   uint8_t *bytes, size_t size, const struct definition *definition);
 MUST_USE enum status snapshot_add_summary(struct snapshot_writer *writer, struct summary *summary);
+/* Adds a file's content, which is retained by reference. It shares the item of the file before it
+ * if it fits into the rest of that item's last chunk. Can return STATUS_NO_MEMORY. */
+MUST_USE enum status snapshot_add_file(struct snapshot_writer *writer, struct blob *content);
 /* Adds an engine's lists, after engine_cut(). They follow all other items. */
 void snapshot_add_lists(struct snapshot_writer *writer, struct engine *engine);
 

@@ -17,6 +17,7 @@ struct item {
     const struct definition *definition; /* NULL: none, or already appended to `bytes` */
     struct summary *summary;             /* NULL: use `bytes` */
     struct summary *base;                /* of the summary's delta; NULL: it is stored in full */
+    struct blob *content;                /* NULL: use `bytes` */
 };
 
 struct snapshot_writer {
@@ -48,6 +49,8 @@ static void item_clear(struct item *item)
     item->summary = NULL;
     summary_release(item->base);
     item->base = NULL;
+    blob_release(item->content);
+    item->content = NULL;
 }
 
 void snapshot_writer_free(struct snapshot_writer *writer)
@@ -100,6 +103,16 @@ enum status snapshot_add_summary(struct snapshot_writer *writer, struct summary 
     if (writer->rules >= LEVEL_SUMMARY_DIGESTS && writer->count > 1 && item[-1].summary != NULL)
         item->base = summary_hold(item[-1].summary);
     item->size = summary_encoded_size(summary, item->base);
+    return STATUS_OK;
+}
+
+enum status snapshot_add_file(struct snapshot_writer *writer, struct blob *content)
+{
+    struct item *item = add_item(writer, SECTION_FILES);
+    if (item == NULL)
+        return STATUS_NO_MEMORY;
+    item->content = blob_hold(content);
+    item->size = blob_size(content);
     return STATUS_OK;
 }
 
@@ -159,6 +172,21 @@ static uint32_t fail(struct snapshot_writer *writer)
     return 0;
 }
 
+/* Appends the next files while they fit, or each small one would take a chunk of a transfer's
+ * window. Returns the payload's new size. */
+static size_t append_files(struct snapshot_writer *writer, uint8_t *payload, size_t used)
+{
+    for (; writer->next < writer->count; writer->next++) {
+        struct item *item = &writer->items[writer->next];
+        if (item->content == NULL || item->size > PAYLOAD_BYTES_MAX - used)
+            break;
+        memcpy(payload + used, blob_data(item->content), item->size);
+        used += item->size;
+        item_clear(item);
+    }
+    return used;
+}
+
 static uint32_t next_of_item(struct snapshot_writer *writer, uint8_t *chunk)
 {
     struct item *item = &writer->items[writer->next];
@@ -166,10 +194,12 @@ static uint32_t next_of_item(struct snapshot_writer *writer, uint8_t *chunk)
         return fail(writer);
     const size_t left = item->size - writer->at;
     const bool ends = left <= PAYLOAD_BYTES_MAX;
-    const size_t payload = ends ? left : PAYLOAD_BYTES_MAX;
+    size_t payload = ends ? left : PAYLOAD_BYTES_MAX;
     uint8_t *to = chunk + SNAPSHOT_HEADER_BYTES;
     if (item->summary != NULL)
         summary_encode(item->summary, item->base, writer->at, to, payload);
+    else if (item->content != NULL)
+        memcpy(to, blob_data(item->content) + writer->at, payload);
     else
         memcpy(to, item->bytes + writer->at, payload);
     writer->at += payload;
@@ -179,6 +209,8 @@ static uint32_t next_of_item(struct snapshot_writer *writer, uint8_t *chunk)
         writer->next++;
         writer->at = 0;
     }
+    if (ends && section == SECTION_FILES)
+        payload = append_files(writer, to, payload);
     return finish_chunk(writer, chunk, section, ends, payload);
 }
 

@@ -1,5 +1,6 @@
 cairn_sources(cairn_cluster
     hunt_command.c
+    hunt_files.c
     hunt_quota.c
     hunt_versions.c
     move_graph.c

@@ -134,6 +134,8 @@ static enum status apply_command(struct system_state *state, struct hunt *hunt,
         return free_hunt(state, hunt);
     if (hunt->ended_from != 0)
         return STATUS_INVALID;
+    if (record->kind == RECORD_FILE || record->kind == RECORD_FILE_DELETE)
+        return hunt_files_apply(state, hunt, record);
     if (record->kind == RECORD_PAUSE)
         return pause_hunt(state, hunt, record);
     if (record->kind == RECORD_RESUME)
@@ -160,6 +162,7 @@ void hunt_command_activated(struct system_state *state, struct hunt *hunt,
     if (version->definition->ends) {
         hunt->ended_from = version->active_from_epoch;
         hunt->pause.until_epoch = version->active_from_epoch;
+        hunt_files_clear(&hunt->files);
     }
     if (resumes == 0)
         return;

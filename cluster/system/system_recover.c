@@ -79,6 +79,7 @@ void system_recover_delete(struct system_state *state, uint16_t number)
     struct hunt *hunt = state->hunts[number];
     while (hunt->version_count > 0)
         drop_version(hunt, hunt->version_count - 1);
+    hunt_files_clear(&hunt->files);
     /* The real epoch is unknown, and irrelevant once the hunt is freed. */
     const uint64_t ended_from = hunt->ended_from != 0 ? hunt->ended_from : 1;
     *hunt = (struct hunt){
@@ -117,8 +118,10 @@ static enum status enter_version(struct hunt *hunt, const struct system_known *k
         .definition = definition,
     };
     hunt->newest = known->version;
-    if (definition->ends)
+    if (definition->ends) {
         hunt->ended_from = known->active_from;
+        hunt_files_clear(&hunt->files);
+    }
     return STATUS_OK;
 }
 

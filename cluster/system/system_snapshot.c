@@ -18,7 +18,7 @@
 #define HUNT_BYTES_MAX                                                                             \
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
-     2 * RANGES_MAX * 4)
+     2 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES)
 
 /* Member fields added by level 3. */
 static void put_member_states(const struct system_state *state, struct writer *writer)
@@ -126,6 +126,32 @@ static bool take_quotas(const struct system_state *state, struct reader *reader,
     return reader_ok(reader);
 }
 
+/* Hunt fields added by level 10. */
+static void put_files(struct writer *writer, const struct hunt_files *files)
+{
+    put_u16(writer, (uint16_t)files->count);
+    for (uint32_t i = 0; i < files->count; i++)
+        file_info_encode(&files->list[i].info, writer);
+}
+
+/* The hunt is not in the state yet. Hashes must ascend, and a deleted hunt has no files. */
+static bool take_files(const struct system_state *state, struct reader *reader, struct hunt *hunt)
+{
+    struct hunt_files *files = &hunt->files;
+    const uint16_t count = take_u16(reader);
+    if (count > HUNT_FILES_MAX || (count > 0 && hunt->ended_from != 0))
+        return false;
+    for (; files->count < count; files->count++) {
+        struct stored_file *file = &files->list[files->count];
+        if (!file_info_decode(&file->info, reader) ||
+            (files->count > 0 && file_hash_compare(&file[-1].info.hash, &file->info.hash) >= 0))
+            return false;
+        files->bytes += file->info.bytes;
+    }
+    return files->bytes <= HUNT_FILES_BYTES_MAX &&
+           system_files_bytes(state) + files->bytes <= CLUSTER_FILES_BYTES_MAX;
+}
+
 static void put_hunt(struct writer *writer, const struct hunt *hunt)
 {
     put_u16(writer, hunt->number);
@@ -157,6 +183,8 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
         put_hunt_commands(&writer, hunt);
     if (state->rules >= LEVEL_TOKENS)
         put_quotas(state, &writer, hunt);
+    if (state->rules >= LEVEL_FILES)
+        put_files(&writer, &hunt->files);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_HUNT, bytes, writer.used, NULL);
 }
@@ -189,9 +217,21 @@ static enum status add_all(const struct system_state *state, const struct snapsh
     return status;
 }
 
-enum status system_snapshot_begin(struct system_state *state, uint32_t group,
-                                  const struct group_base *base,
-                                  struct snapshot_writer **ret_writer)
+static enum status add_contents(const struct system_state *state, struct snapshot_writer *snapshot)
+{
+    enum status status = STATUS_OK;
+    CHECK(!state->is_copy);
+    for (uint32_t i = 0; i < state->hunt_count; i++) {
+        const struct hunt_files *files = &state->hunts[i]->files;
+        for (uint32_t j = 0; j < files->count && status == STATUS_OK; j++)
+            status = snapshot_add_file(snapshot, files->list[j].content);
+    }
+    return status;
+}
+
+enum status system_snapshot_begin_copy(struct system_state *state, uint32_t group,
+                                       const struct group_base *base,
+                                       struct snapshot_writer **ret_writer)
 {
     CHECK(state->founded);
     CHECK(!state->graveyard.open);
@@ -210,6 +250,22 @@ enum status system_snapshot_begin(struct system_state *state, uint32_t group,
     return STATUS_OK;
 }
 
+enum status system_snapshot_begin(struct system_state *state, uint32_t group,
+                                  const struct group_base *base,
+                                  struct snapshot_writer **ret_writer)
+{
+    struct snapshot_writer *snapshot;
+    enum status status = system_snapshot_begin_copy(state, group, base, &snapshot);
+    if (status != STATUS_OK)
+        return status;
+    status = add_contents(state, snapshot);
+    if (status == STATUS_OK)
+        *ret_writer = snapshot;
+    else
+        system_snapshot_end(state, snapshot);
+    return status;
+}
+
 void system_snapshot_end(struct system_state *state, struct snapshot_writer *writer)
 {
     snapshot_writer_free(writer);
@@ -224,6 +280,8 @@ struct system_restore {
     struct group_base base;
     uint32_t hunts;         /* count from the head */
     uint32_t hunt, version; /* indexes of the next definition */
+    bool is_copy;
+    uint32_t file_hunt, file; /* indexes of the next content */
 };
 
 struct system_restore *system_restore_new(uint32_t group)
@@ -240,6 +298,12 @@ void system_restore_free(struct system_restore *restore)
         return;
     system_state_free(restore->state);
     free(restore);
+}
+
+void system_restore_expect_copy(struct system_restore *restore)
+{
+    CHECK(restore->state == NULL);
+    restore->is_copy = true;
 }
 
 const struct member *system_restore_member(const struct system_restore *restore, uint64_t id)
@@ -310,6 +374,7 @@ static enum status restore_head(struct system_restore *restore, const struct sna
     struct system_state *state = restore->state;
     restore->base = head.base;
     state->founded = true;
+    state->is_copy = restore->is_copy;
     state->rules = item->rules;
     state->settings = head.settings;
     state->digest = take_u64(&reader);
@@ -394,7 +459,7 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
         take_ids(&reader, &hunt->names) &&
         (state->rules < LEVEL_HUNT_COMMANDS || take_hunt_commands(&reader, hunt)) &&
         (state->rules < LEVEL_TOKENS || take_quotas(state, &reader, hunt)) &&
-        reader_done(&reader) &&
+        (state->rules < LEVEL_FILES || take_files(state, &reader, hunt)) && reader_done(&reader) &&
         (hunt->ended_from != 0 || system_state_find_hunt(state, hunt->name.text) == NULL) &&
         hunt->freed == (hunt->version_count == 0);
     if (!ok) {
@@ -459,6 +524,34 @@ static enum status restore_definition(struct system_restore *restore,
     return STATUS_OK;
 }
 
+/* Returns the next file whose content is due, or NULL. */
+static struct stored_file *next_file(struct system_restore *restore)
+{
+    const struct system_state *state = restore->state;
+    for (; !state->is_copy && restore->file_hunt < state->hunt_count; restore->file_hunt++) {
+        struct hunt_files *files = &state->hunts[restore->file_hunt]->files;
+        if (restore->file < files->count)
+            return &files->list[restore->file];
+        restore->file = 0;
+    }
+    return NULL;
+}
+
+static enum status restore_contents(struct system_restore *restore,
+                                    const struct snapshot_item *item)
+{
+    for (size_t at = 0; at < item->size; restore->file++) {
+        struct stored_file *file = next_file(restore);
+        if (file == NULL || file->info.bytes > item->size - at)
+            return STATUS_CORRUPT;
+        file->content = blob_new(item->data + at, file->info.bytes);
+        if (file->content == NULL)
+            return STATUS_NO_MEMORY;
+        at += file->info.bytes;
+    }
+    return STATUS_OK;
+}
+
 enum status system_restore_item(struct system_restore *restore, const struct snapshot_item *item)
 {
     if ((restore->state == NULL) != (item->section == SECTION_HEAD))
@@ -470,10 +563,12 @@ enum status system_restore_item(struct system_restore *restore, const struct sna
         return restore_hunt(restore, item);
     case SECTION_DEFINITION:
         return restore_definition(restore, item);
+    case SECTION_FILES:
+        return restore_contents(restore, item);
     case SECTION_END: {
         skip_freed(restore);
-        const bool complete =
-            restore->state->hunt_count == restore->hunts && restore->hunt == restore->hunts;
+        const bool complete = restore->state->hunt_count == restore->hunts &&
+                              restore->hunt == restore->hunts && next_file(restore) == NULL;
         return complete ? STATUS_OK : STATUS_CORRUPT;
     }
     default:

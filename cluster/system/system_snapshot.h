@@ -14,8 +14,11 @@
  *                       u64 ended from, u8 freed
  *     from rules 4 on   u64 first epoch + 1, u16 join quotas (0, or one per range), each a u32
  *     from rules 7 on   for each quota, u32 places released
+ *     from rules 10 on  u16 files, each: its description (values/file.h); by hash
  *   SECTION_DEFINITION  u16 hunt, u32 version, the definition's canonical form; of all versions, in
  *                       order
+ *   SECTION_FILES       whole contents, in the order of the descriptions. A copy (hunt_files.h)
+ *                       omits the section, and any other snapshot that lacks a content is corrupt
  *
  * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_SYSTEM_SYSTEM_SNAPSHOT_H
@@ -30,6 +33,10 @@
 MUST_USE enum status system_snapshot_begin(struct system_state *state, uint32_t group,
                                            const struct group_base *base,
                                            struct snapshot_writer **ret_writer);
+/* The same without the contents of files. */
+MUST_USE enum status system_snapshot_begin_copy(struct system_state *state, uint32_t group,
+                                                const struct group_base *base,
+                                                struct snapshot_writer **ret_writer);
 void system_snapshot_end(struct system_state *state, struct snapshot_writer *writer);
 
 struct system_restore;
@@ -37,6 +44,8 @@ struct system_restore;
 /* Returns NULL if out of memory. */
 struct system_restore *system_restore_new(uint32_t group);
 void system_restore_free(struct system_restore *restore);
+/* Call before the first item to read what system_snapshot_begin_copy() writes, into a copy. */
+void system_restore_expect_copy(struct system_restore *restore);
 
 /* Returns a member of the state being restored, or NULL if unknown or the head is still unread. */
 const struct member *system_restore_member(const struct system_restore *restore, uint64_t id);

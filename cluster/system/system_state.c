@@ -23,6 +23,7 @@ static void hunt_free(struct hunt *hunt)
         return;
     for (uint32_t i = 0; i < hunt->version_count; i++)
         definition_free(hunt->versions[i].definition);
+    hunt_files_clear(&hunt->files);
     free(hunt);
 }
 
@@ -651,6 +652,8 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     case RECORD_MESSAGE:
     case RECORD_DELETE:
     case RECORD_FREE:
+    case RECORD_FILE:
+    case RECORD_FILE_DELETE:
         ret_change->status = hunt_command_apply(state, &record, ret_change);
         break;
     case RECORD_ACTIVATE:
@@ -662,8 +665,10 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     }
     hunts_note_began(state);
     /* Digests are public, so the secret must not affect them. */
-    if (ret_change->status == STATUS_OK && record.kind != RECORD_SECRET)
-        state->digest = hash_chain(state->digest, data, size);
+    if (ret_change->status != STATUS_OK || record.kind == RECORD_SECRET)
+        return;
+    state->digest = record.kind == RECORD_FILE ? hunt_files_digest(state->digest, &record)
+                                               : hash_chain(state->digest, data, size);
 }
 
 const uint8_t *system_state_secret(const struct system_state *state)

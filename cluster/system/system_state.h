@@ -16,6 +16,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
 #include "cluster/hunt/definition.h"
+#include "cluster/system/hunt_files.h"
 #include "cluster/system/placement.h"
 #include "cluster/values/live_settings.h"
 #include "cluster/values/settings.h"
@@ -62,6 +63,7 @@ struct hunt {
     uint32_t version_count;
     struct hunt_version versions[HUNT_VERSIONS_KEPT]; /* oldest first */
     struct definition_names names;
+    struct hunt_files files;
 };
 
 struct system_state;
@@ -73,8 +75,8 @@ void system_state_free(struct system_state *state);
 /* The result of applying a record. */
 struct system_change {
     enum record_kind kind;
-    enum status status; /* DEFINE: OK, CONFLICT, INVALID, FULL; JOIN: OK, CONFLICT, FULL; others: OK
-                           or INVALID (ignored) */
+    enum status status; /* DEFINE: OK, CONFLICT, INVALID, FULL; JOIN: OK, CONFLICT, FULL; FILE: OK,
+                           INVALID, FULL; others: OK or INVALID (ignored) */
     uint16_t hunt;      /* if the record concerns a hunt */
     uint32_t version;   /* PAUSE: the pause's number */
 };

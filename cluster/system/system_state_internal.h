@@ -16,6 +16,7 @@ struct removed {
 
 struct system_state {
     bool founded;
+    bool is_copy;   /* it has no file contents (hunt_files.h) */
     uint32_t rules; /* highest of any record so far: the cluster's level */
     struct left_out left_out;
     struct removed removed;
@@ -47,6 +48,13 @@ void hunts_note_began(struct system_state *state);
 /* Call when a version is activated. It may replace the version's definition. */
 void hunt_command_activated(struct system_state *state, struct hunt *hunt,
                             struct hunt_version *version);
+
+/* Applies FILE or FILE_DELETE. */
+enum status hunt_files_apply(const struct system_state *state, struct hunt *hunt,
+                             const struct record *record);
+/* Chains a valid FILE to the state's digest, without its content. */
+uint64_t hunt_files_digest(uint64_t digest, const struct record *record);
+void hunt_files_clear(struct hunt_files *files);
 
 /* Applies JOIN_QUOTA, which raises a range's quota. */
 bool hunt_quota_apply(struct system_state *state, const struct record *record);

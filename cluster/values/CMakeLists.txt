@@ -3,6 +3,7 @@ cairn_sources(cairn_cluster
     code.c
     correction.c
     effects.c
+    file.c
     gossip.c
     hunt_event.c
     live_settings.c

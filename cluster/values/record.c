@@ -79,6 +79,9 @@ static unsigned record_parts(unsigned kind, uint32_t rules)
         return rules >= LEVEL_SETTINGS ? HAS_BODY : 0;
     case RECORD_BAN_JOINED:
         return rules >= LEVEL_JOIN_CONTROL ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
+    case RECORD_FILE:
+    case RECORD_FILE_DELETE:
+        return rules >= LEVEL_FILES ? HAS_HUNT | HAS_BODY : 0;
     default:
         return 0;
     }

@@ -82,6 +82,9 @@ enum record_kind {
     RECORD_JOIN_COUNTS = 38, /* LEVEL_JOIN_CONTROL; hunt; body: u32 range, u32 places taken, u32
                               * places released there (system/hunt_quota.c) */
     RECORD_SETTINGS = 39,    /* LEVEL_SETTINGS; body: values/live_settings.h */
+    /* A hunt's files (LEVEL_FILES), described in system/hunt_files.h. */
+    RECORD_FILE = 41,        /* hunt; body: a description (values/file.h) and the content */
+    RECORD_FILE_DELETE = 42, /* hunt; body: the hash */
 };
 
 struct record {

@@ -13,7 +13,9 @@ cairn_library(cairn_ctl SYSTEM
         correction_commands.c
         csv_file.c
         events_command.c
+        exif.c
         export_command.c
+        file_commands.c
         first_command.c
         help.c
         hunt_commands.c

@@ -116,6 +116,15 @@ const struct ctl_command_info ctl_commands[] = {
          "To keep them when you import again, add new places at the end and delete none."},
     {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",
      .options = TAKES(YES)},
+    {"files put", "HUNT FILE...", ctl_put_files, 2, CTL_WORDS_MAX,
+     "Upload pictures, and print their hashes", TAKES(DRY_RUN),
+     .details = "Each FILE is a JPEG, PNG or WebP picture of at most 512 KiB. A hunt file names it "
+                "by its hash. Warns if it has EXIF data, which may hold the position of the hiding "
+                "place. A dry run works offline."},
+    {"files list", "HUNT", ctl_list_files, 1, 1, .summary = "List a hunt's pictures"},
+    {"files get", "HUNT HASH FILE", ctl_get_file, 3, 3, "Download a picture to a new file",
+     .details = "A FILE of - is standard output."},
+    {"files delete", "HUNT HASH", ctl_delete_file, 2, 2, .summary = "Delete a picture"},
     {"codes", "HUNT [TREASURE,...]", ctl_codes, 1, 2, "List, generate or print treasure codes",
      TAKES(NEW) | TAKES(URL),
      .details = "A list of treasures requires --new, and limits the new codes to those. New codes "

@@ -54,6 +54,7 @@ ctl_command ctl_pause, ctl_resume, ctl_message, ctl_delete_hunt;
 ctl_command ctl_close_joining, ctl_reopen_joining;
 ctl_command ctl_codes;
 ctl_command ctl_teams, ctl_add_teams, ctl_team_cards;
+ctl_command ctl_put_files, ctl_list_files, ctl_get_file, ctl_delete_file;
 ctl_command ctl_backup;
 ctl_command ctl_board, ctl_awards, ctl_player, ctl_misses, ctl_events;
 ctl_command ctl_export, ctl_first, ctl_proof, ctl_verify;

@@ -1,6 +1,7 @@
 /* Parsing of a connection's input into requests, and rejection of malformed ones. */
 #include "node/http/http_connection.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,7 +18,6 @@ static const struct http_fault bad_lines = {
     400, "malformed_request", "a line of the head is folded or does not end with CR LF"};
 static const struct http_fault bad_chunks = {400, "malformed_chunks",
                                              "the chunked body is malformed"};
-static const struct http_fault long_body = {413, "body_too_large", "the body is too large"};
 static const struct http_fault long_head = {431, "headers_too_large",
                                             "the request line and headers are too large"};
 static const struct http_fault long_trailer = {431, "headers_too_large",
@@ -125,6 +125,14 @@ enum http_step http_input_refuse(struct http_connection *connection, const struc
     return HTTP_STEP_MORE;
 }
 
+static enum http_step refuse_long_body(struct http_connection *connection)
+{
+    char detail[80];
+    (void)snprintf(detail, sizeof detail, "the body is too large: the limit is %zu bytes",
+                   connection->request.terms.body_bytes_max);
+    return http_input_refuse(connection, &(struct http_fault){413, "body_too_large", detail});
+}
+
 static enum http_step run_out_of_memory(struct http_connection *connection)
 {
     http_connection_abandon(connection);
@@ -178,7 +186,7 @@ static enum http_step start_body(struct http_connection *connection)
     if (!head->chunked && head->content_length == 0)
         return hand_over(connection);
     if (head->content_length > connection->request.terms.body_bytes_max)
-        return http_input_refuse(connection, &long_body);
+        return refuse_long_body(connection);
     if (head->expects_continue && http_input_bytes(connection) == 0) {
         struct iovec part = {(char *)(uintptr_t)go_on, sizeof go_on - 1};
         if (!http_connection_send(connection, &part, 1))
@@ -276,7 +284,7 @@ enum http_step http_input_chunks(struct http_connection *connection)
     input_drop(connection, available - span.bytes);
     const size_t capacity = connection->request.terms.body_bytes_max;
     if (connection->body_bytes + connection->chunks.left > capacity)
-        return http_input_refuse(connection, &long_body);
+        return refuse_long_body(connection);
     return status == STATUS_OK ? hand_over(connection) : HTTP_STEP_MORE;
 }
 

@@ -1,6 +1,7 @@
 cairn_sources(cairn_node
     auth.c
     body_reader.c
+    file_cache.c
     join_budget.c
     json_actions.c
     json_correction.c
@@ -29,6 +30,8 @@ cairn_sources(cairn_node
     routes_cursor.c
     routes_description.c
     routes_events.c
+    routes_file_reads.c
+    routes_file_writes.c
     routes_forward.c
     routes_frozen.c
     routes_hunt_list.c

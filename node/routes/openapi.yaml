@@ -1464,6 +1464,165 @@ paths:
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
+  /v1/hunts/{hunt}/files:
+    get:
+      operationId: getFiles
+      tags: [hunts]
+      summary: List a hunt's pictures
+      security: [{ admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/accept_encoding" }
+      responses:
+        "200":
+          description: The files, sorted by hash.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary" }
+            Content-Encoding: { $ref: "#/components/headers/gzip" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Files" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/files/{file}:
+    get:
+      operationId: getFile
+      tags: [hunts]
+      summary: Download a picture
+      description: Anyone who knows the hash may download it. The response is never compressed.
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/file" }
+        - { $ref: "#/components/parameters/if_none_match" }
+      responses:
+        "200":
+          description: The picture, as it was uploaded.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/file_cache" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+            ETag: { $ref: "#/components/headers/etag" }
+            X-Content-Type-Options: { $ref: "#/components/headers/nosniff" }
+            Content-Security-Policy: { $ref: "#/components/headers/sandbox" }
+          content:
+            image/jpeg: { schema: { $ref: "#/components/schemas/FileContent" } }
+            image/png: { schema: { $ref: "#/components/schemas/FileContent" } }
+            image/webp: { schema: { $ref: "#/components/schemas/FileContent" } }
+        "304":
+          description: The client's cached copy is current.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/file_cache" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+            ETag: { $ref: "#/components/headers/etag" }
+            X-Content-Type-Options: { $ref: "#/components/headers/nosniff" }
+            Content-Security-Policy: { $ref: "#/components/headers/sandbox" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`), or has no such file (`unknown_file`).
+          headers:
+            Cache-Control: { required: false, schema: { const: no-store } }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+    put:
+      operationId: putFile
+      tags: [hunts]
+      summary: Upload a picture
+      description: |
+        Idempotent. The file is stored unchanged, so remove EXIF data first: it may hold the position of the hiding
+        place. The type is recognised from the first bytes, and `Content-Type` is ignored. A file has at most 512 KiB.
+        A hunt has at most 256 files and 8 MiB, and a cluster 64 MiB.
+      security: [{ admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/file" }
+      requestBody:
+        required: true
+        content:
+          image/jpeg: { schema: { $ref: "#/components/schemas/FileContent" } }
+          image/png: { schema: { $ref: "#/components/schemas/FileContent" } }
+          image/webp: { schema: { $ref: "#/components/schemas/FileContent" } }
+      responses:
+        "200":
+          description: The file is stored on a quorum of nodes.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/File" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: The path is not the body's SHA-256 (`hash_mismatch`), or the file would exceed the limit that `detail` names (`full`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+    delete:
+      operationId: deleteFile
+      tags: [hunts]
+      summary: Delete a picture
+      description: Idempotent. Browsers and proxies may keep their copies for a day.
+      security: [{ admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/file" }
+      responses:
+        "200":
+          description: The hunt no longer has the file.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/FileDeleted" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/message:
     put:
       operationId: putMessage
@@ -2243,6 +2402,7 @@ components:
   parameters:
     hunt: { name: hunt, in: path, required: true, schema: { $ref: "#/components/schemas/Id" } }
     player: { name: player, in: path, required: true, schema: { $ref: "#/components/schemas/PlayerId" } }
+    file: { name: file, in: path, required: true, description: The SHA-256 of the file's content., schema: { type: string, pattern: "^[0-9a-fA-F]{64}$" } }
     seq: { name: seq, in: path, required: true, schema: { type: integer, minimum: 1, maximum: 4294967295 } }
     key: { name: key, in: path, required: true, description: "An idempotency key chosen by the organiser, such as `found-the-dog`.", schema: { $ref: "#/components/schemas/Id" } }
     name: { name: name, in: path, required: true, description: The node's name., schema: { $ref: "#/components/schemas/Id" } }
@@ -2256,6 +2416,9 @@ components:
   headers:
     cache_control: { required: true, schema: { enum: [no-store, no-cache, "private, no-cache", "public, max-age=31536000, immutable"] } }
     no_store: { required: true, schema: { const: no-store } }
+    file_cache: { required: true, schema: { const: "max-age=86400, immutable" } }
+    nosniff: { required: true, schema: { const: nosniff } }
+    sandbox: { required: true, schema: { const: sandbox } }
     etag: { required: true, schema: { type: string, pattern: "^\"[0-9a-f]{16}(-gzip)?\"$" } }
     vary: { required: true, description: Includes `Origin` if `http.cors` lists origins., schema: { type: string, pattern: "^Accept-Encoding(, Origin)?$" } }
     vary_stream: { required: true, description: "Includes `Accept` for a stream, and `Origin` if `http.cors` lists origins.", schema: { type: string, pattern: "^Accept-Encoding(, Accept)?(, Origin)?$" } }
@@ -2343,8 +2506,8 @@ components:
     TooLarge:
       description: |
         The body exceeds its limit, as sent or after decompression (`body_too_large`): `limits.body_bytes` for actions
-        and hunts, otherwise 8 KiB. A request with a body above 8 KiB that is rejected for its path, method or token
-        gets that response before the body is read, and the connection is closed.
+        and hunts, 512 KiB for a picture, otherwise 8 KiB. A request with a body above 8 KiB that is rejected for its
+        path, method or token gets that response before the body is read, and the connection is closed.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -2456,6 +2619,7 @@ components:
         - foreign_origin
         - frozen
         - full
+        - hash_mismatch
         - headers_too_large
         - incomplete_request
         - invalid_hunt
@@ -2505,6 +2669,7 @@ components:
         - unknown
         - unknown_epoch
         - unknown_field
+        - unknown_file
         - unknown_hunt
         - unknown_method
         - unknown_node
@@ -3477,6 +3642,30 @@ components:
       additionalProperties: false
       required: [text]
       properties: { text: { $ref: "#/components/schemas/Text" } }
+    FileContent:
+      description: The bytes of a JPEG, PNG or WebP picture.
+      type: string
+    File:
+      type: object
+      additionalProperties: false
+      required: [file, bytes, type]
+      properties:
+        file: { type: string, description: The SHA-256 of the content., pattern: "^[0-9a-f]{64}$" }
+        bytes: { type: integer, minimum: 1, maximum: 524288 }
+        type: { enum: [image/jpeg, image/png, image/webp] }
+    Files:
+      type: object
+      additionalProperties: false
+      required: [files]
+      properties:
+        files: { type: array, maxItems: 256, items: { $ref: "#/components/schemas/File" } }
+    FileDeleted:
+      type: object
+      additionalProperties: false
+      required: [file, deleted]
+      properties:
+        file: { type: string, pattern: "^[0-9a-f]{64}$" }
+        deleted: { const: true }
     Told:
       description: The hunt's announcement, after it was set or removed.
       type: object

@@ -45,8 +45,9 @@ struct routes_body {
     const char *cache_control;
     const void *data;
     size_t bytes;
-    bool tagged;     /* send an ETag */
-    uint64_t digest; /* of `data`, for the ETag */
+    bool tagged;         /* send an ETag */
+    uint64_t digest;     /* of `data`, for the ETag */
+    bool incompressible; /* never gzip it */
     const void *gzip;
     size_t gzip_bytes;                 /* 0: compress on demand */
     const struct http_shared *shared;  /* holds `data` and `gzip`; NULL: they are copied */

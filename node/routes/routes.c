@@ -14,6 +14,7 @@
 
 /* clang-format off */
 #define NEEDS_CORRECTIONS   {LEVEL_CORRECTIONS, "correcting a player", .deferred = true}
+#define NEEDS_FILES         {LEVEL_FILES, "storing pictures", .deferred = false}
 #define NEEDS_HUNT_COMMANDS {LEVEL_HUNT_COMMANDS, "this operation", .deferred = false}
 #define NEEDS_LISTS         {LEVEL_LISTS, "listing players or finders", .deferred = true}
 #define NEEDS_MOVES         {LEVEL_MOVES, "moving replicas", .deferred = true}
@@ -74,6 +75,17 @@ static const struct http_route table[] = {
              .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit"}}},
     {"/v1/hunts/{hunt}/info",
      .get = {routes_get_hunt_info, .access = ACCESS_PUBLIC}},
+    /* The handler takes SHARE_FILES itself, if it has to ask another node. */
+    {"/v1/hunts/{hunt}/files/{file}",
+     .get = {routes_get_file, .access = ACCESS_PUBLIC, .level = NEEDS_FILES, .sheds = true,
+             .needs_cluster = true},
+     .put = {routes_put_file, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM, .level = NEEDS_FILES,
+             .needs_cluster = true, .body_bytes_max = FILE_BYTES_MAX},
+     .remove = {routes_delete_file, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
+                .level = NEEDS_FILES, .needs_cluster = true}},
+    {"/v1/hunts/{hunt}/files",
+     .get = {routes_get_files, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM, .level = NEEDS_FILES,
+             .needs_cluster = true}},
     {"/v1/hunts/{hunt}/awards",
      .get = {routes_get_awards, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
              .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit", "cursor", "epoch"}}},
@@ -431,6 +443,24 @@ static bool is_essential(const struct call *call)
     return route != NULL && route->essential;
 }
 
+static void limit_body(struct http_terms *terms, const struct route_method *method)
+{
+    const size_t bytes_max =
+        method->body_bytes_max != 0 ? method->body_bytes_max : ROUTE_BODY_BYTES;
+    if (bytes_max < terms->body_bytes_max)
+        terms->body_bytes_max = bytes_max;
+}
+
+/* Like match(), but ignores the query and never replies. */
+static const struct route_method *peek_method(const struct http_request *request)
+{
+    struct http_path path;
+    const struct http_route *route =
+        http_path_segments(&path, http_request_path(request)) == STATUS_OK ? find_route(&path)
+                                                                           : NULL;
+    return route != NULL ? routes_find_method(route, http_request_verb(request)) : NULL;
+}
+
 void routes_screen_head(struct http_request *request, struct http_terms *terms, void *context)
 {
     struct http_path path;
@@ -438,17 +468,20 @@ void routes_screen_head(struct http_request *request, struct http_terms *terms, 
     const uint64_t bytes = http_request_announced_bytes(request);
     terms->privileged = routes_has_token(&call);
     terms->essential = http_request_is_in_reserve(request) && is_essential(&call);
-    /* Every route takes a small body, and the server rejects one that no route takes. */
-    if (bytes <= ROUTE_BODY_BYTES || (bytes > terms->body_bytes_max && bytes != UINT64_MAX))
+    /* Every route takes a small body. */
+    if (bytes <= ROUTE_BODY_BYTES)
         return;
+    /* The server rejects a body that no route takes, and names this route's limit. */
+    if (bytes > terms->body_bytes_max && bytes != UINT64_MAX) {
+        const struct route_method *method = peek_method(request);
+        if (method != NULL)
+            limit_body(terms, method);
+        return;
+    }
     call.method = match(request, &path);
-    if (call.method == NULL || !check_early_flag(&call) ||
-        !routes_authorize(&call, call.method->access))
-        return;
-    const size_t bytes_max =
-        call.method->body_bytes_max != 0 ? call.method->body_bytes_max : ROUTE_BODY_BYTES;
-    if (bytes_max < terms->body_bytes_max)
-        terms->body_bytes_max = bytes_max;
+    if (call.method != NULL && check_early_flag(&call) &&
+        routes_authorize(&call, call.method->access))
+        limit_body(terms, call.method);
 }
 
 struct http_prepared *routes_prepare(struct http_request *request, unsigned thread, void *context)

@@ -14,6 +14,7 @@
 #include "node/http/gzip.h"
 #include "node/routes/auth.h"
 #include "node/routes/description.h"
+#include "node/routes/files.h"
 #include "node/routes/join_budget.h"
 #include "node/routes/origins.h"
 #include "node/routes/prepared_actions.h"
@@ -66,10 +67,13 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->feeds = routes_feeds_new(routes);
     routes->proofs = proofs_new(node);
     routes->origins = origins_new();
+    routes->file_downloads = calloc(1, sizeof *routes->file_downloads);
+    routes->file_uploads = file_uploads_new(routes);
     if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
         routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
         routes->player_keys == NULL || routes->join_budget == NULL || routes->feeds == NULL ||
-        routes->proofs == NULL || routes->shares == NULL || routes->origins == NULL)
+        routes->proofs == NULL || routes->shares == NULL || routes->origins == NULL ||
+        routes->file_downloads == NULL || routes->file_uploads == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -160,6 +164,10 @@ void routes_free(struct routes *routes)
     if (routes->pages != NULL)
         page_cache_fini(routes->pages);
     free(routes->pages);
+    if (routes->file_downloads != NULL)
+        file_cache_fini(&routes->file_downloads->cache);
+    free(routes->file_downloads);
+    file_uploads_free(routes->file_uploads);
     free(routes->description_gzip);
     site_free(routes->site);
     if (routes->scratch != NULL)

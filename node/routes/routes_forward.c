@@ -141,7 +141,8 @@ static bool is_idempotent(const struct http_request *request)
     const enum http_verb verb = http_request_verb(request);
     const char *path = http_request_path(request);
     return (verb != HTTP_VERB_PUT && verb != HTTP_VERB_DELETE) ||
-           strncmp(path, hunts, sizeof hunts - 1) != 0 || strstr(path, "/players/") != NULL;
+           strncmp(path, hunts, sizeof hunts - 1) != 0 || strstr(path, "/players/") != NULL ||
+           strstr(path + sizeof hunts - 1, "/files/") != NULL;
 }
 
 static void free_forwarded(struct forwarded_request *forwarded)

@@ -20,6 +20,8 @@
 #include "proto/player_token.h"
 
 struct feeds;
+struct file_downloads;
+struct file_uploads;
 struct forwarder;
 struct join_budget;
 struct origins;
@@ -45,6 +47,8 @@ struct routes {
     struct join_budget *join_budget; /* rate limits on joining */
     void *description_gzip;          /* NULL if compression ran out of memory */
     size_t description_gzip_bytes;
+    struct file_downloads *file_downloads;
+    struct file_uploads *file_uploads;
     struct site *site;         /* the web pages */
     struct token_set *admin;   /* NULL if not configured: loopback is trusted */
     struct token_set *backend; /* NULL if not configured: anyone may claim */

@@ -16,6 +16,7 @@
 #include "node/base/vitals.h"
 #include "node/feed/feeds.h"
 #include "node/peers/peers.h"
+#include "node/routes/files.h"
 #include "node/routes/join_budget.h"
 #include "node/routes/routes.h"
 #include "node/routes/reply.h"
@@ -146,6 +147,17 @@ static void write_fairness(const struct metrics_response *page, const struct htt
     }
     counter(page, "cairn_join_wrong_code_total", joins.wrong_codes,
             "Join requests whose code was compared and was wrong.");
+}
+
+static void write_files(const struct metrics_response *page)
+{
+    const struct routes *routes = page->call->routes;
+    gauge(page, "cairn_files_bytes", system_files_bytes(cluster_system(node_cluster(routes->node))),
+          "Size of the pictures of all hunts; at most 64 MiB.");
+    gauge(page, "cairn_file_cache_bytes", routes->file_downloads->cache.bytes,
+          "Size of the pictures that this node has fetched and cached; at most 32 MiB.");
+    counter(page, "cairn_file_fetches_total", routes->file_downloads->fetches,
+            "Downloads of pictures that this node passed to another node.");
 }
 
 static void write_threads(const struct metrics_response *page, const struct http_counters *http)
@@ -633,6 +645,7 @@ static void write_page(const struct metrics_response *page)
     write_node(page);
     write_actions(page);
     write_http(page);
+    write_files(page);
     write_feeds(page);
     write_queues(page);
     write_peers(page);

@@ -143,12 +143,12 @@ void routes_reply_body(struct http_request *request, const struct routes_body *b
 {
     struct tags tags;
     struct headers headers = {.count = 0};
-    const bool gzip = routes_wants_gzip(request, body->bytes);
+    const bool gzip = !body->incompressible && routes_wants_gzip(request, body->bytes);
     write_tags(&tags, body->digest);
     add(&headers, "Cache-Control", body->cache_control);
     for (size_t i = 0; i < body->headers_count; i++)
         add(&headers, body->headers[i].name, body->headers[i].value);
-    if (reads(request))
+    if (reads(request) && !body->incompressible)
         add(&headers, "Vary", "Accept-Encoding");
     const char *had = body->tagged ? find_had(request, &tags, gzip) : NULL;
     if (had == NULL && gzip) {

@@ -18,15 +18,17 @@ struct share_rule {
     const char *reason;
     uint32_t units_max;  /* 0: a quarter of limits.waiting_actions */
     uint32_t recent_max; /* 0: no limit */
+    uint32_t node_max;   /* units of all slots; 0: no limit */
 };
 
 static const struct share_rule rules[SHARE_KINDS] = {
-    [SHARE_QUERIES] = {"query", SHARE_QUERIES_MAX, SHARE_RECENT_QUERIES_MAX},
-    [SHARE_COMMANDS] = {"command", SHARE_COMMANDS_MAX, 0},
-    [SHARE_FORWARDS] = {"forward", SHARE_FORWARDS_MAX, 0},
-    [SHARE_BODIES] = {"body", SHARE_BODIES_MAX, 0},
-    [SHARE_SIGNATURES] = {"signature", SHARE_SIGNATURES_MAX, 0},
-    [SHARE_ACTIONS] = {"actions", 0, 0},
+    [SHARE_QUERIES] = {"query", SHARE_QUERIES_MAX, SHARE_RECENT_QUERIES_MAX, 0},
+    [SHARE_COMMANDS] = {"command", SHARE_COMMANDS_MAX, 0, 0},
+    [SHARE_FORWARDS] = {"forward", SHARE_FORWARDS_MAX, 0, 0},
+    [SHARE_BODIES] = {"body", SHARE_BODIES_MAX, 0, 0},
+    [SHARE_SIGNATURES] = {"signature", SHARE_SIGNATURES_MAX, 0, 0},
+    [SHARE_ACTIONS] = {"actions", 0, 0, 0},
+    [SHARE_FILES] = {"file", SHARE_FILES_MAX, 0, SHARE_FILES_NODE_MAX},
 };
 
 enum use_state { USE_NONE, USE_WAITING, USE_RECENT, USE_RUNNING };
@@ -58,6 +60,7 @@ struct shares {
     struct loop_event *work; /* armed while any request waits */
     TAILQ_HEAD(, share) queues;
     uint32_t queue_count;
+    uint32_t units[SHARE_KINDS]; /* of all slots */
     uint64_t throttled[SHARE_KINDS];
     struct log_limit logs[SHARE_KINDS];
     struct share *slots[HTTP_SLOTS]; /* SHARE_KINDS each, allocated on first use */
@@ -72,6 +75,11 @@ static void age(struct share_use *use)
     use->state = USE_RUNNING;
 }
 
+static uint32_t *node_units(const struct share *share)
+{
+    return &share->shares->units[share->rule - rules];
+}
+
 static bool has_room(struct share *share, uint64_t now_us)
 {
     const struct share_rule *rule = share->rule;
@@ -81,6 +89,7 @@ static bool has_room(struct share *share, uint64_t now_us)
     while (share->recent_count > 0 && now_us - TAILQ_FIRST(&share->recent)->since_us >= RECENT_US)
         age(TAILQ_FIRST(&share->recent));
     return share->units < units_max &&
+           (rule->node_max == 0 || *node_units(share) < rule->node_max) &&
            (rule->recent_max == 0 || share->recent_count < rule->recent_max);
 }
 
@@ -88,6 +97,7 @@ static void start(struct share_use *use, uint64_t now_us)
 {
     struct share *share = use->share;
     share->units += use->need.units;
+    *node_units(share) += use->need.units;
     use->since_us = now_us;
     use->state = share->rule->recent_max != 0 ? USE_RECENT : USE_RUNNING;
     if (use->state == USE_RECENT) {
@@ -103,8 +113,10 @@ static void finish(struct share_use *use)
     if (use->state == USE_RECENT)
         age(use);
     share->units -= use->need.units;
+    *node_units(share) -= use->need.units;
     use->state = USE_NONE;
-    if (!TAILQ_EMPTY(&share->waiting))
+    if (!TAILQ_EMPTY(&share->waiting) ||
+        (share->rule->node_max != 0 && share->shares->queue_count > 0))
         loop_timer_now(share->shares->work);
 }
 

@@ -29,6 +29,7 @@ enum share_kind {
     SHARE_BODIES,     /* large bodies for the parser's thread, which queues 32 */
     SHARE_SIGNATURES, /* receipts for the signer's thread, which takes 64 at a time */
     SHARE_ACTIONS,    /* actions; a slot gets a quarter of limits.waiting_actions */
+    SHARE_FILES,      /* files being fetched from other nodes, SHARE_FILES_NODE_MAX at a time */
     SHARE_KINDS,
 };
 
@@ -38,6 +39,11 @@ enum share_kind {
 #define SHARE_FORWARDS_MAX   512
 #define SHARE_BODIES_MAX     4
 #define SHARE_SIGNATURES_MAX 64
+#define SHARE_FILES_MAX      4
+
+/* The fetches of all slots together, which take turns. Their responses can then fill only an eighth
+ * of the RPC memory, and a crowd that wants one file mostly finds it in the cache. */
+#define SHARE_FILES_NODE_MAX 16
 
 /* Queries also cost CPU on every node, so a slot runs only this many recent ones. An older one is
  * waiting for the network: with distant nodes a slot can still start 640 a second. */

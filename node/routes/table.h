@@ -31,6 +31,7 @@ route_fn routes_get_events;
 route_fn routes_put_hunt, routes_get_hunt, routes_get_hunts, routes_get_hunt_info;
 route_fn routes_pause_hunt, routes_resume_hunt;
 route_fn routes_put_message, routes_delete_message, routes_delete_hunt;
+route_fn routes_get_files, routes_get_file, routes_put_file, routes_delete_file;
 route_fn routes_get_cluster, routes_get_health, routes_get_ready;
 route_fn routes_get_metrics;
 route_fn routes_drain_node, routes_undrain_node, routes_remove_node;

@@ -35,6 +35,7 @@ import steps_codes
 import steps_corrections
 import steps_events
 import steps_fair_play
+import steps_files
 import steps_hunts
 import steps_join
 import steps_names
@@ -121,6 +122,10 @@ STEPS = [
     steps_hunts.hunts_are_read,
     steps_pages.large_answers_are_gzipped_everywhere,
     steps_pages.the_token_guards_what_it_should,
+    steps_files.pictures_are_stored_and_served,
+    steps_files.bad_pictures_change_nothing,
+    steps_files.a_hunt_has_room_for_8_mib,
+    steps_files.only_downloads_are_public,
     steps_paths.broken_requests_are_refused_on_every_path,
     steps_paths.each_kind_of_malformed_http_has_its_code,
     steps_paths.slow_requests_are_given_up_on_every_path,

@@ -42,12 +42,31 @@ static bool would_reveal(const struct cluster *cluster, const struct hunt *hunt,
            is_frozen_by(hunt_undecided(hunt), paused_us);
 }
 
+static uint32_t level_needed(enum hunt_command_kind kind)
+{
+    return kind == HUNT_PUT_FILE || kind == HUNT_DELETE_FILE ? LEVEL_FILES : LEVEL_HUNT_COMMANDS;
+}
+
+/* Encodes the body of FILE into the turn's arena. */
+static const uint8_t *encode_file(struct cluster *cluster, const struct hunt_command *command,
+                                  size_t *ret_bytes)
+{
+    struct writer writer;
+    *ret_bytes = FILE_INFO_BYTES + (size_t)command->file.bytes;
+    uint8_t *body = arena_take(&cluster->arena, *ret_bytes);
+    writer_init(&writer, body, *ret_bytes);
+    file_info_encode(&command->file, &writer);
+    put_bytes(&writer, command->content, command->file.bytes);
+    return body;
+}
+
 void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command)
 {
     const uint8_t extends = command->extends;
     struct record record = {.hunt = command->hunt};
     const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
-    if (cluster_level(cluster) < LEVEL_HUNT_COMMANDS || would_reveal(cluster, hunt, command)) {
+    if (cluster_level(cluster) < level_needed(command->kind) ||
+        would_reveal(cluster, hunt, command)) {
         rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
         return;
     }
@@ -73,6 +92,15 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
         record.kind = RECORD_RESUME;
         record.body = &extends;
         record.body_bytes = sizeof extends;
+        break;
+    case HUNT_PUT_FILE:
+        record.kind = RECORD_FILE;
+        record.body = encode_file(cluster, command, &record.body_bytes);
+        break;
+    case HUNT_DELETE_FILE:
+        record.kind = RECORD_FILE_DELETE;
+        record.body = command->file.hash.bytes;
+        record.body_bytes = FILE_HASH_BYTES;
         break;
     }
     rollout_propose(cluster, command->token, &record);

@@ -1,5 +1,6 @@
 /* cluster/step/hunts/hunt_commands.h -- An organiser's commands to pause, resume, message or delete
- * a hunt. The system group's leader proposes them and replies with EFFECT_DEFINED. */
+ * a hunt, or to change its files. The system group's leader proposes them and replies with
+ * EFFECT_DEFINED. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_HUNT_COMMANDS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_HUNT_COMMANDS_H
 

@@ -157,6 +157,7 @@ void system_replica_dropped(struct cluster *cluster)
     system_state_free(cluster->system_next);
     cluster->system_next = NULL;
     cluster->system_replica = NULL;
+    system_files_drop_contents(cluster->system);
 }
 
 enum status system_replica_adopted(struct cluster *cluster, struct system_state *state,
@@ -219,7 +220,9 @@ void system_advance_copy(struct cluster *cluster, const struct log_entry *entry)
 enum status system_apply(struct cluster *cluster, uint64_t index, const struct log_entry *entry)
 {
     struct system_change change;
-    system_changes_keep(cluster, index, entry);
+    uint8_t buffer[FILE_RECORD_BRIEF_BYTES];
+    const struct log_entry for_copies = system_files_entry_for_copy(entry, buffer);
+    system_changes_keep(cluster, index, &for_copies);
     if (cluster->system_next != NULL) {
         apply_to(cluster, cluster->system_next, entry, &change);
         return system_applied(cluster, index);

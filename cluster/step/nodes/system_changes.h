@@ -4,7 +4,8 @@
  * Every node keeps the newest system log entries that its state reflects. It answers a SYSTEM_PULL
  * with the entries after the sender's index, and the sender applies them to its copy as a replica
  * would. They are committed, so they are the same whichever node sends them. Only a node that has
- * no copy, or is further behind than the entries kept, needs a full one (system_copy.h). */
+ * no copy, or is further behind than the entries kept, needs a full one (system_copy.h). The
+ * entries omit the contents of files (system/hunt_files.h). */
 #ifndef CAIRN_CLUSTER_STEP_NODES_SYSTEM_CHANGES_H
 #define CAIRN_CLUSTER_STEP_NODES_SYSTEM_CHANGES_H
 

@@ -9,7 +9,6 @@
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/state.h"
 #include "cluster/step/snapshots/state_reader.h"
-#include "cluster/step/snapshots/state_writer.h"
 #include "cluster/step/snapshots/snapshot_send.h"
 #include "cluster/step/nodes/system.h"
 
@@ -67,7 +66,8 @@ static enum status encode_state(struct cluster *cluster)
     struct group_base base;
     struct snapshot_writer *writer;
     forget(copy);
-    enum status status = state_writer_begin(cluster, cluster->system_replica, &base, &writer);
+    group_snapshot_point(cluster->system_replica->group, &base);
+    enum status status = system_snapshot_begin_copy(cluster->system, GROUP_SYSTEM, &base, &writer);
     if (status != STATUS_OK)
         return status;
     uint8_t *chunk = malloc(SNAPSHOT_CHUNK_BYTES_MAX);
@@ -76,7 +76,7 @@ static enum status encode_state(struct cluster *cluster)
         status = add_chunk(copy, chunk, bytes);
     if (chunk == NULL || snapshot_failed(writer))
         status = STATUS_NO_MEMORY;
-    state_writer_end(cluster, GROUP_SYSTEM, writer);
+    system_snapshot_end(cluster->system, writer);
     free(chunk);
     if (status != STATUS_OK)
         forget(copy);
@@ -232,6 +232,8 @@ static void begin_reading(struct system_copy *copy, uint64_t node, uint64_t inde
     copy->asked = 0;
     const enum status begun = state_reader_begin(&copy->reader, GROUP_SYSTEM, 0, NULL);
     copy->reading_index = begun == STATUS_OK ? index : 0;
+    if (begun == STATUS_OK)
+        system_restore_expect_copy(copy->reader.system);
 }
 
 bool system_copy_coming(const struct cluster *cluster)

@@ -1,5 +1,5 @@
 /* cluster/step/snapshots/state_writer.h -- Encoding a replica's state as a snapshot, for a local
- * file, another replica or a system copy. */
+ * file or another replica. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_STATE_WRITER_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_STATE_WRITER_H
 

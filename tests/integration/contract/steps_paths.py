@@ -4,12 +4,13 @@ import socket
 
 from asking import GZIP, HUNT, ORIGIN, YAML, expect, player
 from node import receive, send, wait_until
+from steps_files import PNG, sha
 
 
 def target_of(operation):
     return (operation.path.replace("{hunt}", "quay").replace("{player}", player(1))
             .replace("{seq}", "1").replace("{epoch}", "latest").replace("{name}", "n1").replace("{key}", "dog")
-            .replace("{group}", "0").replace("{treasure}", "gate"))
+            .replace("{group}", "0").replace("{treasure}", "gate").replace("{file}", sha(PNG)))
 
 
 def has_body(operation):

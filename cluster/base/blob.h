@@ -1,0 +1,24 @@
+/* cluster/base/blob.h -- Immutable, reference-counted bytes. Any thread may hold and release a
+ * reference, so a blob can be sent to a client while its owner drops it. */
+#ifndef CAIRN_CLUSTER_BASE_BLOB_H
+#define CAIRN_CLUSTER_BASE_BLOB_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct blob;
+
+/* Copies the bytes, and returns the first reference. Returns NULL if out of memory. */
+struct blob *blob_new(const void *data, size_t size);
+/* Adds a reference, and returns the blob. */
+struct blob *blob_hold(struct blob *blob);
+/* Drops a reference; the last frees the blob. Accepts NULL. */
+void blob_release(struct blob *blob);
+
+const uint8_t *blob_data(const struct blob *blob);
+size_t blob_size(const struct blob *blob);
+/* Returns true if there are references besides the caller's. */
+bool blob_is_shared(const struct blob *blob);
+
+#endif

@@ -1,0 +1,13 @@
+/* node/ctl/exif.h -- Detection of EXIF data in a picture. Cameras and phones record there where a
+ * photo was taken, which is often the hiding place. Thread-safe. */
+#ifndef CAIRN_NODE_CTL_EXIF_H
+#define CAIRN_NODE_CTL_EXIF_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+/* Returns true if a JPEG, PNG or WebP file has an EXIF block, or the position from one as XMP. The
+ * content may be malformed or of any other type. */
+bool exif_present(const void *content, size_t size);
+
+#endif

@@ -1,0 +1,66 @@
+#include "node/routes/file_cache.h"
+
+#include <stdbool.h>
+
+static void evict(struct file_cache *cache, struct cached_file *file)
+{
+    cache->bytes -= blob_size(file->content);
+    blob_release(file->content);
+    *file = cache->files[--cache->count];
+}
+
+void file_cache_fini(struct file_cache *cache)
+{
+    while (cache->count > 0)
+        evict(cache, &cache->files[0]);
+}
+
+struct blob *file_cache_find(struct file_cache *cache, const struct file_hash *hash)
+{
+    for (uint32_t i = 0; i < cache->count; i++) {
+        struct cached_file *file = &cache->files[i];
+        if (file_hash_compare(&file->hash, hash) != 0)
+            continue;
+        file->used = ++cache->uses;
+        return file->content;
+    }
+    return NULL;
+}
+
+/* Returns NULL if every file is being sent. */
+static struct cached_file *find_victim(struct file_cache *cache)
+{
+    struct cached_file *oldest = NULL;
+    for (uint32_t i = 0; i < cache->count; i++) {
+        struct cached_file *file = &cache->files[i];
+        if ((oldest == NULL || file->used < oldest->used) && !blob_is_shared(file->content))
+            oldest = file;
+    }
+    return oldest;
+}
+
+static bool make_room(struct file_cache *cache, size_t bytes)
+{
+    while (cache->count == FILE_CACHE_FILES_MAX || cache->bytes + bytes > FILE_CACHE_BYTES_MAX) {
+        struct cached_file *victim = find_victim(cache);
+        if (victim == NULL)
+            return false;
+        evict(cache, victim);
+    }
+    return true;
+}
+
+struct blob *file_cache_add(struct file_cache *cache, const struct file_hash *hash,
+                            const void *content, size_t bytes)
+{
+    struct blob *blob = file_cache_find(cache, hash);
+    if (blob != NULL || !make_room(cache, bytes))
+        return blob;
+    blob = blob_new(content, bytes);
+    if (blob == NULL)
+        return NULL;
+    cache->files[cache->count++] =
+        (struct cached_file){.hash = *hash, .content = blob, .used = ++cache->uses};
+    cache->bytes += bytes;
+    return blob;
+}
