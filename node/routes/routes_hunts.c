@@ -8,6 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/hunts/hunt_file.h"
+#include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
 #include "node/hunts/hunt_summary.h"
@@ -367,6 +368,15 @@ static void write_understood(struct json_text *text, const struct definition *de
     free(data);
 }
 
+/* `context` is the hunt, or NULL if it is new. */
+static bool has_file(const void *context, const char *text)
+{
+    const struct hunt *hunt = context;
+    struct file_hash hash;
+    return hunt != NULL && file_hash_parse(&hash, text) &&
+           hunt_files_find(&hunt->files, &hash) != NULL;
+}
+
 /* Answers a dry run with a summary that the organiser can check against their intent. */
 static void reply_checked(const struct call *call, struct hunt_reading *reading)
 {
@@ -376,6 +386,7 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
     const struct definition *before = hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL;
     struct json_text text = {0};
     hunt_note_change(before, definition, &reading->notes);
+    hunt_note_pictures(definition, has_file, hunt, &reading->notes);
     json_text_object(&text);
     json_text_add_string(&text, "hunt", definition->hunt.text);
     json_text_add_bool(&text, "dry_run", true);
