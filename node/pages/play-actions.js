@@ -1,8 +1,21 @@
-/** The player's actions on /play: claims by position or by code, and reactions. */
+/** The player's actions on /play: claims by position, code or answer, and reactions. */
 import { storageName } from "./base.js";
 import { sleep } from "./cluster.js";
-import { locate } from "./play-place.js";
-import { accuracyAdvice, describe, draw, game, hunt, say, sayResult, view, words } from "./play-session.js";
+import { distance, locate } from "./play-place.js";
+import { isWaiting } from "./play-rules.js";
+import {
+  accuracyAdvice,
+  describe,
+  draw,
+  game,
+  hasClosed,
+  hunt,
+  isMiss,
+  say,
+  sayResult,
+  view,
+  words,
+} from "./play-session.js";
 import { count } from "./words.js";
 
 /** @typedef {import("./play-outbox.js").Reply} Reply */
@@ -92,9 +105,10 @@ function sayReply(reply, trouble) {
 
 /**
  * @param {import("./play-rules.js").Draft} draft
- * @returns {Promise<number | undefined>} the entry's id; undefined if the player was told that the queue is full
+ * @returns {Promise<number | undefined>} the entry's id; undefined if the player was told why it was not queued
  */
 async function submit(draft) {
+  if (hasClosed()) return void say(words.closedNow);
   const id = await game.submit(draft);
   if (game.isIn()) say(id === undefined ? words.queueFull : words.sending);
   return id;
@@ -173,6 +187,48 @@ export async function claimCode(code) {
   const coded = (game.page?.open ?? []).filter((open) => open.by_code);
   const allPlaced = coded.length > 0 && !coded.some((open) => open.placeless);
   return allPlaced ? claimCodeWithPosition(code) : claimCodeAloneFirst(code);
+}
+
+/**
+ * The place to send with an answer. An answer at the wrong place is a miss, so none is sent from far away.
+ *
+ * @param {import("./play-game.js").Open} open
+ * @returns {Promise<{ place?: import("./play-rules.js").Place, accuracy?: number, trouble?: string }>}
+ */
+async function placeOfAnswer(open) {
+  const { x, y, lat, lon, radius = 0 } = open;
+  if (open.placeless) return {};
+  if (game.info?.plane === "flat") return { place: { x, y } };
+  const { fix, trouble } = await findPosition();
+  if (fix === undefined) return { trouble };
+  const metres = lat === undefined || lon === undefined ? 0 : distance(fix, { lat, lon });
+  if (metres > radius + fix.accuracy) return { trouble: words.tooFar(count(Math.round(metres))) };
+  return { place: { lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy };
+}
+
+/**
+ * The question's own form reports everything but a find, since the keyboard may cover the page's message.
+ *
+ * @param {import("./play-game.js").Open} open
+ * @param {string} answer
+ * @returns {Promise<string>} why it was not queued, or ""
+ */
+export async function claimAnswer(open, answer) {
+  const { place, accuracy, trouble } = await placeOfAnswer(open);
+  say("");
+  if (trouble !== undefined) return trouble;
+  if (hasClosed()) return words.closedNow;
+  const action = { treasure: open.id, answer, ...place };
+  // Each copy would use up one of the hunt's attempts.
+  const { outbox } = game;
+  if (outbox?.entries.some((one) => isWaiting(one) && JSON.stringify(one.action) === JSON.stringify(action))) return "";
+  const id = await game.submit({ action, accuracy });
+  if (id === undefined) return words.queueFull;
+  const reply = await game.follow(id);
+  if ("obstacle" in reply) return "";
+  if (isMiss(reply.entry)) await outbox?.acknowledge([reply.entry]);
+  else sayReply(reply);
+  return "";
 }
 
 /** Claims a code that came before its player did. */

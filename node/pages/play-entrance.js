@@ -1,10 +1,9 @@
-/** The views of /play for someone who is not playing: the join form, and a token that no longer works. */
+/** The views of /play about who is playing: joining, renaming, and a token that no longer works. */
 import { Problem } from "./cluster.js";
 import { heldCode } from "./play-actions.js";
 import { isBusy } from "./play-identity.js";
-import { Dropped, Notices, Schedule } from "./play-notices.js";
-import { game, view, words } from "./play-session.js";
-import { phaseOf } from "./screen-state.js";
+import { Dropped, Notices } from "./play-notices.js";
+import { authored, game, isTeam, look, phase, say, textOf, view, wording, words } from "./play-session.js";
 import { html, useState } from "./vendor/preact.js";
 
 /** @param {unknown} error */
@@ -15,9 +14,15 @@ function describeFailure(error) {
   if (error.code === "invalid_name")
     return words.badName[/** @type {{ why?: string }} */ (error.told).why ?? ""] ?? words.badName.other;
   if (error.code === "join_closed") return words.joinClosed;
+  if (["name_locked", "admin_only"].includes(error.code)) return words.noRename;
   if (error.code === "full") return words.huntFull;
   if (error.code === "no_join") return words.noJoin;
   return words.refused(error.message);
+}
+
+/** @param {{ text: unknown }} props the organiser's welcome or farewell */
+export function Greeting({ text }) {
+  return textOf(text) !== undefined && html`<p class="greeting" ...${authored()}>${text}</p>`;
 }
 
 function JoinForm() {
@@ -36,12 +41,17 @@ function JoinForm() {
     setAsking(false);
   };
   // `maxlength` counts UTF-16 units and would cut an emoji in half, so the server judges the lengths.
-  return html`<section class="welcome">
+  return html`<section class="join card">
     <form onSubmit=${onSubmit}>
       <h2>${words.join}</h2>
-      <p>${view.joinCode === "" ? words.joinIntro : words.joinIntroWithCode}</p>
+      <p>${view.joinCode === "" ? wording().joinIntro : wording().joinIntroWithCode}</p>
       <label
-        >${words.name}<input name="name" required dir="auto" autocomplete="nickname" defaultValue=${game.me.name ?? ""}
+        >${wording().name}<input
+          name="name"
+          required
+          dir="auto"
+          autocomplete="nickname"
+          defaultValue=${game.me.name ?? ""}
       /></label>
       <label>${words.code}<${CodeInput} key=${view.joinCode} text=${view.joinCode || (game.me.code ?? "")} /></label>
       <p role="alert">${trouble}</p>
@@ -66,23 +76,20 @@ export function CodeInput({ text, inputRef }) {
 /** A scanner or a chat app may open a link in a browser of its own, which does not know the phone's player. */
 function PlayingAlready() {
   const code = heldCode();
-  if (code === "") return html`<p class="next quiet">${words.playingAlready}</p>`;
+  if (code === "") return html`<p class="next quiet">${wording().playingAlready}</p>`;
   return html`<div class="notice">
     <p>${words.playingAlreadyCode}</p>
     <p class="code">${code}</p>
   </div>`;
 }
 
-function WaitingFinds() {
-  const waiting = game.outbox?.waiting().length ?? 0;
-  return waiting > 0 && html`<p class="next">${words.wouldDrop(waiting)}</p>`;
-}
-
 export function Replaced() {
-  return html`<main class="welcome">
-    <p class="notice alarm">${words.tokenDead}</p>
-    <${WaitingFinds} />
-    <p class="next"><button onClick=${() => game.forget()}>${words.joinAnew}</button></p>
+  const waiting = game.outbox?.waiting().length ?? 0;
+  const mayJoin = !game.info?.join_closed;
+  return html`<main>
+    <p class="notice alarm">${isTeam() ? words.teamCardReplaced : words.tokenDead}</p>
+    ${waiting > 0 && html`<p class="next">${words.keptForNewLink} ${mayJoin && words.wouldDrop(waiting)}</p>`}
+    ${mayJoin && html`<p class="next"><button onClick=${() => game.forget()}>${wording().joinAnew}</button></p>`}
   </main>`;
 }
 
@@ -95,9 +102,43 @@ export function Restored() {
   </main>`;
 }
 
+/** A name that the organiser has removed, or sets for everyone, is not the player's to change. */
+export function Rename() {
+  const [open, setOpen] = useState(false);
+  const [trouble, setTrouble] = useState("");
+  const name = game.page?.name;
+  if (name === undefined || game.info?.join_rename === false || phase() === "over") return null;
+  const onSubmit = async (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const form = /** @type {HTMLFormElement} */ (event.currentTarget);
+    const next = String(new FormData(form).get("name")).trim();
+    try {
+      if (next === "") return setTrouble(words.badName.nothing_visible); // it would remove the name
+      await game.rename(next);
+      form.parentElement?.querySelector("button")?.focus();
+      setOpen(false);
+      setTrouble("");
+      say(words.renamed, true);
+    } catch (error) {
+      setTrouble(isBusy(error) ? words.said.rate_limited : describeFailure(error));
+    }
+  };
+  return html`<section class="rename">
+    <button class="plain" aria-expanded=${open} onClick=${() => setOpen(!open)}>${wording().rename}</button>
+    ${
+      open &&
+      html`<form onSubmit=${onSubmit}>
+        <label>${wording().name}<input name="name" required dir="auto" defaultValue=${name} /></label>
+        <p role="alert">${trouble}</p>
+        <button class="main">${words.save}</button>
+      </form>`
+    }
+  </section>`;
+}
+
 export function Entrance() {
   const { info, me } = game;
-  const over = info !== undefined && game.online && phaseOf(info, game.now()) === "over";
+  const over = phase() === "over";
   const obstacle = info !== undefined && (info.join ? info.join_closed && words.joinClosed : words.noJoin);
   // A join whose response was lost can be retried after joining has closed.
   const mayTry = !over && (!obstacle || (info?.join && me.key !== undefined));
@@ -106,7 +147,7 @@ export function Entrance() {
     ${me.gone && html`<p class="notice" role="status">${me.reset ? words.reset : words.gone}</p>`}
     <${Dropped} />
     <${Notices} />
-    <${Schedule} />
+    <${Greeting} text=${over ? look().farewell : look().welcome} />
     ${view.said.text !== "" && html`<p class="notice alarm" role="alert">${view.said.text}</p>`}
     ${obstacle && html`<p class="notice">${obstacle}</p>`} ${scanned && !over && html`<${PlayingAlready} />`}
     ${mayTry && html`<${JoinForm} />`} ${!scanned && !over && !me.gone && html`<${PlayingAlready} />`}

@@ -2,11 +2,12 @@
  * One hunt on one phone: its player, what the cluster says of them, and their queue. Three background tasks deliver the
  * queue, poll the cluster and collect proofs.
  */
-import { backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "./cluster.js";
+import { ask, backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "./cluster.js";
+import { clearPictures } from "./picture-store.js";
 import { checkAccess, isRejectedToken } from "./play-access.js";
 import { Identity, isBusy, playerOf } from "./play-identity.js";
 import { Outbox } from "./play-outbox.js";
-import { poll } from "./play-poll.js";
+import { poll, repeat } from "./play-poll.js";
 import { clearProof, Proof } from "./play-proof.js";
 import { isAccepted, isClaim, isWaiting } from "./play-rules.js";
 import { clearQueues, localKey, readLocal, writeLocal } from "./play-store.js";
@@ -14,103 +15,17 @@ import { clockAhead } from "./screen-state.js";
 
 /** @typedef {import("./play-identity.js").Me} Me */
 /** @typedef {import("./play-rules.js").Entry} Entry */
-/** @typedef {import("./play-rules.js").Place} Place */
-
-/**
- * @typedef {import("./screen-state.js").Hunt & import("./play-rules.js").Limits &
- *   { plane: "flat" | "geo", reactions?: string[], placed_codes?: boolean, display?: Display, late_ms?: number,
- *   tiles?: { url: string, attribution: string } }} Hunt
- */
-
-/**
- * @typedef {object} Display
- * @property {string} [language]
- * @property {{ colour?: string, logo?: string, welcome?: string, farewell?: string, teams?: boolean }} [look]
- * @property {{ picture?: string, bounds?: Place[], tiles?: boolean }} [map]
- */
-
-/**
- * @typedef {object} Open a treasure that this player may find now
- * @property {string} id
- * @property {number} points
- * @property {string} [title]
- * @property {string} [hint]
- * @property {{ question?: string, picture?: string, area?: { at: Place, radius: number } }} [display]
- * @property {true} [by_answer]
- * @property {number} [supply_left]
- * @property {number} [reactions_missing]
- * @property {true} [by_code]
- * @property {true} [placeless]
- * @property {number} [x]
- * @property {number} [y]
- * @property {number} [lat]
- * @property {number} [lon]
- * @property {number} [radius]
- */
-
-/**
- * @typedef {object} Page
- * @property {string} [name]
- * @property {string} score
- * @property {number} [rank]
- * @property {boolean} [banned]
- * @property {string[]} found
- * @property {string[]} pending
- * @property {string[]} won
- * @property {string[]} lost
- * @property {Open[]} open
- * @property {Record<string, string>} [titles] of claimed treasures
- * @property {Record<string, Place>} [places] of found treasures, if they were shown
- * @property {number} [remaining]
- * @property {Record<string, number>} reactions
- * @property {string} last_seq
- */
-
-/** @typedef {{ rank?: number, player: string, name?: string, score: string }} Neighbour */
-/** @typedef {{ rank?: number, players: number, entries: Neighbour[], final?: boolean, frozen_epoch?: string }} Around */
-
-/**
- * @typedef {{ kind: "late" } | { kind: "won", treasure: string } | { kind: "lost", treasure: string } |
- *   { kind: "found" | "pending", treasure: string, points: number, entry: Entry } |
- *   { kind: "reactions", emoji: string[] } | { kind: "forgotten" }} News
- */
+/** @typedef {import("./play-types").Around} Around */
+/** @typedef {import("./play-types").Hunt} Hunt */
+/** @typedef {import("./play-types").News} News */
+/** @typedef {import("./play-types").Open} Open */
+/** @typedef {import("./play-types").Page} Page */
 
 const QUIET_MS = 15000;
 /** While something is being decided. */
 const BUSY_MS = 2000;
-const RETRY_MS = 2000;
 /** How long saving a proof waits for newer receipts. */
 const SAVE_MS = 3000;
-
-/**
- * Runs `work` repeatedly: after the delay that it returns, or at once when triggered.
- *
- * @param {() => Promise<number>} work
- * @param {boolean} [whileHidden] otherwise nothing is done while nobody sees the page
- * @returns {() => void} triggers it
- */
-function repeat(work, whileHidden = false) {
-  let called = false;
-  let wake = () => {};
-  const turn = async () => {
-    called = false;
-    const pauseMs = await work().catch(() => RETRY_MS);
-    if (!called) {
-      await new Promise((resolve) => {
-        wake = () => resolve(undefined);
-        setTimeout(wake, pauseMs);
-      });
-    }
-    if (document.hidden && !whileHidden)
-      await new Promise((resolve) => document.addEventListener("visibilitychange", resolve, { once: true }));
-    turn();
-  };
-  turn();
-  return () => {
-    called = true;
-    wake();
-  };
-}
 
 export class Game {
   /**
@@ -148,7 +63,7 @@ export class Game {
     /** The cluster's id. */
     this.cluster = "";
     /** How far the cluster's clock is ahead of the phone's. */
-    this.aheadMs = 0;
+    this.aheadMs = Number(readLocal(hunt, "ahead") ?? 0);
     /** When `info` was read; 0 after an outage. */
     this.lookedAt = 0;
     this.failedLooks = 0;
@@ -283,6 +198,15 @@ export class Game {
     this.changed();
   }
 
+  /** @param {string} name */
+  async rename(name) {
+    const { player, token } = this.me;
+    const told = await ask(`/v1/hunts/${this.hunt}/players/${player}/name`, { method: "PUT", token, json: { name } });
+    if (this.page !== undefined && token === this.me.token) this.page = { ...this.page, name: told.name };
+    this.refresh();
+    this.changed();
+  }
+
   // --- Leaving
 
   /** Finds out why the token is rejected, and whether it still is. */
@@ -328,7 +252,7 @@ export class Game {
 
   /** Storage that cannot be opened must not keep anyone from joining. */
   clearStores() {
-    return Promise.allSettled([clearQueues(this.hunt), clearProof(this.hunt)]);
+    return Promise.allSettled([clearQueues(this.hunt), clearProof(this.hunt), clearPictures(this.hunt)]);
   }
 
   // --- Actions
@@ -340,7 +264,7 @@ export class Game {
    * @returns {Promise<number | undefined>} its entry's id; undefined if the queue is full
    */
   async submit(draft) {
-    return this.outbox?.queue.add({ ...draft, instance: this.info?.instance });
+    return this.outbox?.queue.add({ ...draft, instance: this.info?.instance, ahead_ms: this.aheadMs });
   }
 
   /**
@@ -472,6 +396,7 @@ export class Game {
       const cluster = await learnNodes();
       this.cluster = cluster.cluster_id;
       this.aheadMs = clockAhead(cluster, Date.now());
+      writeLocal(this.hunt, "ahead", this.aheadMs || undefined);
     }
     this.unknown = info === undefined;
     this.setInfo(info);
@@ -520,8 +445,9 @@ export class Game {
       clearProof(this.hunt).catch(() => {});
     }
     this.identity.update({ name: page.name, cluster: this.cluster, instance });
-    this.tellChanges(page);
+    const before = this.page ?? page;
     this.page = page;
+    this.tellChanges(before, page);
     this.around = around;
     for (const open of page.open) {
       if (open.radius !== undefined) this.places[open.id] = open;
@@ -532,10 +458,15 @@ export class Game {
     await this.outbox?.queue.skipTo(Number(page.last_seq));
   }
 
-  /** @param {Page} page the new one */
-  tellChanges(page) {
-    const before = this.page?.reactions ?? page.reactions;
-    const emoji = Object.keys(page.reactions).filter((one) => page.reactions[one] > (before[one] ?? 0));
+  /**
+   * @param {Page} before
+   * @param {Page} page
+   */
+  tellChanges(before, page) {
+    const known = new Set([...before.found, ...(this.outbox?.entries ?? []).map(({ result }) => result?.treasure)]);
+    const treasures = page.found.filter((id) => !known.has(id));
+    if (treasures.length > 0) this.tell({ kind: "elsewhere", treasures });
+    const emoji = Object.keys(page.reactions).filter((one) => page.reactions[one] > (before.reactions[one] ?? 0));
     if (emoji.length > 0) this.tell({ kind: "reactions", emoji });
     for (const treasure of this.undecided) {
       if (page.won.includes(treasure)) this.tell({ kind: "won", treasure });

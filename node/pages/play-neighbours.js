@@ -3,7 +3,7 @@ import { backoffMs, sleep } from "./cluster.js";
 import { namesOf } from "./names.js";
 import { react } from "./play-actions.js";
 import { fetchNeighbours } from "./play-poll.js";
-import { game, words } from "./play-session.js";
+import { game, wording, words } from "./play-session.js";
 import { isFrozen, phaseOf } from "./screen-state.js";
 import { html, useEffect, useState } from "./vendor/preact.js";
 import { count } from "./words.js";
@@ -43,20 +43,38 @@ function describeRank() {
   return around?.final ? words.finalRank(standing) : words.counting(standing);
 }
 
+/** How far the player has got. An older node does not say how many treasures remain. */
+function Progress() {
+  const { page } = game;
+  if (page?.remaining === undefined) return null;
+  const done = page.found.length + page.won.length + page.pending.length;
+  const all = done + page.remaining;
+  if (all === 0) return null;
+  return html`<p class="progress">
+    <progress max=${all} value=${done} aria-labelledby="progress" />
+    <span id="progress" class="number">${words.progress(done, all)}</span>
+  </p>`;
+}
+
 export function Score() {
   const score = Number(game.page?.score ?? 0);
   const name = game.page === undefined ? game.me.name : game.page.name;
   const received = Object.entries(game.page?.reactions ?? {});
-  return html`${name !== undefined && html`<p class="player"><bdi>${name}</bdi></p>`}
+  return html`<div class="standing card">
+    <div class="who">
+      ${name !== undefined && html`<p class="player"><bdi>${name}</bdi></p>`}
+      ${!game.page?.banned && html`<p class="quiet">${describeRank()}</p>`}
+    </div>
     <p class="score"><strong class="number">${count(score)}</strong> ${words.points(score)}</p>
-    ${!game.page?.banned && html`<p class="quiet">${describeRank()}</p>`}
+    <${Progress} />
     ${
       received.length > 0 &&
       html`<p class="received">
         <span class="quiet">${words.received}</span>
         ${received.map(([emoji, times]) => html` <span class="chip" key=${emoji}>${emoji} ${count(times)}</span>`)}
       </p>`
-    }`;
+    }
+  </div>`;
 }
 
 /** @param {{ player: string, name: string, emoji: string[] }} props */
@@ -91,13 +109,13 @@ function List({ around }) {
   const emoji = (playing && game.info?.reactions) || [];
   if (entries.length < 2) return null;
   return html`<section>
-    <h2>${words.neighbours}</h2>
-    <ol class="neighbours ${emoji.length > 0 ? "with-emoji" : ""}">
+    <h2>${wording().neighbours}</h2>
+    <ol class="rows card neighbours ${emoji.length > 0 ? "with-emoji" : ""}">
       ${entries.map(({ player, rank, score }, at) => {
         const me = player === game.me.player;
         return html`<li key=${player} class=${me ? "me" : ""}>
           <span class="place number">${rank !== undefined ? count(rank) : "–"}</span>
-          <span class="what"><bdi>${names[at]}</bdi>${me && ` (${words.you})`}</span>
+          <span class="what"><bdi>${names[at]}</bdi>${me && ` (${wording().you})`}</span>
           <span class="number">${count(Number(score))}</span>
           ${!me && emoji.length > 0 && html`<${Reactions} player=${player} name=${names[at]} emoji=${emoji} />`}
         </li>`;
@@ -128,7 +146,7 @@ function ListOnRequest() {
   };
   if (around !== undefined && around.entries.length > 1) return html`<${List} around=${around} />`;
   return html`<section class="on-request">
-    <h2>${words.neighbours}</h2>
+    <h2>${wording().neighbours}</h2>
     <p class="quiet" aria-live="polite">${failures > 0 && words.noNeighbours}</p>
     <button disabled=${waiting} onClick=${onClick}>${words.showNeighbours}</button>
   </section>`;

@@ -1,5 +1,6 @@
 /** The notices of /play: announcements, the hunt's times and state, and what became of finds that had to wait. */
-import { describe, draw, game, hunt, isFind, isMiss, say, words } from "./play-session.js";
+import { lateUntilMs } from "./play-rules.js";
+import { authored, describe, draw, game, hasClosed, hunt, isFind, isMiss, say, words } from "./play-session.js";
 import { readLocal, writeLocal } from "./play-store.js";
 import { duration, isFrozen, phaseOf } from "./screen-state.js";
 import { html, useEffect, useState } from "./vendor/preact.js";
@@ -47,7 +48,7 @@ export function Announcement() {
   return (
     pinned &&
     html`<div class="announcement">
-      <p role="alert" dir="auto" tabindex="0">${message}</p>
+      <p role="alert" ...${authored()} tabindex="0">${message}</p>
       <button onClick=${onClick}>${words.ok}</button>
     </div>`
   );
@@ -57,7 +58,7 @@ export function Notices() {
   const { info } = game;
   if (info === undefined) return null;
   return html`
-    ${info.message !== undefined && info.message === dismissed && html`<p class="notice" dir="auto">${info.message}</p>`}
+    ${info.message !== undefined && info.message === dismissed && html`<p class="notice" ...${authored()}>${info.message}</p>`}
     ${phaseOf(info, game.now()) === "paused" && html`<p class="notice">${words.paused}</p>`}
     ${!isSecureContext && info.plane === "geo" && html`<p class="notice alarm">${words.noPosition.insecure}</p>`}
   `;
@@ -130,10 +131,12 @@ export function Dropped() {
 export function Waiting() {
   const { info, outbox } = game;
   if (outbox === undefined || outbox.waiting().length === 0) return null;
-  const deadline = !game.online && info !== undefined && phaseOf(info, game.now()) !== "over" && info.closes_at_ms;
+  const lateMs = info && lateUntilMs(info);
+  const untilMs = lateMs ?? info?.closes_at_ms ?? 0;
+  const urgent = (!game.online || hasClosed()) && game.now() < untilMs;
   return html`
     ${outbox.isVolatile() && html`<p class="notice alarm">${words.keptInMemory}</p>`}
-    ${deadline && html`<p class="notice">${words.deadline(timeOf(deadline))}</p>`}
+    ${urgent && html`<p class="notice">${(lateMs ? words.lateDeadline : words.deadline)(timeOf(untilMs))}</p>`}
   `;
 }
 
@@ -146,9 +149,9 @@ export function LateResults() {
     say("");
     outbox?.acknowledge(late);
   };
-  return html`<section class="late" aria-labelledby="late">
+  return html`<section class="late card" aria-labelledby="late">
     <h2 id="late">${words.late}</h2>
-    <ul>
+    <ul class="rows">
       ${late.map(
         (entry) =>
           html`<li key=${entry.id}>

@@ -5,6 +5,37 @@ import { ask, Problem } from "./cluster.js";
 /** @typedef {import("./play-identity.js").Me} Me */
 
 const NEIGHBOURS = 5;
+const RETRY_MS = 2000;
+
+/**
+ * Runs `work` repeatedly: after the delay that it returns, or at once when triggered.
+ *
+ * @param {() => Promise<number>} work
+ * @param {boolean} [whileHidden] otherwise nothing is done while nobody sees the page
+ * @returns {() => void} triggers it
+ */
+export function repeat(work, whileHidden = false) {
+  let called = false;
+  let wake = () => {};
+  const turn = async () => {
+    called = false;
+    const pauseMs = await work().catch(() => RETRY_MS);
+    if (!called) {
+      await new Promise((resolve) => {
+        wake = () => resolve(undefined);
+        setTimeout(wake, pauseMs);
+      });
+    }
+    if (document.hidden && !whileHidden)
+      await new Promise((resolve) => document.addEventListener("visibilitychange", resolve, { once: true }));
+    turn();
+  };
+  turn();
+  return () => {
+    called = true;
+    wake();
+  };
+}
 
 /**
  * The neighbours at any rank. This queries every range leader, so it must not be part of a poll.

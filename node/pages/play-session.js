@@ -2,7 +2,8 @@
 import { huntOfPage } from "./base.js";
 import { titleOf } from "./names.js";
 import { Game } from "./play-game.js";
-import { isAccepted } from "./play-rules.js";
+import { isAccepted, isClosed } from "./play-rules.js";
+import { phaseOf } from "./screen-state.js";
 import { count, wordsOf } from "./words.js";
 
 /** @typedef {import("./play-rules.js").Entry} Entry */
@@ -21,6 +22,8 @@ export const game = new Game(hunt, draw, tell);
 export const view = {
   /** The last message; screen readers read it out. */
   said: { text: "", good: false, at: 0 },
+  /** @type {Map<string, string>} what the player has typed as the answer, by treasure */
+  drafts: new Map(),
   locating: false,
   /** The browser has given this page a position. */
   located: false,
@@ -36,13 +39,51 @@ export function draw() {
 }
 
 /**
- * @param {string} text
+ * @param {string | (() => string)} message a function if it names a treasure, whose title may come with the next poll
  * @param {boolean} [good]
  */
-export function say(text, good = false) {
-  view.said = { text, good, at: Date.now() };
+export function say(message, good = false) {
+  view.said = {
+    get text() {
+      return typeof message === "string" ? message : message();
+    },
+    good,
+    at: Date.now(),
+  };
   draw();
 }
+
+/** Offline, the times may be out of date, so the page takes finds unless the hunt has set a limit for late ones. */
+export function phase() {
+  if (game.info === undefined) return "open";
+  return game.online || hasClosed() ? phaseOf(game.info, game.now()) : "open";
+}
+
+export const hasClosed = () => game.info !== undefined && isClosed(game.info, game.now());
+
+/** @param {unknown} value a member of `display`, which the cluster does not validate */
+export const textOf = (value) => (typeof value === "string" && value !== "" ? value : undefined);
+
+/** @returns {import("./play-types").Look} */
+export const look = () => game.info?.display?.look ?? {};
+
+export const huntLanguage = () => textOf(game.info?.display?.language);
+
+/** The attributes of an element with the organiser's text. */
+export const authored = () => ({ dir: "auto", lang: huntLanguage() });
+
+export const isTeam = () => look().teams === true;
+
+/** The texts that differ between a team and a single player. */
+export const wording = () => (isTeam() ? words.team : words);
+
+/**
+ * Keeps right-to-left text from reordering the sentence around it.
+ *
+ * @param {string} text
+ */
+const isolated = (text) =>
+  /[\u0590-\u08ff\u200f\u202a-\u202e\ufb1d-\ufefc]/.test(text) ? `\u2068${text}\u2069` : text;
 
 /**
  * The organiser's title, or else the id in words.
@@ -50,7 +91,7 @@ export function say(text, good = false) {
  * @param {string} id
  */
 export function titleOfTreasure(id) {
-  return game.titleOf(id) ?? titleOf(id);
+  return isolated(game.titleOf(id) ?? titleOf(id));
 }
 
 /** @param {number} accuracy in metres */
@@ -62,13 +103,18 @@ export function accuracyAdvice(accuracy) {
 /** @param {import("./play-rules.js").Rejection} rejection */
 function describeRejection({ code, field, detail }) {
   if (code === "other_hunt") return words.otherHunt;
+  if (field?.endsWith(".answer")) return words.badAnswer;
   return field?.endsWith(".code") ? words.badCode : words.refused(detail ?? code);
 }
 
 /** @param {Entry} entry */
 function describeMiss({ action, accuracy = 0, unplaced }) {
   if (unplaced) return words.codeWithoutPlace;
-  const miss = action.code === undefined ? words.said.nothing : words.nothingForCode;
+  let miss = action.code === undefined ? words.said.nothing : words.nothingForCode;
+  if (action.answer !== undefined) {
+    const placed = (action.lat ?? action.x) !== undefined;
+    miss = (placed ? words.wrongAnswerOrPlace : words.wrongAnswer)(isolated(action.answer));
+  }
   return accuracy > DOUBTFUL_M ? `${miss} ${accuracyAdvice(accuracy)}` : miss;
 }
 
@@ -85,6 +131,7 @@ export function describe(entry) {
   if (outcome === "won") return words.saidWon(titleOfTreasure(treasure));
   if (outcome === "lost") return words.saidLost(titleOfTreasure(treasure));
   if (outcome === "nothing") return describeMiss(entry);
+  if (outcome === "closed" && hasClosed()) return words.lateClosed;
   if (why === "banned") return words.banned;
   return words.said[outcome] ?? outcome;
 }
@@ -105,7 +152,7 @@ export function isMiss(entry) {
 
 /** @param {Entry} entry */
 export function sayResult(entry) {
-  say(describe(entry), isFind(entry) || entry.result?.outcome === "tap");
+  say(() => describe(entry), isFind(entry) || entry.result?.outcome === "tap");
 }
 
 /** The late results that were announced last. */
@@ -123,6 +170,11 @@ function tellLate() {
   if (!late.some(isMiss) && outbox?.waiting().length === 0 && !document.hidden) outbox.acknowledge(late);
 }
 
+/** A poll often follows a claim, whose result the player must be able to read before the poll's news. */
+function mention(/** @type {string} */ text) {
+  if (Date.now() - view.said.at > READING_MS) say(text, true);
+}
+
 /** @type {((news: import("./play-game.js").News) => void)[]} */
 const listeners = [];
 
@@ -137,10 +189,11 @@ function tell(news) {
   if (news.kind === "late") tellLate();
   else if (news.kind === "won") say(words.saidWon(titleOfTreasure(news.treasure)), true);
   else if (news.kind === "lost") say(words.saidLost(titleOfTreasure(news.treasure)));
-  else if (news.kind === "reactions") {
-    // The poll that brings them often follows a claim, whose result the player must be able to read.
-    if (Date.now() - view.said.at > READING_MS) say(words.reactionReceived(news.emoji.join(" ")), true);
-  } else if (news.kind === "forgotten") {
+  else if (news.kind === "reactions") mention(words.reactionReceived(news.emoji.join(" ")));
+  else if (news.kind === "elsewhere" && isTeam())
+    mention(words.teamFound(news.treasures.map(titleOfTreasure).join(", ")));
+  else if (news.kind === "forgotten") {
+    view.drafts.clear();
     announced = "";
     Object.assign(view, { said: { text: "", good: false, at: 0 }, locating: false, codeForm: undefined });
   }

@@ -1,9 +1,22 @@
 /** The treasures on /play: those to find, with their distances or on a plan, and those that were found. */
-import { titleOf } from "./names.js";
+import { Picture } from "./picture.js";
 import { Plan } from "./plan.js";
 import { claim } from "./play-actions.js";
 import { distance, isPermitted, watch } from "./play-place.js";
-import { accuracyAdvice, COARSE_M, game, hunt, say, view, words } from "./play-session.js";
+import { AnswerForm } from "./play-question.js";
+import {
+  accuracyAdvice,
+  authored,
+  COARSE_M,
+  game,
+  hunt,
+  say,
+  textOf,
+  titleOfTreasure,
+  view,
+  wording,
+  words,
+} from "./play-session.js";
 import { phaseOf } from "./screen-state.js";
 import { html, useEffect, useState } from "./vendor/preact.js";
 import { count } from "./words.js";
@@ -12,7 +25,7 @@ import { count } from "./words.js";
 /** @typedef {import("./play-place.js").Fix} Fix */
 
 /** The page lists a sold-out treasure as open. */
-function findable() {
+export function findable() {
   return (game.page?.open ?? []).filter((open) => open.supply_left !== 0);
 }
 
@@ -47,35 +60,52 @@ function usePosition(wanted) {
 }
 
 /**
- * An id often names the place ("old-mill"), so it stands in for a missing hint only if the place is shown anyway.
+ * An id often names the place ("old-mill"), so it stands in for a missing title only if the place is shown anyway.
  *
  * @param {Open} open
  */
-function hintOf(open) {
-  if (open.hint !== undefined) return open.hint;
-  if (open.radius !== undefined) return titleOf(open.id);
-  return open.by_code ? words.noHintCode : words.noHint;
+function Texts(open) {
+  const { id, title, hint, radius } = open;
+  const question = textOf(open.display?.question);
+  const bare = title === undefined && hint === undefined && question === undefined;
+  const instead = radius !== undefined ? titleOfTreasure(id) : open.by_code ? words.noHintCode : words.noHint;
+  return html`${title !== undefined && html`<h3 ...${authored()}>${title}</h3>`}
+    ${bare && html`<p class="hint">${instead}</p>`}
+    ${hint !== undefined && html`<p class="hint" ...${authored()}>${hint}</p>`}
+    <${Picture}
+      hunt=${hunt}
+      file=${open.display?.picture}
+      alt=${words.picture}
+      labels=${{ enlarge: words.enlarge, close: words.close }}
+    />
+    ${question !== undefined && html`<p class="question" id="question-${id}" ...${authored()}>${question}</p>`}`;
 }
 
 /** @param {{ open: Open, fix?: Fix }} props */
 function Treasure({ open, fix }) {
-  const { x, y, lat, lon } = open;
+  const { id, x, y, lat, lon, points } = open;
   const metres = lat !== undefined && lon !== undefined && fix !== undefined && distance(fix, { lat, lon });
+  const locked = open.reactions_missing !== undefined;
   const facts = [
     open.supply_left !== undefined && words.left(count(open.supply_left)),
-    open.reactions_missing !== undefined && words.emojiMissing(open.reactions_missing),
+    locked && words.emojiMissing(open.reactions_missing ?? 0),
     metres !== false && words.away(count(Math.round(metres))),
   ].filter(Boolean);
-  return html`<li>
-    <div class="what">
-      <p class="hint" dir="auto">${hintOf(open)}</p>
-      ${facts.length > 0 && html`<p class="quiet">${facts.join(" · ")}</p>`}
-    </div>
-    <span class="number">${count(open.points)}</span>
+  const kind = open.by_answer ? "answer" : open.by_code ? "code" : "place";
+  const question = textOf(open.display?.question) && `question-${id}`;
+  return html`<li class="treasure card">
+    <p class="kind">
+      <span>${words.kinds[kind]}</span>
+      <span class="worth number">${count(points)} ${words.points(points)}</span>
+    </p>
+    <${Texts} ...${open} />
+    ${facts.length > 0 && html`<p class="quiet">${facts.join(" · ")}</p>`}
+    ${open.by_answer && !locked && html`<${AnswerForm} open=${open} describedBy=${question} />`}
     ${
+      !open.by_answer &&
       x !== undefined &&
       y !== undefined &&
-      html`<button aria-label="${words.claim}: ${titleOf(open.id)}" onClick=${() => claim({ action: { x, y } })}>
+      html`<button aria-label="${words.claim}: ${titleOfTreasure(id)}" onClick=${() => claim({ action: { x, y } })}>
         ${words.claim}
       </button>`
     }
@@ -89,7 +119,7 @@ export function PlanOfPlaces() {
     if (x === undefined || y === undefined || !(open.has(id) || had.has(id))) return [];
     /** @type {import("./plan.js").Mark["mark"]} */
     const mark = had.has(id) ? "done" : "open";
-    return [{ id, x, y, radius, label: titleOf(id), mark }];
+    return [{ id, x, y, radius, label: titleOfTreasure(id), mark }];
   });
   if (marks.length === 0) return null;
   const onTouch = (/** @type {import("./plan.js").Point} */ action) => claim({ action });
@@ -115,15 +145,17 @@ export function Treasures() {
   const open = findable();
   const soldOut = (game.page?.open.length ?? 0) - open.length;
   const { fix, ask } = usePosition(open.some(({ lat }) => lat !== undefined));
+  const later = (game.page?.remaining ?? 0) - open.length;
   return html`<section>
-    <h2>${words.open}</h2>
+    <h2 id="open" tabindex="-1">${words.open}</h2>
     ${open.length === 0 && html`<p class="quiet">${whyNothing()}</p>`}
     ${!game.online && (game.outbox?.waiting().length ?? 0) > 0 && html`<p class="quiet">${words.listIsOld}</p>`}
     ${fix !== undefined && html`<p class="quiet">${describeAccuracy(fix)}</p>`}
     ${ask !== undefined && html`<button class="plain" onClick=${ask}>${words.showDistances}</button>`}
-    <ul>
+    <ul class="cards">
       ${open.map((one) => html`<${Treasure} key=${one.id} open=${one} fix=${fix} />`)}
     </ul>
+    ${later > 0 && open.length > 0 && html`<p class="later quiet">${words.later(later)}</p>`}
     ${soldOut > 0 && html`<p class="quiet">${words.soldOut(soldOut)}</p>`}
   </section>`;
 }
@@ -143,13 +175,13 @@ export function Finds() {
     page[kind].map((id) => ({ id, kind })),
   );
   return html`<section>
-    <h2>${words.finds}</h2>
+    <h2>${wording().finds}</h2>
     ${finds.length === 0 && html`<p class="quiet">${words.noFinds}</p>`}
-    <ul>
+    <ul class="rows card collected">
       ${finds.map(
         ({ id, kind }) =>
-          html`<li key=${id + kind}>
-            <span class="what">${titleOf(id)}</span><span class="quiet">${words[kind]}</span>
+          html`<li key=${id + kind} class=${kind}>
+            <span class="what" ...${authored()}>${titleOfTreasure(id)}</span><span class="quiet">${words[kind]}</span>
           </li>`,
       )}
     </ul>

@@ -1,18 +1,19 @@
 /** The player's page, /play/{hunt}. Its link may carry a treasure's code (`#c=`), the join code (`#j=`) or a token (`#t=`). */
 import { BASE_PATH } from "./base.js";
 import { sleep } from "./cluster.js";
+import { applyColour } from "./colour.js";
 import { Languages } from "./languages.js";
 import { Logo } from "./logo.js";
 import { titleOf } from "./names.js";
+import { Picture } from "./picture.js";
 import { claimCode, claimHeldCode, claimHere } from "./play-actions.js";
-import { CodeInput, Entrance, Replaced, Restored } from "./play-entrance.js";
+import { CodeInput, Entrance, Greeting, Rename, Replaced, Restored } from "./play-entrance.js";
 import { playerOf } from "./play-identity.js";
 import { Neighbours, Score } from "./play-neighbours.js";
 import { Announcement, Dropped, Freeze, LateResults, Notices, Sanction, Schedule, Waiting } from "./play-notices.js";
-import { draw, game, hunt, isMiss, say, view, words } from "./play-session.js";
+import { authored, draw, game, hunt, huntLanguage, isMiss, look, phase, say, view, words } from "./play-session.js";
 import { Transfer } from "./play-transfer.js";
-import { Finds, PlanOfPlaces, Treasures } from "./play-treasures.js";
-import { phaseOf } from "./screen-state.js";
+import { findable, Finds, PlanOfPlaces, Treasures } from "./play-treasures.js";
 import { html, render, useCallback } from "./vendor/preact.js";
 import { language, loadWords } from "./words.js";
 
@@ -25,10 +26,13 @@ function Top() {
   const waiting = game.outbox?.waiting().length ?? 0;
   const state = [!game.online && words.offline, waiting > 0 && words.waiting(waiting)].filter(Boolean);
   return html`<header>
-      <${Logo} />
-      <h1 dir="auto">${game.info?.title ?? titleOf(hunt)}</h1>
-    </header>
-    ${state.length > 0 && html`<p class="chip">${state.join(" · ")}</p>`}`;
+    <div>
+      <${Picture} hunt=${hunt} file=${look().logo} class="emblem" fallback=${html`<${Logo} />`} />
+      <h1 ...${authored()}>${game.info?.title ?? titleOf(hunt)}</h1>
+    </div>
+    <${Schedule} />
+    ${state.length > 0 && html`<p class="chip">${state.join(" · ")}</p>`}
+  </header>`;
 }
 
 /** @param {string | undefined} text what the form holds at first; undefined closes it */
@@ -53,37 +57,59 @@ function CodeForm() {
   </form>`;
 }
 
-/** Offline, the times may be out of date, so the page takes finds as if the hunt were open. */
-function phase() {
-  return game.info !== undefined && game.online ? phaseOf(game.info, game.now()) : "open";
+/** Whether the player has nothing left to find or to wait for. */
+const isComplete = () => game.page?.remaining === 0 && game.page.pending.length === 0;
+
+/** Offline, the list may be out of date, so the buttons stay for treasures that it does not have yet. */
+function hasButtons() {
+  if (view.codeForm !== undefined) return true;
+  if (phase() === "over") return false;
+  const open = findable();
+  const onlyQuestions = open.length > 0 && open.every((one) => one.by_answer);
+  return !game.online || !(onlyQuestions || (isComplete() && look().farewell !== undefined));
 }
 
 function Buttons() {
   if (view.codeForm !== undefined) return html`<${CodeForm} />`;
-  if (phase() === "over") return null;
   const disabled = view.locating || phase() === "early";
-  return html`${
+  return html`<div class="pair">
+    <button disabled=${phase() === "early"} onClick=${() => showCodeForm("")}>${words.haveCode}</button>
+    ${
       game.info?.plane !== "flat" &&
       html`<button class="main" disabled=${disabled} onClick=${claimHere}>${words.here}</button>`
-    } <button disabled=${phase() === "early"} onClick=${() => showCodeForm("")}>${words.haveCode}</button>`;
+    }
+  </div>`;
 }
 
 /** The buttons within reach of the thumb, and the last message above them. */
 function Deck() {
   const { text, good } = view.said;
-  return html`<div class="deck ${phase() === "over" && text === "" ? "idle" : ""}">
+  return html`<div class="deck ${!hasButtons() && text === "" ? "idle" : ""}">
     <div>
       <p class="said ${good ? "good" : ""} ${text.length > LONG_MESSAGE ? "long" : ""}" role="status">${text}</p>
-      <${Buttons} />
+      ${hasButtons() && html`<${Buttons} />`}
     </div>
   </div>`;
+}
+
+/** The organiser's welcome until the first find, unless the join form has shown it; the farewell at the end. */
+function Greetings() {
+  const { page, me } = game;
+  if (isComplete()) {
+    return html`<section class="finish card">
+      <h2>${words.complete}</h2>
+      <${Greeting} text=${look().farewell} />
+    </section>`;
+  }
+  if (phase() === "over") return html`<${Greeting} text=${look().farewell} />`;
+  const fresh = page !== undefined && page.found.length + page.won.length === 0;
+  return fresh && (me.key === undefined || phase() === "early") && html`<${Greeting} text=${look().welcome} />`;
 }
 
 function Playing() {
   if (game.page?.banned)
     return html`<main><${Notices} /><${Sanction} /><${LateResults} /><${Score} /><${Finds} /></main>`;
   return html`<main>
-      <${Schedule} />
       <${Notices} />
       <${Sanction} />
       <${Dropped} />
@@ -91,10 +117,12 @@ function Playing() {
       <${Score} />
       <${Freeze} />
       <${LateResults} />
+      <${Greetings} />
       ${phase() !== "over" && html`<${PlanOfPlaces} /><${Treasures} />`}
       <${Finds} />
       <${Neighbours} />
       <${Transfer} />
+      <${Rename} />
     </main>
     <${Deck} />`;
 }
@@ -125,9 +153,11 @@ function renderPage() {
   // A notice at the top explains each change of it.
   const standing = [game.access, game.isIn(), game.page?.banned].join();
   const missed = game.outbox?.late().some(isMiss) ?? false;
-  if ((drawn.standing !== "" && drawn.standing !== standing) || (missed && !drawn.missed)) scrollTo(0, 0);
+  const typing = document.activeElement?.closest(".answer");
+  if ((drawn.standing !== "" && drawn.standing !== standing) || (missed && !drawn.missed && !typing)) scrollTo(0, 0);
   drawn = { standing, missed };
   document.title = `${game.info?.title ?? titleOf(hunt)} · ${words.title}`;
+  applyColour(look().colour);
   render(html`<${App} />`, root);
   const deck = root.querySelector(".deck")?.clientHeight ?? 0;
   document.documentElement.style.setProperty("--deck", `${deck}px`);
@@ -177,12 +207,12 @@ async function keepOffline() {
 }
 
 /** The hunt's language when the words were last loaded. */
-let huntLanguage = /** @type {string | undefined} */ (undefined);
+let followed = "";
 
 async function followHuntLanguage() {
-  if (game.info === undefined || game.info.display?.language === huntLanguage) return;
-  huntLanguage = game.info.display?.language;
-  await loadWords(huntLanguage ?? "");
+  if (game.info === undefined || (huntLanguage() ?? "") === followed) return;
+  followed = huntLanguage() ?? "";
+  await loadWords(followed);
   draw();
   keepOffline();
 }
@@ -190,8 +220,8 @@ async function followHuntLanguage() {
 async function main() {
   // The hunt may have a language, which a first visit has to ask for.
   if (game.info === undefined) await Promise.race([game.lookAtHunt().catch(() => {}), sleep(LANGUAGE_MS)]);
-  huntLanguage = game.info?.display?.language;
-  await loadWords(huntLanguage ?? "");
+  followed = huntLanguage() ?? "";
+  await loadWords(followed);
   view.render = () => {
     renderPage();
     followHuntLanguage();

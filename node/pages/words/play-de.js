@@ -168,4 +168,60 @@ export default {
   },
 
   noLanguage: "Diese Sprache konnte nicht geladen werden. Versuch es noch einmal, wenn du wieder online bist.",
+
+  closedNow: "Die Schatzsuche ist vorbei, deshalb wurde das nicht gespeichert.",
+  lateDeadline: (time) =>
+    `Funde von vor dem Ende zählen noch, wenn sie bis ${time} gesendet werden. Lass die Seite offen und geh online.`,
+  lateClosed: "Das kam nach dem Ende an. Preise und zeitlich begrenzte Schätze waren da schon entschieden.",
+  keptForNewLink: "Wartende Funde werden gesendet, sobald du den neuen Link auf diesem Telefon öffnest.",
+
+  kinds: { answer: "Frage", code: "Code", place: "Ort" },
+  progress: (done, all) => `${number(done)} von ${number(all)} gefunden`,
+  later: (count) => `${counted(count, "weiterer Schatz erscheint", "weitere Schätze erscheinen")} später.`,
+  complete: "Ziel erreicht!",
+  picture: "Bildhinweis",
+  enlarge: "Vergrößern",
+  close: "Schließen",
+
+  answer: "Deine Antwort",
+  answerThere: "Deine Antwort, direkt vor Ort",
+  check: "Prüfen",
+  checking: "Wird geprüft …",
+  wrongAnswer: (answer) => `„${answer}“ ist es nicht. Versuch es noch einmal!`,
+  wrongAnswerOrPlace: (answer) => `„${answer}“ ist es nicht, oder der Ort stimmt nicht. Versuch es noch einmal!`,
+  tooFar: (metres) => `Du bist noch ${metres} m entfernt. Antworte, wenn du dort bist.`,
+  answerTooLong: "Diese Antwort ist zu lang. Ein paar Wörter genügen.",
+  badAnswer: "Eine Antwort braucht mindestens einen Buchstaben, eine Ziffer oder ein Symbol.",
+  answerKept: {
+    offline: "Antwort gespeichert. Sie wird geprüft, sobald du wieder online bist.",
+    rate: "Antwort gespeichert. Das waren viele Versuche, deshalb wird sie nach einer kurzen Pause geprüft.",
+    paused: "Antwort gespeichert. Sie wird geprüft, sobald es weitergeht.",
+    other: "Antwort gespeichert. Sie wird gleich geprüft.",
+  },
+
+  rename: "Meinen Namen ändern",
+  save: "Speichern",
+  renamed: "Der neue Name ist gespeichert.",
+  noRename: "Diesen Namen kann nur die Spielleitung ändern.",
+
+  addPhone: "Telefon hinzufügen",
+  addPhoneIntro: "Scanne diesen Code mit einem anderen Telefon deines Teams. Wer ihn hat, kann für dein Team spielen.",
+  teamLink: "Link deines Teams",
+  teamCode: "QR-Code für den Link deines Teams",
+  teamFound: (what) => `Dein Team hat gefunden: ${what}.`,
+  teamCardReplaced:
+    "Dein Team hat eine neue Karte, deshalb ist dieses Telefon abgemeldet. Scanne die neue Karte oder frag die Spielleitung danach.",
+  team: {
+    joinIntro:
+      "Wähle einen Namen für dein Team und gib den Code ein, den ihr bekommen habt. Weitere Telefone kannst du danach hinzufügen.",
+    joinIntroWithCode: "Wähle einen Namen für dein Team. Weitere Telefone kannst du danach hinzufügen.",
+    name: "Name des Teams",
+    joinAnew: "Als neues Team mitspielen",
+    playingAlready:
+      "Dein Team spielt schon? Melde dich nicht neu an, sondern wähle auf einem Telefon des Teams „Telefon hinzufügen“.",
+    finds: "Eure Funde",
+    neighbours: "Eure Platzierung",
+    you: "ihr",
+    rename: "Namen des Teams ändern",
+  },
 };

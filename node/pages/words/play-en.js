@@ -164,4 +164,61 @@ export default {
   }),
 
   noLanguage: "That language could not be loaded. Try again when you are back online.",
+
+  closedNow: "The hunt is over, so this was not saved.",
+  lateDeadline: (/** @type {string} */ time) =>
+    `Finds made before the end still count if they are sent by ${time}. Keep this page open and get online.`,
+  lateClosed: "This arrived after the end, when prizes and timed treasures had already been decided.",
+  keptForNewLink: "Waiting finds are sent once you open the new link on this phone.",
+
+  kinds: { answer: "Question", code: "Code", place: "Place" },
+  progress: (/** @type {number} */ done, /** @type {number} */ all) => `${number(done)} of ${number(all)} found`,
+  later: (/** @type {number} */ count) => `${counted(count, "more treasure appears", "more treasures appear")} later.`,
+  complete: "You have reached the finish!",
+  picture: "Picture clue",
+  enlarge: "Enlarge",
+  close: "Close",
+
+  answer: "Your answer",
+  answerThere: "Your answer, given at the place",
+  check: "Check",
+  checking: "Checking…",
+  wrongAnswer: (/** @type {string} */ answer) => `“${answer}” is not it. Have another go!`,
+  wrongAnswerOrPlace: (/** @type {string} */ answer) =>
+    `“${answer}” is not it, or this is not the right place. Have another go!`,
+  tooFar: (/** @type {string} */ metres) => `You are still ${metres} m away. Answer when you get there.`,
+  answerTooLong: "That answer is too long. A few words are enough.",
+  badAnswer: "An answer needs at least one letter, digit or symbol.",
+  answerKept: /** @type {Record<string, string>} */ ({
+    offline: "Answer saved. It will be checked when you are back online.",
+    rate: "Answer saved. That was a lot of tries, so it will be checked after a short wait.",
+    paused: "Answer saved. It will be checked when the hunt resumes.",
+    other: "Answer saved. It will be checked shortly.",
+  }),
+
+  rename: "Change my name",
+  save: "Save",
+  renamed: "The new name is saved.",
+  noRename: "Only the organiser can change this name.",
+
+  addPhone: "Add a phone",
+  addPhoneIntro: "Scan this code with a team-mate's phone. Anyone who has it can play for your team.",
+  teamLink: "Your team's link",
+  teamCode: "QR code of your team's link",
+  teamFound: (/** @type {string} */ what) => `Your team found: ${what}.`,
+  teamCardReplaced:
+    "Your team has a new card, so this phone is signed out. Scan the new card, or ask the organiser for it.",
+  /** These replace the texts with the same keys in a hunt for teams. */
+  team: {
+    joinIntro:
+      "Choose a name for your team, and enter the code from the organiser. You can add more phones afterwards.",
+    joinIntroWithCode: "Choose a name for your team. You can add more phones afterwards.",
+    name: "Team name",
+    joinAnew: "Join as a new team",
+    playingAlready: "Is your team playing already? Do not join again: choose “Add a phone” on a team-mate's phone.",
+    finds: "Your team's finds",
+    neighbours: "Your team's ranking",
+    you: "your team",
+    rename: "Change the team's name",
+  },
 };

@@ -1,5 +1,5 @@
 /** The texts of /play in Spanish. */
-import { counted, plural } from "../words.js";
+import { count as number, counted, plural } from "../words.js";
 
 /** @type {typeof import("./play-en.js").default} */
 export default {
@@ -167,4 +167,61 @@ export default {
   },
 
   noLanguage: "No se ha podido cargar ese idioma. Inténtalo cuando vuelvas a tener conexión.",
+
+  closedNow: "La búsqueda ha terminado, así que no se ha guardado.",
+  lateDeadline: (time) =>
+    `Los hallazgos anteriores al final aún cuentan si se envían a tiempo (límite: ${time}). Deja la página abierta y conéctate.`,
+  lateClosed: "Ha llegado después del final, cuando los premios y los tesoros con horario ya estaban decididos.",
+  keptForNewLink: "Los hallazgos pendientes se enviarán cuando abras el enlace nuevo en este teléfono.",
+
+  kinds: { answer: "Pregunta", code: "Código", place: "Lugar" },
+  progress: (done, all) => `${counted(done, "encontrado", "encontrados")} de ${number(all)}`,
+  later: (count) =>
+    `Más adelante ${plural(count, "aparecerá", "aparecerán")} ${counted(count, "tesoro", "tesoros")} más.`,
+  complete: "¡Has llegado a la meta!",
+  picture: "Pista en imagen",
+  enlarge: "Ampliar",
+  close: "Cerrar",
+
+  answer: "Tu respuesta",
+  answerThere: "Tu respuesta, desde el lugar",
+  check: "Probar",
+  checking: "Comprobando…",
+  wrongAnswer: (answer) => `No es «${answer}». ¡Prueba otra vez!`,
+  wrongAnswerOrPlace: (answer) => `No es «${answer}», o no estás en el lugar correcto. ¡Prueba otra vez!`,
+  tooFar: (metres) => `Aún estás a ${metres}\u00a0m. Responde cuando llegues.`,
+  answerTooLong: "La respuesta es demasiado larga. Bastan unas pocas palabras.",
+  badAnswer: "La respuesta necesita al menos una letra, una cifra o un símbolo.",
+  answerKept: {
+    offline: "Respuesta guardada. Se comprobará cuando vuelvas a tener conexión.",
+    rate: "Respuesta guardada. Han sido muchos intentos, así que se comprobará tras una breve espera.",
+    paused: "Respuesta guardada. Se comprobará cuando se reanude la búsqueda.",
+    other: "Respuesta guardada. Se comprobará en un momento.",
+  },
+
+  rename: "Cambiar mi nombre",
+  save: "Guardar",
+  renamed: "Se ha guardado el nombre nuevo.",
+  noRename: "Solo la organización puede cambiar este nombre.",
+
+  addPhone: "Añadir un teléfono",
+  addPhoneIntro: "Escanea este código con otro teléfono del equipo. Quien lo tenga puede jugar por tu equipo.",
+  teamLink: "Enlace de tu equipo",
+  teamCode: "Código QR del enlace de tu equipo",
+  teamFound: (what) => `Tu equipo ha encontrado: ${what}.`,
+  teamCardReplaced:
+    "Tu equipo tiene una tarjeta nueva y este teléfono ya no tiene acceso. Escanéala o pídesela a la organización.",
+  team: {
+    joinIntro:
+      "Elige un nombre para tu equipo y escribe el código de la organización. Después podrás añadir más teléfonos.",
+    joinIntroWithCode: "Elige un nombre para tu equipo. Después podrás añadir más teléfonos.",
+    name: "Nombre del equipo",
+    joinAnew: "Inscribir un equipo nuevo",
+    playingAlready:
+      "¿Tu equipo ya está jugando? No te inscribas otra vez: elige «Añadir un teléfono» en un teléfono del equipo.",
+    finds: "Hallazgos del equipo",
+    neighbours: "Clasificación del equipo",
+    you: "tu equipo",
+    rename: "Cambiar el nombre del equipo",
+  },
 };

@@ -1,5 +1,5 @@
 /** The texts of /play in French. */
-import { counted, plural } from "../words.js";
+import { count as number, counted, plural } from "../words.js";
 
 /** @type {typeof import("./play-en.js").default} */
 export default {
@@ -172,4 +172,63 @@ export default {
   },
 
   noLanguage: "Impossible de charger cette langue. Réessayez au retour de la connexion.",
+
+  closedNow: "La chasse est terminée\u00a0: cet essai n’a pas été enregistré.",
+  lateDeadline: (time) =>
+    `Les trouvailles faites avant la fin comptent encore si elles sont envoyées à temps (limite\u00a0: ${time}). Gardez cette page ouverte et connectez-vous.`,
+  lateClosed:
+    "Cet essai est arrivé après la fin, quand les lots et les trésors à durée limitée étaient déjà attribués.",
+  keptForNewLink: "Les trouvailles en attente seront envoyées quand vous ouvrirez le nouveau lien sur ce téléphone.",
+
+  kinds: { answer: "Question", code: "Code", place: "Lieu" },
+  progress: (done, all) => `${counted(done, "trouvé", "trouvés")} sur ${number(all)}`,
+  later: (count) => `${counted(count, "autre trésor apparaîtra", "autres trésors apparaîtront")} plus tard.`,
+  complete: "Vous voilà à l’arrivée\u202f!",
+  picture: "Indice en image",
+  enlarge: "Agrandir",
+  close: "Fermer",
+
+  answer: "Votre réponse",
+  answerThere: "Votre réponse, à donner sur place",
+  check: "Valider",
+  checking: "Vérification…",
+  wrongAnswer: (answer) => `Ce n’est pas «\u00a0${answer}\u00a0». Essayez encore\u202f!`,
+  wrongAnswerOrPlace: (answer) =>
+    `Ce n’est pas «\u00a0${answer}\u00a0», ou vous n’êtes pas au bon endroit. Essayez encore\u202f!`,
+  tooFar: (metres) => `Vous êtes encore à ${metres}\u00a0m. Répondez une fois sur place.`,
+  answerTooLong: "Cette réponse est trop longue. Quelques mots suffisent.",
+  badAnswer: "Une réponse doit contenir au moins une lettre, un chiffre ou un symbole.",
+  answerKept: {
+    offline: "Réponse enregistrée. Elle sera vérifiée au retour de la connexion.",
+    rate: "Réponse enregistrée. Après tant d’essais, elle sera vérifiée au bout d’une courte attente.",
+    paused: "Réponse enregistrée. Elle sera vérifiée à la reprise de la chasse.",
+    other: "Réponse enregistrée. Elle sera vérifiée dans un instant.",
+  },
+
+  rename: "Changer de nom",
+  save: "Enregistrer",
+  renamed: "Le nouveau nom est enregistré.",
+  noRename: "Seuls les organisateurs peuvent changer ce nom.",
+
+  addPhone: "Ajouter un téléphone",
+  addPhoneIntro:
+    "Scannez ce code avec un autre téléphone de l’équipe. Toute personne qui l’a peut jouer pour votre équipe.",
+  teamLink: "Lien de votre équipe",
+  teamCode: "QR code du lien de votre équipe",
+  teamFound: (what) => `Votre équipe a trouvé\u00a0: ${what}.`,
+  teamCardReplaced:
+    "Votre équipe a une nouvelle carte\u00a0: ce téléphone est déconnecté. Scannez-la ou demandez-la aux organisateurs.",
+  team: {
+    joinIntro:
+      "Choisissez un nom d’équipe et saisissez le code que vous avez reçu. Vous pourrez ensuite ajouter d’autres téléphones.",
+    joinIntroWithCode: "Choisissez un nom d’équipe. Vous pourrez ensuite ajouter d’autres téléphones.",
+    name: "Nom de l’équipe",
+    joinAnew: "Inscrire une nouvelle équipe",
+    playingAlready:
+      "Votre équipe joue déjà\u202f? Ne vous réinscrivez pas\u00a0: choisissez «\u00a0Ajouter un téléphone\u00a0» sur un téléphone de l’équipe.",
+    finds: "Trouvailles de l’équipe",
+    neighbours: "Classement de l’équipe",
+    you: "votre équipe",
+    rename: "Renommer l’équipe",
+  },
 };
