@@ -106,8 +106,8 @@ export class Game {
 
   /** @param {string} id of a treasure that is open or was claimed */
   titleOf(id) {
-    const { open = [], titles = {} } = this.page ?? {};
-    return Object.hasOwn(titles, id) ? titles[id] : open.find((one) => one.id === id)?.title;
+    const titles = this.page?.titles ?? {};
+    return Object.hasOwn(titles, id) ? titles[id] : this.page?.open.find((one) => one.id === id)?.title;
   }
 
   isIn() {

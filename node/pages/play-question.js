@@ -52,7 +52,8 @@ export function AnswerForm({ open, describedBy = "" }) {
     sending.current = false;
     setBusy(false);
     // A find removes this form, which must not leave the keyboard's focus nowhere.
-    if (!form.isConnected && document.activeElement === document.body) document.getElementById("open")?.focus();
+    if (!form.isConnected && document.activeElement === document.body)
+      /** @type {HTMLElement | null} */ (document.querySelector("h2[tabindex]"))?.focus();
   };
   const onInput = (/** @type {InputEvent} */ event) =>
     view.drafts.set(open.id, /** @type {HTMLInputElement} */ (event.currentTarget).value);

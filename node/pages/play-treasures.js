@@ -147,7 +147,7 @@ export function Treasures() {
   const { fix, ask } = usePosition(open.some(({ lat }) => lat !== undefined));
   const later = (game.page?.remaining ?? 0) - open.length;
   return html`<section>
-    <h2 id="open" tabindex="-1">${words.open}</h2>
+    <h2 tabindex="-1">${words.open}</h2>
     ${open.length === 0 && html`<p class="quiet">${whyNothing()}</p>`}
     ${!game.online && (game.outbox?.waiting().length ?? 0) > 0 && html`<p class="quiet">${words.listIsOld}</p>`}
     ${fix !== undefined && html`<p class="quiet">${describeAccuracy(fix)}</p>`}

@@ -95,14 +95,14 @@ function Deck() {
 /** The organiser's welcome until the first find, unless the join form has shown it; the farewell at the end. */
 function Greetings() {
   const { page, me } = game;
-  if (isComplete()) {
+  const fresh = page !== undefined && page.found.length + page.won.length === 0;
+  if (isComplete() && !fresh) {
     return html`<section class="finish card">
-      <h2>${words.complete}</h2>
+      <h2 tabindex="-1">${words.complete}</h2>
       <${Greeting} text=${look().farewell} />
     </section>`;
   }
-  if (phase() === "over") return html`<${Greeting} text=${look().farewell} />`;
-  const fresh = page !== undefined && page.found.length + page.won.length === 0;
+  if (isComplete() || phase() === "over") return html`<${Greeting} text=${look().farewell} />`;
   return fresh && (me.key === undefined || phase() === "early") && html`<${Greeting} text=${look().welcome} />`;
 }
 
@@ -118,7 +118,8 @@ function Playing() {
       <${Freeze} />
       <${LateResults} />
       <${Greetings} />
-      ${phase() !== "over" && html`<${PlanOfPlaces} /><${Treasures} />`}
+      ${phase() !== "over" && html`<${PlanOfPlaces} />`}
+      ${phase() !== "over" && !(isComplete() && game.page?.open.length === 0) && html`<${Treasures} />`}
       <${Finds} />
       <${Neighbours} />
       <${Transfer} />

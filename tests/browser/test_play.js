@@ -30,9 +30,6 @@ treasures:
   - { id: tower, code: WT4C93HNKX, points: 70 }
 `;
 
-/** What a page weighs with everything that it asks for until it can be played. */
-const PAGE_BYTES_MAX = 125_000;
-
 function moveTo(context, latitude) {
   return context.setGeolocation({ latitude, longitude: 13.4, accuracy: 5 });
 }
@@ -95,14 +92,6 @@ async function verifySaved(cluster, page) {
   const verify = (...files) => execFileSync(program, ["verify", ...files, "--key", key], { encoding: "utf8" });
   verify(saved);
   return verify(saved, list);
-}
-
-/** By all nodes until now; `own` is what telling it adds. */
-async function bytesSent(cluster) {
-  const pages = await Promise.all(cluster.nodes.map((node) => node.read("/metrics")));
-  const sent = pages.map((page) => Number(/^cairn_http_sent_bytes_total (\S+)/m.exec(page)[1]));
-  const sum = (/** @type {number[]} */ numbers) => numbers.reduce((all, one) => all + one);
-  return { sent: sum(sent), own: sum(pages.map((page) => page.length)) };
 }
 
 export const tests = {
@@ -260,17 +249,5 @@ export const tests = {
     // The claim that was rejected is still there when the link is opened on this phone.
     await old.goto(`${home.url}/play/park#t=${token}`);
     await said(old, "You already have this one.");
-  },
-
-  async "the page is light enough for a slow phone"(stage) {
-    const [home] = stage.cluster.nodes;
-    const page = await (await stage.profile()).newPage();
-    const before = await bytesSent(stage.cluster);
-    await page.goto(`${home.url}/play/park`);
-    await page.getByRole("heading", { name: "Join the hunt" }).waitFor();
-    await page.evaluate(() => navigator.serviceWorker.ready);
-    const bytes = (await bytesSent(stage.cluster)).sent - before.sent - before.own;
-    assert.ok(bytes < PAGE_BYTES_MAX, `${bytes} bytes`);
-    console.log(`        ${bytes} bytes over the wire`);
   },
 };

@@ -1,0 +1,183 @@
+/** A hunt's language and look on /play, and the size of that page. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+
+import { waitUntil } from "./nodes.js";
+import { eventually, huntOf, phoneIn, poll, said, visit } from "./steps.js";
+
+const ISLAND = readFileSync(new URL("../../configs/hunts/island.yaml", import.meta.url), "utf8");
+const PAGE_BYTES_MAX = 100_000;
+const JOIN = { en: "Join the hunt", de: "Mitspielen", fr: "Participer", es: "Únete a la búsqueda" };
+
+const heading = (page, name) => page.getByRole("heading", { name }).waitFor();
+
+/** Returns a set that receives the languages whose texts the pages and their worker request. */
+function languagesOf(context) {
+  const languages = new Set();
+  context.on("request", (request) => {
+    const [, language] = /\/words\/.*-(\w\w)\.js/.exec(request.url()) ?? [];
+    if (language !== undefined) languages.add(language);
+  });
+  return languages;
+}
+
+function isKept(page, language) {
+  return waitUntil(`the stored texts in ${language}`, () =>
+    page.evaluate(async (file) => {
+      await navigator.serviceWorker.ready;
+      return (await caches.match(file)) !== undefined;
+    }, `/pages/words/play-${language}.js`),
+  );
+}
+
+/** Joins in any language. */
+async function joinAs(page, name) {
+  await page.locator("input[name=name]").fill(name);
+  await page.keyboard.press("Enter");
+  await page.locator(".treasure").first().waitFor();
+}
+
+/** The bytes of all HTTP responses of the nodes, and how many this reading adds. */
+async function bytesSent(cluster) {
+  const pages = await Promise.all(cluster.nodes.map((node) => node.read("/metrics")));
+  const sent = pages.map((page) => Number(/^cairn_http_sent_bytes_total (\S+)/m.exec(page)[1]));
+  const sum = (numbers) => numbers.reduce((all, one) => all + one);
+  return { sent: sum(sent), own: sum(pages.map((page) => page.length)) };
+}
+
+export const tests = {
+  /**
+   * Counts everything that the nodes send on a first visit, headers included, until the player has joined, sees the
+   * treasures, and the service worker has stored the page. TLS is not counted. The hunt has no map and no pictures.
+   */
+  async "a first visit transfers less than 100 KB, and loads only the hunt's language"(stage) {
+    const station = (_, n) => ({ id: `s${n}`, title: `Station ${n}`, question: "Who?", answers: ["me"], points: 1 });
+    for (const language of Object.keys(JOIN)) {
+      const treasures = Array.from({ length: 10 }, station);
+      const look = { colour: "#c8102e", welcome: "Welcome", teams: true };
+      await stage.cluster.play(huntOf(`size-${language}`, { plane: "geo", language, look, treasures }));
+      const context = await stage.profile({ locale: "de-DE" });
+      const languages = languagesOf(context);
+      const before = await bytesSent(stage.cluster);
+      const page = await visit(stage, context, `/play/size-${language}#j=TENT`);
+      await heading(page, JOIN[language]);
+      await joinAs(page, "Anna");
+      await isKept(page, language);
+      const bytes = (await bytesSent(stage.cluster)).sent - before.sent - before.own;
+      console.log(`        ${language}: ${bytes} bytes`);
+      assert.ok(bytes > PAGE_BYTES_MAX / 2 && bytes < PAGE_BYTES_MAX, `${bytes} bytes in ${language}`);
+      assert.deepEqual([...languages], [language]);
+      await context.close();
+    }
+  },
+
+  async "the player's choice of language beats the hunt's, which beats the browser's, also offline"(stage) {
+    await stage.cluster.play(huntOf("tongues", { language: "ar", title: "كنز!" }));
+    const context = await stage.profile({ locale: "es-MX" });
+    const page = await visit(stage, context, "/play/tongues#j=TENT");
+    await heading(page, JOIN.es);
+    const title = await page.locator("h1").evaluate((one) => [one.lang, getComputedStyle(one).direction]);
+    assert.deepEqual(title, ["ar", "rtl"]);
+
+    await page.locator("input[name=name]").fill("Nora");
+    await stage.cluster.play(huntOf("tongues", { language: "FR-ca" }));
+    await eventually(page, page.getByRole("heading", { name: JOIN.fr }));
+    assert.equal(await page.locator("input[name=name]").inputValue(), "Nora");
+    await isKept(page, "fr");
+
+    await context.setOffline(true);
+    await page.reload();
+    await heading(page, JOIN.fr);
+    await context.route("**/words/*-de.js*", (route) => route.abort()); // being offline does not stop the worker
+    await page.getByRole("button", { name: "Deutsch" }).tap();
+    await page.getByText("Impossible de charger cette langue.").waitFor();
+    await context.unrouteAll();
+    await context.setOffline(false);
+    await page.getByRole("button", { name: "Deutsch" }).tap();
+    await heading(page, JOIN.de);
+    await isKept(page, "de");
+    await context.setOffline(true);
+    await page.reload();
+    await heading(page, JOIN.de);
+    assert.equal(await page.locator("html").getAttribute("lang"), "de");
+  },
+
+  async "the hunt's colour is readable in light and dark, and a closed hunt shows its farewell"(stage) {
+    const look = { colour: "#ffff00", welcome: "Hello <b>", farewell: "Goodbye", teams: true };
+    await stage.cluster.play(huntOf("yellow", { look }));
+    const page = await visit(stage, await stage.profile(), "/play/yellow#j=TENT");
+    await page.getByText("Hello <b>").waitFor();
+    await page.getByLabel("Team name").waitFor();
+    await joinAs(page, "Otters");
+    await heading(page, "Your team's finds");
+    const band = await page.locator("header").evaluate((one) => getComputedStyle(one).backgroundColor);
+    assert.equal(band, "rgb(255, 255, 0)");
+    for (const colorScheme of ["light", "dark"]) {
+      const accent = () => page.locator(".score strong").evaluate((one) => getComputedStyle(one).color);
+      await page.emulateMedia({ colorScheme });
+      await waitUntil("the shade", async () => ((await accent()) === band) === (colorScheme === "dark"));
+      await stage.accessible(page);
+    }
+    await stage.picture(page, "play-yellow");
+    assert.equal(await page.getByText("Goodbye").count(), 0);
+    await stage.cluster.play(huntOf("yellow", { look, closes_at: new Date().toISOString() }));
+    await eventually(page, page.getByText("Goodbye"));
+  },
+
+  async "a player changes their name, unless the hunt forbids it"(stage) {
+    await stage.cluster.play(huntOf("names"));
+    const { page } = await phoneIn(stage, "names", "Ana");
+    const rename = page.getByRole("button", { name: "Change my name" });
+    await rename.tap();
+    await page.getByLabel("Your name").fill("x".repeat(41));
+    await page.keyboard.press("Enter");
+    await page.getByText("That name is too long.").waitFor();
+    await page.getByLabel("Your name").fill("Anna");
+    await page.keyboard.press("Enter");
+    await said(page, "The new name is saved.");
+    await page.locator(".player").getByText("Anna").waitFor();
+    await stage.cluster.play(huntOf("names", { join: { code: "TENT", rename: false } }));
+    await poll(page);
+    await rename.waitFor({ state: "detached" });
+  },
+
+  async "a page without the new members, or with a malformed display, can be played"(stage) {
+    await stage.cluster.play(huntOf("plain"));
+    for (const display of [undefined, { language: 7, look: { colour: "red;", welcome: {}, logo: [], teams: "no" } }]) {
+      const context = await stage.profile({ serviceWorkers: "block" });
+      const page = await visit(stage, context, "/play/plain#j=TENT");
+      // Rewrites the real responses, as an older node or another writer of hunts would send them.
+      await page.evaluate((display) => {
+        const { parse } = JSON;
+        JSON.parse = (text) =>
+          parse(text, (key, value) => {
+            if (["remaining", "titles", "places"].includes(key)) return undefined;
+            return value?.plane !== undefined || value?.points !== undefined ? { ...value, display } : value;
+          });
+      }, display);
+      await joinAs(page, "Old");
+      await page.getByRole("button", { name: "Claim: Lighthouse" }).tap();
+      await said(page, "Found: Lighthouse. 30 points!");
+      await heading(page, "Your finds");
+      assert.equal(await page.locator("progress, .greeting, .finish").count(), 0);
+    }
+  },
+};
+
+export const longTests = {
+  async "the sample hunt fits a 360 px screen and is accessible in every language"(stage) {
+    await stage.cluster.play(ISLAND);
+    const page = await visit(stage, await stage.profile(), "/play/island#j=ISLA-K7QX-M2PL");
+    for (const view of ["join", "game"]) {
+      if (view === "game") await joinAs(page, "Les Loutres");
+      for (const language of Object.keys(JOIN)) {
+        await page.locator(`footer button[lang=${language}]`).tap();
+        await page.locator(`html[lang=${language}] footer [lang=${language}][aria-pressed=true]`).waitFor();
+        await page.evaluate(() => scrollTo(0, 0));
+        assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+        await stage.picture(page, `island-${view}-${language}`, { fullPage: true });
+        await stage.accessible(page);
+      }
+    }
+  },
+};
