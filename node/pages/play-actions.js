@@ -1,6 +1,7 @@
 /** The player's actions on /play: claims by position, code or answer, and reactions. */
 import { storageName } from "./base.js";
 import { sleep } from "./cluster.js";
+import { placeOnMap } from "./play-map.js";
 import { distance, locate } from "./play-place.js";
 import { isWaiting } from "./play-rules.js";
 import {
@@ -182,9 +183,10 @@ export async function claimCode(code) {
     return draw();
   }
   holdCode("");
-  if (game.info.plane !== "geo" || game.info.placed_codes === false) return claim({ action: { code } });
-  // The list may be out of date, so it decides only the order of the attempts.
   const coded = (game.page?.open ?? []).filter((open) => open.by_code);
+  if (game.info.plane !== "geo") return claim({ action: { code, ...(await placeOnMap(coded)) } });
+  if (game.info.placed_codes === false) return claim({ action: { code } });
+  // The list may be out of date, so it decides only the order of the attempts.
   const allPlaced = coded.length > 0 && !coded.some((open) => open.placeless);
   return allPlaced ? claimCodeWithPosition(code) : claimCodeAloneFirst(code);
 }
@@ -196,9 +198,9 @@ export async function claimCode(code) {
  * @returns {Promise<{ place?: import("./play-rules.js").Place, accuracy?: number, trouble?: string }>}
  */
 async function placeOfAnswer(open) {
-  const { x, y, lat, lon, radius = 0 } = open;
+  const { lat, lon, radius = 0 } = open;
   if (open.placeless) return {};
-  if (game.info?.plane === "flat") return { place: { x, y } };
+  if (game.info?.plane === "flat") return { place: await placeOnMap([open]) };
   const { fix, trouble } = await findPosition();
   if (fix === undefined) return { trouble };
   const metres = lat === undefined || lon === undefined ? 0 : distance(fix, { lat, lon });

@@ -2,7 +2,7 @@
 import { claimAnswer } from "./play-actions.js";
 import { isWaiting } from "./play-rules.js";
 import { authored, describe, game, isFind, view, words } from "./play-session.js";
-import { html, useRef, useState } from "./vendor/preact.js";
+import { html, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
 
 /** @typedef {import("./play-game.js").Open} Open */
 
@@ -27,16 +27,17 @@ function onKeyDown(/** @type {KeyboardEvent} */ event) {
   if (event.key === "Enter" && (event.isComposing || event.keyCode === 229)) event.preventDefault();
 }
 
-/** As a property, which Preact would set, "off" turns it on in Safari. */
-function stopAutocorrect(/** @type {HTMLInputElement | null} */ input) {
-  input?.setAttribute("autocorrect", "off");
-}
-
 /** @param {{ open: Open, describedBy?: string }} props */
 export function AnswerForm({ open, describedBy = "" }) {
   const last = game.outbox?.entries.filter(({ action }) => action.treasure === open.id).at(-1);
   // The field is uncontrolled, since setting its value would break a composition.
-  const [initial] = useState(view.drafts.get(open.id) ?? last?.action.answer ?? "");
+  const input = useRef(/** @type {HTMLInputElement | null} */ (null));
+  useLayoutEffect(() => {
+    // As a property, which Preact would set, "off" turns it on in Safari.
+    input.current?.setAttribute("autocorrect", "off");
+    // The queue is read after the first render.
+    if (input.current?.value === "") input.current.value = view.drafts.get(open.id) ?? last?.action.answer ?? "";
+  }, [last?.id]);
   const [busy, setBusy] = useState(false);
   const [trouble, setTrouble] = useState("");
   const sending = useRef(false);
@@ -70,8 +71,7 @@ export function AnswerForm({ open, describedBy = "" }) {
       spellcheck=${false}
       enterkeyhint="send"
       aria-describedby="${describedBy} feedback-${open.id}"
-      defaultValue=${initial}
-      ref=${stopAutocorrect}
+      ref=${input}
       onInput=${onInput}
       onKeyDown=${onKeyDown}
       ...${authored()}

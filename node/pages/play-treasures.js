@@ -1,8 +1,7 @@
-/** The treasures on /play: those to find, with their distances or on a plan, and those that were found. */
+/** The treasures on /play: those to find, as cards, and those that were found. */
 import { Picture } from "./picture.js";
-import { Plan } from "./plan.js";
 import { claim } from "./play-actions.js";
-import { distance, isPermitted, watch } from "./play-place.js";
+import { distance, usePosition } from "./play-place.js";
 import { AnswerForm } from "./play-question.js";
 import {
   accuracyAdvice,
@@ -10,15 +9,13 @@ import {
   COARSE_M,
   game,
   hunt,
-  say,
   textOf,
   titleOfTreasure,
-  view,
   wording,
   words,
 } from "./play-session.js";
 import { phaseOf } from "./screen-state.js";
-import { html, useEffect, useState } from "./vendor/preact.js";
+import { html } from "./vendor/preact.js";
 import { count } from "./words.js";
 
 /** @typedef {import("./play-game.js").Open} Open */
@@ -27,36 +24,6 @@ import { count } from "./words.js";
 /** The page lists a sold-out treasure as open. */
 export function findable() {
   return (game.page?.open ?? []).filter((open) => open.supply_left !== 0);
-}
-
-/**
- * Follows the phone while there is a distance to show. It asks for permission only when the player calls `ask`.
- *
- * @param {boolean} wanted
- * @returns {{ fix?: Fix, ask?: () => void }}
- */
-function usePosition(wanted) {
-  const [permitted, setPermitted] = useState(/** @type {boolean | undefined} */ (undefined));
-  const [fix, setFix] = useState(/** @type {Fix | undefined} */ (undefined));
-  // The player may have given permission for a claim. Safari reports "prompt" even then.
-  useEffect(() => {
-    if (wanted && !permitted) isPermitted().then((granted) => setPermitted(granted || view.located));
-  }, [wanted, view.locating]);
-  useEffect(() => {
-    if (!wanted || !permitted) return undefined;
-    return watch({
-      onFix: setFix,
-      onFailure(why) {
-        setFix(undefined);
-        if (why === "unknown") return;
-        view.located = false;
-        setPermitted(false);
-        say(words.noPosition[why]);
-      },
-    });
-  }, [wanted, permitted]);
-  if (!wanted) return {};
-  return permitted === false && isSecureContext ? { ask: () => setPermitted(true) } : { fix };
 }
 
 /**
@@ -102,7 +69,7 @@ function Treasure({ open, fix }) {
     ${facts.length > 0 && html`<p class="quiet">${facts.join(" · ")}</p>`}
     ${open.by_answer && !locked && html`<${AnswerForm} open=${open} describedBy=${question} />`}
     ${
-      !open.by_answer &&
+      kind === "place" &&
       x !== undefined &&
       y !== undefined &&
       html`<button aria-label="${words.claim}: ${titleOfTreasure(id)}" onClick=${() => claim({ action: { x, y } })}>
@@ -110,23 +77,6 @@ function Treasure({ open, fix }) {
       </button>`
     }
   </li>`;
-}
-
-export function PlanOfPlaces() {
-  const open = new Set(findable().map(({ id }) => id));
-  const had = new Set([...(game.page?.found ?? []), ...(game.page?.won ?? [])]);
-  const marks = Object.values(game.places).flatMap(({ id, x, y, radius = 0 }) => {
-    if (x === undefined || y === undefined || !(open.has(id) || had.has(id))) return [];
-    /** @type {import("./plan.js").Mark["mark"]} */
-    const mark = had.has(id) ? "done" : "open";
-    return [{ id, x, y, radius, label: titleOfTreasure(id), mark }];
-  });
-  if (marks.length === 0) return null;
-  const onTouch = (/** @type {import("./plan.js").Point} */ action) => claim({ action });
-  return html`<section>
-    <p>${words.touchPlan}</p>
-    <${Plan} label=${words.plan} marks=${marks} onTouch=${onTouch} />
-  </section>`;
 }
 
 /** @param {Fix} fix */

@@ -21,12 +21,14 @@ const FILES = [
   "/pages/picture-store.js",
   "/pages/picture.css",
   "/pages/picture.js",
-  "/pages/plan.js",
   "/pages/play-access.js",
   "/pages/play-actions.js",
+  "/pages/play-celebration.css",
+  "/pages/play-celebration.js",
   "/pages/play-entrance.js",
   "/pages/play-game.js",
   "/pages/play-identity.js",
+  "/pages/play-map.js",
   "/pages/play-neighbours.js",
   "/pages/play-notices.js",
   "/pages/play-outbox.js",
@@ -49,9 +51,22 @@ const FILES = [
   "/pages/words.js",
 ].map((file) => BASE_PATH + file);
 
-/** The tables of texts that the page needs offline, as named for wordsOf(). Only the languages in use are kept. */
-const TABLES = ["play"];
+/** Kept only once a page has shown a map. */
+const MAP_FILES = [
+  "/pages/map-canvas.js",
+  "/pages/map-places.js",
+  "/pages/map.css",
+  "/pages/map.js",
+  "/pages/play-guide.js",
+  "/pages/play-map-view.js",
+  "/pages/vendor/leaflet.css",
+  "/pages/vendor/leaflet.js",
+].map((file) => BASE_PATH + file);
+
+/** Texts are kept only in the languages that a page has used. */
 const WORDS = `${BASE_PATH}/pages/words/`;
+
+/** @typedef {{ language?: string, map?: boolean }} Parts */
 
 const worker = /** @type {any} */ (self); // a checker takes it for a window
 
@@ -89,16 +104,20 @@ async function fetchOfRelease(file, name) {
 /**
  * Fetches what is missing of the release that the node has now.
  *
- * @param {string} [language] to keep from now on
+ * @param {Parts} parts to keep from now on
  */
-async function renew(language) {
+async function renew({ language, map }) {
   const name = tagOf(await fetch(PAGE, { cache: "no-cache" }));
   const before = await kept();
   const paths = before.length > 0 ? await pathsIn(before[0]) : [];
   const languages = new Set(paths.filter((path) => path.startsWith(WORDS)).map((path) => path.slice(-5, -3)));
   if (language !== undefined) languages.add(language);
-  const texts = [...languages].flatMap((one) => TABLES.map((table) => `${WORDS}${table}-${one}.js`));
-  const missing = [...FILES, ...texts].filter((file) => before[0] !== name || !paths.includes(file));
+  const withMap = map || paths.includes(MAP_FILES[0]);
+  const tables = withMap ? ["play", "map"] : ["play"];
+  const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));
+  const missing = [...FILES, ...(withMap ? MAP_FILES : []), ...texts].filter(
+    (file) => before[0] !== name || !paths.includes(file),
+  );
   const answers = await Promise.all(missing.map((file) => fetchOfRelease(file, name)));
   const cache = await caches.open(name);
   await Promise.all(answers.map((answer, at) => cache.put(missing[at], answer)));
@@ -108,9 +127,9 @@ async function renew(language) {
 /** The last renewal. They run one at a time. */
 let renewal = Promise.resolve();
 
-/** @param {string} [language] */
-function renewNext(language) {
-  renewal = renewal.catch(() => {}).then(() => renew(language));
+/** @param {Parts} parts */
+function renewNext(parts = {}) {
+  renewal = renewal.catch(() => {}).then(() => renew(parts));
   return renewal;
 }
 
@@ -130,7 +149,7 @@ async function answer(request) {
 const isPage = (path) => !path.slice(`${BASE_PATH}/play/`.length).includes("/");
 
 /** @param {string} path */
-const isPart = (path) => FILES.includes(path) || path.startsWith(WORDS);
+const isPart = (path) => FILES.includes(path) || MAP_FILES.includes(path) || path.startsWith(WORDS);
 
 /* The page names its language during the first renewal, and the installation waits for that one too. */
 worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(renewNext().then(() => renewal)));
@@ -143,5 +162,5 @@ worker.addEventListener("fetch", (/** @type {any} */ event) => {
 });
 /* The page says when it has all its files: only then may they be replaced. */
 worker.addEventListener("message", (/** @type {any} */ event) =>
-  event.waitUntil(renewNext(event.data?.language).catch(() => {})),
+  event.waitUntil(renewNext(event.data).catch(() => {})),
 );

@@ -7,13 +7,15 @@ import { Logo } from "./logo.js";
 import { titleOf } from "./names.js";
 import { Picture } from "./picture.js";
 import { claimCode, claimHeldCode, claimHere } from "./play-actions.js";
+import { Celebration } from "./play-celebration.js";
 import { CodeInput, Entrance, Greeting, Rename, Replaced, Restored } from "./play-entrance.js";
 import { playerOf } from "./play-identity.js";
+import { hasMap, MapSection } from "./play-map.js";
 import { Neighbours, Score } from "./play-neighbours.js";
 import { Announcement, Dropped, Freeze, LateResults, Notices, Sanction, Schedule, Waiting } from "./play-notices.js";
 import { authored, draw, game, hunt, huntLanguage, isMiss, look, phase, say, view, words } from "./play-session.js";
 import { Transfer } from "./play-transfer.js";
-import { findable, Finds, PlanOfPlaces, Treasures } from "./play-treasures.js";
+import { findable, Finds, Treasures } from "./play-treasures.js";
 import { html, render, useCallback } from "./vendor/preact.js";
 import { language, loadWords } from "./words.js";
 
@@ -118,13 +120,14 @@ function Playing() {
       <${Freeze} />
       <${LateResults} />
       <${Greetings} />
-      ${phase() !== "over" && html`<${PlanOfPlaces} />`}
+      <${MapSection} />
       ${phase() !== "over" && !(isComplete() && game.page?.open.length === 0) && html`<${Treasures} />`}
       <${Finds} />
       <${Neighbours} />
       <${Transfer} />
       <${Rename} />
     </main>
+    <${Celebration} />
     <${Deck} />`;
 }
 
@@ -139,7 +142,6 @@ function Body() {
 /** @param {boolean} loaded */
 function onLanguage(loaded) {
   say(loaded ? "" : words.noLanguage);
-  keepOffline();
 }
 
 function App() {
@@ -194,14 +196,20 @@ async function takeLink() {
   draw();
 }
 
-/** Has the service worker keep the page and its language for a reload without a network, and fetch newer files. */
+/** What the service worker was last asked to keep. */
+let asked = "";
+
+/** Has the service worker keep the parts in use for a reload without a network, and fetch newer files. */
 async function keepOffline() {
+  const parts = { language, map: hasMap() };
+  if (JSON.stringify(parts) === asked) return;
+  asked = JSON.stringify(parts);
   try {
     const { installing, waiting, active } = await navigator.serviceWorker.register(
       `${BASE_PATH}/pages/play-worker.js`,
       { scope: `${BASE_PATH}/play/` },
     );
-    (installing ?? waiting ?? active)?.postMessage({ language });
+    (installing ?? waiting ?? active)?.postMessage(parts);
   } catch {
     // Without HTTPS there is none.
   }
@@ -215,7 +223,6 @@ async function followHuntLanguage() {
   followed = huntLanguage() ?? "";
   await loadWords(followed);
   draw();
-  keepOffline();
 }
 
 async function main() {
@@ -226,12 +233,12 @@ async function main() {
   view.render = () => {
     renderPage();
     followHuntLanguage();
+    keepOffline();
   };
   game.start();
   takeLink();
   addEventListener("hashchange", takeLink);
   draw();
-  keepOffline();
 }
 
 const root = document.body.appendChild(document.createElement("div"));

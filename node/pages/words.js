@@ -157,21 +157,3 @@ export function plural(number, one, many) {
 export function counted(number, one, many) {
   return `${count(number)} ${plural(number, one, many)}`;
 }
-
-/**
- * For a page that has its tables in one file.
- *
- * @template T
- * @param {{ en: T, de: T }} all
- * @returns {T}
- */
-export function choose(all) {
-  return language === "de" ? all.de : all.en;
-}
-
-export const other = preferred() === "de" ? "English" : "Deutsch";
-
-export function switchLanguage() {
-  localStorage.setItem(KEY, language === "de" ? "en" : "de");
-  location.reload();
-}

@@ -154,13 +154,13 @@ export const tests = {
     const page = await context.newPage();
     await page.goto(`${home.url}/play/quay`);
     await join(page, "Ben", "ANKER", GERMAN);
-    const plan = page.getByRole("img", { name: "Plan der Orte" });
+    const plan = page.getByRole("application", { name: "Karte" });
     const { width, height } = await plan.boundingBox();
     await plan.tap({ position: { x: width / 2, y: height / 2 } });
     await said(page, "Hier ist nichts");
     await stage.picture(page, "play-plan");
     await stage.accessible(page);
-    const crane = await plan.locator(".spot").first().boundingBox();
+    const crane = await plan.locator(".map-mark", { hasText: "Crane" }).locator(".map-pin").boundingBox();
     await page.touchscreen.tap(crane.x + crane.width / 2, crane.y + crane.height / 2);
     await said(page, "Gefunden: Crane.");
     await closeStorage(page);

@@ -86,7 +86,7 @@ export const tests = {
     const keyboard = await context.newCDPSession(page);
     await page.getByRole("textbox").focus();
     await keyboard.send("Input.imeSetComposition", { text: "ぞ", selectionStart: 1, selectionEnd: 1 });
-    await stage.cluster.nodes[0].ask("PUT", "/v1/hunts/kana/message", { message: "Ten minutes left" });
+    await stage.cluster.nodes[0].ask("PUT", "/v1/hunts/kana/message", { text: "Ten minutes left" });
     await eventually(page, page.getByText("Ten minutes left"));
     await keyboard.send("Input.imeSetComposition", { text: "ぞー", selectionStart: 2, selectionEnd: 2 });
     const enter = { type: "keyDown", key: "Enter", text: "\r", windowsVirtualKeyCode: 229 };

@@ -92,8 +92,7 @@ export default {
   treasureCode: "Code am Schatz",
   send: "Senden",
   cancel: "Abbrechen",
-  plan: "Plan der Orte. Dieselben stehen in der Liste.",
-  touchPlan: "Tippe auf den Plan, wo du den Schatz vermutest.",
+  reloadForMap: "Die Karte konnte nicht geladen werden. Seite neu laden",
 
   open: "Zu finden",
   nothingOpen: "Gerade ist nichts für dich offen.",

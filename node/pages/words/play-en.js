@@ -87,8 +87,7 @@ export default {
   treasureCode: "Treasure code",
   send: "Send",
   cancel: "Cancel",
-  plan: "Map of the locations in the list.",
-  touchPlan: "Tap the map where you think a treasure is.",
+  reloadForMap: "The map could not be loaded. Reload the page",
 
   open: "Treasures to find",
   nothingOpen: "No treasures are available to you right now.",

@@ -92,8 +92,7 @@ export default {
   treasureCode: "Código del tesoro",
   send: "Enviar",
   cancel: "Cancelar",
-  plan: "Plano de los lugares de la lista.",
-  touchPlan: "Toca el plano donde creas que hay un tesoro.",
+  reloadForMap: "No se ha podido cargar el mapa. Recargar la página",
 
   open: "Tesoros por encontrar",
   nothingOpen: "Ahora mismo no tienes tesoros por encontrar.",

@@ -96,8 +96,7 @@ export default {
   treasureCode: "Code du trésor",
   send: "Envoyer",
   cancel: "Annuler",
-  plan: "Plan des lieux de la liste.",
-  touchPlan: "Touchez le plan là où vous pensez trouver un trésor.",
+  reloadForMap: "Impossible de charger la carte. Recharger la page",
 
   open: "Trésors à trouver",
   nothingOpen: "Aucun trésor à trouver pour le moment.",
