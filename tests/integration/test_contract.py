@@ -74,6 +74,7 @@ STEPS = [
     steps_answers.bad_answers_are_rejected_by_the_node_and_the_description,
     steps_answers.answers_need_level_10,
     steps_answers.titles_and_display_content_are_shown,
+    steps_answers.routes_are_described,
     steps_corrections.players_are_banned,
     steps_corrections.points_are_adjusted,
     steps_corrections.claims_are_voided,

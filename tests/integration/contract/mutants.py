@@ -21,7 +21,7 @@ OPTIONAL = {
     "listed", "instance", "placeless",                                     # from level 8
     "remaining", "titles", "places", "display", "by_answer", "late_ms",    # from level 10
     "question", "picture", "area", "language", "look", "map", "bounds", "tiles",
-    "colour", "logo", "welcome", "farewell", "teams",
+    "colour", "logo", "welcome", "farewell", "teams", "route", "last", "starts", "one_of", "rename",
     "more",                                                                # events
     "why", "voided", "banned", "reason", "by", "withdrawn",                # an organiser's hand
 }
@@ -30,7 +30,7 @@ OPTIONAL = {
 OPTIONAL_IN = {"getHuntInfo": {"reactions", "timing", "max_speed"}}
 
 # Whose members have names of the players' or the organiser's choice.
-FREE = {"reactions", "titles", "places"}
+FREE = {"reactions", "titles", "places", "starts"}
 
 
 def objects(value, path=()):

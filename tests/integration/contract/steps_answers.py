@@ -3,7 +3,7 @@
 import json
 import uuid
 
-from asking import JSON, PROTOBUF, expect, now_ms, player
+from asking import JSON, PROTOBUF, YAML, expect, now_ms, player
 from node import wait_until
 
 PICTURE = "ab" * 32
@@ -74,3 +74,22 @@ def titles_and_display_content_are_shown(contract):
            ({"cage": "La cage", "oak": "Le chêne"}, {"oak": {"lat": 45.78, "lon": 4.85}}, 0))
     expect({one["title"] for one in contract.get(base + "events").value["events"]}, {"La cage", "Le chêne"})
     expect(contract.get(base + "treasures/cage/finders").value["title"], "La cage")
+
+
+def routes_are_described(contract):
+    text = """
+hunt: walk
+plane: flat
+closes_at: 2090-01-01T00:00:00Z
+late_ms: 1000
+join: { code: K7QX-M2PL-RA, rename: false }
+route: { order: rotate, ahead: 2, stations: [gate, trees], last: end, starts: { %s: gate } }
+treasures:
+  - { id: gate, answers: [a], points: 1 }
+  - { id: oak, one_of: trees, answers: [a], points: 1 }
+  - { id: elm, one_of: trees, answers: [a], points: 1 }
+  - { id: end, answers: [a], points: 1 }
+""" % player(1)
+    checked = contract.ask("PUT", "/v1/hunts/walk?dry_run=true&understood=true", 200, [YAML], text.encode()).value
+    expect(checked["understood"]["route"]["starts"], {player(1): "gate"})
+    expect(contract.get("/v1/hunts/zoo").value["treasures"][0]["answers"], ["éléphant"])
