@@ -30,18 +30,14 @@ static void show_event(const json_t *event)
     char time[STAMP_TEXT_BYTES];
     const json_t *points = json_object_get(event, "points");
     const char *name = print_text(event, "name");
-    const char *treasure = print_text(event, "treasure");
     const char *reason = print_text(event, "reason");
     stamp_text(time, strtoull(print_text(event, "hlc"), NULL, 10));
     (void)printf("%s  %-8s  ", time, print_text(event, "type"));
     if (strcmp(print_text(event, "type"), "erased") == 0)
         (void)fputs("replacement id", stdout);
-    print_clean(stdout, treasure[0] != '\0' ? treasure : print_text(event, "key"));
-    if (json_object_get(event, "title") != NULL) {
-        (void)fputs(" (", stdout);
-        print_clean(stdout, print_text(event, "title"));
-        (void)fputc(')', stdout);
-    }
+    /* An event has at most one of the two. */
+    print_treasure(stdout, event);
+    print_clean(stdout, print_text(event, "key"));
     if (points != NULL)
         (void)printf(" %+lld", (long long)json_integer_value(points));
     (void)fputs("  ", stdout);

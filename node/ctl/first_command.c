@@ -19,6 +19,7 @@ struct first_pair {
     const char *wanted[2]; /* players; NULL for the first two */
     json_t *claims[2];     /* each player's earliest */
     json_t *uncertain[2];  /* clock uncertainty; NULL if not recorded */
+    json_t *title;         /* the treasure's; NULL if it has none */
 };
 
 static uint64_t number_of(const json_t *object, const char *key)
@@ -43,6 +44,8 @@ static bool take_finders(void *context, const json_t *page)
 {
     struct first_pair *pair = context;
     const json_t *finders = json_object_get(page, "finders");
+    if (pair->title == NULL)
+        pair->title = json_incref(json_object_get(page, "title"));
     for (size_t i = 0; i < json_array_size(finders); i++) {
         json_t *claim = json_array_get(finders, i);
         const size_t place = place_of(pair, claim);
@@ -157,7 +160,7 @@ static void show_first(const json_t *about)
 {
     const json_t *first = json_object_get(about, "first"),
                  *second = json_object_get(about, "second");
-    print_clean(stdout, print_text(about, "treasure"));
+    print_treasure(stdout, about);
     (void)fputs(first == NULL ? ": nobody has claimed it\n" : "\n\n", stdout);
     if (first != NULL)
         show_claim(first);
@@ -191,6 +194,8 @@ static struct ctl_answer describe(struct first_pair *pair, const char *const *wo
     struct ctl_answer answer = {.ok = true};
     static const char *const keys[2] = {"first", "second"};
     answer.json = json_pack("{s:s, s:s}", "hunt", words[0], "treasure", words[1]);
+    if (pair->title != NULL)
+        (void)json_object_set(answer.json, "title", pair->title);
     if (pair->claims[0] != NULL && pair->claims[1] != NULL)
         put_in_order(pair);
     for (size_t i = 0; i < 2; i++) {
@@ -243,5 +248,6 @@ int ctl_first(struct ctl *ctl, const struct ctl_arguments *arguments)
         json_decref(pair.claims[i]);
         json_decref(pair.uncertain[i]);
     }
+    json_decref(pair.title);
     return code;
 }

@@ -68,6 +68,16 @@ static char *show(const json_t *value)
     return strdup(number);
 }
 
+void print_treasure(FILE *file, const json_t *object)
+{
+    print_clean(file, print_text(object, "treasure"));
+    if (json_object_get(object, "title") == NULL)
+        return;
+    (void)fputs(" (", file);
+    print_clean(file, print_text(object, "title"));
+    (void)fputc(')', file);
+}
+
 void print_list(FILE *file, const json_t *list)
 {
     const size_t count = json_array_size(list);

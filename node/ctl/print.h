@@ -19,6 +19,9 @@ double print_number(const json_t *object, const char *key);
 /* Prints the text, escaped. */
 void print_clean(FILE *file, const char *text);
 
+/* Prints the members `treasure` and `title` as "gate (Harbour gate)". Either may be missing. */
+void print_treasure(FILE *file, const json_t *object);
+
 /* Prints strings and numbers as "1, 2, 5", or "-" for an empty list. */
 void print_list(FILE *file, const json_t *list);
 

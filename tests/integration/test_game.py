@@ -388,6 +388,7 @@ def export(node, hunt):
 
 def the_commands_show_titles(node):
     assert "door (La porte) +1" in node.ctl("events", "gala")
+    assert node.ctl("first", "gala", "pin").startswith("pin (Le pin)\n")
     assert "Le pin" in node.ctl("awards", "gala")
     assert export(node, "gala") == (False, ["secret-cup", "La porte", "Le pin", "secret-t1"], ["secret-cup", "Le pin"])
 

@@ -91,5 +91,6 @@ treasures:
   - { id: end, answers: [a], points: 1 }
 """ % player(1)
     checked = contract.ask("PUT", "/v1/hunts/walk?dry_run=true&understood=true", 200, [YAML], text.encode()).value
+    expect(checked["route"]["stations"], 2)
     expect(checked["understood"]["route"]["starts"], {player(1): "gate"})
     expect(contract.get("/v1/hunts/zoo").value["treasures"][0]["answers"], ["éléphant"])
