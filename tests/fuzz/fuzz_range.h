@@ -50,6 +50,11 @@ static inline struct action fuzz_action(struct fuzz_input *input, uint64_t stamp
     if (action.kind == ACTION_CLAIM) {
         action.x = where % 10 * 100;
         action.y = where / 64;
+        /* For fuzz_add_routes: an answer, which may be wrong, and a claim that was made offline. */
+        if (how / 4 % 16 == 14)
+            action.code.text[0] = (char)('A' + how % 4);
+        if (how / 4 % 16 == 13)
+            action.time_ms = (int64_t)(hlc_us(fuzz_start()) / 1000) + 1999;
         return action;
     }
     action.to = fuzz_player(where);
@@ -108,6 +113,66 @@ static inline struct definition *fuzz_definition(struct fuzz_input *input)
     definition_check(definition, &faults);
     CHECK(faults.count == 0);
     return definition;
+}
+
+static inline void fuzz_free_station(struct treasure *treasure)
+{
+    treasure->requires_count = treasure->requires[0] = 0;
+    treasure->unlock_reactions = 0;
+    treasure->has_window = false;
+    treasure->window_from_ms = treasure->window_to_ms = 0;
+}
+
+/* The stations are t1, t3 and the group of t5 and t7, which are all unlimited. `last` is t0. */
+static inline void fuzz_route(struct definition *definition, uint8_t how)
+{
+    static struct name stations[] = {{"t1"}, {"t3"}, {"pair"}};
+    static struct route_start start;
+    struct treasure *treasures = definition->treasures;
+    const uint16_t count = definition->treasure_count;
+    if (count == FUZZ_TREASURES) {
+        treasures[5].one_of = treasures[7].one_of = "pair";
+        treasures[6].requires_count = treasures[6].requires[0] = 0;
+    }
+    if (count < 4 || how % 4 == 0)
+        return;
+    for (uint16_t i = 1; i < count; i += 2)
+        fuzz_free_station(&treasures[i]);
+    start = (struct route_start){.player = fuzz_player(1), .station = stations[1]};
+    definition->route = (struct hunt_route){
+        .order = how % 4 == 1 ? ROUTE_ORDER_SHUFFLE : ROUTE_ORDER_ROTATE,
+        .ahead = (how & 4) != 0 ? 2 : 1,
+        .station_count = count == FUZZ_TREASURES ? 3 : 2,
+        .stations = stations,
+        .start_count = how % 4 == 3 ? 1 : 0,
+        .starts = how % 4 == 3 ? &start : NULL,
+    };
+    if ((how & 8) != 0)
+        definition->route.last = treasures[0].id;
+}
+
+/* Adds the keys of level 10 that the bits of `how` select. The answers are those of t0. */
+static inline void fuzz_add_routes(struct definition *definition, uint8_t how)
+{
+    static struct treasure_answer answers[] = {{"a", {"A"}}, {"b", {"B"}}, {"B!", {"B"}}};
+    fuzz_route(definition, how);
+    if ((how & 16) != 0) {
+        definition->treasures[0].answers = answers;
+        definition->treasures[0].answer_count = 3;
+    }
+    if ((how & 32) != 0) {
+        definition->has_closes_at = true;
+        definition->closes_at_ms = (int64_t)(hlc_us(fuzz_start()) / 1000) + 2000;
+        definition->late_ms = 3000;
+    }
+    if ((how & 64) != 0) {
+        definition->display = "{\"language\":\"fr\"}";
+        definition->treasures[0].title = "Le zoo";
+        definition->treasures[0].display = "{\"question\":\"Qui ?\"}";
+    }
+    struct definition_faults faults = {0};
+    definition_check(definition, &faults);
+    CHECK(faults.count == 0);
 }
 
 /* Returns true if the awards so far fit a settlement's lists. Raw input records may have added

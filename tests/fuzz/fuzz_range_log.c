@@ -158,10 +158,12 @@ static void step_close(struct lab *lab, struct fuzz_input *input)
         lab, &(struct record){.kind = RECORD_CLOSE, .stamp = stamp_after(lab, 0), .epoch = epoch});
 }
 
-static void step_learn(struct lab *lab, struct fuzz_input *input)
+static void step_learn(struct lab *lab, struct fuzz_input *input, bool routes)
 {
     const uint16_t hunt = fuzz_u8(input) % FUZZ_HUNTS;
     struct definition *definition = fuzz_definition(input);
+    if (routes)
+        fuzz_add_routes(definition, fuzz_u8(input));
     const size_t bytes = definition_bytes(definition);
     uint8_t *body = malloc(bytes);
     struct writer writer;
@@ -169,6 +171,7 @@ static void step_learn(struct lab *lab, struct fuzz_input *input)
     writer_init(&writer, body, bytes);
     definition_encode(definition, &writer);
     apply_record(lab, &(struct record){.kind = RECORD_LEARN,
+                                       .rules = routes ? LEVEL_ROUTES : 0,
                                        .stamp = stamp_after(lab, 1),
                                        .hunt = hunt,
                                        .version = ++lab->versions[hunt],
@@ -382,7 +385,7 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
         step_close(lab, input);
         return;
     case 3:
-        step_learn(lab, input);
+        step_learn(lab, input, step >= 0x80);
         return;
     case 4:
         step_resolve(lab, input);

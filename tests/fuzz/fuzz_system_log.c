@@ -81,6 +81,8 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
         record.kind = RECORD_BACKUP;
         record.rules = 3;
     }
+    if (how == 0x79) /* a DEFINE */
+        record.rules = LEVEL_ROUTES;
     if (how == 0x7d) {
         record.kind = RECORD_SETTINGS;
         record.rules = LEVEL_SETTINGS;

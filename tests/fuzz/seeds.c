@@ -223,6 +223,26 @@ static void write_range_script(uint8_t rules)
     end("range_log", name);
 }
 
+/* The same with the keys of level 10: three players try every treasure, with answers, until after
+ * the grace period. */
+static void write_route_script(uint8_t keys)
+{
+    char name[24];
+    begin();
+    put_bytes(&out, (const uint8_t[]){0x83, 0, 7, 0, 0, 0, 0, 0, 0, 0, 0, keys, 4, 0, 0}, 15);
+    for (uint8_t round = 0; round < 12; round++) {
+        put_bytes(&out, (const uint8_t[]){6, 7, 16, 0}, 4);
+        for (uint8_t i = 0; i < 8; i++) {
+            const uint8_t kind = i == 0 ? 14 * 4 + round % 3 : 13 * 4;
+            put_bytes(&out, (const uint8_t[]){kind, round % 3, (uint8_t)(round / 3 * 8 + i), i}, 4);
+        }
+        if (round % 2 == 1)
+            put_bytes(&out, (const uint8_t[]){2, 0, 5}, 3);
+    }
+    (void)snprintf(name, sizeof name, "routes_%02x", keys);
+    end("range_log", name);
+}
+
 struct sample {
     struct range_state *state;
     struct arena arena;
@@ -651,6 +671,28 @@ static void write_released_places(void)
     end("system_log", "released_places");
 }
 
+/* Steps of fuzz_system_log.c: found, then define and activate a hunt with every key of level 10. */
+static void write_routes_system(void)
+{
+    static uint8_t found[FOUND_BYTES_MAX];
+    static uint8_t text[4096];
+    struct fuzz_input input = {(const uint8_t[]){7}, 1};
+    const size_t found_bytes = write_found(found, sizeof found);
+    struct definition *definition = fuzz_definition(&input);
+    struct writer writer;
+    fuzz_add_routes(definition, 0x7f);
+    writer_init(&writer, text, sizeof text);
+    definition_encode(definition, &writer);
+    definition_free(definition);
+    begin();
+    put_bytes(&out, (const uint8_t[]){1, 0, 0, 0, 0}, 5);
+    put_part(found, found_bytes);
+    put_bytes(&out, (const uint8_t[]){1, 0x79, 0, 0, 0}, 5);
+    put_part(text, writer.used);
+    put_bytes(&out, (const uint8_t[]){1, 2, 0, 1, 0}, 5);
+    end("system_log", "routes");
+}
+
 int main(int argc, char **argv)
 {
     if (argc != 2) {
@@ -666,6 +708,9 @@ int main(int argc, char **argv)
     for (unsigned bit = 0; bit < 8; bit++)
         write_range_script((uint8_t)((1U << bit) & 0x7f));
     write_range_script(0x7f);
+    write_route_script(0x59);
+    write_route_script(0x7f);
+    write_routes_system();
     write_epochs();
     write_system();
     write_released_places();

@@ -6,6 +6,7 @@ cairn_library(cairn_sim SYSTEM
         disk_snapshot.c
         exchange.c
         generate.c
+        generate_routes.c
         group_checker.c
         group_disk.c
         group_world.c
@@ -21,9 +22,12 @@ cairn_library(cairn_sim SYSTEM
         model_frozen.c
         model_judge.c
         model_lines.c
+        model_paths.c
         model_pause.c
         model_player_commands.c
+        model_route.c
         model_seq.c
+        model_view.c
         model_wide.c
         range_play.c
         recover_disks.c
@@ -57,6 +61,8 @@ cairn_library(cairn_sim SYSTEM
 cairn_program(cairn-sim LINKS cairn_sim cairn_option Threads::Threads SOURCES main.c)
 set_target_properties(cairn-sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
+cairn_test_program(sim_transcript transcript.c cairn_sim cairn_node)
+
 # cairn_sim_run(NAME ARGUMENTS...): one run of cairn-sim.
 function(cairn_sim_run name)
     cairn_test(${name} sim 240 COMMAND cairn-sim ${ARGN} NEEDS cairn-sim)
@@ -67,6 +73,7 @@ cairn_sim_run(sim_three_nodes --seed 1 --seeds 4 --nodes 3)
 cairn_sim_run(sim_more_three_nodes --seed 5 --seeds 76 --nodes 3)
 cairn_sim_run(sim_five_nodes --seed 1 --seeds 10 --nodes 5)
 cairn_sim_run(sim_six_nodes --seed 1 --seeds 10 --nodes 6)
+cairn_sim_run(sim_routes --seed 1 --seeds 10 --nodes 3 --routes)
 cairn_sim_run(sim_members_report --members 8 --seconds 5 --json)
 cairn_sim_run(sim_exchange_report --exchange 100 --players 100000 --json)
 

@@ -309,16 +309,24 @@ static void aim_at(const struct definition *definition, const struct treasure *t
     action->y = treasure->y + between(rng, -reach, reach);
 }
 
-/* Adds the treasure's code. Sometimes the code is wrong or the required position is missing. */
+static struct code draw_accepted_code(const struct treasure *treasure, struct rng *rng)
+{
+    if (treasure->answer_count == 0)
+        return treasure->code;
+    return treasure->answers[rng_below(rng, treasure->answer_count)].code;
+}
+
+/* Adds the treasure's code or answer. Sometimes the code is wrong or the required position is
+ * missing. */
 static void bring_code(const struct definition *definition, const struct treasure *treasure,
                        struct rng *rng, struct action *action)
 {
-    if (!code_given(&treasure->code))
+    if (!treasure_needs_code(treasure))
         return;
-    action->code = treasure->code;
+    action->code = draw_accepted_code(treasure, rng);
     if (rng_chance(rng, 1, 10)) {
         const uint64_t other = rng_below(rng, definition->treasure_count);
-        action->code = definition->treasures[other].code;
+        action->code = draw_accepted_code(&definition->treasures[other], rng);
     }
     action->placeless =
         code_given(&action->code) && rng_chance(rng, treasure->placeless ? 3 : 1, 4);
@@ -331,7 +339,11 @@ static void draw_click(const struct generate_players *players, const struct play
 {
     const struct definition *definition = players->definition;
     const uint64_t dice = rng_below(rng, 100);
-    const struct treasure *target = dice < 60 ? NULL : draw_target(players, player, rng, dice < 90);
+    /* The players do not know their routes, so they need many more tries to reach the end. */
+    const bool routed = definition->route.order != ROUTE_ORDER_NONE;
+    const struct treasure *target =
+        dice < (routed ? 10 : 60) ? NULL
+                                  : draw_target(players, player, rng, dice < (routed ? 25 : 90));
     if (target != NULL) {
         aim_at(definition, target, rng, action);
         bring_code(definition, target, rng, action);
@@ -366,6 +378,16 @@ static int64_t draw_time(struct rng *rng, int64_t now_ms)
     if (dice < 80)
         return now_ms - (int64_t)rng_below(rng, 10000);
     return now_ms - (int64_t)rng_below(rng, 200);
+}
+
+/* After closing, most actions say that they were made before it, some of them only just. */
+static void backdate(const struct definition *definition, struct rng *rng, struct action *action)
+{
+    if (definition->late_ms == 0 || action->time_ms < definition->closes_at_ms ||
+        rng_chance(rng, 1, 4))
+        return;
+    const uint64_t most_ms = rng_chance(rng, 1, 2) ? 2 : 500;
+    action->time_ms = definition->closes_at_ms - (int64_t)rng_below(rng, most_ms + 1);
 }
 
 static void draw_content(const struct generate_players *players, const struct player *player,
@@ -442,6 +464,7 @@ void generate_action(struct generate_players *players, struct rng *rng, int64_t 
     *ret_action = (struct action){.hunt = players->hunt, .player = player->id};
     ret_action->seq = draw_seq(player, rng);
     ret_action->time_ms = draw_time(rng, now_ms);
+    backdate(players->definition, rng, ret_action);
     draw_content(players, player, rng, ret_action);
     player->sent[player->sent_count++ % SENT_KEPT] = *ret_action;
 }

@@ -77,7 +77,7 @@ void generate_change(struct generate_players *players, const struct definition *
 /* Generates a random player's next action. Most are new claims: 60 % at no particular place, 30 %
  * at a treasure that the player has, 10 % at one that they lack. Some are reactions, if the hunt
  * allows them. A few are retries, reuse a seq with different content, skip seqs, or use a skipped
- * or very old seq. */
+ * or very old seq. In a hunt with a route, most claims are at a treasure that the player lacks. */
 void generate_action(struct generate_players *players, struct rng *rng, int64_t now_ms,
                      struct action *ret_action);
 

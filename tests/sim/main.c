@@ -25,7 +25,7 @@ const char *argp_program_version = "cairn-sim " CAIRN_VERSION;
 struct options {
     uint64_t seed, seeds;
     uint32_t nodes, seconds;
-    bool json, trace, plain;
+    bool json, trace, plain, routes;
     uint32_t level;
     uint32_t members;                 /* 0: simulate whole clusters */
     struct exchange_options exchange; /* unused if its `nodes` is 0 */
@@ -52,6 +52,8 @@ static const struct argp_option choices[] = {
      "Inject only crashes, message loss and slow disks: no partitions, pauses, clock faults, full "
      "disks or joins",
      0},
+    {"routes", 'r', NULL, 0,
+     "Also generate codes, answers, routes, groups and late claims, once the level allows them", 0},
     {"level", 'l', "N", 0,
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
     {"trace", 'T', NULL, 0, "Print a trace of the run", 0},
@@ -117,6 +119,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case 'p':
         options->plain = true;
+        return 0;
+    case 'r':
+        options->routes = true;
         return 0;
     case 'l':
         options->level = (uint32_t)option_number(text, 1, RULES_NEWEST, state);
@@ -201,6 +206,8 @@ static int work(const struct options *options, struct board *board, uint32_t wor
             .seconds = options->seconds,
             .trace = options->trace,
             .plain = options->plain,
+            .codes = options->routes && (options->level == 0 || options->level >= LEVEL_ROUTES),
+            .routes = options->routes,
             .level = options->level,
         };
         board->at[worker].seed = world.seed;

@@ -44,6 +44,17 @@ void model_record_fini(struct record *record)
     free(record->judged);
 }
 
+static void version_fini(struct version *version)
+{
+    struct definition *definition = &version->definition;
+    for (uint32_t i = 0; i < definition->treasure_count; i++)
+        free(definition->treasures[i].answers);
+    free(version->groups);
+    free(definition->route.starts);
+    free(definition->route.stations);
+    free(definition->treasures);
+}
+
 void model_free(struct model *model)
 {
     if (model == NULL)
@@ -51,7 +62,7 @@ void model_free(struct model *model)
     for (uint32_t i = 0; i < model->record_count; i++)
         model_record_fini(&model->records[i]);
     for (uint32_t i = 0; i < model->version_count; i++)
-        free(model->versions[i].definition.treasures);
+        version_fini(&model->versions[i]);
     free(model->awarded);
     free(model->pauses);
     free(model->records);
@@ -159,6 +170,27 @@ uint64_t model_last_hlc(const struct model *model, uint32_t range)
     return model->logs[range].last_hlc;
 }
 
+static void *copy_list(const void *list, uint32_t count, size_t size)
+{
+    void *copy = calloc(count + 1U, size);
+    CHECK(copy != NULL);
+    return count > 0 ? memcpy(copy, list, count * size) : copy;
+}
+
+/* Replaces every pointer into the caller's definition. */
+static void detach_treasure(struct treasure *treasure, struct name *group)
+{
+    treasure->hint = treasure->title = treasure->display = NULL;
+    treasure->answers =
+        copy_list(treasure->answers, treasure->answer_count, sizeof *treasure->answers);
+    for (uint32_t i = 0; i < treasure->answer_count; i++)
+        treasure->answers[i].text = NULL;
+    if (treasure->one_of == NULL)
+        return;
+    CHECK(name_set(group, treasure->one_of, strlen(treasure->one_of)) == STATUS_OK);
+    treasure->one_of = group->text;
+}
+
 void model_version(struct model *model, const struct model_version *version,
                    const struct definition *definition)
 {
@@ -169,15 +201,18 @@ void model_version(struct model *model, const struct model_version *version,
     struct version *copy = &model->versions[model->version_count++];
     *copy = (struct version){.what = *version, .definition = *definition};
 
-    const size_t bytes = definition->treasure_count * sizeof *definition->treasures;
-    copy->definition.treasures = malloc(bytes == 0 ? 1 : bytes);
-    CHECK(copy->definition.treasures != NULL);
-    if (bytes > 0)
-        memcpy(copy->definition.treasures, definition->treasures, bytes);
-    for (uint32_t i = 0; i < definition->treasure_count; i++)
-        copy->definition.treasures[i].hint = NULL;
-    copy->definition.title = NULL;
-    copy->definition.texts = NULL;
+    struct definition *own = &copy->definition;
+    own->title = own->display = NULL;
+    own->texts = NULL;
+    own->route.stations =
+        copy_list(own->route.stations, own->route.station_count, sizeof *own->route.stations);
+    own->route.starts =
+        copy_list(own->route.starts, own->route.start_count, sizeof *own->route.starts);
+    own->treasures = copy_list(own->treasures, own->treasure_count, sizeof *own->treasures);
+    copy->groups = calloc(own->treasure_count + 1U, sizeof *copy->groups);
+    CHECK(copy->groups != NULL);
+    for (uint32_t i = 0; i < own->treasure_count; i++)
+        detach_treasure(&own->treasures[i], &copy->groups[i]);
 }
 
 const struct version *model_version_active(const struct model *model, uint32_t range, uint16_t hunt,

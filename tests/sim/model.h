@@ -27,8 +27,10 @@
 #include "cluster/values/action.h"
 #include "cluster/values/correction.h"
 #include "cluster/values/result.h"
+#include "tests/sim/model_paths.h"
 
 struct model;
+struct player_page;
 
 struct model *model_new(uint32_t ranges, uint32_t epoch_ms);
 void model_free(struct model *model);
@@ -113,6 +115,8 @@ bool model_compare_result(const struct result *expected, const struct result *ac
  * action is not logged. The logs must have been applied up to the result's hlc. */
 bool model_refuses_seq(const struct model *model, const struct action *action,
                        const struct result *given);
+
+const struct model_paths *model_paths_taken(const struct model *model);
 
 enum model_receipt {
     MODEL_RECEIPT_NEVER, /* the seq was never judged: 404 */
@@ -228,6 +232,25 @@ struct model_page {
 /* Returns false if the player has no record in this hunt. */
 bool model_player(const struct model *model, uint16_t hunt, const struct player_id *player,
                   struct model_page *ret_page);
+
+/* A read of a player's page, in a range whose open epoch is `epoch`. */
+struct model_reading {
+    uint32_t range;
+    uint16_t hunt;
+    struct player_id player;
+    uint64_t epoch, t_us;
+};
+
+/* Returns true if the page's `open`, `locked`, `remaining` and `sold_out` are right; otherwise
+ * `why` has both versions. The player may be unknown. */
+bool model_compare_view(const struct model *model, const struct model_reading *reading,
+                        const struct player_page *actual, char *why, size_t size);
+
+/* Return the key by which a player's stations and members are ordered, and the player's order as
+ * indexes into the route's stations. */
+uint64_t model_route_key(const struct player_id *player, const char *name);
+void model_route_order(const struct hunt_route *route, const struct player_id *player,
+                       uint32_t ret_order[STATIONS_MAX]);
 
 /* Counts the players whose seqs have wrapped around. */
 uint32_t model_wrapped_count(const struct model *model);

@@ -135,6 +135,7 @@ static void write_down(struct model *model, const struct trial *trial)
     struct record *record = record_make(model, trial);
     CHECK(record->range == trial->place->range);
     CHECK(model_kept(record, trial->action->seq) == NULL);
+    model_paths_count(&model->paths, trial);
 
     if (trial->line > 4 && trial->version->definition.rate_claims != 0) {
         record->bucket_units =

@@ -90,9 +90,12 @@ static enum outcome line_opening(struct trial *trial)
     const struct definition *hunt = &trial->version->definition;
     if (hunt->has_opens_at && before(trial->t_us, hunt->opens_at_ms))
         return OUTCOME_NOT_OPEN;
-    if (hunt->has_closes_at && !before(trial->t_us, hunt->closes_at_ms))
-        return OUTCOME_ENDED;
-    return OUTCOME_NONE;
+    if (!hunt->has_closes_at || before(trial->t_us, hunt->closes_at_ms))
+        return OUTCOME_NONE;
+    trial->late = before(trial->t_us, hunt->closes_at_ms + hunt->late_ms);
+    const bool made_in_time =
+        trial->action->kind == ACTION_CLAIM && trial->action->time_ms < hunt->closes_at_ms;
+    return trial->late && made_in_time ? OUTCOME_NONE : OUTCOME_ENDED;
 }
 
 uint64_t model_made_us(const struct trial *trial, uint64_t counted_us)
@@ -223,24 +226,53 @@ static bool has(const struct record *record, uint16_t treasure, enum outcome a, 
     return false;
 }
 
-static bool belongs_to(const struct record *record, uint16_t treasure)
+bool model_holds(const struct record *record, uint16_t treasure)
 {
-    return has(record, treasure, OUTCOME_FOUND, OUTCOME_WON) ||
-           has(record, treasure, OUTCOME_PENDING, OUTCOME_PENDING);
+    return has(record, treasure, OUTCOME_FOUND, OUTCOME_WON);
 }
 
-static bool is_open(const struct trial *trial, const struct treasure *treasure)
+bool model_holds_or_awaits(const struct record *record, uint16_t treasure)
 {
-    const struct definition *hunt = &trial->version->definition;
+    return model_holds(record, treasure) || has(record, treasure, OUTCOME_PENDING, OUTCOME_PENDING);
+}
+
+bool model_requires_met(const struct viewer *viewer, const struct treasure *treasure)
+{
     for (uint32_t i = 0; i < treasure->requires_count; i++) {
-        const struct treasure *required = &hunt->treasures[treasure->requires[i]];
-        if (!has(trial->record, required->number, OUTCOME_FOUND, OUTCOME_WON))
+        if (!model_holds(viewer->record, viewer->hunt->treasures[treasure->requires[i]].number))
             return false;
     }
+    return true;
+}
+
+bool model_unlocked(const struct record *record, const struct treasure *treasure)
+{
     uint64_t received = 0;
-    for (uint32_t i = 0; i < trial->record->received_count; i++)
-        received += trial->record->received[i].count;
+    for (uint32_t i = 0; i < record->received_count; i++)
+        received += record->received[i].count;
     return received >= treasure->unlock_reactions;
+}
+
+bool model_sold_out(const struct model *model, uint32_t range, uint16_t hunt,
+                    const struct treasure *treasure)
+{
+    const struct awarded *awarded = model_awarded_so_far(model, range, hunt, treasure->number);
+    return treasure->supply != 0 && awarded != NULL &&
+           awarded->count >= treasure->supply + awarded->returned;
+}
+
+static bool is_open(struct trial *trial, const struct treasure *treasure)
+{
+    const struct viewer viewer = {&trial->version->definition, &trial->action->player,
+                                  trial->record};
+    if (!model_requires_met(&viewer, treasure) || !model_unlocked(trial->record, treasure))
+        return false;
+    if (model_holds(trial->record, treasure->number))
+        return true;
+    const enum model_path bar = model_route_bar(&viewer, treasure);
+    if (bar != MODEL_PATH_NONE)
+        trial->barred = bar;
+    return bar == MODEL_PATH_NONE;
 }
 
 static bool within_radius(struct trial *trial, const struct treasure *treasure,
@@ -257,15 +289,14 @@ static bool within_radius(struct trial *trial, const struct treasure *treasure,
 
 static enum outcome class_of(const struct trial *trial, const struct treasure *treasure)
 {
-    if (belongs_to(trial->record, treasure->number))
+    if (model_holds_or_awaits(trial->record, treasure->number))
         return OUTCOME_ALREADY;
     if (treasure->has_window && (before(trial->t_us, treasure->window_from_ms) ||
                                  !before(trial->t_us, treasure->window_to_ms)))
         return OUTCOME_CLOSED;
-    const struct awarded *awarded = model_awarded_so_far(trial->model, trial->place->range,
-                                                         trial->action->hunt, treasure->number);
-    if (treasure->supply != 0 && awarded != NULL &&
-        awarded->count >= treasure->supply + awarded->returned)
+    if (trial->late && treasure->supply != 0)
+        return OUTCOME_CLOSED;
+    if (model_sold_out(trial->model, trial->place->range, trial->action->hunt, treasure))
         return OUTCOME_SOLD_OUT;
     return OUTCOME_NONE; /* continues with rule 8 */
 }
@@ -299,12 +330,21 @@ static bool nearer(struct trial *trial, const struct candidate *a, const struct 
     return choose(&trial->chooser, a->distance.metres < b->distance.metres, close);
 }
 
+static bool accepts_code(const struct treasure *treasure, const struct code *code)
+{
+    for (uint32_t i = 0; i < treasure->answer_count; i++) {
+        if (strcmp(code->text, treasure->answers[i].code.text) == 0)
+            return true;
+    }
+    return treasure->answer_count == 0 && strcmp(code->text, treasure->code.text) == 0;
+}
+
 /* Returns true if the claim matches the treasure. A claim with a code matches only the treasure
  * with that code. */
 static bool comes_to(struct trial *trial, const struct treasure *treasure,
                      const struct distance *distance)
 {
-    if (strcmp(trial->action->code.text, treasure->code.text) != 0)
+    if (!accepts_code(treasure, &trial->action->code))
         return false;
     if (treasure->placeless)
         return true;

@@ -91,10 +91,11 @@ struct record {
     uint32_t misses, wrong_codes;
 };
 
-/* A version in one range, with a copy of the definition that has no texts. */
+/* A version in one range, with a copy of the definition that has no texts but group names. */
 struct version {
     struct model_version what;
     struct definition definition;
+    struct name *groups; /* storage for each treasure's `one_of` */
 };
 
 struct awarded {
@@ -124,6 +125,7 @@ struct model {
     uint32_t awarded_count;
     struct model_version *pauses; /* `version` is the pause's number */
     uint32_t pause_count;
+    struct model_paths paths;
 };
 
 /* Grows a list of `count` elements of `size` bytes to hold one more. */
@@ -157,6 +159,35 @@ const struct score_state *model_score_current(const struct record *record);
 void model_score_append(struct record *record, uint64_t epoch, bool banned);
 /* Returns the score with `points` added. */
 int64_t model_score_with(const struct record *record, uint32_t points);
+
+/* ---- The conditions of rule 7 (model_lines.c, model_route.c). */
+
+/* A player under one version of a hunt. */
+struct viewer {
+    const struct definition *hunt;
+    const struct player_id *player;
+    const struct record *record; /* empty for an unknown player */
+};
+
+/* A player holds what they have found or won, and awaits a treasure with a pending claim. */
+bool model_holds(const struct record *record, uint16_t treasure);
+bool model_holds_or_awaits(const struct record *record, uint16_t treasure);
+
+bool model_requires_met(const struct viewer *viewer, const struct treasure *treasure);
+bool model_unlocked(const struct record *record, const struct treasure *treasure);
+bool model_sold_out(const struct model *model, uint32_t range, uint16_t hunt,
+                    const struct treasure *treasure);
+
+/* Returns the reason for which a route or group bars a treasure that the player does not hold, or
+ * MODEL_PATH_NONE. */
+enum model_path model_route_bar(const struct viewer *viewer, const struct treasure *treasure);
+
+/* Returns true if the route lists the treasure or its group. */
+bool model_is_station(const struct definition *hunt, const struct treasure *treasure);
+
+/* Returns NULL if `starts` does not name the player. */
+const struct route_start *model_route_start(const struct hunt_route *route,
+                                            const struct player_id *player);
 
 /* ---- A player's seqs (model_seq.c).
  *

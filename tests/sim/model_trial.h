@@ -33,6 +33,8 @@ struct trial {
     const struct judged *stored; /* its receipt is the result */
     bool wraps;                  /* the player's seqs wrap around here */
     bool banned;                 /* rejected because of a ban */
+    bool late;                   /* it arrived during the grace period of `late_ms` */
+    enum model_path barred;      /* why a matching treasure was no candidate */
     const struct treasure *treasure;
     uint32_t points;
 };
@@ -51,6 +53,9 @@ struct model_wide model_bucket_token(const struct trial *trial);
 /* Returns the bucket's content at t. A bucket filled under an older version keeps its content, up
  * to the current version's limit. */
 struct model_wide model_bucket_units(const struct trial *trial);
+
+/* Counts the paths of a judged action. */
+void model_paths_count(struct model_paths *paths, const struct trial *trial);
 
 /* Adds the remark that tells a client how to continue after its seq was not accepted. */
 void model_remark_fill(const struct trial *trial, struct result *result);

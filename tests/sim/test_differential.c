@@ -23,7 +23,7 @@
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/values/levels.h"
 #include "tests/lib/engine_checks.h"
-#include "tests/sim/generate.h"
+#include "tests/sim/generate_routes.h"
 #include "tests/sim/model.h"
 
 #define START_US        UINT64_C(1790000000000000)
@@ -33,6 +33,7 @@
 #define BOARDS_COMPARED 4
 #define HIGH_GAMES      200
 #define CORRECTED_GAMES 300
+#define ROUTED_GAMES    150
 
 /* Nothing settles here: pending stays pending, and no reaction is delivered. */
 #define FEATURES (GENERATE_ALL | GENERATE_TIMING | GENERATE_CODES | GENERATE_MISSES)
@@ -44,6 +45,7 @@
 struct game {
     uint64_t seed;
     bool high;      /* players' seqs reach the end and wrap around */
+    bool routed;    /* the hunt has the keys of generate_routes.h */
     uint32_t rules; /* of the log so far */
     struct rng rng;
     uint32_t epoch_ms, players_max;
@@ -75,6 +77,8 @@ static void activate_next(struct game *game, uint64_t epoch)
         definition_free(definition);
         definition = generate_definition(&game->rng, &game->spec);
     } while (game->version_count > 0 && definition->plane != game->versions[0]->plane);
+    if (game->routed)
+        generate_routes(&game->rng, &game->spec, game->players, definition);
     const uint32_t version = ++game->version_count;
     game->versions[version - 1] = definition;
     const enum status status = engine_activate(game->engine, HUNT, version, definition, epoch);
@@ -83,16 +87,19 @@ static void activate_next(struct game *game, uint64_t epoch)
         .hunt = HUNT, .version = version, .active_from_epoch = epoch};
     model_version(game->model, &what, definition);
     if (game->players == NULL)
-        game->players = generate_players_new(&game->rng, (uint32_t)rng_between(&game->rng, 5, 60),
-                                             HUNT, definition);
+        game->players = generate_players_new(
+            &game->rng, (uint32_t)rng_between(&game->rng, 5, game->routed ? 12 : 60), HUNT,
+            definition);
     else
         generate_change(game->players, definition);
 }
 
-static void game_init(struct game *game, uint64_t seed, bool high)
+/* The caller sets `seed`, `high` and `routed`, and zeroes the rest. */
+static void game_init(struct game *game)
 {
-    *game = (struct game){.seed = seed, .high = high, .rules = 1, .log_index = 10};
-    rng_init(&game->rng, seed);
+    game->rules = 1;
+    game->log_index = 10;
+    rng_init(&game->rng, game->seed);
     struct rng *rng = &game->rng;
     game->epoch_ms = rng_chance(rng, 1, 2) ? (uint32_t)rng_between(rng, 100, 2000) : 10000;
     game->players_max = rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, 1, 40) : 1000;
@@ -100,7 +107,7 @@ static void game_init(struct game *game, uint64_t seed, bool high)
         .players_max = game->players_max + game->players_max / 16,
         .receipts_max = 100000,
         .epoch_ms = game->epoch_ms,
-        .index_secret = seed,
+        .index_secret = game->seed,
     };
     game->engine = engine_new(&config);
     assert_non_null(game->engine);
@@ -113,13 +120,14 @@ static void game_init(struct game *game, uint64_t seed, bool high)
         .start_ms = (int64_t)(START_US / 1000),
     };
     game->spec.features = FEATURES & (rng_chance(rng, 1, 4) ? UINT32_MAX : some);
+    game->spec.features |= game->routed ? GENERATE_SUPPLY : 0;
     game->spec.treasures = (uint16_t)rng_between(rng, 1, rng_chance(rng, 1, 10) ? 90 : 16);
     game->spec.length_ms = (int64_t)rng_between(rng, 5000, 60000);
     game->epoch = epoch_of(hlc_from_us(START_US), game->epoch_ms);
     game->last_hlc = hlc_from_us(START_US) - 1;
     (void)model_entry(game->model, 0, game->last_hlc, 0);
     activate_next(game, game->epoch);
-    if (high)
+    if (game->high)
         generate_high_seqs(game->players);
 }
 
@@ -247,12 +255,24 @@ static bool same_set(const struct model_set *expected, const uint16_t *actual, u
            memcmp(expected->numbers, actual, count * sizeof actual[0]) == 0;
 }
 
+/* Reads a page, and compares what it says is open and left to find. */
+static void read_page(const struct game *game, const struct player_id *player,
+                      struct player_page *ret_shown)
+{
+    const struct moment moment = {.hlc = game->last_hlc, .rules = game->rules};
+    engine_player(game->engine, HUNT, player, &moment, ret_shown);
+    const struct model_reading reading = {
+        .hunt = HUNT, .player = *player, .epoch = game->epoch, .t_us = hlc_us(game->last_hlc)};
+    char why[200];
+    if (!model_compare_view(game->model, &reading, ret_shown, why, sizeof why))
+        fail_msg("seed=%" PRIu64 ", action %" PRIu64 ": %s", game->seed, game->played, why);
+}
+
 static void compare_player(const struct game *game, const struct player_id *player)
 {
     static struct player_page shown;
     static struct model_page page;
-    const struct moment moment = {.hlc = game->last_hlc, .rules = game->rules};
-    engine_player(game->engine, HUNT, player, &moment, &shown);
+    read_page(game, player, &shown);
     const bool known = model_player(game->model, HUNT, player, &page);
     bool same = shown.known == known;
     if (known) {
@@ -378,15 +398,20 @@ static void raise_capacity(struct game *game)
     model_limit_players(game->model, game->players_max);
 }
 
+static void raise_rules(struct game *game, uint32_t rules)
+{
+    game->rules = rules;
+    model_rules(game->model, 0, rules);
+    assert_true(engine_raise(game->engine, rules, game->last_hlc, game->log_index) ==
+                game->last_hlc);
+}
+
 /* Plays one seed's hunt to its end and past it, while players are corrected. */
 static uint64_t play_corrected_game(uint64_t seed)
 {
-    struct game game;
-    game_init(&game, seed, false);
-    game.rules = seed % 2 == 0 ? LEVEL_CORRECTIONS : RULES_NEWEST;
-    model_rules(game.model, 0, game.rules);
-    assert_true(engine_raise(game.engine, game.rules, game.last_hlc, game.log_index) ==
-                game.last_hlc);
+    struct game game = {.seed = seed};
+    game_init(&game);
+    raise_rules(&game, seed % 2 == 0 ? LEVEL_CORRECTIONS : RULES_NEWEST);
     const uint64_t actions = rng_between(&game.rng, 200, 1500);
     const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
     while (game.played < actions) {
@@ -403,8 +428,8 @@ static uint64_t play_corrected_game(uint64_t seed)
 /* Plays one seed's hunt to its end and past it. */
 static uint64_t play_game(uint64_t seed, bool high, uint32_t outcomes[OUTCOME_COUNT])
 {
-    struct game game;
-    game_init(&game, seed, high);
+    struct game game = {.seed = seed, .high = high};
+    game_init(&game);
     const uint64_t actions = rng_between(&game.rng, 200, 2500);
     const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
     while (game.played < actions) {
@@ -421,6 +446,41 @@ static uint64_t play_game(uint64_t seed, bool high, uint32_t outcomes[OUTCOME_CO
         outcomes[i] += game.outcomes[i];
     game_fini(&game);
     return game.played;
+}
+
+/* Moves the clock to `closes_at` or the end of the grace period, or to a microsecond earlier, if
+ * that is near. Returns true if it did. */
+static bool stop_at_deadline(struct game *game, uint64_t gap_us)
+{
+    const struct definition *hunt = game->versions[game->version_count - 1];
+    const uint64_t now_us = START_US + game->clock_us,
+                   closes_us = (uint64_t)hunt->closes_at_ms * 1000;
+    const uint64_t next_us = closes_us + (now_us < closes_us ? 0 : UINT64_C(1000) * hunt->late_ms);
+    if (now_us >= next_us || next_us - now_us > 2 * gap_us)
+        return false;
+    game->clock_us = next_us - START_US - (next_us - now_us > 1);
+    return true;
+}
+
+/* Plays a hunt with routes, whose pages are compared throughout because they empty at closing. */
+static void play_routed_game(uint64_t seed, struct model_paths *paths)
+{
+    static struct player_page shown;
+    struct game game = {.seed = seed, .routed = true};
+    game_init(&game);
+    raise_rules(&game, LEVEL_ROUTES);
+    const uint64_t actions = rng_between(&game.rng, 200, 1500);
+    const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
+    while (game.played < actions) {
+        play_entry(&game, stop_at_deadline(&game, gap_us) ? 0 : gap_us);
+        if (rng_chance(&game.rng, 1, 5))
+            play_correction(&game);
+        const uint64_t at = rng_below(&game.rng, generate_players_count(game.players));
+        read_page(&game, generate_player(game.players, (uint32_t)at), &shown);
+    }
+    compare_everything(&game);
+    model_paths_add(paths, model_paths_taken(game.model));
+    game_fini(&game);
 }
 
 static void the_engine_matches_the_model(void **state)
@@ -472,12 +532,46 @@ static void the_engine_matches_the_model_with_corrections(void **state)
     assert_true(corrected > 10 * CORRECTED_GAMES);
 }
 
+static void the_engine_matches_the_model_with_routes_answers_and_late_claims(void **state)
+{
+    (void)state;
+    const uint64_t first = number_from("CAIRN_DIFFERENTIAL_SEED", 1);
+    struct model_paths paths = {0};
+    for (uint64_t seed = first; seed < first + ROUTED_GAMES; seed++)
+        play_routed_game(seed, &paths);
+    const char *missed = model_paths_missed(&paths, 20);
+    if (missed != NULL)
+        fail_msg("too rare: %s", missed);
+}
+
+static void the_model_orders_the_stations_of_the_reference_vector(void **state)
+{
+    (void)state;
+    static const char id[] = "4be0643f-1d98-573b-97cd-ca98a65347dd";
+    struct player_id player;
+    assert_int_equal(player_id_parse(&player, id, strlen(id)), STATUS_OK);
+    assert_true(model_route_key(&player, "gate") == UINT64_C(0xe3b56925f3d74191));
+    assert_true(model_route_key(&player, "elm") < model_route_key(&player, "oak"));
+    struct name stations[] = {{"gate"}, {"zoo"}, {"pond"}, {"trees"}};
+    struct hunt_route route = {
+        .order = ROUTE_ORDER_ROTATE, .station_count = 4, .stations = stations};
+    static const uint32_t rotated[] = {2, 3, 0, 1}, shuffled[] = {2, 3, 1, 0};
+    uint32_t order[STATIONS_MAX];
+    model_route_order(&route, &player, order);
+    assert_memory_equal(order, rotated, sizeof rotated);
+    route.order = ROUTE_ORDER_SHUFFLE;
+    model_route_order(&route, &player, order);
+    assert_memory_equal(order, shuffled, sizeof shuffled);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_engine_matches_the_model),
         cmocka_unit_test(the_engine_matches_the_model_when_seqs_wrap_around),
         cmocka_unit_test(the_engine_matches_the_model_with_corrections),
+        cmocka_unit_test(the_engine_matches_the_model_with_routes_answers_and_late_claims),
+        cmocka_unit_test(the_model_orders_the_stations_of_the_reference_vector),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

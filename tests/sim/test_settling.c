@@ -540,11 +540,27 @@ static void check_list(const struct model_set *set, const uint16_t *numbers, uin
         assert_int_equal(numbers[i], set->numbers[i]);
 }
 
+static void check_view(const struct world *world, const struct player_id *player)
+{
+    static struct player_page page;
+    const struct model_reading reading = {.range = range_of(player),
+                                          .hunt = HUNT,
+                                          .player = *player,
+                                          .epoch = world->epoch,
+                                          .t_us = world->now_us};
+    const struct moment moment = {.hlc = hlc_from_us(world->now_us)};
+    engine_player(world->engines[0][reading.range], HUNT, player, &moment, &page);
+    char why[200];
+    if (!model_compare_view(world->model, &reading, &page, why, sizeof why))
+        fail_msg("%s", why);
+}
+
 static void check_page(const struct world *world, const struct player_id *player, struct seen *seen)
 {
     static struct player_page page;
     static struct model_page expected;
     engine_player(world->engines[0][range_of(player)], HUNT, player, &(struct moment){0}, &page);
+    check_view(world, player);
     const bool known = model_player(world->model, HUNT, player, &expected);
     assert_int_equal(page.known, known);
     if (!known)

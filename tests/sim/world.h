@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 #include "cluster/values/action.h"
+#include "tests/sim/model_paths.h"
 
 #define WORLD_NODES_MAX 24
 
@@ -52,6 +53,7 @@ struct world_options {
     bool misnumbered; /* some clients use seqs from the top of the range */
     bool high;        /* all clients run their seqs up to the wraparound */
     bool codes;       /* treasures have codes once the level allows it */
+    bool routes;      /* likewise the keys of generate_routes.h */
     bool single;      /* hunts keep their first definition */
     bool what_if;     /* also replay the logs with a changed definition */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
@@ -99,6 +101,8 @@ struct world_report {
     uint64_t frozen;                    /* frozen boards read and checked */
     uint64_t forgotten;                 /* purged hunts, per range and node */
     uint64_t changed_answers;           /* in the what-if replay */
+    struct model_paths paths;           /* through the rules of `routes` */
+    struct model_paths changed_paths;   /* the same in the what-if replay */
     /* The longest waits with a healthy quorum (delays.h): of a range for a leader, and of an action
      * for a reply. */
     uint64_t leaderless_us, waited_us;

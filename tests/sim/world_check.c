@@ -242,6 +242,17 @@ static uint16_t still_lost(const struct model_page *page)
     return count;
 }
 
+static void check_view(const struct verdict *verdict, struct node *leader,
+                       struct model_reading reading, const struct player_page *shown)
+{
+    const uint64_t now_us = node_now(verdict->world, leader).physical_us;
+    const uint64_t last_us = model_last_hlc(verdict->model, reading.range) >> 12;
+    reading.t_us = now_us > last_us ? now_us : last_us;
+    char why[200];
+    if (!model_compare_view(verdict->model, &reading, shown, why, sizeof why))
+        world_fail(verdict->world, "a player's page is wrong: %s", why);
+}
+
 static void check_page(struct verdict *verdict, uint16_t hunt, const struct player_id *player)
 {
     struct world *world = verdict->world;
@@ -273,6 +284,9 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
                    "%u, %u, %u and %" PRIu64,
                    shown->pending_count, shown->won_count, shown->lost_count, shown->reactions,
                    page.pending.count, page.won.count, still_lost(&page), page.reactions);
+    const struct model_reading reading = {
+        .range = range, .hunt = hunt, .player = *player, .epoch = reply->player.epoch};
+    check_view(verdict, leader, reading, shown);
     if (shown->banned != page.banned)
         world_fail(world, "a player is wrongly shown as %s",
                    shown->banned ? "banned" : "not banned");
@@ -473,6 +487,7 @@ void check_end(struct world *world)
         check_awards(&verdict);
     if (!world->report->failed)
         follower_check(world, verdict.play);
+    world->report->paths = *model_paths_taken(verdict.model);
     world->report->seqs_wrapped = model_wrapped_count(verdict.model);
     if (world->options.what_if && !world->report->failed)
         what_if_check(world, verdict.play);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "tests/sim/generate_routes.h"
 #include "tests/sim/world_internal.h"
 
 #define PLAYERS_PER_HUNT 24
@@ -16,6 +17,12 @@
 static bool may_have_codes(const struct world *world)
 {
     return world->options.codes && (!world->levels.upgrades || levels_risen(world));
+}
+
+static bool may_have_routes(const struct world *world)
+{
+    return world->options.routes && (!world->levels.upgrades || levels_risen(world)) &&
+           (world->options.level == 0 || world->options.level >= LEVEL_ROUTES);
 }
 
 static struct definition *new_version(struct world *world, struct played_hunt *hunt)
@@ -31,10 +38,15 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
         .start_ms = (int64_t)(WORLD_START_US / 1000),
         .length_ms = (int64_t)world->options.seconds * 1000,
     };
-    if (hunt->definition != NULL)
-        return generate_next(&world->rng, &spec, hunt->definition, &hunt->next_id);
-    hunt->next_id = spec.treasures;
-    return generate_definition(&world->rng, &spec);
+    if (hunt->definition == NULL)
+        hunt->next_id = spec.treasures;
+    struct definition *definition =
+        hunt->definition != NULL
+            ? generate_next(&world->rng, &spec, hunt->definition, &hunt->next_id)
+            : generate_definition(&world->rng, &spec);
+    if (may_have_routes(world))
+        generate_routes(&world->rng, &spec, hunt->players, definition);
+    return definition;
 }
 
 static void want_version(struct world *world, struct played_hunt *hunt)

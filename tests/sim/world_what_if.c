@@ -11,6 +11,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/ranges/range_recover.h"
 #include "cluster/replay/what_if.h"
+#include "tests/sim/generate_routes.h"
 #include "tests/sim/model.h"
 #include "tests/sim/world_internal.h"
 #include "tests/sim/world_play.h"
@@ -352,6 +353,7 @@ static void check_changed(struct world *world, const struct play *played, uint16
     if (counts->others > 0)
         world_fail(world, "what if: the results of an unrelated hunt changed");
     world->report->changed_answers += counts->changed;
+    model_paths_add(&world->report->changed_paths, model_paths_taken(model));
     what_if_free(what_if);
     play_free(play);
 }
@@ -387,9 +389,27 @@ static struct definition *first_version(const struct world *world, const struct 
     return first;
 }
 
+/* Leaves the treasures where the logged claims aim, so that a changed route decides their results.
+ */
+static void keep_places(struct definition *text, const struct definition *first)
+{
+    for (uint16_t i = 0; i < text->treasure_count; i++) {
+        struct treasure *treasure = &text->treasures[i];
+        for (uint16_t j = 0; j < first->treasure_count && !treasure->placeless; j++) {
+            const struct treasure *was = &first->treasures[j];
+            if (!name_equal(&was->id, &treasure->id) || was->placeless)
+                continue;
+            treasure->x = was->x;
+            treasure->y = was->y;
+            treasure->radius = was->radius;
+        }
+    }
+}
+
 /* Redraws every setting of the hunt, and keeps most of its treasures. */
 static struct definition *draw_text(const struct world *world, struct rng *rng,
-                                    const struct definition *first, uint32_t rules)
+                                    const struct played_hunt *hunt, const struct definition *first,
+                                    uint32_t rules)
 {
     const struct generate_hunt spec = {
         .name = first->hunt.text,
@@ -414,6 +434,10 @@ static struct definition *draw_text(const struct world *world, struct rng *rng,
         if (rng_chance(rng, 1, 4))
             treasure->supply = treasure->supply > 0 ? 0 : (uint32_t)rng_between(rng, 1, 4);
     }
+    if (world->options.routes && rules >= LEVEL_ROUTES) {
+        keep_places(text, first);
+        generate_routes(rng, &spec, hunt->players, text);
+    }
     CHECK(definition_number(text, names) == STATUS_OK);
     free(names);
     return text;
@@ -434,7 +458,7 @@ void what_if_check(struct world *world, const struct play *played)
             continue;
         if (single)
             check_same(world, played, hunt, first);
-        struct definition *text = draw_text(world, &rng, first, rules);
+        struct definition *text = draw_text(world, &rng, &world->hunts[i], first, rules);
         if (!world->report->failed)
             check_changed(world, played, hunt, text);
         definition_free(text);
@@ -443,6 +467,8 @@ void what_if_check(struct world *world, const struct play *played)
     if (world->report->failed)
         return;
     const uint64_t changed = world->report->changed_answers;
+    const struct model_paths paths = world->report->changed_paths;
     *world->report = before;
+    world->report->changed_paths = paths;
     world->report->changed_answers = changed;
 }

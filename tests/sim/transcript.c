@@ -1,0 +1,187 @@
+/* tests/sim/transcript.c -- Plays random hunts on the engine and prints what happened, one JSON
+ * object per line, for a model in another language to judge (tests/chaos/test_rules_random.py).
+ *
+ *     sim_transcript FIRST_SEED SEEDS
+ *
+ * A line has a `seed`, which starts a game; a `hunt`, as the API prints it; an `action` with its
+ * result; or a `void`. Only actions that consume their seq are printed. Nothing is settled. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hlc.h"
+#include "cluster/hunt/engine.h"
+#include "cluster/values/levels.h"
+#include "node/base/json_text.h"
+#include "node/hunts/hunt_json.h"
+#include "tests/sim/generate_routes.h"
+
+#define START_MS  INT64_C(1790000000000)
+#define LENGTH_MS 60000
+#define EPOCH_MS  1000
+#define ACTIONS   600
+#define VERSIONS  3
+
+/* The other model has only flat hunts and server timing, and one start of decay for all versions.
+ */
+#define FEATURES                                                                                   \
+    ((GENERATE_ALL | GENERATE_CODES | GENERATE_MISSES) & ~(GENERATE_GEO | GENERATE_DECAY))
+
+struct transcript {
+    struct rng rng;
+    struct engine *engine;
+    struct generate_hunt spec;
+    struct generate_players *players;
+    struct definition *versions[VERSIONS];
+    struct definition_names names;
+    uint32_t version_count, next_id;
+    struct moment moment;
+    struct json_text text;
+};
+
+static struct json_text *begin_line(struct transcript *game)
+{
+    game->text.used = 0;
+    json_text_object(&game->text);
+    return &game->text;
+}
+
+static void end_line(struct json_text *text)
+{
+    json_text_object_end(text);
+    CHECK(json_text_ok(text));
+    (void)printf("%.*s\n", (int)text->used, text->data);
+}
+
+static void activate(struct transcript *game)
+{
+    const uint32_t at = game->version_count++;
+    struct definition *hunt =
+        at == 0 ? generate_definition(&game->rng, &game->spec)
+                : generate_next(&game->rng, &game->spec, game->versions[at - 1], &game->next_id);
+    game->versions[at] = hunt;
+    if (at == 0)
+        game->players = generate_players_new(&game->rng, 6, 0, hunt);
+    generate_routes(&game->rng, &game->spec, game->players, hunt);
+    CHECK(definition_number(hunt, &game->names) == STATUS_OK);
+    CHECK(engine_activate(game->engine, 0, at + 1, hunt, game->moment.epoch) == STATUS_OK);
+    generate_change(game->players, hunt);
+    json_t *line = json_pack("{s:o}", "hunt", hunt_json(hunt));
+    CHECK(line != NULL && json_dumpf(line, stdout, JSON_COMPACT) == 0);
+    (void)putchar('\n');
+    json_decref(line);
+}
+
+static void write_action(struct json_text *text, const struct action *action)
+{
+    json_text_key(text, "action");
+    json_text_object(text);
+    json_text_add_player(text, "player", &action->player);
+    json_text_add_number(text, "seq", action->seq);
+    json_text_add_signed(text, "time_ms", action->time_ms);
+    if (action->kind == ACTION_REACTION) {
+        json_text_add_player(text, "to", &action->to);
+        json_text_add_string(text, "emoji", action->emoji.text);
+    } else {
+        json_text_add_string(text, "code", action->code.text);
+    }
+    if (action->kind == ACTION_CLAIM && !action->placeless) {
+        json_text_add_signed(text, "x", action->x);
+        json_text_add_signed(text, "y", action->y);
+    }
+    json_text_object_end(text);
+}
+
+static void act(struct transcript *game)
+{
+    struct action action;
+    struct result result;
+    generate_action(game->players, &game->rng, (int64_t)(hlc_us(game->moment.hlc) / 1000), &action);
+    engine_judge_all(game->engine, &action, 1, &game->moment, &result);
+    generate_learn(game->players, &result);
+    if (result.replayed || result.outcome == OUTCOME_STALE || result.outcome == OUTCOME_CONFLICT)
+        return;
+    struct json_text *text = begin_line(game);
+    write_action(text, &action);
+    json_text_add_number(text, "t_us", hlc_us(result.hlc));
+    json_text_add_string(text, "outcome", outcome_name(result.outcome));
+    json_text_add_string(text, "treasure", result.treasure_id != NULL ? result.treasure_id : "");
+    json_text_add_number(text, "points", result.points);
+    json_text_add_signed(text, "score", result.score);
+    end_line(text);
+}
+
+static void perhaps_void(struct transcript *game)
+{
+    struct correction correction;
+    struct engine_corrected corrected;
+    generate_correction(game->players, &game->rng, &correction);
+    if (correction.kind != CORRECTION_VOID)
+        return;
+    engine_correct(game->engine, &correction, &game->moment, &corrected);
+    if (corrected.status != STATUS_OK)
+        return;
+    struct json_text *text = begin_line(game);
+    json_text_add_player(text, "void", &correction.player);
+    json_text_add_number(text, "seq", correction.seq);
+    end_line(text);
+}
+
+static void step(struct transcript *game, uint64_t now_us)
+{
+    const uint64_t before = game->moment.epoch;
+    game->moment.hlc = hlc_from_us(now_us);
+    game->moment.epoch = epoch_of(game->moment.hlc, EPOCH_MS);
+    game->moment.log_index++;
+    if (game->version_count == 0 ||
+        (game->moment.epoch > before && game->version_count < VERSIONS &&
+         rng_chance(&game->rng, 1, 30)))
+        activate(game);
+    if (rng_chance(&game->rng, 1, 8))
+        perhaps_void(game);
+    else
+        act(game);
+}
+
+static void play(uint64_t seed)
+{
+    const struct engine_config config = {
+        .players_max = 100, .receipts_max = ACTIONS, .epoch_ms = EPOCH_MS};
+    struct transcript *game = calloc(1, sizeof *game);
+    CHECK(game != NULL);
+    rng_init(&game->rng, seed);
+    game->engine = engine_new(&config);
+    CHECK(game->engine != NULL);
+    game->spec =
+        (struct generate_hunt){.name = "random", .start_ms = START_MS, .length_ms = LENGTH_MS};
+    game->spec.features = FEATURES & (uint32_t)rng_next(&game->rng);
+    game->spec.treasures = (uint16_t)rng_between(&game->rng, 4, 16);
+    game->next_id = game->spec.treasures;
+    game->moment.rules = RULES_NEWEST;
+    (void)engine_raise(game->engine, RULES_NEWEST, 0, 0);
+    json_text_add_number(begin_line(game), "seed", seed);
+    end_line(&game->text);
+    uint64_t now_us = UINT64_C(1000) * START_MS;
+    for (uint32_t i = 0; i < ACTIONS; i++) {
+        step(game, now_us);
+        now_us += rng_between(&game->rng, 1, UINT64_C(2000) * LENGTH_MS / ACTIONS);
+    }
+    generate_players_free(game->players);
+    engine_free(game->engine);
+    for (uint32_t i = 0; i < game->version_count; i++)
+        definition_free(game->versions[i]);
+    json_text_fini(&game->text);
+    free(game);
+}
+
+int main(int argc, char **argv)
+{
+    if (argc != 3) {
+        (void)fprintf(stderr, "usage: sim_transcript FIRST_SEED SEEDS\n");
+        return 2;
+    }
+    const uint64_t first = strtoull(argv[1], NULL, 10), seeds = strtoull(argv[2], NULL, 10);
+    for (uint64_t i = 0; i < seeds; i++)
+        play(first + i);
+    return 0;
+}
