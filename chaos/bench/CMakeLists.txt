@@ -1,5 +1,5 @@
 cairn_library(cairn_bench SYSTEM
-    LINKS cairn_node
+    LINKS cairn_load
     SOURCES
         bench.c
         bench_hunt.c

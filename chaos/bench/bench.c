@@ -215,8 +215,11 @@ static enum status measure(struct bench *bench)
 static enum status make(struct bench *bench)
 {
     enum status status = bench_hunt_init(&bench->hunt, bench->options->treasures);
+    if (status == STATUS_OK && bench->options->routes)
+        status = bench_hunt_add_route(&bench->hunt);
     if (status != STATUS_OK)
         return status;
+    bench->report->stations = bench->hunt.definition->route.station_count;
     status = bench_players_init(&bench->players, &bench->hunt, bench->options->players);
     if (status != STATUS_OK)
         return status;

@@ -25,13 +25,14 @@ struct bench_options {
     uint32_t players;   /* 1 to BENCH_PLAYERS_MAX */
     uint64_t claims;    /* measured claims, BENCH_EPOCHS to BENCH_CLAIMS_MAX */
     uint16_t treasures; /* 1 to TREASURES_MAX */
+    bool routes;        /* the hunt has a route; needs BENCH_ROUTE_TREASURES */
     bool shows_progress;
 };
 
 struct bench_report {
     uint32_t players, ranges;
     uint64_t claims;
-    uint16_t treasures;
+    uint16_t treasures, stations;
     uint64_t outcomes[OUTCOME_COUNT]; /* of the measured claims */
     uint64_t judged_ns;               /* total for the measured claims */
     uint64_t allocations;             /* heap allocations while judging */

@@ -1,7 +1,9 @@
 #include "chaos/bench/bench_hunt.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
+#include "chaos/load/load_itinerary.h"
 #include "cluster/base/check.h"
 
 /* One treasure per cell of a square grid, at most JITTER from its centre, so none overlap. */
@@ -10,6 +12,9 @@
 #define RADIUS_LOW 25
 #define RADIUS_TOP 75
 _Static_assert(CELL - 2 * JITTER > 2 * RADIUS_TOP, "no two treasures overlap");
+
+#define GROUP_EVERY   4
+#define GROUP_MEMBERS 3
 
 #define SEED UINT64_C(20261201)
 
@@ -96,6 +101,7 @@ enum status bench_hunt_init(struct bench_hunt *hunt, uint16_t treasures)
 {
     CHECK(treasures > 0);
     CHECK(treasures <= TREASURES_MAX);
+    hunt->stations = NULL;
     hunt->definition = definition_new(treasures);
     if (hunt->definition == NULL)
         return STATUS_NO_MEMORY;
@@ -114,8 +120,45 @@ enum status bench_hunt_init(struct bench_hunt *hunt, uint16_t treasures)
     return STATUS_OK;
 }
 
+static struct treasure *next_free(struct definition *definition, uint16_t *next)
+{
+    while (bench_hunt_kind(*next) != BENCH_FREE)
+        ++*next;
+    CHECK(*next < definition->treasure_count);
+    return &definition->treasures[(*next)++];
+}
+
+enum status bench_hunt_add_route(struct bench_hunt *hunt)
+{
+    struct definition *definition = hunt->definition;
+    struct name *stations = definition_array(definition, STATIONS_MAX, sizeof *stations);
+    if (stations == NULL)
+        return STATUS_NO_MEMORY;
+    uint16_t next = 0;
+    for (unsigned i = 0; i < STATIONS_MAX; i++) {
+        if (i % GROUP_EVERY != 0) {
+            stations[i] = next_free(definition, &next)->id;
+            continue;
+        }
+        (void)snprintf(stations[i].text, sizeof stations[i].text, "group-%u", i);
+        for (unsigned member = 0; member < GROUP_MEMBERS; member++)
+            next_free(definition, &next)->one_of = stations[i].text;
+    }
+    definition->route = (struct hunt_route){.order = ROUTE_ORDER_SHUFFLE,
+                                            .ahead = 2,
+                                            .station_count = STATIONS_MAX,
+                                            .stations = stations,
+                                            .last = next_free(definition, &next)->id};
+    struct definition_faults faults = {.capacity = 0};
+    definition_check(definition, &faults);
+    CHECK(faults.count == 0);
+    return load_itinerary_index(&hunt->stations, definition);
+}
+
 void bench_hunt_fini(struct bench_hunt *hunt)
 {
+    free(hunt->stations);
+    hunt->stations = NULL;
     definition_free(hunt->definition);
     hunt->definition = NULL;
 }

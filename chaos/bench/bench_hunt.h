@@ -10,7 +10,7 @@
 
 #include "cluster/base/rng.h"
 #include "cluster/base/status.h"
-#include "cluster/hunt/definition.h"
+#include "cluster/hunt/stations.h"
 
 #define BENCH_HUNT 0 /* the hunt's number */
 
@@ -30,12 +30,18 @@ struct bench_place {
 
 struct bench_hunt {
     struct definition *definition;
+    struct stations *stations; /* NULL: no route */
     struct bench_place empty[BENCH_EMPTY_PLACES];
 };
 
 /* Deterministic for a given number of treasures. May return STATUS_NO_MEMORY. */
 MUST_USE enum status bench_hunt_init(struct bench_hunt *hunt, uint16_t treasures);
 void bench_hunt_fini(struct bench_hunt *hunt);
+
+/* Gives a hunt of BENCH_ROUTE_TREASURES a shuffled route of 64 stations, of which every fourth is a
+ * group of three, and a `last`. May return STATUS_NO_MEMORY. */
+#define BENCH_ROUTE_TREASURES 128
+MUST_USE enum status bench_hunt_add_route(struct bench_hunt *hunt);
 
 enum bench_kind bench_hunt_kind(uint16_t treasure);
 

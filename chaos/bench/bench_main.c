@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "chaos/bench/bench.h"
+#include "chaos/bench/bench_hunt.h"
 #include "chaos/bench/bench_print.h"
 #include "node/base/option.h"
 
@@ -28,6 +29,11 @@ static const struct argp_option choices[] = {
     {"players", 'p', "N", 0, "Simulated players (default 100000)", 0},
     {"claims", 'c', "N", 0, "Claims to measure (default 10000000)", 0},
     {"treasures", 't', "N", 0, "Treasures in the hunt (default 64)", 0},
+    {"routes", 'r', NULL, 0,
+     "Play a hunt of 128 treasures with a shuffled route of 64 stations, 16 of them groups. A "
+     "tenth "
+     "of the claims are off the player's route",
+     0},
     {"json", 'j', NULL, 0, "Print the report as JSON", 0},
     {0},
 };
@@ -46,6 +52,15 @@ static error_t parse(int key, char *text, struct argp_state *state)
     case 't':
         bench->treasures = (uint16_t)option_number(text, 1, TREASURES_MAX, state);
         return 0;
+    case 'r':
+        bench->routes = true;
+        return 0;
+    case ARGP_KEY_END:
+        if (bench->routes && bench->treasures != 0)
+            argp_error(state, "--routes has its own treasures; omit --treasures");
+        if (bench->treasures == 0)
+            bench->treasures = bench->routes ? BENCH_ROUTE_TREASURES : 64;
+        return 0;
     case 'j':
         arguments->json = true;
         return 0;
@@ -59,8 +74,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
 
 int main(int argc, char **argv)
 {
-    struct bench_arguments arguments = {
-        .bench = {.players = 100000, .claims = 10000000, .treasures = 64}};
+    struct bench_arguments arguments = {.bench = {.players = 100000, .claims = 10000000}};
     static const struct argp argp = {choices, parse, NULL, about, option_children, NULL, NULL};
     option_parse(&argp, argc, argv, &arguments);
     arguments.bench.shows_progress = !arguments.json && isatty(STDERR_FILENO) != 0;

@@ -17,6 +17,9 @@
 #define BENCH_CLOSED_SHARE 10
 #define BENCH_ALREADY      30
 
+/* In a hunt with a route, this part of BENCH_NOTHING is at a treasure off the player's route. */
+#define BENCH_OFF_ROUTE 10
+
 struct bench_players {
     const struct bench_hunt *hunt;
     uint32_t count;

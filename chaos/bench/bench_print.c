@@ -24,6 +24,8 @@ void bench_print_table(FILE *file, const struct bench_report *report)
     (void)fprintf(file, "%llu claims of %u players, %u treasures, %u ranges, one core\n",
                   (unsigned long long)report->claims, report->players, report->treasures,
                   report->ranges);
+    if (report->stations > 0)
+        (void)fprintf(file, "each player has a route of %u stations\n", report->stations);
     for (int i = 0; i < OUTCOME_COUNT; i++) {
         if (report->outcomes[i] > 0)
             (void)fprintf(file, "  %-16s %12llu   %5.1f %%\n", outcome_name((enum outcome)i),
@@ -77,6 +79,7 @@ void bench_print_json(FILE *file, const struct bench_report *report)
     set_count(object, "players", report->players);
     set_count(object, "claims", report->claims);
     set_count(object, "treasures", report->treasures);
+    set_count(object, "stations", report->stations);
     set_count(object, "ranges", report->ranges);
     set(object, "outcomes", outcomes_json(report));
     set(object, "claims_per_s", json_real(claims_per_s(report)));

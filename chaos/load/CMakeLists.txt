@@ -4,12 +4,14 @@ cairn_library(cairn_load SYSTEM
         follow.c
         load.c
         load_hunt.c
+        load_itinerary.c
         load_leaders.c
         load_players.c
         load_print.c
         load_requests.c
         load_route.c
         load_setup.c
+        load_spelling.c
         load_upstreams.c
         load_wire.c)
 

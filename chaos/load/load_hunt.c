@@ -3,10 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "chaos/load/load_itinerary.h"
 #include "cluster/base/check.h"
 #include "cluster/hunt/geo.h"
 #include "cluster/hunt/places.h"
 #include "node/hunts/hunt_file_scalar.h"
+#include "proto/answer_code.h"
 #include "proto/typed_code.h"
 
 /* Attempts per empty position. Fewer positions are found if treasures cover most of the area. */
@@ -38,21 +40,98 @@ static void take_place(struct treasure *treasure, const json_t *at, enum plane p
     treasure->y = (int32_t)whole_member(at, "y", -(int64_t)COORDINATE_MAX, COORDINATE_MAX);
 }
 
-static bool take_id(struct treasure *treasure, const json_t *item)
+static bool take_name(struct name *ret_name, const json_t *name)
 {
-    const json_t *id = json_object_get(item, "id");
-    return json_is_string(id) &&
-           name_set(&treasure->id, json_string_value(id), json_string_length(id)) == STATUS_OK;
+    return json_is_string(name) &&
+           name_set(ret_name, json_string_value(name), json_string_length(name)) == STATUS_OK;
 }
 
-static void take_code(struct treasure *treasure, const json_t *item)
+static bool take_id(struct treasure *treasure, const json_t *item)
 {
-    const json_t *code = json_object_get(item, "code");
+    return take_name(&treasure->id, json_object_get(item, "id"));
+}
+
+static void take_code(struct treasure *treasure, const json_t *code)
+{
     struct code_fault fault;
-    treasure->placeless = json_is_string(code) &&
-                          typed_code_read(&treasure->code, json_string_value(code),
-                                          json_string_length(code), &fault) == STATUS_OK &&
-                          json_object_get(item, "at") == NULL;
+    if (!json_is_string(code) || typed_code_read(&treasure->code, json_string_value(code),
+                                                 json_string_length(code), &fault) != STATUS_OK)
+        treasure->code = (struct code){0};
+}
+
+static enum status take_answers(struct definition *definition, struct treasure *treasure,
+                                const json_t *list)
+{
+    const size_t count = json_array_size(list);
+    if (count == 0 || count > ANSWERS_MAX)
+        return count == 0 ? STATUS_OK : STATUS_INVALID;
+    treasure->answers = definition_array(definition, (uint16_t)count, sizeof *treasure->answers);
+    if (treasure->answers == NULL)
+        return STATUS_NO_MEMORY;
+    for (size_t i = 0; i < count; i++) {
+        struct treasure_answer *answer = &treasure->answers[treasure->answer_count++];
+        const char *text = json_string_value(json_array_get(list, i));
+        if (text == NULL ||
+            answer_code(&answer->code, &treasure->id, text, strlen(text)) != STATUS_OK)
+            return STATUS_INVALID;
+        answer->text = definition_text(definition, text, strlen(text));
+        if (answer->text == NULL)
+            return STATUS_NO_MEMORY;
+    }
+    return STATUS_OK;
+}
+
+static enum status take_group(struct definition *definition, struct treasure *treasure,
+                              const json_t *one_of)
+{
+    struct name group;
+    if (!take_name(&group, one_of))
+        return one_of == NULL ? STATUS_OK : STATUS_INVALID;
+    treasure->one_of = definition_text(definition, group.text, strlen(group.text));
+    return treasure->one_of != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+static bool take_starts(struct hunt_route *route, json_t *starts)
+{
+    for (void *at = json_object_iter(starts); at != NULL; at = json_object_iter_next(starts, at)) {
+        struct route_start *start = &route->starts[route->start_count++];
+        const char *player = json_object_iter_key(at);
+        if (player_id_parse(&start->player, player, strlen(player)) != STATUS_OK ||
+            !take_name(&start->station, json_object_iter_value(at)))
+            return false;
+    }
+    return true;
+}
+
+static enum status take_route(struct definition *definition, const json_t *object)
+{
+    struct hunt_route *route = &definition->route;
+    const json_t *stations = json_object_get(object, "stations");
+    const char *order = json_string_value(json_object_get(object, "order"));
+    json_t *starts = json_object_get(object, "starts");
+    if (order == NULL)
+        return STATUS_OK;
+    if (json_array_size(stations) > STATIONS_MAX || json_object_size(starts) > STARTS_MAX)
+        return STATUS_INVALID;
+    route->order = strcmp(order, "rotate") == 0 ? ROUTE_ORDER_ROTATE : ROUTE_ORDER_SHUFFLE;
+    route->ahead = (uint32_t)whole_member(object, "ahead", 1, STATIONS_MAX);
+    (void)take_name(&route->last, json_object_get(object, "last"));
+    route->stations = definition_array(definition, STATIONS_MAX, sizeof *route->stations);
+    route->starts = definition_array(definition, STARTS_MAX, sizeof *route->starts);
+    if (route->stations == NULL || route->starts == NULL)
+        return STATUS_NO_MEMORY;
+    for (size_t i = 0; i < json_array_size(stations); i++) {
+        if (!take_name(&route->stations[route->station_count++], json_array_get(stations, i)))
+            return STATUS_INVALID;
+    }
+    return take_starts(route, starts) ? STATUS_OK : STATUS_INVALID;
+}
+
+static void take_grace_period(struct definition *definition, const json_t *page)
+{
+    const char *closes_at = json_string_value(json_object_get(page, "closes_at"));
+    if (closes_at != NULL && scalar_time(closes_at, &definition->closes_at_ms) == STATUS_OK)
+        definition->late_ms = (uint32_t)whole_member(page, "late_ms", 0, LATE_MS_MAX);
 }
 
 static void take_window(struct treasure *treasure, const json_t *window)
@@ -119,7 +198,14 @@ static enum status take_treasures(struct load_hunt *hunt, const json_t *list)
         struct treasure *treasure = &definition->treasures[i];
         if (!take_id(treasure, item))
             return STATUS_INVALID;
-        take_code(treasure, item);
+        take_code(treasure, json_object_get(item, "code"));
+        enum status status = take_answers(definition, treasure, json_object_get(item, "answers"));
+        if (status == STATUS_OK)
+            status = take_group(definition, treasure, json_object_get(item, "one_of"));
+        if (status != STATUS_OK)
+            return status;
+        hunt->has_answers = hunt->has_answers || treasure->answer_count > 0;
+        treasure->placeless = treasure_needs_code(treasure) && json_object_get(item, "at") == NULL;
         if (!treasure->placeless) {
             take_place(treasure, json_object_get(item, "at"), definition->plane);
             treasure->radius = (uint32_t)whole_member(item, "radius", RADIUS_MIN, RADIUS_MAX);
@@ -157,15 +243,21 @@ enum status load_hunt_from_definition(struct load_hunt *ret_hunt, const json_t *
         ret_hunt->definition->plane =
             plane != NULL && strcmp(plane, "geo") == 0 ? PLANE_GEO : PLANE_FLAT;
         take_emoji(ret_hunt->definition, json_object_get(page, "reactions"));
+        take_grace_period(ret_hunt->definition, page);
         status = take_treasures(ret_hunt, list);
     }
+    if (status == STATUS_OK)
+        status = take_route(ret_hunt->definition, json_object_get(page, "route"));
+    if (status == STATUS_OK)
+        status = load_itinerary_index(&ret_hunt->stations, ret_hunt->definition);
     return hunt_end(ret_hunt, status);
 }
 
-/* Returns true if an open treasure has a visible position and needs no code. */
+/* Returns true if an open treasure has a visible position and needs no code or answer. */
 static bool is_shown(const json_t *item)
 {
-    return json_object_get(item, "radius") != NULL && json_object_get(item, "by_code") == NULL;
+    return json_object_get(item, "radius") != NULL && json_object_get(item, "by_code") == NULL &&
+           json_object_get(item, "by_answer") == NULL;
 }
 
 enum status load_hunt_from_player(struct load_hunt *ret_hunt, const json_t *page)
@@ -194,6 +286,7 @@ void load_hunt_fini(struct load_hunt *hunt)
 {
     places_free(hunt->places);
     definition_free(hunt->definition);
+    free(hunt->stations);
     free(hunt->sold_out);
     *hunt = (struct load_hunt){0};
 }

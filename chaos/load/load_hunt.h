@@ -16,6 +16,7 @@
 #include "cluster/hunt/definition.h"
 
 struct places;
+struct stations;
 
 struct load_place {
     int32_t x, y; /* flat: units; geo: longitude, latitude in 1e-7 degrees */
@@ -25,8 +26,9 @@ struct load_place {
 #define LOAD_EMPTY_PLACES 4096
 
 struct load_hunt {
-    struct definition
-        *definition; /* only ids, positions, radii, codes, requires, windows, unlocks and emoji */
+    struct definition *definition; /* only what decides where, when and how to claim */
+    struct stations *stations;     /* NULL: no route and no groups */
+    bool has_answers;
     struct places *places;
     bool *sold_out; /* per treasure */
     uint32_t empty_count;

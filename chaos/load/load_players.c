@@ -3,12 +3,21 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "chaos/load/load_itinerary.h"
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
 /* Random players to try when looking for one that suits the mix. */
 #define TRIES 8
+
+/* One in this many misses tries to be off the route, or to have a wrong answer. */
+#define STRAY_ONE_IN 2
+#define WRONG_ANSWER "no idea, sorry"
+
+/* The share of claims after closing that were made before it, and by how much at most. */
+#define LATE_PERCENT 80
+#define OFFLINE_MS   1000
 
 /* Returns a version 8 (custom) UUID, per RFC 9562. */
 static struct player_id make_id(struct rng *rng)
@@ -118,6 +127,14 @@ static bool is_open(const struct load_players *players, uint32_t player, uint16_
            !holds(players, player, at) && has_required(players, player, treasure);
 }
 
+static struct load_itinerary itinerary_of(const struct load_players *players, uint32_t player)
+{
+    return (struct load_itinerary){.definition = players->hunt->definition,
+                                   .stations = players->hunt->stations,
+                                   .player = players->list[player].id,
+                                   .held = &players->held[(size_t)player * players->held_words]};
+}
+
 static bool is_in_window(const struct treasure *treasure, int64_t time_ms)
 {
     return !treasure->has_window ||
@@ -133,9 +150,10 @@ static int32_t find_open(struct load_players *players, uint32_t player, int64_t 
     if (players->list[player].has_all)
         return LOAD_NO_TREASURE;
     uint16_t at = (uint16_t)rng_below(&players->rng, count);
+    struct load_itinerary itinerary = itinerary_of(players, player);
     bool later = false;
     for (uint16_t i = 0; i < count; i++) {
-        if (is_open(players, player, at)) {
+        if (is_open(players, player, at) && load_itinerary_allows(&itinerary, at)) {
             if (is_in_window(&definition->treasures[at], time_ms))
                 return at;
             later = true;
@@ -256,6 +274,50 @@ static void choose_for(struct load_players *players, struct load_claim *claim, i
     claim->treasure = find_treasure(players, claim->player, draw_intent(&players->rng), time_ms);
 }
 
+/* Turns some misses into claims on a treasure that is not on the player's route, or that they do
+ * not know the answer to. */
+static void stray(struct load_players *players, struct load_claim *claim)
+{
+    const struct load_hunt *hunt = players->hunt;
+    if ((hunt->stations == NULL && !hunt->has_answers) ||
+        !rng_chance(&players->rng, 1, STRAY_ONE_IN))
+        return;
+    const uint16_t at = (uint16_t)rng_below(&players->rng, hunt->definition->treasure_count);
+    const struct treasure *treasure = &hunt->definition->treasures[at];
+    struct load_itinerary itinerary = itinerary_of(players, claim->player);
+    if (!holds(players, claim->player, at) && !load_itinerary_allows(&itinerary, at)) {
+        claim->treasure = at;
+    } else if (treasure->answer_count > 0) {
+        claim->treasure = at;
+        claim->answer = WRONG_ANSWER;
+    }
+}
+
+/* Chooses the position and the answer. */
+static void aim(struct load_players *players, struct load_claim *claim)
+{
+    claim->answer = NULL;
+    if (claim->treasure == LOAD_NO_TREASURE)
+        stray(players, claim);
+    if (claim->treasure == LOAD_NO_TREASURE) {
+        claim->place = load_hunt_miss(players->hunt, &players->rng);
+        return;
+    }
+    claim->place = load_hunt_aim(players->hunt, (uint16_t)claim->treasure, &players->rng);
+    const struct treasure *treasure = &players->hunt->definition->treasures[claim->treasure];
+    if (claim->answer == NULL && treasure->answer_count > 0)
+        claim->answer = treasure->answers[rng_below(&players->rng, treasure->answer_count)].text;
+}
+
+static int64_t made_at_ms(struct load_players *players, int64_t now_ms)
+{
+    const struct definition *definition = players->hunt->definition;
+    if (definition->late_ms == 0 || now_ms < definition->closes_at_ms ||
+        !rng_chance(&players->rng, LATE_PERCENT, 100))
+        return now_ms;
+    return definition->closes_at_ms - (int64_t)rng_between(&players->rng, 1, OFFLINE_MS);
+}
+
 bool load_players_claim(struct load_players *players, uint32_t range, struct load_claim *claims,
                         uint32_t count, int64_t time_ms)
 {
@@ -272,11 +334,9 @@ bool load_players_claim(struct load_players *players, uint32_t range, struct loa
             claim->player = claims[i % persons].player;
             choose_for(players, claim, time_ms);
         }
-        claim->place = claim->treasure == LOAD_NO_TREASURE
-                           ? load_hunt_miss(players->hunt, &players->rng)
-                           : load_hunt_aim(players->hunt, (uint16_t)claim->treasure, &players->rng);
+        aim(players, claim);
         claim->seq = ++players->list[claim->player].last_seq;
-        claim->time_ms = time_ms;
+        claim->time_ms = made_at_ms(players, time_ms);
         claim->emoji = NULL;
     }
     return true;

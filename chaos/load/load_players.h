@@ -3,7 +3,9 @@
  *
  * The mix matches cairn-bench: 60% nothing (or a closed treasure), 30% already, 10% found or
  * pending. If no suitable player is available, a claim falls back to the previous kind in that
- * list.
+ * list. In a hunt with routes or answers, some of the misses are off the player's route or have a
+ * wrong answer. After `closes_at` of a hunt with `late_ms`, most claims carry an earlier time, as
+ * if the phone had been offline.
  *
  * A player has at most one request in flight. Their actions are therefore judged in seq order, and
  * a retry never falls outside their seq window.
@@ -36,6 +38,7 @@ struct load_claim {
     struct load_place place;
     int64_t time_ms;
     int32_t treasure;          /* the one aimed at, or LOAD_NO_TREASURE */
+    const char *answer;        /* to that treasure's question; NULL: it has none */
     uint32_t to;               /* recipient of the reaction */
     const struct emoji *emoji; /* of the hunt */
 };

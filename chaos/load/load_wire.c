@@ -4,10 +4,12 @@
 #include <string.h>
 #include <strings.h>
 
+#include "chaos/load/load_spelling.h"
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 #include "node/base/json_scan.h"
 #include "node/routes/json_actions.h"
+#include "proto/answer_code.h"
 #include "proto/frame_lz4.h"
 
 /* Far more than the largest request or response needs. */
@@ -48,14 +50,39 @@ static void write_place(struct json_text *text, enum plane plane, struct load_pl
         json_text_signed(text, place.y);
 }
 
-/* Returns the treasure that the claim aims at if it has a code, otherwise NULL. */
+/* Returns the treasure that the claim aims at if it has a code or answers, otherwise NULL. */
 static const struct treasure *coded(const struct load_players *players,
                                     const struct load_claim *claim)
 {
     if (claim->treasure == LOAD_NO_TREASURE || claim->emoji != NULL)
         return NULL;
     const struct treasure *treasure = &players->hunt->definition->treasures[claim->treasure];
-    return code_given(&treasure->code) ? treasure : NULL;
+    return treasure_needs_code(treasure) ? treasure : NULL;
+}
+
+static void write_secret(struct json_text *text, const struct treasure *treasure,
+                         const struct load_claim *claim)
+{
+    if (claim->answer == NULL) {
+        json_text_add_string(text, "code", treasure->code.text);
+        return;
+    }
+    char typed[ANSWER_BYTES_MAX + 1];
+    load_spelling(typed, claim->answer, claim->seq);
+    json_text_add_string(text, "treasure", treasure->id.text);
+    json_text_add_string(text, "answer", typed);
+}
+
+/* The protobuf encoder writes actions, in which an answer has already become a code. */
+static struct code secret_code(const struct treasure *treasure, const struct load_claim *claim)
+{
+    struct code code = treasure->code;
+    if (claim->answer != NULL) {
+        const enum status status =
+            answer_code(&code, &treasure->id, claim->answer, strlen(claim->answer));
+        CHECK(status == STATUS_OK);
+    }
+    return code;
 }
 
 static void write_claim(struct json_text *text, const struct load_players *players,
@@ -71,7 +98,7 @@ static void write_claim(struct json_text *text, const struct load_players *playe
     } else {
         const struct treasure *treasure = coded(players, claim);
         if (treasure != NULL)
-            json_text_add_string(text, "code", treasure->code.text);
+            write_secret(text, treasure, claim);
         if (treasure == NULL || !treasure->placeless)
             write_place(text, players->hunt->definition->plane, claim->place);
     }
@@ -112,7 +139,7 @@ static struct actions_bytes write_protobuf(struct load_wire *wire, const char *h
                                           .y = claim->place.y};
         const struct treasure *treasure = coded(claims->players, claim);
         if (treasure != NULL) {
-            actions.list[i].code = treasure->code;
+            actions.list[i].code = secret_code(treasure, claim);
             actions.list[i].placeless = treasure->placeless;
         }
         if (claim->emoji == NULL)

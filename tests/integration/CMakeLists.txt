@@ -82,6 +82,7 @@ foreach(name IN ITEMS against backup backup_command capacity clients codes descr
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS ${all_programs})
 endforeach()
 
+cairn_python_test(integration_replay_routes integration 240 integration/test_replay_routes.py NEEDS ${all_programs})
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_game integration 240 integration/test_game.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_leader_change integration 240 integration/test_leader_change.py NEEDS cairnd)

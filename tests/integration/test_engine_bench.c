@@ -106,6 +106,19 @@ static void the_claims_are_in_the_mix_of_the_contract(void **state)
     json_decref(page);
 }
 
+/* The mix holds only if the generator and the engine agree on every player's route. */
+static void a_hunt_with_routes_is_played_in_the_same_mix(void **state)
+{
+    (void)state;
+    json_t *page = measure("--routes --players 500 --claims 50000 --json");
+    assert_int_equal(count_of(page, "stations"), 64);
+    const json_t *outcomes = json_object_get(page, "outcomes");
+    assert_in_range(count_of(outcomes, "nothing"), 24500, 25500);
+    assert_in_range(count_of(outcomes, "already"), 14500, 15500);
+    assert_in_range(count_of(outcomes, "found") + count_of(outcomes, "pending"), 4700, 5300);
+    json_decref(page);
+}
+
 static void two_runs_play_the_same_game(void **state)
 {
     (void)state;
@@ -148,9 +161,17 @@ static void version_and_help_are_printed_and_wrong_usage_exits_with_2(void **sta
     assert_non_null(strstr(output, "cairn-bench " CAIRN_VERSION));
     assert_int_equal(run("--help", output, sizeof output), 0);
     assert_non_null(strstr(output, "Exit code: 0"));
-    static const char *const wrong[] = {
-        "--players 0",   "--players 10000001", "--players x", "--claims 9",     "--claims -1",
-        "--treasures 0", "--treasures 1025",   "--claims",    "--no-such-flag", "more"};
+    static const char *const wrong[] = {"--players 0",
+                                        "--players 10000001",
+                                        "--players x",
+                                        "--claims 9",
+                                        "--claims -1",
+                                        "--treasures 0",
+                                        "--treasures 1025",
+                                        "--claims",
+                                        "--no-such-flag",
+                                        "more",
+                                        "--routes --treasures 64"};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         assert_int_equal(run(wrong[i], output, sizeof output), 2);
         assert_string_equal(output, "");
@@ -164,6 +185,7 @@ int main(void)
         cmocka_unit_test(
             judging_allocates_only_to_double_arrays_and_memory_is_what_the_budget_says),
         cmocka_unit_test(the_claims_are_in_the_mix_of_the_contract),
+        cmocka_unit_test(a_hunt_with_routes_is_played_in_the_same_mix),
         cmocka_unit_test(two_runs_play_the_same_game),
         cmocka_unit_test(the_smallest_and_the_largest_hunts_are_measured),
         cmocka_unit_test(people_get_a_table),
