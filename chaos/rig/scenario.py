@@ -8,6 +8,7 @@
 The cluster has five nodes (`nodes 3`: three) and is aged before the first fault (`aged 0`: it is
 new). `joiners 3`: so many more nodes are there, and come in by the fault `join`.
 `organiser 1`: somebody bans, corrects, names and pauses meanwhile.
+`routes 1`: the hunt has routes, groups, typed answers and late claims.
 `zones 1`: the nodes are in three distant zones (stage/zones.py), each a target such as `zone-a`.
 `threads 3`: each node has so many HTTP worker threads.
 
@@ -25,7 +26,7 @@ from stage.zones import ZONES
 
 SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (20, 900), "rate": (10, 5000),
             "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64),
-            "aged": (0, 1), "zones": (0, 1), "threads": (0, 64)}
+            "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1)}
 WHOM = ("any", "busiest", "all", "two", "others", *(f"zone-{zone}" for zone in ZONES))
 RANDOM = "random"
 NODES_MAX = 9
@@ -57,7 +58,7 @@ class Scenario:
     title: str = ""
     settings: dict[str, int] = field(default_factory=lambda: {
         "nodes": 5, "joiners": 0, "seconds": 30, "players": 150, "rate": 200, "reactions": 15, "epoch_ms": 1000,
-        "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0})
+        "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0, "routes": 0})
     lines: list[Line] = field(default_factory=list)
 
     def set(self, name: str, value: str) -> None:

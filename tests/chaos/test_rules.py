@@ -1,4 +1,4 @@
-"""The judge's model of the speed limit, and of the times that a pause moves."""
+"""The judge's model of the speed limit, of answers, routes and late claims, and of the times that a pause moves."""
 
 import sys
 import unittest
@@ -8,7 +8,9 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
 
 from judge.hand import moved  # noqa: E402
+from judge.routes import Route, by_key, key  # noqa: E402
 from judge.rules import Hunt, Player, Treasure, View, judge, write_down  # noqa: E402
+from judge.typed import answer_code  # noqa: E402
 
 HUNT = Hunt((Treasure("gate", 0, 0, 5, 10), Treasure("cellar", 0, 0, 0, 10, code="K7")), frozenset(), 0, 0,
             max_speed=10)
@@ -41,6 +43,35 @@ class Speed(unittest.TestCase):
     def test_a_wrong_code_without_a_position_does_not_move_the_player(self) -> None:
         self.assertEqual(outcomes(STRICT, 100, "XX", 0), ["nothing", "nothing", "too_fast"])
         self.assertEqual(outcomes(STRICT, 20, "XX", 0), ["nothing", "nothing", "found"])
+
+
+class Answers(unittest.TestCase):
+    def test_the_reference_vector(self) -> None:
+        self.assertEqual(answer_code("zoo", "L’Éléphant !"), "L5ZYQDQE3PL5TV7D26VENA65")
+
+    def test_spelling_is_ignored_but_a_voicing_mark_is_not(self) -> None:
+        for one, other in (("Straße", "STRASSE"), ("KİWİ２０۲٦", "kıwı 2026"), ("ｿﾞｳ", "ぞう"), ("3.14", "314")):
+            self.assertEqual(answer_code("zoo", one), answer_code("zoo", other))
+        self.assertNotEqual(answer_code("zoo", "か"), answer_code("zoo", "が"))
+
+
+class Routes(unittest.TestCase):
+    PLAYER = "4be0643f-1d98-573b-97cd-ca98a65347dd"
+    STATIONS = ("gate", "zoo", "pond", "trees")
+
+    def test_the_reference_vector(self) -> None:
+        self.assertEqual(key(self.PLAYER, "gate"), 0xe3b56925f3d74191)
+        self.assertEqual(Route("rotate", self.STATIONS).of(self.PLAYER), ["pond", "trees", "gate", "zoo"])
+        self.assertEqual(Route("shuffle", self.STATIONS).of(self.PLAYER), ["pond", "trees", "zoo", "gate"])
+        self.assertEqual(by_key(self.PLAYER, ("oak", "elm"))[0], "elm")
+
+
+class LateClaims(unittest.TestCase):
+    def test_a_claim_counts_if_made_before_closing_and_received_before_the_grace_period_ends(self) -> None:
+        hunt = replace(HUNT, closes_us=5000, late_us=2000)
+        told = [judge(hunt, Player("anna", 0, 0), {"time_ms": time_ms, "x": 0, "y": 0}, t_us,
+                      View(0, lambda _: 0, 0)).outcome for time_ms, t_us in ((5, 4999), (5, 5000), (4, 6999), (4, 7000))]
+        self.assertEqual(told, ["found", "ended", "found", "ended"])
 
 
 class Pauses(unittest.TestCase):

@@ -7,6 +7,7 @@ in its log, and the judge holds it to one: `settled` only rises in a range, it i
 open epoch, and the lowest value that explains an answer is taken. An answer that none explains is
 wrong."""
 
+from collections import Counter
 from dataclasses import replace
 from typing import Any
 
@@ -36,6 +37,7 @@ class Replay:
         self.epochs: dict[int, list[tuple[int, Action | Correction | Json]]] = {}  # by stamp
         self.erased = {one.player: one for one in hand.erased.values()}  # by the old id
         self.outcomes: dict[str, int] = {}
+        self.paths: Counter[str] = Counter()  # of rules.PATHS
         self.late_until: dict[str, int] = {}  # by player: a late try may take a token of `rate` until then
         self.late_places: dict[str, list[tuple[tuple[int, int], int]]] = {}  # of such tries, and when they were sent
         for action in actions.values():
@@ -105,7 +107,8 @@ class Replay:
         answer, sent = action.first, action.sent
         player = self.players.get(sent["player"])
         if player is None:
-            player = Player(sent["player"], answer["range"], epoch)
+            erasure = self.hand.erased.get(sent["player"])
+            player = Player(sent["player"], answer["range"], epoch, former_id=erasure.player if erasure else "")
         if player.range != answer["range"] or int(answer["epoch"]) != epoch:
             self.findings.add("exact", "a result names the wrong range or epoch", action=sent,
                               answer=answer)
@@ -146,6 +149,7 @@ class Replay:
             self.players[player.id] = player
             self.members.setdefault(player.range, []).append(player)
         self.outcomes[ruling.outcome] = self.outcomes.get(ruling.outcome, 0) + 1
+        self.paths.update(ruling.paths)
         write_down(self.hunt, player, action.sent, int(action.first["hlc"]), epoch, ruling)
         if ruling.outcome == "reacted":
             self.reacted.append((epoch, action.sent["to"], action.sent["emoji"], True))

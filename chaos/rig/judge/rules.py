@@ -8,9 +8,16 @@ import datetime
 from dataclasses import dataclass, field
 from typing import Any, Callable
 
+from judge.routes import Route, by_key
+from judge.typed import answer_code
+
 WINDOW = 16  # a player's highest seqs are remembered with their results
 PATTERNS = 4  # unfinished click patterns of a player
 ACCEPTED = frozenset(("found", "pending", "won", "lost"))
+
+# Paths through the rules for routes, answers and late claims. Outcomes do not show them, so a ruling names
+# those it took, and a run can be checked for having taken each. "group_held" needs an edit or an erasure.
+PATHS = ("other_member", "off_route", "last_too_early", "station", "last", "answer", "late_find", "late_prize")
 
 
 def time_us(text: str) -> int:
@@ -38,6 +45,8 @@ class Treasure:
     taps: tuple[int, int] | None = None  # count, within_us
     unlock: int = 0
     decay: tuple[int, int, int] | None = None  # per_us, points, floor
+    answers: frozenset[str] = frozenset()  # their codes
+    one_of: str = ""
 
     @staticmethod
     def read(page: dict[str, Any]) -> "Treasure":
@@ -51,7 +60,14 @@ class Treasure:
             window_us=(time_us(window["from"]), time_us(window["to"])) if window else None,
             taps=(taps["count"], taps["within_ms"] * 1000) if taps else None,
             unlock=page["unlock"]["reactions"] if page.get("unlock") else 0,
-            decay=(decay["per_ms"] * 1000, decay["points"], decay["floor"]) if decay else None)
+            decay=(decay["per_ms"] * 1000, decay["points"], decay["floor"]) if decay else None,
+            answers=frozenset(answer_code(page["id"], answer) for answer in page.get("answers", ())),
+            one_of=page.get("one_of", ""))
+
+    @property
+    def station(self) -> str:
+        """The name under which a route would list it."""
+        return self.one_of or self.id
 
 
 @dataclass(frozen=True)
@@ -71,6 +87,8 @@ class Hunt:
     rate: tuple[int, int] | None = None  # claims, per_ms
     frozen_us: int | None = None
     max_speed_misses: bool = False
+    route: Route | None = None
+    late_us: int = 0
 
     @staticmethod
     def read(page: dict[str, Any], epoch_ms: int, begun_us: int | None = None) -> "Hunt":
@@ -91,7 +109,12 @@ class Hunt:
             max_speed=page["max_speed"],
             rate=(rate["claims"], rate["per_ms"]) if rate else None,
             frozen_us=time_us(page["frozen_at"]) if "frozen_at" in page else None,
-            max_speed_misses=page.get("max_speed_misses", False))
+            max_speed_misses=page.get("max_speed_misses", False),
+            route=Route.read(page["route"]) if "route" in page else None,
+            late_us=page.get("late_ms", 0) * 1000)
+
+    def has_closed(self, t_us: int) -> bool:
+        return self.closes_us is not None and t_us >= self.closes_us
 
 
 @dataclass
@@ -121,6 +144,7 @@ class Player:
     adjustments: dict[str, tuple[int, int]] = field(default_factory=dict)  # points and hlc, by key
     banned: bool = False
     position: tuple[tuple[int, int], int] | None = None  # where the speed limit counts from, and since when
+    former_id: str = ""  # of an erased player: the id under which they played, and which chose their route
 
     def score(self, settled: int, more: int = 0) -> int:
         """more: what a claim brings that is being judged. The sum may be below 0, and stays so."""
@@ -155,6 +179,7 @@ class Ruling:
     treasure: Treasure | None = None
     points: int = 0
     rule: int = 0  # which one decided
+    paths: tuple[str, ...] = ()  # of PATHS
 
 
 def bucket_units(hunt: Hunt, player: Player, t_us: int) -> int:
@@ -180,11 +205,32 @@ def is_open(player: Player, treasure: Treasure, view: View) -> bool:
     return has.issuperset(treasure.requires) and view.received >= treasure.unlock
 
 
-def class_of(player: Player, treasure: Treasure, t_us: int, view: View) -> str:
+def bar_of(hunt: Hunt, player: Player, treasure: Treasure, view: View) -> str:
+    """Returns why a group or the route keeps the treasure from the player, or ""."""
+    has = {claim.treasure for claim in player.claims if brings(claim, view.settled)}
+    if treasure.id in has:
+        return ""
+    who = player.former_id or player.id
+    held = {one.station for one in hunt.treasures if one.id in has}
+    if treasure.one_of:
+        if by_key(who, (one.id for one in hunt.treasures if one.one_of == treasure.one_of))[0] != treasure.id:
+            return "other_member"
+        if treasure.one_of in held:
+            return "group_held"
+    return hunt.route.bars(who, treasure.station, held) if hunt.route else ""
+
+
+def is_in_window(treasure: Treasure, t_us: int) -> bool:
+    return treasure.window_us is None or treasure.window_us[0] <= t_us < treasure.window_us[1]
+
+
+def class_of(hunt: Hunt, player: Player, treasure: Treasure, t_us: int, view: View) -> str:
     if any(claim.treasure == treasure.id and not claim.voided and state_of(claim, view.settled) != "lost"
            for claim in player.claims):
         return "already"
-    if treasure.window_us and not treasure.window_us[0] <= t_us < treasure.window_us[1]:
+    if treasure.supply and hunt.has_closed(t_us):
+        return "closed"
+    if not is_in_window(treasure, t_us):
         return "closed"
     if treasure.supply and view.awarded(treasure.id) >= treasure.supply:
         return "sold_out"
@@ -211,31 +257,54 @@ def way2(one: tuple[int, int], other: tuple[int, int]) -> int:
     return (one[0] - other[0]) ** 2 + (one[1] - other[1]) ** 2
 
 
-def distance2(treasure: Treasure, action: dict[str, Any]) -> int | None:
+def code_of(action: dict[str, Any]) -> str:
+    return answer_code(action["treasure"], action["answer"]) if "answer" in action else plain(action.get("code", ""))
+
+
+def distance2(treasure: Treasure, code: str, place: tuple[int, int] | None) -> int | None:
     """None: the claim does not come to this treasure."""
-    if plain(action.get("code", "")) != treasure.code:
+    if code not in (treasure.answers or (treasure.code,)):
         return None
     if treasure.radius == 0:
         return 0
-    place = place_of(action)
     apart = way2((treasure.x, treasure.y), place) if place else None
     return apart if apart is not None and apart <= treasure.radius ** 2 else None
 
 
-def what_is_there(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int,
-                  view: View) -> tuple[str, Treasure | None]:
+def what_is_there(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: View) -> Ruling:
+    """Rule 7. Without an outcome, the claim goes on to rule 8."""
     order = ["", "sold_out", "closed", "already"]
-    best: tuple[int, int, int] | None = None
+    code, place = code_of(action), place_of(action)
+    candidates, bars = [], []
     for at, treasure in enumerate(hunt.treasures):
-        apart = distance2(treasure, action)
+        apart = distance2(treasure, code, place)
         if apart is None or not is_open(player, treasure, view):
             continue
-        place = (order.index(class_of(player, treasure, t_us, view)), apart, at)
-        if best is None or place < best:
-            best = place
-    if best is None:
-        return "nothing", None
-    return order[best[0]], hunt.treasures[best[2]]
+        if bar := bar_of(hunt, player, treasure, view):
+            bars.append(bar)
+        else:
+            candidates.append((order.index(class_of(hunt, player, treasure, t_us, view)), apart, at))
+    if not candidates:
+        return Ruling("nothing", rule=7, paths=tuple(bars))
+    rank, _, at = min(candidates)
+    outcome, treasure = order[rank], hunt.treasures[at]
+    late_prize = outcome == "closed" and is_in_window(treasure, t_us)
+    return Ruling(outcome, treasure, rule=7, paths=("late_prize",) if late_prize else ())
+
+
+def paths_of_find(hunt: Hunt, treasure: Treasure, t_us: int) -> tuple[str, ...]:
+    taken = {"station": hunt.route and treasure.station in hunt.route.stations,
+             "last": hunt.route and treasure.id == hunt.route.last,
+             "answer": treasure.answers, "late_find": hunt.has_closed(t_us)}
+    return tuple(path for path, happened in taken.items() if happened)
+
+
+def has_ended(hunt: Hunt, action: dict[str, Any], t_us: int) -> bool:
+    """A claim that was made in time may arrive during the grace period."""
+    if hunt.closes_us is None:
+        return False
+    made_in_time = "emoji" not in action and action["time_ms"] * 1000 < hunt.closes_us
+    return t_us >= hunt.closes_us + (hunt.late_us if made_in_time else 0)
 
 
 def is_too_fast(hunt: Hunt, player: Player, place: tuple[int, int] | None, t_us: int) -> bool:
@@ -250,7 +319,7 @@ def judge(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: V
     """Of an action with a seq that is new. Changes nothing."""
     if hunt.opens_us is not None and t_us < hunt.opens_us:
         return Ruling("not_open", rule=2)
-    if hunt.closes_us is not None and t_us >= hunt.closes_us:
+    if has_ended(hunt, action, t_us):
         return Ruling("ended", rule=2)
     if hunt.rate and bucket_units(hunt, player, t_us) < hunt.rate[1] * 1000:
         return Ruling("rate_limited", rule=3)
@@ -264,9 +333,10 @@ def judge(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: V
         return Ruling("reacted" if good else "invalid", rule=5)
     if hunt.max_speed and is_too_fast(hunt, player, place_of(action), t_us):
         return Ruling("too_fast", rule=6)
-    outcome, treasure = what_is_there(hunt, player, action, t_us, view)
-    if outcome or treasure is None:
-        return Ruling(outcome, treasure, rule=7)
+    there = what_is_there(hunt, player, action, t_us, view)
+    treasure = there.treasure
+    if there.outcome or treasure is None:
+        return there
     if treasure.taps:
         count, within_us = treasure.taps
         clicks = [hlc for hlc in player.clicks.get(treasure.id, ())
@@ -274,7 +344,7 @@ def judge(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: V
         if len(clicks) + 1 < count:
             return Ruling("tap", treasure, rule=8)
     return Ruling("pending" if treasure.supply else "found", treasure,
-                  points_at(hunt, treasure, t_us), rule=9)
+                  points_at(hunt, treasure, t_us), rule=9, paths=paths_of_find(hunt, treasure, t_us))
 
 
 def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epoch: int,

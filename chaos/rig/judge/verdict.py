@@ -6,7 +6,7 @@ from judge import answers, erasures, fairness, frozen, hand as by_hand, views, z
 from judge.evidence import Action, Evidence, Json, gather
 from judge.findings import BROKEN, PROMISES, Findings
 from judge.replay import Replay
-from judge.rules import ACCEPTED
+from judge.rules import ACCEPTED, PATHS
 
 # What a run has to have seen at least; else nobody should take comfort in it.
 ANSWERED_SHARE = 0.5  # of what was sent while somebody could answer
@@ -43,6 +43,8 @@ def proves_little(evidence: Evidence, replay: Replay) -> list[str]:
         reasons.append("this machine can inject none of the faults")
     reasons += replay.hand.proves_little() if evidence.run.get("organiser") else []
     reasons += [f"the archives are incomplete: {one['why']}" for one in evidence.run.get("replayed", {}).get("missing", [])]
+    if replay.hunt.route and (missed := [path for path in PATHS if not replay.paths[path]]):
+        reasons.append(f"no claim took these paths through the rules: {', '.join(missed)}")
     won = sum(len(winners) for winners in replay.winners.values())
     if not replay.winners:
         return reasons  # a plain hunt, as it is played at a Redis Cluster
@@ -136,6 +138,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
             "boards": len(boards), "epochs": replay.last - replay.first + 1,
             "won": sum(len(winners) for winners in replay.winners.values()),
             "outcomes": dict(sorted(replay.outcomes.items())),
+            "paths": dict(sorted(replay.paths.items())),
             "by_hand": hand.counts(),
             "late_worst_ms": late_worst_ms(evidence),
         },

@@ -12,7 +12,7 @@ from clock import follow_wall, now_us
 from failure import Failure
 from play.after import After
 from play.ageing import level_of
-from play.hunt import make
+from play.hunt import ROUTES_LEVEL, make, with_routes
 from play.load import Load
 from play.organiser import Organiser
 from play.watch import Watch
@@ -57,8 +57,13 @@ class Game:
     def put_hunt(self, name: str, seconds: int, new: bool) -> None:
         chance = random.Random(f"hunt {self.rules.seed}")
         self.level = level_of(self.servers[0])
-        self.hunt = self.publish(make(name, now_us() // 1000 + 2 * self.epoch_ms, seconds, chance, self.level,
-                                      self.by_hand and name == self.rules.hunt), new)
+        begins_ms, played = now_us() // 1000 + 2 * self.epoch_ms, name == self.rules.hunt
+        hunt = make(name, begins_ms, seconds, chance, self.level, self.by_hand and played)
+        if played and self.rules.settings.get("routes", 0):
+            if self.level < ROUTES_LEVEL:
+                raise Failure(f"'routes 1' needs level {ROUTES_LEVEL}, but the cluster is at level {self.level}")
+            hunt = with_routes(hunt, begins_ms, seconds, chance)
+        self.hunt = self.publish(hunt, new)
 
     def publish(self, hunt: Json, new: bool) -> Json:
         """Returns it as nodes show it, once it is active; new: not where there is such a hunt, whose players

@@ -7,6 +7,7 @@ from typing import Any
 
 CODES_LEVEL = 4
 MISSES_LEVEL = 7
+ROUTES_LEVEL = 10
 SPACING = 1000
 RUSH_MS = 1200  # a limited treasure opens each so many ms
 OPEN_MS = 3600
@@ -62,3 +63,28 @@ def make(name: str, begins_ms: int, seconds: int, chance: random.Random,
     return {"hunt": name, "plane": "flat", "title": "Played while things break", "ties": "first",
             "max_speed": 9000, "rate": {"claims": 4, "per_ms": 2000}, "reactions": EMOJI, **more,
             "treasures": treasures}
+
+
+ROUTED = [
+    {"id": "riddle", "title": "Le zoo", "question": "Qui vit ici ?", "points": 20,
+     "answers": ["l'éléphant", "Elefant", "ゾウ", "فيل"]},
+    treasure("street", 7, 25, answers=["Straße 12", "Elefant"]),
+    treasure("oak", 8, 30, one_of="trees"),
+    treasure("elm", 9, 35, one_of="trees"),
+    {"id": "yew", "one_of": "trees", "answers": ["Ёлка"], "points": 40},
+    treasure("finish", -1, 100),
+    treasure("north", -2, 5, one_of="poles"),
+    treasure("south", -3, 5, one_of="poles"),
+]
+CLOSES = 0.5  # of the time that is played; pauses may postpone it
+LATE = 0.25  # of that time: the grace period
+
+
+def with_routes(hunt: dict[str, Any], begins_ms: int, seconds: int, chance: random.Random) -> dict[str, Any]:
+    """Adds a route, groups, answers and late claims. The higher rate limit lets players finish their routes."""
+    route = {"order": chance.choice(("rotate", "shuffle")), "ahead": chance.randint(1, 2),
+             "stations": ["riddle", "street", "trees"], "last": "finish"}
+    gate, *others = hunt["treasures"]
+    return {**hunt, "route": route, "closes_at": moment(begins_ms + int(1000 * CLOSES * seconds)),
+            "late_ms": int(1000 * LATE * seconds), "rate": {"claims": 12, "per_ms": 2000},
+            "treasures": [gate, *ROUTED, *others]}

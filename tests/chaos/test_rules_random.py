@@ -1,0 +1,46 @@
+"""Differential test of the judge's rules against the engine, on the random hunts of the simulator.
+
+    test_rules_random.py SIM_TRANSCRIPT [FIRST_SEED [SEEDS]]"""
+
+import json
+import subprocess
+import sys
+import unittest
+from collections import Counter
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
+sys.dont_write_bytecode = True
+
+from judge.rules import PATHS, Hunt, Player, View, judge, write_down  # noqa: E402
+
+PROGRAM, FIRST, SEEDS = [*sys.argv[1:], *["1", "100"][len(sys.argv) - 2:]]
+UNSETTLED = View(-1, lambda _: 0, 0)
+
+
+class RandomHunts(unittest.TestCase):
+    def test_the_judge_agrees_with_the_engine(self) -> None:
+        lines = subprocess.run([PROGRAM, FIRST, SEEDS], capture_output=True, check=True).stdout.splitlines()
+        paths: Counter[str] = Counter()
+        for line in map(json.loads, lines):
+            if "seed" in line:
+                seed, players = line["seed"], {}
+            elif "hunt" in line:
+                hunt = Hunt.read({**line["hunt"], "active_from_epoch": 0}, 1000)
+            elif "void" in line:
+                next(claim for claim in players[line["void"]].claims if claim.seq == line["seq"]).voided = True
+            else:
+                action = line["action"]
+                player = players.setdefault(action["player"], Player(action["player"], 0, 0))
+                ruling = judge(hunt, player, action, line["t_us"], UNSETTLED)
+                write_down(hunt, player, action, line["t_us"] << 12, 0, ruling)
+                self.assertEqual(
+                    (ruling.outcome, ruling.treasure.id if ruling.treasure else "", ruling.points, player.score(-1)),
+                    (line["outcome"], line["treasure"], line["points"], line["score"]), f"seed={seed}: {line}")
+                paths.update(ruling.paths)
+        for path in (*PATHS, "group_held"):
+            self.assertGreaterEqual(paths[path], 5, path)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
