@@ -274,6 +274,27 @@ def an_overlong_hunt_id_is_reported(node):
         assert run(node, "proof", "x" * length, code=1).stderr == "cairnctl: the hunt's id is too long\n"
 
 
+def the_output_of_get_changes_nothing_when_published(node):
+    sample = str(Path(__file__).parents[2] / "configs/hunts/island.yaml")
+    summary = run(node, "hunts", "put", "--dry-run", sample).stdout
+    assert "route     6 stations, rotate, 2 open at a time, then prize\n" in summary, summary
+    assert "count for another 900 s\n" in summary and "only if they arrive before" not in summary, summary
+    run(node, "hunts", "put", sample)
+    text = run(node, "hunts", "get", "island").stdout
+    assert json.loads(run(node, "hunts", "put", "-", "--json", typed=text).stdout)["version"] == 1
+    done = run(node, "hunts", "put", "-", typed=text.replace('"rotate"', '"shuffle"'))
+    assert "route.order: changes which stations are open" in done.stderr, done
+
+
+def an_import_without_titles_suits_an_older_cluster():
+    table = "Name,Lat,Lon,Answer\nUn año de café,52.5,13.4,sí\n"
+    with Node(level=9) as node:
+        titled = run(node, "hunts", "import", "-", typed=table).stdout
+        done = run(node, "hunts", "put", "-", typed=titled, code=1)
+        assert "level 10" in done.stderr, done
+        run(node, "hunts", "put", "-", typed=run(node, "hunts", "import", "-", "--no-titles", typed=table).stdout)
+
+
 def main():
     with Node() as node:
         for test in (the_sample_hunts_have_no_notes, the_dry_run_shows_the_keys_for_joining,
@@ -281,8 +302,9 @@ def main():
                      closing_keeps_a_concurrent_change, a_flood_of_joins_is_banned_after_confirmation,
                      an_unban_without_a_free_place_is_explained, misses_are_listed_and_exported,
                      a_frozen_board_is_pointed_out, controls_reach_neither_the_terminal_nor_the_log,
-                     an_overlong_hunt_id_is_reported):
+                     an_overlong_hunt_id_is_reported, the_output_of_get_changes_nothing_when_published):
             test(node)
+    an_import_without_titles_suits_an_older_cluster()
 
 
 if __name__ == "__main__":
