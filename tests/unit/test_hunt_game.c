@@ -378,7 +378,7 @@ static void printing_omits_malformed_display_content(void **state)
         "{\"question\":\"\\u0000\"}",
         "{\"id\":\"x\",\"hunt\":\"x\",\"look\":[],\"question\":7}",
         "{\"area\":{\"at\":{\"lat\":1e300,\"lon\":0},\"radius\":1},\"map\":{\"bounds\":[{},1]}}",
-        "{\"area\":{\"at\":{\"lat\":0,\"lon\":0},\"radius\":-1},\"picture\":\"" SHA "0\"}",
+        ("{\"area\":{\"at\":{\"lat\":0,\"lon\":0},\"radius\":-1},\"picture\":\"" SHA "0\"}"),
         repeated("", "[", TREASURE_DISPLAY_BYTES_MAX, "")};
     struct definition *hunt = read_good(CARD);
     char *plain = print(hunt);
