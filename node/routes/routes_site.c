@@ -167,6 +167,14 @@ static void write_policy(const struct routes *routes, char text[POLICY_BYTES])
     CHECK(used < POLICY_BYTES);
 }
 
+/* Scripts and style sheets run under the policy of their page. Only a worker has its own. */
+static bool needs_policy(const char *path)
+{
+    const char *end = strrchr(path, '.');
+    return strcmp(path, WORKER) == 0 || end == NULL ||
+           (strcmp(end, ".js") != 0 && strcmp(end, ".css") != 0);
+}
+
 /* --- Handler */
 
 void routes_get_site(const struct call *call)
@@ -177,13 +185,15 @@ void routes_get_site(const struct call *call)
     const struct site *site = call->routes->site;
     char policy[POLICY_BYTES];
     write_policy(call->routes, policy);
-    const struct http_header headers[] = {
-        {"Content-Security-Policy", policy},
+    struct http_header headers[4] = {
         {"X-Content-Type-Options", "nosniff"},
         {"Referrer-Policy", "no-referrer"},
-        {"Service-Worker-Allowed", WORKER_SCOPE},
     };
-    const size_t count = sizeof headers / sizeof headers[0];
+    size_t count = 2;
+    if (needs_policy(file->path))
+        headers[count++] = (struct http_header){"Content-Security-Policy", policy};
+    if (strcmp(file->path, WORKER) == 0)
+        headers[count++] = (struct http_header){"Service-Worker-Allowed", WORKER_SCOPE};
     routes_reply_body(call->request,
                       &(struct routes_body){
                           .type = type_of(file->path),
@@ -195,6 +205,6 @@ void routes_get_site(const struct call *call)
                           .gzip = site->packed[at].data,
                           .gzip_bytes = site->packed[at].bytes,
                           .headers = headers,
-                          .headers_count = count - (strcmp(file->path, WORKER) != 0),
+                          .headers_count = count,
                       });
 }

@@ -1,6 +1,7 @@
 /** A hunt's language and look on /play, and the size of that page. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 
 import { waitUntil } from "./nodes.js";
 import { eventually, huntOf, phoneIn, poll, said, visit } from "./steps.js";
@@ -68,6 +69,22 @@ export const tests = {
       assert.ok(bytes > PAGE_BYTES_MAX / 2 && bytes < PAGE_BYTES_MAX, `${bytes} bytes in ${language}`);
       assert.deepEqual([...languages], [language]);
       await context.close();
+    }
+  },
+
+  async "the served scripts differ from their sources only by comments"(stage) {
+    const { tokenize } = createRequire(new URL("../../build/browser/", import.meta.url))("espree");
+    const tokens = (text) =>
+      tokenize(text, { ecmaVersion: "latest", sourceType: "module", loc: true })
+        .map(({ value, loc }) => `${loc.start.line} ${value}`)
+        .join("\n");
+    const folder = new URL("../../node/pages/", import.meta.url);
+    const files = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith(".js"));
+    const page = await visit(stage, await stage.profile(), "/");
+    const fetchAll = (files) => Promise.all(files.map(async (file) => (await fetch(`/pages/${file}`)).text()));
+    for (const [at, served] of (await page.evaluate(fetchAll, files)).entries()) {
+      const source = readFileSync(new URL(files[at], folder), "utf8");
+      assert.ok(files[at].startsWith("vendor/") ? served === source : tokens(served) === tokens(source), files[at]);
     }
   },
 

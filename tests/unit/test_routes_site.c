@@ -48,7 +48,7 @@ static void a_page_comes_with_a_strict_policy(void **state)
     assert_non_null(strstr(reply.body, "<!doctype html>"));
 }
 
-static void every_file_is_served_as_it_lies_in_the_tree(void **state)
+static void every_file_is_served_as_it_was_embedded(void **state)
 {
     char path[128];
     assert_true(site_files_count > 0);
@@ -110,9 +110,25 @@ static void all_files_of_a_release_have_one_tag(void **state)
     get(*state, "/pages/cluster.js");
     take_tag(file);
     assert_string_equal(page, file);
-    get_unless(*state, "/pages/play.js", file);
+    get_unless(*state, "/play/harbour", file);
     assert_status(304);
     assert_true(has("\r\nContent-Security-Policy: "));
+}
+
+static void only_documents_and_the_worker_carry_the_policy(void **state)
+{
+    static const char *const with[] = {"/pages/play.html", "/pages/icon.svg",
+                                       "/pages/play-worker.js"};
+    static const char *const without[] = {"/pages/play.js", "/pages/play.css"};
+    for (size_t i = 0; i < sizeof with / sizeof with[0]; i++) {
+        get(*state, with[i]);
+        assert_true(has("\r\nContent-Security-Policy: "));
+    }
+    for (size_t i = 0; i < sizeof without / sizeof without[0]; i++) {
+        get(*state, without[i]);
+        assert_false(has("Content-Security-Policy"));
+        assert_true(has("\r\nX-Content-Type-Options: nosniff\r\n"));
+    }
 }
 
 static void a_page_is_gzipped_once_and_small(void **state)
@@ -194,7 +210,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_page_comes_with_a_strict_policy),
-        TEST(every_file_is_served_as_it_lies_in_the_tree),
+        TEST(only_documents_and_the_worker_carry_the_policy),
+        TEST(every_file_is_served_as_it_was_embedded),
         TEST(types_are_those_that_browsers_insist_on),
         TEST(what_is_no_page_is_not_found),
         TEST(links_may_carry_what_others_append),
