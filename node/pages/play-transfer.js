@@ -1,5 +1,5 @@
-/** The link with which a player continues on another phone or in another browser. It holds their token. */
-import { game, words } from "./play-session.js";
+/** The link with which a player continues on another phone, or a team adds one. It holds their token. */
+import { game, isTeam, words } from "./play-session.js";
 import { html, useEffect, useState } from "./vendor/preact.js";
 
 /** @param {{ link: string }} props */
@@ -17,12 +17,13 @@ function Link({ link }) {
     await navigator.clipboard.writeText(link);
     setCopied(true);
   };
-  const waiting = game.outbox?.waiting().length ?? 0;
-  return html`<p>${words.transferIntro}</p>
+  // A team goes on using this phone, so its waiting finds are in no danger.
+  const waiting = isTeam() ? 0 : (game.outbox?.waiting().length ?? 0);
+  return html`<p>${isTeam() ? words.addPhoneIntro : words.transferIntro}</p>
     ${waiting > 0 && html`<p class="notice">${words.transferWaiting(waiting)}</p>`}
-    ${qr !== undefined && html`<${qr.QrCode} text=${link} label=${words.transferCode} />`}
+    ${qr !== undefined && html`<${qr.QrCode} text=${link} label=${isTeam() ? words.teamCode : words.transferCode} />`}
     <label
-      >${words.transferLink}
+      >${isTeam() ? words.teamLink : words.transferLink}
       <input readonly value=${link} onFocus=${(/** @type {any} */ event) => event.currentTarget.select()}
     /></label>
     ${
@@ -35,7 +36,9 @@ export function Transfer() {
   const [open, setOpen] = useState(false);
   const link = `${location.origin}${location.pathname}#t=${game.me.token}`;
   return html`<section class="transfer">
-    <button class="plain" aria-expanded=${open} onClick=${() => setOpen(!open)}>${words.transfer}</button>
+    <button class="plain" aria-expanded=${open} onClick=${() => setOpen(!open)}>
+      ${isTeam() ? words.addPhone : words.transfer}
+    </button>
     ${open && html`<${Link} link=${link} />`}
   </section>`;
 }
