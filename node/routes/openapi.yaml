@@ -3510,7 +3510,7 @@ components:
           additionalProperties: false
           required: [code]
           properties:
-            code: { type: string, description: "The join code to give to participants: letters and digits.", pattern: "^[A-Z0-9]{1,24}$" }
+            code: { $ref: "#/components/schemas/TreasureCode", description: "The join code to give to participants: letters and digits." }
             max: { type: integer, description: The maximum number of players who can join., minimum: 1, maximum: 100000000 }
             reuse: { type: boolean, description: Banned and erased players do not count towards `max`. Requires level 7., default: false }
             closed: { type: boolean, description: No new player can join. Tokens stay valid and required. Requires level 7., default: false }
@@ -3561,6 +3561,7 @@ components:
         play: { $ref: "#/components/schemas/Play" }
         paused_since_ms: { type: integer, minimum: 0 }
         message: { $ref: "#/components/schemas/Text" }
+        join: { properties: { code: { pattern: "^[A-Z0-9]{1,24}$" } } }
         treasures: { items: { required: [shown, requires] } }
       unevaluatedProperties: false
     Treasure:
