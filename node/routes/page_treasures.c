@@ -57,8 +57,10 @@ static void write_open(struct json_text *text, const struct player_answer *answe
 {
     const struct player_page *page = &answer->page;
     json_text_add_array(text, "open");
-    write_open_list(text, answer->definition, page->open, answer->open, page->open_count);
-    write_open_list(text, answer->definition, page->locked, answer->locked, page->locked_count);
+    if (answer->definition != NULL) {
+        write_open_list(text, answer->definition, page->open, answer->open, page->open_count);
+        write_open_list(text, answer->definition, page->locked, answer->locked, page->locked_count);
+    }
     json_text_array_end(text);
 }
 

@@ -48,7 +48,8 @@ class Node(harness.Node):
             return answer.status != 503 and answer
 
         answer = wait_until(target, attempt)
-        return answer.status, json.loads(answer.body) if "json" in answer.header("Content-Type") else answer.body.decode()
+        text = answer.body.decode()
+        return answer.status, json.loads(text) if "json" in answer.header("Content-Type") else text
 
     def get(self, target):
         return self.ask("GET", target)

@@ -73,7 +73,8 @@ static char *writable(const char *text)
 static Cairn__V1__Claim claim_with(const char *treasure, const char *answer)
 {
     static uint8_t player[16] = {1};
-    Cairn__V1__Claim claim = CAIRN__V1__CLAIM__INIT;
+    Cairn__V1__Claim claim;
+    cairn__v1__claim__init(&claim);
     claim.player = (ProtobufCBinaryData){sizeof player, player};
     claim.seq = 1;
     claim.treasure = writable(treasure);
@@ -86,7 +87,8 @@ static struct decoded_claim from_protobuf(Cairn__V1__Claim claim)
 {
     uint8_t body[1024];
     Cairn__V1__Claim plain = claim_with("", "");
-    Cairn__V1__HuntRequest message = CAIRN__V1__HUNT_REQUEST__INIT;
+    Cairn__V1__HuntRequest message;
+    cairn__v1__hunt_request__init(&message);
     message.n_claims = 2;
     message.claims = (Cairn__V1__Claim *[]){&plain, &claim};
     const struct actions_bytes bytes = {body, cairn__v1__hunt_request__pack(&message, body)};
