@@ -22,7 +22,7 @@
 
 #define FILES_MAX      16
 #define NAME_BYTES     64
-#define FILE_BYTES_MAX (1 << 20)
+#define READ_BYTES_MAX (1 << 20)
 #define CHANGES        12
 #define WITHIN_MS      30000
 
@@ -50,7 +50,7 @@ static int teardown(void **state)
 /* --- Files ------------------------------------------------------------------------------------ */
 
 struct file {
-    uint8_t bytes[FILE_BYTES_MAX];
+    uint8_t bytes[READ_BYTES_MAX];
     size_t size;
 };
 

@@ -351,13 +351,13 @@ static void a_readers_own_status_ends_the_reading(void **state)
 
 /* --- Damage ----------------------------------------------------------------------------------- */
 
-#define FILE_BYTES_MAX 4096
+#define READ_BYTES_MAX 4096
 
 static void every_changed_byte_is_refused(void **state)
 {
     struct fixture *fixture = *state;
-    static uint8_t bytes[FILE_BYTES_MAX];
-    static uint8_t after[FILE_BYTES_MAX];
+    static uint8_t bytes[READ_BYTES_MAX];
+    static uint8_t after[READ_BYTES_MAX];
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
     const char *path = path_of(fixture, "00000003-00000000000003e8.snapshot");
     const size_t size = load(path, bytes, sizeof bytes);
