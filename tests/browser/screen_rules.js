@@ -135,3 +135,40 @@ assert.match(
   toYaml({ join: { code: "a", reuse: true, closed: true }, max_speed_misses: true, treasures: [] }),
   /^join: { code: a, reuse: true, closed: true }\nmax_speed_misses: true\n/,
 );
+
+// Several lines stay several lines, and a treasure with texts gets a line for each key.
+assert.equal(
+  toYaml({
+    look: { colour: "#c8102e", welcome: "Hello!\n\nGo.", farewell: "Bye\n" },
+    treasures: [{ id: "a", question: "How\nmany?", answers: ["7", "seven"], shown: false }],
+  }),
+  `look:
+  colour: "#c8102e"
+  welcome: |-
+    Hello!
+
+    Go.
+  farewell: "Bye\\n"
+treasures:
+  - id: a
+    question: |-
+      How
+      many?
+    answers: ["7", seven]
+`,
+);
+assert.deepEqual(differences({ look: { teams: true }, route: { ahead: 2 } }, { look: { teams: true, welcome: "a" } }), [
+  { field: "look.welcome", before: undefined, after: "a" },
+  { field: "route.ahead", before: "2", after: undefined },
+]);
+
+// While late finds count, no board is the result, not even one that was final before late_ms was raised.
+{
+  const graced = { active_from_epoch: "1", closes_at_ms: 1000, late_ms: 500 };
+  const result = { epoch: "5", final: true };
+  const standings = (board) => [999, 1000, 1499, 1500].map((now) => state.standingOf(graced, board, now));
+  assert.deepEqual(standings({ epoch: "5" }), ["live", "late", "late", "counting"]);
+  assert.deepEqual(standings(result), ["live", "late", "late", "final"]);
+  for (const next of [result, { epoch: "6" }])
+    assert.equal(state.standingOf(graced, state.nextBoard(result, next, graced, 1200), 1500), "counting");
+}
