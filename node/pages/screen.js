@@ -1,6 +1,7 @@
 // The big screen: board, finds, what is left of the limited treasures, and the organiser's word.
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
 import { BASE_PATH, BASE_URL, huntOfPage } from "./base.js";
+import { applyColour } from "./colour.js";
 import { Languages } from "./languages.js";
 import { namesOf, titleOf } from "./names.js";
 import { Picture } from "./picture.js";
@@ -239,6 +240,8 @@ function Screen(/** @type {{ id: string }} */ { id }) {
   }, [id]);
 
   const { hunt } = view;
+  const { colour, logo } = hunt?.display?.look ?? {};
+  applyColour(colour);
   if (!useWords(hunt)) return html`<main aria-busy="true"></main>`;
   if (view.missing) return html`<${Missing} id=${id} />`;
   if (!hunt) return html`<main aria-busy="true"><p class="wait">${view.silent ? w.silent : ""}</p></main>`;
@@ -257,8 +260,8 @@ function Screen(/** @type {{ id: string }} */ { id }) {
   const entrance = hunt.join_closed
     ? html`<p class="closed">${w.joinClosed}</p>`
     : html`<${Join} id=${hunt.hunt} teams=${hasTeams(view)} />`;
-  return html`<header>
-      <${Picture} hunt=${id} file=${hunt.display?.look?.logo} class="emblem" />
+  return html`<header class=${colour ? "branded" : ""}>
+      <${Picture} hunt=${id} file=${logo} class="emblem" />
       <h1>${title}</h1>
       ${phase === "open" && hunt.closes_at_ms && html`<${Ends} leftMs=${hunt.closes_at_ms - now} />`}
     </header>

@@ -58,6 +58,8 @@ export const tests = {
     const [red, green, blue] = (await accent()).match(/\d+/g).map(Number);
     assert.ok(red >= green && green > blue && red < 160, await accent());
     await stage.accessible(screen);
+    const band = await screen.locator("header").evaluate((one) => getComputedStyle(one).backgroundColor);
+    assert.equal(band, "rgb(255, 238, 0)");
     await screen.emulateMedia({ colorScheme: "dark" });
     await waitUntil("the hunt's own colour", async () => (await accent()) === "rgb(255, 238, 0)");
 
