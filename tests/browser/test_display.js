@@ -42,7 +42,7 @@ export const tests = {
     const headingsOf = await recordFrames(context, () => document.querySelector("#board")?.textContent ?? "");
     const screen = await visit(stage, context, "/screen/isle");
     await shows(screen, ".finds li", "<i>El muelle</i>");
-    await shows(screen, ".awards li", /Un año de café.*il en reste 100 sur 100/);
+    await shows(screen, ".awards li", /^Prize\s*il en reste 100 sur 100/); // its title is a secret until it is won
     await screen.getByText("1 équipe", { exact: true }).waitFor();
     await screen.getByRole("heading", { name: "Jouez en équipe" }).waitFor();
     await screen.locator("header img[src^='blob:']").waitFor();
@@ -64,7 +64,7 @@ export const tests = {
     await waitUntil("the hunt's own colour", async () => (await accent()) === "rgb(255, 238, 0)");
 
     await screen.getByRole("button", { name: "Español" }).press("Enter");
-    await shows(screen, ".awards li", "quedan 99 de 100");
+    await shows(screen, ".awards li", /^Un año de café\s*quedan 99 de 100/);
     assert.equal(await screen.locator("html").getAttribute("lang"), "es");
 
     const admin = await visitAdmin(stage, "/hunt/isle", { locale: "es-MX" });

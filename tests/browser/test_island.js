@@ -69,7 +69,7 @@ async function playToTheEnd(stage, context, hunt, gesture) {
   assert.equal(solved.length, 8, solved.join());
   assert.equal(solved.filter((title) => VARIANTS.includes(title)).length, 1);
   await eventually(page, page.getByText("¡Enhorabuena!"));
-  await scoreIs(page, "220");
+  await scoreIs(page, "250");
   assert.equal(await page.locator(".map-mark.is-found").count(), 5);
   await stage.picture(page, `${hunt}-farewell`);
 }
