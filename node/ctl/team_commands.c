@@ -180,8 +180,8 @@ static struct ctl_answer join_with_new_key(struct team_job *job, const char *nam
  * another key may reach one. `created` is the number of teams that this command has created. */
 static struct ctl_answer create_team(struct team_job *job, const char *name, size_t created)
 {
-    const long long max = print_integer(json_object_get(job->definition, "join"), "max");
-    const bool vacant = (long long)(json_array_size(job->players) + created) < max;
+    const size_t max = (size_t)print_integer(json_object_get(job->definition, "join"), "max");
+    const bool vacant = json_array_size(job->players) + created < max;
     size_t tries = vacant ? KEYS_PER_RANGE * job->ranges : 0;
     struct ctl_answer answer = join_with_new_key(job, name);
     for (; tries > 0 && strcmp(print_text(answer.json, "code"), "full") == 0; tries--) {
