@@ -108,7 +108,7 @@ class Node {
     await gone;
   }
 
-  /** An administrator's request, and the value of its answer. `body`: a value, or a text that is sent as YAML. */
+  /** An administrator's request, and the value of its answer. `body`: a value, a YAML text or a file's Buffer. */
   async ask(method, path, body) {
     return JSON.parse(await this.read(path, method, body));
   }
@@ -120,12 +120,13 @@ class Node {
 
   /** Undefined: it cannot say for the moment. */
   readOnce(path, method, body) {
-    const text = typeof body === "string" ? body : JSON.stringify(body);
+    const isFile = Buffer.isBuffer(body);
+    const text = isFile || typeof body === "string" ? body : JSON.stringify(body);
     const headers = {
       Host: this.host,
       Authorization: `Bearer ${TOKEN}`,
       ...(text !== undefined && {
-        "Content-Type": typeof body === "string" ? "application/yaml" : "application/json",
+        ...(!isFile && { "Content-Type": typeof body === "string" ? "application/yaml" : "application/json" }),
         "Content-Length": Buffer.byteLength(text),
       }),
     };

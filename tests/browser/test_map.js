@@ -157,7 +157,7 @@ export const tests = {
     await stage.picture(page, "map-code");
     await tapAt(page, { x: 300, y: 0 });
     await said(page, "Found: Box.");
-    await page.getByLabel("Colour?").fill("Red");
+    await page.locator("input[name=answer]").fill("Red");
     await page.keyboard.press("Enter");
     await said(page, "Found: Sign.");
     await scoreIs(page, "62");
