@@ -32,6 +32,7 @@ const ZOOMS = { geo: { minZoom: 0, maxZoom: 21 }, flat: { minZoom: -25, maxZoom:
 /** The highest zoom that tile servers commonly have. */
 const TILE_ZOOM_MAX = 19;
 const STREET_ZOOM = 16;
+const METRES_PER_DEGREE = 111195;
 
 /**
  * @param {string} name
@@ -168,9 +169,12 @@ export class MapCanvas {
       const [node, label] = [span(`map-mark ${state}`), span("map-label", mark.label)];
       label.dir = "auto";
       node.append(span("map-pin", mark.kind === "found" ? "✓" : ""), label);
-      this.labels.push({ at, label });
+      // An area's label is on its northern edge, where it does not cover what the player must search.
+      const north = this.plane === "geo" ? mark.radius / METRES_PER_DEGREE : mark.radius;
+      const anchor = mark.kind === "area" ? L.latLng(at.lat + north, at.lng) : at;
+      this.labels.push({ at: anchor, label });
       const circle = { radius: mark.radius, className: `map-circle ${state}`, interactive: false };
-      return [marker(at, node, 1000 * rank(mark)), ...(mark.radius > 0 ? [L.circle(at, circle)] : [])];
+      return [marker(anchor, node, 1000 * rank(mark)), ...(mark.radius > 0 ? [L.circle(at, circle)] : [])];
     });
     this.replace("marks", L.layerGroup(layers));
     this.thinLabels();

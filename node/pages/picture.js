@@ -65,6 +65,18 @@ export function usePicture(hunt, file) {
 }
 
 /**
+ * Zooms in on the point that was tapped, or out again.
+ *
+ * @param {MouseEvent} event
+ */
+function toggleZoom({ currentTarget, clientX, clientY }) {
+  const frame = /** @type {HTMLElement} */ (currentTarget);
+  frame.classList.toggle("zoomed");
+  const { scrollWidth, scrollHeight, clientWidth, clientHeight } = frame;
+  frame.scrollTo(clientX * (scrollWidth / clientWidth - 1), clientY * (scrollHeight / clientHeight - 1));
+}
+
+/**
  * @typedef {object} Props
  * @property {string} hunt
  * @property {unknown} file
@@ -85,8 +97,8 @@ export function Picture({ hunt, file, alt = "", class: names, fallback = null, l
   return html`<button type="button" class="picture" aria-label=${label} onClick=${() => dialog.current?.showModal()}>
       ${image}
     </button>
-    <dialog class="enlarged" ref=${dialog} aria-label=${alt || labels.enlarge} onClick=${() => dialog.current?.close()}>
-      <img src=${url} alt=${alt} />
-      <button type="button" class="main">${labels.close}</button>
+    <dialog class="enlarged" ref=${dialog} aria-label=${alt || labels.enlarge}>
+      <div tabindex="0" onClick=${toggleZoom}><img src=${url} alt=${alt} /></div>
+      <button type="button" class="main" onClick=${() => dialog.current?.close()}>${labels.close}</button>
     </dialog>`;
 }

@@ -83,6 +83,6 @@ export function Guide({ targets, target, choose, fix, ask }) {
     </select>
     ${fix && html`<${Direction} fix=${fix} target=${target} />`}
     ${!fix && ask && html`<button class="plain" onClick=${ask}>${mapWords.showWay}</button>`}
-    ${!fix && !ask && html`<p class="guide-way quiet">${mapWords.noPosition}</p>`}
+    ${!fix && !ask && isSecureContext && html`<p class="guide-way quiet">${mapWords.noPosition}</p>`}
   </div>`;
 }

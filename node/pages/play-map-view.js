@@ -122,7 +122,7 @@ function FlatMap({ map, open, over }) {
   return html`<section ref=${section}>
     <${HuntMap} ...${map} onPick=${over ? undefined : onPick}>
       ${isAsking && html`<button onClick=${() => supplyPlace(undefined)}>${mapWords.withoutPlace}</button>`}
-      ${!isAsking && byTap && html`<p>${mapWords.tap}</p>`}
+      ${!isAsking && byTap && html`<p class="map-help">${mapWords.tap}</p>`}
     <//>
   </section>`;
 }

@@ -35,7 +35,9 @@ export const tests = {
     assert.equal((await elsewhere).status(), 200);
     assert.match(await shown(page).getAttribute("src"), /^blob:/);
     await shown(page).tap();
-    await page.getByRole("dialog").locator("img").waitFor();
+    const large = page.getByRole("dialog").locator("img");
+    await large.tap();
+    assert.equal((await large.boundingBox()).width, 900);
     await stage.picture(page, "picture-enlarged");
     await stage.accessible(page);
     await page.getByRole("dialog").getByRole("button").tap();
