@@ -69,8 +69,9 @@ class Routes(unittest.TestCase):
 class LateClaims(unittest.TestCase):
     def test_a_claim_counts_if_made_before_closing_and_received_before_the_grace_period_ends(self) -> None:
         hunt = replace(HUNT, closes_us=5000, late_us=2000)
+        times = ((5, 4999), (5, 5000), (4, 6999), (4, 7000))
         told = [judge(hunt, Player("anna", 0, 0), {"time_ms": time_ms, "x": 0, "y": 0}, t_us,
-                      View(0, lambda _: 0, 0)).outcome for time_ms, t_us in ((5, 4999), (5, 5000), (4, 6999), (4, 7000))]
+                      View(0, lambda _: 0, 0)).outcome for time_ms, t_us in times]
         self.assertEqual(told, ["found", "ended", "found", "ended"])
 
 

@@ -48,7 +48,8 @@ def proves_little(evidence: Evidence, replay: Replay) -> list[str]:
     won = sum(len(winners) for winners in replay.winners.values())
     if not replay.winners:
         return reasons  # a plain hunt, as it is played at a Redis Cluster
-    if won < WINNERS or replay.outcomes.get("pending", 0) - won < LOSERS:
+    # Players with a route spend most of their claims on it.
+    if not replay.hunt.route and (won < WINNERS or replay.outcomes.get("pending", 0) - won < LOSERS):
         reasons.append(f"{won} limited treasures were won, with almost no contention")
     if replay.outcomes.get("reacted", 0) < REACTIONS:
         reasons.append("no player sent a reaction")

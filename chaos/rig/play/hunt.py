@@ -84,7 +84,11 @@ def with_routes(hunt: dict[str, Any], begins_ms: int, seconds: int, chance: rand
     """Adds a route, groups, answers and late claims. The higher rate limit lets players finish their routes."""
     route = {"order": chance.choice(("rotate", "shuffle")), "ahead": chance.randint(1, 2),
              "stations": ["riddle", "street", "trees"], "last": "finish"}
+    closes_ms = begins_ms + int(1000 * CLOSES * seconds)
+    # Every claim on this prize is late, however far pauses have moved the times.
+    encore = treasure("encore", -4, 50, supply=1,
+                      window={"from": moment(closes_ms), "to": moment(closes_ms + 1000 * seconds)})
     gate, *others = hunt["treasures"]
-    return {**hunt, "route": route, "closes_at": moment(begins_ms + int(1000 * CLOSES * seconds)),
+    return {**hunt, "route": route, "closes_at": moment(closes_ms),
             "late_ms": int(1000 * LATE * seconds), "rate": {"claims": 12, "per_ms": 2000},
-            "treasures": [gate, *ROUTED, *others]}
+            "treasures": [gate, *ROUTED, *others, encore]}
