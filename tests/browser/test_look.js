@@ -1,12 +1,15 @@
 /** A hunt's language and look on /play, and the size of that page. */
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { resolve } from "node:path";
 
-import { waitUntil } from "./nodes.js";
+import { programOf, waitUntil } from "./nodes.js";
 import { eventually, huntOf, phoneIn, poll, said, visit } from "./steps.js";
 
 const ISLAND = readFileSync(new URL("../../configs/hunts/island.yaml", import.meta.url), "utf8");
+const PICTURES = new URL("../../configs/hunts/island/", import.meta.url);
 const PAGE_BYTES_MAX = 100_000;
 const JOIN = { en: "Join the hunt", de: "Mitspielen", fr: "Participer", es: "Únete a la búsqueda" };
 
@@ -53,10 +56,12 @@ export const tests = {
    */
   async "a first visit transfers less than 100 KB, and loads only the hunt's language"(stage) {
     const station = (_, n) => ({ id: `s${n}`, title: `Station ${n}`, question: "Who?", answers: ["me"], points: 1 });
+    const treasures = Array.from({ length: 10 }, station);
+    const look = { colour: "#c8102e", welcome: "Welcome", teams: true };
+    const play = (language) =>
+      stage.cluster.play(huntOf(`size-${language}`, { plane: "geo", language, look, treasures }));
+    await Promise.all(Object.keys(JOIN).map(play));
     for (const language of Object.keys(JOIN)) {
-      const treasures = Array.from({ length: 10 }, station);
-      const look = { colour: "#c8102e", welcome: "Welcome", teams: true };
-      await stage.cluster.play(huntOf(`size-${language}`, { plane: "geo", language, look, treasures }));
       const context = await stage.profile({ locale: "de-DE" });
       const languages = languagesOf(context);
       const before = await bytesSent(stage.cluster);
@@ -87,7 +92,9 @@ export const tests = {
       assert.ok(files[at].startsWith("vendor/") ? served === source : tokens(served) === tokens(source), files[at]);
     }
   },
+};
 
+export const longTests = {
   async "the player's choice of language beats the hunt's, which beats the browser's, also offline"(stage) {
     await stage.cluster.play(huntOf("tongues", { language: "ar", title: "كنز!" }));
     const context = await stage.profile({ locale: "es-MX" });
@@ -179,14 +186,21 @@ export const tests = {
       assert.equal(await page.locator("progress, .greeting, .finish").count(), 0);
     }
   },
-};
 
-export const longTests = {
   async "the sample hunt fits a 360 px screen and is accessible in every language"(stage) {
     await stage.cluster.play(ISLAND);
+    const [home] = stage.cluster.nodes;
+    const access = [`--node=https://127.0.0.1:${home.port}`, `--ca=${stage.cluster.certificate.cert}`];
+    const pictures = readdirSync(PICTURES).filter((file) => file.endsWith(".webp"));
+    access.push(`--token-file=${stage.cluster.folder}/token`);
+    execFileSync(resolve(programOf("cairnctl")), [...access, "files", "put", "island", ...pictures], { cwd: PICTURES });
     const page = await visit(stage, await stage.profile(), "/play/island#j=ISLA-K7QX-M2PL");
+    await page.locator("header img").waitFor();
     for (const view of ["join", "game"]) {
-      if (view === "game") await joinAs(page, "Les Loutres");
+      if (view === "game") {
+        await joinAs(page, "Les Loutres");
+        await page.getByRole("application").waitFor();
+      }
       for (const language of Object.keys(JOIN)) {
         await page.locator(`footer button[lang=${language}]`).tap();
         await page.locator(`html[lang=${language}] footer [lang=${language}][aria-pressed=true]`).waitFor();

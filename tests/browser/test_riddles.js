@@ -79,6 +79,41 @@ export const tests = {
     assert.deepEqual(await page.locator(".collected .what").allTextContents(), [prize.title, ZOO.title, "Bell"]);
   },
 
+  async "a route shows its next stations and the progress, and ends with the farewell"(stage) {
+    const station = (n) => ({ id: `s${n}`, title: `Station ${n}`, question: "Which?", answers: [`${n}`], points: 1 });
+    const last = { id: "x9", title: "Finish line", at: HERE, radius: 30, points: 10 };
+    const route = { order: "shuffle", ahead: 2, stations: ["s1", "s2", "s3"], last: "x9" };
+    const look = { farewell: "Thank you for playing" };
+    await stage.cluster.play(huntOf("trail", [...[1, 2, 3].map(station), last], { route, look }));
+    const { context, page } = await phoneIn(stage, "trail", "Cleo");
+    await page.getByText("2 more treasures appear later.").waitFor();
+    for (const done of [0, 1, 2]) {
+      await page.getByText(`${done} of 4 found`).waitFor();
+      await page
+        .locator(".treasure")
+        .nth(Math.min(1, 2 - done))
+        .waitFor();
+      assert.equal(await page.locator(".treasure").count(), Math.min(2, 3 - done));
+      const title = await page.locator(".treasure h3").first().textContent();
+      if (done === 2) await context.setOffline(true);
+      await answer(cardOf(page, title), title.at(-1));
+    }
+
+    // The phone has never seen the last station's title when its result arrives.
+    await page.getByText("1 find to send").waitFor();
+    assert.equal(await page.getByText("Thank you for playing").count(), 0);
+    await page.getByRole("button", { name: "I am here" }).tap();
+    await page.getByText("2 finds to send").waitFor();
+    await context.setOffline(false);
+    await page.locator(".collected").getByText("Finish line").waitFor();
+    await page.getByText("4 of 4 found").waitFor();
+    await page.getByText("Thank you for playing").waitFor();
+    await stage.picture(page, "play-finish");
+    await stage.accessible(page);
+  },
+};
+
+export const longTests = {
   async "Enter within a composition sends nothing, and a redraw does not disturb it"(stage) {
     await stage.cluster.play(huntOf("kana", [ZOO]));
     const { context, page } = await phoneIn(stage, "kana", "Aiko");
@@ -118,38 +153,5 @@ export const tests = {
     await zoo.getByText("That was a lot of tries").waitFor();
     await scoreIs(page, "20");
     await page.locator(".late").getByText("“lion” is not it.").waitFor();
-  },
-
-  async "a route shows its next stations and the progress, and ends with the farewell"(stage) {
-    const station = (n) => ({ id: `s${n}`, title: `Station ${n}`, question: "Which?", answers: [`${n}`], points: 1 });
-    const last = { id: "x9", title: "Finish line", at: HERE, radius: 30, points: 10 };
-    const route = { order: "shuffle", ahead: 2, stations: ["s1", "s2", "s3"], last: "x9" };
-    const look = { farewell: "Thank you for playing" };
-    await stage.cluster.play(huntOf("trail", [...[1, 2, 3].map(station), last], { route, look }));
-    const { context, page } = await phoneIn(stage, "trail", "Cleo");
-    await page.getByText("2 more treasures appear later.").waitFor();
-    for (const done of [0, 1, 2]) {
-      await page.getByText(`${done} of 4 found`).waitFor();
-      await page
-        .locator(".treasure")
-        .nth(Math.min(1, 2 - done))
-        .waitFor();
-      assert.equal(await page.locator(".treasure").count(), Math.min(2, 3 - done));
-      const title = await page.locator(".treasure h3").first().textContent();
-      if (done === 2) await context.setOffline(true);
-      await answer(cardOf(page, title), title.at(-1));
-    }
-
-    // The phone has never seen the last station's title when its result arrives.
-    await page.getByText("1 find to send").waitFor();
-    assert.equal(await page.getByText("Thank you for playing").count(), 0);
-    await page.getByRole("button", { name: "I am here" }).tap();
-    await page.getByText("2 finds to send").waitFor();
-    await context.setOffline(false);
-    await page.locator(".collected").getByText("Finish line").waitFor();
-    await page.getByText("4 of 4 found").waitFor();
-    await page.getByText("Thank you for playing").waitFor();
-    await stage.picture(page, "play-finish");
-    await stage.accessible(page);
   },
 };
