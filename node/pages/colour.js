@@ -4,12 +4,11 @@
 
 const BLACK = [0, 0, 0];
 const WHITE = [255, 255, 255];
-/** --paper and --card of style.css. */
+/** --paper and --card of style.css, and the least contrast. In the dark, the required 4.5 looks disabled. */
 const SCHEMES = {
-  light: { paper: [251, 250, 246], card: WHITE, towards: BLACK },
-  dark: { paper: [17, 20, 15], card: [27, 31, 25], towards: WHITE },
+  light: { paper: [251, 250, 246], card: WHITE, towards: BLACK, least: 4.6 },
+  dark: { paper: [17, 20, 15], card: [27, 31, 25], towards: WHITE, least: 7 },
 };
-const CONTRAST_MIN = 4.6;
 
 /** @param {Colour} colour */
 function luminance(colour) {
@@ -34,11 +33,11 @@ const inkOn = (colour) => (contrast(colour, WHITE) >= 4.5 ? WHITE : BLACK);
  */
 export function paletteOf(text, scheme) {
   if (typeof text !== "string" || !/^#[0-9a-f]{6}$/i.test(text)) return {};
-  const { paper, card, towards } = SCHEMES[scheme];
+  const { paper, card, towards, least } = SCHEMES[scheme];
   const brand = [1, 3, 5].map((at) => parseInt(text.slice(at, at + 2), 16));
   const wash = mix(card, brand, 0.13);
   let accent = brand;
-  for (let step = 1; [paper, card, wash].some((behind) => contrast(accent, behind) < CONTRAST_MIN); step++)
+  for (let step = 1; [paper, card, wash].some((behind) => contrast(accent, behind) < least); step++)
     accent = mix(brand, towards, step / 50);
   const palette = { brand, "on-brand": inkOn(brand), accent, "on-accent": inkOn(accent), wash };
   return Object.fromEntries(Object.entries(palette).map(([name, colour]) => [`--${name}`, `rgb(${colour})`]));

@@ -175,16 +175,22 @@ async function claimCodeAloneFirst(code) {
   game.deliver();
 }
 
+/** On a flat hunt, only the player's list tells whether a code needs a place. */
+function knowsEnoughForCode() {
+  const { info, page } = game;
+  return info !== undefined && (page !== undefined || info.plane !== "flat" || !info.placed_codes);
+}
+
 /** @param {string} code */
 export async function claimCode(code) {
   view.codeForm = undefined;
-  if (!game.isIn() || game.info === undefined) {
+  if (!game.isIn() || !knowsEnoughForCode()) {
     holdCode(code);
     return draw();
   }
   holdCode("");
   const coded = (game.page?.open ?? []).filter((open) => open.by_code);
-  if (game.info.plane !== "geo") return claim({ action: { code, ...(await placeOnMap(coded)) } });
+  if (game.info?.plane !== "geo") return claim({ action: { code, ...(await placeOnMap(coded)) } });
   if (game.info.placed_codes === false) return claim({ action: { code } });
   // The list may be out of date, so it decides only the order of the attempts.
   const allPlaced = coded.length > 0 && !coded.some((open) => open.placeless);
@@ -235,7 +241,7 @@ export async function claimAnswer(open, answer) {
 
 /** Claims a code that came before its player did. */
 export function claimHeldCode() {
-  if (codeAtHand !== "" && placing === 0 && game.mayPlay() && game.info !== undefined) claimCode(codeAtHand);
+  if (codeAtHand !== "" && placing === 0 && game.mayPlay() && knowsEnoughForCode()) claimCode(codeAtHand);
 }
 
 /**

@@ -62,24 +62,30 @@ function CodeForm() {
 /** Whether the player has nothing left to find or to wait for. */
 const isComplete = () => game.page?.remaining === 0 && game.page.pending.length === 0;
 
-/** Offline, the list may be out of date, so the buttons stay for treasures that it does not have yet. */
-function hasButtons() {
-  if (view.codeForm !== undefined) return true;
-  if (phase() === "over") return false;
+/**
+ * A hunt with display content gets only the buttons that its open treasures need. Offline, the list may be out of date,
+ * so all buttons stay.
+ */
+function buttons() {
   const open = findable();
-  const onlyQuestions = open.length > 0 && open.every((one) => one.by_answer);
-  return !game.online || !(onlyQuestions || (isComplete() && look().farewell !== undefined));
+  const styled = game.info?.display !== undefined || open.some((one) => one.by_answer);
+  const all = !styled || !game.online || (open.length === 0 && !isComplete());
+  const running = phase() !== "over";
+  return {
+    code: running && (all || open.some((one) => one.by_code)),
+    here: running && game.info?.plane !== "flat" && (all || open.some((one) => !one.by_code && !one.by_answer)),
+  };
 }
+
+const hasButtons = () => view.codeForm !== undefined || Object.values(buttons()).includes(true);
 
 function Buttons() {
   if (view.codeForm !== undefined) return html`<${CodeForm} />`;
-  const disabled = view.locating || phase() === "early";
+  const { code, here } = buttons();
+  const early = phase() === "early";
   return html`<div class="pair">
-    <button disabled=${phase() === "early"} onClick=${() => showCodeForm("")}>${words.haveCode}</button>
-    ${
-      game.info?.plane !== "flat" &&
-      html`<button class="main" disabled=${disabled} onClick=${claimHere}>${words.here}</button>`
-    }
+    ${code && html`<button disabled=${early} onClick=${() => showCodeForm("")}>${words.haveCode}</button>`}
+    ${here && html`<button class="main" disabled=${early || view.locating} onClick=${claimHere}>${words.here}</button>`}
   </div>`;
 }
 
