@@ -74,11 +74,15 @@ static uint64_t open_stations(const struct load_itinerary *itinerary)
             left |= UINT64_C(1) << i;
     }
     for (uint32_t taken = 0; taken < route->ahead && left != 0; taken++) {
-        uint32_t next = (uint32_t)__builtin_ctzll(left);
-        for (uint32_t i = next + 1; i < route->station_count; i++)
-            next = (left >> i & 1) != 0 && numbers[i] < numbers[next] ? i : next;
-        left &= ~(UINT64_C(1) << next);
-        open |= UINT64_C(1) << next;
+        uint64_t next = 0, lowest = 0;
+        for (uint32_t i = 0; i < route->station_count; i++) {
+            if ((left >> i & 1) != 0 && (next == 0 || numbers[i] < lowest)) {
+                next = UINT64_C(1) << i;
+                lowest = numbers[i];
+            }
+        }
+        left &= ~next;
+        open |= next;
     }
     return open;
 }

@@ -6,12 +6,15 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
 
+#include "chaos/load/load_itinerary.h"
 #include "chaos/load/load_players.h"
+#include "chaos/load/load_spelling.h"
 #include "cluster/base/hash.h"
 
 /* gate is open to all, yard requires it, attic needs reactions (which nobody sends here), and night
@@ -379,6 +382,82 @@ static void shown_places_are_learned_from_a_players_page(void **state)
     free(hunt);
 }
 
+#define PLAYER "4be0643f-1d98-573b-97cd-ca98a65347dd"
+
+/* Loads a hunt whose treasures are gate, zoo, pond, oak, elm and finish. */
+static enum status load_routed(struct load_hunt *ret_hunt, const char *route, const char *answers)
+{
+    char text[2048];
+    (void)snprintf(text, sizeof text,
+                   "{'route':{'stations':['gate','zoo','pond','trees'],'last':'finish',%s},"
+                   "'treasures':[{'id':'gate'},{'id':'zoo','answers':%s},{'id':'pond'},"
+                   "{'id':'oak','one_of':'trees'},{'id':'elm','one_of':'trees'},{'id':'finish'}]}",
+                   route, answers);
+    json_t *page = parse(text);
+    const enum status status = load_hunt_from_definition(ret_hunt, page);
+    json_decref(page);
+    return status;
+}
+
+/* Finds whatever is open until nothing is, and compares the initials of the ids in that order. */
+static void assert_walk(const char *route, const char *initials)
+{
+    static struct load_hunt hunt;
+    assert_int_equal(load_routed(&hunt, route, "['a']"), STATUS_OK);
+    char walked[32] = "";
+    size_t count = 0;
+    uint64_t held = 0;
+    for (int step = 0; step < 6; step++) {
+        const uint64_t before = held;
+        struct load_itinerary itinerary = {
+            .definition = hunt.definition, .stations = hunt.stations, .held = &before};
+        assert_int_equal(player_id_parse(&itinerary.player, PLAYER, strlen(PLAYER)), STATUS_OK);
+        for (uint16_t at = 0; at < 6; at++) {
+            if ((before >> at & 1) != 0 || !load_itinerary_allows(&itinerary, at))
+                continue;
+            walked[count++] = hunt.definition->treasures[at].id.text[0];
+            held |= UINT64_C(1) << at;
+        }
+    }
+    assert_string_equal(walked, initials);
+    load_hunt_fini(&hunt);
+}
+
+static void a_player_follows_their_route(void **state)
+{
+    (void)state;
+    assert_walk("'order':'rotate'", "pegzf");
+    assert_walk("'order':'shuffle'", "pezgf");
+    assert_walk("'order':'shuffle','ahead':2", "pegzf"); /* each pair in the order of the file */
+    assert_walk("'order':'rotate','starts':{'" PLAYER "':'zoo'}", "zpegf");
+}
+
+static void invalid_answers_and_starts_are_rejected(void **state)
+{
+    (void)state;
+    static struct load_hunt hunt;
+    const char *const route = "'order':'rotate'";
+    assert_int_equal(load_routed(&hunt, route, "['1','2','3','4','5','6','7','8','9']"),
+                     STATUS_INVALID);
+    assert_int_equal(load_routed(&hunt, route, "['?!']"), STATUS_INVALID);
+    assert_int_equal(load_routed(&hunt, "'order':'rotate','starts':{'ada':'zoo'}", "['a']"),
+                     STATUS_INVALID);
+}
+
+static void an_answer_is_respelled_only_within_the_limit(void **state)
+{
+    (void)state;
+    char longest[ANSWER_BYTES_MAX + 1] = "", typed[ANSWER_BYTES_MAX + 1];
+    memset(longest, '7', ANSWER_BYTES_MAX);
+    static const char *const spellings[] = {"zoo é", "ZOO é", "ｚｏｏ é", " « zoo é » !"};
+    for (uint32_t variant = 0; variant < 4; variant++) {
+        load_spelling(typed, "zoo é", variant);
+        assert_string_equal(typed, spellings[variant]);
+        load_spelling(typed, longest, variant);
+        assert_string_equal(typed, longest);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -397,6 +476,9 @@ int main(void)
         cmocka_unit_test(an_invalid_player_state_is_rejected),
         cmocka_unit_test(an_invalid_hunt_is_rejected),
         cmocka_unit_test(shown_places_are_learned_from_a_players_page),
+        cmocka_unit_test(a_player_follows_their_route),
+        cmocka_unit_test(invalid_answers_and_starts_are_rejected),
+        cmocka_unit_test(an_answer_is_respelled_only_within_the_limit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
