@@ -28,7 +28,10 @@ enum export_table { PLAYERS, FINDS, AWARDS, TABLES };
 
 static const char *const names[TABLES] = {"players.csv", "finds.csv", "awards.csv"};
 
-static const char *const heads[TABLES][13] = {
+/* Both tables of treasures have this many columns, and a title only if the hunt has any. */
+#define TITLE_COLUMN 11
+
+static const char *const heads[TABLES][TITLE_COLUMN + 2] = {
     {"rank", "player", "name", "score", "found", "won", "joined (UTC)", "misses", "wrong codes",
      NULL},
     {"treasure", "player", "name", "outcome", "voided", "points", "time (UTC)", "seq", "range",
@@ -46,6 +49,8 @@ struct tables {
     struct csv_file csv[TABLES];
     struct sorted_rows players; /* the nodes list them in the order of joining */
     long long lines[TABLES];
+    char separator;
+    bool has_titles;
     json_t *treasures;    /* a set: every treasure that may have claims */
     const char *treasure; /* the treasure whose finders are being read */
     json_t *about;        /* the summary to print at the end */
@@ -152,7 +157,8 @@ static bool take_finders(void *context, const json_t *page)
         put_number(csv, finder, "range");
         csv_text(csv, print_text(finder, "log_index"));
         csv_text(csv, print_text(finder, "hlc"));
-        csv_text(csv, print_text(page, "title"));
+        if (tables->has_titles)
+            csv_text(csv, print_text(page, "title"));
         csv_end_row(csv);
         tables->lines[FINDS]++;
     }
@@ -176,7 +182,8 @@ static void take_winners(struct tables *tables, const json_t *award)
         put_number(csv, winner, "range");
         csv_text(csv, print_text(winner, "log_index"));
         csv_text(csv, print_text(winner, "hlc"));
-        csv_text(csv, print_text(award, "title"));
+        if (tables->has_titles)
+            csv_text(csv, print_text(award, "title"));
         csv_end_row(csv);
         tables->lines[AWARDS]++;
     }
@@ -219,9 +226,8 @@ static bool make_files(struct tables *tables, const struct ctl_arguments *argume
                                            : strerror(errno));
             return false;
         }
-        csv_begin(&tables->csv[table], tables->streams[table],
-                  arguments->separator != '\0' ? arguments->separator : ',', heads[table]);
     }
+    csv_begin(&tables->csv[PLAYERS], tables->streams[PLAYERS], tables->separator, heads[PLAYERS]);
     if (!sorted_rows_open(&tables->players, tables->paths[PLAYERS])) {
         (void)snprintf(ret_why, why_bytes, "%.400s: %s", folder, strerror(errno));
         return false;
@@ -302,9 +308,11 @@ static long long note_version(struct tables *tables, long long version)
     (void)snprintf(asked, sizeof asked, "%s%s", target, number);
     struct ctl_answer answer = ctl_get(tables->ctl, asked);
     const json_t *list = json_object_get(answer.json, "treasures");
-    for (size_t i = 0; answer.ok && i < json_array_size(list); i++)
-        (void)json_object_set_new(tables->treasures, print_text(json_array_get(list, i), "id"),
-                                  json_true());
+    for (size_t i = 0; answer.ok && i < json_array_size(list); i++) {
+        const json_t *treasure = json_array_get(list, i);
+        (void)json_object_set_new(tables->treasures, print_text(treasure, "id"), json_true());
+        tables->has_titles |= json_object_get(treasure, "title") != NULL;
+    }
     version = answer.ok ? json_integer_value(json_object_get(answer.json, "version")) : 0;
     json_decref(answer.json);
     return version;
@@ -319,6 +327,14 @@ static void note_versions(struct tables *tables)
         (void)note_version(tables, newest - back);
 }
 
+static void begin_treasure_table(struct tables *tables, enum export_table table)
+{
+    const char *columns[TITLE_COLUMN + 2] = {0};
+    for (size_t i = 0; i < TITLE_COLUMN + (size_t)tables->has_titles; i++)
+        columns[i] = heads[table][i];
+    csv_begin(&tables->csv[table], tables->streams[table], tables->separator, columns);
+}
+
 static struct ctl_answer read_all(struct tables *tables)
 {
     const char *const hunt[] = {tables->hunt, NULL};
@@ -327,11 +343,13 @@ static struct ctl_answer read_all(struct tables *tables)
     if (!answer.ok)
         return answer;
     json_decref(answer.json);
+    note_versions(tables);
+    begin_treasure_table(tables, FINDS);
+    begin_treasure_table(tables, AWARDS);
     answer = ctl_read_pages(tables->ctl, "/v1/hunts/{}/awards", hunt, take_awards, tables);
     if (!answer.ok)
         return answer;
     json_decref(answer.json);
-    note_versions(tables);
     return read_finds(tables);
 }
 
@@ -362,6 +380,7 @@ int ctl_export(struct ctl *ctl, const struct ctl_arguments *arguments)
     char why[600];
     tables = (struct tables){.ctl = ctl,
                              .hunt = arguments->words[0],
+                             .separator = arguments->separator != '\0' ? arguments->separator : ',',
                              .treasures = json_object(),
                              .about = json_pack("{s:s}", "hunt", arguments->words[0])};
     struct ctl_answer answer = {0};

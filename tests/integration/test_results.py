@@ -108,6 +108,7 @@ def the_tables_have_what_was_answered(node: Node, folder: str, both: list[dict[s
     assert [(one["player"], one["outcome"], one["points"], one["stamp"], one["log index"]) for one in finds[-2:]] == [
         (player(7), "won", "100", both[0]["hlc"], both[0]["log_index"]),
         (player(9), "lost", "0", both[1]["hlc"], both[1]["log_index"])]
+    assert list(finds[0])[-1] == list(awards[0])[-1] == "stamp", "a hunt without titles has no title column"
     assert [(one["treasure"], one["place"], one["player"], one["stamp"]) for one in awards] == [
         ("prize", "1", player(7), both[0]["hlc"])]
     seconds = int(both[0]["hlc"]) / 4096 / 1e6

@@ -23,7 +23,7 @@ def problems(root: Path) -> Iterator[str]:
     exempt = tree.exempt(root)
     tags: dict[str, str] = {}
     for path in tree.files(root):
-        if path in exempt or path in EXCEPTED or path.endswith((".png", ".xz", "package-lock.json")):
+        if path in exempt or path in EXCEPTED or path.endswith((".png", ".webp", ".xz", "package-lock.json")):
             continue
         text = (root / path).read_text(encoding="utf-8", errors="replace")
         for word in RETIRED.finditer(text):
