@@ -313,8 +313,8 @@ export const longTests = {
       { id: "card", code: "CARD33", points: 4 },
     ];
     await stage.cluster.play(huntOf("pinned", { treasures }));
-    const { page } = await phoneIn(stage, "pinned", "Anna");
-    await sendCode(page, "CARD33");
+    const page = await visit(stage, await stage.profile(), "/play/pinned#c=CARD33"); // scanned before joining
+    await join(page, "Anna", "TENT");
     await press(page, "Send without a location");
     await said(page, "Found: Card.");
     await tapAt(page, PIER.at);
