@@ -173,8 +173,9 @@ export class MapCanvas {
       const north = this.plane === "geo" ? mark.radius / METRES_PER_DEGREE : mark.radius;
       const anchor = mark.kind === "area" ? L.latLng(at.lat + north, at.lng) : at;
       this.labels.push({ at: anchor, label });
-      const circle = { radius: mark.radius, className: `map-circle ${state}`, interactive: false };
-      return [marker(anchor, node, 1000 * rank(mark)), ...(mark.radius > 0 ? [L.circle(at, circle)] : [])];
+      const names = mark.radius > 0 ? [...(mark.kind === "area" ? ["map-halo"] : []), `map-circle ${state}`] : [];
+      const circles = names.map((className) => L.circle(at, { radius: mark.radius, className, interactive: false }));
+      return [marker(anchor, node, 1000 * rank(mark)), ...circles];
     });
     this.replace("marks", L.layerGroup(layers));
     this.thinLabels();

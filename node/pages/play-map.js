@@ -34,6 +34,7 @@ export function heldPlaces() {
   });
 }
 
+/** Whether the hunt has anything to show on a map. */
 export function hasMap() {
   const { info, page } = game;
   if (info === undefined || page === undefined) return false;
