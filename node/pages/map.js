@@ -145,11 +145,14 @@ export function HuntMap(props) {
     setLocating(true);
     onLocate?.();
   };
+  // :focus-visible is not enough: it also matches after a tap if a text field had the focus.
+  const [byKeyboard, setByKeyboard] = useState(false);
+  const onKeyUp = (/** @type {KeyboardEvent} */ { key }) => key !== "Enter" && setByKeyboard(true);
   const onKeyDown = (/** @type {KeyboardEvent} */ { key, repeat }) => key === "Enter" && !repeat && pickCentre();
   const centre = canvas.current?.toPlace(canvas.current.centre());
   return html`<div class="map ${enlarged ? "is-enlarged" : ""}" ref=${frame}>
     ${children}
-    <div class="map-view">
+    <div class="map-view ${byKeyboard ? "by-keyboard" : ""}" onPointerDown=${() => setByKeyboard(false)}>
       <div
         class="map-canvas"
         ref=${element}
@@ -157,6 +160,7 @@ export function HuntMap(props) {
         aria-label=${mapWords.map}
         aria-description=${onPick && mapWords.keys}
         onKeyDown=${onKeyDown}
+        onKeyUp=${onKeyUp}
       ></div>
       ${
         onPick &&

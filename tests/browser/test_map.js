@@ -144,9 +144,13 @@ export const tests = {
     const { page, celebrations } = await celebratingPhone(stage, "tapped");
     await canvasOf(page).press("Enter");
     await said(page, "Found: Middle.");
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Shift+Tab");
+    await page.locator(".map-keys").waitFor();
     await stage.picture(page, "map-keys");
     await tapAt(page, { x: 100, y: 200 });
     await said(page, "Found: Hut.");
+    await page.locator(".map-keys").waitFor({ state: "hidden" });
     await tapAt(page, { x: 385, y: 190 }); // outside the radius, but on the pin
     await said(page, "Found: Pier.");
     assert.deepEqual(await celebrations(), ["Middle +4 points", "Hut +8 points", "Pier +2 points"]);
