@@ -131,6 +131,8 @@ def ask(node, question, passing=False):
         answer = send(node, "GET", target)
     if answer.header("Content-Type").startswith("text/plain"):
         return [answer.status, answer.body.decode()]
+    if answer.header("Content-Type").startswith("image/"):
+        return [answer.status, {"type": answer.header("Content-Type"), "hex": answer.body.hex()}]
     value = json.loads(answer.body)
     if answer.status != 200:
         return [answer.status, value["code"]]

@@ -18,6 +18,7 @@ import tempfile
 import time
 
 import club
+import island
 import park
 from directory import (CORRECTED, CORRECTED_PLAYERS, PLAYERS, Node, everything, player, send, targets,
                        wait_for_boards, wait_until)
@@ -207,6 +208,8 @@ def play_everything(node, level):
     if level >= 9:
         park.succeed(node, "PATCH", "/v1/cluster/settings", players_max=3000, round_trip_ms=60)
         more.append("/v1/cluster/settings")
+    if level >= 10:
+        more += island.play(node, put, "island", "rotate")
     for edition in range(1, 13):
         put(node, "land", LAND.replace(
             "shown: true", "shown: true, hint: %s" % ("where edition %d begins " % edition * 8)))
@@ -214,6 +217,8 @@ def play_everything(node, level):
         members["yard"] = play_club(node, "yard")
         order(node, "PUT", "yard/pause", reason="thunderstorm", by="desk")
         more += corrected_questions()
+    if level >= 10:
+        more += island.play(node, put, "reef", "shuffle")
     wait_for_boards(node)
     for hunt, those in members.items():
         more += club.questions(node, hunt, those)
