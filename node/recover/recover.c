@@ -220,8 +220,8 @@ static void report(const struct recover_work *work)
         (void)printf("  %s\n", work->list[work->choice.newest[range]].data);
     }
     if (work->choice.newest[RECOVERY_SYSTEM] == work->count)
-        (void)puts(
-            "  system group (members and earlier hunts): nothing; hunts are taken from the ranges");
+        (void)puts("  system group (members and earlier hunts): nothing; hunts are taken from the "
+                   "ranges, without their pictures");
     (void)printf("permanently lost: %s\n", work->lost);
     (void)puts("Writes that were acknowledged after these times and stored only on the lost nodes "
                "are lost.");
