@@ -172,6 +172,16 @@ export class Cluster {
     await this.becomeWhole();
   }
 
+  /** Starts one more node. It shares the first one's host name, which the browser resolves. */
+  async addNode(name) {
+    const [first] = this.nodes;
+    const node = new Node(this.folder, name, await freePort(), this.certificate, first.prefix);
+    Object.assign(node, { host: first.host, url: `https://${first.host}:${node.port}` });
+    this.nodes.push(node);
+    await node.start(first.peer);
+    return node;
+  }
+
   /** Returns the file. */
   backUp() {
     const file = join(this.folder, `${Date.now()}.cairn`);

@@ -1,15 +1,21 @@
-/* Fuzzes the system group's log with raw records, some with a valid header. Two replicas must
- * agree, the settings must be within their limits, and every accepted definition must be valid. */
+/* Fuzzes the system group's log with raw records, some with a valid header. A replica and a copy
+ * must agree, the settings and files must be within their limits, and every accepted definition
+ * must be valid. */
 #include "cluster/system/system_state.h"
 #include "tests/fuzz/fuzz.h"
+#include "tests/lib/sample_files.h"
 
 #define RECORDS_MAX 64
 
 static void apply(struct system_state *const states[2], const uint8_t *data, size_t bytes)
 {
     struct system_change changes[2];
-    for (size_t at = 0; at < 2; at++)
-        system_state_apply(states[at], data, bytes, &changes[at]);
+    uint8_t buffer[FILE_RECORD_BRIEF_BYTES];
+    const struct log_entry entry = {.data = data, .bytes = (uint32_t)bytes};
+    const struct log_entry for_copy = system_files_entry_for_copy(&entry, buffer);
+    system_state_apply(states[0], data, bytes, &changes[0]);
+    system_state_apply(states[1], for_copy.data, for_copy.bytes, &changes[1]);
+    CHECK(system_files_bytes(states[0]) == system_files_bytes(states[1]));
     CHECK(changes[0].status == changes[1].status);
     CHECK(system_state_digest(states[0]) == system_state_digest(states[1]));
 }
@@ -58,6 +64,29 @@ static void step_quota(struct system_state *const states[2], struct fuzz_input *
     apply(states, data, record_bytes(&record));
 }
 
+/* FILE, FILE_DELETE and the deletion of a hunt. A FILE may be large, and have the wrong length. */
+static void step_file(struct system_state *const states[2], struct fuzz_input *input)
+{
+    static const enum record_kind kinds[] = {RECORD_FILE, RECORD_FILE, RECORD_FILE_DELETE,
+                                             RECORD_DELETE, RECORD_FREE};
+    static uint8_t body[FILE_INFO_BYTES + FILE_BYTES_MAX + 1], data[sizeof body + 64];
+    const uint8_t how = fuzz_u8(input), size = fuzz_u8(input);
+    const struct file_info info =
+        sample_file(fuzz_u8(input), size >= 0xf0 ? FILE_BYTES_MAX + 0xf1U - size : size);
+    struct record record = {.kind = kinds[how % 5],
+                            .rules = LEVEL_FILES,
+                            .stamp = 1,
+                            .hunt = how / 5 % 4,
+                            .body = body};
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    file_info_encode(&info, &writer);
+    put_bytes(&writer, sample_content(&info), how >= 0xf0 ? how % 2 : info.bytes);
+    record.body_bytes = record.kind == RECORD_FILE ? writer.used : FILE_HASH_BYTES;
+    CHECK(record_encode(&record, data, sizeof data) == STATUS_OK);
+    apply(states, data, record_bytes(&record));
+}
+
 static void step_sound(struct system_state *const states[2], struct fuzz_input *input)
 {
     static const enum record_kind kinds[] = {RECORD_FOUND,  RECORD_DEFINE, RECORD_ACTIVATE,
@@ -65,6 +94,10 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     const uint8_t how = fuzz_u8(input);
     if (how >= 0x80) {
         step_move(states, input);
+        return;
+    }
+    if (how == 0x7c) {
+        step_file(states, input);
         return;
     }
     if (how == 0x7e) {
@@ -132,6 +165,20 @@ static void check_hunt(const struct hunt *hunt)
     CHECK(faults.count == 0);
 }
 
+static void check_files(const struct hunt *hunt)
+{
+    const struct hunt_files *files = &hunt->files;
+    uint32_t bytes = 0;
+    CHECK(files->count <= (hunt->ended_from == 0 ? HUNT_FILES_MAX : 0));
+    for (uint32_t i = 0; i < files->count; i++) {
+        const struct stored_file *file = &files->list[i];
+        CHECK(hunt_files_find(files, &file->info.hash) == file);
+        CHECK(blob_size(file->content) == file->info.bytes && file->info.bytes <= FILE_BYTES_MAX);
+        bytes += file->info.bytes;
+    }
+    CHECK(bytes == files->bytes && bytes <= HUNT_FILES_BYTES_MAX);
+}
+
 /* Each group has replicas, on distinct nodes and with ascending numbers. */
 static void check_placement(const struct placement *placement)
 {
@@ -161,6 +208,7 @@ static void check_state(const struct system_state *state)
     CHECK(system_state_hunts(state) <= HUNTS_MAX);
     for (uint32_t i = 0; i < system_state_hunts(state); i++) {
         check_hunt(system_state_hunt(state, i));
+        check_files(system_state_hunt(state, i));
         check_places(state, system_state_hunt(state, i));
     }
 }
@@ -190,6 +238,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fuzz_input input = {data, size};
     struct system_state *const states[2] = {system_state_new(), system_state_new()};
     CHECK(states[0] != NULL && states[1] != NULL);
+    system_files_drop_contents(states[1]);
     read_found(data, size);
     for (size_t i = 0; i < RECORDS_MAX && input.left > 0; i++) {
         if (fuzz_u8(&input) % 2 == 0)

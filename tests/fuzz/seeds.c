@@ -645,6 +645,11 @@ static void write_system(void)
     put_part(text, writer.used);
     put_bytes(&out, (const uint8_t[]){1, 3, 0, 2, 0}, 5);
     end("system_log", "two_versions");
+    /* Then more files than a hunt holds, the deletion of one, and that of the hunt. */
+    for (uint8_t file = 0; file < 18; file++)
+        put_bytes(&out, (const uint8_t[]){1, 0x7c, 0, 0xf1, file}, 5);
+    put_bytes(&out, (const uint8_t[]){1, 0x7c, 2, 0, 1, 1, 0x7c, 3, 0, 0, 1, 2, 0, 3, 0}, 15);
+    end("system_log", "files");
 }
 
 /* Steps of fuzz_system_log.c: found, reach level 7, define and activate a hunt with `join.reuse`,

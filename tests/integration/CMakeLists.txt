@@ -85,6 +85,7 @@ endforeach()
 cairn_python_test(integration_replay_routes integration 240 integration/test_replay_routes.py NEEDS ${all_programs})
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_game integration 240 integration/test_game.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_files integration 240 integration/test_files.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_leader_change integration 240 integration/test_leader_change.py NEEDS cairnd)
 cairn_python_test(integration_reload integration 240 integration/test_reload.py NEEDS cairnd)
 cairn_python_test(integration_reload_long integration 240 integration/test_reload.py --long NEEDS cairnd)
@@ -205,6 +206,12 @@ else()
     cairn_python_test(integration_upgrade_boards integration 240 integration/test_upgrade_boards.py
         "${earlier}/bb513f9/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_upgrade_boards PROPERTIES FIXTURES_REQUIRED level_5_release)
+    cairn_python_test(integration_files_upgrade integration 240 integration/test_files.py
+        "${earlier}/bb513f9/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
+    cairn_python_test(integration_files_upgrade_long integration 900 integration/test_files.py
+        "${earlier}/bb513f9/bin/cairnd" --long NEEDS cairnd cairnctl cairn-replay)
+    set_tests_properties(integration_files_upgrade integration_files_upgrade_long PROPERTIES
+        FIXTURES_REQUIRED level_5_release)
     cairn_python_test(integration_poll_upgrade integration 240 integration/test_poll.py
         "${earlier}/f6ad2cb/bin/cairnd" "${earlier}/bb513f9/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")

@@ -125,6 +125,7 @@ STEPS = [
     steps_pages.the_token_guards_what_it_should,
     steps_files.pictures_are_stored_and_served,
     steps_files.bad_pictures_change_nothing,
+    steps_files.pictures_need_level_10,
     steps_files.a_hunt_has_room_for_8_mib,
     steps_files.only_downloads_are_public,
     steps_paths.broken_requests_are_refused_on_every_path,

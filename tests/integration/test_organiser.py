@@ -85,7 +85,8 @@ def the_sample_hunts_have_no_notes(node):
     samples = sorted(Path(__file__).parents[2].glob("configs/hunts/*.yaml"))
     assert samples
     for sample in samples:
-        assert run(node, "hunts", "put", "--dry-run", str(sample)).stderr == "", sample
+        notes = run(node, "hunts", "put", "--dry-run", str(sample)).stderr.splitlines()
+        assert all("cairnctl files put" in note for note in notes), (sample, notes)  # its pictures come later
 
 
 def the_dry_run_shows_the_keys_for_joining(node):

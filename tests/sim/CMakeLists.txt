@@ -41,6 +41,7 @@ cairn_library(cairn_sim SYSTEM
         world_directories.c
         world_events.c
         world_faults.c
+        world_files.c
         world_frozen.c
         world_hunt_commands.c
         world_hunts.c
@@ -106,6 +107,8 @@ cairn_sim_test(differential)
 cairn_sim_test(directories)
 cairn_sim_test(discovery)
 cairn_sim_test(exchange)
+cairn_sim_test(files)
+cairn_test(integration_file_worlds_long integration 900 COMMAND sim_files --long NEEDS sim_files)
 cairn_sim_test(forward)
 cairn_sim_test(frozen)
 cairn_sim_test(generate)

@@ -114,6 +114,7 @@ static void start(struct world *world)
     corrections_draw(world);
     follower_draw(world);
     hunts_draw(world);
+    files_draw(world);
     frozen_draw(world);
     world->delays = delays_new(world);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
@@ -157,6 +158,7 @@ static uint64_t next_moment(const struct world *world)
         next = earliest(next, directories_next_us(world));
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
         next = earliest(next, earliest(hunts_next_us(world), world->regions.next_us));
+        next = earliest(next, world->files.next_us);
     }
     if (!world->quiet && !directories_hold(world)) {
         next = earliest(next, earliest(world->next_crash_us, faults_next_us(world)));
@@ -181,6 +183,7 @@ static void advance(struct world *world)
     if (!world->quiet) {
         hunt_commands_wake(world);
         hunts_wake(world);
+        files_wake(world);
         regions_wake(world);
     }
     if (!world->quiet && !directories_hold(world)) {

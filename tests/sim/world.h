@@ -54,6 +54,7 @@ struct world_options {
     bool high;        /* all clients run their seqs up to the wraparound */
     bool codes;       /* treasures have codes once the level allows it */
     bool routes;      /* likewise the keys of generate_routes.h */
+    bool files;       /* the organiser uploads and deletes files */
     bool single;      /* hunts keep their first definition */
     bool what_if;     /* also replay the logs with a changed definition */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
@@ -100,6 +101,7 @@ struct world_report {
     uint64_t outdated_events;           /* stored under an id that an erasure replaced later */
     uint64_t frozen;                    /* frozen boards read and checked */
     uint64_t forgotten;                 /* purged hunts, per range and node */
+    uint64_t files;                     /* acknowledged ones at the end, per node */
     uint64_t changed_answers;           /* in the what-if replay */
     struct model_paths paths;           /* through the rules of `routes` */
     struct model_paths changed_paths;   /* the same in the what-if replay */

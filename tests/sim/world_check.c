@@ -482,6 +482,8 @@ void check_end(struct world *world)
     if (!world->report->failed)
         hunts_check(world, verdict.model);
     if (!world->report->failed)
+        files_check(world);
+    if (!world->report->failed)
         frozen_check(world, verdict.model);
     if (!world->report->failed)
         check_awards(&verdict);

@@ -14,6 +14,7 @@
  *   world_clients.c          players, their requests and retries; hunt uploads
  *   world_hunt_commands.c    pausing and resuming hunts
  *   world_hunts.c            messages and deletion of hunts
+ *   world_files.c            uploading and deleting files
  *   world_frozen.c           freezes, bursts of versions, and a spectator
  *   world_player_commands.c  names, erasures, joins and token replacement
  *   world_thief.c            claims with revoked tokens
@@ -325,6 +326,19 @@ struct world_hunts {
     } asked;
 };
 
+#define WORLD_FILES 4 /* per hunt */
+
+struct world_files {
+    struct rng rng;
+    uint64_t next_us;
+    /* The last command for each file. */
+    struct played_file {
+        uint64_t token;
+        bool present;  /* once it has taken effect */
+        bool in_doubt; /* it has not been acknowledged */
+    } list[WORLD_HUNTS_MAX][WORLD_FILES];
+};
+
 struct world_frozen {
     struct rng rng;
     uint32_t bursts; /* still to come */
@@ -348,6 +362,7 @@ struct world {
     struct world_corrections corrections;
     struct world_events events;
     struct world_hunts whole;
+    struct world_files files;
     struct world_frozen frozen;
     struct world_report *report;
     struct delays *delays;
@@ -567,6 +582,12 @@ bool hunts_are_new(const struct world *world);
 void hunts_check(struct world *world, const struct model *model);
 /* Returns true if the hunt with this number is deleted or being deleted. */
 bool hunts_ending(const struct world *world, uint16_t number);
+
+/* world_files.c */
+void files_draw(struct world *world);
+void files_wake(struct world *world);
+void files_defined(struct world *world, const struct node *node, const struct effect *effect);
+void files_check(struct world *world);
 
 /* world_frozen.c */
 void frozen_draw(struct world *world);

@@ -111,6 +111,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
     case EFFECT_DEFINED:
         clients_defined(world, effect);
         hunts_defined(world, effect);
+        files_defined(world, node, effect);
         break;
     case EFFECT_QUERIED:
         if (frozen_answered(world, effect))

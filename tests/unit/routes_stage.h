@@ -59,7 +59,7 @@ struct node {
     struct alarms alarms; /* returned by node_alarms() */
     struct admission admission;
     bool disk_full;               /* returned by node_disk_full() */
-    bool deaf;                    /* withhold queries and player commands from the core */
+    bool deaf;                    /* withhold queries and commands from the core */
     struct query kept;            /* the last query withheld */
     bool frozen;                  /* the clock advances, but the core gets no ticks */
     const struct effect *defined; /* overrides the core's result for a definition */
@@ -276,7 +276,8 @@ void node_hunt_command(struct node *node, const struct hunt_command *command, no
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
     event.hunt_command.token = asked->token;
-    stage_step(node, &event);
+    if (!node->deaf)
+        stage_step(node, &event);
 }
 
 const struct cluster *node_cluster(const struct node *node)

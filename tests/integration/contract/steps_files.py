@@ -3,6 +3,7 @@
 import hashlib
 
 from asking import BACKEND, GZIP, ORIGIN, SIMPLE, TOKEN, expect, tag_of
+from node import Node
 
 PNG = b"\x89PNG\r\n\x1a\n" + bytes(2000)
 PICTURES = {"image/png": PNG, "image/jpeg": b"\xff\xd8\xff\xe0" + bytes(range(256)),
@@ -59,11 +60,16 @@ def bad_pictures_change_nothing(contract):
         for name in (sha(PNG)[1:], sha(PNG) + "0", "g" * 64, "logo.png"):
             contract.refused(method, "/v1/hunts/quay/files/" + name, 400, "malformed", body=body)
         contract.refused(method, file_of("none", PNG), 404, "unknown_hunt", body=body)
-        contract.refused(method, file_of("quay", PNG), 501, "not_supported", body=body, node=contract.crowded)
     contract.refused("GET", "/v1/hunts/none/files", 404, "unknown_hunt")
-    contract.refused("GET", "/v1/hunts/quay/files", 501, "not_supported", node=contract.crowded)
     expect(listed(contract, "quay"), [sha(PNG)])
     expect(contract.get(file_of("quay", PNG)).body, PNG)
+
+
+def pictures_need_level_10(contract):
+    with Node(level=9) as node:
+        for method, body in (("GET", None), ("PUT", PNG), ("DELETE", None)):
+            contract.refused(method, file_of("quay", PNG), 501, "not_supported", body=body, node=node)
+        contract.refused("GET", "/v1/hunts/quay/files", 501, "not_supported", node=node)
 
 
 def a_hunt_has_room_for_8_mib(contract):

@@ -1,0 +1,82 @@
+/* tests/unit/test_file_cache.c -- The cache of fetched files: its limits and its order of eviction.
+ */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "node/routes/file_cache.h"
+#include "tests/lib/sample_files.h"
+
+#define FITTING (FILE_CACHE_BYTES_MAX / FILE_BYTES_MAX)
+
+static struct file_cache cache;
+
+static struct blob *add(uint32_t number, uint32_t bytes)
+{
+    const struct file_info info = sample_file(number, bytes);
+    return file_cache_add(&cache, &info.hash, sample_content(&info), bytes);
+}
+
+static bool has(uint32_t number, uint32_t bytes)
+{
+    struct stored_file file = {.info = sample_file(number, bytes)};
+    file.content = file_cache_find(&cache, &file.info.hash);
+    return sample_is_intact(&file);
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    file_cache_fini(&cache);
+    assert_int_equal(cache.bytes, 0);
+    return 0;
+}
+
+static void the_least_recently_used_file_gives_way(void **state)
+{
+    (void)state;
+    for (uint32_t i = 0; i < 2 * FITTING; i++)
+        assert_non_null(add(i % FITTING, FILE_BYTES_MAX));
+    assert_true(has(0, FILE_BYTES_MAX));
+    assert_non_null(add(FITTING, 1));
+    assert_int_equal(cache.bytes, FILE_CACHE_BYTES_MAX - FILE_BYTES_MAX + 1);
+    for (uint32_t i = 0; i < FITTING; i++)
+        assert_int_equal(has(i, FILE_BYTES_MAX), i != 1);
+}
+
+static void the_number_of_files_is_limited(void **state)
+{
+    (void)state;
+    for (uint32_t i = 0; i <= FILE_CACHE_FILES_MAX; i++)
+        assert_non_null(add(i, 40));
+    assert_int_equal(cache.count, FILE_CACHE_FILES_MAX);
+    assert_false(has(0, 40));
+    assert_true(has(1, 40) && has(FILE_CACHE_FILES_MAX, 40));
+}
+
+static void files_that_are_being_sent_stay_and_count(void **state)
+{
+    (void)state;
+    struct blob *sending[FITTING];
+    for (uint32_t i = 0; i < FITTING; i++)
+        sending[i] = blob_hold(add(i, FILE_BYTES_MAX));
+    assert_null(add(FITTING, 1));
+    blob_release(sending[FITTING - 1]);
+    assert_non_null(add(FITTING, 1));
+    assert_false(has(FITTING - 1, FILE_BYTES_MAX));
+    assert_true(has(0, FILE_BYTES_MAX));
+    for (uint32_t i = 0; i + 1 < FITTING; i++)
+        blob_release(sending[i]);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(the_least_recently_used_file_gives_way, tear_down),
+        cmocka_unit_test_teardown(the_number_of_files_is_limited, tear_down),
+        cmocka_unit_test_teardown(files_that_are_being_sent_stay_and_count, tear_down),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,114 @@
+/* tests/unit/test_routes_files.c -- Uploads while the system group is slow: their queue, its limit,
+ * and what happens to those that wait. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <sodium.h>
+
+#include "node/routes/files.h"
+#include "tests/unit/routes_stage.h"
+#include "tests/unit/routes_talk.h"
+
+/* One is proposed, and the others fill the queue. */
+#define UPLOADS (1 + FILE_UPLOADS_WAITING_MAX)
+
+static int fds[UPLOADS];
+
+static int start_upload(struct stage *stage, unsigned number)
+{
+    char body[32], path[128], text[FILE_HASH_TEXT_BYTES];
+    struct file_hash hash;
+    (void)snprintf(body, sizeof body, "\x89PNG\r\n\x1a\n%u", number);
+    (void)crypto_hash_sha256(hash.bytes, (const uint8_t *)body, strlen(body));
+    (void)snprintf(path, sizeof path, "/v1/hunts/harbour/files/%s", file_hash_format(&hash, text));
+    const int fd = stage_connect(stage);
+    stage_send(fd, &(struct asking){.method = "PUT", .path = path, .body = body});
+    for (unsigned i = 0; i < 10; i++)
+        stage_turn(stage);
+    return fd;
+}
+
+static void finish_upload(struct stage *stage, int fd)
+{
+    stage_receive(stage, fd, &reply);
+    (void)close(fd);
+}
+
+static int open_with_full_queue(void **state)
+{
+    (void)open_harbour_as(state,
+                          "hunt: harbour\nplane: flat\n"
+                          "treasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 1, points: 1 }]\n");
+    struct stage *stage = *state;
+    stage->node.deaf = true;
+    for (unsigned i = 0; i < UPLOADS; i++)
+        fds[i] = start_upload(stage, i);
+    stage->node.deaf = false;
+    return 0;
+}
+
+/* Fails the withheld proposal, as a lost leadership does. */
+static void fail_proposal(struct stage *stage, uint64_t token)
+{
+    const struct effect failure = {.kind = EFFECT_DEFINED,
+                                   .defined = {.token = token, .status = STATUS_NOT_LEADER}};
+    stage_carry_out(&stage->node, &failure);
+}
+
+static void uploads_are_proposed_one_at_a_time_from_a_bounded_queue(void **state)
+{
+    struct stage *stage = *state;
+    finish_upload(stage, start_upload(stage, UPLOADS));
+    assert_problem(503, "overloaded", "");
+    fail_proposal(stage, stage->node.last_token);
+    for (unsigned i = 0; i < UPLOADS; i++) {
+        finish_upload(stage, fds[i]);
+        assert_status(i == 0 ? 503 : 200);
+    }
+    json_t *list = get_json(stage, "/v1/hunts/harbour/files");
+    assert_int_equal(json_array_size(json_object_get(list, "files")), UPLOADS - 1);
+    json_decref(list);
+}
+
+static void uploads_that_wait_for_a_deleted_hunt_get_404(void **state)
+{
+    struct stage *stage = *state;
+    const uint64_t token = stage->node.last_token;
+    call(stage, "DELETE", "/v1/hunts/harbour");
+    assert_status(200);
+    fail_proposal(stage, token);
+    for (unsigned i = 0; i < UPLOADS; i++) {
+        finish_upload(stage, fds[i]);
+        assert_problem(404, "unknown_hunt", "hunt");
+    }
+}
+
+static void closing_the_server_releases_the_queue(void **state)
+{
+    struct stage *stage = *state;
+    http_server_close(stage->server);
+    stage->server = NULL;
+    routes_free(stage->routes);
+    stage->routes = NULL;
+    fail_proposal(stage, stage->node.last_token);
+    for (unsigned i = 0; i < UPLOADS; i++) {
+        char byte;
+        assert_true(recv(fds[i], &byte, 1, 0) <= 0);
+        (void)close(fds[i]);
+    }
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, open_with_full_queue, close_stage)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(uploads_are_proposed_one_at_a_time_from_a_bounded_queue),
+        TEST(uploads_that_wait_for_a_deleted_hunt_get_404),
+        TEST(closing_the_server_releases_the_queue),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
