@@ -216,7 +216,7 @@ static void announce(struct stage *stage, const char *method, const char *path, 
     exchange(stage, X, &(struct asking){.method = method, .path = path, .headers = headers});
 }
 
-static void only_claims_and_hunts_take_large_bodies(void **state)
+static void only_claims_hunts_and_files_take_large_bodies(void **state)
 {
     static const char *const methods[] = {[HTTP_VERB_GET] = "GET",
                                           [HTTP_VERB_HEAD] = "HEAD",
@@ -235,13 +235,16 @@ static void only_claims_and_hunts_take_large_bodies(void **state)
             announce(*state, methods[verb], route->pattern, ADMIN, ROUTE_BODY_BYTES + 1);
             if (reply.status == 413)
                 continue;
-            announce(*state, methods[verb], route->pattern, ADMIN, stage_body_bytes);
+            const bool file = strstr(route->pattern, "{file}") != NULL;
+            announce(*state, methods[verb], route->pattern, ADMIN,
+                     file ? FILE_BYTES_MAX : stage_body_bytes);
             assert_status(100);
             (void)snprintf(large + strlen(large), sizeof large - strlen(large), "%s %s;",
                            methods[verb], route->pattern);
         }
     }
-    assert_string_equal(large, "POST /hunt;POST /v1/hunts/{hunt}/claims;PUT /v1/hunts/{hunt};");
+    assert_string_equal(large, "POST /hunt;POST /v1/hunts/{hunt}/claims;"
+                               "PUT /v1/hunts/{hunt}/files/{file};PUT /v1/hunts/{hunt};");
 }
 
 static void a_large_body_that_would_be_rejected_is_not_read(void **state)
@@ -787,7 +790,7 @@ static void a_busy_second_is_kept_for_clients_with_few_joins(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(only_claims_and_hunts_take_large_bodies),
+        TEST(only_claims_hunts_and_files_take_large_bodies),
         TEST(a_large_body_that_would_be_rejected_is_not_read),
         TEST(chunks_have_the_limit_of_their_route),
         TEST(the_longest_valid_bodies_fit_with_every_character_escaped),
