@@ -49,7 +49,7 @@ export const tests = {
     assert.deepEqual(await headingsOf(screen), ["", "Classement"]);
     assert.equal(await screen.locator(".ends").count(), 0);
     await crew.claim({ x: 478, y: 528 });
-    await shows(screen, ".cheer", /Les Mouettes remporte «\sUn año de café\s»/);
+    await shows(screen, ".cheer p", /Les Mouettes remporte «\sUn año de café\s»/);
     await shows(screen, ".awards .winner", "Les Mouettes");
     await stage.picture(screen, "screen-island");
 

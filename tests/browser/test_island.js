@@ -15,7 +15,7 @@ const SOLUTIONS = {
   "La señal": "Faro",
   "L’épave": "dona ines",
   "Bébés à la plage": "7",
-  "Grüße aus dem Süden": [705, 715],
+  "Schöne Grüße": [705, 715],
   "El gigante": [285, 470],
   "El guardián": [650, 230],
   "El viajero": [680, 480],
