@@ -78,7 +78,7 @@ treasures:
     picture: 35af4b396684f9d2ed7c6576d51d165aafa531fc14d1d88a8bd466c31f48ad9c # postcard.webp
     at: { x: 705, y: 305 }
     radius: 70
-    area: { at: { x: 680, y: 425 }, radius: 190 }
+    area: { at: { x: 650, y: 410 }, radius: 190 }
     points: 30
 
   # One station in three variants, of which each team gets one.
@@ -88,7 +88,7 @@ treasures:
     hint: I have four arms but no hands, and I work only when the wind blows.
     at: { x: 285, y: 555 }
     radius: 70
-    area: { at: { x: 320, y: 440 }, radius: 190 }
+    area: { at: { x: 340, y: 490 }, radius: 190 }
     points: 30
   - id: riddle-2
     one_of: riddle
@@ -96,7 +96,7 @@ treasures:
     hint: I have two eyes but cannot see, and I grin with teeth of stone.
     at: { x: 650, y: 765 }
     radius: 70
-    area: { at: { x: 680, y: 650 }, radius: 190 }
+    area: { at: { x: 690, y: 700 }, radius: 190 }
     points: 30
   - id: riddle-3
     one_of: riddle
@@ -104,7 +104,7 @@ treasures:
     hint: I cross the river day and night, yet I never take a step.
     at: { x: 662, y: 515 }
     radius: 70
-    area: { at: { x: 640, y: 635 }, radius: 190 }
+    area: { at: { x: 590, y: 450 }, radius: 190 }
     points: 30
 
   # Limited to the first hundred teams. Claims are pending until their epoch is settled.

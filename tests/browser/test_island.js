@@ -76,7 +76,7 @@ async function playToTheEnd(stage, context, hunt, gesture) {
 
 export const tests = {
   async "the sample hunt can be played to its farewell on a phone"(stage) {
-    await playToTheEnd(stage, await stage.profile({ permissions: [] }), "island", "tap");
+    await playToTheEnd(stage, await stage.profile({ permissions: [] }), "island-phone", "tap");
   },
 };
 
