@@ -102,7 +102,6 @@ function Admin() {
       >
       ${refusal === undefined && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
       <span class="end">
-        <${Languages} onChange=${() => redraw({})} />
         ${refusal === undefined && token() !== "" && html`<button type="button" class="plain" onClick=${askToLeave}>${w.signOut}</button>`}
       </span>
     </header>
@@ -114,6 +113,7 @@ function Admin() {
         <p>${w.signOutHelp(countDrafts())}</p>
       <//>`
     }
+    <footer><${Languages} onChange=${() => redraw({})} /></footer>
     <${Told} doer=${doer} />`;
 }
 

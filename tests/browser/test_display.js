@@ -129,7 +129,12 @@ export const tests = {
       ],
     });
     assert.deepEqual(await understand(toYaml(hunt)), hunt);
+  },
+};
 
+export const longTests = {
+  async "the editor draws the sample hunt on its plan, and publishes only what was changed"(stage) {
+    const [home] = stage.cluster.nodes;
     await publishIsland(stage.cluster, "edited");
     const page = await visitAdmin(stage, "/edit/edited");
     await page.getByText("No changes.").waitFor();
@@ -154,9 +159,7 @@ export const tests = {
     before.treasures.find(({ id }) => id === "beach").answers[0] = "8";
     assert.deepEqual(after, { ...before, version: 2, active_from_epoch: after.active_from_epoch });
   },
-};
 
-export const longTests = {
   async "the start page and /admin fit a phone in French and Spanish"(stage) {
     await stage.cluster.play(huntOf("soon", { title: "Soon", opens_at: "2999-06-01T12:00:00Z" }));
     const languages = {
