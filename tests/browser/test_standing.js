@@ -12,7 +12,7 @@ export const tests = {
     await stage.cluster.play(
       huntOf("social", { reactions: ["👏", "❤️", "🔥"], treasures: [...huntOf().treasures, hug] }),
     );
-    const nora = (await phoneIn(stage, "social", "Nora", { locale: "es-ES" })).page;
+    const nora = (await phoneIn(stage, "social", "Nora", { locale: "pt-PT" })).page;
     const omar = (await phoneIn(stage, "social", "عمر <b>")).page;
     await omar.getByRole("button", { name: "Claim: Lighthouse" }).tap();
     await nora.getByRole("button", { name: "Claim: Crane" }).tap();
@@ -29,7 +29,7 @@ export const tests = {
     await said(omar, "Sent 🔥 to Nora.");
     await eventually(nora, nora.locator(".received").getByText("🔥 1"));
     await nora.getByRole("button", { name: "Claim: Hug" }).tap();
-    await scoreIs(nora, "1091"); // Spanish has no separator below five digits
+    await scoreIs(nora, "1091"); // Portuguese has no separator below five digits
     await eventually(omar, omar.locator("li", { hasText: "Nora" }).getByText("1,091"));
     await nora.evaluate(() => scrollTo(0, 0));
     await stage.picture(nora, "play-received");
