@@ -114,6 +114,18 @@ function Greetings() {
   return fresh && (me.key === undefined || phase() === "early") && html`<${Greeting} text=${look().welcome} />`;
 }
 
+/** The map may fill the first screen, which would hide that there are clues below it. */
+function Shortcut() {
+  const { length } = findable();
+  const onClick = () => {
+    const heading = /** @type {HTMLElement} */ (document.querySelector(".cards")?.parentElement?.firstElementChild);
+    heading.scrollIntoView();
+    heading.focus();
+  };
+  if (!hasMap() || length === 0 || phase() === "over") return null;
+  return html`<button class="plain shortcut" onClick=${onClick}>${words.toClues(length)}</button>`;
+}
+
 function Playing() {
   if (game.page?.banned)
     return html`<main><${Notices} /><${Sanction} /><${LateResults} /><${Score} /><${Finds} /></main>`;
@@ -126,6 +138,7 @@ function Playing() {
       <${Freeze} />
       <${LateResults} />
       <${Greetings} />
+      <${Shortcut} />
       <${MapSection} />
       ${phase() !== "over" && !(isComplete() && game.page?.open.length === 0) && html`<${Treasures} />`}
       <${Finds} />

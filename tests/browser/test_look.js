@@ -126,6 +126,35 @@ export const longTests = {
     assert.equal(await page.locator("html").getAttribute("lang"), "de");
   },
 
+  async "a new release replaces the stored page with its languages and its map"(stage) {
+    await stage.cluster.play(huntOf("release"));
+    const { context, page } = await phoneIn(stage, "release", "Rita");
+    await page.getByRole("button", { name: "Français" }).tap();
+    await isKept(page, "fr");
+    await waitUntil("the stored map", () => page.evaluate(async () => !!(await caches.match("/pages/map.js"))));
+    const stored = () =>
+      page.evaluate(async () => {
+        const names = (await caches.keys()).filter((name) => name.startsWith("cairn-play-"));
+        return { names, files: (await (await caches.open(names[0])).keys()).map(({ url }) => url).sort() };
+      });
+    await page.getByRole("button", { name: "English" }).tap();
+    const before = await stored();
+    // The cache's name is the release's tag.
+    await page.evaluate(async ({ names: [name], files }) => {
+      const [old, present] = await Promise.all([caches.open("cairn-play-0000000000000000"), caches.open(name)]);
+      for (const file of files) await old.put(file, await present.match(file));
+      await caches.delete(name);
+    }, before);
+    await page.reload();
+    await waitUntil("the new release", async () => `${(await stored()).names}` === `${before.names}`);
+    assert.deepEqual(await stored(), before);
+    await context.setOffline(true);
+    await page.reload();
+    await page.getByRole("button", { name: "Français" }).tap();
+    await heading(page, "Trésors à trouver");
+    await page.getByRole("application", { name: "Carte" }).waitFor();
+  },
+
   async "the hunt's colour is readable in light and dark, and a closed hunt shows its farewell"(stage) {
     const look = { colour: "#ffff00", welcome: "Hello <b>", farewell: "Goodbye", teams: true };
     await stage.cluster.play(huntOf("yellow", { look }));
@@ -210,5 +239,8 @@ export const longTests = {
         await stage.accessible(page);
       }
     }
+    await page.locator(".shortcut").tap();
+    await page.locator("h2:focus").getByText("Tesoros por encontrar").waitFor();
+    assert.equal(await page.locator(".deck button, .times").count(), 0, "the sample has no codes, and no real end");
   },
 };

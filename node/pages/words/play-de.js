@@ -177,6 +177,7 @@ export default {
   kinds: { answer: "Frage", code: "Code", place: "Ort" },
   progress: (done, all) => `${number(done)} von ${number(all)} gefunden`,
   later: (count) => `${counted(count, "weiterer Schatz erscheint", "weitere Schätze erscheinen")} später.`,
+  toClues: (count) => `${counted(count, "Hinweis", "Hinweise")} ansehen ↓`,
   complete: "Ziel erreicht!",
   picture: "Bildhinweis",
   enlarge: "Vergrößern",

@@ -173,6 +173,7 @@ export default {
   kinds: { answer: "Question", code: "Code", place: "Place" },
   progress: (/** @type {number} */ done, /** @type {number} */ all) => `${number(done)} of ${number(all)} found`,
   later: (/** @type {number} */ count) => `${counted(count, "more treasure appears", "more treasures appear")} later.`,
+  toClues: (/** @type {number} */ count) => `See ${counted(count, "clue", "clues")} ↓`,
   complete: "You have reached the finish!",
   picture: "Picture clue",
   enlarge: "Enlarge",

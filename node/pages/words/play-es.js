@@ -177,6 +177,7 @@ export default {
   progress: (done, all) => `${counted(done, "encontrado", "encontrados")} de ${number(all)}`,
   later: (count) =>
     `Más adelante ${plural(count, "aparecerá", "aparecerán")} ${counted(count, "tesoro", "tesoros")} más.`,
+  toClues: (count) => `Ver ${counted(count, "pista", "pistas")} ↓`,
   complete: "¡Has llegado a la meta!",
   picture: "Pista en imagen",
   enlarge: "Ampliar",

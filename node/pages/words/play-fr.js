@@ -182,6 +182,7 @@ export default {
   kinds: { answer: "Question", code: "Code", place: "Lieu" },
   progress: (done, all) => `${counted(done, "trouvé", "trouvés")} sur ${number(all)}`,
   later: (count) => `${counted(count, "autre trésor apparaîtra", "autres trésors apparaîtront")} plus tard.`,
+  toClues: (count) => `Voir ${counted(count, "indice", "indices")} ↓`,
   complete: "Vous voilà à l’arrivée\u202f!",
   picture: "Indice en image",
   enlarge: "Agrandir",
