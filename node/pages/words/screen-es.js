@@ -31,7 +31,7 @@ export default {
   missing: (hunt) => `No se ha encontrado la búsqueda «${hunt}»`,
   others: "Ver todas las búsquedas",
   join: "Únete a la búsqueda",
-  joinAsTeam: "Únete con tu equipo",
+  joinAsTeam: "Juega en equipo",
   huntCode: "Código:",
   joinClosed: "La inscripción está cerrada",
   code: "Código QR de la dirección que aparece al lado",
