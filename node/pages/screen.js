@@ -94,8 +94,10 @@ function Finds(/** @type {{ view: View, finds: View["finds"] }} */ { view, finds
       ${finds.map(
         (find) =>
           html`<li key=${find.id} class=${find.type}>
-            <span class="name">${find.name || somebody(view)}</span>
-            <span class="what">${find.type === "won" && "★ "}${treasureName(find)}</span>
+            <p>
+              <span class="name">${find.name || somebody(view)}</span>
+              <span class="what">${find.type === "won" && "★ "}${treasureName(find)}</span>
+            </p>
             ${find.points !== undefined && html`<span class="score">+${count(find.points)}</span>`}
           </li>`,
       )}
