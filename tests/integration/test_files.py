@@ -122,7 +122,7 @@ def cairnctl_manages_pictures(node, folder):
     output, errors = ctl(0, "files", "put", "album", *paths)
     assert output == "%s  %s\n%s  %s\n" % (sha(one), paths[0], sha(two), paths[1]), output
     assert "IMG_0001.JPG has EXIF data" in errors and "plan" not in errors, errors
-    assert "cairnctl files put" not in ctl(0, "hunts", "put", "--dry-run", hunt_file)[1]
+    contract.wait_until("no note", lambda: "files put" not in ctl(0, "hunts", "put", "--dry-run", hunt_file)[1])
     assert json.loads(ctl(0, "--json", "files", "put", "album", paths[0])[0]) == {
         "files": [{"file": sha(one), "bytes": FILE_BYTES, "type": "image/png", "exif": False}]}
     assert "2 of 256 files, 513 of 8192 KiB" in ctl(0, "files", "list", "album")[0]

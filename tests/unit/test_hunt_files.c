@@ -13,6 +13,7 @@
 #include "tests/lib/sample_files.h"
 
 #define HUNTS      10
+#define FULL_HUNTS ((uint16_t)(CLUSTER_FILES_BYTES_MAX / HUNT_FILES_BYTES_MAX))
 #define FULL_FILES (HUNT_FILES_BYTES_MAX / FILE_BYTES_MAX)
 
 static struct system_state *replica, *copy;
@@ -223,7 +224,7 @@ static void a_hunt_has_at_most_8_mib(void **state)
 static void a_cluster_has_at_most_64_mib_until_a_hunt_is_deleted(void **state)
 {
     (void)state;
-    for (uint16_t hunt = 0; hunt < CLUSTER_FILES_BYTES_MAX / HUNT_FILES_BYTES_MAX; hunt++)
+    for (uint16_t hunt = 0; hunt < FULL_HUNTS; hunt++)
         fill(hunt);
     assert_int_equal(limit_for(HUNTS - 1, 1), FILE_LIMIT_CLUSTER_BYTES);
     assert_int_equal(put(HUNTS - 1, 0, 1), STATUS_FULL);
