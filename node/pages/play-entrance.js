@@ -1,4 +1,4 @@
-/** The views of /play about who is playing: joining, renaming, and a token that no longer works. */
+/** The views of /play about who is playing: joining, and a token that no longer works. */
 import { Problem } from "./cluster.js";
 import { heldCode } from "./play-actions.js";
 import { isBusy } from "./play-identity.js";
@@ -14,7 +14,6 @@ function describeFailure(error) {
   if (error.code === "invalid_name")
     return words.badName[/** @type {{ why?: string }} */ (error.told).why ?? ""] ?? words.badName.other;
   if (error.code === "join_closed") return words.joinClosed;
-  if (["name_locked", "admin_only"].includes(error.code)) return words.noRename;
   if (error.code === "full") return words.huntFull;
   if (error.code === "no_join") return words.noJoin;
   return words.refused(error.message);
@@ -100,40 +99,6 @@ export function Restored() {
     <${JoinForm} />
     <p class="next"><button onClick=${() => game.forget()}>${words.forgetMe}</button></p>
   </main>`;
-}
-
-/** A name that the organiser has removed, or sets for everyone, is not the player's to change. */
-export function Rename() {
-  const [open, setOpen] = useState(false);
-  const [trouble, setTrouble] = useState("");
-  const name = game.page?.name;
-  if (name === undefined || game.info?.join_rename === false || phase() === "over") return null;
-  const onSubmit = async (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const form = /** @type {HTMLFormElement} */ (event.currentTarget);
-    const next = String(new FormData(form).get("name")).trim();
-    try {
-      if (next === "") return setTrouble(words.badName.nothing_visible); // it would remove the name
-      await game.rename(next);
-      form.parentElement?.querySelector("button")?.focus();
-      setOpen(false);
-      setTrouble("");
-      say(words.renamed, true);
-    } catch (error) {
-      setTrouble(isBusy(error) ? words.said.rate_limited : describeFailure(error));
-    }
-  };
-  return html`<section class="rename">
-    <button class="plain" aria-expanded=${open} onClick=${() => setOpen(!open)}>${wording().rename}</button>
-    ${
-      open &&
-      html`<form onSubmit=${onSubmit}>
-        <label>${wording().name}<input name="name" required dir="auto" defaultValue=${name} /></label>
-        <p role="alert">${trouble}</p>
-        <button class="main">${words.save}</button>
-      </form>`
-    }
-  </section>`;
 }
 
 export function Entrance() {

@@ -198,15 +198,6 @@ export class Game {
     this.changed();
   }
 
-  /** @param {string} name */
-  async rename(name) {
-    const { player, token } = this.me;
-    const told = await ask(`/v1/hunts/${this.hunt}/players/${player}/name`, { method: "PUT", token, json: { name } });
-    if (this.page !== undefined && token === this.me.token) this.page = { ...this.page, name: told.name };
-    this.refresh();
-    this.changed();
-  }
-
   // --- Leaving
 
   /** Finds out why the token is rejected, and whether it still is. */

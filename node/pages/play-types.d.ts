@@ -21,7 +21,6 @@ export type Hunt = Listed &
     plane: "flat" | "geo";
     reactions?: string[];
     placed_codes?: boolean;
-    join_rename?: false;
     display?: Display;
     tiles?: { url: string; attribution: string };
   };

@@ -8,7 +8,7 @@ import { titleOf } from "./names.js";
 import { Picture } from "./picture.js";
 import { claimCode, claimHeldCode, claimHere } from "./play-actions.js";
 import { Celebration } from "./play-celebration.js";
-import { CodeInput, Entrance, Greeting, Rename, Replaced, Restored } from "./play-entrance.js";
+import { CodeInput, Entrance, Greeting, Replaced, Restored } from "./play-entrance.js";
 import { playerOf } from "./play-identity.js";
 import { hasMap, MapSection } from "./play-map.js";
 import { Neighbours, Score } from "./play-neighbours.js";
@@ -144,7 +144,6 @@ function Playing() {
       <${Finds} />
       <${Neighbours} />
       <${Transfer} />
-      <${Rename} />
     </main>
     <${Celebration} />
     <${Deck} />`;

@@ -11,7 +11,7 @@ if (!existsSync(PRETTIER)) {
 }
 const how = process.argv.includes("--write") ? "--write" : "--check";
 const files = ["node/pages/**/*.{js,css,html,ts}", "tests/browser/*.{js,json}"];
-const not = ["!node/pages/vendor/*.js", "!tests/browser/package-lock.json"];
+const not = ["!node/pages/vendor/*.{js,css}", "!tests/browser/package-lock.json"];
 try {
   execFileSync(process.execPath, [PRETTIER, how, "--no-config", "--print-width=120", ...files, ...not], {
     cwd: ROOT,

@@ -177,23 +177,6 @@ export const longTests = {
     await eventually(page, page.getByText("Goodbye"));
   },
 
-  async "a player changes their name, unless the hunt forbids it"(stage) {
-    await stage.cluster.play(huntOf("names"));
-    const { page } = await phoneIn(stage, "names", "Ana");
-    const rename = page.getByRole("button", { name: "Change my name" });
-    await rename.tap();
-    await page.getByLabel("Your name").fill("x".repeat(41));
-    await page.keyboard.press("Enter");
-    await page.getByText("That name is too long.").waitFor();
-    await page.getByLabel("Your name").fill("Anna");
-    await page.keyboard.press("Enter");
-    await said(page, "The new name is saved.");
-    await page.locator(".player").getByText("Anna").waitFor();
-    await stage.cluster.play(huntOf("names", { join: { code: "TENT", rename: false } }));
-    await poll(page);
-    await rename.waitFor({ state: "detached" });
-  },
-
   async "a page without the new members, or with a malformed display, can be played"(stage) {
     await stage.cluster.play(huntOf("plain"));
     for (const display of [undefined, { language: 7, look: { colour: "red;", welcome: {}, logo: [], teams: "no" } }]) {

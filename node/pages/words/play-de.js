@@ -199,11 +199,6 @@ export default {
     other: "Antwort gespeichert. Sie wird gleich geprüft.",
   },
 
-  rename: "Meinen Namen ändern",
-  save: "Speichern",
-  renamed: "Der neue Name ist gespeichert.",
-  noRename: "Diesen Namen kann nur die Spielleitung ändern.",
-
   addPhone: "Telefon hinzufügen",
   addPhoneIntro: "Scanne diesen Code mit einem anderen Telefon deines Teams. Wer ihn hat, kann für dein Team spielen.",
   teamLink: "Link deines Teams",
@@ -222,6 +217,5 @@ export default {
     finds: "Eure Funde",
     neighbours: "Eure Platzierung",
     you: "ihr",
-    rename: "Namen des Teams ändern",
   },
 };

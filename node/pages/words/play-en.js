@@ -196,11 +196,6 @@ export default {
     other: "Answer saved. It will be checked shortly.",
   }),
 
-  rename: "Change my name",
-  save: "Save",
-  renamed: "The new name is saved.",
-  noRename: "Only the organiser can change this name.",
-
   addPhone: "Add a phone",
   addPhoneIntro: "Scan this code with a team-mate's phone. Anyone who has it can play for your team.",
   teamLink: "Your team's link",
@@ -219,6 +214,5 @@ export default {
     finds: "Your team's finds",
     neighbours: "Your team's ranking",
     you: "your team",
-    rename: "Change the team's name",
   },
 };

@@ -199,11 +199,6 @@ export default {
     other: "Respuesta guardada. Se comprobará en un momento.",
   },
 
-  rename: "Cambiar mi nombre",
-  save: "Guardar",
-  renamed: "Se ha guardado el nombre nuevo.",
-  noRename: "Solo la organización puede cambiar este nombre.",
-
   addPhone: "Añadir un teléfono",
   addPhoneIntro: "Escanea este código con otro teléfono del equipo. Quien lo tenga puede jugar por tu equipo.",
   teamLink: "Enlace de tu equipo",
@@ -222,6 +217,5 @@ export default {
     finds: "Hallazgos del equipo",
     neighbours: "Clasificación del equipo",
     you: "tu equipo",
-    rename: "Cambiar el nombre del equipo",
   },
 };

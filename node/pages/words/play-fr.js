@@ -205,11 +205,6 @@ export default {
     other: "Réponse enregistrée. Elle sera vérifiée dans un instant.",
   },
 
-  rename: "Changer de nom",
-  save: "Enregistrer",
-  renamed: "Le nouveau nom est enregistré.",
-  noRename: "Seuls les organisateurs peuvent changer ce nom.",
-
   addPhone: "Ajouter un téléphone",
   addPhoneIntro:
     "Scannez ce code avec un autre téléphone de l’équipe. Toute personne qui l’a peut jouer pour votre équipe.",
@@ -229,6 +224,5 @@ export default {
     finds: "Trouvailles de l’équipe",
     neighbours: "Classement de l’équipe",
     you: "votre équipe",
-    rename: "Renommer l’équipe",
   },
 };
