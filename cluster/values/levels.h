@@ -67,7 +67,7 @@
 #define LEVEL_DISPLAY     10 /* titles, questions, pictures and areas; `language`, `look`, `map` */
 #define LEVEL_ANSWERS     10 /* treasures with `answers`, and claims with an `answer` */
 #define LEVEL_ROUTES      10 /* `route` and `one_of` */
-#define LEVEL_FIXED_NAMES 10 /* `join.rename: false` */
+#define LEVEL_FIXED_NAMES 10 /* `join.rename: false`; administrators join despite `closed` */
 #define LEVEL_LATE_CLAIMS 10 /* `late_ms` */
 #define LEVEL_FILES       10 /* pictures in the system group */
 

@@ -3170,14 +3170,7 @@ components:
       description: The treasure's content for pages, from the hunt file. Texts are plain, without markup.
       additionalProperties: false
       properties:
-        area:
-          type: object
-          description: A circle that contains the treasure.
-          additionalProperties: false
-          required: [at, radius]
-          properties:
-            at: { $ref: "#/components/schemas/DisplayPoint" }
-            radius: { type: integer, minimum: 1 }
+        area: { $ref: "#/components/schemas/Area" }
         picture: { $ref: "#/components/schemas/DisplayPicture" }
         question: { type: string, minLength: 1, maxLength: 1000 }
     HuntDisplay:
@@ -3186,22 +3179,32 @@ components:
       additionalProperties: false
       properties:
         language: { type: string, minLength: 1, maxLength: 35, description: A BCP 47 tag. }
-        look:
-          type: object
-          additionalProperties: false
-          properties:
-            colour: { type: string, pattern: "^#[0-9a-fA-F]{6}$" }
-            farewell: { type: string, maxLength: 2000 }
-            logo: { $ref: "#/components/schemas/DisplayPicture" }
-            teams: { type: boolean, description: Pages say "team" instead of "player". }
-            welcome: { type: string, maxLength: 2000 }
-        map:
-          type: object
-          additionalProperties: false
-          properties:
-            bounds: { type: array, minItems: 2, maxItems: 2, items: { $ref: "#/components/schemas/DisplayPoint" }, description: The south-west and north-east corners. }
-            picture: { $ref: "#/components/schemas/DisplayPicture" }
-            tiles: { type: boolean }
+        look: { $ref: "#/components/schemas/Look" }
+        map: { $ref: "#/components/schemas/Map" }
+    Area:
+      type: object
+      description: A circle that contains the treasure.
+      additionalProperties: false
+      required: [at, radius]
+      properties:
+        at: { $ref: "#/components/schemas/DisplayPoint" }
+        radius: { type: integer, minimum: 1 }
+    Look:
+      type: object
+      additionalProperties: false
+      properties:
+        colour: { type: string, pattern: "^#[0-9a-fA-F]{6}$" }
+        farewell: { type: string, maxLength: 2000 }
+        logo: { $ref: "#/components/schemas/DisplayPicture" }
+        teams: { type: boolean, description: Pages say "team" instead of "player". }
+        welcome: { type: string, maxLength: 2000 }
+    Map:
+      type: object
+      additionalProperties: false
+      properties:
+        bounds: { type: array, minItems: 2, maxItems: 2, items: { $ref: "#/components/schemas/DisplayPoint" }, description: The south-west and north-east corners. }
+        picture: { $ref: "#/components/schemas/DisplayPicture" }
+        tiles: { type: boolean }
     OpenTreasure:
       type: object
       description: |
@@ -3518,9 +3521,9 @@ components:
         public: { type: array, description: What is public in addition to leaderboards and awards. Requires level 4., items: { enum: [finds] } }
         listed: { type: boolean, description: "`false` leaves the hunt out of public lists. Anyone who knows its id can still read its leaderboard. Requires level 8.", default: true }
         reactions: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
-        language: { $ref: "#/components/schemas/HuntDisplay/properties/language", description: "The pages' default language, as a BCP 47 tag. Requires level 10." }
-        look: { $ref: "#/components/schemas/HuntDisplay/properties/look", description: "The pages' colour, logo and greetings, all of which are public. Requires level 10." }
-        map: { $ref: "#/components/schemas/HuntDisplay/properties/map", description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt. Requires level 10." }
+        language: { type: string, minLength: 1, maxLength: 35, description: "The pages' default language, as a BCP 47 tag. Requires level 10." }
+        look: { $ref: "#/components/schemas/Look", description: "The pages' colour, logo and greetings, all of which are public. Requires level 10." }
+        map: { $ref: "#/components/schemas/Map", description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt. Requires level 10." }
         route:
           type: object
           description: Gives each player their own order of the stations. Requires level 10.
@@ -3579,7 +3582,7 @@ components:
         title: { type: string, description: The name that pages show. At most 200 bytes. Requires level 10., maxLength: 200 }
         question: { type: string, description: At most 1000 bytes. Requires level 10., maxLength: 1000 }
         picture: { $ref: "#/components/schemas/DisplayPicture", description: The SHA-256 of one of the hunt's files. Requires level 10. }
-        area: { $ref: "#/components/schemas/TreasureDisplay/properties/area", description: "A circle on the players' map, which must contain `at`. Requires level 10." }
+        area: { $ref: "#/components/schemas/Area", description: "A circle on the players' map, which must contain `at`. Requires level 10." }
         answers:
           type: array
           description: Only claims with one of these answers match the treasure. Each has at most 200 bytes. Requires level 10.

@@ -138,7 +138,7 @@ def member_rows(schema: Node, prefix: str = "", required_label: str = "yes") -> 
     """One row per member. Members of inline objects get dotted names."""
     for name, member in schema.get("properties", {}).items():
         # Skip entries that only permit, forbid or refine a member that is defined elsewhere.
-        if isinstance(member, bool) or set(member) == {"items"}:
+        if isinstance(member, bool) or set(member) in ({"items"}, {"properties"}):
             continue
         required = required_label if name in schema.get("required", []) else ""
         yield [code(prefix + name), type_of(member), required, member.get("description", "")]
