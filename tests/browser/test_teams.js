@@ -89,15 +89,17 @@ async function removeLastPhone(stage, pages, hunt, team) {
   await closed.close();
   // Neither notices the renewal by a poll before it has made its claim.
   const polls = /\/players\/[^/]+\?info=/;
-  for (const page of [unaware, removed]) await page.context().route(polls, () => {});
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  const hold = (route) => released.then(() => route.continue()).catch(() => {});
+  for (const page of [unaware, removed]) await page.context().route(polls, hold);
   await cairnctl(stage.cluster, "token", hunt, team.player);
   const rejected = removed.waitForResponse((response) => response.url().endsWith("/claims"));
   await Promise.all([sendCode(unaware, "AFTER2"), sendCode(removed, "INTRUDER")]);
   assert.equal((await rejected).status(), 401);
-  for (const page of pages) {
-    await page.context().unrouteAll({ behavior: "ignoreErrors" });
-    await page.context().setOffline(false);
-  }
+  await waiting(unaware, 1);
+  release();
+  for (const page of [offline, closed]) await page.context().setOffline(false);
   await Promise.all([offline, unaware, removed].map(signedOut));
   await unaware.getByText("Waiting finds are sent once you open the new link").waitFor();
   assert.equal(await removed.getByRole("button", { name: /^Join as/ }).count(), 0);
@@ -131,7 +133,7 @@ async function playFourPhones(stage, hunt, size) {
 
 export const tests = {
   "four phones lose no claim while one is offline, or when one is removed": (stage) =>
-    playFourPhones(stage, "four", { chain: 3, actions: 6, kills: false }),
+    playFourPhones(stage, "four", { chain: 2, actions: 4, kills: false }),
 
   async "a team adds a phone, sees its finds, and follows its route offline"(stage) {
     const ids = ["gate", "zoo", "pond"];

@@ -7,6 +7,7 @@ import json
 import os
 import subprocess
 import sys
+import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
 sys.dont_write_bytecode = True
@@ -118,7 +119,9 @@ def every_place_of_the_limit_can_be_used(node):
 
 
 def a_crowd_gets_no_cards_by_accident(node):
-    assert len(teams(node, "add", "lists", "-", stdin=lines(TEAMS_MAX))) == TEAMS_MAX
+    claims = [{"player": str(uuid.uuid4()), "seq": 1, "code": "A", "time_ms": 0} for _ in range(TEAMS_MAX)]
+    headers = [("Content-Type", "application/json"), ("Authorization", "Bearer " + TOKEN)]
+    assert send(node, "POST", "/v1/hunts/lists/claims", headers, json.dumps({"claims": claims}).encode()).status == 200
     assert len(teams(node, "list", "lists")) == TEAMS_MAX + 4
     assert "more than 1000 players" in ctl(node, "teams", "cards", "lists", "--url", URL, code=1)[1]
 
