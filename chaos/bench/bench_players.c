@@ -76,22 +76,22 @@ static bool has(const struct bench_players *players, uint32_t number, uint16_t t
     return (words[treasure / 64] >> treasure % 64 & 1) != 0;
 }
 
-enum standing { STANDING_FOUND, STANDING_OPEN, STANDING_OFF_ROUTE };
+enum pick_kind { PICK_FOUND, PICK_OPEN, PICK_OFF_ROUTE };
 
-/* Picks a random unlimited treasure of that standing for the player. */
-static uint16_t pick_free(struct bench_players *players, uint32_t number, enum standing standing)
+/* Picks a random unlimited treasure of that kind for the player. */
+static uint16_t pick_free(struct bench_players *players, uint32_t number, enum pick_kind kind)
 {
     struct load_itinerary itinerary = {.definition = players->hunt->definition,
                                        .stations = players->hunt->stations,
                                        .player = bench_players_id(number),
                                        .held = &players->has[(size_t)number * players->words]};
-    const bool found = standing == STANDING_FOUND;
+    const bool found = kind == PICK_FOUND;
     const uint16_t count = players->hunt->definition->treasure_count;
     const uint16_t start = (uint16_t)rng_below(&players->rng, count);
     for (uint16_t i = 0; i < count; i++) {
         const uint16_t treasure = (uint16_t)((start + i) % count);
         if (bench_hunt_kind(treasure) == BENCH_FREE && has(players, number, treasure) == found &&
-            (found || load_itinerary_allows(&itinerary, treasure) == (standing == STANDING_OPEN)))
+            (found || load_itinerary_allows(&itinerary, treasure) == (kind == PICK_OPEN)))
             return treasure;
     }
     return NO_TREASURE;
@@ -120,9 +120,9 @@ static struct action claim_treasure(struct bench_players *players, uint32_t numb
 
 struct action bench_players_find(struct bench_players *players, uint32_t number)
 {
-    uint16_t treasure = pick_free(players, number, STANDING_OPEN);
+    uint16_t treasure = pick_free(players, number, PICK_OPEN);
     if (treasure == NO_TREASURE)
-        treasure = pick_free(players, number, STANDING_FOUND);
+        treasure = pick_free(players, number, PICK_FOUND);
     CHECK(treasure != NO_TREASURE); /* treasure 0 is BENCH_FREE */
     players->has[(size_t)number * players->words + treasure / 64] |= UINT64_C(1) << treasure % 64;
     return claim_treasure(players, number, treasure);
@@ -133,13 +133,13 @@ struct action bench_players_play(struct bench_players *players)
     const uint32_t number = (uint32_t)rng_below(&players->rng, players->count);
     const uint64_t share = rng_below(&players->rng, 100);
     if (share < BENCH_OFF_ROUTE && players->hunt->stations != NULL)
-        return claim_treasure(players, number, pick_free(players, number, STANDING_OFF_ROUTE));
+        return claim_treasure(players, number, pick_free(players, number, PICK_OFF_ROUTE));
     if (share < BENCH_NOTHING)
         return bench_players_miss(players, number);
     if (share < BENCH_NOTHING + BENCH_CLOSED_SHARE)
         return claim_treasure(players, number, pick_kind(players, BENCH_CLOSED));
     if (share < BENCH_NOTHING + BENCH_CLOSED_SHARE + BENCH_ALREADY)
-        return claim_treasure(players, number, pick_free(players, number, STANDING_FOUND));
+        return claim_treasure(players, number, pick_free(players, number, PICK_FOUND));
     if (!players->sold_out && rng_chance(&players->rng, 1, LIMITED_ONE_IN)) {
         const uint16_t limited = pick_kind(players, BENCH_LIMITED);
         if (limited != NO_TREASURE)
