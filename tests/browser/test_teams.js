@@ -134,7 +134,9 @@ async function playFourPhones(stage, hunt, size) {
 export const tests = {
   "four phones lose no claim while one is offline, or when one is removed": (stage) =>
     playFourPhones(stage, "four", { chain: 2, actions: 4, kills: false }),
+};
 
+export const longTests = {
   async "a team adds a phone, sees its finds, and follows its route offline"(stage) {
     const ids = ["gate", "zoo", "pond"];
     const treasures = ids.map((id) => ({ id, title: `The ${id}`, code: id.toUpperCase(), points: 10 }));
@@ -173,9 +175,7 @@ export const tests = {
     for (const page of [first, second]) await page.getByRole("heading", { name: `The ${three}` }).waitFor();
     await scoreIs(first, "20");
   },
-};
 
-export const longTests = {
   "four phones lose no claim while one is offline for 40 actions and a node dies": (stage) =>
     playFourPhones(stage, "forty", { chain: 10, actions: 40, kills: true }),
 };
