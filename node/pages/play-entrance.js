@@ -3,7 +3,7 @@ import { Problem } from "./cluster.js";
 import { heldCode } from "./play-actions.js";
 import { isBusy } from "./play-identity.js";
 import { Dropped, Notices } from "./play-notices.js";
-import { authored, game, isTeam, look, phase, say, textOf, view, wording, words } from "./play-session.js";
+import { authored, game, isTeam, look, phase, textOf, view, wording, words } from "./play-session.js";
 import { html, useState } from "./vendor/preact.js";
 
 /** @param {unknown} error */

@@ -2,7 +2,7 @@
  * One hunt on one phone: its player, what the cluster says of them, and their queue. Three background tasks deliver the
  * queue, poll the cluster and collect proofs.
  */
-import { ask, backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "./cluster.js";
+import { backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "./cluster.js";
 import { clearPictures } from "./picture-store.js";
 import { checkAccess, isRejectedToken } from "./play-access.js";
 import { Identity, isBusy, playerOf } from "./play-identity.js";

@@ -86,25 +86,25 @@ export const tests = {
   async "the screen names no winner while late finds may arrive"(stage) {
     const { cluster } = stage;
     const [home] = cluster.nodes;
-    await cluster.play(huntOf("grace"));
-    const anna = await Player.join(home, "grace", "Anna");
-    const ben = await Player.join(home, "grace", "Ben");
+    await cluster.play(huntOf("waiting"));
+    const anna = await Player.join(home, "waiting", "Anna");
+    const ben = await Player.join(home, "waiting", "Ben");
     await anna.find("crane");
     const context = await stage.screen();
     const framesOf = await recordFrames(context, describeScreen);
-    const screen = await visit(stage, context, "/screen/grace");
+    const screen = await visit(stage, context, "/screen/waiting");
     await shows(screen, ".board .first", "Anna");
 
     const end = Date.now();
     const closes_at = new Date(end).toISOString();
-    await cluster.play(huntOf("grace", { closes_at, late_ms: 3_600_000 }));
+    await cluster.play(huntOf("waiting", { closes_at, late_ms: 3_600_000 }));
     await shows(screen, ".wait", /Waiting for late finds.*reconnect before \d\d:\d\d/);
     await stage.picture(screen, "screen-late");
-    await shows(await visitAdmin(stage, "/hunt/grace"), ".badge", "late finds count until");
+    await shows(await visitAdmin(stage, "/hunt/waiting"), ".badge", "late finds count until");
     assert.equal(await ben.claim({ x: 400, y: 100, time_ms: end - 1 }), "found");
     await shows(screen, ".finds li", "Ben");
 
-    await cluster.play(huntOf("grace", { closes_at, late_ms: 1 }));
+    await cluster.play(huntOf("waiting", { closes_at, late_ms: 1 }));
     await shows(screen, ".board .first", "Ben");
     for (const { wait, top } of (await framesOf(screen)).filter(({ over }) => over))
       assert.ok(top === "Ben" || (top === "" && wait.startsWith("Waiting for late finds")), `${wait} ${top}`);

@@ -6,7 +6,7 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 
 import { programOf, waitUntil } from "./nodes.js";
-import { eventually, huntOf, phoneIn, poll, said, visit } from "./steps.js";
+import { eventually, huntOf, phoneIn, said, visit } from "./steps.js";
 
 const ISLAND = readFileSync(new URL("../../configs/hunts/island.yaml", import.meta.url), "utf8");
 const PICTURES = new URL("../../configs/hunts/island/", import.meta.url);
