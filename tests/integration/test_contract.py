@@ -137,8 +137,10 @@ STEPS = [
     steps_rest.every_status_and_type_was_seen,
     steps_rest.every_code_and_outcome_was_seen,
     steps_rest.every_code_of_the_sources_is_described,
-    steps_rest.nearly_right_answers_are_refused,
 ]
+# This step takes most of the time and tests only the description, so the run with worker threads omits it.
+if "CAIRN_HTTP_THREADS" not in os.environ:
+    STEPS.append(steps_rest.nearly_right_answers_are_refused)
 
 
 def compile_messages(folder):
