@@ -36,7 +36,7 @@ static void begin_park(enum route_order order, uint32_t ahead)
     static const struct name ids[] = {{"gate"}, {"zoo"},    {"pond"}, {"oak"},
                                       {"elm"},  {"finish"}, {"kiosk"}};
     begin(PARK_TREASURES);
-    for (uint16_t i = 0; i < PARK_TREASURES; i++)
+    for (uint16_t i = 0; i < stage.definition.treasure_count; i++)
         stage.treasures[i].id = stations[i] = ids[i];
     stations[OAK] = (struct name){"trees"};
     stage.treasures[OAK].one_of = stage.treasures[ELM].one_of = "trees";
