@@ -272,11 +272,16 @@ static void on_overheard(void *context, const struct envelope *envelope)
     turn_schedule(node);
 }
 
-/* Returns the address of a node of the former cluster, or "" if unknown. A starting node includes
- * it in its message; for the others, the stored contact is used. */
-static const char *former_address(struct node *node, uint64_t from, const uint8_t *body,
-                                  size_t body_bytes)
+/* Returns the event for a message from the former cluster. A starting node sends under a random id,
+ * so its probe tells its own id and its address. For the others, the stored contact is used; the
+ * address is "" if there is none. */
+static struct cluster_event former_event(struct node *node, const struct envelope *envelope,
+                                         const uint8_t *body, size_t body_bytes)
 {
+    struct cluster_event event = {
+        .kind = EVENT_FORMER,
+        .former = {.node = envelope->node, .boot = envelope->boot, .address = ""},
+    };
     struct reader reader;
     struct peer_frame frame;
     reader_init(&reader, body, body_bytes);
@@ -284,14 +289,17 @@ static const char *former_address(struct node *node, uint64_t from, const uint8_
         struct message message;
         if (frame.kind == MESSAGE_WATERMARK &&
             peer_message_read(&message, &node->incoming, &frame) == STATUS_OK &&
-            message.watermark.kind == WATERMARK_REQUEST)
-            return message.watermark.address;
+            message.watermark.kind == WATERMARK_REQUEST) {
+            event.former.node = message.watermark.node;
+            event.former.address = message.watermark.address;
+            return event;
+        }
     }
     for (uint32_t i = 0; i < node->remembered.count; i++) {
-        if (node->remembered.list[i].node == from)
-            return node->remembered.list[i].address;
+        if (node->remembered.list[i].node == envelope->node)
+            event.former.address = node->remembered.list[i].address;
     }
-    return "";
+    return event;
 }
 
 static void on_former(void *context, const struct envelope *envelope, const uint8_t *body,
@@ -302,9 +310,7 @@ static void on_former(void *context, const struct envelope *envelope, const uint
         drop_incoming(node, envelope->node, DROP_BUSY); /* it keeps sending */
         return;
     }
-    struct cluster_event event = {.kind = EVENT_FORMER,
-                                  .former = {.node = envelope->node, .boot = envelope->boot}};
-    event.former.address = former_address(node, envelope->node, body, body_bytes);
+    struct cluster_event event = former_event(node, envelope, body, body_bytes);
     turn_step(node, &event);
     arena_reset(&node->incoming, ARENA_KEPT);
     turn_schedule(node);

@@ -276,10 +276,13 @@ static void assert_tells_why(const struct process *process, const char *why)
     link_fini(&link);
 }
 
+/* The first returns alone, so that no peer lets it start. The other three are a majority. */
 static void those_that_come_back_stay_out(void)
 {
     static const char said[] = "was recovered from it without this node";
-    for (uint32_t i = 0; i < LOST; i++)
+    launch(0, NULL);
+    process_await_said(&five.list[0], said);
+    for (uint32_t i = 1; i < LOST; i++)
         launch(i, NULL);
     launch(LOST + 1, NULL);
     for (uint32_t i = 0; i < NODES; i++) {

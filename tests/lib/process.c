@@ -132,8 +132,10 @@ void process_await_said(const struct process *process, const char *part)
 {
     const uint64_t start = process_now_ms();
     while (strstr(process_said(process), part) == NULL) {
-        if (process_now_ms() - start > PROCESS_WAIT_MS)
-            fail_msg("%s never says '%s', but: %s", process->name, part, process_said(process));
+        if (process_now_ms() - start > PROCESS_WAIT_MS) {
+            (void)fprintf(stderr, "%s\n", process_said(process)); /* more than fail_msg shows */
+            fail_msg("%s never says '%s'", process->name, part);
+        }
         (void)poll(NULL, 0, 2);
     }
 }
