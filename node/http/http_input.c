@@ -110,8 +110,23 @@ void http_input_give_up(struct http_connection *connection)
     http_connection_move(connection, HTTP_HANDLING_STATE);
 }
 
+/* The body of a request that is being answered counts as memory that cannot be evicted. Another
+ * worker would evict a different client for it meanwhile. */
+static void drop_body(struct http_connection *connection)
+{
+    if (connection->body_bytes == 0 || connection->message_capacity <= MESSAGE_BYTES_KEPT)
+        return;
+    char *head = realloc(connection->message, connection->head_bytes + 1);
+    if (head == NULL)
+        return;
+    connection->message = head;
+    connection->message_capacity = connection->head_bytes + 1;
+    connection->body_bytes = 0;
+}
+
 enum http_step http_input_refuse(struct http_connection *connection, const struct http_fault *fault)
 {
+    drop_body(connection);
     connection->server->counters.malformed++;
     if (fault->status == 408)
         connection->server->counters.timeouts++;

@@ -208,9 +208,11 @@ size_t http_limits_enforce_here(struct http_server *server)
     size_t evicted = 0;
     server->enforcing = true;
     http_server_update_time(server);
-    while (is_over_budget(server)) {
+    for (;;) {
+        /* In this order: another worker may free the largest client's buffer meanwhile, and the
+         * next largest must not pay for an excess that is gone. */
         struct http_seat *seat = http_slots_buffer_victim(&server->slots);
-        if (seat == NULL)
+        if (seat == NULL || !is_over_budget(server))
             break;
         evict_buffers(http_connection_of(seat));
         evicted++;

@@ -156,7 +156,7 @@ void http_slots_set_bytes(struct http_slots *slots, struct http_seat *seat, size
     else if (bytes == pinned && seat->bytes > seat->pinned)
         TAILQ_REMOVE(freeable, seat, by_buffer);
     slots->bytes = slots->bytes - seat->bytes + bytes;
-    /* The differences may wrap around. */
+    /* The differences may wrap around. The total changes first, for http_limits_enforce_here. */
     if (bytes != seat->bytes) {
         slots->usage->bytes += bytes - seat->bytes;
         slots->usage->bytes_of[seat->slot] += bytes - seat->bytes;

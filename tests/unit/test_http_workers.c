@@ -361,17 +361,23 @@ static struct client *post_unfinished(struct client *client)
     return client;
 }
 
-/* X's workers have nothing to do when Y's buffer grows on the third. */
+/* X's workers have nothing to do when Y's buffer grows on the third. Y goes on receiving while they
+ * evict, and the rounds vary how that interleaves. */
 static void buffers_are_freed_on_the_worker_of_the_largest_client(void **state)
 {
     struct world *world = *state;
     world->settings.buffer_bytes_max = BODY_BYTES / 2;
     serve(world);
-    struct client *x[] = {post_unfinished(arrive(world, X)), post_unfinished(arrive(world, X))};
-    struct client *y = post_unfinished(arrive(world, Y));
-    WAIT_UNTIL(world, count_ended(x, 2) > 0);
-    client_send(y, "a");
-    expect_body(y, "ok");
+    for (int round = 0; round < 100; round++) {
+        struct client *x[] = {post_unfinished(arrive(world, X)), post_unfinished(arrive(world, X))};
+        struct client *y = post_unfinished(arrive(world, Y));
+        WAIT_UNTIL(world, count_ended(x, 2) > 0);
+        client_send(y, "a");
+        expect_body(y, "ok");
+        while (clients_count > 0)
+            client_close(&clients[--clients_count]);
+        WAIT_UNTIL(world, counters(world)->connections_open == 0);
+    }
 }
 
 static void the_handler_waits_while_responses_pile_up(void **state)
