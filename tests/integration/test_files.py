@@ -135,6 +135,8 @@ def cairnctl_manages_pictures(node, folder):
                                            "get", "album", sha(two), "-"])
     for content in (one, two):
         ctl(0, "files", "delete", "album", sha(content))
+    # This node has no replica, and serves its cached copy until its next poll.
+    contract.wait_until("the deletion", lambda: insist(node, "GET", target_of("album", one)).status == 404)
     assert "no such file" in ctl(1, "files", "get", "album", sha(one), folder + "/gone")[1]
     assert "64 hex digits" in ctl(1, "files", "delete", "album", "plan.png")[1]
     assert not os.path.exists(folder + "/gone")
