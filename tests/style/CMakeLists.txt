@@ -1,28 +1,33 @@
 set(here "${CMAKE_CURRENT_SOURCE_DIR}")
 set(root "${PROJECT_SOURCE_DIR}")
 
+# The gate runs the linters at the lowest priority beside the integration tests. Even a quick one may get no CPU time
+# until those have ended, so they all share a time limit that is longer than that step.
+set(limit 2400)
+
 # ./dev lint: checks that need no compiled code.
-cairn_test(lint_format lint 400 COMMAND "${here}/format" "${root}")
-cairn_test(lint_layers lint 60 COMMAND "${here}/layers" "${root}")
-cairn_test(lint_paths lint 60 COMMAND "${here}/paths" "${root}")
-cairn_python_test(lint_pages lint 60 style/pages "${root}")
-cairn_python_test(lint_vendor lint 60 style/vendor "${root}")
-cairn_python_test(lint_words lint 60 style/words.py "${root}")
-cairn_python_test(lint_api_reference lint 60 style/reference_api.py "${root}")
-cairn_test(lint_openapi lint 60 COMMAND "${nodejs}" "${here}/openapi.mjs" "${root}/node/routes/openapi.yaml")
+cairn_test(lint_format lint ${limit} COMMAND "${here}/format" "${root}")
+cairn_test(lint_layers lint ${limit} COMMAND "${here}/layers" "${root}")
+cairn_test(lint_paths lint ${limit} COMMAND "${here}/paths" "${root}")
+cairn_python_test(lint_pages lint ${limit} style/pages "${root}")
+cairn_python_test(lint_vendor lint ${limit} style/vendor "${root}")
+cairn_python_test(lint_words lint ${limit} style/words.py "${root}")
+cairn_python_test(lint_api_reference lint ${limit} style/reference_api.py "${root}")
+cairn_test(lint_openapi lint ${limit} COMMAND "${nodejs}" "${here}/openapi.mjs" "${root}/node/routes/openapi.yaml")
 foreach(language IN ITEMS python shell javascript)
-    cairn_python_test(lint_${language} lint 60 style/scripts.py "${root}" ${language})
+    cairn_python_test(lint_${language} lint ${limit} style/scripts.py "${root}" ${language})
 endforeach()
-cairn_test(lint_pages_format lint 60 COMMAND "${nodejs}" "${root}/tests/browser/format.js")
-cairn_test(lint_pages_types lint 60 COMMAND tsc -p "${root}/tests/browser/types.json")
-cairn_test(lint_chaos_types lint 240
+cairn_test(lint_pages_format lint ${limit} COMMAND "${nodejs}" "${root}/tests/browser/format.js")
+cairn_test(lint_pages_types lint ${limit} COMMAND tsc -p "${root}/tests/browser/types.json")
+cairn_test(lint_chaos_types lint ${limit}
     COMMAND env "MYPYPATH=${root}/chaos/rig" mypy --strict --explicit-package-bases --python-version 3.11
             --cache-dir=/dev/null "${root}/chaos/rig" "${root}/chaos/rig/cairn-chaos")
-cairn_test(lint_checks lint 60 COMMAND "${here}/test_checks" "${CMAKE_C_COMPILER}" "${CMAKE_NM}" "${CMAKE_AR}")
+cairn_test(lint_checks lint ${limit} COMMAND "${here}/test_checks" "${CMAKE_C_COMPILER}" "${CMAKE_NM}" "${CMAKE_AR}")
 
 # The static analyzer takes most of clang-tidy's time, so lint_tidy runs it on changed files only.
-cairn_test(lint_tidy lint 2400 COMMAND "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
-cairn_test(lint_analyzer lint 2400
+cairn_test(lint_tidy lint ${limit}
+    COMMAND "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
+cairn_test(lint_analyzer lint ${limit}
     COMMAND env CAIRN_ANALYZE=all "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
 cairn_slow_tests(lint_tidy 100)
 
