@@ -33,6 +33,14 @@ def await_settings(nodes, **live):
     contract.wait_until(str(live), lambda: all(settings(node) == {**FIXED, **live} for node in nodes))
 
 
+def await_zones(nodes, *zones):
+    """A node announces its zone a moment after it has become a member."""
+    def listed(node):
+        return sorted(member.get("zone", "") for member in node.get("/v1/cluster")[1]["members"])
+
+    contract.wait_until("the zones", lambda: all(listed(node) == sorted(zones) for node in nodes))
+
+
 def log_of(node):
     with open(node.folder + "/err", encoding="utf-8") as file:
         return file.read()
@@ -77,6 +85,7 @@ def main():
                            for name in ("n2", "n3", "n4")]
         await_settings(nodes, players_max=1000, round_trip_ms=20, preferred_zone="east")
         assert "a setting is ignored" not in log_of(first)
+        await_zones(nodes, "east", "west", "west", "west")
         mistakes_change_nothing(nodes[3])
 
         assert "players_max       5000\n" in ctl(nodes[3], "set", "players_max", "5000")
@@ -87,6 +96,7 @@ def main():
         assert "ranges            4 (fixed)\n" in ctl(first)
 
     with Node(zone="west", cluster=", round_trip_ms: 20") as node:
+        await_zones([node], "west")
         park.succeed(node, "PATCH", SETTINGS, **changed)
         node.restart()
         await_settings([node], **changed)
