@@ -1,34 +1,24 @@
-// How the organiser's pages ask the cluster: with his token, which this browser forgets when the tab
-// is closed.
-import { storageName } from "./base.js";
+/** The requests of /admin, with the token of the administrator or the organiser. */
+import { organiserOf, signature, token } from "./admin-session.js";
 import { Problem, send as ask } from "./cluster.js";
+
+export { organiserOf, privateStorage, signature, token } from "./admin-session.js";
 
 /** @typedef {Error & { status?: number, code?: string, told?: Record<string, any> }} Refusal */
 
-const TOKEN = storageName("cairn-admin-token");
-const NAME = storageName("cairn-admin-name");
+/** A file's upload from a phone with a weak signal. */
+const UPLOAD_PATIENCE_MS = 120_000;
 
-export const token = () => sessionStorage.getItem(TOKEN) ?? "";
-/** Who signs corrections. */
-export const signature = () => sessionStorage.getItem(NAME) ?? "";
+/** The only treasure of a hunt that the administrator has created for an organiser to fill in. */
+export const PLACEHOLDER = "placeholder";
 
-/**
- * @param {string} token
- * @param {string} name
- */
-export function signIn(token, name) {
-  sessionStorage.setItem(TOKEN, token);
-  sessionStorage.setItem(NAME, name);
-}
-
-export function signOut() {
-  sessionStorage.removeItem(TOKEN);
-}
+/** @param {{ treasures?: { id: string }[] }} [hunt] */
+export const isPlaceholder = (hunt) => hunt?.treasures?.length === 1 && hunt.treasures[0].id === PLACEHOLDER;
 
 /**
  * @param {string} method
  * @param {string} path
- * @param {unknown} [body] A text is a hunt file.
+ * @param {unknown} [body] A text is a hunt file, and a Blob is sent as it is.
  * @param {Record<string, string>} [headers]
  * @returns {Promise<{ value: any, etag: string }>}
  */
@@ -36,7 +26,9 @@ export async function send(method, path, body, headers = {}) {
   const content =
     typeof body === "string"
       ? { text: body, headers: { "Content-Type": "application/yaml", ...headers } }
-      : { json: body, headers };
+      : body instanceof Blob
+        ? { text: body, headers, patienceMs: UPLOAD_PATIENCE_MS }
+        : { json: body, headers };
   const answer = await ask(path, { method, token: token(), ...content });
   const value = answer.headers.get("Content-Type")?.includes("json") ? JSON.parse(answer.text) : {};
   if (answer.status >= 400) throw new Problem(answer.status, value);
@@ -54,16 +46,33 @@ export const correct = (method, path, body = {}) => {
   return send(method, path, signed);
 };
 
+/** @param {string} id */
+export const readInfo = async (id) => (await send("GET", `/v1/hunts/${id}/info`)).value;
+
 /**
- * Whether orders are taken from us: nothing has this id.
- * @returns {Promise<Refusal | undefined>}
+ * The most players that the hunt may admit while it has an organiser's link; undefined if it has none.
+ * @param {string} id
+ * @returns {Promise<number | undefined>}
  */
-export async function findRefusal() {
+export async function readQuota(id) {
   try {
-    await send("GET", "/v1/hunts/-");
+    return (await send("GET", `/v1/hunts/${id}/organiser`)).value.players_max;
   } catch (refusal) {
     const { status } = /** @type {Refusal} */ (refusal);
-    if (status !== 404) return /** @type {Refusal} */ (refusal);
+    if (status === 404 || status === 501) return undefined;
+    throw refusal;
   }
-  return undefined;
+}
+
+/**
+ * Tries the token. The administrator's is tried on a hunt that cannot exist.
+ * @returns {Promise<{ refusal?: Refusal, hunt?: any }>} `hunt` is the organiser's
+ */
+export async function checkAccess() {
+  try {
+    return { hunt: (await send("GET", `/v1/hunts/${organiserOf() || "-"}`)).value };
+  } catch (error) {
+    const refusal = /** @type {Refusal} */ (error);
+    return refusal.status === 404 && !organiserOf() ? {} : { refusal };
+  }
 }

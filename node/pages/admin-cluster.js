@@ -1,5 +1,6 @@
 /** The nodes, what each leads and holds, and what moves between them. */
 import { html } from "./vendor/preact.js";
+import { Figures } from "./admin-figures.js";
 import { Trouble, usePolled } from "./admin-parts.js";
 import { moment, number, w } from "./admin-words.js";
 import { ask } from "./cluster.js";
@@ -86,6 +87,7 @@ export function ClusterPage() {
   const colour = (/** @type {string | undefined} */ name) =>
     cluster?.members.findIndex((member) => member.name === name) ?? 0;
   return html`<div class="title"><h1 tabindex="-1">${w.cluster}</h1></div>
+    <${Figures} />
     <${Trouble} trouble=${trouble} />
     ${
       ready &&

@@ -1,14 +1,15 @@
-/** The organiser's page: who he is, and which part of it the address names behind its `#`. */
+/** The frame of /admin: who is signed in, and which page the address names after its `#`. */
 import { html, render, useEffect, useRef, useState } from "./vendor/preact.js";
-import { findRefusal, signIn, signOut, signature, token } from "./admin-api.js";
+import { checkAccess, isPlaceholder } from "./admin-api.js";
 import { ClusterPage } from "./admin-cluster.js";
 import { countDrafts, discardAllDrafts } from "./admin-draft.js";
 import { Editor } from "./admin-editor.js";
-import { Figures } from "./admin-figures.js";
 import { Hunts } from "./admin-hunts.js";
 import { Dialog, Told, useDoer } from "./admin-parts.js";
 import { PlayerPage } from "./admin-player.js";
 import { Run } from "./admin-run.js";
+import { openOrganiserLink, organiserOf, resumeOrganiser, signOut, token } from "./admin-session.js";
+import { LinkRejected, SignIn } from "./admin-sign-in.js";
 import { w } from "./admin-words.js";
 import { BASE_PATH } from "./base.js";
 import { learnNodes } from "./cluster.js";
@@ -17,96 +18,109 @@ import { language, loadWords } from "./words.js";
 
 /** @typedef {import("./admin-parts.js").Doer} Doer */
 
-/** @param {{ refusal: import("./admin-api.js").Refusal, again: () => void }} props */
-function SignIn({ refusal, again }) {
-  const submit = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const fields = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    signIn(String(fields.get("token")).trim(), String(fields.get("name")).trim());
-    again();
-  };
-  const wrong = token() !== "" && refusal.status === 401;
-  return html`<main class="signin">
-    <h1 tabindex="-1">${w.signIn}</h1>
-    <p>${w.signInHelp}</p>
-    ${(wrong || refusal.status !== 401) && html`<p class="trouble" role="alert">${wrong ? w.wrongToken : refusal.message}</p>`}
-    <form onSubmit=${submit}>
-      <label>${w.token}<input name="token" type="password" required autocomplete="current-password" /></label>
-      <label>${w.yourName}<input name="name" maxlength="40" autocomplete="name" value=${signature()} /></label>
-      <p class="buttons"><button class="main">${w.signIn}</button></p>
-    </form>
-  </main>`;
-}
+const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
-const readRoute = () =>
-  location.hash
-    .replace(/^#?\/?/, "")
-    .split("/")
-    .map(decodeURIComponent);
+/** Ids and section names need no escapes, so nothing is decoded. */
+const readRoute = () => location.hash.replace(/^#?\/?/, "").split("/");
 
-/** @param {{ doer: Doer }} props */
-function Page({ doer }) {
+/** An organiser has only the pages of their own hunt. */
+const isAllowed = (/** @type {string[]} */ [part, id]) =>
+  !organiserOf() || (id === organiserOf() && (part === "hunt" || part === "edit"));
+
+/** @param {{ doer: Doer, again: () => void }} props `again` signs in anew, and picks the first page. */
+function Page({ doer, again }) {
   const [route, go] = useState(readRoute);
   const main = useRef(/** @type {HTMLElement | null} */ (null));
   useEffect(() => {
-    const turn = () => {
-      go(readRoute());
-      scrollTo(0, 0);
-    };
+    const turn = () => (isAllowed(readRoute()) ? go(readRoute()) : again());
     addEventListener("hashchange", turn);
     return () => removeEventListener("hashchange", turn);
   }, []);
-  const [part, id = "", player] = route;
+  const [part, id = "", last = ""] = route;
+  const [player, section] = UUID.test(last) ? [last, ""] : ["", last];
+  useEffect(() => {
+    const heading = () => main.current?.querySelector("h1")?.textContent ?? "";
+    const update = () => (document.title = `${heading()} – Cairn`);
+    const observer = new MutationObserver(() => document.title.startsWith(`${heading()} –`) || update());
+    if (main.current) observer.observe(main.current, { subtree: true, childList: true, characterData: true });
+    update();
+    return () => observer.disconnect();
+  }, [language]);
+  // Between the sections of one page, the focus stays on their links.
   const first = useRef(true);
   useEffect(() => {
-    document.title = `${main.current?.querySelector("h1")?.textContent ?? ""} – Cairn`;
-  }, [route, language]);
-  useEffect(() => {
-    if (!first.current) main.current?.querySelector("h1")?.focus();
+    if (!first.current) {
+      scrollTo(0, 0);
+      main.current?.querySelector("h1")?.focus();
+    }
     first.current = false;
-  }, [route]);
+  }, [part, id, player]);
   const pages = {
     cluster: () => html`<${ClusterPage} />`,
-    edit: () => html`<${Editor} key=${id} ...${{ id, doer }} />`,
+    edit: () => html`<${Editor} key=${id} ...${{ id, section, doer }} />`,
     hunt: () =>
       player
         ? html`<${PlayerPage} key=${player} hunt=${id} id=${player} doer=${doer} />`
-        : html`<${Run} key=${id} ...${{ id, doer }} />`,
-    new: () => html`<${Editor} key="" id="" doer=${doer} />`,
+        : html`<${Run} key=${id} ...${{ id, section, doer }} />`,
+    new: () => html`<${Editor} key="" id="" section=${id} doer=${doer} />`,
   };
-  const page = part in pages ? pages[/** @type {keyof typeof pages} */ (part)] : () => html`<${Hunts} />`;
+  const page = Object.hasOwn(pages, part)
+    ? pages[/** @type {keyof typeof pages} */ (part)]
+    : () => html`<${Hunts} doer=${doer} />`;
   return html`<main ref=${main}>${page()}</main>`;
+}
+
+/** @param {{ signedIn: boolean, leave?: () => void }} props */
+function Header({ signedIn, leave }) {
+  const hunt = organiserOf();
+  const logo = html`<img src="${BASE_PATH}/pages/icon.svg" alt="" width="28" height="28" /> Cairn`;
+  return html`<header class="top">
+    ${hunt ? html`<span class="home">${logo}</span>` : html`<a class="home" href="${BASE_PATH}/">${logo}</a>`}
+    ${signedIn && !hunt && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
+    <span class="end"
+      >${leave && html`<button type="button" class="plain" onClick=${leave}>${w.signOut}</button>`}</span
+    >
+  </header>`;
+}
+
+/** Resolves to the refusal, if any. An organiser is sent to the editor while their hunt is empty. */
+async function enter() {
+  const [part, id = ""] = readRoute();
+  if (!openOrganiserLink() && part !== "cluster" && part !== "new") resumeOrganiser(id);
+  const { refusal, hunt } = await checkAccess();
+  if (!refusal && !isAllowed(readRoute()))
+    history.replaceState(null, "", `#/${isPlaceholder(hunt) ? "edit" : "hunt"}/${organiserOf()}`);
+  return refusal;
 }
 
 function Admin() {
   const [refusal, refuse] = useState(/** @type {import("./admin-api.js").Refusal | undefined | null} */ (null));
   const [, redraw] = useState({});
   const doer = useDoer();
-  const again = () => findRefusal().then(refuse);
+  const again = () => {
+    // The page closes at once, so that the editor cannot store its draft under the next token.
+    refuse(null);
+    void enter().then(refuse);
+  };
   useEffect(() => {
-    void again();
+    again();
     learnNodes().catch(() => {});
+    const onLink = () => openOrganiserLink() && again();
+    addEventListener("hashchange", onLink);
+    return () => removeEventListener("hashchange", onLink);
   }, []);
   const [leaving, setLeaving] = useState(false);
   const leave = async () => {
-    discardAllDrafts();
+    await discardAllDrafts();
     signOut();
-    // The editor must close at once, or its next change would store the draft again.
-    refuse(null);
-    void again();
+    again();
   };
   const askToLeave = () => (countDrafts() > 0 ? setLeaving(true) : leave());
-  return html`<header class="top">
-      <a class="home" href="${BASE_PATH}/"
-        ><img src="${BASE_PATH}/pages/icon.svg" alt="" width="28" height="28" /> Cairn</a
-      >
-      ${refusal === undefined && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
-      <span class="end">
-        ${refusal === undefined && token() !== "" && html`<button type="button" class="plain" onClick=${askToLeave}>${w.signOut}</button>`}
-      </span>
-    </header>
-    ${refusal === undefined && html`<${Figures} /><${Page} doer=${doer} />`}
-    ${refusal && html`<${SignIn} refusal=${refusal} again=${again} />`}
+  const signedIn = refusal === undefined;
+  const mayLeave = organiserOf() !== "" || (signedIn && token() !== "");
+  return html`<${Header} signedIn=${signedIn} leave=${mayLeave ? askToLeave : undefined} />
+    ${signedIn && html`<${Page} ...${{ doer, again }} />`}
+    ${refusal && html`<${organiserOf() ? LinkRejected : SignIn} ...${{ refusal, again }} />`}
     ${
       leaving &&
       html`<${Dialog} title=${w.signOut} label=${w.signOut} danger close=${() => setLeaving(false)} act=${leave}>

@@ -15,7 +15,7 @@ const BACKOFF_MAX_MS = 15000;
  * @property {string} [token]
  * @property {boolean} [personal] keeps the response out of the browser's cache, as a token does
  * @property {unknown} [json] the body, as a value
- * @property {string} [text] the body, as it is
+ * @property {string | Blob} [text] the body, as it is
  * @property {Record<string, string>} [headers]
  * @property {AbortSignal} [signal]
  * @property {number} [patienceMs] for one node to answer

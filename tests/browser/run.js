@@ -49,6 +49,7 @@ function launch(cluster) {
 
 const PHONE = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
 const DESK = { viewport: { width: 1920, height: 1080 } };
+const LAPTOP = { width: 1400, height: 900 };
 
 class Stage {
   constructor(cluster, browser) {
@@ -116,7 +117,7 @@ class Stage {
     if (folder === undefined) return;
     mkdirSync(folder, { recursive: true });
     const before = page.viewportSize();
-    for (const viewport of [PHONE.viewport, DESK.viewport]) {
+    for (const viewport of [PHONE.viewport, page.url().includes("/screen/") ? DESK.viewport : LAPTOP]) {
       await page.setViewportSize(viewport);
       for (const colorScheme of ["light", "dark"]) {
         await page.emulateMedia({ colorScheme });

@@ -130,6 +130,21 @@ export async function visitAdmin(stage, route, options) {
   return visit(stage, context, `/admin#${route}`);
 }
 
+/** Issues the organiser's link of a published hunt, which needs `join.max` within the quota. Resolves to its path. */
+export async function inviteOrganiser(stage, hunt, players_max = 500) {
+  const { token } = await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${hunt}/organiser`, { players_max });
+  return `/admin#hunt=${hunt}&o=${token}`;
+}
+
+/** Opens an organiser's link in a new profile on a large screen, or else in `context`, and goes to `route`. */
+export async function visitOrganiser(stage, link, { route, context, node = stage.cluster.nodes[0], ...options } = {}) {
+  const page = await (context ?? (await stage.screen(options))).newPage();
+  await page.goto(node.url + link);
+  await page.waitForURL(/#\/(hunt|edit)\//);
+  if (route) await page.evaluate((hash) => (location.hash = hash), route);
+  return page;
+}
+
 /**
  * Records the state of every page that the context opens from now on, after each change of its DOM. `describe` runs in
  * the page. Returns a function that resolves to a page's distinct successive states.

@@ -14,6 +14,14 @@ export default {
   token: "Token",
   yourName: "Dein Name, fürs Protokoll (optional)",
   wrongToken: "Das ist nicht das Administrator-Token.",
+  organiserSignIn:
+    "Um eine einzelne Suche zu leiten, öffne den Organisationslink, den du bekommen hast. Du brauchst kein Token.",
+  linkInvalid: "Dieser Link funktioniert nicht",
+  linkInvalidHelp:
+    "Er ist unvollständig, oder er wurde ersetzt oder widerrufen. Bitte um einen neuen Link. Dein Entwurf bleibt in diesem Browser.",
+  noConnection: "Keine Verbindung",
+  noConnectionHelp: "Der Server antwortet nicht. Prüfe deine Verbindung. Dein Entwurf bleibt in diesem Browser.",
+  tryAgain: "Erneut versuchen",
   refused: "Anfrage fehlgeschlagen:",
   undo: "Rückgängig",
   undone: "Änderung zurückgenommen.",

@@ -15,6 +15,13 @@ export default {
   token: "Token",
   yourName: "Your name, for the audit trail (optional)",
   wrongToken: "Incorrect admin token.",
+  organiserSignIn: "To run one hunt, open the organiser link that you were sent. You need no token.",
+  linkInvalid: "This link does not work",
+  linkInvalidHelp:
+    "It is incomplete, or it has been replaced or revoked. Ask the person who sent it for a new link. Your draft stays in this browser.",
+  noConnection: "No connection",
+  noConnectionHelp: "The server did not respond. Check your connection. Your draft stays in this browser.",
+  tryAgain: "Try again",
   refused: "Request failed:",
   undo: "Undo",
   undone: "Change undone.",

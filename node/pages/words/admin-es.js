@@ -14,6 +14,14 @@ export default {
   token: "Token",
   yourName: "Tu nombre, para el registro de auditoría (opcional)",
   wrongToken: "El token de administración es incorrecto.",
+  organiserSignIn:
+    "Para organizar una sola búsqueda, abre el enlace de organización que has recibido. No necesitas ningún token.",
+  linkInvalid: "Este enlace no funciona",
+  linkInvalidHelp:
+    "Está incompleto, o se ha sustituido o revocado. Pide un enlace nuevo a quien te lo envió. Tu borrador sigue en este navegador.",
+  noConnection: "Sin conexión",
+  noConnectionHelp: "El servidor no responde. Comprueba tu conexión. Tu borrador sigue en este navegador.",
+  tryAgain: "Reintentar",
   refused: "La solicitud ha fallado:",
   undo: "Deshacer",
   undone: "Cambio deshecho.",

@@ -14,6 +14,14 @@ export default {
   token: "Jeton",
   yourName: "Votre nom, pour le journal d’audit (facultatif)",
   wrongToken: "Jeton d’administration incorrect.",
+  organiserSignIn:
+    "Pour organiser une seule chasse, ouvrez le lien d’organisation que vous avez reçu. Aucun jeton n’est nécessaire.",
+  linkInvalid: "Ce lien ne fonctionne pas",
+  linkInvalidHelp:
+    "Il est incomplet, ou il a été remplacé ou révoqué. Demandez un nouveau lien à la personne qui vous l’a envoyé. Votre brouillon reste dans ce navigateur.",
+  noConnection: "Pas de connexion",
+  noConnectionHelp: "Le serveur ne répond pas. Vérifiez votre connexion. Votre brouillon reste dans ce navigateur.",
+  tryAgain: "Réessayer",
   refused: "Échec de la requête\u00a0:",
   undo: "Revenir en arrière",
   undone: "Modification annulée.",
