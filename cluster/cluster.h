@@ -156,6 +156,10 @@ enum hunt_command_kind {
     HUNT_DELETE,   /* creates a final version */
     HUNT_PUT_FILE, /* fails with FULL at a limit (system/hunt_files.h) */
     HUNT_DELETE_FILE,
+    /* Fails with CONFLICT if the hunt exceeds an organiser's limits (system/hunt_organiser.h), and
+     * with INVALID if it has no active version. */
+    HUNT_SET_ORGANISER,
+    HUNT_REVOKE_ORGANISER, /* succeeds also if there is none */
 };
 
 struct hunt_command {
@@ -165,8 +169,9 @@ struct hunt_command {
     bool extends;        /* RESUME: shift the hunt's times by the length of the pause */
     const uint8_t *text; /* TELL: the message; PAUSE: a remark for the log */
     size_t text_bytes;
-    struct file_info file;  /* PUT_FILE; DELETE_FILE: only its hash */
-    const uint8_t *content; /* PUT_FILE: `file.bytes` bytes */
+    struct file_info file;      /* PUT_FILE; DELETE_FILE: only its hash */
+    const uint8_t *content;     /* PUT_FILE: `file.bytes` bytes */
+    struct organiser organiser; /* SET_ORGANISER */
 };
 
 struct cluster_event {

@@ -1,6 +1,7 @@
 cairn_sources(cairn_cluster
     hunt_command.c
     hunt_files.c
+    hunt_organiser.c
     hunt_quota.c
     hunt_versions.c
     move_graph.c

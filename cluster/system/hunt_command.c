@@ -136,6 +136,8 @@ static enum status apply_command(struct system_state *state, struct hunt *hunt,
         return STATUS_INVALID;
     if (record->kind == RECORD_FILE || record->kind == RECORD_FILE_DELETE)
         return hunt_files_apply(state, hunt, record);
+    if (record->kind == RECORD_ORGANISER)
+        return hunt_organiser_apply(hunt, record);
     if (record->kind == RECORD_PAUSE)
         return pause_hunt(state, hunt, record);
     if (record->kind == RECORD_RESUME)
@@ -162,6 +164,7 @@ void hunt_command_activated(struct system_state *state, struct hunt *hunt,
     if (version->definition->ends) {
         hunt->ended_from = version->active_from_epoch;
         hunt->pause.until_epoch = version->active_from_epoch;
+        hunt->organiser = (struct organiser){0};
         hunt_files_clear(&hunt->files);
     }
     if (resumes == 0)

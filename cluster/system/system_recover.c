@@ -120,6 +120,7 @@ static enum status enter_version(struct hunt *hunt, const struct system_known *k
     hunt->newest = known->version;
     if (definition->ends) {
         hunt->ended_from = known->active_from;
+        hunt->organiser = (struct organiser){0};
         hunt_files_clear(&hunt->files);
     }
     return STATUS_OK;

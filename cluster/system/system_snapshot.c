@@ -18,7 +18,7 @@
 #define HUNT_BYTES_MAX                                                                             \
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
-     2 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES)
+     2 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES + ORGANISER_BYTES)
 
 /* Member fields added by level 3. */
 static void put_member_states(const struct system_state *state, struct writer *writer)
@@ -152,6 +152,13 @@ static bool take_files(const struct system_state *state, struct reader *reader, 
            system_files_bytes(state) + files->bytes <= CLUSTER_FILES_BYTES_MAX;
 }
 
+/* The field added by level 11, which only a hunt with an organiser has. */
+static bool take_organiser(struct reader *reader, struct hunt *hunt)
+{
+    return reader_done(reader) || (organiser_decode(&hunt->organiser, reader) &&
+                                   hunt->ended_from == 0 && hunt_newest_active(hunt) != NULL);
+}
+
 static void put_hunt(struct writer *writer, const struct hunt *hunt)
 {
     put_u16(writer, hunt->number);
@@ -185,6 +192,8 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
         put_quotas(state, &writer, hunt);
     if (state->rules >= LEVEL_FILES)
         put_files(&writer, &hunt->files);
+    if (hunt->organiser.players_max != 0)
+        organiser_encode(&hunt->organiser, &writer);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_HUNT, bytes, writer.used, NULL);
 }
@@ -459,7 +468,9 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
         take_ids(&reader, &hunt->names) &&
         (state->rules < LEVEL_HUNT_COMMANDS || take_hunt_commands(&reader, hunt)) &&
         (state->rules < LEVEL_TOKENS || take_quotas(state, &reader, hunt)) &&
-        (state->rules < LEVEL_FILES || take_files(state, &reader, hunt)) && reader_done(&reader) &&
+        (state->rules < LEVEL_FILES || take_files(state, &reader, hunt)) &&
+        (state->rules < LEVEL_ORGANISERS || take_organiser(&reader, hunt)) &&
+        reader_done(&reader) &&
         (hunt->ended_from != 0 || system_state_find_hunt(state, hunt->name.text) == NULL) &&
         hunt->freed == (hunt->version_count == 0);
     if (!ok) {

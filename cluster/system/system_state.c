@@ -411,7 +411,13 @@ void system_state_check(const struct system_state *state, const struct definitio
 {
     const struct hunt *hunt = system_state_find_hunt(state, definition->hunt.text);
     const struct definition_feature news = definition_feature(definition);
+    const uint32_t faults_before = faults->count;
     definition_check(definition, faults);
+    if (hunt != NULL && hunt->organiser.players_max != 0) {
+        if (faults->count == faults_before)
+            hunt_organiser_check_size(definition, faults);
+        hunt_organiser_check_join(definition, hunt->organiser.players_max, faults);
+    }
     if (definition_rules(definition) > state->rules)
         definition_fault(faults, news.field,
                          "%s requires cluster level %u, but the cluster is at level %u; the level "
@@ -654,6 +660,7 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     case RECORD_FREE:
     case RECORD_FILE:
     case RECORD_FILE_DELETE:
+    case RECORD_ORGANISER:
         ret_change->status = hunt_command_apply(state, &record, ret_change);
         break;
     case RECORD_ACTIVATE:

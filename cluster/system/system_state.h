@@ -17,6 +17,7 @@
 #include "cluster/base/status.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/system/hunt_files.h"
+#include "cluster/system/hunt_organiser.h"
 #include "cluster/system/placement.h"
 #include "cluster/values/live_settings.h"
 #include "cluster/values/settings.h"
@@ -64,6 +65,7 @@ struct hunt {
     struct hunt_version versions[HUNT_VERSIONS_KEPT]; /* oldest first */
     struct definition_names names;
     struct hunt_files files;
+    struct organiser organiser; /* all zeros: none */
 };
 
 struct system_state;
@@ -76,7 +78,8 @@ void system_state_free(struct system_state *state);
 struct system_change {
     enum record_kind kind;
     enum status status; /* DEFINE: OK, CONFLICT, INVALID, FULL; JOIN: OK, CONFLICT, FULL; FILE: OK,
-                           INVALID, FULL; others: OK or INVALID (ignored) */
+                           INVALID, FULL; ORGANISER: OK, INVALID, CONFLICT; others: OK or INVALID
+                           (ignored) */
     uint16_t hunt;      /* if the record concerns a hunt */
     uint32_t version;   /* PAUSE: the pause's number */
 };

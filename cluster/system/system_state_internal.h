@@ -56,6 +56,15 @@ enum status hunt_files_apply(const struct system_state *state, struct hunt *hunt
 uint64_t hunt_files_digest(uint64_t digest, const struct record *record);
 void hunt_files_clear(struct hunt_files *files);
 
+/* Applies ORGANISER. */
+enum status hunt_organiser_apply(struct hunt *hunt, const struct record *record);
+/* Report violations of an organiser's limits (hunt_organiser.h). Only a definition that has passed
+ * definition_check() has a size. */
+void hunt_organiser_check_join(const struct definition *definition, uint32_t players_max,
+                               struct definition_faults *faults);
+void hunt_organiser_check_size(const struct definition *definition,
+                               struct definition_faults *faults);
+
 /* Applies JOIN_QUOTA, which raises a range's quota. */
 bool hunt_quota_apply(struct system_state *state, const struct record *record);
 bool hunt_quota_apply_counts(struct system_state *state, const struct record *record);

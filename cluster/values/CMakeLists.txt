@@ -7,6 +7,7 @@ cairn_sources(cairn_cluster
     gossip.c
     hunt_event.c
     live_settings.c
+    organiser.c
     player_command.c
     record.c
     result.c

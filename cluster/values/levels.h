@@ -9,7 +9,7 @@
 
 /* The level at which every log starts, and the highest that this program supports. */
 #define RULES_FIRST  1
-#define RULES_NEWEST 10
+#define RULES_NEWEST 11
 
 /* Level 2. */
 #define LEVEL_UPGRADES       2 /* RECORD_LEVEL; members that an upgrade left out */
@@ -70,5 +70,8 @@
 #define LEVEL_FIXED_NAMES 10 /* `join.rename: false`; administrators join despite `closed` */
 #define LEVEL_LATE_CLAIMS 10 /* `late_ms` */
 #define LEVEL_FILES       10 /* pictures in the system group */
+
+/* Level 11. */
+#define LEVEL_ORGANISERS 11 /* organiser tokens and their quotas */
 
 #endif

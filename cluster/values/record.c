@@ -82,6 +82,8 @@ static unsigned record_parts(unsigned kind, uint32_t rules)
     case RECORD_FILE:
     case RECORD_FILE_DELETE:
         return rules >= LEVEL_FILES ? HAS_HUNT | HAS_BODY : 0;
+    case RECORD_ORGANISER:
+        return rules >= LEVEL_ORGANISERS ? HAS_HUNT | HAS_BODY : 0;
     default:
         return 0;
     }

@@ -85,6 +85,7 @@ enum record_kind {
     /* A hunt's files (LEVEL_FILES), described in system/hunt_files.h. */
     RECORD_FILE = 41,        /* hunt; body: a description (values/file.h) and the content */
     RECORD_FILE_DELETE = 42, /* hunt; body: the hash */
+    RECORD_ORGANISER = 43,   /* LEVEL_ORGANISERS; hunt; body: values/organiser.h; empty: none */
 };
 
 struct record {

@@ -162,7 +162,7 @@ def new_keys_and_answers_wait_for_level_10(nodes):
 
     nodes[0].ok("POST", "cluster/level/raise")
     for node in nodes:
-        wait_until("level 10", lambda: node.ok("GET", "cluster/level")["level"] == 10)
+        wait_until("level 10", lambda: node.ok("GET", "cluster/level")["level"] >= 10)
     results = nodes[2].ok("POST", "hunts/old/claims", claims)["results"]
     assert [one["outcome"] for one in results] == ["found", "nothing"], results
     for number, hunt in enumerate(hunts):

@@ -44,6 +44,8 @@ static bool would_reveal(const struct cluster *cluster, const struct hunt *hunt,
 
 static uint32_t level_needed(enum hunt_command_kind kind)
 {
+    if (kind == HUNT_SET_ORGANISER || kind == HUNT_REVOKE_ORGANISER)
+        return LEVEL_ORGANISERS;
     return kind == HUNT_PUT_FILE || kind == HUNT_DELETE_FILE ? LEVEL_FILES : LEVEL_HUNT_COMMANDS;
 }
 
@@ -57,6 +59,16 @@ static const uint8_t *encode_file(struct cluster *cluster, const struct hunt_com
     writer_init(&writer, body, *ret_bytes);
     file_info_encode(&command->file, &writer);
     put_bytes(&writer, command->content, command->file.bytes);
+    return body;
+}
+
+/* Encodes the body of ORGANISER into the turn's arena. */
+static const uint8_t *encode_organiser(struct cluster *cluster, const struct organiser *organiser)
+{
+    struct writer writer;
+    uint8_t *body = arena_take(&cluster->arena, ORGANISER_BYTES);
+    writer_init(&writer, body, ORGANISER_BYTES);
+    organiser_encode(organiser, &writer);
     return body;
 }
 
@@ -101,6 +113,14 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
         record.kind = RECORD_FILE_DELETE;
         record.body = command->file.hash.bytes;
         record.body_bytes = FILE_HASH_BYTES;
+        break;
+    case HUNT_SET_ORGANISER:
+        record.kind = RECORD_ORGANISER;
+        record.body = encode_organiser(cluster, &command->organiser);
+        record.body_bytes = ORGANISER_BYTES;
+        break;
+    case HUNT_REVOKE_ORGANISER:
+        record.kind = RECORD_ORGANISER;
         break;
     }
     rollout_propose(cluster, command->token, &record);

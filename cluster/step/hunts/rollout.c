@@ -222,7 +222,8 @@ void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
         change->kind == RECORD_BACKUP || change->kind == RECORD_PAUSE ||
         change->kind == RECORD_RESUME || change->kind == RECORD_MESSAGE ||
         change->kind == RECORD_DELETE || change->kind == RECORD_SETTINGS ||
-        change->kind == RECORD_FILE || change->kind == RECORD_FILE_DELETE)
+        change->kind == RECORD_FILE || change->kind == RECORD_FILE_DELETE ||
+        change->kind == RECORD_ORGANISER)
         answer_applied(cluster, index, term, change);
     else if (change->status == STATUS_OK &&
              (change->kind == RECORD_ACTIVATE || change->kind == RECORD_CANCEL))

@@ -29,7 +29,7 @@ class Node:
     `cluster`: further keys of that section."""
 
     def __init__(self, ranges=4, epoch_ms=100, players_max=1000, request_ms=10000, connections=1000,
-                 body_bytes=1 << 20, token=None, backend=None, name="n1", replicas=3, join=None, level=10,
+                 body_bytes=1 << 20, token=None, backend=None, name="n1", replicas=3, join=None, level=11,
                  readers=100, more="", zone="", cluster=""):
         self.folder = tempfile.mkdtemp(prefix="cairn-test-contract-")
         origin = "join: ['%s']" % join if join else "found: true"

@@ -1,0 +1,90 @@
+#include "cluster/system/hunt_organiser.h"
+
+#include <string.h>
+
+#include "cluster/system/system_state_internal.h"
+
+bool hunt_organiser_matches(const struct hunt *hunt, const uint8_t hash[ORGANISER_HASH_BYTES])
+{
+    if (hunt == NULL || hunt->organiser.players_max == 0)
+        return false;
+    const struct hunt_version *undecided = hunt_undecided(hunt);
+    /* The time that this takes can reveal only the hash, which does not give the token. */
+    return (undecided == NULL || !undecided->definition->ends) &&
+           memcmp(hunt->organiser.token_hash, hash, ORGANISER_HASH_BYTES) == 0;
+}
+
+/* Omits the fields that the cluster adds, so that a hunt which was accepted stays acceptable. */
+static size_t uploaded_bytes(const struct definition *definition)
+{
+    struct definition uploaded = *definition;
+    uploaded.instance = 0;
+    uploaded.resumes = 0;
+    uploaded.paused_at_ms = 0;
+    uploaded.keeps_freeze = false;
+    uploaded.ends = false;
+    return definition_bytes(&uploaded);
+}
+
+void hunt_organiser_check_join(const struct definition *definition, uint32_t players_max,
+                               struct definition_faults *faults)
+{
+    const struct entrance *join = &definition->join;
+    if (!code_given(&join->code))
+        definition_fault(faults, "join", "is required in this hunt, with a `max` of at most %u",
+                         players_max);
+    else if (join->max == 0 || join->max > players_max)
+        definition_fault(faults, "join.max", "must be at most %u in this hunt", players_max);
+    if (join->reuse)
+        definition_fault(faults, "join.reuse", "is not allowed in a hunt with an organiser");
+}
+
+void hunt_organiser_check_size(const struct definition *definition,
+                               struct definition_faults *faults)
+{
+    const size_t bytes = uploaded_bytes(definition);
+    if (bytes > ORGANISER_HUNT_BYTES_MAX)
+        definition_fault(faults, "treasures",
+                         "must take at most %u KiB in this hunt, but take %zu KiB; remove some, or "
+                         "shorten their texts",
+                         ORGANISER_HUNT_BYTES_MAX >> 10, (bytes + 1023) >> 10);
+}
+
+static void check_version(const struct hunt_version *version, uint32_t players_max,
+                          struct definition_faults *faults)
+{
+    if (version == NULL || version->definition == NULL)
+        return;
+    hunt_organiser_check_join(version->definition, players_max, faults);
+    hunt_organiser_check_size(version->definition, faults);
+}
+
+/* Older versions do not matter: joining follows the newest active one as soon as it is decided. */
+void hunt_organiser_check(const struct hunt *hunt, uint32_t players_max,
+                          struct definition_faults *faults)
+{
+    const uint32_t before = faults->count;
+    check_version(hunt_newest_active(hunt), players_max, faults);
+    if (faults->count == before)
+        check_version(hunt_undecided(hunt), players_max, faults);
+}
+
+enum status hunt_organiser_apply(struct hunt *hunt, const struct record *record)
+{
+    if (record->body_bytes == 0) {
+        hunt->organiser = (struct organiser){0};
+        return STATUS_OK;
+    }
+    struct reader reader;
+    struct organiser organiser;
+    reader_init(&reader, record->body, record->body_bytes);
+    if (!organiser_decode(&organiser, &reader) || !reader_done(&reader) ||
+        hunt_newest_active(hunt) == NULL)
+        return STATUS_INVALID;
+    struct definition_faults faults = {0};
+    hunt_organiser_check(hunt, organiser.players_max, &faults);
+    if (faults.count > 0)
+        return STATUS_CONFLICT;
+    hunt->organiser = organiser;
+    return STATUS_OK;
+}

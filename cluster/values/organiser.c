@@ -1,0 +1,22 @@
+#include "cluster/values/organiser.h"
+
+#include <string.h>
+
+#include "cluster/base/bounds.h"
+
+void organiser_encode(const struct organiser *organiser, struct writer *writer)
+{
+    put_u32(writer, organiser->players_max);
+    put_bytes(writer, organiser->token_hash, sizeof organiser->token_hash);
+}
+
+bool organiser_decode(struct organiser *ret_organiser, struct reader *reader)
+{
+    const uint32_t players_max = take_u32(reader);
+    const uint8_t *hash = take_bytes(reader, ORGANISER_HASH_BYTES);
+    if (!reader_ok(reader) || players_max == 0 || players_max > PLAYERS_MAX_LIMIT)
+        return false;
+    ret_organiser->players_max = players_max;
+    memcpy(ret_organiser->token_hash, hash, ORGANISER_HASH_BYTES);
+    return true;
+}

@@ -1,0 +1,26 @@
+/* cluster/values/organiser.h -- A hunt's organiser: the hash of their token, and their player quota
+ * (LEVEL_ORGANISERS).
+ *
+ * It is encoded as u32 `players_max` and the 32 bytes of the hash. The token itself never reaches
+ * the core. */
+#ifndef CAIRN_CLUSTER_VALUES_ORGANISER_H
+#define CAIRN_CLUSTER_VALUES_ORGANISER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/base/bytes.h"
+
+#define ORGANISER_HASH_BYTES 32
+#define ORGANISER_BYTES      (4 + ORGANISER_HASH_BYTES)
+
+struct organiser {
+    uint32_t players_max; /* the highest `join.max`: 1 to PLAYERS_MAX_LIMIT; 0: no organiser */
+    uint8_t token_hash[ORGANISER_HASH_BYTES]; /* SHA-256 */
+};
+
+void organiser_encode(const struct organiser *organiser, struct writer *writer);
+/* Returns false, changing nothing, if the input is too short or the quota is out of range. */
+bool organiser_decode(struct organiser *ret_organiser, struct reader *reader);
+
+#endif
