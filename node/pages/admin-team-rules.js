@@ -1,0 +1,86 @@
+/** The rules for teams' names and starting stations. No I/O. */
+import { wordsOf } from "./words.js";
+
+/** @typedef {import("./admin-teams.js").Team} Team */
+
+/** @type {typeof import("./words/invite-en.js").default} */
+export const t = wordsOf("invite");
+
+/** The most teams that are created or printed at a time. Each takes a write. */
+export const TEAMS_MAX = 1000;
+/** The most entries of `route.starts`. */
+export const STARTS_MAX = 256;
+const NAME_CHARACTERS_MAX = 40;
+
+/** A node removes most invisible characters from a name, so names are compared without them. */
+export const nameKey = (/** @type {string} */ name) =>
+  name
+    .replace(/[\p{Default_Ignorable_Code_Point}\ufff0-\ufffc]/gu, "")
+    .normalize()
+    .trim();
+
+/** One name per line. Blank lines and the tabs of cells that were copied from a spreadsheet are skipped. */
+export const splitTeamNames = (/** @type {string} */ text) =>
+  text
+    .split(/[\n\r\u2028\u2029]/)
+    .map((line) => line.replace(/\t+/g, " ").trim())
+    .filter((line) => nameKey(line) !== "");
+
+/**
+ * The first problem with the names, for the organiser, or "". It finds what a node would reject, before any team exists.
+ *
+ * @param {string[]} names
+ */
+export function checkTeamNames(names) {
+  if (names.length > TEAMS_MAX) return t.tooManyNames(TEAMS_MAX);
+  const seen = new Set();
+  for (const name of names.map((one) => one.trim())) {
+    const key = nameKey(name);
+    if (!/[^\p{Z}\p{M}\p{Cf}\u2800]/u.test(key)) return t.emptyName;
+    if (/[\p{Cc}\p{Co}\p{Cs}\p{Zl}\p{Zp}\p{Noncharacter_Code_Point}\u202e]/u.test(name)) return t.oddName(key);
+    if ([...key].length > NAME_CHARACTERS_MAX) return t.longName(key, NAME_CHARACTERS_MAX);
+    if (seen.has(key)) return t.repeatedName(key);
+    seen.add(key);
+  }
+  return "";
+}
+
+/**
+ * The teams that can be given a start. One that has found something is on its way, and would be sent elsewhere.
+ *
+ * @param {import("./admin-yaml.js").Tree | undefined} route
+ * @param {Team[]} teams
+ */
+export function withoutStart(route, teams) {
+  if (route?.order !== "rotate") return [];
+  const starts = route.starts ?? {};
+  return teams
+    .filter((team) => !(team.player in starts) && team.found.length + team.won.length === 0)
+    .slice(0, STARTS_MAX - Object.keys(starts).length);
+}
+
+/**
+ * `route.starts` with new entries for `teams`, or undefined if there are none to add. They go to the stations with the
+ * fewest teams, at equal distances.
+ *
+ * @param {import("./admin-yaml.js").Tree} route
+ * @param {Team[]} teams
+ * @param {Team[]} all The entry of a player who is not among them, such as a banned one, stays but does not count.
+ * @returns {Record<string, string> | undefined}
+ */
+export function spreadStarts(route, teams, all) {
+  const waiting = withoutStart(route, teams);
+  if (waiting.length === 0) return undefined;
+  const starts = { ...route.starts };
+  /** @type {string[]} */
+  const stations = route.stations;
+  while (waiting.length > 0) {
+    const taken = all.flatMap((team) => starts[team.player] ?? []);
+    const loads = stations.map((station) => taken.filter((one) => one === station).length);
+    const least = Math.min(...loads);
+    const free = stations.filter((_, i) => loads[i] === least);
+    const round = waiting.splice(0, free.length);
+    round.forEach((team, i) => (starts[team.player] = free[Math.floor((i * free.length) / round.length)]));
+  }
+  return starts;
+}
