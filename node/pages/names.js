@@ -7,11 +7,13 @@
  * @returns {string[]} in their order
  */
 export function namesOf(players) {
-  const names = players.map(({ name }) => name);
+  // A player may be listed more than once, and has no namesake for that.
+  const owners = new Map(players.map(({ player, name }) => [name, player]));
+  const shared = new Set(players.filter(({ player, name }) => owners.get(name) !== player).map(({ name }) => name));
   return players.map(({ player, name }) => {
     const digits = player.slice(0, 4);
     if (name === undefined) return digits;
-    return names.indexOf(name) === names.lastIndexOf(name) ? name : `${name} (${digits})`;
+    return shared.has(name) ? `${name} (${digits})` : name;
   });
 }
 

@@ -17,6 +17,7 @@
  * @property {number} [opens_at_ms]
  * @property {number} [closes_at_ms]
  * @property {number} [frozen_at_ms]
+ * @property {string} [frozen_epoch] Present until the reveal has taken effect.
  * @property {number} [late_ms] Not in the list.
  * @property {{ language?: unknown, look?: any }} [display] Not in the list.
  *

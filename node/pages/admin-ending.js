@@ -1,0 +1,57 @@
+/** The changes to a hunt that end an event: freeze the board, close the hunt, stop waiting for late finds, reveal. */
+import { publish, read } from "./admin-publish.js";
+import { w } from "./admin-words.js";
+import { toYaml } from "./admin-yaml.js";
+import { send, sleep } from "./cluster.js";
+
+/** @typedef {import("./admin-yaml.js").Tree} Tree */
+
+/** Another version may be on its way, or the node that was read may lag. */
+const TRIES = 8;
+const RETRY_MS = 400;
+
+/**
+ * How far the cluster's clock is ahead of this device's, as far as a Date header tells. A phone that is a few minutes
+ * wrong would otherwise end the hunt at another time than "now".
+ *
+ * @param {string} id The hunt's.
+ */
+export async function readClockAhead(id) {
+  const before = Date.now();
+  const { headers } = await send(`/v1/hunts/${id}/info`, { personal: true });
+  const second = Date.parse(headers.get("Date") ?? "");
+  if (Number.isNaN(second)) return 0;
+  return Math.min(Math.max(0, second - Date.now()), second + 1000 - before);
+}
+
+/**
+ * Publishes the newest version with some keys changed; `undefined` removes one. It keeps what another organiser changes
+ * meanwhile. Resolves to the version that it replaced.
+ *
+ * @param {string} id
+ * @param {(file: Tree) => Tree} keysFor
+ * @returns {Promise<Tree>}
+ */
+export async function amend(id, keysFor) {
+  for (let tries = 1; ; tries++) {
+    const stored = await read(id);
+    if (!stored.hunt) throw new Error(w.noSuchHunt);
+    const members = Object.entries({ ...stored.hunt, ...keysFor(stored.hunt) });
+    try {
+      await publish(toYaml(Object.fromEntries(members.filter(([, value]) => value !== undefined))), stored);
+      return stored.hunt;
+    } catch (error) {
+      const { status } = /** @type {import("./admin-api.js").Refusal} */ (error);
+      if ((status !== 409 && status !== 412) || tries === TRIES) throw error;
+      await sleep(RETRY_MS);
+    }
+  }
+}
+
+/**
+ * The present, unless `time` has passed already: moving a freeze or an end forward would show or allow more play.
+ *
+ * @param {string | undefined} time
+ * @param {number} now
+ */
+export const atLatest = (time, now) => (time && Date.parse(time) <= now ? time : new Date(now).toISOString());
