@@ -1,9 +1,10 @@
 /* Fuzzes the system group's log with raw records, some with a valid header. A replica and a copy
- * must agree, the settings and files must be within their limits, and every accepted definition
- * must be valid. */
+ * must agree, the settings, files and organisers must be within their limits, and every accepted
+ * definition must be valid. */
 #include "cluster/system/system_state.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/lib/sample_files.h"
+#include "tests/lib/sample_organiser.h"
 
 #define RECORDS_MAX 64
 
@@ -87,6 +88,27 @@ static void step_file(struct system_state *const states[2], struct fuzz_input *i
     apply(states, data, record_bytes(&record));
 }
 
+/* ORGANISER, which may revoke, and may have the wrong length. */
+static void step_organiser(struct system_state *const states[2], struct fuzz_input *input)
+{
+    static const size_t sizes[] = {ORGANISER_BYTES, 0, ORGANISER_BYTES - 1, ORGANISER_BYTES + 1};
+    uint8_t body[ORGANISER_BYTES + 1] = {0}, data[RECORD_HEADER_BYTES + sizeof body + 16];
+    const uint8_t how = fuzz_u8(input), quota = fuzz_u8(input);
+    const struct organiser organiser =
+        sample_organiser(how, quota >= 0xfe ? PLAYERS_MAX_LIMIT + quota % 2U : quota);
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    organiser_encode(&organiser, &writer);
+    const struct record record = {.kind = RECORD_ORGANISER,
+                                  .rules = LEVEL_ORGANISERS,
+                                  .stamp = 1,
+                                  .hunt = how / 4 % 4,
+                                  .body = body,
+                                  .body_bytes = sizes[how % 4]};
+    CHECK(record_encode(&record, data, sizeof data) == STATUS_OK);
+    apply(states, data, record_bytes(&record));
+}
+
 static void step_sound(struct system_state *const states[2], struct fuzz_input *input)
 {
     static const enum record_kind kinds[] = {RECORD_FOUND,  RECORD_DEFINE, RECORD_ACTIVATE,
@@ -94,6 +116,10 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     const uint8_t how = fuzz_u8(input);
     if (how >= 0x80) {
         step_move(states, input);
+        return;
+    }
+    if (how == 0x7b) {
+        step_organiser(states, input);
         return;
     }
     if (how == 0x7c) {
@@ -179,6 +205,17 @@ static void check_files(const struct hunt *hunt)
     CHECK(bytes == files->bytes && bytes <= HUNT_FILES_BYTES_MAX);
 }
 
+/* Whatever the order of the records, a hunt that has an organiser is within their limits. */
+static void check_organiser(const struct hunt *hunt)
+{
+    struct definition_faults faults = {0};
+    if (hunt->organiser.players_max == 0)
+        return;
+    hunt_organiser_check(hunt, hunt->organiser.players_max, &faults);
+    CHECK(faults.count == 0 && hunt->ended_from == 0 && hunt_entrance(hunt) != NULL);
+    CHECK(hunt->organiser.players_max <= PLAYERS_MAX_LIMIT);
+}
+
 /* Each group has replicas, on distinct nodes and with ascending numbers. */
 static void check_placement(const struct placement *placement)
 {
@@ -209,6 +246,7 @@ static void check_state(const struct system_state *state)
     for (uint32_t i = 0; i < system_state_hunts(state); i++) {
         check_hunt(system_state_hunt(state, i));
         check_files(system_state_hunt(state, i));
+        check_organiser(system_state_hunt(state, i));
         check_places(state, system_state_hunt(state, i));
     }
 }

@@ -1,9 +1,10 @@
 /* Fuzzes the restore of the system group's state. The input mutates, repeats and drops the items of
- * a small snapshot with files, bypassing the digests. An accepted state has every content, is
- * within the limits, and survives a round trip, whole and as a copy. */
+ * a small snapshot with files and an organiser, bypassing the digests. An accepted state has every
+ * content, is within the limits, and survives a round trip, whole and as a copy. */
 #include "cluster/system/system_snapshot.h"
 #include "tests/fuzz/fuzz_range.h"
 #include "tests/lib/sample_files.h"
+#include "tests/lib/sample_organiser.h"
 
 #define ITEMS_MAX   32
 #define CHANGES_MAX 16
@@ -26,7 +27,7 @@ static void apply(struct system_state *state, struct record record, const struct
 {
     static uint8_t data[4096];
     struct system_change change;
-    record.rules = LEVEL_FILES;
+    record.rules = LEVEL_ORGANISERS;
     record.body = body->data;
     record.body_bytes = body->used;
     CHECK(record_encode(&record, data, sizeof data) == STATUS_OK);
@@ -34,7 +35,7 @@ static void apply(struct system_state *state, struct record record, const struct
     CHECK(change.status == STATUS_OK);
 }
 
-/* Two hunts with three files each. */
+/* Two hunts with three files each. The second has an organiser. */
 static struct system_state *sample_state(void)
 {
     static const struct member member = {
@@ -51,11 +52,17 @@ static struct system_state *sample_state(void)
     for (uint16_t hunt = 0; hunt < 2; hunt++) {
         struct definition *definition = fuzz_definition(&(struct fuzz_input){0});
         definition->hunt.text[0] = (char)('a' + hunt);
+        definition->join = (struct entrance){.code = {"A"}, .max = 8};
         writer_init(&writer, body, sizeof body);
         definition_encode(definition, &writer);
         definition_free(definition);
         apply(state, (struct record){.kind = RECORD_DEFINE}, &writer);
     }
+    const struct organiser organiser = sample_organiser(1, 8);
+    writer_init(&writer, body, sizeof body);
+    organiser_encode(&organiser, &writer);
+    apply(state, (struct record){.kind = RECORD_ACTIVATE, .hunt = 1, .version = 1}, &writer);
+    apply(state, (struct record){.kind = RECORD_ORGANISER, .hunt = 1}, &writer);
     for (uint32_t i = 0; i < 6; i++) {
         const struct file_info info = sample_file(i, 1 + 9 * i);
         writer_init(&writer, body, sizeof body);
@@ -144,6 +151,17 @@ static void check_files(const struct system_state *state, bool is_copy)
     }
 }
 
+static void check_organisers(const struct system_state *state, const struct system_state *again)
+{
+    for (uint32_t i = 0; i < system_state_hunts(state); i++) {
+        const struct hunt *hunt = system_state_hunt(state, i);
+        const struct organiser *organiser = &system_state_hunt(again, i)->organiser;
+        CHECK(organiser->players_max == hunt->organiser.players_max);
+        CHECK(organiser->players_max <= (hunt->ended_from == 0 ? PLAYERS_MAX_LIMIT : 0));
+        CHECK(memcmp(organiser->token_hash, hunt->organiser.token_hash, ORGANISER_HASH_BYTES) == 0);
+    }
+}
+
 static void round_trip(struct system_state *state, bool as_copy)
 {
     struct system_items items = {0};
@@ -153,6 +171,7 @@ static void round_trip(struct system_state *state, bool as_copy)
     CHECK(system_state_digest(again) == system_state_digest(state));
     CHECK(system_files_bytes(again) == system_files_bytes(state));
     check_files(again, as_copy);
+    check_organisers(state, again);
     system_state_free(again);
     items_clear(&items);
 }

@@ -698,6 +698,35 @@ static void write_routes_system(void)
     end("system_log", "routes");
 }
 
+/* Steps of fuzz_system_log.c: found, reach level 11, define and activate a hunt with `join.max`,
+ * then give it an organiser, try too low a quota, and add a version. */
+static void write_organiser(void)
+{
+    static uint8_t found[FOUND_BYTES_MAX];
+    static uint8_t text[2048];
+    struct fuzz_input input = {(const uint8_t[]){0}, 1};
+    const size_t found_bytes = write_found(found, sizeof found);
+    struct definition *definition = fuzz_definition(&input);
+    struct writer writer;
+    definition->join = (struct entrance){.code = {"A"}, .max = 8};
+    writer_init(&writer, text, sizeof text);
+    definition_encode(definition, &writer);
+    definition_free(definition);
+    begin();
+    put_bytes(&out, (const uint8_t[]){1, 0, 0, 0, 0}, 5);
+    put_part(found, found_bytes);
+    put_bytes(&out, (const uint8_t[]){1, 0x7b, 0, 8, 1, 1, 0, 0, 0}, 9);
+    put_part(text, writer.used);
+    put_bytes(&out, (const uint8_t[]){1, 2, 0, 1, 0, 1, 0x7b, 0, 8, 1, 0x7b, 0, 7}, 13);
+    put_bytes(&out, (const uint8_t[]){1, 1, 0, 0, 0}, 5);
+    put_part(text, writer.used);
+    put_bytes(&out, (const uint8_t[]){1, 2, 0, 2, 0}, 5);
+    end("system_log", "organiser");
+    /* Then the hunt is deleted. */
+    put_bytes(&out, (const uint8_t[]){1, 0x7c, 3, 0, 0, 1, 2, 0, 3, 0}, 10);
+    end("system_log", "organiser_deleted");
+}
+
 int main(int argc, char **argv)
 {
     if (argc != 2) {
@@ -719,6 +748,7 @@ int main(int argc, char **argv)
     write_epochs();
     write_system();
     write_released_places();
+    write_organiser();
     write_peer_lists();
     write_peer_groups();
     write_peer_rest();

@@ -66,6 +66,7 @@ static const struct record samples[] = {
      .body_bytes = 9},
     {.kind = RECORD_JOIN_COUNTS, .rules = 7, .hunt = 6, .body = body, .body_bytes = 11},
     {.kind = RECORD_CAPACITY, .rules = 9, .body = body, .body_bytes = 4},
+    {.kind = RECORD_ORGANISER, .rules = 11, .hunt = 6, .body = body, .body_bytes = 5},
 };
 
 #define SAMPLES (sizeof samples / sizeof samples[0])
