@@ -1,46 +1,70 @@
 /**
- * Unpublished edits of hunt files, one per hunt. They hold secret codes, so they are stored like the admin token: in
- * this tab only, and no longer than until the organiser signs out.
+ * Unpublished edits, one draft per hunt. They hold secret codes, so they are stored like the token, and no longer than
+ * until signing out.
  */
-import { useLayoutEffect, useState } from "./vendor/preact.js";
+import { useCallback, useEffect, useRef, useState } from "./vendor/preact.js";
+import { fileOf } from "./admin-publish.js";
+import { privateStorage } from "./admin-session.js";
 import { storageName } from "./base.js";
 
 /**
- * @typedef {object} Draft
- * @property {string} text
- * @property {string} base The published file that the edits started from; "" if there was none.
+ * @typedef {import("./admin-yaml.js").Tree} Tree
  *
- * @typedef {Draft & { clean: string }} Editing `clean` is the text without the edits.
+ * @typedef {object} Draft
+ * @property {string} base The published file that the edits started from; "" if there was none.
+ * @property {Tree} [tree] What the forms edit. A new hunt has none until its start has been chosen.
+ * @property {string} [text] What was typed in the YAML tab since the last change in a form.
+ * @property {boolean} [parsed] Whether `tree` is what `text` says.
+ * @property {string} [kind] The kind of the first station, from the template.
+ * @property {string} [teams] The names of teams to create, as typed.
+ * @property {Unfinished} [unfinished]
+ *
+ * @typedef {object} Unfinished The hunt is published, but its pictures or teams may not be.
+ * @property {boolean} first It was the hunt's first publication.
+ * @property {Tree} [before] The replaced version, whose pictures may be unused now.
+ * @property {"pictures" | "cleaning" | "teams"} [failed]
+ * @property {string} [reason]
  */
 
 const PREFIX = storageName("cairn-admin-draft-");
 
-const draftKeys = () => Object.keys(sessionStorage).filter((key) => key.startsWith(PREFIX));
+const draftKeys = () => Object.keys(privateStorage()).filter((key) => key.startsWith(PREFIX));
 
 /**
  * @param {string} id The hunt's; "" for a new one.
  * @returns {Draft | undefined}
  */
-export const readDraft = (id) => JSON.parse(sessionStorage.getItem(PREFIX + id) ?? "null") ?? undefined;
+export const readDraft = (id) => JSON.parse(privateStorage().getItem(PREFIX + id) ?? "null") ?? undefined;
 
-export const hasDraft = (/** @type {string} */ id) => PREFIX + id in sessionStorage;
+export const hasDraft = (/** @type {string} */ id) => PREFIX + id in privateStorage();
 
 export const countDrafts = () => draftKeys().length;
 
-export const discardDraft = (/** @type {string} */ id) => sessionStorage.removeItem(PREFIX + id);
+export const discardDraft = (/** @type {string} */ id) => privateStorage().removeItem(PREFIX + id);
 
-export const discardAllDrafts = () => draftKeys().forEach((key) => sessionStorage.removeItem(key));
+export async function discardAllDrafts() {
+  draftKeys().forEach((key) => privateStorage().removeItem(key));
+}
+
+/** The hunt file that a draft would publish; "" before its start has been chosen. */
+export const draftFile = (/** @type {Draft} */ { text, tree }) => text ?? fileOf({ hunt: tree });
+
+export const changesFile = (/** @type {Draft} */ draft) =>
+  (draft.tree ?? draft.text) !== undefined && draftFile(draft) !== draft.base;
+
+export const isEdited = (/** @type {Draft} */ draft) =>
+  changesFile(draft) || Boolean(draft.teams?.trim() || draft.unfinished);
 
 /**
  * Returns false if the storage is full. The last draft that fitted is then kept.
  *
  * @param {string} id
- * @param {Editing} editing
+ * @param {Draft} draft
  */
-function saveDraft(id, { text, base, clean }) {
+export function saveDraft(id, draft) {
   try {
-    if (text === clean) discardDraft(id);
-    else sessionStorage.setItem(PREFIX + id, JSON.stringify({ text, base }));
+    if (isEdited(draft)) privateStorage().setItem(PREFIX + id, JSON.stringify(draft));
+    else discardDraft(id);
     return true;
   } catch {
     return false;
@@ -48,15 +72,33 @@ function saveDraft(id, { text, base, clean }) {
 }
 
 /**
- * The editor's state, saved after each change. It is undefined until the hunt has been read.
+ * The editor's state, saved with each change and shared with other tabs. It is undefined until the hunt has been read.
+ * After the editor has closed, `update` changes the stored draft, so that a publication can finish.
  *
  * @param {string} id
+ * @param {() => void} reopen Called when another tab has published or discarded the draft.
  */
-export function useDraft(id) {
-  const [editing, setEditing] = useState(/** @type {Editing | undefined} */ (undefined));
-  const [saved, setSaved] = useState(true);
-  useLayoutEffect(() => {
-    if (editing) setSaved(saveDraft(id, editing));
-  }, [id, editing]);
-  return { editing, setEditing, saved };
+export function useDraft(id, reopen) {
+  const [state, setState] = useState(/** @type {{ draft?: Draft, saved: boolean }} */ ({ saved: true }));
+  const live = useRef({ draft: state.draft, open: true }).current;
+  useEffect(() => {
+    const follow = (/** @type {StorageEvent} */ { key, storageArea }) => {
+      if (key !== PREFIX + id || storageArea !== privateStorage()) return;
+      const theirs = readDraft(id);
+      if (!theirs || theirs.base !== live.draft?.base) return reopen();
+      setState({ draft: (live.draft = theirs), saved: true });
+    };
+    addEventListener("storage", follow);
+    return () => {
+      live.open = false;
+      removeEventListener("storage", follow);
+    };
+  }, []);
+  const update = useCallback((/** @type {(draft: Draft) => Draft} */ edit) => {
+    const before = live.open ? (live.draft ?? { base: "" }) : readDraft(id);
+    if (!before) return;
+    const draft = (live.draft = edit(before));
+    setState({ draft, saved: saveDraft(id, draft) });
+  }, []);
+  return { ...state, update, isOpen: () => live.open };
 }

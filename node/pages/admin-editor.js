@@ -1,226 +1,247 @@
-// The editor of a hunt file: its text, its draft, and publishing it.
-import { html, useEffect, useRef, useState } from "./vendor/preact.js";
-import { send } from "./admin-api.js";
-import { discardDraft, readDraft, useDraft } from "./admin-draft.js";
+/** The editor's frame: the start screen of a new hunt, the sections, and Preview and Publish. */
+import { html, useEffect, useMemo, useState } from "./vendor/preact.js";
+import { draftFile } from "./admin-draft.js";
+import { Alerts, DraftActions, Sure } from "./admin-editor-dialogs.js";
+import { LookForm, NameForm, PlayersForm, teamFaults, TimesForm } from "./admin-editor-forms.js";
+import { usePublishing } from "./admin-editor-publish.js";
+import { useHuntFile, useVerdict } from "./admin-editor-state.js";
+import { focusField, isToDo, sectionOf, Summary } from "./admin-editor-summary.js";
+import { e } from "./admin-editor-words.js";
+import { YamlTab } from "./admin-editor-yaml.js";
 import { exampleHunt } from "./admin-example.js";
-import { Dialog, Trouble } from "./admin-parts.js";
-import { check, fileOf, huntOf, publish, read, readAtLeast, UNPUBLISHED } from "./admin-publish.js";
-import { labelsOf, Verdict } from "./admin-verdict.js";
-import { w } from "./admin-words.js";
+import { Trouble } from "./admin-parts.js";
+import { titlesOf, UNPUBLISHED } from "./admin-publish.js";
+import { Start } from "./admin-start.js";
+import { useTeamJob } from "./admin-teams.js";
+import { randomId } from "./admin-tree.js";
+import { titleOf } from "./names.js";
+import { count, language } from "./words.js";
 
 /**
+ * @typedef {import("./admin-draft.js").Draft} Draft
+ * @typedef {import("./admin-editor-state.js").HuntFile} HuntFile
+ * @typedef {import("./admin-editor-summary.js").Section} Section
+ * @typedef {import("./admin-faults.js").Fault} Fault
  * @typedef {import("./admin-parts.js").Doer} Doer
- * @typedef {import("./admin-api.js").Refusal} Refusal
- * @typedef {import("./admin-publish.js").Fault} Fault
- * @typedef {import("./admin-publish.js").Stored} Stored
+ * @typedef {import("./admin-publish.js").Checked} Checked
+ * @typedef {import("./admin-yaml.js").Tree} Tree
  */
 
-/** After the last key. */
-const REST_MS = 400;
-/** Lines that a jump leaves above. */
-const ABOVE = 4;
+/** @type {Section[]} */
+const SECTIONS = ["stations", "route", "players", "times", "look", "yaml"];
+
+const addressOf = (/** @type {string} */ id, /** @type {Section} */ section) =>
+  `#/${id ? `edit/${id}` : "new"}/${section}`;
+
+/** @param {{ id: string, section: Section, faults: Fault[] }} props */
+const Tabs = ({ id, section, faults }) =>
+  html`<nav aria-label=${e.sectionsLabel}>
+    ${SECTIONS.map((one) => {
+      const errors = faults.filter((fault) => !fault.note && sectionOf(fault) === one).length;
+      return html`<a key=${one} href=${addressOf(id, one)} aria-current=${one === section ? "page" : undefined}>
+        ${e.sections[one]}
+        ${errors > 0 && html`<span class="tally" role="img" aria-label=${e.faults(errors)}>${count(errors)}</span>`}
+      </a>`;
+    })}
+  </nav>`;
 
 /**
- * @param {{ text: string, change: (text: string) => void, bad: Set<number>, noted: Set<number>,
- *           area: { current: HTMLTextAreaElement | null } }} props
+ * @param {{ hunt: string, faults: Fault[], step: import("./admin-editor-publish.js").Step, list: () => void,
+ *           preview: () => void, publish: () => void }} props
  */
-function Text({ text, change, bad, noted, area }) {
-  const gutter = useRef(/** @type {HTMLElement | null} */ (null));
-  const lines = text.split("\n").length;
-  const scroll = () => {
-    if (gutter.current && area.current) gutter.current.scrollTop = area.current.scrollTop;
-  };
-  return html`<div class="editor">
-    <div class="gutter" ref=${gutter} aria-hidden="true">
-      ${Array.from({ length: lines }, (_, i) => html`<span key=${i} class=${bad.has(i + 1) ? "bad" : noted.has(i + 1) ? "noted" : ""}>${i + 1}</span>`)}
-    </div>
-    <textarea
-      ref=${area}
-      value=${text}
-      onInput=${(/** @type {any} */ event) => change(event.target.value)}
-      onScroll=${scroll}
-      wrap="off"
-      spellcheck=${false}
-      autocapitalize="off"
-      aria-label=${w.file}
-      aria-invalid=${bad.size > 0}
-      aria-describedby="comments verdict"
-    ></textarea>
-  </div>`;
-}
-
-/** @param {{ id: string, close: () => void, doer: Doer }} props */
-function Delete({ id, close, doer }) {
-  const [typed, type] = useState("");
-  const act = async () => {
-    await send("DELETE", `/v1/hunts/${id}`);
-    discardDraft(id);
-    doer.tell(w.isDeleted(id));
-    location.hash = "#/";
-  };
-  return html`<${Dialog}
-    title=${w.deleteTitle(id)}
-    label=${w.delete}
-    danger
-    ready=${typed.trim() === id}
-    ...${{ close, act }}
-  >
-    <p><strong>${w.noWayBack}</strong> ${w.deleteHelp}</p>
-    <label
-      >${w.deleteLabel(id)}<input
-        value=${typed}
-        autocomplete="off"
-        onInput=${(/** @type {any} */ event) => type(event.target.value)}
-    /></label>
-  <//>`;
-}
-
-/** @param {{ removed: string[], stale: boolean, close: () => void, act: () => Promise<void> }} props */
-const Sure = ({ removed, stale, close, act }) =>
-  html`<${Dialog} title=${stale ? w.replaceTitle : w.removesTitle} label=${w.put} danger ...${{ close, act }}>
-    ${stale && html`<p>${w.replaceHelp}</p>`}
+function Actions({ hunt, faults, step, list, publish }) {
+  const { done = 0, of } = useTeamJob(hunt);
+  const errors = faults.filter((fault) => !fault.note).length;
+  const label = errors > 0 ? e.faults(errors) : e.noteCount(faults.length);
+  return html`<div class="editor-actions">
     ${
-      removed.length > 0 &&
-      html`<p>${w.removesHelp}</p>
-        <ul>
-          ${removed.map((label) => html`<li key=${label}>${label}</li>`)}
-        </ul>`
+      faults.length > 0 &&
+      html`<button type="button" class="flag ${errors > 0 ? "danger" : ""}" aria-label=${label} onClick=${list}>
+        <span class="long">${label}</span><span class="short">${count(errors || faults.length)}${"\u202f!"}</span>
+      </button>`
     }
-  <//>`;
-
-/** @param {{ close: () => void, act: () => Promise<void> }} props */
-const Discard = ({ close, act }) =>
-  html`<${Dialog} title=${w.discardTitle} label=${w.discard} danger ...${{ close, act }}>
-    <p>${w.discardHelp} ${w.noWayBack}</p>
-  <//>`;
-
-/** @param {{ stored: Stored, saved: boolean, stale: boolean, discard: () => void }} props */
-const DraftState = ({ stored, saved, stale, discard }) =>
-  html`<div class="draft">
-    <p class=${saved ? "" : "trouble"}>${saved ? w.draftKept : w.draftNotKept}</p>
-    <button onClick=${discard}>${w.discard}…</button>
-    ${stale && html`<p class="trouble" role="alert">${stored.hunt ? w.draftStale(stored.hunt.version) : w.draftOrphaned}</p>`}
+    <button type="button" class="main" aria-disabled=${step !== ""} onClick=${publish}>${e.put}</button>
+    <p role="status">${step && e.steps[step]}${step === "teams" && of && ` ${count(done)}/${count(of)}`}</p>
   </div>`;
+}
 
 /**
- * The text, the published version, and the actions that change both.
+ * Stands in for the forms while the typed YAML cannot be read.
+ *
+ * @param {{ huntFile: HuntFile, checking: boolean }} props
+ */
+const Unparsed = ({ huntFile: { id, type }, checking }) =>
+  checking
+    ? html`<p role="status">${e.checking}</p>`
+    : html`<div class="card">
+        <p>${e.unparsed}</p>
+        <p class="buttons">
+          <a class="button main" href=${addressOf(id, "yaml")}>${e.backToYaml}</a>
+          <button type="button" onClick=${() => type(undefined)}>${e.dropYaml}</button>
+        </p>
+      </div>`;
+
+/** @param {{ huntFile: HuntFile, hunt: Tree, section: Section, faults: Fault[], reveal?: Fault }} props */
+function Forms({ huntFile: { id: own, draft, stored, placeholder, change, update }, hunt, section, faults }) {
+  const [unpublished] = useState(() => `hunt-${randomId()}`);
+  const id = own || unpublished;
+  const form = { hunt, change, faults };
+  const setTeams = (/** @type {string} */ teams) => update((now) => ({ ...now, teams }));
+  const next = SECTIONS[SECTIONS.indexOf(section) + 1];
+  const forms = {
+    stations: () =>
+      html`<${NameForm} form=${form} isNew=${!own || hunt.hunt !== own} />`,
+    route: () =>
+      html`<div class="columns"></div>`,
+    players: () =>
+      html`<${PlayersForm}
+        id=${own}
+        teams=${draft?.teams ?? ""}
+        published=${stored.hunt && !placeholder}
+        ...${{ form, setTeams }}
+      />`,
+    times: () => html`<${TimesForm} form=${form} />`,
+    look: () => html`<${LookForm} ...${{ id, form }} />`,
+    yaml: () => undefined,
+  };
+  return html`<div class="editor-section" key=${section}>${forms[section]()}</div>
+    ${next !== "yaml" && html`<p><a class="button" href=${addressOf(own, next)} onClick=${toTabs}>${e.next(e.sections[next])}</a></p>`}`;
+}
+
+function toTabs() {
+  scrollTo(0, 0);
+  document.querySelector("h1")?.focus();
+}
+
+/**
+ * The faults to show, and the way from the summary to each.
  *
  * @param {string} id
- * @param {Doer} doer
+ * @param {Section} section
+ * @param {import("./admin-editor-state.js").Verdict} verdict
+ * @param {Draft} draft
  */
-function useHuntFile(id, doer) {
-  const [stored, store] = useState(UNPUBLISHED);
-  const { editing, setEditing, saved } = useDraft(id);
-  const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
-  const text = editing?.text ?? "";
-
-  const open = async (/** @type {import("./admin-draft.js").Draft | undefined} */ draft) => {
-    const found = id ? await read(id) : UNPUBLISHED;
-    const clean = id ? fileOf(found) : exampleHunt();
-    store(found);
-    setEditing({ text: clean, base: fileOf(found), ...draft, clean });
-    setTrouble(id && !found.hunt && !draft ? new Error(w.noSuchHunt) : undefined);
-  };
-  useEffect(() => void open(readDraft(id)).catch(setTrouble), [id]);
-
-  const save = async () => {
-    // A file that names another hunt creates that hunt, and never replaces it.
-    const same = huntOf(text) === id;
-    const done = await publish(text, same ? stored : UNPUBLISHED).catch(async (/** @type {Refusal} */ refusal) => {
-      if (refusal.status !== 412) throw refusal;
-      if (same) store(await read(id));
-      throw new Error(same ? w.conflict : w.idTaken(huntOf(text)));
-    });
-    discardDraft(id);
-    const found = await readAtLeast(done.hunt, done.version).finally(() =>
-      doer.tell(w.isPut(done.version, done.active_in_s)),
-    );
-    if (!same) return void (location.hash = `#/edit/${done.hunt}`);
-    store(found);
-    // If yet another version has been published already, further edits are not based on it.
-    const base = found.hunt?.version === done.version ? fileOf(found) : "";
-    setEditing((now) => ({ text: now?.text ?? text, base, clean: text }));
-  };
-
-  const edited = editing !== undefined && text !== editing.clean;
-  return {
-    stored,
-    text,
-    trouble,
-    saved,
-    edited,
-    stale: editing !== undefined && editing.base !== fileOf(stored),
-    change: (/** @type {string} */ typed) => editing && setEditing({ ...editing, text: typed }),
-    discard: () => open(undefined),
-    save,
-  };
-}
-
-/**
- * Runs the dry run when the organiser stops typing, and when another version has been published.
- *
- * @param {string} text
- * @param {Stored} stored
- */
-function useVerdict(text, stored) {
-  const [verdict, judge] = useState(/** @type {import("./admin-publish.js").Verdict} */ ({ faults: [] }));
+function useFaults(id, section, verdict, { tree, teams = "" }) {
+  const [tried, setTried] = useState(false);
+  const [listed, list] = useState(/** @type {object | undefined} */ (undefined));
+  const [reveal, setReveal] = useState(/** @type {Fault | undefined} */ (undefined));
+  const ofTeams = useMemo(() => teamFaults(tree, teams), [tree?.join, teams, language]);
+  const faults = useMemo(
+    () => [...verdict.faults.filter((one) => tried || !isToDo(one)), ...ofTeams, ...(verdict.checked?.notes ?? [])],
+    [verdict, ofTeams, tried],
+  );
+  const here = reveal && sectionOf(reveal) === section ? reveal : undefined;
   useEffect(() => {
-    if (!text) return judge({ faults: [] });
-    let old = false;
-    const timer = setTimeout(() => check(text).then((found) => old || judge(found)), REST_MS);
+    if (!here) return;
+    // The station's card opens first.
+    const timer = setTimeout(() => requestAnimationFrame(() => focusField(here.field ?? "")));
     return () => {
-      old = true;
       clearTimeout(timer);
+      setReveal((now) => (now === here ? undefined : now));
     };
-  }, [text, stored]);
-  return verdict;
+  }, [here]);
+  useEffect(() => listed && document.getElementById("summary")?.focus(), [listed]);
+  useEffect(() => void (faults.length === 0 && list(undefined)), [faults.length]);
+  const go = (/** @type {Fault} */ fault) => {
+    setReveal({ ...fault });
+    location.hash = addressOf(id, sectionOf(fault));
+  };
+  return { faults, ofTeams, reveal: here, go, listed, list: () => list({}), setTried };
 }
 
-/** @param {{ id: string, doer: Doer }} props `id` is empty for a new hunt. */
-export function Editor({ id, doer }) {
-  const area = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
-  const { stored, text, trouble, saved, edited, stale, change, discard, save } = useHuntFile(id, doer);
-  const verdict = useVerdict(text, stored);
-  const [asked, ask] = useState("");
-  const close = () => ask("");
+/** @param {{ huntFile: HuntFile, draft: Draft, section: Section, doer: Doer }} props */
+function Sections({ huntFile, draft, section, doer }) {
+  const { id, stored, stale, placeholder, type } = huntFile;
+  const [example] = useState(exampleHunt);
+  const file = draft.tree || draft.text !== undefined ? draftFile(draft) : example;
+  const { verdict, checkNow } = useVerdict(file, huntFile);
+  const { faults, ofTeams, reveal, go, listed, list, setTried } = useFaults(id, section, verdict, draft);
+  const { step, start } = usePublishing(huntFile, doer);
+  const [asked, ask] = useState(/** @type {{ sure?: Checked, preview?: Tree, checking?: boolean }} */ ({}));
+  const close = () => ask({});
 
-  const go = (/** @type {number} */ line) => {
-    const field = area.current;
-    if (!field) return;
-    const lines = field.value.split("\n");
-    const start = lines.slice(0, line - 1).join("\n").length + (line > 1 ? 1 : 0);
-    field.focus();
-    field.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
-    field.scrollTop = Math.max(0, line - 1 - ABOVE) * Number.parseFloat(getComputedStyle(field).lineHeight);
+  /** Resolves to the dry run's result if the draft is valid, and otherwise shows why it is not. */
+  const validate = async (/** @type {Fault[]} */ own) => {
+    const { checked, trouble } = await checkNow();
+    const valid = own.length === 0 ? checked : undefined;
+    setTried(!valid);
+    if (trouble) doer.fail(trouble);
+    else if (!valid) list();
+    return valid;
   };
-  const pick = (/** @type {string} */ treasure) => {
-    const at = text
-      .split("\n")
-      .findIndex((line) => new RegExp(`\\bid["']?\\s*:\\s*["']?${treasure}\\b(?!-)`).test(line));
-    if (at >= 0) go(at + 1);
+  const busy = step || (asked.checking ? "hunt" : "");
+  const publish = async () => {
+    if (busy) return;
+    doer.clear();
+    ask({ checking: true });
+    const checked = await validate(ofTeams);
+    if (checked && (stale || (checked.hunt === id && !placeholder && checked.removed.length > 0)))
+      return ask({ sure: checked });
+    if (checked) await start(checked.understood).catch(doer.fail);
+    close();
   };
-  const { checked, faults } = verdict;
-  const lines = (/** @type {Fault[]} */ list) => new Set(list.flatMap((fault) => fault.line ?? []));
-  const submit = () => (stale || checked?.removed.length ? ask("sure") : save().catch(doer.fail));
+  const preview = async () => ask({ preview: (await validate([]))?.understood });
 
-  return html`<p>${id && html`<a href=${`#/hunt/${id}`}>← ${id}</a>`}</p>
+  const { sure } = asked;
+  const titles = sure && titlesOf(stored.hunt);
+  const checked = verdict.checked;
+  const mine = checked?.hunt === id && !placeholder;
+  const hunt = draft.text === undefined || draft.parsed ? draft.tree : undefined;
+  return html`<div class="editor-bar">
+      <${Tabs} ...${{ id, section, faults }} />
+      <${Actions} hunt=${checked?.hunt ?? id} step=${busy} ...${{ faults, list, preview, publish }} />
+    </div>
+    <${Alerts} huntFile=${huntFile} checked=${mine ? checked : undefined} busy=${busy !== ""} retry=${publish} />
+    ${listed && faults.length > 0 && html`<${Summary} ...${{ faults, hunt, go }} />`}
+    ${
+      section === "yaml"
+        ? html`<${YamlTab} text=${file} stored=${mine ? stored : UNPUBLISHED} ...${{ type, stale, verdict, reveal }} />`
+        : hunt
+          ? html`<${Forms} ...${{ huntFile, hunt, section, faults, reveal }} />`
+          : html`<${Unparsed} huntFile=${huntFile} checking=${verdict.file !== file} />`
+    }
+    ${
+      sure &&
+      html`<${Sure}
+        removed=${sure.removed.map((one) => titles?.get(one) ?? titleOf(one))}
+        act=${() => start(sure.understood)}
+        ...${{ stale, close }}
+      />`
+    }`;
+}
+
+/** @param {{ huntFile: HuntFile }} props */
+function Beginning({ huntFile: { id, stored, update } }) {
+  const [hunt] = useState(() => id || `hunt-${randomId()}`);
+  const done = (/** @type {Tree} */ tree, /** @type {string | undefined} */ kind) => {
+    update((now) => ({ ...now, kind, tree }));
+    toTabs();
+  };
+  return html`<${Start} id=${hunt} base=${stored.hunt} done=${done} />
+    ${!id && html`<p><a href=${addressOf(id, "yaml")}>${e.writeYaml}</a></p>`}`;
+}
+
+/** @param {{ id: string, section?: string, doer: Doer }} props `id` is empty for a new hunt. */
+export function Editor({ id, section: named, doer }) {
+  const huntFile = useHuntFile(id);
+  const { draft, stored, placeholder, trouble, reopen } = huntFile;
+  // Without a section in the address, a draft opens where it was last edited.
+  const first = useMemo(() => (draft?.text === undefined ? "stations" : "yaml"), [draft === undefined]);
+  const section = SECTIONS.find((one) => one === named) ?? first;
+  const begun = draft?.tree || draft?.text !== undefined || (!id && section === "yaml");
+  const exists = stored.hunt && !placeholder;
+  return html`<div class="editor-page">
     <div class="title">
-      <h1 tabindex="-1">${id ? w.editTitle(id) : w.newHunt}</h1>
-      <button class="main" disabled=${!checked} onClick=${submit}>${w.put}</button>
-      ${stored.hunt && html`<button class="danger" onClick=${() => ask("delete")}>${w.delete}…</button>`}
+      <h1 tabindex="-1">${id && !placeholder ? e.editTitle(stored.hunt?.title ?? id) : e.newHunt}</h1>
+      ${exists && html`<a href=${`#/hunt/${id}`}>${e.toEvent}</a>`}
     </div>
-    <${Trouble} trouble=${trouble} />
-    <div class="columns wide">
-      <div>
-        <${Text} ...${{ text, change, area }} bad=${lines(faults)} noted=${lines(checked?.notes ?? [])} />
-        <p id="comments" class="quiet">${w.commentsNotStored}</p>
-      </div>
-      <div>
-        ${(edited || stale) && html`<${DraftState} ...${{ stored, saved, stale }} discard=${() => ask("discard")} />`}
-        <${Verdict} stored=${checked?.hunt === id ? stored : UNPUBLISHED} ...${{ verdict, go, pick }} />
-      </div>
-    </div>
-    ${asked === "delete" && html`<${Delete} ...${{ id, close, doer }} />`}
-    ${asked === "discard" && html`<${Discard} close=${close} act=${discard} />`}
-    ${asked === "sure" && checked && html`<${Sure} removed=${checked.removed.map(labelsOf(stored.hunt))} act=${save} ...${{ stale, close }} />`}`;
+    ${
+      trouble &&
+      html`<${Trouble} trouble=${trouble} />
+        <p><button type="button" onClick=${reopen}>${e.retry}</button></p>`
+    }
+    ${draft && begun && html`<${Sections} ...${{ huntFile, draft, section, doer }} />`}
+    ${draft && !begun && !trouble && html`<${Beginning} huntFile=${huntFile} />`}
+    <${DraftActions} ...${{ huntFile, doer }} />
+  </div>`;
 }

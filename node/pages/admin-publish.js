@@ -6,7 +6,7 @@ import { sleep } from "./cluster.js";
 /**
  * @typedef {import("./admin-api.js").Refusal} Refusal
  * @typedef {import("./admin-yaml.js").Tree} Tree
- * @typedef {{ line?: number, field?: string, detail: string }} Fault
+ * @typedef {import("./admin-faults.js").Fault} Fault
  * @typedef {{ hunt: string, added: string[], changed: string[], removed: string[], notes: Fault[], understood: Tree }} Checked
  * @typedef {{ checked?: Checked, faults: Fault[], trouble?: Refusal }} Verdict
  * @typedef {{ hunt?: Tree, etag: string }} Stored The published version. Without `hunt`, there is none.
@@ -22,8 +22,14 @@ export const UNPUBLISHED = { etag: "" };
 /** The id that a file names, which the request's path must repeat. */
 export const huntOf = (/** @type {string} */ text) => /^["']?hunt["']?\s*:\s*["']?([a-z0-9-]+)/m.exec(text)?.[1] ?? "-";
 
+/** @type {WeakMap<Tree, string>} */
+const files = new WeakMap();
+
 /** Versions are compared as files, because a hunt that is deleted and created again repeats its version numbers. */
-export const fileOf = (/** @type {Stored} */ stored) => (stored.hunt ? toYaml(stored.hunt) : "");
+export function fileOf(/** @type {{ hunt?: Tree }} */ { hunt }) {
+  if (hunt && !files.has(hunt)) files.set(hunt, toYaml(hunt));
+  return (hunt && files.get(hunt)) ?? "";
+}
 
 /**
  * The titles of a hunt's treasures, by id.
@@ -35,11 +41,12 @@ export const titlesOf = (hunt) => new Map(hunt?.treasures.map((/** @type {Tree} 
 
 /**
  * @param {string} text
+ * @param {string} id
  * @returns {Promise<Verdict>}
  */
-export async function check(text) {
+export async function check(text, id) {
   try {
-    const { value } = await send("PUT", `/v1/hunts/${huntOf(text)}?dry_run=true&understood=true`, text);
+    const { value } = await send("PUT", `/v1/hunts/${id}?dry_run=true&understood=true`, text);
     return { checked: value, faults: [] };
   } catch (error) {
     const refusal = /** @type {Refusal} */ (error);

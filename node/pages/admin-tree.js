@@ -9,6 +9,10 @@
 export const fieldOf = (/** @type {Path} */ path) =>
   path.map((key, i) => (typeof key === "number" ? `[${key}]` : i > 0 ? `.${key}` : key)).join("");
 
+/** @type {(field: string) => Path} */
+export const pathOf = (field) =>
+  (field.match(/\[\d+]|[^.[]+/g) ?? []).map((key) => (key.startsWith("[") ? Number(key.slice(1, -1)) : key));
+
 /** Whether a field is `outer` or a part of it. */
 export const isWithin = (/** @type {string} */ field, /** @type {string} */ outer) =>
   field.startsWith(outer) && /^$|^[.[]/.test(field.slice(outer.length));

@@ -1,5 +1,6 @@
 /** The result of the editor's dry run: problems, warnings, advice, and what publishing would change. */
 import { html } from "./vendor/preact.js";
+import { e } from "./admin-editor-words.js";
 import { PositionNeedsHttps } from "./admin-links.js";
 import { Trouble } from "./admin-parts.js";
 import { Plan } from "./admin-plan.js";
@@ -24,7 +25,7 @@ const Faults = ({ faults, go }) =>
     ${faults.map(
       (fault, i) =>
         html`<li key=${i}>
-          ${fault.line !== undefined && html`<button type="button" onClick=${() => go(fault.line ?? 1)}>${w.line(fault.line)}</button>`}
+          ${fault.line !== undefined && html`<button type="button" onClick=${() => go(fault.line ?? 1)}>${e.line(fault.line)}</button>`}
           <span>${fault.field && html`<code>${fault.field}</code>`} ${withCode(fault.detail)}</span>
         </li>`,
     )}
@@ -42,23 +43,23 @@ const Differences = ({ title, list }) =>
  *
  * @param {Tree} [hunt]
  */
-export function labelsOf(hunt) {
+function labelsOf(hunt) {
   const titles = titlesOf(hunt);
   return (/** @type {string} */ id) => (titles.get(id) ? treasureName(id, titles.get(id)) : id);
 }
 
 /** @param {{ stored: Stored, checked: Checked }} props */
-function Changes({ stored, checked }) {
+export function Changes({ stored, checked }) {
   const { added, changed, removed, understood } = checked;
   const find = (/** @type {Tree | undefined} */ hunt, /** @type {string} */ id) =>
     hunt?.treasures.find((/** @type {Tree} */ treasure) => treasure.id === id);
   const own = stored.hunt ? differences(stored.hunt, understood) : [];
-  if (!stored.hunt) return html`<p>${w.isNew(understood.treasures.length)}</p>`;
-  if (added.length + changed.length + removed.length + own.length === 0) return html`<p>${w.noChange}</p>`;
+  if (!stored.hunt) return html`<p>${e.isNew(understood.treasures.length)}</p>`;
+  if (added.length + changed.length + removed.length + own.length === 0) return html`<p>${e.noChange}</p>`;
   const [labelBefore, labelAfter] = [stored.hunt, understood].map(labelsOf);
   return html`<ul class="changes">
-    ${own.length > 0 && html`<${Differences} title=${w.theHunt} list=${own} />`}
-    ${removed.map((id) => html`<li key=${id} class="removed"><b>− ${labelBefore(id)}</b> ${w.goes}</li>`)}
+    ${own.length > 0 && html`<${Differences} title=${e.theHunt} list=${own} />`}
+    ${removed.map((id) => html`<li key=${id} class="removed"><b>− ${labelBefore(id)}</b> ${e.goes}</li>`)}
     ${changed.map((id) => html`<${Differences} key=${id} title=${labelAfter(id)} list=${differences(find(stored.hunt, id), find(understood, id) ?? {})} />`)}
     ${added.map((id) => html`<li key=${id}><b>+ ${labelAfter(id)}</b></li>`)}
   </ul>`;
@@ -72,36 +73,39 @@ function Changes({ stored, checked }) {
  */
 function warningsOf({ notes, understood }) {
   const covered = understood.join !== undefined || notes.some(({ field }) => field === "join");
-  return covered ? notes : [{ field: "join", detail: w.joinMissing }, ...notes];
+  return covered ? notes : [{ field: "join", detail: e.joinMissing }, ...notes];
 }
 
-/** @param {{ stored: Stored, checked: Checked, go: (line: number) => void, pick: (id: string) => void }} props */
-function Valid({ stored, checked, go, pick }) {
+/** @param {{ stored: Stored, stale: boolean, checked: Checked, go: (line: number) => void, pick: (id: string) => void }} props */
+function Valid({ stored, stale, checked, go, pick }) {
   const warnings = warningsOf(checked);
   const { hunt, join, plane, closes_at, late_ms, map, treasures } = checked.understood;
   return html`${join && html`<${PositionNeedsHttps} plane=${plane} />`}
     ${
       warnings.length > 0 &&
-      html`<h2>${w.notes}</h2>
+      html`<h2>${e.notes}</h2>
         <${Faults} faults=${warnings} go=${go} />`
     }
-    <h2>${w.changes}</h2>
-    <${Changes} ...${{ stored, checked }} />
-    ${join && closes_at && !late_ms && html`<p class="advice">${w.lateFinds}</p>`}
+    ${
+      !stale &&
+      html`<h2>${e.changes}</h2>
+        <${Changes} ...${{ stored, checked }} />`
+    }
+    ${join && closes_at && !late_ms && html`<p class="advice">${e.lateFinds}</p>`}
     <${Plan} marked=${[...checked.added, ...checked.changed]} ...${{ hunt, map, treasures, pick }} />`;
 }
 
 /**
- * @param {{ stored: Stored, verdict: import("./admin-publish.js").Verdict, go: (line: number) => void,
+ * @param {{ stored: Stored, stale: boolean, verdict: import("./admin-publish.js").Verdict, go: (line: number) => void,
  *           pick: (id: string) => void }} props
  */
-export const Verdict = ({ stored, verdict: { checked, faults, trouble }, go, pick }) =>
+export const Verdict = ({ stored, stale, verdict: { checked, faults, trouble }, go, pick }) =>
   html`<div id="verdict" aria-live="polite">
     <${Trouble} trouble=${trouble} />
     ${
       faults.length > 0 &&
-      html`<h2>${w.faults(faults.length)}</h2>
+      html`<h2>${e.faults(faults.length)}</h2>
         <${Faults} ...${{ faults, go }} />`
     }
-    ${checked && html`<${Valid} ...${{ stored, checked, go, pick }} />`}
+    ${checked && html`<${Valid} ...${{ stored, stale, checked, go, pick }} />`}
   </div>`;

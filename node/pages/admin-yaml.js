@@ -53,12 +53,13 @@ function scalar(text) {
 function flow(value) {
   if (typeof value === "string") return scalar(value);
   if (Array.isArray(value)) return `[${value.map(flow).join(", ")}]`;
-  if (value === null || typeof value !== "object") return JSON.stringify(value);
+  if (value === null || typeof value !== "object") return JSON.stringify(value ?? null);
   return `{ ${members(/** @type {Tree} */ (value)).join(", ")} }`;
 }
 
 /** @param {Tree} object */
-const entries = (object) => Object.entries(object).filter(([key, value]) => !isDefault(key, value));
+const entries = (object) =>
+  Object.entries(object).filter(([key, value]) => value !== undefined && !isDefault(key, value));
 
 /** @param {Tree} object */
 const members = (object) => entries(object).map(([key, value]) => `${key}: ${flow(value)}`);
@@ -99,14 +100,18 @@ function treasureEntry(treasure) {
   return `  - { ${members(rest).join(", ")}${last} }`;
 }
 
+/** @type {(hunt: Tree) => Tree} A hunt as GET returns it, without its version and its state of play. */
+export const withoutState = (hunt) => Object.fromEntries(Object.entries(hunt).filter(([key]) => !ADDED.includes(key)));
+
 /**
+ * The hunt need not be valid.
  * @param {Tree} hunt
  * @returns {string}
  */
 export function toYaml(hunt) {
-  const { treasures, ...rest } = hunt;
-  for (const key of ADDED) delete rest[key];
-  return `${block(rest).join("\n")}\ntreasures:\n${treasures.map(treasureEntry).join("\n")}\n`;
+  const { treasures = [], ...rest } = withoutState(hunt);
+  const list = treasures.length > 0 ? `\n${treasures.map(treasureEntry).join("\n")}` : " []";
+  return `${block(rest).join("\n")}\ntreasures:${list}\n`;
 }
 
 /**

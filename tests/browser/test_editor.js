@@ -24,7 +24,7 @@ async function replace(page, before, after) {
 /** Opens the editor of a new hunt, and changes its title without publishing. */
 async function beginDraft(stage, id, options) {
   await stage.cluster.play(huntOf(id));
-  const page = await visitAdmin(stage, `/edit/${id}`, options);
+  const page = await visitAdmin(stage, `/edit/${id}/yaml`, options);
   await replace(page, "Harbour Night", "Draft title");
   await page.getByText('→ "Draft title"').waitFor();
   return page;
@@ -52,19 +52,20 @@ async function servePlain(node) {
 
 export const tests = {
   async "the example has a fresh code and no warnings, and can be played"(stage) {
-    const page = await visitAdmin(stage, "/new");
+    const page = await visitAdmin(stage, "/new/yaml");
     const codeOf = async () => /^join: { code: ([\w-]+)/m.exec(await textOf(page))[1];
     const earlier = await codeOf();
     await page.reload();
     const code = await codeOf();
     assert.notEqual(code, earlier);
-    await page.getByText("A new hunt with 2 treasures.").waitFor();
+    await page.getByText("A new hunt with 2 stations.").waitFor();
     assert.equal(await page.getByRole("heading", { name: "Warnings" }).count(), 0);
     await page.getByText("Comments and layout are not stored").waitFor();
     await stage.picture(page, "editor-new", { fullPage: true });
     await replace(page, "Where the water is", "Go left, then: look up #1");
     await press(page, "Publish");
-    await page.getByRole("heading", { name: "Edit my-hunt" }).waitFor();
+    await page.waitForURL(/#\/hunt\/my-hunt\/invite$/);
+    await goTo(page, "/edit/my-hunt/yaml");
     await page.getByText("No changes.").waitFor();
     assert.doesNotMatch(await storageOf(page), /draft/);
 
@@ -76,14 +77,14 @@ export const tests = {
     await phone.getByRole("button", { name: "I am here" }).tap();
     await said(phone, "Fountain");
 
-    await goTo(page, "/new");
-    await page.getByText("A new hunt with 2 treasures.").waitFor();
+    await goTo(page, "/new/yaml");
+    await page.getByText("A new hunt with 2 stations.").waitFor();
     await press(page, "Publish");
     await page.getByText("A hunt with the id “my-hunt” already exists.").waitFor();
   },
 
   async "the editor advises on join, quotes and late finds"(stage) {
-    const page = await visitAdmin(stage, "/new");
+    const page = await visitAdmin(stage, "/new/yaml");
     const late = page.getByText("count only if they arrive before closes_at");
     await replace(page, "my-hunt", "advice");
     await page.getByText("A new hunt with").waitFor();
@@ -107,10 +108,11 @@ export const tests = {
     const draft = await textOf(page);
     await page.getByRole("link", { name: "Hunts" }).click();
     await page.getByRole("link", { name: "New hunt" }).click();
+    await page.getByRole("link", { name: "Write a hunt file in YAML" }).click();
     await replace(page, "My hunt", "Another draft");
     await page.getByRole("link", { name: "Hunts" }).click();
     await page.getByRole("link", { name: "Continue draft" }).click();
-    await page.getByRole("heading", { name: "Edit kept" }).waitFor();
+    await page.getByRole("heading", { name: "Edit Harbour Night" }).waitFor();
     assert.equal(await textOf(page), draft);
     await page.reload();
     assert.equal(await textOf(page), draft);
@@ -118,6 +120,7 @@ export const tests = {
     await press(page, "Discard draft…");
     await confirm(page, "Discard draft");
     await page.getByText("No changes.").waitFor();
+    await goTo(page, "/edit/kept/yaml");
     await page.reload();
     assert.match(await textOf(page), /Harbour Night/);
     await page.getByRole("link", { name: "Hunts" }).click();
@@ -198,7 +201,7 @@ export const tests = {
   },
 
   async "a draft that does not fit into the storage says so"(stage) {
-    const page = await visitAdmin(stage, "/new", { locale: "de-DE" });
+    const page = await visitAdmin(stage, "/new/yaml", { locale: "de-DE" });
     const file = page.getByLabel("Datei der Suche");
     await page.getByRole("heading", { name: "Änderungen" }).waitFor();
     await page.evaluate(() => {
@@ -235,7 +238,7 @@ export const tests = {
       await goTo(page, "/hunt/plain-flat");
       await page.getByRole("link", { name: `${origin}/play/plain-flat#j=TENT` }).waitFor();
       assert.equal(await warning.count(), 0);
-      await goTo(page, "/new");
+      await goTo(page, "/new/yaml");
       await warning.waitFor();
       await page.goto("about:blank");
       context.strangers = context.strangers.filter((url) => new URL(url).origin !== origin);

@@ -1,0 +1,90 @@
+/** The editor's confirmations, and its notices about the draft. */
+import { html, useState } from "./vendor/preact.js";
+import { organiserOf, send } from "./admin-api.js";
+import { discardDraft, isEdited } from "./admin-draft.js";
+import { e } from "./admin-editor-words.js";
+import { Dialog } from "./admin-parts.js";
+import { Changes } from "./admin-verdict.js";
+import { w } from "./admin-words.js";
+
+/**
+ * @typedef {import("./admin-editor-state.js").HuntFile} HuntFile
+ * @typedef {import("./admin-parts.js").Doer} Doer
+ */
+
+/** @param {{ id: string, close: () => void, doer: Doer }} props */
+function Delete({ id, close, doer }) {
+  const [typed, type] = useState("");
+  const act = async () => {
+    await send("DELETE", `/v1/hunts/${id}`);
+    discardDraft(id);
+    doer.tell(e.isDeleted(id));
+    location.hash = "#/";
+  };
+  return html`<${Dialog}
+    title=${e.deleteTitle(id)}
+    label=${e.delete}
+    danger
+    ready=${typed.trim() === id}
+    ...${{ close, act }}
+  >
+    <p><strong>${w.noWayBack}</strong> ${e.deleteHelp}</p>
+    <label
+      >${e.deleteLabel(id)}<input
+        value=${typed}
+        autocomplete="off"
+        onInput=${(/** @type {any} */ event) => type(event.target.value)}
+    /></label>
+  <//>`;
+}
+
+/** @param {{ removed: string[], stale: boolean, close: () => void, act: () => Promise<void> }} props */
+export const Sure = ({ removed, stale, close, act }) =>
+  html`<${Dialog} title=${stale ? e.replaceTitle : e.removesTitle} label=${e.put} danger ...${{ close, act }}>
+    ${stale && html`<p>${e.replaceHelp}</p>`}
+    ${
+      removed.length > 0 &&
+      html`<p>${e.removesHelp}</p>
+        <ul>
+          ${removed.map((label) => html`<li key=${label}>${label}</li>`)}
+        </ul>`
+    }
+  <//>`;
+
+/**
+ * What the organiser must know before they go on.
+ *
+ * @param {{ huntFile: HuntFile, checked?: import("./admin-publish.js").Checked, busy: boolean, retry: () => void }} props
+ */
+export function Alerts({ huntFile: { draft, stored, saved, stale }, checked, busy, retry }) {
+  const unfinished = busy ? undefined : draft?.unfinished;
+  return html`${!saved && html`<p class="trouble" role="alert">${e.draftNotKept}</p>`}
+  ${
+    unfinished &&
+    html`<div class="trouble draft" role="alert">
+      <p>${unfinished.failed ? `${e.failed[unfinished.failed]} ${unfinished.reason}` : e.interrupted}</p>
+      <button type="button" onClick=${retry}>${e.retry}</button>
+    </div>`
+  }
+  ${stale && html`<p class="trouble" role="alert">${stored.hunt ? e.draftStale(stored.hunt.version) : e.draftOrphaned}</p>`}
+  ${stale && stored.hunt && checked && html`<div class="card"><${Changes} ...${{ stored, checked }} /></div>`}`;
+}
+
+/** @param {{ huntFile: HuntFile, doer: Doer }} props */
+export function DraftActions({ huntFile: { id, draft, stored, saved, stale, discard }, doer }) {
+  const [asked, ask] = useState("");
+  const close = () => ask("");
+  const edited = stale || (draft && isEdited(draft));
+  return html`<div class="draft foot">
+    <p class="quiet">${edited && saved && (organiserOf() ? e.draftKeptHere : e.draftKept)}</p>
+    ${edited && html`<button type="button" onClick=${() => ask("discard")}>${e.discard}…</button>`}
+    ${stored.hunt && !organiserOf() && html`<button type="button" class="danger" onClick=${() => ask("delete")}>${e.delete}…</button>`}
+    ${asked === "delete" && html`<${Delete} ...${{ id, close, doer }} />`}
+    ${
+      asked === "discard" &&
+      html`<${Dialog} title=${e.discardTitle} label=${e.discard} danger close=${close} act=${discard}>
+        <p>${e.discardHelp} ${w.noWayBack}</p>
+      <//>`
+    }
+  </div>`;
+}

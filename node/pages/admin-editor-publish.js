@@ -1,0 +1,131 @@
+/** Publishing a draft: the hunt, then its pictures, then its teams. Each step is idempotent, so a retry repeats all. */
+import { useState } from "./vendor/preact.js";
+import { isPlaceholder } from "./admin-api.js";
+import { draftFile, saveDraft } from "./admin-draft.js";
+import { rebase } from "./admin-editor-state.js";
+import { e } from "./admin-editor-words.js";
+import { fileOf, publish, read, readAtLeast, UNPUBLISHED } from "./admin-publish.js";
+import { sameButForStarts, withNewStarts } from "./admin-starts.js";
+import { splitTeamNames } from "./admin-team-rules.js";
+import { addTeams } from "./admin-teams.js";
+import { toYaml } from "./admin-yaml.js";
+
+/**
+ * @typedef {import("./admin-api.js").Refusal} Refusal
+ * @typedef {import("./admin-draft.js").Draft} Draft
+ * @typedef {import("./admin-draft.js").Unfinished} Unfinished
+ * @typedef {import("./admin-editor-state.js").HuntFile} HuntFile
+ * @typedef {import("./admin-publish.js").Stored} Stored
+ * @typedef {import("./admin-yaml.js").Tree} Tree
+ * @typedef {"" | "hunt" | NonNullable<Unfinished["failed"]>} Step
+ */
+
+/**
+ * Publishes over the version that the organiser has seen. New starts, a changed placeholder, and this very file from an
+ * attempt whose response was lost are no conflicts.
+ *
+ * @param {Tree} tree
+ * @param {string} base
+ * @param {HuntFile} huntFile
+ */
+async function putHunt(tree, base, { id, stored, store }) {
+  const put = async (/** @type {Stored} */ over) => {
+    const merged = withNewStarts(tree, base, over.hunt);
+    return { ...(await publish(toYaml(merged), over)), merged };
+  };
+  // A file that names another hunt creates that hunt, and never replaces it.
+  const same = tree.hunt === id;
+  try {
+    return await put(same ? stored : UNPUBLISHED);
+  } catch (error) {
+    if (/** @type {Refusal} */ (error).status !== 412) throw error;
+  }
+  const present = await read(tree.hunt);
+  const isLike = (/** @type {string} */ file) => sameButForStarts(fileOf(present), file);
+  if (isLike(toYaml(tree)) || (same && (isLike(fileOf(stored)) || isPlaceholder(present.hunt)))) return put(present);
+  if (same) store(present);
+  throw new Error(same ? e.conflict : e.idTaken(tree.hunt));
+}
+
+/**
+ * The steps after the hunt's own. Resolves to what has failed, if anything.
+ *
+ * @param {Tree} tree
+ * @param {Unfinished} unfinished
+ * @param {string[]} teams
+ * @param {(step: Step) => void} report
+ * @returns {Promise<Unfinished | undefined>}
+ */
+async function finish(tree, unfinished, teams, report) {
+  const steps = /** @type {const} */ ([
+    ["teams", () => addTeams(tree.hunt, teams)],
+  ]);
+  for (const [step, act] of steps) {
+    try {
+      report(step);
+      await act();
+    } catch (error) {
+      return { ...unfinished, failed: step, reason: /** @type {Error} */ (error).message };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * `start` resolves once the hunt is published, and rejects if it is not. The other steps follow, and the draft records
+ * which of them failed.
+ *
+ * @param {HuntFile} huntFile
+ * @param {import("./admin-parts.js").Doer} doer
+ */
+export function usePublishing(huntFile, doer) {
+  const { id, stored, store, draft, update, isOpen, placeholder } = huntFile;
+  const [step, setStep] = useState(/** @type {Step} */ (""));
+
+  /** @type {(now: Draft, hunt: string, first: boolean) => Draft} */
+  const leave = (now, hunt, first) => {
+    if (isOpen() && first && !now.unfinished) location.hash = `#/hunt/${hunt}/invite`;
+    else if (isOpen() && hunt !== id) location.hash = `#/edit/${hunt}`;
+    if (hunt === id) return now;
+    saveDraft(hunt, now);
+    return { base: "" };
+  };
+
+  const start = async (/** @type {Tree} */ tree) => {
+    if (!draft) return;
+    setStep("hunt");
+    const done = await putHunt(tree, draft.base, huntFile).catch((error) => {
+      setStep("");
+      throw error;
+    });
+    const before = done.hunt === id ? stored.hunt : undefined;
+    const unfinished = { first: !before || placeholder, before, ...draft.unfinished, failed: undefined };
+    const published = { hunt: { ...done.merged, version: done.version }, etag: stored.etag };
+    /** @type {(now: Draft) => Draft} Edits made since the click stay a draft. */
+    const advance = (now) => {
+      const kept = draftFile(now) === draftFile(draft) ? { tree: done.merged, text: undefined } : {};
+      return { ...now, ...kept, base: fileOf(published), unfinished };
+    };
+    if (done.hunt === id) {
+      store(published);
+      update(advance);
+    }
+    const rest = async () => {
+      const newest = (/** @type {Stored} */ found) => (found.hunt?.version >= done.version ? found : published);
+      await readAtLeast(done.hunt, done.version).catch(() => {});
+      const left = await finish(done.merged, unfinished, splitTeamNames(draft.teams ?? ""), setStep);
+      const found = await read(done.hunt).then(newest, () => published);
+      if (done.hunt === id) store(found);
+      update((now) => {
+        const teams = left || now.teams !== draft.teams ? now.teams : undefined;
+        const next = { ...(done.hunt === id ? now : advance(now)), teams, unfinished: left };
+        return leave(rebase(next, found), done.hunt, unfinished.first);
+      });
+      setStep("");
+      if (!left) doer.tell(e.isPut(done.version, draft.teams ? 0 : done.active_in_s));
+      else if (!isOpen()) doer.fail(new Error(`${e.failed[left.failed ?? "teams"]} ${left.reason}`));
+    };
+    void rest();
+  };
+  return { step, start };
+}
