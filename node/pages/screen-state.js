@@ -33,6 +33,12 @@
  * @property {Entry[]} entries
  * @property {string} [frozen_epoch] Present until the reveal has taken effect on the node that responds.
  * @property {boolean} [final] The hunt has closed, and every claim is counted.
+ * @property {string} [next_cursor]
+ *
+ * @typedef {object} Step A place on the podium.
+ * @property {number} rank
+ * @property {Entry[]} entries
+ * @property {number} others Further players of this rank; Infinity if the board does not say how many.
  *
  * @typedef {object} Winner
  * @property {number} place
@@ -45,6 +51,7 @@
  * @typedef {object} Award
  * @property {string} treasure
  * @property {string} [title]
+ * @property {true} [title_hidden]
  * @property {number} [supply]
  * @property {number} awarded
  * @property {Winner[]} winners
@@ -62,6 +69,10 @@
 
 /** Of finds: as many as the tallest screen has room for. */
 const FINDS = 12;
+/** As many names as fit on one step of the podium. */
+const STEP_NAMES = 24;
+/** The time that a busy cluster may take to publish a board. */
+const PUBLISHING_MS = 5000;
 
 /**
  * What a hunt is doing at a moment. A pause counts only while it could be played.
@@ -89,6 +100,15 @@ export const isFrozen = (hunt, now) => hunt.frozen_at_ms !== undefined && now >=
 export const isLate = ({ closes_at_ms: end = Infinity, late_ms = 0 }, now) => now >= end && now < end + late_ms;
 
 /**
+ * Whether a node whose newest board is of this epoch has fallen behind, and may lack a correction. A board is normally
+ * up to one epoch old, and `now` may be two epochs fast (see clockAhead).
+ * @param {number} epoch
+ * @param {number} epochMs
+ * @param {number} now
+ */
+export const isOverdue = (epoch, epochMs, now) => now - (epoch + 1) * epochMs > 3 * epochMs + PUBLISHING_MS;
+
+/**
  * The board to show after a response. A node that lags must not take the screen back; only a freeze does that.
  * @param {Board | undefined} held
  * @param {Board} board
@@ -105,6 +125,24 @@ export function nextBoard(held, board, hunt, now) {
   // A board from before the version that revealed it may lack the corrections that were made during the freeze.
   const current = settled || Number(board.epoch) >= Number(hunt.active_from_epoch) - 1;
   return { ...board, final: board.final === true && current && !frozen && !late };
+}
+
+/**
+ * The occupied steps, the highest first. Players of equal rank share one, and the ranks that they skip have none.
+ * @param {Board} board
+ * @returns {Step[]}
+ */
+export function podiumOf({ entries, next_cursor }) {
+  return [1, 2, 3].flatMap((rank) => {
+    const all = entries.filter((entry) => entry.rank === rank && Number(entry.score) > 0);
+    if (all.length === 0) return [];
+    const goesOn = next_cursor !== undefined && all.at(-1) === entries.at(-1);
+    return {
+      rank,
+      entries: all.slice(0, STEP_NAMES),
+      others: goesOn ? Infinity : Math.max(0, all.length - STEP_NAMES),
+    };
+  });
 }
 
 /**

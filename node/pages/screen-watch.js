@@ -6,6 +6,7 @@ import { isThisMachine } from "./screen-link.js";
 import {
   addFind,
   clockAhead,
+  isOverdue,
   newWinners,
   nextBoard,
   reviseCheers,
@@ -86,6 +87,8 @@ class Watcher {
     this.cluster = "";
     /** Awards were read once: who is new in them has just won. */
     this.seen = false;
+    /** The last epoch that those awards cover. */
+    this.settled = 0;
     /** So often awards are asked for again. */
     this.unsettled = 0;
     /** The epoch of the newest board, as events tell it. */
@@ -96,7 +99,7 @@ class Watcher {
     this.begun = Infinity;
     this.lookedAt = -Infinity;
     this.reachedAt = performance.now();
-    /** @type {Set<() => Promise<void>>} */
+    /** @type {Set<() => Promise<unknown>>} */
     this.reading = new Set();
   }
 
@@ -127,7 +130,7 @@ class Watcher {
 
   /**
    * One request of a kind at a time. What fails is read again at the next look.
-   * @param {() => Promise<void>} read A method.
+   * @param {() => Promise<unknown>} read A method.
    */
   async run(read) {
     if (this.reading.has(read)) return;
@@ -168,22 +171,48 @@ class Watcher {
     if (held === undefined) this.readResults();
   }
 
+  /**
+   * @param {{ behind_since_ms?: number }} answer
+   * @param {number} epoch The newest one that its node has.
+   */
+  isStale(answer, epoch) {
+    return answer.behind_since_ms !== undefined || isOverdue(epoch, this.view.epochMs, this.now());
+  }
+
   async readBoard() {
     const answer = await this.askAsEverybody(`leaderboard?limit=${ENTRIES}`);
     const { hunt, board: held } = this.view;
     if (hunt === undefined) return;
-    const board = nextBoard(held, answer, hunt, this.now());
-    if (board === held) return skipNode();
+    const stale = answer.final === true && this.isStale(answer, Number(answer.epoch));
+    const board = nextBoard(held, stale || document.hidden ? { ...answer, final: false } : answer, hunt, this.now());
+    if (stale) void this.run(this.readCluster); // this machine's clock may have been set
+    if (stale || board === held) skipNode();
+    if (board === held) return;
     if (board.epoch === held?.epoch) return this.set({ board });
     const before = new Map(held?.entries.map((entry) => [entry.player, entry]));
     this.set({ board, before, due: performance.now() + this.view.epochMs });
     this.unsettled = SETTLING;
   }
 
+  /** A hidden page reads nothing, so it would come back with a podium that a correction has changed. */
+  forgetResult() {
+    const { board } = this.view;
+    if (!document.hidden || !board?.final) return;
+    this.seen = false;
+    this.lookedAt = -Infinity;
+    this.set({ board: { ...board, final: false }, awards: [] });
+  }
+
   async readAwards() {
-    const { awards, frozen_epoch } = await this.askAsEverybody("awards?limit=1000");
+    const page = await this.askAsEverybody("awards?limit=1000");
+    const { awards, frozen_epoch } = page;
     const awardsFrozen = frozen_epoch !== undefined;
     if (awardsFrozen && this.view.board !== undefined && this.standing() !== "frozen") return; // the node lags
+    const settled = awardsFrozen ? 0 : Number(page.settled_through_epoch ?? 0);
+    const isResult = this.standing() === "counting" || this.standing() === "final";
+    // An epoch is settled during the next one.
+    if (isResult && (settled < this.settled || this.isStale(page, settled + 1))) return;
+    this.settled = settled;
     const won = this.seen && !this.view.told ? newWinners(this.view.awards, awards) : [];
     const until = performance.now() + CHEER_MS;
     const cheers = won.map(({ treasure, title, winner }) => ({ treasure, title, place: winner.place, until }));
@@ -284,4 +313,5 @@ export function watch(id, stop, change) {
   void watcher.run(watcher.readHunt).then(() => watcher.listen());
   const timer = setInterval(() => watcher.look(), 1000);
   stop.addEventListener("abort", () => clearInterval(timer));
+  document.addEventListener("visibilitychange", () => watcher.forgetResult(), { signal: stop });
 }

@@ -8,6 +8,7 @@ import { Picture } from "./picture.js";
 import { QrCode } from "./qr.js";
 import { keepAwake } from "./screen-awake.js";
 import { givenJoinCode, isThisMachine, readableCode, withJoinCode } from "./screen-link.js";
+import { Podium } from "./screen-podium.js";
 import { duration, isLate, phaseOf, standingOf } from "./screen-state.js";
 import { NOTHING, watch } from "./screen-watch.js";
 import { count, language, loadWords, wordsOf } from "./words.js";
@@ -29,8 +30,12 @@ const DAY_MS = 86_400_000;
 const clockTime = (/** @type {number | string} */ time) =>
   new Date(time).toLocaleTimeString(language, { timeStyle: "short", hourCycle: "h23" });
 
-/** @param {{ treasure?: string, title?: string }} about An event, an award or a cheer. */
-const treasureName = ({ treasure = "", title }) => title || titleOf(treasure);
+/**
+ * The id of a treasure with a title is not meant to be read, even while that title is secret.
+ * @param {{ treasure?: string, title?: string, title_hidden?: true }} about An event, an award or a cheer.
+ */
+const treasureName = ({ treasure = "", title, title_hidden }) =>
+  title || (title_hidden ? w.mystery : titleOf(treasure));
 
 /** @param {View} view */
 const hasTeams = (view) => view.hunt?.display?.look?.teams === true;
@@ -67,16 +72,19 @@ function useGlide(/** @type {string} */ epoch) {
   return list;
 }
 
-/** `gold` marks the leader. Once the hunt is over, that reads as "the winner". */
-function Board(/** @type {{ view: View, gold: boolean }} */ { view, gold }) {
+/**
+ * `gold` marks the leader. Once the hunt is over, that would read as "the winner". `from` is the first row's index.
+ * @param {{ view: View, gold?: boolean, from?: number }} props
+ */
+function Board({ view, gold = false, from = 0 }) {
   const list = useGlide(view.board?.epoch ?? "");
-  const entries = view.board?.entries.slice(0, ROWS) ?? [];
-  const names = namesOf(entries);
+  const known = view.board?.entries.slice(0, from + ROWS) ?? [];
+  const [entries, names] = [known.slice(from), namesOf(known).slice(from)];
   if (entries.length === 0) return html`<p class="wait">${w.noBoard}</p>`;
   return html`<ol class="rows board" role="list" ref=${list}>
     ${entries.map((entry, i) => {
       const before = view.before.get(entry.player);
-      const rose = before ? before.rank - entry.rank : 0;
+      const rose = before && !view.board?.final ? before.rank - entry.rank : 0;
       return html`<li key=${entry.player} data-player=${entry.player} class=${gold && entry.rank === 1 ? "first" : ""}>
         <span class="rank">${count(entry.rank)}</span>
         <span class="name">${names[i]}</span>
@@ -129,6 +137,31 @@ function Awards(/** @type {{ awards: View["awards"] }} */ { awards }) {
   </section>`;
 }
 
+/** The podium, and beside it the lower ranks and the prizes. */
+function Result(/** @type {{ view: View, awards: View["awards"] }} */ { view, awards }) {
+  const from = view.board?.entries.findIndex(({ rank }) => rank > 3) ?? -1;
+  const aside = from >= 0 || awards.length > 0;
+  return html`<main class="result ${aside ? "two" : "one"}">
+    <section aria-labelledby="result">
+      <h2 id="result">${w.result}</h2>
+      <${Podium} board=${view.board} />
+    </section>
+    ${
+      aside &&
+      html`<div class="aside">
+        ${
+          from >= 0 &&
+          html`<section aria-labelledby="board">
+            <h2 id="board">${w.board}</h2>
+            <${Board} view=${view} from=${from} />
+          </section>`
+        }
+        ${awards.length > 0 && html`<${Awards} awards=${awards} />`}
+      </div>`
+    }
+  </main>`;
+}
+
 /** The way in for phones; those cannot reach an address that means this machine itself. */
 function Join(/** @type {{ id: string, teams: boolean }} */ { id, teams }) {
   const code = givenJoinCode();
@@ -160,7 +193,8 @@ function Ends(/** @type {{ leftMs: number }} */ { leftMs }) {
 }
 
 /** What everybody must read: the organiser's word before all. */
-function Notice(/** @type {{ hunt: Hunt, now: number, frozenAt?: number }} */ { hunt, now, frozenAt }) {
+function Notice(/** @type {{ hunt: Hunt, now: number, frozenAt?: number, brief: boolean }} */ props) {
+  const { hunt, now, frozenAt, brief } = props;
   const phase = phaseOf(hunt, now);
   const lines = [];
   if (phase === "paused") lines.push(html`<strong>${w.paused}</strong>`);
@@ -171,7 +205,7 @@ function Notice(/** @type {{ hunt: Hunt, now: number, frozenAt?: number }} */ { 
   // A frozen board stays, so `Waiting` is not shown.
   if (frozenAt !== undefined && isLate(hunt, now)) lines.push(html`<p>${w.late}. ${lateAdvice(hunt)}</p>`);
   if (frozenAt !== undefined) lines.push(html`<p>${w.frozen(clockTime(frozenAt))}</p>`);
-  return html`<div class="notice ${phase}" role="status">${lines}</div>`;
+  return html`<div class="notice ${phase} ${brief ? "brief" : ""}" role="status">${lines}</div>`;
 }
 
 function Cheer(/** @type {{ view: View }} */ { view }) {
@@ -220,6 +254,38 @@ function shownAwards(view, phase, standing) {
   );
 }
 
+/** Everything before the result: the countdown or the board, and beside it finds, prizes and the way in. */
+function Play(/** @type {{ view: View, hunt: Hunt, now: number, awards: View["awards"] }} */ props) {
+  const { view, hunt, now, awards } = props;
+  const phase = phaseOf(hunt, now);
+  const standing = standingOf(hunt, view.board, now);
+  const waiting = standing === "late" || standing === "counting";
+  // Events do not say which wins were voided, so after the end only the awards name winners.
+  const finds = view.told ? view.finds.filter(({ type }) => !waiting || type !== "won") : [];
+  const join = hunt.join && phase !== "over" && (hunt.join_closed || !isThisMachine);
+  const aside = finds.length > 0 || awards.length > 0 || join;
+  const entrance = hunt.join_closed
+    ? html`<p class="closed">${w.joinClosed}</p>`
+    : html`<${Join} id=${hunt.hunt} teams=${hasTeams(view)} />`;
+  return html`<main class=${aside ? "two" : "one"}>
+    ${
+      phase === "early" && hunt.opens_at_ms
+        ? html`<p class="countdown" role="timer">${w.begins}<b>${duration(hunt.opens_at_ms - now)}</b></p>`
+        : html`<section aria-labelledby="board">
+            <h2 id="board">${w.board}</h2>
+            ${waiting ? html`<${Waiting} hunt=${hunt} now=${now} />` : html`<${Board} view=${view} gold=${phase !== "over"} />`}
+          </section>`
+    }
+    ${
+      aside &&
+      html`<div class="aside">
+        ${finds.length > 0 && html`<${Finds} view=${view} finds=${finds} />`}
+        ${awards.length > 0 && html`<${Awards} awards=${awards} />`} ${join && entrance}
+      </div>`
+    }
+  </main>`;
+}
+
 function Missing(/** @type {{ id: string }} */ { id }) {
   return html`<main class="missing">
     <h1>${w.missing(id)}</h1>
@@ -253,39 +319,15 @@ function Screen(/** @type {{ id: string }} */ { id }) {
   document.title = title;
   const standing = standingOf(hunt, view.board, now);
   const awards = shownAwards(view, phase, standing);
-  const waiting = standing === "late" || standing === "counting";
-  // Events do not say which wins were voided, so the result lists winners from the awards alone.
-  const isResult = waiting || standing === "final";
-  const finds = view.told ? view.finds.filter(({ type }) => !isResult || type !== "won") : [];
-  const join = hunt.join && phase !== "over" && (hunt.join_closed || !isThisMachine);
-  const aside = finds.length > 0 || awards.length > 0 || join;
-  const entrance = hunt.join_closed
-    ? html`<p class="closed">${w.joinClosed}</p>`
-    : html`<${Join} id=${hunt.hunt} teams=${hasTeams(view)} />`;
+  const final = standing === "final";
   return html`<header class=${colour ? "branded" : ""}>
       <${Picture} hunt=${id} file=${logo} class="emblem" />
       <h1>${title}</h1>
       ${phase === "open" && hunt.closes_at_ms && html`<${Ends} leftMs=${hunt.closes_at_ms - now} />`}
     </header>
-    <${Notice} hunt=${hunt} now=${now} frozenAt=${standing === "frozen" ? frozenAt(view) : undefined} />
-    <main class=${aside ? "two" : "one"}>
-      ${
-        phase === "early" && hunt.opens_at_ms
-          ? html`<p class="countdown" role="timer">${w.begins}<b>${duration(hunt.opens_at_ms - now)}</b></p>`
-          : html`<section aria-labelledby="board">
-              <h2 id="board">${w.board}</h2>
-              ${waiting ? html`<${Waiting} hunt=${hunt} now=${now} />` : html`<${Board} view=${view} gold=${phase !== "over" || standing === "final"} />`}
-            </section>`
-      }
-      ${
-        aside &&
-        html`<div class="aside">
-          ${finds.length > 0 && html`<${Finds} view=${view} finds=${finds} />`}
-          ${awards.length > 0 && html`<${Awards} awards=${awards} />`} ${join && entrance}
-        </div>`
-      }
-    </main>
-    <${Cheer} view=${view} />
+    <${Notice} hunt=${hunt} now=${now} frozenAt=${standing === "frozen" ? frozenAt(view) : undefined} brief=${final} />
+    ${final ? html`<${Result} ...${{ view, awards }} />` : html`<${Play} ...${{ view, hunt, now, awards }} />`}
+    ${phase !== "over" && html`<${Cheer} view=${view} />`}
     ${view.silent && html`<p class="silent" role="alert">${w.silent}</p>`}
     <${Foot} view=${view} live=${standing === "live"} redraw=${redraw} />`;
 }

@@ -3306,6 +3306,7 @@ components:
             properties:
               treasure: { $ref: "#/components/schemas/Id" }
               title: { $ref: "#/components/schemas/TreasureTitle", description: Present only with `winners`. }
+              title_hidden: { const: true, description: "The treasure has a title, which is withheld because `winners` is empty. Show a neutral label instead of its id." }
               supply: { type: integer, description: Absent if the treasure has been removed from the hunt., minimum: 1, maximum: 1000000 }
               awarded: { $ref: "#/components/schemas/Count" }
               winners: { type: array, items: { $ref: "#/components/schemas/Winner" } }

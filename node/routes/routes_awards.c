@@ -39,8 +39,11 @@ static void write_treasure(struct json_text *text, const struct hunt *hunt,
     json_text_object(text);
     json_text_add_string(text, "treasure", hunt->names.names[won->treasure].text);
     /* The title of a treasure that nobody has won can give its place away. */
+    const struct treasure *treasure = display_treasure(display_definition(hunt), won->treasure);
     if (won->winners > 0)
         display_write_title(text, display_definition(hunt), won->treasure);
+    else
+        routes_write_flag(text, "title_hidden", treasure != NULL && treasure->title != NULL);
     if (won->supply > 0)
         json_text_add_number(text, "supply", won->supply);
     json_text_add_number(text, "awarded", won->awarded);

@@ -78,6 +78,28 @@ for (const [hunt, board, shown] of [
   assert.equal(`${state.standingOf(hunt, held, 3000)} ${held.epoch}`, shown);
 }
 
+// The newest board is not overdue, even by a clock that is an hour fast; one of a minute ago is.
+{
+  const fast = 1000000 + 3600000;
+  const endOfEpoch = fast + state.clockAhead({ epoch: "100", epoch_ms: 10000 }, fast) + 9999;
+  assert.equal(state.isOverdue(99, 10000, endOfEpoch), false);
+  assert.equal(state.isOverdue(93, 10000, 1000000), true);
+}
+
+// Equal ranks share a step, which names as many as fit. Each step: its rank, names and further players.
+{
+  const steps = (ranks, more) =>
+    state
+      .podiumOf({ entries: ranks.map((rank) => ({ rank, score: "5" })), ...more })
+      .map(({ rank, entries, others }) => `${rank}: ${entries.length}+${others}`);
+  assert.deepEqual(steps([]), []);
+  assert.deepEqual(steps([1, 2]), ["1: 1+0", "2: 1+0"]);
+  assert.deepEqual(steps([1, 1, 3, 3, 5]), ["1: 2+0", "3: 2+0"]);
+  assert.deepEqual(steps([1, ...Array(25).fill(2), 27], { next_cursor: "a" }), ["1: 1+0", "2: 24+1"]);
+  assert.deepEqual(steps([1, ...Array(49).fill(2)], { next_cursor: "a" }), ["1: 1+0", "2: 24+Infinity"]);
+  assert.deepEqual(state.podiumOf({ entries: [{ rank: 1, score: "0" }] }), []);
+}
+
 // What was taken from somebody is not cheered, and what was won last comes first.
 const winner = (place, hlc, more) => ({ place, hlc, player: "p", ...more });
 const before = [{ treasure: "frog", supply: 2, awarded: 1, winners: [winner(1, "70")] }];

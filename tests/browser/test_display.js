@@ -22,7 +22,12 @@ const AWKWARD = [
 
 function describeScreen() {
   const text = (selector) => document.querySelector(selector)?.textContent ?? "";
-  return { over: text(".notice.over") !== "", wait: text(".wait"), top: text(".board .name") };
+  return {
+    over: text(".notice.over") !== "",
+    wait: text(".wait"),
+    top: text(".podium .first .name, .board .name"),
+    final: text("#result") !== "",
+  };
 }
 
 export const tests = {
@@ -42,7 +47,7 @@ export const tests = {
     const headingsOf = await recordFrames(context, () => document.querySelector("#board")?.textContent ?? "");
     const screen = await visit(stage, context, "/screen/isle");
     await shows(screen, ".finds li", "<i>El muelle</i>");
-    await shows(screen, ".awards li", /^Prize\s*il en reste 100 sur 100/); // its title is a secret until it is won
+    await shows(screen, ".awards li", /^Lot mystère\s*il en reste 100 sur 100/); // its title is a secret until it is won
     await screen.getByText("1 équipe", { exact: true }).waitFor();
     await screen.getByRole("heading", { name: "Jouez en équipe" }).waitFor();
     await screen.locator("header img[src^='blob:']").waitFor();
@@ -105,9 +110,12 @@ export const tests = {
     await shows(screen, ".finds li", "Ben");
 
     await cluster.play(huntOf("waiting", { closes_at, late_ms: 1 }));
-    await shows(screen, ".board .first", "Ben");
-    for (const { wait, top } of (await framesOf(screen)).filter(({ over }) => over))
-      assert.ok(top === "Ben" || (top === "" && wait.startsWith("Waiting for late finds")), `${wait} ${top}`);
+    await shows(screen, ".podium .first", "Ben");
+    for (const { wait, top, final } of (await framesOf(screen)).filter(({ over }) => over))
+      assert.ok(
+        top === "Ben" || (top === "" && (final || wait.startsWith("Waiting for late finds"))),
+        `${wait} ${top}`,
+      );
   },
 
   async "the editor's file keeps every key and every text"(stage) {

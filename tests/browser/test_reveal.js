@@ -14,8 +14,8 @@ function describeScreen() {
   return {
     over: text(".notice").includes("The hunt is over"),
     frozen: text(".notice").includes("frozen"),
-    top: text(".board .name"),
-    gold: text(".board .first .name"),
+    top: text(".podium .first .name, main:not(.result) .board .name"),
+    gold: text(".first .name"),
     prizes: text(".awards") + text(".cheer") + text(".finds .won"),
   };
 }
@@ -94,7 +94,7 @@ export const tests = {
     const late = await visit(stage, context, "/screen/reveal");
     await late.getByText("Leaderboard frozen").waitFor();
     await context.unroute(RESULTS);
-    for (const page of [screen, late]) await page.locator(".board .first", { hasText: "Ben" }).waitFor();
+    for (const page of [screen, late]) await page.locator(".podium .first", { hasText: "Ben" }).waitFor();
     await admin.getByText("leaderboard frozen", { exact: true }).waitFor({ state: "detached" });
     await stage.picture(screen, "screen-revealed");
 
