@@ -19,4 +19,5 @@ cairn_sources(cairn_node
     hunt_route_notes.c
     hunt_summary.c
     joiners.c
-    player_name.c)
+    player_name.c
+    preview.c)

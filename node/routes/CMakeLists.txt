@@ -7,6 +7,7 @@ cairn_sources(cairn_node
     json_correction.c
     json_fast.c
     json_members.c
+    json_preview.c
     json_results.c
     origins.c
     page_cache.c
@@ -44,6 +45,7 @@ cairn_sources(cairn_node
     routes_nodes.c
     routes_pause.c
     routes_players.c
+    routes_preview.c
     routes_proof.c
     routes_reading.c
     routes_reply.c

@@ -88,37 +88,52 @@ static bool count_list(const struct request_reading *reading, const json_t *list
     return request_check_count(reading, *count, member);
 }
 
-static bool take_lists(struct request_reading *reading, const json_t *root,
-                       struct request_actions *actions)
+static enum status take_lists(struct request_reading *reading, const json_t *root,
+                              struct request_actions *ret_actions)
 {
-    const size_t claims = json_array_size(json_object_get(root, "claims"));
-    return take_list(reading, root, &json_claim_schema, actions) &&
-           take_list(reading, root, &json_reaction_schema, actions) &&
-           request_check_players(reading, actions, claims);
+    CHECK(json_is_object(root));
+    size_t count = 0;
+    if (!count_list(reading, json_object_get(root, "claims"), "claims", &count) ||
+        !count_list(reading, json_object_get(root, "reactions"), "reactions", &count))
+        return STATUS_INVALID;
+    struct request_actions actions = {.list = malloc((count + 1) * sizeof actions.list[0])};
+    if (actions.list == NULL)
+        return STATUS_NO_MEMORY;
+    if (!take_list(reading, root, &json_claim_schema, &actions) ||
+        !take_list(reading, root, &json_reaction_schema, &actions)) {
+        free(actions.list);
+        return STATUS_INVALID;
+    }
+    CHECK(actions.count == count);
+    *ret_actions = actions;
+    return STATUS_OK;
+}
+
+enum status json_actions_read_history(struct request_actions *ret_actions, const json_t *root,
+                                      enum plane plane, struct request_fault *ret_fault)
+{
+    struct request_reading reading = {.plane = plane, .fault = ret_fault};
+    return take_lists(&reading, root, ret_actions);
 }
 
 enum status json_actions_read(struct request_actions *ret_actions,
                               const struct json_request *request, uint16_t hunt, enum plane plane,
                               struct request_fault *ret_fault)
 {
-    struct request_reading reading = {.plane = plane, .hunt = hunt, .fault = ret_fault};
+    const struct request_reading whole = {.plane = plane, .hunt = hunt, .fault = ret_fault};
+    struct request_reading reading = whole;
     if (request->fast.count > 0)
         return json_fast_actions(ret_actions, &request->fast, &reading);
-    CHECK(json_is_object(request->root));
-    size_t count = 0;
-    if (!count_list(&reading, json_object_get(request->root, "claims"), "claims", &count) ||
-        !count_list(&reading, json_object_get(request->root, "reactions"), "reactions", &count) ||
-        !request_check_any(&reading, count))
-        return STATUS_INVALID;
-    CHECK(count > 0); /* an empty request was rejected above */
-    struct request_actions actions = {.list = malloc(count * sizeof actions.list[0])};
-    if (actions.list == NULL)
-        return STATUS_NO_MEMORY;
-    if (!take_lists(&reading, request->root, &actions)) {
+    struct request_actions actions;
+    const enum status status = take_lists(&reading, request->root, &actions);
+    if (status != STATUS_OK)
+        return status;
+    const size_t claims = json_array_size(json_object_get(request->root, "claims"));
+    if (!request_check_any(&whole, actions.count) ||
+        !request_check_players(&whole, &actions, claims)) {
         free(actions.list);
         return STATUS_INVALID;
     }
-    CHECK(actions.count == count);
     *ret_actions = actions;
     return STATUS_OK;
 }
@@ -135,16 +150,6 @@ static bool take_hunt(const struct request_reading *reading, const json_t *root,
                               ret_hunt);
 }
 
-static bool read_head(const struct request_reading *reading, struct json_request *request)
-{
-    static const char *const known[] = {"claims", "reactions", "hunt"};
-    if (!json_is_object(request->root))
-        return request_refuse_type(reading, "", "an object");
-    if (!check_members(reading, request->root, known, request->names_hunt ? 3 : 2))
-        return false;
-    return !request->names_hunt || take_hunt(reading, request->root, &request->hunt);
-}
-
 /* Maps a parser error: an overflowing number is 422; bad syntax or a duplicate key is 400. */
 static enum status refuse_syntax(const struct request_reading *reading, const json_error_t *error)
 {
@@ -157,17 +162,36 @@ static enum status refuse_syntax(const struct request_reading *reading, const js
     return STATUS_INVALID;
 }
 
+enum status json_object_read(json_t **ret_root, const void *body, size_t bytes,
+                             const char *const *known, size_t count,
+                             struct request_fault *ret_fault)
+{
+    const struct request_reading reading = {.fault = ret_fault};
+    json_error_t error;
+    /* Decode any value, so that a non-object is reported as a wrong type and not as bad syntax. */
+    json_t *root = json_loadb(body, bytes, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &error);
+    if (root == NULL)
+        return refuse_syntax(&reading, &error);
+    if (json_is_object(root) ? !check_members(&reading, root, known, count)
+                             : !request_refuse_type(&reading, "", "an object")) {
+        json_decref(root);
+        return STATUS_INVALID;
+    }
+    *ret_root = root;
+    return STATUS_OK;
+}
+
 enum status json_request_read_slow(struct json_request *ret_request, const void *body, size_t bytes,
                                    bool names_hunt, struct request_fault *ret_fault)
 {
+    static const char *const known[] = {"claims", "reactions", "hunt"};
     const struct request_reading reading = {.fault = ret_fault};
     struct json_request request = {.names_hunt = names_hunt};
-    json_error_t error;
-    /* Decode any value, so that a non-object is reported as a wrong type and not as bad syntax. */
-    request.root = json_loadb(body, bytes, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &error);
-    if (request.root == NULL)
-        return refuse_syntax(&reading, &error);
-    if (!read_head(&reading, &request)) {
+    const enum status status =
+        json_object_read(&request.root, body, bytes, known, names_hunt ? 3 : 2, ret_fault);
+    if (status != STATUS_OK)
+        return status;
+    if (names_hunt && !take_hunt(&reading, request.root, &request.hunt)) {
         json_decref(request.root);
         return STATUS_INVALID;
     }

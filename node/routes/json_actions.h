@@ -55,11 +55,24 @@ MUST_USE enum status json_actions_read(struct request_actions *ret_actions,
                                        const struct json_request *request, uint16_t hunt,
                                        enum plane plane, struct request_fault *ret_fault);
 
+/* For other bodies that hold actions. Parses an object that has only the `known` members, which the
+ * caller releases. Errors as above. */
+MUST_USE enum status json_object_read(json_t **ret_root, const void *body, size_t bytes,
+                                      const char *const *known, size_t count,
+                                      struct request_fault *ret_fault);
+/* Decodes its `claims` and `reactions` as the whole game of hunt number 0: there may be none, and
+ * all may be one player's. */
+MUST_USE enum status json_actions_read_history(struct request_actions *ret_actions,
+                                               const json_t *root, enum plane plane,
+                                               struct request_fault *ret_fault);
+
 /* Writes one element of `results`. A receipt has the same form. */
 void json_result_write(struct json_text *text, const struct result *result);
 /* Writes the same members without the braces. */
 void json_result_members(struct json_text *text, const struct result *result);
 
+/* Writes the member `results`. */
+void json_results_member(struct json_text *text, const struct result *results, uint32_t count);
 /* Writes the whole response. */
 void json_results_write(struct json_text *text, const struct result *results, uint32_t count);
 

@@ -103,13 +103,18 @@ void json_result_write(struct json_text *text, const struct result *result)
     json_text_object_end(text);
 }
 
-void json_results_write(struct json_text *text, const struct result *results, uint32_t count)
+void json_results_member(struct json_text *text, const struct result *results, uint32_t count)
 {
-    json_text_object(text);
     json_text_key(text, "results");
     json_text_array(text);
     for (uint32_t i = 0; i < count; i++)
         json_result_write(text, &results[i]);
     json_text_array_end(text);
+}
+
+void json_results_write(struct json_text *text, const struct result *results, uint32_t count)
+{
+    json_text_object(text);
+    json_results_member(text, results, count);
     json_text_object_end(text);
 }

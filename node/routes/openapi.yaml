@@ -1623,6 +1623,59 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/preview:
+    post:
+      operationId: previewHunt
+      tags: [hunts]
+      summary: Play a draft of a hunt, without storing anything
+      description: |
+        Judges a whole game from its beginning, in an engine that exists only for this request. To play on, send the
+        same request again with one more action. The hunt need not exist, and its players and prizes are neither read
+        nor changed. Any node responds, at any level.
+
+        The rules are those of a published hunt, with these differences:
+
+        - The request sets the clock. Each action is judged at its `time_ms`, but not before `start_ms`, before the
+          previous action or after `now_ms`. Claims and reactions each keep their order, and are merged by `time_ms`.
+        - `rate` and `max_speed` do not apply.
+        - An epoch lasts a millisecond and is settled at once. A claim of a limited treasure is `pending` in `results`,
+          and the treasure is `won` before the next action.
+        - Nobody has to join, and there are no names, ranks or frozen boards.
+      security: [{ admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      requestBody:
+        required: true
+        description: At most `limits.body_bytes`.
+        content:
+          application/json: { schema: { $ref: "#/components/schemas/PreviewRequest" } }
+      responses:
+        "200":
+          description: The results, and what the player sees afterwards.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Preview" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: |
+            The draft is invalid, and `errors` lists every problem found (`invalid_hunt`); or it exceeds 1 MiB
+            (`too_large`); or another member is invalid (`out_of_range`, `too_many_actions`, `wrong_plane`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/HuntProblem" } }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/message:
     put:
       operationId: putMessage
@@ -2505,8 +2558,8 @@ components:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     TooLarge:
       description: |
-        The body exceeds its limit, as sent or after decompression (`body_too_large`): `limits.body_bytes` for actions
-        and hunts, 512 KiB for a picture, otherwise 8 KiB. A request with a body above 8 KiB that is rejected for its
+        The body exceeds its limit, as sent or after decompression (`body_too_large`): `limits.body_bytes` for actions,
+        hunts and previews, 512 KiB for a picture, otherwise 8 KiB. A request with a body above 8 KiB that is rejected for its
         path, method or token gets that response before the body is read, and the connection is closed.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
@@ -2825,6 +2878,31 @@ components:
       properties:
         claims: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Claim" } }
         reactions: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Reaction" } }
+    PreviewRequest:
+      description: At most 1000 actions in all, of any players.
+      type: object
+      additionalProperties: false
+      required: [draft, player]
+      properties:
+        draft: { type: string, description: The text of a hunt file. }
+        format: { enum: [yaml, json], default: yaml, description: The format of `draft`. }
+        player: { $ref: "#/components/schemas/PlayerId", description: "Whose page to return. The ID decides the order of a `route`, as in a real hunt." }
+        start_ms: { $ref: "#/components/schemas/PreviewTime", description: "When the hunt counts as published. Defaults to the present if the hunt is open, else to `opens_at`, else to an hour before `closes_at`." }
+        now_ms: { $ref: "#/components/schemas/PreviewTime", description: "The time of the player's page. It defaults to `start_ms`, and must not be earlier." }
+        claims: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Claim" } }
+        reactions: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Reaction" } }
+    PreviewTime: { type: integer, minimum: 0, maximum: 4102444800000, description: Unix time in milliseconds. }
+    Preview:
+      type: object
+      additionalProperties: false
+      required: [results, player, info, start_ms, now_ms]
+      properties:
+        results: { type: array, maxItems: 1000, description: "One for each action, claims first.", items: { $ref: "#/components/schemas/Result" } }
+        player: { $ref: "#/components/schemas/Player" }
+        info: { $ref: "#/components/schemas/HuntInfo" }
+        start_ms: { $ref: "#/components/schemas/PreviewTime", description: Send it with the next request. }
+        now_ms: { $ref: "#/components/schemas/PreviewTime" }
+        next_ms: { $ref: "#/components/schemas/PreviewTime", description: "When the hunt or a treasure's window next opens or closes, or the boards freeze. Absent if nothing of that kind is to come." }
     ProtobufRequest:
       description: |
         `cairn.v1.HuntRequest`, defined in `proto/cairn.proto` and embedded in the OpenAPI description as `x-protobuf`.

@@ -149,14 +149,18 @@ bool routes_body_is_plain(const struct call *call)
     return false;
 }
 
+bool routes_body_is_json(const struct call *call)
+{
+    if (http_request_is_type(call->request, "application/json"))
+        return routes_body_is_plain(call);
+    routes_refuse(call->request, 415, "unsupported_type", NULL,
+                  "Content-Type must be application/json");
+    return false;
+}
+
 json_t *routes_take_object(const struct call *call)
 {
-    if (!http_request_is_type(call->request, "application/json")) {
-        routes_refuse(call->request, 415, "unsupported_type", NULL,
-                      "Content-Type must be application/json");
-        return NULL;
-    }
-    if (!routes_body_is_plain(call))
+    if (!routes_body_is_json(call))
         return NULL;
     json_t *body = json_loadb(http_request_body(call->request),
                               http_request_body_bytes(call->request), JSON_REJECT_DUPLICATES, NULL);

@@ -42,6 +42,8 @@ bool routes_flag_parameter(const struct call *call, const char *name, bool *ret_
 bool routes_body_is_empty(const struct call *call);
 /* 415 if the body has a Content-Encoding. */
 bool routes_body_is_plain(const struct call *call);
+/* 415 unless the body is JSON without a Content-Encoding. */
+bool routes_body_is_json(const struct call *call);
 /* Parses the body as a JSON object, which the caller releases. */
 struct json_t *routes_take_object(const struct call *call);
 /* Parses a correction's body, as json_correction_read() does. */

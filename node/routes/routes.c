@@ -115,6 +115,8 @@ static const struct http_route table[] = {
              .parameters = {"dry_run", "understood"}, .body_bytes_max = ROUTE_BODY_LARGE},
      .remove = {routes_delete_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
                 .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true}},
+    {"/v1/hunts/{hunt}/preview",
+     .post = {routes_post_preview, .access = ACCESS_ADMIN, .body_bytes_max = ROUTE_BODY_LARGE}},
     {"/v1/hunts/{hunt}/message",
      .put = {routes_put_message, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
              .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true},

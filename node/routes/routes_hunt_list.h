@@ -18,5 +18,8 @@ const char *routes_hunt_list_cache(const struct call *call);
 bool routes_has_info(const struct hunt *hunt);
 /* Writes the hunt's public description as an object. Requires routes_has_info(). */
 void routes_write_info(struct json_text *text, const struct call *call, const struct hunt *hunt);
+/* The same for a hunt outside the cluster (preview.h). It needs no settings; any thread. */
+void routes_write_draft_info(struct json_text *text, const struct config *config,
+                             const struct hunt *hunt);
 
 #endif

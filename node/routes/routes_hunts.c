@@ -50,7 +50,7 @@ static json_t *faults_json(const struct hunt_faults *faults)
     return json_pack("{s:o}", "errors", errors);
 }
 
-static void refuse_faults(struct http_request *request, const struct hunt_faults *faults)
+void routes_refuse_faults(struct http_request *request, const struct hunt_faults *faults)
 {
     char detail[64];
     json_t *members = faults_json(faults);
@@ -426,7 +426,7 @@ static void refuse_file(const struct call *call, const struct hunt_reading *hunt
         definition_rules(hunt->definition) > cluster_level(cluster))
         refuse_too_new(call, hunt->definition);
     else
-        refuse_faults(call->request, &hunt->faults);
+        routes_refuse_faults(call->request, &hunt->faults);
 }
 
 static void take_file(const struct call *call, struct reading *reading)

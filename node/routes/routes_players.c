@@ -13,6 +13,7 @@
 #include "node/routes/reply.h"
 #include "node/routes/routes_around.h"
 #include "node/routes/routes_hunt_list.h"
+#include "node/routes/routes_players.h"
 #include "node/routes/table.h"
 
 /* Small, because the page is built for each request and is not limited by a client's share. */
@@ -63,11 +64,11 @@ static void write_reactions(struct json_text *text, const struct player_answer *
     json_text_object_end(text);
 }
 
-static void write_head(struct json_text *text, const struct waiting *waiting,
+static void write_head(struct json_text *text, const struct player_id *player,
                        const struct query_reply *reply)
 {
     const struct player_answer *answer = &reply->player;
-    json_text_add_player(text, "player", &waiting->player);
+    json_text_add_player(text, "player", player);
     routes_write_name(text, reply->name.text);
     json_text_add_quoted_signed(text, "score", answer->page.score);
     if (answer->page.banned)
@@ -78,10 +79,11 @@ static void write_head(struct json_text *text, const struct waiting *waiting,
     json_text_add_quoted(text, "rank_epoch", answer->rank_epoch);
 }
 
-static void write_progress(struct json_text *text, const struct hunt *hunt,
-                           const struct query_reply *reply)
+void routes_write_page(struct json_text *text, const struct hunt *hunt,
+                       const struct player_id *player, const struct query_reply *reply)
 {
     const struct player_answer *answer = &reply->player;
+    write_head(text, player, reply);
     page_treasures_write(text, hunt, answer);
     json_text_add_quoted(text, "last_seq", answer->page.last_seq);
     write_reactions(text, answer);
@@ -96,11 +98,12 @@ static void reply_page(const struct waiting *waiting, const struct query_reply *
     const struct hunt *hunt = routes_waiting_hunt(waiting);
     struct json_text text = {0};
     json_text_object(&text);
-    write_head(&text, waiting, reply);
-    if (waiting->brief)
+    if (waiting->brief) {
+        write_head(&text, &waiting->player, reply);
         json_text_add_quoted(&text, "epoch", reply->player.epoch);
-    else
-        write_progress(&text, hunt, reply);
+    } else {
+        routes_write_page(&text, hunt, &waiting->player, reply);
+    }
     finish_page(&call, hunt, &waiting->player, &text);
 }
 

@@ -29,6 +29,7 @@ route_fn routes_get_awards, routes_get_proof, routes_get_proof_key, routes_get_s
 route_fn routes_get_players, routes_get_finders;
 route_fn routes_get_events;
 route_fn routes_put_hunt, routes_get_hunt, routes_get_hunts, routes_get_hunt_info;
+route_fn routes_post_preview;
 route_fn routes_pause_hunt, routes_resume_hunt;
 route_fn routes_put_message, routes_delete_message, routes_delete_hunt;
 route_fn routes_get_files, routes_get_file, routes_put_file, routes_delete_file;

@@ -41,6 +41,7 @@ import steps_join
 import steps_names
 import steps_orders
 import steps_pages
+import steps_preview
 import steps_proof
 import steps_paths
 import steps_rest
@@ -75,6 +76,8 @@ STEPS = [
     steps_answers.answers_need_level_10,
     steps_answers.titles_and_display_content_are_shown,
     steps_answers.routes_are_described,
+    steps_preview.a_draft_is_played_and_not_stored,
+    steps_preview.bad_previews_are_rejected,
     steps_corrections.players_are_banned,
     steps_corrections.points_are_adjusted,
     steps_corrections.claims_are_voided,
