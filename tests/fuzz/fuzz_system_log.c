@@ -130,11 +130,11 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
         step_quota(states, input);
         return;
     }
-    struct record record = {.kind = kinds[how % 6],
-                            .stamp = 1,
-                            .hunt = fuzz_u8(input) % 4,
-                            .version = fuzz_u8(input) % 8,
-                            .epoch = 1000U + fuzz_u8(input)};
+    struct record record = {.kind = kinds[how % 6], .stamp = 1};
+    /* The seeds rely on this order, which an initialiser does not guarantee. */
+    record.hunt = fuzz_u8(input) % 4;
+    record.version = fuzz_u8(input) % 8;
+    record.epoch = 1000U + fuzz_u8(input);
     uint8_t *body = NULL;
     if (how == 0x7f) {
         record.kind = RECORD_BACKUP;

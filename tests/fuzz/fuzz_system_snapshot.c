@@ -183,7 +183,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     write_items(state, false, &items);
     change_items(&items, &(struct fuzz_input){data, size});
     struct system_state *made = read_items(&items, false);
-    CHECK(made != NULL || size >= 4);
+    CHECK(size >= 4 || (made != NULL && sample_organises(1, system_state_hunt(made, 1))));
     if (made != NULL) {
         check_files(made, false);
         round_trip(made, false);
