@@ -1293,6 +1293,36 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/tiles:
+    get:
+      operationId: getTiles
+      tags: [hunts]
+      summary: Get the node's tile server, for an editor's map
+      description: The hunt need not exist, and need not have `map.tiles`.
+      security: [{ admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      responses:
+        "200":
+          description: Empty unless the node has `http.map_tiles`.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary" }
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                properties:
+                  tiles: { $ref: "#/components/schemas/Tiles" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}:
     get:
       operationId: getHunt
@@ -3947,14 +3977,7 @@ components:
         late_ms: { type: integer, description: How long after `closes_at_ms` a claim with an earlier `time_ms` still counts., minimum: 1, maximum: 86400000 }
         join_rename: { const: false, description: Players cannot rename themselves. }
         display: { $ref: "#/components/schemas/HuntDisplay" }
-        tiles:
-          type: object
-          description: Only if the hunt has `map.tiles` and the node has `http.map_tiles`.
-          additionalProperties: false
-          required: [url, attribution]
-          properties:
-            url: { type: string, description: "A template with `{z}`, `{x}` and `{y}`." }
-            attribution: { type: string, description: Plain text to show with the tiles. }
+        tiles: { $ref: "#/components/schemas/Tiles", description: Only if the hunt has `map.tiles` and the node has `http.map_tiles`. }
         instance:
           type: string
           minLength: 1
@@ -3963,6 +3986,14 @@ components:
             once the hunt is deleted and created again, and on another cluster. Absent if the hunt was created below
             level 8, and while the node is not sure that it is up to date.
       unevaluatedProperties: false
+    Tiles:
+      type: object
+      description: A tile server for street maps.
+      additionalProperties: false
+      required: [url, attribution]
+      properties:
+        url: { type: string, description: "A template with `{z}`, `{x}` and `{y}`." }
+        attribution: { type: string, description: Plain text to show with the tiles. }
 
     # The cluster.
     Epoch:

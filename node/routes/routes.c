@@ -75,6 +75,8 @@ static const struct http_route table[] = {
              .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit"}}},
     {"/v1/hunts/{hunt}/info",
      .get = {routes_get_hunt_info, .access = ACCESS_PUBLIC}},
+    {"/v1/hunts/{hunt}/tiles",
+     .get = {routes_get_tiles, .access = ACCESS_ADMIN}},
     /* The handler takes SHARE_FILES itself, if it has to ask another node. */
     {"/v1/hunts/{hunt}/files/{file}",
      .get = {routes_get_file, .access = ACCESS_PUBLIC, .level = NEEDS_FILES, .sheds = true,

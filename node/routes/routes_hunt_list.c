@@ -148,17 +148,36 @@ static void write_rules(struct json_text *text, const struct definition *definit
     json_text_add_bool(text, "placed_codes", has_placed_code(definition));
 }
 
-/* Writes `tiles` if both the hunt and this node enable them. Every poll comes here, so `display` is
- * searched, not parsed: it is compact, only `map` has this key, and strings escape their quotes. */
-static void write_tiles(struct json_text *text, const struct config *config, const char *display)
+/* Writes `tiles` if this node has a tile server. */
+static void write_tile_source(struct json_text *text, const struct config *config)
 {
-    if (config->http.map_tiles[0] == '\0' || display == NULL ||
-        strstr(display, "\"tiles\":true") == NULL)
+    if (config->http.map_tiles[0] == '\0')
         return;
     json_text_add_object(text, "tiles");
     json_text_add_string(text, "url", config->http.map_tiles);
     json_text_add_string(text, "attribution", config->http.map_attribution);
     json_text_object_end(text);
+}
+
+void routes_get_tiles(const struct call *call)
+{
+    struct name name;
+    if (!routes_hunt_name(call, &name))
+        return;
+    struct json_text text = {0};
+    json_text_object(&text);
+    write_tile_source(&text, node_config(call->routes->node));
+    json_text_object_end(&text);
+    routes_reply(call->request, &text);
+}
+
+/* Writes `tiles` if both the hunt and this node enable them. Every poll comes here, so `display` is
+ * searched, not parsed: it is compact, only `map` has this key, and strings escape their quotes. */
+static void write_tiles(struct json_text *text, const struct config *config, const char *display)
+{
+    if (config->http.map_tiles[0] != '\0' && display != NULL &&
+        strstr(display, "\"tiles\":true") != NULL)
+        write_tile_source(text, config);
 }
 
 bool routes_has_info(const struct hunt *hunt)

@@ -28,7 +28,7 @@ route_fn routes_get_leaderboard, routes_get_around, routes_get_epoch;
 route_fn routes_get_awards, routes_get_proof, routes_get_proof_key, routes_get_signed_receipt;
 route_fn routes_get_players, routes_get_finders;
 route_fn routes_get_events;
-route_fn routes_put_hunt, routes_get_hunt, routes_get_hunts, routes_get_hunt_info;
+route_fn routes_put_hunt, routes_get_hunt, routes_get_hunts, routes_get_hunt_info, routes_get_tiles;
 route_fn routes_post_preview;
 route_fn routes_pause_hunt, routes_resume_hunt;
 route_fn routes_put_message, routes_delete_message, routes_delete_hunt;

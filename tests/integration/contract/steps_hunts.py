@@ -132,6 +132,8 @@ def hunts_are_described_to_anyone(contract):
     expect(contract.get("/v1/hunts/told/info", headers=[GZIP]).header("Content-Encoding"), "gzip")
     contract.refused("GET", "/v1/hunts/none/info", 404, "unknown_hunt")
     contract.refused("GET", "/v1/hunts/None/info", 400, "malformed")
+    expect(contract.get("/v1/hunts/none/tiles").value, {})
+    contract.refused("GET", "/v1/hunts/None/tiles", 400, "malformed")
 
 
 def hunts_are_read(contract):
