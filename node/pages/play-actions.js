@@ -2,7 +2,7 @@
 import { storageName } from "./base.js";
 import { sleep } from "./cluster.js";
 import { placeOnMap } from "./play-map.js";
-import { distance, locate } from "./play-place.js";
+import { distance, locate } from "./position.js";
 import { isWaiting } from "./play-rules.js";
 import {
   accuracyAdvice,
@@ -20,7 +20,7 @@ import {
 import { count } from "./words.js";
 
 /** @typedef {import("./play-outbox.js").Reply} Reply */
-/** @typedef {import("./play-place.js").Fix} Fix */
+/** @typedef {import("./position.js").Fix} Fix */
 
 /** A worse position would find a treasure by luck only, unless its radius is as large. */
 const USELESS_M = 500;
@@ -70,7 +70,7 @@ async function usablePosition(onFix) {
     const radii = (game.page?.open ?? []).map(({ radius = 0 }) => radius);
     return fix.accuracy <= Math.max(USELESS_M, ...radii) ? { fix } : { trouble: accuracyAdvice(fix.accuracy) };
   } catch (why) {
-    return { trouble: words.noPosition[/** @type {import("./play-place.js").Failure} */ (why)] };
+    return { trouble: words.noPosition[/** @type {import("./position.js").Failure} */ (why)] };
   }
 }
 

@@ -1,7 +1,7 @@
 /** Distance and direction from the player to one place or search area, with the phone's compass if it has one. */
 import { bearing, positive } from "./map-places.js";
 import { lengthOf, mapWords } from "./map.js";
-import { distance } from "./play-place.js";
+import { distance } from "./position.js";
 import { html, useEffect, useState } from "./vendor/preact.js";
 
 /** @typedef {import("./map-canvas.js").Mark} Mark */

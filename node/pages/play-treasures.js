@@ -1,7 +1,8 @@
 /** The treasures on /play: those to find, as cards, and those that were found. */
 import { Picture } from "./picture.js";
 import { claim } from "./play-actions.js";
-import { distance, usePosition } from "./play-place.js";
+import { usePosition } from "./play-place.js";
+import { distance } from "./position.js";
 import { AnswerForm } from "./play-question.js";
 import {
   accuracyAdvice,
@@ -19,7 +20,7 @@ import { html } from "./vendor/preact.js";
 import { count } from "./words.js";
 
 /** @typedef {import("./play-game.js").Open} Open */
-/** @typedef {import("./play-place.js").Fix} Fix */
+/** @typedef {import("./position.js").Fix} Fix */
 
 /** The page lists a sold-out treasure as open. */
 export function findable() {

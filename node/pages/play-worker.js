@@ -45,6 +45,7 @@ const FILES = [
   "/pages/play.css",
   "/pages/play.html",
   "/pages/play.js",
+  "/pages/position.js",
   "/pages/screen-state.js",
   "/pages/style.css",
   "/pages/vendor/preact.js",
