@@ -32,6 +32,8 @@ const ZOOMS = { geo: { minZoom: 0, maxZoom: 21 }, flat: { minZoom: -25, maxZoom:
 /** The highest zoom that tile servers commonly have. */
 const TILE_ZOOM_MAX = 19;
 const STREET_ZOOM = 16;
+/** Below it, a pixel is more than 10 m. */
+const EXACT_ZOOM = 14;
 const METRES_PER_DEGREE = 111195;
 
 /**
@@ -61,6 +63,8 @@ export class MapCanvas {
   constructor(element, plane, { onPick, onView }) {
     const animated = !matchMedia("(prefers-reduced-motion: reduce)").matches;
     this.plane = plane;
+    /** The least that fit() shows around a mark. */
+    this.reach = 10;
     /** @type {number | undefined} longitudes are drawn within 180 degrees of this one, across the antimeridian */
     this.meridian = undefined;
     /** @type {Map<string, Layer>} */
@@ -227,7 +231,7 @@ export class MapCanvas {
   /** @param {Mark} mark */
   boundsOf({ at, radius }) {
     const centre = this.toLatLng(at);
-    const reach = Math.max(radius, 10);
+    const reach = Math.max(radius, this.reach);
     if (this.plane === "geo") return centre.toBounds(2 * reach);
     return L.latLngBounds([centre.lat - reach, centre.lng - reach], [centre.lat + reach, centre.lng + reach]);
   }
@@ -254,6 +258,19 @@ export class MapCanvas {
     this.map.setView(this.toLatLng(place), this.plane === "geo" ? Math.max(zoom, STREET_ZOOM) : zoom, {
       animate: false,
     });
+  }
+
+  /**
+   * Zooms in on a point if the map is too coarse for choosing a place.
+   *
+   * @param {LatLng} at
+   * @returns {boolean} whether it was
+   */
+  approach(at) {
+    const zoom = this.map.getZoom();
+    if (this.plane !== "geo" || zoom >= EXACT_ZOOM) return false;
+    this.map.setView(at, Math.min(STREET_ZOOM, zoom + 3), { animate: false });
+    return true;
   }
 
   centre() {

@@ -17,7 +17,7 @@ function loadStyle(file) {
   });
 }
 
-/** Loads the map's style sheets and texts. Rejects if one is unavailable. */
+/** Loads the map's style sheets and texts, once for a page. Rejects if one is unavailable. */
 export async function loadMap() {
   await Promise.all([loadStyle("vendor/leaflet.css"), loadStyle("map.css"), loadWords()]);
   if (mapWords.map === undefined) throw new Error("cannot load the map's texts");
@@ -49,12 +49,15 @@ function Tool({ name, onClick }) {
  * @property {import("./map-places.js").Plane} plane it must not change
  * @property {Mark[]} marks
  * @property {string} [chosen] the id of the mark to highlight
+ * @property {number} [reach] for an editor: the map shows at least this much around its marks, and keeps the chosen
+ *   one in view. It must not change
  * @property {[Place, Place]} [bounds] of the plan
  * @property {string} [plan] the URL of its picture
  * @property {{ url: string, attribution: string }} [tiles]
- * @property {import("./play-place.js").Fix} [fix] the reader's position
+ * @property {import("./position.js").Fix} [fix] the reader's position
  * @property {() => void} [onLocate] adds a button that centres the map on `fix`, once there is one
  * @property {(place: Place, mark: Mark | undefined) => void} [onPick] a tap, or Enter for the centre of the map
+ * @property {boolean} [exact] a tap on a geo map zooms in instead, until the map shows single streets
  * @property {import("./vendor/preact.js").Children} [children] shown above the map, also while it is enlarged
  */
 
@@ -71,12 +74,16 @@ function useCanvas(element, props) {
   const known = useRef(new Set());
   const [, setViews] = useState(0);
   latest.current = props;
-  const pick = (/** @type {import("./vendor/leaflet.js").LatLng | undefined} */ at) =>
-    canvas.current && at && latest.current.onPick?.(canvas.current.toPlace(at), canvas.current.markAt(at));
+  const pick = (/** @type {import("./vendor/leaflet.js").LatLng | undefined} */ at) => {
+    if (!canvas.current || !at) return;
+    if (latest.current.exact && canvas.current.approach(at)) return;
+    latest.current.onPick?.(canvas.current.toPlace(at), canvas.current.markAt(at));
+  };
 
   useLayoutEffect(() => {
     const onView = () => setViews((views) => views + 1);
     canvas.current = new MapCanvas(/** @type {HTMLElement} */ (element.current), plane, { onPick: pick, onView });
+    canvas.current.reach = props.reach ?? canvas.current.reach;
     return () => canvas.current?.close();
   }, []);
   useLayoutEffect(() => canvas.current?.setPlan(bounds, plan), [JSON.stringify(bounds), plan]);
@@ -88,6 +95,10 @@ function useCanvas(element, props) {
     if (added.some((mark) => first || !canvas.current?.isInView(mark))) canvas.current?.fit();
     for (const { id } of marks) known.current.add(id);
   }, [marks]);
+  const followed = props.reach ? marks.find(({ id }) => id === chosen) : undefined;
+  useLayoutEffect(() => {
+    if (followed && !canvas.current?.isInView(followed)) canvas.current?.centreOn(followed.at);
+  }, [chosen, JSON.stringify(followed?.at)]);
   useLayoutEffect(() => canvas.current?.setTiles(tiles?.url), [tiles?.url]);
   useLayoutEffect(() => canvas.current?.setPosition(fix), [fix, marks.length > 0]);
   return { canvas, pickCentre: () => pick(canvas.current?.centre()) };

@@ -10,10 +10,11 @@ const RETRY_MAX_MS = 300000;
  *
  * @param {string} hunt
  * @param {string} file
+ * @param {typeof loadPicture} load
  * @param {(picture: Blob) => void} onLoad
  * @returns {() => void} cancels it
  */
-function whenLoaded(hunt, file, onLoad) {
+function whenLoaded(hunt, file, load, onLoad) {
   let cancelled = false;
   let failures = 0;
   let timer = 0;
@@ -23,7 +24,7 @@ function whenLoaded(hunt, file, onLoad) {
     removeEventListener("online", attempt);
   };
   const attempt = async () => {
-    const picture = await loadPicture(hunt, file);
+    const picture = await load(hunt, file);
     if (cancelled) return;
     clearTimeout(timer);
     if (picture === undefined) {
@@ -41,14 +42,15 @@ function whenLoaded(hunt, file, onLoad) {
 /**
  * @param {string} hunt
  * @param {unknown} file a SHA-256; anything else gives no picture
+ * @param {typeof loadPicture} [load]
  * @returns {string | undefined} a `blob:` URL that is valid while the component is mounted
  */
-export function usePicture(hunt, file) {
+export function usePicture(hunt, file, load = loadPicture) {
   const [loaded, setLoaded] = useState({ file: "", url: "" });
   useEffect(() => {
     if (typeof file !== "string") return undefined;
     let url = "";
-    const cancel = whenLoaded(hunt, file, async (picture) => {
+    const cancel = whenLoaded(hunt, file, load, async (picture) => {
       const image = new Image();
       image.src = url = URL.createObjectURL(picture);
       // Nodes check only the first bytes of a file, so it may not be an image.

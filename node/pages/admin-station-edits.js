@@ -1,0 +1,285 @@
+/**
+ * Edits of a draft's stations, as pure functions from one hunt file to the next. Each keeps `route`, `requires` and
+ * the `one_of` groups valid.
+ *
+ * The editor calls every treasure a station. An entry of `route.stations`, a treasure or a group, is a *stop* here.
+ */
+
+/**
+ * @typedef {Record<string, any>} Tree
+ * @typedef {"any" | "listed" | "rotate" | "shuffle"} Order `listed` is a chain of `requires`.
+ */
+
+export const STATIONS_MAX = 1024;
+export const STOPS_MAX = 64;
+export const REQUIRES_MAX = 16;
+export const GROUP_MAX = 16;
+
+/** @param {Tree} tree @returns {Tree[]} */
+export const stationsOf = (tree) => tree.treasures ?? [];
+
+/** @param {Tree} tree @returns {string[]} */
+export const stopsOf = (tree) => tree.route?.stations ?? [];
+
+/** @param {Tree} station @returns {string} */
+export const stopOf = (station) => station.one_of ?? station.id;
+
+/** @param {Tree} station @returns {string[]} */
+export const requiresOf = (station) => station.requires ?? [];
+
+/**
+ * A copy with these members; an undefined one is removed.
+ *
+ * @param {Tree} object
+ * @param {Tree} members
+ * @returns {Tree}
+ */
+export const merged = (object, members) =>
+  Object.fromEntries(Object.entries({ ...object, ...members }).filter(([, value]) => value !== undefined));
+
+/** @param {Tree} station @param {string[]} ids */
+function requiring(station, ids) {
+  if (ids.join() === requiresOf(station).join()) return station;
+  return merged(station, { requires: ids.length > 0 ? ids : undefined });
+}
+
+/**
+ * Whether the station has nothing that could block a route.
+ *
+ * @param {Tree} station
+ */
+export const suitsRoute = (station) =>
+  requiresOf(station).length === 0 && ["supply", "unlock", "window"].every((key) => !(key in station));
+
+/**
+ * The stops that the route could have, in the order of the list.
+ *
+ * @param {Tree} tree
+ */
+export function possibleStops(tree) {
+  const unfit = new Set(stationsOf(tree).flatMap((one) => (suitsRoute(one) ? [] : stopOf(one))));
+  return [...new Set(stationsOf(tree).map(stopOf))].filter((stop) => !unfit.has(stop) && stop !== tree.route?.last);
+}
+
+// --- The listed order
+
+/**
+ * Makes each station require the one before it. None requires a prize, which may run out, or an alternative.
+ *
+ * @param {Tree[]} stations
+ */
+function chained(stations) {
+  /** @type {string[]} */
+  let previous = [];
+  return stations.map((station) => {
+    const next = requiring(station, previous);
+    if (!("supply" in station || "one_of" in station)) previous = [station.id];
+    return next;
+  });
+}
+
+/** @param {Tree} tree @returns {Order} */
+export function orderOf(tree) {
+  if (tree.route) return tree.route.order === "shuffle" ? "shuffle" : "rotate";
+  const stations = stationsOf(tree);
+  const isChain = stations.some((one) => requiresOf(one).length > 0);
+  return isChain && chained(stations).every((one, at) => one === stations[at]) ? "listed" : "any";
+}
+
+// --- Consistency
+
+/**
+ * Whether the route visits its stops in the order of the list. A hunt file need not.
+ *
+ * @param {Tree} tree
+ */
+export function followsList(tree) {
+  const listed = [...new Set(stationsOf(tree).map(stopOf))].filter((stop) => stopsOf(tree).includes(stop));
+  return listed.join() === stopsOf(tree).join();
+}
+
+/**
+ * Gives the route these stops. A team whose first stop is gone starts at the one with the fewest teams.
+ *
+ * @param {Tree} tree
+ * @param {string[]} stops
+ */
+function withStops(tree, stops) {
+  /** @type {[string, string][]} */
+  const starts = Object.entries(tree.route.starts ?? {});
+  const teamsAt = (/** @type {string} */ stop) => starts.filter(([, first]) => first === stop).length;
+  for (const start of starts) {
+    if (!stops.includes(start[1])) start[1] = [...stops].sort((a, b) => teamsAt(a) - teamsAt(b))[0];
+  }
+  const kept = starts.length > 0 && stops.length > 0 ? Object.fromEntries(starts) : undefined;
+  return { ...tree, route: merged(tree.route, { stations: stops, starts: kept }) };
+}
+
+/**
+ * Dissolves groups of one, and drops requirements that cannot be met.
+ *
+ * @param {Tree[]} stations
+ */
+function withValidReferences(stations) {
+  const sizes = new Map();
+  for (const { one_of } of stations) sizes.set(one_of, (sizes.get(one_of) ?? 0) + 1);
+  const grouped = stations.map((one) =>
+    one.one_of && sizes.get(one.one_of) < 2 ? merged(one, { one_of: undefined }) : one,
+  );
+  const requirable = new Set(grouped.flatMap((one) => (one.one_of ? [] : one.id)));
+  return grouped.map((one) =>
+    requiring(
+      one,
+      requiresOf(one).filter((id) => requirable.has(id)),
+    ),
+  );
+}
+
+/**
+ * The route of `before`, for the stations of `after`. A station that was left off the route stays off; one that is new
+ * or has just become suitable joins it while there is room.
+ *
+ * @param {Tree} before
+ * @param {Tree} after
+ */
+function rerouted(before, after) {
+  const now = new Map(stationsOf(after).map((one) => [one.id, one]));
+  const last = now.get(after.route.last);
+  const route = merged(after.route, { last: last?.one_of ? undefined : last?.id });
+  const possible = possibleStops({ ...after, route });
+
+  /** @type {Map<string, string>} a stop's new name, if it has joined or left a group */
+  const renamed = new Map();
+  for (const one of stationsOf(before)) {
+    const next = now.get(one.id);
+    if (next && renamed.get(stopOf(one)) !== stopOf(one)) renamed.set(stopOf(one), stopOf(next));
+  }
+  const rename = (/** @type {string} */ stop) => renamed.get(stop) ?? stop;
+  const known = new Set(possibleStops(before).map(rename));
+  const kept = stopsOf(before)
+    .map(rename)
+    .filter((stop) => possible.includes(stop));
+  const stops = [...new Set([...kept, ...possible.filter((stop) => !known.has(stop))])].slice(0, STOPS_MAX);
+  if (route.starts) route.starts = Object.fromEntries(Object.entries(route.starts).map(([id, at]) => [id, rename(at)]));
+  return withStops({ ...after, route }, followsList(before) ? possible.filter((one) => stops.includes(one)) : stops);
+}
+
+/**
+ * @param {Tree} tree
+ * @param {Tree[]} stations
+ * @param {boolean} [rechain]
+ * @returns {Tree}
+ */
+function withStations(tree, stations, rechain = orderOf(tree) === "listed") {
+  const valid = withValidReferences(stations);
+  const next = { ...tree, treasures: rechain ? chained(valid) : valid };
+  return tree.route ? rerouted(tree, next) : next;
+}
+
+// --- Stations
+
+/** @param {Tree} tree @param {Tree[]} added */
+export const addStations = (tree, added) => withStations(tree, [...stationsOf(tree), ...added]);
+
+/**
+ * Stations that required it require what it required.
+ *
+ * @param {Tree} tree
+ * @param {string} id
+ */
+export function removeStation(tree, id) {
+  const inherited = requiresOf(stationsOf(tree).find((one) => one.id === id) ?? {});
+  const bridged = (/** @type {Tree} */ station) => {
+    const [own, all] = [requiresOf(station), new Set([...requiresOf(station), ...inherited])];
+    return own.includes(id) ? requiring(station, [...all].filter((one) => one !== id).slice(0, REQUIRES_MAX)) : station;
+  };
+  return withStations(
+    tree,
+    stationsOf(tree).flatMap((one) => (one.id === id ? [] : bridged(one))),
+  );
+}
+
+/** @param {Tree} tree @param {string} id @param {number} to its new index */
+export function moveStation(tree, id, to) {
+  const others = stationsOf(tree).filter((one) => one.id !== id);
+  const moved = stationsOf(tree).filter((one) => one.id === id);
+  return withStations(tree, [...others.slice(0, to), ...moved, ...others.slice(to)]);
+}
+
+/**
+ * @param {Tree} tree
+ * @param {string} id
+ * @param {(station: Tree) => Tree} edit
+ */
+export function editStation(tree, id, edit) {
+  const before = stationsOf(tree).find((one) => one.id === id);
+  if (before === undefined) return tree;
+  const after = edit(before);
+  const stations = stationsOf(tree).map((one) => (one === before ? after : one));
+  if (before.requires !== after.requires) return withStations(tree, stations, false);
+  const structural = "supply" in before !== "supply" in after || before.one_of !== after.one_of;
+  return structural ? withStations(tree, stations) : { ...tree, treasures: stations };
+}
+
+/**
+ * Makes a station an alternative to another one.
+ *
+ * @param {Tree} tree
+ * @param {string} id
+ * @param {string} other
+ * @param {string} name for the group, if `other` has none yet
+ */
+export function groupStations(tree, id, other, name) {
+  const one_of = stationsOf(tree).find((one) => one.id === other)?.one_of ?? name;
+  return withStations(
+    tree,
+    stationsOf(tree).map((one) => (one.id === id || one.id === other ? { ...one, one_of } : one)),
+  );
+}
+
+/**
+ * The stations that one may require in addition: no alternative, and none that depends on it.
+ *
+ * @param {Tree} tree
+ * @param {Tree} station
+ */
+export function requirableBy(tree, station) {
+  const stations = stationsOf(tree);
+  const dependent = new Set([station.id]);
+  for (const id of dependent) for (const one of stations) if (one.requires?.includes(id)) dependent.add(one.id);
+  return stations.filter((one) => !one.one_of && !dependent.has(one.id) && !requiresOf(station).includes(one.id));
+}
+
+// --- The route
+
+/** @param {Tree} tree @param {Order} order @returns {Tree} */
+export function setOrder(tree, order) {
+  const was = orderOf(tree);
+  if (order === was) return tree;
+  if (order === "listed") return withStations(merged(tree, { route: undefined }), stationsOf(tree), true);
+  const free = was === "listed" ? { ...tree, treasures: stationsOf(tree).map((one) => requiring(one, [])) } : tree;
+  if (order === "any") return merged(free, { route: undefined });
+  // With two stops open, one hard riddle does not stop play.
+  const route = tree.route ?? { ahead: 2, stations: possibleStops(free).slice(0, STOPS_MAX) };
+  return { ...free, route: merged(route, { order, starts: undefined }) };
+}
+
+/**
+ * Also puts the stops in the order of the list, unless they had another.
+ *
+ * @param {Tree} tree
+ * @param {string[]} stops
+ */
+export function setStops(tree, stops, sort = followsList(tree)) {
+  const possible = possibleStops(tree);
+  const valid = sort ? possible.filter((one) => stops.includes(one)) : stops.filter((one) => possible.includes(one));
+  return withStops(tree, valid);
+}
+
+/**
+ * The previous last station returns to the route.
+ *
+ * @param {Tree} tree
+ * @param {string | undefined} last
+ */
+export const setLast = (tree, last) => rerouted(tree, { ...tree, route: merged(tree.route, { last }) });
