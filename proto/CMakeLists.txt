@@ -30,6 +30,7 @@ cairn_library(cairn_proto
         frame_lz4.c
         gossip.c
         gossip_scan.c
+        organiser_token.c
         peer_events.c
         peer_group.c
         peer_message.c

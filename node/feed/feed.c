@@ -206,6 +206,27 @@ static void resume_idle(const struct feed *feed)
 
 /* --- Polling */
 
+static bool is_revoked(uint64_t organiser, const struct feed_hunt *hunt)
+{
+    return organiser != 0 && organiser != hunt->organiser;
+}
+
+static void end_revoked_streams(const struct feed *feed, const struct feed_hunt *hunt)
+{
+    const struct channel *channel;
+    const struct feed_follower *follower;
+    TAILQ_FOREACH(channel, &feed->channels, entry)
+    {
+        if (channel->view != EVENT_VIEW_WHOLE)
+            continue;
+        TAILQ_FOREACH(follower, &channel->followers, entry)
+        {
+            if (is_revoked(follower->organiser, hunt))
+                readers_end(feed->feeds->readers, follower->reader);
+        }
+    }
+}
+
 /* Ends the public streams if the hunt stops publishing finds, or if a freeze is lifted or
  * postponed. In the latter case readers get the withheld events when they reconnect with their last
  * id. */
@@ -214,6 +235,7 @@ static void apply_visibility(struct feed *feed, const struct feed_hunt *hunt)
     struct channel *channel;
     const bool thawed = feed->before != 0 && (hunt->before == 0 || hunt->before > feed->before);
     feed->before = hunt->before;
+    end_revoked_streams(feed, hunt);
     if (!thawed && hunt->public_finds)
         return;
     TAILQ_FOREACH(channel, &feed->channels, entry)
@@ -286,12 +308,13 @@ void feed_end(struct feed *feed)
         feeds_wake(TAILQ_FIRST(&feed->waiters));
 }
 
-static void end_waits(struct feed *feed, uint64_t now_us)
+static void end_waits(struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us)
 {
     struct feed_waiter *waiter = TAILQ_FIRST(&feed->waiters);
     while (waiter != NULL) {
         struct feed_waiter *next = TAILQ_NEXT(waiter, entry);
-        if (now_us >= waiter->wait.until_us || waiter->wait.left(waiter->wait.context))
+        if (now_us >= waiter->wait.until_us || is_revoked(waiter->organiser, hunt) ||
+            waiter->wait.left(waiter->wait.context))
             feeds_wake(waiter);
         waiter = next;
     }
@@ -312,9 +335,10 @@ bool feed_beat(struct feed *feed, uint64_t now_us)
     const struct feeds_settings *settings = &feed->feeds->settings;
     struct feed_hunt hunt;
     const bool there = settings->look(settings->context, feed->hunt, &hunt);
-    if (!there)
+    if (there)
+        end_waits(feed, &hunt, now_us);
+    else
         feed_end(feed);
-    end_waits(feed, now_us);
     if (TAILQ_EMPTY(&feed->channels) && TAILQ_EMPTY(&feed->waiters)) {
         if (feed->asking || feed->pages_asked > 0)
             return true;

@@ -204,27 +204,31 @@ static void on_reader(void *context, void *owner, enum reader_news news)
 
 /* --- Admission */
 
-static bool has_room(const struct feeds *feeds, enum event_view view)
+static bool is_privileged(const struct feed_subscription *subscription)
+{
+    return subscription->view == EVENT_VIEW_WHOLE && subscription->organiser == 0;
+}
+
+static bool has_room(const struct feeds *feeds, const struct feed_subscription *subscription)
 {
     const uint32_t readers_max = feeds->settings.readers_max;
-    const uint32_t kept = view == EVENT_VIEW_WHOLE ? 0 : readers_max / 8;
+    const uint32_t kept = is_privileged(subscription) ? 0 : readers_max / 8;
     return feeds->seats.taken < readers_max - kept;
 }
 
-bool feeds_admit(const struct feeds *feeds, enum event_view view, const struct http_caller *caller)
+bool feeds_admit(const struct feeds *feeds, const struct feed_subscription *subscription)
 {
     return !feeds->stopping &&
-           (has_room(feeds, view) ||
-            seats_victim(&feeds->seats, caller, view == EVENT_VIEW_WHOLE) != NULL);
+           (has_room(feeds, subscription) || seats_victim(&feeds->seats, &subscription->caller,
+                                                          is_privileged(subscription)) != NULL);
 }
 
 /* Evicts a reader if the newcomer needs its seat. This may free a channel. */
 static void make_room(struct feeds *feeds, const struct feed_subscription *newcomer)
 {
-    if (has_room(feeds, newcomer->view))
+    if (has_room(feeds, newcomer))
         return;
-    struct seat *seat =
-        seats_victim(&feeds->seats, &newcomer->caller, newcomer->view == EVENT_VIEW_WHOLE);
+    struct seat *seat = seats_victim(&feeds->seats, &newcomer->caller, is_privileged(newcomer));
     CHECK(seat != NULL);
     feeds->measures.evicted++;
     http_caller_warn(&feeds->evicting, HTTP_EVICTING_TEXT, log_text("resource", "readers"),
@@ -242,7 +246,7 @@ static void take_seat(struct feeds *feeds, struct seat *seat,
                       const struct feed_subscription *subscription)
 {
     seat->caller = subscription->caller;
-    seat->privileged = subscription->view == EVENT_VIEW_WHOLE;
+    seat->privileged = is_privileged(subscription);
     seats_take(&feeds->seats, seat);
 }
 
@@ -272,6 +276,7 @@ static struct feed_follower *new_follower(struct channel *channel,
         return NULL;
     }
     follower->channel = channel;
+    follower->organiser = subscription->organiser;
     follower->newest = subscription->newest;
     follower->sent_us = clock_monotonic_us();
     TAILQ_INSERT_TAIL(&channel->followers, follower, entry);
@@ -377,6 +382,7 @@ struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_subscript
     waiter->feed = feed;
     waiter->view = subscription->view;
     waiter->types = subscription->types & event_view_types(subscription->view);
+    waiter->organiser = subscription->organiser;
     waiter->wait = *wait;
     TAILQ_INSERT_TAIL(&feed->waiters, waiter, entry);
     feeds->measures.waiters++;

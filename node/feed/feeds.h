@@ -39,8 +39,9 @@ struct feed_hunt {
     bool whole;         /* this node holds every range */
     uint64_t heartbeat; /* changes when a local replica advances */
     struct event_labels labels;
-    bool public_finds; /* EVENT_VIEW_FINDS is allowed */
-    uint64_t before;   /* that view hides this stamp and later ones; 0: it hides none */
+    bool public_finds;  /* EVENT_VIEW_FINDS is allowed */
+    uint64_t before;    /* that view hides this stamp and later ones; 0: it hides none */
+    uint64_t organiser; /* identifies the organiser's token; 0: there is none */
 };
 
 struct feeds_settings {
@@ -79,18 +80,19 @@ void feeds_end_privileged(struct feeds *feeds);
 struct feed_subscription {
     uint16_t hunt;
     enum event_view view;
-    uint32_t types;                      /* a bit per event type */
-    uint32_t newest;                     /* start with this many of the newest events */
+    uint64_t organiser; /* unless 0, the stream or wait ends once the hunt's is different */
+    uint32_t types;     /* a bit per event type */
+    uint32_t newest;    /* start with this many of the newest events */
     const struct event_positions *after; /* or, if that is 0, after these; copied */
     struct http_caller caller;
 };
 
 /* Returns true if feeds_follow() or feeds_await() may be called for this reader: never during
  * shutdown. Streams and waiters together are limited to `readers_max`, of which an eighth is
- * reserved for EVENT_VIEW_WHOLE. At the limit, those two functions evict the oldest reader of the
- * client that has most (seats.h): its stream ends, or its wait. Readers of EVENT_VIEW_WHOLE are
- * privileged, and never evicted. */
-bool feeds_admit(const struct feeds *feeds, enum event_view view, const struct http_caller *caller);
+ * reserved for privileged readers: those of EVENT_VIEW_WHOLE, except organisers. At the limit,
+ * those two functions evict the oldest reader of the client that has most (seats.h): its stream
+ * ends, or its wait. Privileged readers are never evicted. */
+bool feeds_admit(const struct feeds *feeds, const struct feed_subscription *subscription);
 
 /* Replies with `head`, takes over the request's connection and streams the events to it. The reader
  * counts against the limit immediately. Close the HTTP server before the feeds. */

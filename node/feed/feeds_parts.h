@@ -25,6 +25,7 @@ struct feed_follower {
     struct channel *channel;
     struct feed_reader *reader;
     struct feed_position *place; /* in the feed; NULL if live or starting with the newest */
+    uint64_t organiser;          /* of its subscription */
     uint32_t newest;
     struct feed_page *awaits; /* the pending page, or NULL */
     uint64_t state;           /* hash of the last state message sent */
@@ -72,6 +73,7 @@ struct feed_waiter {
     struct seat seat;               /* released early if it is evicted */
     enum event_view view;
     uint32_t types;
+    uint64_t organiser; /* of its subscription */
     struct feed_wait wait;
 };
 TAILQ_HEAD(waiter_list, feed_waiter);

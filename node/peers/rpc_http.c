@@ -10,6 +10,7 @@
 #include "node/http/http.h"
 #include "node/http/http_amendment.h"
 #include "node/http/http_head.h"
+#include "proto/organiser_token.h"
 #include "proto/player_token.h"
 
 /* --- Requests --------------------------------------------------------------------------------- */
@@ -23,17 +24,24 @@ static const char *const passed_on[] = {"Accept",   "Accept-Encoding", "Content-
 /* Method, version, Host, Content-Length and separators. */
 #define HEAD_BYTES_FIXED 200
 
-/* Returns the player token, or NULL. Other tokens are not forwarded. */
-static const char *players_token(const struct http_request *request)
+static bool starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+/* Returns the Authorization header if it has a player's or an organiser's token, or else NULL. */
+static const char *forwarded_token(const struct http_request *request, bool sees_all)
 {
     static const char scheme[] = "Bearer ";
     const char *text = http_request_header(request, "Authorization");
     if (text == NULL || strncasecmp(text, scheme, sizeof scheme - 1) != 0)
         return NULL;
-    /* Parse it as the routes do, or the other node would treat the player as anonymous. */
+    /* Parse it as the routes do, or the other node would not see that there is one to verify. */
     const char *token = text + sizeof scheme - 1;
     token += strspn(token, " ");
-    return strncmp(token, PLAYER_TOKEN_PREFIX, sizeof PLAYER_TOKEN_PREFIX - 1) == 0 ? text : NULL;
+    /* An admin or back-end token may have any prefix. */
+    const bool of_organiser = !sees_all && starts_with(token, ORGANISER_TOKEN_PREFIX);
+    return of_organiser || starts_with(token, PLAYER_TOKEN_PREFIX) ? text : NULL;
 }
 
 static void put_text(struct writer *writer, const char *text)
@@ -41,14 +49,14 @@ static void put_text(struct writer *writer, const char *text)
     put_bytes(writer, text, strlen(text));
 }
 
-static size_t head_capacity(const struct http_request *request, const char *query)
+static size_t head_capacity(const struct http_request *request, const char *query,
+                            const char *token)
 {
     size_t bytes = HEAD_BYTES_FIXED + strlen(http_request_path(request)) + strlen(query);
     for (size_t i = 0; i < PASSED_ON_COUNT; i++) {
         const char *value = http_request_header(request, passed_on[i]);
         bytes += value != NULL ? strlen(passed_on[i]) + strlen(value) + 4 : 0;
     }
-    const char *token = players_token(request);
     bytes += token != NULL ? sizeof "Authorization: \r\n" + strlen(token) : 0;
     return bytes;
 }
@@ -71,7 +79,8 @@ char *rpc_write_head(const struct http_request *request, const struct http_amend
 {
     char length[48];
     const char *query = http_amendment_query(amendment, request);
-    const size_t buffer = head_capacity(request, query);
+    const char *token = forwarded_token(request, sees_all);
+    const size_t buffer = head_capacity(request, query, token);
     char *text = malloc(buffer);
     if (text == NULL)
         return NULL;
@@ -87,7 +96,6 @@ char *rpc_write_head(const struct http_request *request, const struct http_amend
         put_text(&writer, value);
         put_text(&writer, "\r\n");
     }
-    const char *token = players_token(request);
     put_text(&writer, token != NULL ? "Authorization: " : "");
     put_text(&writer, token != NULL ? token : "");
     put_text(&writer, token != NULL ? "\r\n" : "");

@@ -2,8 +2,8 @@
  * payloads of rpc.h.
  *
  * The node that received the request checks authorisation, CORS and size limits. So the origin is
- * not forwarded, nor is any token except a player's, which determines whose data they may see. The
- * response has no headers about these checks. */
+ * not forwarded, nor is any token except a player's or an organiser's, which the other node
+ * verifies. The response has no headers about these checks. */
 #ifndef CAIRN_NODE_PEERS_RPC_HTTP_H
 #define CAIRN_NODE_PEERS_RPC_HTTP_H
 

@@ -1,5 +1,6 @@
 cairn_sources(cairn_node
     auth.c
+    auth_organiser.c
     body_reader.c
     file_cache.c
     join_budget.c
@@ -43,6 +44,7 @@ cairn_sources(cairn_node
     routes_metrics.c
     routes_names.c
     routes_nodes.c
+    routes_organiser.c
     routes_pause.c
     routes_players.c
     routes_preview.c

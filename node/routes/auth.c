@@ -105,8 +105,9 @@ static bool admit_admin(const struct call *call)
 
 bool routes_may_submit(const struct call *call)
 {
-    return call->routes->backend == NULL || http_request_is_inside(call->request) ||
-           routes_has_token(call) || routes_is_player(call);
+    return !routes_has_organiser_token(call) &&
+           (call->routes->backend == NULL || http_request_is_inside(call->request) ||
+            routes_has_token(call) || routes_is_player(call));
 }
 
 static bool admit_submitter(const struct call *call)
@@ -134,10 +135,57 @@ static bool admit_backend(const struct call *call)
     return false;
 }
 
-bool routes_authorize(const struct call *call, enum route_access access)
+/* What each rule makes of an organiser token. */
+enum organiser_rule { ORGANISER_OPTIONAL, ORGANISER_ACCEPTED, ORGANISER_FORBIDDEN };
+
+static enum organiser_rule organiser_rule(enum route_access access)
 {
     switch (access) {
     case ACCESS_ADMIN:
+    case ACCESS_ACTIONS:
+        return ORGANISER_FORBIDDEN;
+    case ACCESS_ORGANISER:
+    case ACCESS_BACKEND:
+    case ACCESS_SELF_OR_BACKEND:
+        return ORGANISER_ACCEPTED;
+    case ACCESS_PUBLIC:
+    case ACCESS_PLAYER_PAGE:
+    case ACCESS_RECEIPT:
+    case ACCESS_JOIN_CODE:
+    case ACCESS_EVENTS:
+    case ACCESS_UNTIL_FROZEN:
+        return ORGANISER_OPTIONAL;
+    case ACCESS_UNSET:
+        break;
+    }
+    UNREACHABLE();
+}
+
+/* Applies to forwarded requests too. */
+static bool admit_organiser(const struct call *call, enum organiser_rule rule)
+{
+    if (rule == ORGANISER_OPTIONAL)
+        return true;
+    const bool valid = routes_is_organiser(call);
+    if (rule == ORGANISER_ACCEPTED && valid)
+        return true;
+    if (rule == ORGANISER_ACCEPTED)
+        routes_refuse_organiser(call);
+    else if (valid)
+        routes_refuse(call->request, 403, "admin_only", NULL,
+                      "an organiser token is not enough for this request; ask the administrator");
+    else
+        routes_challenge_organiser(call->request);
+    return false;
+}
+
+bool routes_authorize(const struct call *call, enum route_access access)
+{
+    if (routes_has_organiser_token(call))
+        return admit_organiser(call, organiser_rule(access));
+    switch (access) {
+    case ACCESS_ADMIN:
+    case ACCESS_ORGANISER:
         return admit_admin(call);
     case ACCESS_BACKEND:
         return admit_backend(call);
@@ -158,6 +206,16 @@ bool routes_authorize(const struct call *call, enum route_access access)
     UNREACHABLE();
 }
 
+bool routes_authorize_early(const struct call *call, enum route_access access)
+{
+    if (!routes_has_organiser_token(call))
+        return routes_authorize(call, access);
+    if (organiser_rule(access) == ORGANISER_OPTIONAL || routes_may_be_organiser(call))
+        return true;
+    routes_challenge_organiser(call->request);
+    return false;
+}
+
 bool routes_has_token(const struct call *call)
 {
     const struct routes *routes = call->routes;
@@ -171,7 +229,8 @@ bool routes_is_admin(const struct call *call)
     if (routes->admin != NULL)
         return has_token(request, routes->admin);
     return !has_token(request, routes->backend) && !routes_is_player(call) &&
-           refusal_of_loopback(request) == NULL && !is_foreign_origin(request);
+           !routes_has_organiser_token(call) && refusal_of_loopback(request) == NULL &&
+           !is_foreign_origin(request);
 }
 
 bool routes_sees_all(const struct call *call)
@@ -179,4 +238,9 @@ bool routes_sees_all(const struct call *call)
     if (http_request_is_inside(call->request))
         return http_request_header(call->request, RPC_SEES_ALL) != NULL;
     return routes_has_token(call) || routes_is_admin(call);
+}
+
+bool routes_sees_hunt(const struct call *call)
+{
+    return routes_sees_all(call) || routes_is_organiser(call);
 }

@@ -7,7 +7,8 @@
 #include "node/routes/routes_internal.h"
 #include "proto/request.h"
 
-/* The rule that says who may call a method. "Trusted" means routes_sees_all(). */
+/* The rule that says who may call a method. "Trusted" means routes_sees_hunt(). An organiser token
+ * that is not valid for the path counts as no token, except that loopback is then not trusted. */
 enum route_access {
     ACCESS_UNSET, /* a bug: the method is not routed */
 
@@ -16,13 +17,15 @@ enum route_access {
     ACCESS_PUBLIC,
     /* The admin token, or this machine's own requests if no admin token is configured. */
     ACCESS_ADMIN,
-    /* The back-end token, or ACCESS_ADMIN. */
+    /* The token of the organiser of the path's hunt, or ACCESS_ADMIN. */
+    ACCESS_ORGANISER,
+    /* The back-end token, or ACCESS_ORGANISER. */
     ACCESS_BACKEND,
 
     /* These depend on the hunt or the body, so the handler completes them as described. */
 
-    /* Any kind of token, or none if no back-end token is configured. routes_admit_actions() then
-     * verifies a player token and matches it against each action. */
+    /* Any token but an organiser's, or none if no back-end token is configured.
+     * routes_admit_actions() then verifies a player token and matches it against each action. */
     ACCESS_ACTIONS,
     /* ACCESS_BACKEND, or a player token, which routes_verify_player_token() must match to the path.
      */
@@ -32,7 +35,7 @@ enum route_access {
     ACCESS_PLAYER_PAGE,
     /* Like ACCESS_PLAYER_PAGE, but in a hunt with `join` other callers get 401. */
     ACCESS_RECEIPT,
-    /* Anyone whose body has the hunt's join code, or ACCESS_ADMIN. */
+    /* Anyone whose body has the hunt's join code, or ACCESS_ORGANISER. */
     ACCESS_JOIN_CODE,
     /* ACCESS_BACKEND, but anyone may read finds if the hunt says so (routes_admit_events()). */
     ACCESS_EVENTS,
@@ -40,11 +43,17 @@ enum route_access {
     ACCESS_UNTIL_FROZEN,
 };
 
-/* Enforces the part of the rule that needs only the request's headers. */
+/* Enforces the part of the rule that does not depend on the body. It may forward the request
+ * instead of replying (routes_refuse_organiser()). */
 bool routes_authorize(const struct call *call, enum route_access access);
-/* Returns true if the caller is trusted: it has the admin or back-end token, or it is local and no
- * admin token is configured. Never replies. */
+/* Like routes_authorize(), for any thread: it leaves an organiser token unverified. */
+bool routes_authorize_early(const struct call *call, enum route_access access);
+/* Returns true if the caller is trusted with all hunts: it has the admin or back-end token, or it
+ * is local and no admin token is configured. Never replies. */
 bool routes_sees_all(const struct call *call);
+/* Returns true if the caller is trusted with the path's hunt: routes_sees_all(), or
+ * routes_is_organiser(). */
+bool routes_sees_hunt(const struct call *call);
 /* Returns true if the request has the admin or back-end token. Never replies. */
 bool routes_has_token(const struct call *call);
 /* Returns true if ACCESS_ADMIN admits this request from a socket. Never replies. */
@@ -57,6 +66,26 @@ void routes_challenge(struct http_request *request, const char *detail);
 void routes_challenge_why(struct http_request *request, const char *detail, const char *why);
 /* Returns the request's bearer token, or NULL. */
 const char *routes_bearer(const struct http_request *request);
+
+/* --- Organiser tokens (auth_organiser.c) ------------------------------------------------------ */
+
+/* Returns true if the bearer token has an organiser token's prefix. Does not verify it. Any thread.
+ */
+bool routes_has_organiser_token(const struct call *call);
+/* Returns true if it also has the right length, and the path names a hunt. Any thread. */
+bool routes_may_be_organiser(const struct call *call);
+/* Returns true if it is the current token of the path's hunt. Never replies. */
+bool routes_is_organiser(const struct call *call);
+/* For a request that needed a token, and has waited since it was authorised: returns true if that
+ * was an organiser token which is no longer valid. */
+bool routes_organiser_lapsed(const struct call *call);
+/* Returns a number that changes with the hunt's token, or 0 if it has none. */
+uint64_t routes_organiser_tag(const struct hunt *hunt);
+/* Handles an organiser token that this node cannot verify. It may just have been issued, so the
+ * request goes to the system group's leader, which replies 401 if it cannot either. */
+void routes_refuse_organiser(const struct call *call);
+/* Replies 401 at once. Any thread. */
+void routes_challenge_organiser(struct http_request *request);
 
 /* --- Player tokens (routes_tokens.c) ---------------------------------------------------------- */
 

@@ -168,7 +168,7 @@ paths:
 
         With `info` and `neighbours`, one request is enough for a client that polls, and it reaches only the player's
         range. A node of an earlier release rejects them with 400 `unknown_field`.
-      security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
+      security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -211,7 +211,7 @@ paths:
         Replaces the player's ID with another and deletes their name. No other player's rank, receipt or award changes.
         A later request with the old ID counts as a new player. Leaderboards of closed epochs show the player until they
         expire, after 16 epochs. An unknown player counts as already erased.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -253,7 +253,7 @@ paths:
         Returns the current result of the action with this `seq`. Receipts of accepted claims are kept for the life of
         the hunt; those of other outcomes, while they are among the player's 16 highest `seq` values. If the player
         joined through the hunt's `join`, their receipts are private.
-      security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
+      security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -296,7 +296,7 @@ paths:
       description: |
         Fetch and keep it as soon as the claim is answered: it proves that the claim was made, and when, should the list
         of winners name someone else. Requires level 4.
-      security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
+      security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -354,7 +354,7 @@ paths:
 
         From level 7, players cannot name themselves while they are banned, nor after a back end or the administrator
         has removed their name, until one of those sets a new name.
-      security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
+      security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -425,7 +425,7 @@ paths:
         The administrator creates a player, such as a team, by joining without `code`. `join.max` applies to that, but
         `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it. Adding a
         player while joining is closed requires level 10.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       requestBody:
@@ -493,7 +493,7 @@ paths:
       description: |
         For a lost phone or a stolen token. Revokes the previous token and the key that the player joined with. Each
         request issues a different token, unless it has `keep=true`.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -531,7 +531,7 @@ paths:
         The player's further actions return `ended` with `why: banned` and do not consume a `seq`. The player is left
         off the next leaderboard and all later ones. Pending claims are still settled; awards remain, marked `banned`.
         Idempotent: a repeated request changes nothing and returns the same response.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -570,7 +570,7 @@ paths:
       tags: [players]
       summary: Unban a player
       description: The player continues as if they had been idle during the ban. In a hunt with `join.reuse`, they take a place again.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -618,7 +618,7 @@ paths:
         Bans each player whose `joined_ms` is at least `joined_from_ms` and less than `joined_to_ms`, with the effects
         and the event of a single ban. Players who join later are not banned, so set `join.closed` first. Idempotent,
         but not atomic: after a 503, some players may be banned, and a retry bans the rest.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { name: dry_run, in: query, description: Only count the players., schema: { type: boolean, default: false } }
@@ -660,7 +660,7 @@ paths:
       tags: [players]
       summary: List the manual corrections to a player, with author and reason
       description: Returns the latest 200 at most, oldest first. The list is empty for an unknown player.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -698,7 +698,7 @@ paths:
       description: |
         Idempotent: each key is applied once. A negative total is shown as 0, but the true sum is kept. A player can
         have at most 64 adjustments.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -746,7 +746,7 @@ paths:
       tags: [players]
       summary: Withdraw an adjustment
       description: The key can then be reused, with the same or different points.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -789,7 +789,7 @@ paths:
         The claim earns no points from the current epoch's leaderboard on, and the treasure is open to the player again.
         Finds that it unlocked are kept. For a limited treasure, one more claim can win once the void is settled, and
         gets a new `place`. This cannot be undone. Idempotent: a repeated request returns the same response.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/player" }
@@ -1053,7 +1053,7 @@ paths:
         Returns players as the latest leaderboard counts them, in order of arrival, so paging during play neither skips
         nor repeats anyone. Later pages use the first page's epoch while its leaderboard is retained, then switch to the
         latest epoch (no 410). A page may hold fewer than `limit` players: continue while there is a `next_cursor`.
-      security: [{ backend: [] }, { admin: [] }, {}]
+      security: [{ backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
@@ -1104,7 +1104,7 @@ paths:
         current state, including pending and lost ones. The treasure may be one that only earlier versions of the hunt
         had. Claims made during paging may be missing. A page may hold fewer than `limit` claims: continue while there
         is a `next_cursor`.
-      security: [{ backend: [] }, { admin: [] }, {}]
+      security: [{ backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { name: treasure, in: path, required: true, schema: { $ref: "#/components/schemas/Id" } }
@@ -1183,7 +1183,7 @@ paths:
         200 ends a browser's `EventSource`, so instead of a 503, a stream request without a token gets an empty stream
         with a `retry:` field and the reason in a comment. For `overloaded` and `too_many_readers`, this applies only
         with `Cache-Control: no-cache`, which `EventSource` sends.
-      security: [{ backend: [] }, { admin: [] }, {}]
+      security: [{ backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { name: types, in: query, description: "Comma-separated event types to return, such as `found,won`.", schema: { type: string } }
@@ -1328,7 +1328,7 @@ paths:
       operationId: getHunt
       tags: [hunts]
       summary: Get a version of a hunt, including hidden locations
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { name: version, in: query, description: Defaults to the latest active or upcoming version., schema: { type: integer, minimum: 1, maximum: 4294967295 } }
@@ -1377,7 +1377,7 @@ paths:
         is cancelled, and a 503 `ranges_unavailable` names them. A definition identical to the latest version creates no
         new one and returns that version. To avoid overwriting a concurrent change, send the `ETag` of a GET in
         `If-Match`.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { name: dry_run, in: query, description: "Only validate the hunt, and return a summary of what was parsed.", schema: { type: boolean, default: false } }
@@ -1499,7 +1499,7 @@ paths:
       operationId: getFiles
       tags: [hunts]
       summary: List a hunt's pictures
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/accept_encoding" }
@@ -1580,7 +1580,7 @@ paths:
         Idempotent. The file is stored unchanged, so remove EXIF data first: it may hold the position of the hiding
         place. The type is recognised from the first bytes, and `Content-Type` is ignored. A file has at most 512 KiB.
         A hunt has at most 256 files and 8 MiB, and a cluster 64 MiB.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/file" }
@@ -1626,7 +1626,7 @@ paths:
       tags: [hunts]
       summary: Delete a picture
       description: Idempotent. Browsers and proxies may keep their copies for a day.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/file" }
@@ -1712,7 +1712,7 @@ paths:
       tags: [hunts]
       summary: Set the announcement for all players
       description: "`GET /v1/hunts` shows it to everyone as the hunt's `message`."
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       requestBody:
@@ -1750,7 +1750,7 @@ paths:
       operationId: deleteMessage
       tags: [hunts]
       summary: Remove the announcement
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       responses:
@@ -1787,7 +1787,7 @@ paths:
         epochs, leaderboards and awards continue. Ranges in `missing_ranges` have no leader and apply the pause once
         they have one. Pausing a paused hunt keeps the original start of the pause. The optional body is recorded in
         the Raft log.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       requestBody:
@@ -1833,7 +1833,7 @@ paths:
       description: |
         Creates a new version of the hunt, which becomes active like any other: in the same epoch on all nodes, at most
         two epochs later. Without `extend`, no times change. A hunt that is not paused is left unchanged.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - name: extend
@@ -1872,6 +1872,117 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
+  /v1/hunts/{hunt}/organiser:
+    get:
+      operationId: getOrganiser
+      tags: [hunts]
+      summary: Get the player quota of the hunt's organiser
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      responses:
+        "200":
+          description: The hunt has an organiser token.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/OrganiserQuota" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`), or has no organiser token (`no_organiser`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+    put:
+      operationId: putOrganiser
+      tags: [hunts]
+      summary: Issue a token for the hunt's organiser
+      description: |
+        Replaces any earlier token. The cluster keeps only its hash, so it cannot be shown again. The organiser's link is
+        `/admin#hunt=HUNT&o=TOKEN`. While the hunt has a token, every version needs a `join.max` within `players_max`,
+        must not set `join.reuse`, and may take at most 128 KiB encoded.
+      security: [{ admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      requestBody:
+        required: true
+        content:
+          application/json: { schema: { $ref: "#/components/schemas/OrganiserQuota" }, example: { players_max: 500 } }
+      responses:
+        "200":
+          description: The token is issued.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/OrganiserToken" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "409":
+          description: The hunt exceeds those limits, or its first version is still being published (`conflict`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422": { $ref: "#/components/responses/Unprocessable" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
+    delete:
+      operationId: deleteOrganiser
+      tags: [hunts]
+      summary: Revoke the token of the hunt's organiser
+      description: Also lifts the quota. It succeeds if the hunt has no token.
+      security: [{ admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      responses:
+        "200":
+          description: The hunt has no organiser token.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/OrganiserRevoked" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
   /v1/epochs/{epoch}:
     get:
@@ -2478,6 +2589,12 @@ components:
       type: http
       scheme: bearer
       description: The token in the node's `http.admin_token_file`. If none is configured, only loopback clients are trusted.
+    organiser:
+      type: http
+      scheme: bearer
+      description: |
+        The token of one hunt's organiser. It starts with `o1.`, and also sees past that hunt's freeze. A route of the hunt
+        that does not list it returns 403 if it needs a token. Outside the hunt it is an invalid token, even from loopback.
     backend:
       type: http
       scheme: bearer
@@ -2529,7 +2646,7 @@ components:
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Unauthorized:
-      description: The admin token is missing or wrong (`unauthorized`).
+      description: The token is missing or wrong, or is an organiser's that is not valid for this hunt (`unauthorized`).
       headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -2553,14 +2670,17 @@ components:
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/TokenProblem" } }
     OtherPlayer:
-      description: The token belongs to a different player from the one that `field` names (`other_player`).
+      description: |
+        The token belongs to a different player from the one that `field` names (`other_player`), or to the hunt's
+        organiser, who may not submit actions (`admin_only`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
     Forbidden:
       description: |
-        The route does not accept a back-end or player token (`admin_only`), or the token belongs to another player
-        (`other_player`). If the node has no admin token: the request is not from loopback, came through a proxy, or has
+        The route does not accept a back-end, organiser or player token (`admin_only`), or the token belongs to another
+        player (`other_player`).
+        If the node has no admin token: the request is not from loopback, came through a proxy, or has
         a `Host` other than localhost or a loopback address (`loopback_only`); or it comes from a web page on another
         origin that `http.cors` does not list (`foreign_origin`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
@@ -2726,6 +2846,7 @@ components:
         - no_join
         - no_leader
         - no_memory
+        - no_organiser
         - node_alive
         - not_judged
         - not_ready
@@ -3785,6 +3906,24 @@ components:
       additionalProperties: false
       required: [hunt]
       properties: { hunt: { $ref: "#/components/schemas/Id" }, message: { $ref: "#/components/schemas/Text" } }
+    OrganiserQuota:
+      type: object
+      additionalProperties: false
+      required: [players_max]
+      properties:
+        players_max: { type: integer, minimum: 1, maximum: 100000000, description: The highest `join.max` that the hunt may have. }
+    OrganiserToken:
+      type: object
+      additionalProperties: false
+      required: [token, players_max]
+      properties:
+        token: { type: string, pattern: "^o1\\.[A-Za-z0-9_-]{43}$" }
+        players_max: { type: integer, minimum: 1, maximum: 100000000 }
+    OrganiserRevoked:
+      type: object
+      additionalProperties: false
+      required: [hunt, revoked]
+      properties: { hunt: { $ref: "#/components/schemas/Id" }, revoked: { const: true } }
     Deleted:
       type: object
       additionalProperties: false

@@ -22,6 +22,9 @@ bool routes_hunt_name(const struct call *call, struct name *ret_name);
  * answer or forward the request and return NULL. */
 const struct hunt *routes_find_hunt(const struct call *call, const struct name *name);
 const struct hunt *routes_path_hunt(const struct call *call);
+/* Returns the path's hunt if this node should propose a hunt command for it. Otherwise answers or
+ * forwards the request and returns NULL. */
+const struct hunt *routes_hunt_to_command(const struct call *call);
 /* Parses the player id in the path's segment `at`. */
 bool routes_path_player(const struct call *call, size_t at, struct player_id *ret_player);
 bool routes_number(const struct call *call, const struct number_rule *rule, const char *text,

@@ -367,8 +367,11 @@ static void get_receipt(const struct call *call, bool is_signed)
     if (hunt == NULL || !routes_admit_level(call) ||
         !routes_verify_player_token(call, hunt, &query.player, &query.generation))
         return;
-    if (query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_all(call)) {
-        routes_challenge(call->request, "this receipt requires the player's own token");
+    if (query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_hunt(call)) {
+        if (routes_has_organiser_token(call))
+            routes_refuse_organiser(call);
+        else
+            routes_challenge(call->request, "this receipt requires the player's own token");
         return;
     }
     if (routes_forward_to_owner(call))

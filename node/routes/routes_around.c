@@ -89,7 +89,7 @@ void routes_write_neighbours(struct json_text *text, const struct call *call,
                              const struct hunt *hunt, const struct player_id *player,
                              uint32_t limit)
 {
-    if (!cluster_freezes_known(node_cluster(call->routes->node)) && !routes_sees_all(call))
+    if (!cluster_freezes_known(node_cluster(call->routes->node)) && !routes_sees_hunt(call))
         return;
     struct standing standing = {.hunt = hunt, .player = player};
     struct global_board *board = open_board(call, &standing);

@@ -159,7 +159,7 @@ static bool hides_treasures(const struct call *call, const struct hunt *hunt)
     const struct settings *settings = cluster_settings(node_cluster(call->routes->node));
     const int64_t now_ms = (int64_t)(node_now(call->routes->node).physical_us / 1000);
     return !hunt_versions_opened(hunt, routes_present_epoch(call->routes, settings), now_ms) &&
-           !routes_sees_all(call);
+           !routes_sees_hunt(call);
 }
 
 void routes_get_awards(const struct call *call)

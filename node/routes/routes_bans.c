@@ -165,7 +165,8 @@ void routes_ban_joined(const struct call *call)
         !routes_take_correction(call, &texts, &period))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !routes_admit_growth(call))
+    if (hunt == NULL || !routes_admit_growth(call) ||
+        !routes_admit_share(call, &(struct share_need){.kind = SHARE_COMMANDS, .units = LANES}))
         return;
     struct bulk_ban *bulk = malloc(sizeof *bulk);
     struct loop_event *timer =

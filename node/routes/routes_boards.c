@@ -63,7 +63,7 @@ static bool take_request(const struct call *call, struct board_request *wanted)
     const struct cluster *cluster = node_cluster(call->routes->node);
     wanted->present = routes_present_epoch(call->routes, cluster_settings(cluster));
     wanted->frozen = cluster_frozen(cluster, wanted->hunt, wanted->present, &wanted->last);
-    wanted->hidden = wanted->frozen && !routes_sees_all(call);
+    wanted->hidden = wanted->frozen && !routes_sees_hunt(call);
     if (!wanted->hidden || !wanted->pinned || wanted->epoch <= wanted->last)
         return true;
     routes_refuse_frozen(call->request);

@@ -38,14 +38,16 @@ uint64_t routes_frozen_from(const struct routes *routes, const struct hunt *hunt
 bool routes_admit_events(const struct call *call, const struct hunt *hunt,
                          struct events_access *ret_access)
 {
-    if (!routes_sees_all(call) && routes_finds_are_public(call->routes, hunt)) {
+    if (!routes_sees_hunt(call) && routes_finds_are_public(call->routes, hunt)) {
         *ret_access = (struct events_access){.view = EVENT_VIEW_FINDS,
                                              .before = routes_frozen_from(call->routes, hunt)};
         return routes_admit_public_scatter(call);
     }
     *ret_access = (struct events_access){.view = EVENT_VIEW_WHOLE};
-    /* A node that does not know the hunt forwards without checking access, so check it here. */
-    if (http_request_is_inside(call->request) && !routes_sees_all(call)) {
+    if (routes_has_organiser_token(call)) {
+        ret_access->organiser = routes_organiser_tag(hunt);
+    } else if (http_request_is_inside(call->request) && !routes_sees_all(call)) {
+        /* A node that does not know the hunt forwards without checking access. */
         routes_challenge(call->request, "a back-end or admin token is required");
         return false;
     }
@@ -311,6 +313,15 @@ static void reply_page(struct reading_events *reading, const struct events_answe
 
 static void ask(void *context);
 
+/* Returns the reader's subscription, without types or a position. */
+static struct feed_subscription subscription_of(const struct reading_events *reading)
+{
+    return (struct feed_subscription){.hunt = reading->wanted.hunt,
+                                      .view = reading->wanted.access.view,
+                                      .organiser = reading->wanted.access.organiser,
+                                      .caller = http_request_caller(reading->request)};
+}
+
 static void on_news(void *context)
 {
     struct reading_events *reading = context;
@@ -331,11 +342,9 @@ static bool await_news(struct reading_events *reading, const struct events_answe
     if (reading->resume == NULL)
         return false;
     *reading->resume = *answer->cursor;
-    const struct feed_subscription wanted = {.hunt = reading->wanted.hunt,
-                                             .view = reading->wanted.access.view,
-                                             .types = reading->wanted.types,
-                                             .after = reading->resume,
-                                             .caller = http_request_caller(reading->request)};
+    struct feed_subscription wanted = subscription_of(reading);
+    wanted.types = reading->wanted.types;
+    wanted.after = reading->resume;
     const struct feed_wait wait = {
         .until_us = reading->until_us, .fn = on_news, .left = has_left, .context = reading};
     reading->waiter = feeds_await(reading->routes->feeds, &wanted, &wait);
@@ -346,9 +355,7 @@ static bool await_news(struct reading_events *reading, const struct events_answe
 static bool await_held_back(struct reading_events *reading, uint64_t now_us)
 {
     const uint64_t next_us = now_us + HELD_BACK_US;
-    const struct feed_subscription wanted = {.hunt = reading->wanted.hunt,
-                                             .view = reading->wanted.access.view,
-                                             .caller = http_request_caller(reading->request)};
+    const struct feed_subscription wanted = subscription_of(reading);
     const struct feed_wait wait = {.until_us =
                                        next_us < reading->until_us ? next_us : reading->until_us,
                                    .fn = on_news,
@@ -369,8 +376,8 @@ static bool wait_for_news(struct reading_events *reading, const struct events_an
     const bool held_back = holds_all_back(&next, answer);
     if (!held_back && (answer->count > 0 || answer->more))
         return false;
-    const struct http_caller caller = http_request_caller(reading->request);
-    if (!feeds_admit(reading->routes->feeds, reading->wanted.access.view, &caller)) {
+    const struct feed_subscription wanted = subscription_of(reading);
+    if (!feeds_admit(reading->routes->feeds, &wanted)) {
         /* A request whose wait was ended by eviction or by shutdown gets its page. */
         if (reading->has_waited)
             return false;
@@ -389,7 +396,11 @@ static bool wait_for_news(struct reading_events *reading, const struct events_an
 static void answered(void *context, const struct query_reply *reply)
 {
     struct reading_events *reading = context;
-    if (reading->request != NULL && reply->status == STATUS_OK) {
+    const struct call call = {.routes = reading->routes, .request = reading->request};
+    if (reading->request != NULL && reading->wanted.access.organiser != 0 &&
+        routes_organiser_lapsed(&call)) {
+        routes_challenge_organiser(reading->request);
+    } else if (reading->request != NULL && reply->status == STATUS_OK) {
         if (wait_for_news(reading, &reply->events))
             return;
         reply_page(reading, &reply->events);

@@ -13,7 +13,8 @@
 /* The events that a caller may see. */
 struct events_access {
     enum event_view view;
-    uint64_t before; /* events from this stamp on are hidden; 0: none are */
+    uint64_t before;    /* events from this stamp on are hidden; 0: none are */
+    uint64_t organiser; /* routes_organiser_tag() if the view depends on that token, else 0 */
 };
 
 struct events_request {

@@ -54,6 +54,7 @@ static const struct hunt *hunt_of(const struct file_change *change)
 static void refuse_full(const struct file_change *change, const struct hunt *hunt)
 {
     const struct system_state *system = system_of(change->routes);
+    const struct call call = {.routes = change->routes, .request = change->request};
     const enum file_limit limit = hunt_files_limit(system, &hunt->files, &change->info);
     char detail[192] = "the hunt or the cluster had reached its limit of files; retry";
     if (limit == FILE_LIMIT_HUNT_FILES)
@@ -65,6 +66,10 @@ static void refuse_full(const struct file_change *change, const struct hunt *hun
                        "a hunt has at most %u MiB of files, of which %u bytes are free; delete "
                        "some, or make this one smaller",
                        HUNT_FILES_BYTES_MAX >> 20, HUNT_FILES_BYTES_MAX - hunt->files.bytes);
+    else if (limit == FILE_LIMIT_CLUSTER_BYTES && routes_has_organiser_token(&call))
+        (void)snprintf(
+            detail, sizeof detail,
+            "the cluster has no room for more files; delete some, or ask the administrator");
     else if (limit == FILE_LIMIT_CLUSTER_BYTES)
         (void)snprintf(detail, sizeof detail,
                        "a cluster has at most %u MiB of files, of which %u bytes are free; delete "
@@ -77,7 +82,9 @@ static void refuse_full(const struct file_change *change, const struct hunt *hun
 static void refuse(const struct file_change *change, enum status status)
 {
     const struct hunt *hunt = hunt_of(change);
-    if (hunt == NULL)
+    if (status == STATUS_FORBIDDEN)
+        routes_challenge_organiser(change->request);
+    else if (hunt == NULL)
         routes_refuse(change->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
     else if (status == STATUS_FULL)
         refuse_full(change, hunt);
@@ -196,7 +203,10 @@ static void propose_next(void *context)
     dequeue(change);
     uploads->proposed = change;
     const struct hunt *hunt = hunt_of(change);
-    if (hunt == NULL) {
+    if (routes_organiser_lapsed(
+            &(struct call){.routes = change->routes, .request = change->request})) {
+        finish_upload(change, STATUS_FORBIDDEN);
+    } else if (hunt == NULL) {
         finish_upload(change, STATUS_INVALID);
     } else if (hunt_files_limit(system_of(uploads->routes), &hunt->files, &change->info) !=
                FILE_LIMIT_NONE) {

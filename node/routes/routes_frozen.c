@@ -11,7 +11,7 @@ bool routes_frozen(const struct call *call, const struct hunt *hunt, uint64_t *r
     const struct settings *settings = cluster_settings(cluster);
     return settings != NULL &&
            cluster_frozen(cluster, hunt, routes_present_epoch(call->routes, settings), ret_last) &&
-           !routes_sees_all(call);
+           !routes_sees_hunt(call);
 }
 
 static uint64_t since_of(const struct routes *routes, const struct hunt *hunt)
@@ -25,7 +25,7 @@ static uint64_t since_of(const struct routes *routes, const struct hunt *hunt)
 uint64_t routes_frozen_since(const struct call *call, const struct hunt *hunt)
 {
     const uint64_t since = since_of(call->routes, hunt);
-    return since != 0 && !routes_sees_all(call) ? since : 0;
+    return since != 0 && !routes_sees_hunt(call) ? since : 0;
 }
 
 uint64_t routes_frozen_epoch(const struct routes *routes, const struct hunt *hunt)
@@ -43,7 +43,7 @@ void routes_write_frozen(struct json_text *text, uint64_t epoch)
 
 bool routes_admit_public_scatter(const struct call *call)
 {
-    if (cluster_freezes_known(node_cluster(call->routes->node)) || routes_sees_all(call))
+    if (cluster_freezes_known(node_cluster(call->routes->node)) || routes_sees_hunt(call))
         return true;
     routes_refuse(call->request, 503, "not_ready", NULL,
                   "this node is catching up with the cluster; retry shortly");

@@ -98,8 +98,8 @@ void routes_refuse_failed_rollout(const struct waiting *waiting, const struct hu
 
 /* Load shedding: 503 if the core's backlog is too long. */
 bool routes_admit_load(const struct call *call);
-/* Takes the client's share of a resource, unless the caller is trusted or another node. On false
- * the request may also be waiting for it, as shares_take() describes. */
+/* Takes the client's share of a resource, unless the caller is routes_sees_all() or another node.
+ * On false the request may also be waiting for it, as shares_take() describes. */
 bool routes_admit_share(const struct call *call, const struct share_need *need);
 /* 503 while the disk is too full for requests that grow the log. */
 bool routes_admit_growth(const struct call *call);
@@ -163,6 +163,7 @@ struct reading {
     /* Private. */
     const struct routes *routes;
     struct http_request *request;
+    bool by_organiser; /* the token is verified again before `take` */
     struct body_job job;
 };
 

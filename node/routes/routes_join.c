@@ -1,4 +1,5 @@
-/* Joining, by players or by the administrator for them, and reissuing a player's token. */
+/* Joining, by players or by an administrator or organiser for them, and reissuing a player's token.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,7 +22,7 @@
 
 struct join_request {
     char key[PLAYER_KEY_MAX + 1];
-    bool has_code;                /* only the administrator may omit it */
+    bool has_code;                /* only an administrator or organiser may omit it */
     struct code code;             /* empty if it is malformed, which counts as a wrong code */
     struct code_fault code_fault; /* set if so */
     struct player_name name;
@@ -59,11 +60,13 @@ static bool take_known(const struct call *call, const json_t *body)
     return true;
 }
 
-/* Returns "" if the administrator has omitted the code, or NULL after replying with an error. */
+/* Returns "" if the code is omitted by someone who may, or NULL once the request is dealt with. */
 static const char *take_code(const struct call *call, const json_t *body)
 {
     if (json_object_get(body, "code") != NULL)
         return take_text(call, body, "code");
+    if (routes_has_organiser_token(call))
+        return routes_authorize(call, ACCESS_ORGANISER) ? "" : NULL;
     /* A node that is behind forwards the request without telling the admin token from a back
      * end's. It soon catches up. */
     if (http_request_is_inside(call->request) && routes_sees_all(call))
@@ -285,7 +288,8 @@ static const struct player_keys *open_entrance(const struct call *call, const st
  * treated as a player. */
 static bool is_by_admin(const struct call *call, const struct join_request *request)
 {
-    return !request->has_code || (routes_has_token(call) && routes_is_admin(call));
+    return !request->has_code || routes_is_organiser(call) ||
+           (routes_has_token(call) && routes_is_admin(call));
 }
 
 void routes_join_hunt(const struct call *call)

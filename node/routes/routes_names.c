@@ -6,7 +6,9 @@
 #include <jansson.h>
 #include <sodium.h>
 
+#include "cluster/base/bytes.h"
 #include "cluster/base/hash.h"
+#include "node/base/loop.h"
 #include "node/hunts/player_name.h"
 #include "node/routes/auth.h"
 #include "node/routes/params.h"
@@ -85,25 +87,43 @@ static bool take_name(const struct call *call, struct player_name *ret_name)
 /* --- Naming */
 
 struct naming {
-    struct waiting *waiting;
+    struct http_request *request; /* NULL once the server has closed */
+    const struct routes *routes;
+    struct player_command command;
     struct player_name name;
+    struct loop_event *timer; /* a reply's callback may not submit the next command itself */
+    bool submitted;           /* a command is pending, and its callback frees this */
 };
+
+static void free_naming(struct naming *naming)
+{
+    loop_event_free(naming->timer);
+    free(naming);
+}
+
+static void on_released(void *state)
+{
+    struct naming *naming = state;
+    naming->request = NULL;
+    if (!naming->submitted)
+        free_naming(naming);
+}
 
 static void reply_named(const struct naming *naming)
 {
     struct json_text text = {0};
     json_text_object(&text);
-    json_text_add_player(&text, "player", &naming->waiting->player);
+    json_text_add_player(&text, "player", &naming->command.player);
     json_text_add_string(&text, "name", naming->name.text);
     json_text_object_end(&text);
-    routes_reply(naming->waiting->request, &text);
+    routes_reply(naming->request, &text);
 }
 
 /* The player's range may not know a new hunt yet. */
 static void named(void *context, const struct query_reply *reply)
 {
     struct naming *naming = context;
-    struct http_request *request = naming->waiting->request;
+    struct http_request *request = naming->request;
     const enum status done = reply->status == STATUS_OK ? reply->done.status : STATUS_OK;
     if (request != NULL && reply->status != STATUS_OK)
         routes_refuse_player_command(request, reply->status);
@@ -127,8 +147,71 @@ static void named(void *context, const struct query_reply *reply)
                       "the hunt has not reached all ranges yet; retry shortly");
     else if (request != NULL)
         reply_named(naming);
-    free(naming->waiting);
-    free(naming);
+    free_naming(naming);
+}
+
+static void submit_name(void *context)
+{
+    struct naming *naming = context;
+    naming->submitted = true;
+    node_player_command(naming->routes->node, &naming->command, named, naming);
+}
+
+static void looked_up(void *context, const struct query_reply *reply)
+{
+    struct naming *naming = context;
+    if (naming->request == NULL || reply->status != STATUS_OK ||
+        (reply->done.status != STATUS_OK && reply->done.status != STATUS_NOT_FOUND)) {
+        named(naming, reply);
+    } else if (reply->done.status == STATUS_NOT_FOUND) {
+        routes_refuse(naming->request, 404, "unknown_player", "player",
+                      "the hunt has no such player");
+        free_naming(naming);
+    } else {
+        naming->submitted = false;
+        loop_timer_now(naming->timer);
+    }
+}
+
+/* NAME creates an unknown player outside join.max, which would defeat an organiser's quota. A RENEW
+ * to the first generation finds the player, and revokes no token. */
+static void look_up(struct naming *naming)
+{
+    struct player_command command = {.kind = RECORD_RENEW,
+                                     .hunt = naming->command.hunt,
+                                     .player = naming->command.player,
+                                     .bytes = RENEW_BYTES};
+    struct writer writer;
+    writer_init(&writer, command.body, RENEW_BYTES);
+    put_u16(&writer, 1);
+    naming->submitted = true;
+    node_player_command(naming->routes->node, &command, looked_up, naming);
+}
+
+static void start_naming(const struct call *call, const struct player_command *command,
+                         const struct player_name *name)
+{
+    const bool by_organiser = routes_has_organiser_token(call);
+    struct naming *naming = malloc(sizeof *naming);
+    struct loop_event *timer =
+        naming != NULL && by_organiser
+            ? loop_timer_new(node_base(call->routes->node), LOOP_REQUESTS, submit_name, naming)
+            : NULL;
+    if (naming == NULL || (by_organiser && timer == NULL)) {
+        free(naming);
+        routes_refuse_memory(call->request);
+        return;
+    }
+    *naming = (struct naming){.request = call->request,
+                              .routes = call->routes,
+                              .command = *command,
+                              .name = *name,
+                              .timer = timer};
+    http_request_hold(call->request, naming, on_released);
+    if (by_organiser)
+        look_up(naming);
+    else
+        submit_name(naming);
 }
 
 /* The hunt, where `what` can be done to a player of it; NULL: answered. */
@@ -170,22 +253,10 @@ void routes_put_name(const struct call *call)
         return;
     if (!take_name(call, &name))
         return;
-    struct naming *naming = calloc(1, sizeof *naming);
-    if (naming == NULL) {
-        routes_refuse_memory(call->request);
-        return;
-    }
-    naming->name = name;
-    naming->waiting = routes_wait(call);
-    if (naming->waiting == NULL) {
-        free(naming);
-        return;
-    }
-    naming->waiting->player = command.player;
     command.hunt = hunt->number;
     command.bytes = (uint32_t)strlen(name.text);
     memcpy(command.body, name.text, command.bytes);
-    node_player_command(call->routes->node, &command, named, naming);
+    start_naming(call, &command, &name);
 }
 
 /* --- Erasing ---------------------------------------------------------------------------------- */

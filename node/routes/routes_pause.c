@@ -144,9 +144,7 @@ static void resumed(void *context, const struct effect *defined)
 
 /* --- Pausing and resuming */
 
-/* Returns the path's hunt if this node should propose the command. Otherwise answers or forwards
- * the request and returns NULL. */
-static const struct hunt *take_hunt(const struct call *call)
+const struct hunt *routes_hunt_to_command(const struct call *call)
 {
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || routes_forward_to_owner(call))
@@ -176,7 +174,7 @@ static void command(const struct call *call, const struct hunt *hunt,
 
 void routes_pause_hunt(const struct call *call)
 {
-    const struct hunt *hunt = take_hunt(call);
+    const struct hunt *hunt = routes_hunt_to_command(call);
     uint8_t logged[2 * (1 + TEXT_BYTES_MAX)];
     struct pause_body note;
     if (hunt == NULL)
@@ -204,7 +202,7 @@ void routes_resume_hunt(const struct call *call)
     struct hunt_command given = {.kind = HUNT_RESUME};
     if (!routes_flag_parameter(call, "extend", &given.extends))
         return;
-    const struct hunt *hunt = take_hunt(call);
+    const struct hunt *hunt = routes_hunt_to_command(call);
     if (hunt == NULL)
         return;
     const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
@@ -261,7 +259,7 @@ static const char *find_text(const struct call *call, const json_t *body)
 
 void routes_put_message(const struct call *call)
 {
-    const struct hunt *hunt = take_hunt(call);
+    const struct hunt *hunt = routes_hunt_to_command(call);
     json_t *body = hunt != NULL ? routes_take_object(call) : NULL;
     if (body == NULL)
         return;
@@ -276,7 +274,7 @@ void routes_put_message(const struct call *call)
 
 void routes_delete_message(const struct call *call)
 {
-    const struct hunt *hunt = take_hunt(call);
+    const struct hunt *hunt = routes_hunt_to_command(call);
     if (hunt != NULL)
         command(call, hunt, &(struct hunt_command){.kind = HUNT_TELL}, message_set);
 }
@@ -309,7 +307,7 @@ void routes_delete_hunt(const struct call *call)
     const struct hunt *hunt = system_state_find_hunt(
         cluster_system(node_cluster(call->routes->node)), call->path->segments[2]);
     if (hunt == NULL || !hunt_cancelled(hunt))
-        hunt = take_hunt(call);
+        hunt = routes_hunt_to_command(call);
     else if (routes_forward_to_owner(call) || !routes_admit_growth(call))
         return;
     if (hunt != NULL)

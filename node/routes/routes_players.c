@@ -132,7 +132,7 @@ static void get_page(const struct call *call, struct query query)
         return;
     query.hunt = hunt->number;
     query.before = query.generation == 0 ? routes_frozen_since(call, hunt) : 0;
-    waiting->brief = query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_all(call);
+    waiting->brief = query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_hunt(call);
     waiting->hunt = hunt->number;
     waiting->player = query.player;
     waiting->retry_until_ms = routes_retry_deadline_ms(call);

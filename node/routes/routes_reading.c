@@ -1,5 +1,6 @@
 /* Parsing of large bodies on a worker thread, so that they do not block the event loop. */
 #include "cluster/base/check.h"
+#include "node/routes/auth.h"
 #include "node/routes/routes.h"
 #include "node/routes/reply.h"
 #include "node/turn/metrics.h"
@@ -30,7 +31,10 @@ static void done(void *context)
     /* The dispatcher has already parsed this path. */
     const enum status status = http_path_segments(&path, http_request_path(reading->request));
     CHECK(status == STATUS_OK);
-    reading->take(&call, reading);
+    if (reading->by_organiser && routes_organiser_lapsed(&call))
+        routes_challenge_organiser(reading->request);
+    else
+        reading->take(&call, reading);
 }
 
 /* Called when the server closes. */
@@ -56,6 +60,7 @@ void routes_read_large(const struct call *call, struct reading *reading)
     }
     reading->routes = call->routes;
     reading->request = call->request;
+    reading->by_organiser = routes_is_organiser(call);
     reading->job = (struct body_job){.work = work, .done = done, .drop = drop, .context = reading};
     http_request_hold(call->request, reading, on_released);
     body_reader_run(reader, &reading->job);

@@ -43,7 +43,8 @@ static bool look(void *context, uint16_t number, struct feed_hunt *ret_hunt)
                                    .ranges = settings->ranges,
                                    .labels = event_labels_of(hunt),
                                    .public_finds = routes_finds_are_public(routes, hunt),
-                                   .before = routes_frozen_from(routes, hunt)};
+                                   .before = routes_frozen_from(routes, hunt),
+                                   .organiser = routes_organiser_tag(hunt)};
     look_at_ranges(cluster, ret_hunt);
     return true;
 }
@@ -162,9 +163,11 @@ bool routes_admit_stream(const struct call *call, const struct hunt *hunt)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
     const bool allowed = cluster_level(cluster) >= call->method->level.minimum &&
-                         (routes_finds_are_public(call->routes, hunt) || routes_sees_all(call));
+                         (routes_finds_are_public(call->routes, hunt) || routes_sees_hunt(call));
     if (!http_request_is_inside(call->request) && (allowed || cluster_system_caught_up(cluster)))
         return true;
+    if (!allowed && routes_has_organiser_token(call))
+        return true; /* routes_admit_events() rejects it */
     routes_refuse(call->request, 503, "not_ready", NULL,
                   "this node has not received the hunt yet; retry shortly");
     return false;
@@ -172,22 +175,19 @@ bool routes_admit_stream(const struct call *call, const struct hunt *hunt)
 
 void routes_stream_events(const struct call *call, const struct events_request *wanted)
 {
-    const struct http_caller caller = http_request_caller(call->request);
     struct event_positions positions;
-    if (!feeds_admit(call->routes->feeds, wanted->access.view, &caller)) {
-        routes_refuse_reader(call->request);
-        return;
-    }
-    if (http_request_verb(call->request) == HTTP_VERB_HEAD) {
-        http_reply(call->request, &stream_head);
-        return;
-    }
     event_cursor_positions(&wanted->cursor, &positions);
     const struct feed_subscription followed = {.hunt = wanted->hunt,
                                                .view = wanted->access.view,
+                                               .organiser = wanted->access.organiser,
                                                .types = wanted->types,
                                                .newest = wanted->newest ? wanted->limit : 0,
                                                .after = &positions,
-                                               .caller = caller};
-    feeds_follow(call->routes->feeds, &followed, call->request, &stream_head);
+                                               .caller = http_request_caller(call->request)};
+    if (!feeds_admit(call->routes->feeds, &followed))
+        routes_refuse_reader(call->request);
+    else if (http_request_verb(call->request) == HTTP_VERB_HEAD)
+        http_reply(call->request, &stream_head);
+    else
+        feeds_follow(call->routes->feeds, &followed, call->request, &stream_head);
 }

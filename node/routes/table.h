@@ -9,7 +9,8 @@
  * Clients can observe this order. ACCESS_ACTIONS is the exception: it is checked before `sheds`.
  *
  * Before it reads a chunked body or one above ROUTE_BODY_BYTES, it applies the steps that need only
- * the head: path, method, parameters, early_flag and access, and then body_bytes_max (413). */
+ * the head: path, method, parameters, early_flag and access, and then body_bytes_max (413). An
+ * organiser token is verified only afterwards, because HTTP worker threads cannot do that. */
 #ifndef CAIRN_NODE_ROUTES_TABLE_H
 #define CAIRN_NODE_ROUTES_TABLE_H
 
@@ -32,6 +33,7 @@ route_fn routes_put_hunt, routes_get_hunt, routes_get_hunts, routes_get_hunt_inf
 route_fn routes_post_preview;
 route_fn routes_pause_hunt, routes_resume_hunt;
 route_fn routes_put_message, routes_delete_message, routes_delete_hunt;
+route_fn routes_get_organiser, routes_put_organiser, routes_delete_organiser;
 route_fn routes_get_files, routes_get_file, routes_put_file, routes_delete_file;
 route_fn routes_get_cluster, routes_get_health, routes_get_ready;
 route_fn routes_get_metrics;

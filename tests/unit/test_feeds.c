@@ -203,6 +203,12 @@ static void happen(struct scene *scene, uint32_t range, enum hunt_event_type typ
 
 /* --- The scene -------------------------------------------------------------------------------- */
 
+static bool admits(const struct scene *scene, enum event_view view)
+{
+    return feeds_admit(scene->feeds,
+                       &(struct feed_subscription){.view = view, .caller = scene->caller});
+}
+
 /* GET /view/types/newest/stamp */
 static void handle(struct http_request *request, void *context)
 {
@@ -217,7 +223,7 @@ static void handle(struct http_request *request, void *context)
     }
     for (uint32_t range = 0; range < RANGES_MAX; range++)
         after.through[range] = numbers[3];
-    if (!feeds_admit(scene->feeds, (enum event_view)numbers[0], &scene->caller)) {
+    if (!admits(scene, (enum event_view)numbers[0])) {
         http_reply_problem(request, &(struct http_problem){.status = 503});
         return;
     }
@@ -936,7 +942,7 @@ static void one_reader_too_many_is_not_admitted(void **state)
     listen_on(&second, scene, &everything);
     WAIT_UNTIL(scene, (hear(&second), strncmp(second.head, "HTTP/1.1 503 ", 13) == 0));
     listener_free(&first);
-    WAIT_UNTIL(scene, feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
+    WAIT_UNTIL(scene, admits(scene, EVENT_VIEW_WHOLE));
     listener_free(&second);
 }
 
@@ -946,13 +952,13 @@ static void capacity_is_reserved_for_readers_with_a_token(void **state)
     scene->settings.readers_max = 8;
     (void)begin(state);
     for (uint32_t i = 0; i < 7; i++) {
-        assert_true(feeds_admit(scene->feeds, EVENT_VIEW_FINDS, &scene->caller));
+        assert_true(admits(scene, EVENT_VIEW_FINDS));
         assert_non_null(await(scene, 0, PATIENCE_MS));
     }
-    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_FINDS, &scene->caller));
-    assert_true(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
+    assert_false(admits(scene, EVENT_VIEW_FINDS));
+    assert_true(admits(scene, EVENT_VIEW_WHOLE));
     assert_non_null(await(scene, 0, PATIENCE_MS));
-    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
+    assert_false(admits(scene, EVENT_VIEW_WHOLE));
 }
 
 /* Each reader has its own types, and so its own channel, of which there are only `readers_max`. */
@@ -973,7 +979,7 @@ static void an_evicted_stream_frees_its_channel_at_once(void **state)
     assert_int_equal(feeds_measure(scene->feeds).evicted, 1);
     /* Privileged readers do not evict each other. */
     scene->caller.slot = 1;
-    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
+    assert_false(admits(scene, EVENT_VIEW_WHOLE));
     for (uint32_t i = 0; i < 3; i++)
         listener_free(&listeners[i]);
 }
@@ -1007,7 +1013,7 @@ static void readers_count_while_a_worker_still_has_their_connection(void **state
         handle(collected[i], scene);
     assert_int_equal(feeds_measure(scene->feeds).streams, 0);
     assert_int_equal(feeds_measure(scene->feeds).evicted, 1);
-    assert_false(feeds_admit(scene->feeds, EVENT_VIEW_WHOLE, &scene->caller));
+    assert_false(admits(scene, EVENT_VIEW_WHOLE));
     expect_no_response(&listeners[0]);
     for (size_t i = 1; i < 3; i++)
         WAIT_UNTIL(scene, (hear(&listeners[i]), listeners[i].states == 1));

@@ -199,13 +199,14 @@ static const struct expected_access {
 } expected_access[] = {
     [ACCESS_PUBLIC] = {"", 0, 0},
     [ACCESS_ADMIN] = {"admin ", 401, 403},
-    [ACCESS_BACKEND] = {"backend admin ", 401, 0},
+    [ACCESS_ORGANISER] = {"organiser admin ", 401, 403},
+    [ACCESS_BACKEND] = {"backend organiser admin ", 401, 0},
     [ACCESS_ACTIONS] = {"player backend admin ", 401, 0},
-    [ACCESS_SELF_OR_BACKEND] = {"player backend admin ", 401, 0},
-    [ACCESS_PLAYER_PAGE] = {"player backend admin ", 0, 0},
-    [ACCESS_RECEIPT] = {"player backend admin ", 0, 0},
-    [ACCESS_JOIN_CODE] = {"admin ", 0, 0},
-    [ACCESS_EVENTS] = {"backend admin ", 401, 0},
+    [ACCESS_SELF_OR_BACKEND] = {"player backend organiser admin ", 401, 0},
+    [ACCESS_PLAYER_PAGE] = {"player backend organiser admin ", 0, 0},
+    [ACCESS_RECEIPT] = {"player backend organiser admin ", 0, 0},
+    [ACCESS_JOIN_CODE] = {"organiser admin ", 0, 0},
+    [ACCESS_EVENTS] = {"backend organiser admin ", 401, 0},
     [ACCESS_UNTIL_FROZEN] = {"", 0, 0},
 };
 
