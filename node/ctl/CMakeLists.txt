@@ -24,6 +24,7 @@ cairn_library(cairn_ctl SYSTEM
         joining_commands.c
         level_command.c
         node_commands.c
+        organiser_commands.c
         pages.c
         pause_commands.c
         player_commands.c

@@ -9,7 +9,7 @@
 
 const struct argp_option ctl_options[] = {
     SHORT(NODE, 'n', "node", "URL", "The node to connect to (default: " CTL_NODE_DEFAULT ")"),
-    SHORT(TOKEN_FILE, 'T', "token-file", "FILE", "Read the admin token from FILE"),
+    SHORT(TOKEN_FILE, 'T', "token-file", "FILE", "Read the admin or organiser token from FILE"),
     LONG(CA, "ca", "FILE", HTTP_OPTION_CA_DOC),
     SHORT(JSON, 'j', "json", NULL, "Print one JSON object instead of text"),
     /* This and -? override argp's own, which --usage lists. */
@@ -24,8 +24,8 @@ const struct argp_option ctl_options[] = {
          "Leave out titles, questions and answers, which need level 10"),
     LONG(NEW, "new", NULL, "Print the hunt as JSON, with new codes for treasures that have none"),
     LONG(URL, "url", "URL",
-         "Print QR code cards as HTML, linking to the players' address of the cluster, such as "
-         "https://play.example.org"),
+         "The players' address of the cluster, such as https://play.example.org, for links. With "
+         "it, codes and teams print QR code cards as HTML"),
     LONG(EXTEND, "extend", NULL, "Shift the hunt's times by the length of the pause"),
     SHORT(LIMIT, 'l', "limit", "N", "Show at most N entries (1 to 1000)"),
     LONG(WRONG_CODES, "wrong-codes", NULL, "Sort by wrong codes instead of misses"),
@@ -116,6 +116,14 @@ const struct ctl_command_info ctl_commands[] = {
          "To keep them when you import again, add new places at the end and delete none."},
     {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",
      .options = TAKES(YES)},
+    {"organiser issue", "HUNT PLAYERS", ctl_issue_organiser, 2, 2,
+     "Print a new link for a hunt's organiser", TAKES(URL),
+     .details = "The link controls this hunt only, whose join.max must then be at most PLAYERS. It "
+                "replaces any earlier link. Without --url, it leads to the address in --node."},
+    {"organiser show", "HUNT", ctl_show_organiser, 1, 1,
+     .summary = "Show the organiser's player quota"},
+    {"organiser revoke", "HUNT", ctl_revoke_organiser, 1, 1,
+     .summary = "Revoke the organiser's link"},
     {"files put", "HUNT FILE...", ctl_put_files, 2, CTL_WORDS_MAX,
      "Upload pictures, and print their hashes", TAKES(DRY_RUN),
      .details = "Each FILE is a JPEG, PNG or WebP picture of at most 512 KiB. A hunt file names it "

@@ -34,7 +34,7 @@ struct ctl_arguments {
     char separator;  /* export */
 
     bool new_codes;  /* codes: generate */
-    const char *url; /* codes, teams: the base URL for cards, or NULL */
+    const char *url; /* codes, teams, organiser: the base URL for links, or NULL */
 
     /* Manual changes to hunts and players. */
     bool yes;                /* skip the confirmation */
@@ -52,6 +52,7 @@ ctl_command ctl_level, ctl_raise_level, ctl_hold_level, ctl_release_level;
 ctl_command ctl_hunts, ctl_put_hunt, ctl_get_hunt, ctl_import_hunt;
 ctl_command ctl_pause, ctl_resume, ctl_message, ctl_delete_hunt;
 ctl_command ctl_close_joining, ctl_reopen_joining;
+ctl_command ctl_issue_organiser, ctl_show_organiser, ctl_revoke_organiser;
 ctl_command ctl_codes;
 ctl_command ctl_teams, ctl_add_teams, ctl_team_cards;
 ctl_command ctl_put_files, ctl_list_files, ctl_get_file, ctl_delete_file;

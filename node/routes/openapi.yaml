@@ -350,7 +350,7 @@ paths:
       description: |
         The name appears at once in the player's state, in receipts and among the winners, and on leaderboards from the
         current epoch on; leaderboards of closed epochs do not change. An empty name removes the name. Naming someone
-        who has not played yet creates the player, with score 0. Names need not be unique.
+        who has not played yet creates the player, with score 0, except with an organiser token. Names need not be unique.
 
         From level 7, players cannot name themselves while they are banned, nor after a back end or the administrator
         has removed their name, until one of those sets a new name.
@@ -374,7 +374,7 @@ paths:
             application/json: { schema: { $ref: "#/components/schemas/Named" } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401":
-          description: The request carries no valid player, back-end or admin token (`unauthorized`).
+          description: The request carries no valid player, back-end, organiser or admin token (`unauthorized`).
           headers: { WWW-Authenticate: { $ref: "#/components/headers/challenge" }, Vary: { $ref: "#/components/headers/vary_origin" } }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/TokenProblem" } }
@@ -388,7 +388,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "404":
-          description: The hunt does not exist (`unknown_hunt`).
+          description: The hunt does not exist (`unknown_hunt`), or an organiser names someone who has not joined (`unknown_player`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -422,9 +422,9 @@ paths:
         that has lost track of its `seq` continues with `last_seq` + 1. A player who already has a name keeps it.
         With `join.rename: false`, only a player's first join sets a name.
 
-        The administrator creates a player, such as a team, by joining without `code`. `join.max` applies to that, but
-        `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it. Adding a
-        player while joining is closed requires level 10.
+        An administrator or organiser creates a player, such as a team, by joining without `code`. `join.max` applies to
+        that, but `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it. Adding a player
+        while joining is closed requires level 10.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }

@@ -40,6 +40,7 @@ import steps_hunts
 import steps_join
 import steps_names
 import steps_orders
+import steps_organisers
 import steps_pages
 import steps_preview
 import steps_proof
@@ -131,6 +132,9 @@ STEPS = [
     steps_files.pictures_need_level_10,
     steps_files.a_hunt_has_room_for_8_mib,
     steps_files.only_downloads_are_public,
+    steps_organisers.tokens_are_issued_and_revoked,
+    steps_organisers.bad_quotas_change_nothing,
+    steps_organisers.organisers_need_level_11,
     steps_paths.broken_requests_are_refused_on_every_path,
     steps_paths.each_kind_of_malformed_http_has_its_code,
     steps_paths.slow_requests_are_given_up_on_every_path,

@@ -30,7 +30,8 @@ class Node:
 
     def __init__(self, ranges=4, epoch_ms=100, players_max=1000, request_ms=10000, connections=1000,
                  body_bytes=1 << 20, token=None, backend=None, name="n1", replicas=3, join=None, level=11,
-                 readers=100, more="", zone="", cluster=""):
+                 readers=100, more="", zone="", cluster="", threads=HTTP_THREADS):
+        self.threads = threads
         self.folder = tempfile.mkdtemp(prefix="cairn-test-contract-")
         origin = "join: ['%s']" % join if join else "found: true"
         settings = dict(locals(), folder=self.folder, token="", backend="")
@@ -48,7 +49,7 @@ class Node:
     def launch(self):
         self.process = subprocess.Popen(
             [os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnd"),
-             "--config", self.folder + "/n1.yaml", "--set=http.threads=%d" % HTTP_THREADS],
+             "--config", self.folder + "/n1.yaml", "--set=http.threads=%d" % self.threads],
             stdout=subprocess.PIPE, stderr=self.said)
 
     def __enter__(self):

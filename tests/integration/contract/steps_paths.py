@@ -8,7 +8,8 @@ from steps_files import PNG, sha
 
 
 def target_of(operation):
-    return (operation.path.replace("{hunt}", "quay").replace("{player}", player(1))
+    hunt = "school" if operation.path.endswith("/organiser") else "quay"
+    return (operation.path.replace("{hunt}", hunt).replace("{player}", player(1))
             .replace("{seq}", "1").replace("{epoch}", "latest").replace("{name}", "n1").replace("{key}", "dog")
             .replace("{group}", "0").replace("{treasure}", "gate").replace("{file}", sha(PNG)))
 

@@ -1,0 +1,87 @@
+/* The `organiser` commands: issue, show and revoke a hunt's organiser link. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/ctl/code_sheet.h"
+#include "node/ctl/commands.h"
+#include "node/ctl/print.h"
+
+/* `body` is JSON, or NULL. */
+static struct ctl_answer ask(struct ctl *ctl, const char *method, const char *hunt,
+                             const char *body)
+{
+    char target[CTL_TARGET_BYTES];
+    if (!ctl_target(target, "/v1/hunts/{}/organiser", (const char *const[]){hunt, NULL}))
+        return ctl_problem("the hunt's id is too long");
+    return ctl_send(ctl,
+                    &(struct ctl_request){.method = method,
+                                          .target = target,
+                                          .content_type = body != NULL ? "application/json" : NULL,
+                                          .body = body,
+                                          .body_bytes = body != NULL ? strlen(body) : 0});
+}
+
+static void show_link(const json_t *answer)
+{
+    print_clean(stdout, print_text(answer, "link"));
+    (void)fputc('\n', stdout);
+    (void)fflush(stdout);
+    (void)fprintf(stderr,
+                  "Send this link to the organiser; it cannot be shown again. It allows %lld "
+                  "players, and replaces any earlier link.\n",
+                  print_integer(answer, "players_max"));
+}
+
+/* The token goes in the fragment, which stays in the browser and out of server logs. */
+static struct ctl_answer issue(struct ctl *ctl, const char *hunt, const char *players,
+                               const char *base)
+{
+    char body[64];
+    (void)snprintf(body, sizeof body, "{\"players_max\":%lld}", strtoll(players, NULL, 10));
+    const struct ctl_answer answer = ask(ctl, "PUT", hunt, body);
+    if (answer.ok)
+        (void)json_object_set_new(
+            answer.json, "link",
+            json_sprintf("%s/admin#hunt=%s&o=%s", base, hunt, print_text(answer.json, "token")));
+    return answer;
+}
+
+int ctl_issue_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    const char *players = arguments->words[1];
+    char base[CODE_BASE_BYTES];
+    struct ctl_answer answer;
+    if (players[0] == '\0' || players[strspn(players, "0123456789")] != '\0')
+        answer = ctl_problem("PLAYERS must be a whole number, such as 500");
+    else if (arguments->url != NULL && !code_read_base(base, arguments->url))
+        answer = ctl_problem(CODE_BASE_REFUSAL);
+    else
+        answer =
+            issue(ctl, arguments->words[0], players, arguments->url != NULL ? base : ctl->url.text);
+    return ctl_finish(ctl, &answer, show_link);
+}
+
+static void show_quota(const json_t *answer)
+{
+    (void)printf("the organiser's link allows %lld players\n",
+                 print_integer(answer, "players_max"));
+}
+
+int ctl_show_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    struct ctl_answer answer = ask(ctl, "GET", arguments->words[0], NULL);
+    return ctl_finish(ctl, &answer, show_quota);
+}
+
+static void show_revoked(const json_t *answer)
+{
+    print_clean(stdout, print_text(answer, "hunt"));
+    (void)puts(" has no organiser link now");
+}
+
+int ctl_revoke_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    struct ctl_answer answer = ask(ctl, "DELETE", arguments->words[0], NULL);
+    return ctl_finish(ctl, &answer, show_revoked);
+}
