@@ -166,16 +166,13 @@ static bool admit_organiser(const struct call *call, enum organiser_rule rule)
 {
     if (rule == ORGANISER_OPTIONAL)
         return true;
-    const bool valid = routes_is_organiser(call);
-    if (rule == ORGANISER_ACCEPTED && valid)
-        return true;
-    if (rule == ORGANISER_ACCEPTED)
+    if (!routes_is_organiser(call))
         routes_refuse_organiser(call);
-    else if (valid)
+    else if (rule == ORGANISER_FORBIDDEN)
         routes_refuse(call->request, 403, "admin_only", NULL,
                       "an organiser token is not enough for this request; ask the administrator");
     else
-        routes_challenge_organiser(call->request);
+        return true;
     return false;
 }
 

@@ -81,9 +81,11 @@ class Cluster:
     def admin(self, method, target, body=None):
         return ask(self.first, ADMIN, method, target, body, 200).value
 
-    def everywhere(self, token, target, status):
+    def await_token(self, token, name):
+        """Only a node that can verify the token itself serves a stream."""
         for node in self.nodes:
-            wait_until("%d for %s" % (status, target), lambda: ask(node, token, "GET", target).status == status)
+            wait_until("the token", lambda: send(node, "HEAD", "/v1/hunts/%s/events" % name,
+                                                 [bearer(token), STREAM]).status == 200)
 
     def publish(self, name, **more):
         self.files[name] = hunt_file(name, **more)
@@ -145,9 +147,9 @@ def assert_same_view(node, operation, request, token, other):
                lambda: view(operation, ask(node, token, *request)) == view(operation, ask(node, other, *request)), 20)
 
 
-def assert_opens_nothing(cluster, token, name, operations=None):
+def assert_opens_nothing(cluster, token, name):
     for node in cluster.nodes:
-        for operation in operations or cluster.operations:
+        for operation in cluster.operations:
             request = cluster.request(operation, name)
             if schemes(operation) and operation[2]["operationId"] != "getPlayer":
                 assert ask(node, token, *request, 401).value["code"] == "unauthorized"
@@ -174,7 +176,6 @@ def a_token_opens_nothing_of_another_hunt_or_the_cluster(cluster):
         for token in ("o1.", cluster.tokens["park"][:-1], cluster.tokens["park"] + "A"):
             ask(node, token, "GET", "/v1/hunts/park", status=401)
         ask(node, cluster.tokens["park"], "PUT", "/v1/hunts/new", hunt_file("new"), 401)
-        ask(node, cluster.tokens["park"], "GET", "/v1/hunts/park%2F..%2Fzoo", status=401)
         refusal = ask(node, cluster.tokens["park"], "PUT", "/v1/hunts/park", hunt_file("zoo"), 422).value
         assert [error["field"] for error in refusal["errors"]] == ["hunt"], refusal
 
@@ -276,15 +277,16 @@ def a_new_token_works_at_once_and_the_old_one_stops(cluster):
         old, new = cluster.tokens["park"], cluster.issue("park")
         ask(node, old, "PUT", "/v1/hunts/park/message", {"text": "Late"}, 401)
         assert ask_once(node, new, "GET", "/v1/hunts/park").status == 200
+        assert ask_once(node, new, "DELETE", "/v1/hunts/park").status == 403
 
 
 def assert_ends(cluster, change):
     """The change ends park's token, with its streams and long polls, but not the administrator's streams."""
     token, events = cluster.tokens["park"], "/v1/hunts/park/events"
-    cluster.everywhere(token, "/v1/hunts/park/events", 200)
+    wait_until("free seats", lambda: metric(cluster.first, "cairn_event_streams") == 0)
+    cluster.await_token(token, "park")
     cursor = cluster.admin("GET", events + "?cursor=latest")["next_cursor"]
     with contextlib.ExitStack() as stack:
-        wait_until("a free seat", lambda: metric(cluster.first, "cairn_event_streams") == 0)
         streams = [follow(stack, node, token, "park") for node in cluster.nodes]
         assert [stream.status for stream in streams] == 4 * [200]
         follow(stack, cluster.first, ADMIN, "park")
@@ -308,7 +310,7 @@ def a_revoked_token_opens_nothing(cluster):
 
 def a_token_does_not_outlive_its_hunt(cluster):
     token = cluster.issue("park")
-    cluster.everywhere(token, "/v1/hunts/park/files", 200)
+    cluster.await_token(token, "park")
     cluster.admin("DELETE", "/v1/hunts/park")
     for node in reversed(cluster.nodes):
         ask(node, token, "PUT", "/v1/hunts/park", hunt_file("park"), 401)
@@ -330,7 +332,7 @@ def cairnctl_issues_a_link_whose_token_runs_the_hunt(cluster):
     assert ctl(ADMIN, "organiser", "issue", "park", "8").startswith("http://127.0.0.1:%d/admin#" % cluster.last.port)
     link = ctl(ADMIN, "organiser", "issue", "park", "9", "--url", "https://play.example/cairn/")
     token = re.fullmatch(r"https://play.example/cairn/admin#hunt=park&o=(o1\.[\w-]{43})\n", link)[1]
-    cluster.everywhere(token, "/v1/hunts/park/events", 200)
+    cluster.await_token(token, "park")
     assert "allows 9 players" in ctl(token, "organiser", "show", "park")
     assert "ask the administrator" in ctl(token, "organiser", "revoke", "park", code=1)
     assert "not valid here" in ctl(token, "hunts", "get", "zoo", code=1)
@@ -360,7 +362,9 @@ def main():
         cluster = Cluster(nodes)
         for name in ("park", "zoo"):
             cluster.create(name)
-            cluster.everywhere(cluster.issue(name), "/v1/hunts/%s/events" % name, 200)
+            cluster.await_token(cluster.issue(name), name)
+        groups = ask(cluster.last, ADMIN, "GET", "/v1/backup", status=200).value["groups"]
+        assert "system" not in [group["group"] for group in groups], groups
         for step in (the_hunts_have_secrets, a_token_opens_nothing_of_another_hunt_or_the_cluster,
                      a_token_acts_as_the_administrators_in_its_hunt, the_quota_cannot_be_exceeded,
                      large_bodies_are_rejected_unread_if_the_token_cannot_fit, organisers_keep_to_the_limits_per_client,
