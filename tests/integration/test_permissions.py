@@ -212,9 +212,11 @@ def the_quota_cannot_be_exceeded(cluster):
             assert refusal["errors"][0]["field"] == "join.max", refusal
     ask(cluster.first, ADMIN, "PUT", stranger + "/token", b"", 404)
     cluster.publish("zoo", join={"code": "HAFEN", "max": QUOTA, "closed": True})
-    teams = [ask(cluster.nodes[number % 4], token, "POST", hunt + "/join", {"key": str(uuid.uuid4())}, 200).value
-             for number in range(QUOTA - 1)]
-    assert ask(cluster.last, token, "POST", hunt + "/join", {"key": str(uuid.uuid4())}, 422).value["code"] == "full"
+    # Each range has a part of the places, so it takes many keys to fill them all.
+    joins = [ask(cluster.nodes[number % 4], token, "POST", hunt + "/join", {"key": str(uuid.uuid4())}).value
+             for number in range(80)]
+    teams = [join for join in joins if join.get("code") != "full"]
+    assert len(teams) == QUOTA - 1, joins
     page = hunt + "/players/" + teams[0]["player"]
     ask(cluster.last, token, "PUT", page + "/name", {"name": "Owls"}, 200)
     assert ask(cluster.last, teams[0]["token"], "GET", page, status=200).value["name"] == "Owls"
