@@ -1299,7 +1299,7 @@ paths:
       tags: [hunts]
       summary: Get the node's tile server, for an editor's map
       description: The hunt need not exist, and need not have `map.tiles`.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       responses:
@@ -1671,7 +1671,7 @@ paths:
         - An epoch lasts a millisecond and is settled at once. A claim of a limited treasure is `pending` in `results`,
           and the treasure is `won` before the next action.
         - Nobody has to join, and there are no names, ranks or frozen boards.
-      security: [{ admin: [] }, {}]
+      security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
       requestBody:

@@ -77,7 +77,7 @@ static const struct http_route table[] = {
     {"/v1/hunts/{hunt}/info",
      .get = {routes_get_hunt_info, .access = ACCESS_PUBLIC}},
     {"/v1/hunts/{hunt}/tiles",
-     .get = {routes_get_tiles, .access = ACCESS_ADMIN}},
+     .get = {routes_get_tiles, .access = ACCESS_ORGANISER}},
     /* The handler takes SHARE_FILES itself, if it has to ask another node. */
     {"/v1/hunts/{hunt}/files/{file}",
      .get = {routes_get_file, .access = ACCESS_PUBLIC, .level = NEEDS_FILES, .sheds = true,
@@ -124,7 +124,8 @@ static const struct http_route table[] = {
      .remove = {routes_delete_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
                 .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true}},
     {"/v1/hunts/{hunt}/preview",
-     .post = {routes_post_preview, .access = ACCESS_ADMIN, .body_bytes_max = ROUTE_BODY_LARGE}},
+     .post = {routes_post_preview, .access = ACCESS_ORGANISER,
+              .body_bytes_max = ROUTE_BODY_LARGE}},
     {"/v1/hunts/{hunt}/message",
      .put = {routes_put_message, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
              .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true, .share = SHARE_CHANGES},
