@@ -1,5 +1,8 @@
 /** Numbers and local times as people type them. */
 
+/** Longer than any value in a hunt, and far from Infinity. */
+const DIGITS_MAX = 40;
+
 /**
  * Accepts a decimal comma or point, and spaces, apostrophes, commas or points between thousands. Returns undefined for
  * anything else.
@@ -14,6 +17,7 @@ export function parseNumber(text, fractions = false) {
     .replace(/^[−–]/, "-")
     .replace(/^([+-])\s+/, "$1")
     .replace(/[\s'’](?=\d{3}(\D|$))/g, "");
+  if (plain.length > DIGITS_MAX) return undefined;
   const grouped = /^([+-]?[1-9]\d{0,2}([.,])\d{3}(\2\d{3})*)(?:(?!\2)[.,](\d+))?$/.exec(plain);
   if (grouped && (!fractions || grouped[3] || grouped[4]))
     return Number(`${grouped[1].replace(/[.,]/g, "")}.${grouped[4] ?? 0}`);

@@ -111,7 +111,7 @@ export default {
   colourAndLogo: "Farbe und Logo",
   defaultColour: "Standardfarbe verwenden",
   labels: {
-    title: "Titel der Suche",
+    title: "Name der Suche",
     hunt: "ID der Suche",
     teamCount: "Anzahl der Teams",
     teamNames: "Namen der Teams",

@@ -107,7 +107,7 @@ export default {
   colourAndLogo: "Colour and logo",
   defaultColour: "Use the default colour",
   labels: {
-    title: "Title of the hunt",
+    title: "Name of the hunt",
     hunt: "Id of the hunt",
     teamCount: "Number of teams",
     teamNames: "Team names",

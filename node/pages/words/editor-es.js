@@ -113,7 +113,7 @@ export default {
   colourAndLogo: "Color y logotipo",
   defaultColour: "Usar el color predeterminado",
   labels: {
-    title: "Título de la búsqueda",
+    title: "Nombre de la búsqueda",
     hunt: "ID de la búsqueda",
     teamCount: "Número de equipos",
     teamNames: "Nombres de los equipos",

@@ -115,7 +115,7 @@ export default {
   colourAndLogo: "Couleur et logo",
   defaultColour: "Couleur par défaut",
   labels: {
-    title: "Titre de la chasse",
+    title: "Nom de la chasse",
     hunt: "Identifiant de la chasse",
     teamCount: "Nombre d’équipes",
     teamNames: "Noms des équipes",
