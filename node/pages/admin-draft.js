@@ -3,6 +3,7 @@
  * until signing out.
  */
 import { useCallback, useEffect, useRef, useState } from "./vendor/preact.js";
+import { clearDraftPictures } from "./admin-pictures.js";
 import { fileOf } from "./admin-publish.js";
 import { privateStorage } from "./admin-session.js";
 import { storageName } from "./base.js";
@@ -43,6 +44,7 @@ export const countDrafts = () => draftKeys().length;
 export const discardDraft = (/** @type {string} */ id) => privateStorage().removeItem(PREFIX + id);
 
 export async function discardAllDrafts() {
+  await clearDraftPictures();
   draftKeys().forEach((key) => privateStorage().removeItem(key));
 }
 

@@ -4,6 +4,7 @@ import { readQuota } from "./admin-api.js";
 import { e } from "./admin-editor-words.js";
 import { CheckField, Field, Messages, NumberField, SelectField, TextField, TimeField } from "./admin-fields.js";
 import { PositionNeedsHttps } from "./admin-links.js";
+import { PictureField } from "./admin-picture-field.js";
 import { checkTeamNames, splitTeamNames, t, TEAMS_MAX } from "./admin-team-rules.js";
 import { randomCode, setAt } from "./admin-tree.js";
 import { parseNumber } from "./admin-typed.js";
@@ -263,5 +264,6 @@ export const LookForm = ({ id, form }) =>
     <//>
     <${Group} title=${e.colourAndLogo}>
       <${Colour} form=${form} />
+      <${PictureField} ...${form} id=${id} path=${["look", "logo"]} label=${e.labels.logo} kind="logo" />
     <//>
   </div>`;

@@ -4,6 +4,7 @@ import { isPlaceholder } from "./admin-api.js";
 import { draftFile, saveDraft } from "./admin-draft.js";
 import { rebase } from "./admin-editor-state.js";
 import { e } from "./admin-editor-words.js";
+import { deleteUnused, uploadPictures } from "./admin-pictures.js";
 import { fileOf, publish, read, readAtLeast, UNPUBLISHED } from "./admin-publish.js";
 import { sameButForStarts, withNewStarts } from "./admin-starts.js";
 import { splitTeamNames } from "./admin-team-rules.js";
@@ -58,6 +59,8 @@ async function putHunt(tree, base, { id, stored, store }) {
  */
 async function finish(tree, unfinished, teams, report) {
   const steps = /** @type {const} */ ([
+    ["pictures", () => uploadPictures(tree.hunt, tree)],
+    ["cleaning", () => deleteUnused(tree.hunt, unfinished.before, tree)],
     ["teams", () => addTeams(tree.hunt, teams)],
   ]);
   for (const [step, act] of steps) {

@@ -6,7 +6,9 @@ import { e } from "./admin-editor-words.js";
 import { kindOf } from "./admin-faults.js";
 import { check, fileOf, huntOf, read, UNPUBLISHED } from "./admin-publish.js";
 import { sameButForStarts, withNewStarts } from "./admin-starts.js";
+import { getAt, pathOf } from "./admin-tree.js";
 import { withoutState } from "./admin-yaml.js";
+import { draftSizes } from "./picture-drafts.js";
 
 /**
  * @typedef {import("./admin-draft.js").Draft} Draft
@@ -93,14 +95,15 @@ export function useHuntFile(id) {
  * @param {Checked} checked
  * @param {HuntFile} huntFile
  */
-async function relevantNotes({ notes }, { placeholder, draft }) {
-  const keep = async (/** @type {Fault} */ note) => {
+async function relevantNotes({ notes, understood }, { placeholder, draft }) {
+  const waiting = new Map(await draftSizes());
+  const isRelevant = (/** @type {Fault} */ note) => {
     const kind = kindOf(note);
+    if (kind === "noPicture") return !waiting.has(getAt(understood, pathOf(note.field ?? "")));
     if (kind === "displaces" && note.field === "route.starts") return draft?.text !== undefined;
     return !(placeholder && (kind === "reopens" || kind === "displaces"));
   };
-  const kept = await Promise.all(notes.map((note) => keep(note).catch(() => true)));
-  return notes.filter((_, i) => kept[i]).map((note) => ({ ...note, note: true }));
+  return notes.filter(isRelevant).map((note) => ({ ...note, note: true }));
 }
 
 /**

@@ -10,8 +10,11 @@ import { e } from "./admin-editor-words.js";
 import { YamlTab } from "./admin-editor-yaml.js";
 import { exampleHunt } from "./admin-example.js";
 import { Trouble } from "./admin-parts.js";
+import { PlanForm } from "./admin-plan-form.js";
 import { titlesOf, UNPUBLISHED } from "./admin-publish.js";
+import { RouteForm } from "./admin-route.js";
 import { Start } from "./admin-start.js";
+import { Stations } from "./admin-stations.js";
 import { useTeamJob } from "./admin-teams.js";
 import { randomId } from "./admin-tree.js";
 import { titleOf } from "./names.js";
@@ -82,7 +85,7 @@ const Unparsed = ({ huntFile: { id, type }, checking }) =>
       </div>`;
 
 /** @param {{ huntFile: HuntFile, hunt: Tree, section: Section, faults: Fault[], reveal?: Fault }} props */
-function Forms({ huntFile: { id: own, draft, stored, placeholder, change, update }, hunt, section, faults }) {
+function Forms({ huntFile: { id: own, draft, stored, placeholder, change, update }, hunt, section, faults, reveal }) {
   const [unpublished] = useState(() => `hunt-${randomId()}`);
   const id = own || unpublished;
   const form = { hunt, change, faults };
@@ -90,9 +93,10 @@ function Forms({ huntFile: { id: own, draft, stored, placeholder, change, update
   const next = SECTIONS[SECTIONS.indexOf(section) + 1];
   const forms = {
     stations: () =>
-      html`<${NameForm} form=${form} isNew=${!own || hunt.hunt !== own} />`,
+      html`<${NameForm} form=${form} isNew=${!own || hunt.hunt !== own} />
+        <${Stations} ...${{ ...form, id, reveal }} kind=${draft?.kind} />`,
     route: () =>
-      html`<div class="columns"></div>`,
+      html`<div class="columns"><${RouteForm} ...${{ ...form, id }} /><${PlanForm} ...${{ ...form, id }} /></div>`,
     players: () =>
       html`<${PlayersForm}
         id=${own}

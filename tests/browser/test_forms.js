@@ -55,7 +55,11 @@ const coded = (id, more) => ({ id, code: `K7QXM2PL${id}`, points: 1, ...more });
 const FAULTY = [
   {
     join: { code: "K7QXM2PLRA44", max: 5, closed: true },
-    treasures: [station("a", { supply: 1 }), station("b"), ...["c", "d", "e"].map((id) => station(id, { one_of: "g" }))],
+    treasures: [
+      station("a", { supply: 1 }),
+      station("b"),
+      ...["c", "d", "e"].map((id) => station(id, { one_of: "g" })),
+    ],
   },
   { hunt: "other", title: "x".repeat(201), late_ms: "soon", join: { code: "ß!+", max: 0 }, treasures: [] },
   { late_ms: 1, join: { code: "A", max: 0 }, look: { colour: "red", welcome: "\v" }, frozen_at: "incomplete" },
