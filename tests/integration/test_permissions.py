@@ -125,7 +125,9 @@ class Cluster:
         bodies = {"/hunt": {"hunt": name, **claims}, "claims": claims, "name": {"name": "Foxes"},
                   "join": {"key": 22 * "k"}, "{key}": {"points": 2}, "{hunt}": self.files[name], "{file}": PNG,
                   "bans": {"joined_from_ms": 1, "joined_to_ms": 2}, "message": {"text": "Lunch"},
-                  "organiser": {"players_max": 1000}, "settings": {"players_max": 2000}}
+                  "organiser": {"players_max": 1000}, "settings": {"players_max": 2000},
+                  "preview": {"draft": json.dumps(self.files[name]), "player": STRANGER},
+                  "import": b"name,lat,lon\nGate,45.78,4.85\n"}
         body = bodies.get(path, bodies.get(path.split("/")[-1], b"")) if method in ("POST", "PUT", "PATCH") else None
         return method, path.format(**words), body
 
@@ -237,6 +239,13 @@ def start(stack, node, token, method, target, headers=(), body=b""):
     return connection
 
 
+@contextlib.contextmanager
+def stopped(node):
+    node.process.send_signal(signal.SIGSTOP)
+    yield
+    node.process.send_signal(signal.SIGCONT)
+
+
 def follow(stack, node, token, name):
     response = http.client.HTTPResponse(start(stack, node, token, "GET", "/v1/hunts/%s/events" % name, [STREAM]))
     stack.callback(response.close)
@@ -256,9 +265,8 @@ def organisers_keep_to_the_limits_per_client(cluster):
         name = 'cairn_http_throttled_total{reason="%s"}' % reason
         before = metric(node, name)
         with contextlib.ExitStack() as stack:
-            node.process.send_signal(signal.SIGSTOP)
-            connections = [start(stack, node, token, method, target, [JSON], body) for _ in range(count)]
-            node.process.send_signal(signal.SIGCONT)
+            with stopped(node):
+                connections = [start(stack, node, token, method, target, [JSON], body) for _ in range(count)]
             assert {receive(connection, method).status for connection in connections} <= {200, 503}
         return metric(node, name) > before
 
@@ -274,12 +282,18 @@ def organisers_keep_to_the_limits_per_client(cluster):
 
 
 def a_new_token_works_at_once_and_the_old_one_stops(cluster):
-    """The last node learns of the change only when it next polls."""
-    for node in 2 * cluster.nodes:
-        old, new = cluster.tokens["park"], cluster.issue("park")
-        ask(node, old, "PUT", "/v1/hunts/park/message", {"text": "Late"}, 401)
-        assert ask_once(node, new, "GET", "/v1/hunts/park").status == 200
-        assert ask_once(node, new, "DELETE", "/v1/hunts/park").status == 403
+    """The last node is stopped during the change, so it finds the requests before it can poll for that."""
+    node, hunt, old = cluster.last, "/v1/hunts/park", cluster.tokens["park"]
+    with contextlib.ExitStack() as stack:
+        with stopped(node):
+            new = cluster.issue("park")
+            waiting = [(method, status, start(stack, node, token, method, target, [JSON], body))
+                       for token, method, target, body, status in (
+                           (old, "PUT", hunt + "/message", b'{"text":"Late"}', 401), (new, "GET", hunt, b"", 200),
+                           (new, "PUT", hunt + "/message", b'{"text":"Early"}', 200), (new, "DELETE", hunt, b"", 403))]
+        for method, status, connection in waiting:
+            answer = receive(connection, method)
+            assert answer.status == status, (method, status, answer.status, answer.body)
 
 
 def assert_ends(cluster, change):
