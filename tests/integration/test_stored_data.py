@@ -21,6 +21,7 @@ sys.path.insert(0, STORED)
 
 import club
 import park
+import school
 from directory import Node, everything, player, send, wait_for_boards, wait_until
 
 PROGRAM = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnd")
@@ -73,6 +74,8 @@ def play_on(node, answers):
     if park.BASE in answers:
         park.check_park(node)
         park.fill_park(node)
+    if "/v1/hunts/school-trip/organiser" in answers:
+        school.play_on(node, answers)
 
 
 def a_freeze_survives_a_higher_level(node, answers):

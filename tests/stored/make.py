@@ -20,6 +20,7 @@ import time
 import club
 import island
 import park
+import school
 from directory import (CORRECTED, CORRECTED_PLAYERS, PLAYERS, Node, everything, player, send, targets,
                        wait_for_boards, wait_until)
 
@@ -210,6 +211,8 @@ def play_everything(node, level):
         more.append("/v1/cluster/settings")
     if level >= 10:
         more += island.play(node, put, "island", "rotate")
+    if level >= 11:
+        more += school.play(node, school.HUNTS[0])
     for edition in range(1, 13):
         put(node, "land", LAND.replace(
             "shown: true", "shown: true, hint: %s" % ("where edition %d begins " % edition * 8)))
@@ -219,6 +222,8 @@ def play_everything(node, level):
         more += corrected_questions()
     if level >= 10:
         more += island.play(node, put, "reef", "shuffle")
+    if level >= 11:
+        more += school.play(node, school.HUNTS[1])
     wait_for_boards(node)
     for hunt, those in members.items():
         more += club.questions(node, hunt, those)
