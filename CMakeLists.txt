@@ -98,7 +98,7 @@ pkg_check_modules(NATS QUIET IMPORTED_TARGET libnats>=3.4)
 # What cairnctl prints codes with.
 pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
 
-# What cairnctl reads other programs' files with. libcsv comes without a description of itself.
+# The importer's parsers. libcsv has no pkg-config file.
 pkg_check_modules(EXPAT REQUIRED IMPORTED_TARGET expat)
 pkg_check_modules(LIBZIP REQUIRED IMPORTED_TARGET libzip)
 find_path(CSV_INCLUDE_DIR csv.h REQUIRED)

@@ -2,10 +2,11 @@
 cairn_library(cairn_node SYSTEM
     LINKS cairn_proto cairn_description cairn_site PkgConfig::JANSSON PkgConfig::ROCKSDB PkgConfig::LIBEVENT
           PkgConfig::OPENSSL PkgConfig::YAML PkgConfig::UTF8PROC PkgConfig::ZLIB http_parser nng::nng
-          Threads::Threads m)
+          csv PkgConfig::EXPAT PkgConfig::LIBZIP Threads::Threads m)
 
 add_subdirectory(base)
 add_subdirectory(hunts)
+add_subdirectory(import)
 add_subdirectory(http)
 add_subdirectory(store)
 add_subdirectory(peers)
@@ -19,7 +20,6 @@ add_subdirectory(routes)
 cairn_program(cairnd LTO LINKS cairn_node cairn_option SOURCES main.c)
 
 # The other programs.
-add_subdirectory(import)
 add_subdirectory(ctl)
 add_subdirectory(replay)
 add_subdirectory(relay)

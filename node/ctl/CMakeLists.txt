@@ -1,5 +1,5 @@
 cairn_library(cairn_ctl SYSTEM
-    LINKS cairn_import PkgConfig::QRENCODE
+    LINKS cairn_node PkgConfig::QRENCODE
     SOURCES
         backup_command.c
         backup_download.c

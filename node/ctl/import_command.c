@@ -150,8 +150,7 @@ static int import(const struct ctl *ctl, struct import_places *places, const str
         print_faults(&places->notes, file);
         return fail(ctl, &places->faults, file, "the file has no readable places");
     }
-    (void)snprintf(detail, sizeof detail, "the file has %u places; a hunt can have at most %d",
-                   (unsigned)places->count, TREASURES_MAX);
+    (void)snprintf(detail, sizeof detail, IMPORT_TOO_MANY, (unsigned)places->count, TREASURES_MAX);
     return fail(ctl, &places->faults, file, detail);
 }
 

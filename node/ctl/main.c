@@ -13,6 +13,7 @@
 #include "node/ctl/command_table.h"
 #include "node/ctl/help.h"
 #include "node/http/http_option.h"
+#include "node/import/import.h"
 
 #define LIMIT_MAX 1000
 #define COUNT_MAX 1000000000
@@ -26,10 +27,6 @@
 /* Environment variables that hold the token itself, in order of precedence. The second is the
  * node's, so that cairnctl works in its container. */
 static const char *const token_variables[] = {"CAIRN_TOKEN", "CAIRN_ADMIN_TOKEN"};
-
-/* Defaults for imported places. A phone's position can be off by 30 m. */
-#define IMPORT_RADIUS 30
-#define IMPORT_POINTS 10
 
 const char *argp_program_version = "cairnctl " CAIRN_VERSION;
 

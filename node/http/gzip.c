@@ -55,3 +55,31 @@ enum status gzip_encode_small(void **ret_data, size_t *ret_bytes, const void *da
 {
     return encode(ret_data, ret_bytes, LEVEL_SMALL, data, bytes);
 }
+
+enum status gzip_decode(void **ret_data, size_t *ret_bytes, const void *data, size_t bytes,
+                        size_t bytes_max)
+{
+    CHECK(bytes < INT_MAX);
+    CHECK(bytes_max < INT_MAX);
+    /* Only the pages that are written take memory. */
+    unsigned char *decoded = malloc(bytes_max + 1);
+    z_stream stream = {.next_in = (unsigned char *)(uintptr_t)data,
+                       .avail_in = (uInt)bytes,
+                       .next_out = decoded,
+                       .avail_out = (uInt)bytes_max + 1};
+    if (decoded == NULL || inflateInit2(&stream, WINDOW_BITS) != Z_OK) {
+        free(decoded);
+        return STATUS_NO_MEMORY;
+    }
+    const int done = inflate(&stream, Z_FINISH);
+    (void)inflateEnd(&stream);
+    if (done == Z_STREAM_END && stream.avail_in == 0 && stream.total_out <= bytes_max) {
+        *ret_data = decoded;
+        *ret_bytes = stream.total_out;
+        return STATUS_OK;
+    }
+    free(decoded);
+    if (done == Z_MEM_ERROR)
+        return STATUS_NO_MEMORY;
+    return stream.total_out > bytes_max ? STATUS_TOO_LARGE : STATUS_INVALID;
+}

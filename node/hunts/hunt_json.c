@@ -236,3 +236,31 @@ json_t *hunt_json(const struct definition *definition)
     json_decref(object);
     return NULL;
 }
+
+/* Appends one fault, omitting members that do not apply. */
+static bool append_fault(json_t *errors, const struct hunt_fault *fault)
+{
+    json_t *error = json_object();
+    bool ok = error != NULL;
+    if (fault->line > 0)
+        ok = ok && json_object_set_new(error, "line", json_integer(fault->line)) == 0;
+    if (fault->field[0] != '\0')
+        ok = ok && json_object_set_new(error, "field", json_string(fault->field)) == 0;
+    ok = ok && json_object_set_new(error, "detail", json_string(fault->detail)) == 0;
+    if (ok)
+        return json_array_append_new(errors, error) == 0;
+    json_decref(error);
+    return false;
+}
+
+json_t *hunt_faults_json(const struct hunt_faults *faults)
+{
+    json_t *errors = json_array();
+    bool ok = errors != NULL;
+    for (uint32_t i = 0; ok && i < faults->listed; i++)
+        ok = append_fault(errors, &faults->list[i]);
+    if (ok)
+        return errors;
+    json_decref(errors);
+    return NULL;
+}

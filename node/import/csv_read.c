@@ -58,12 +58,14 @@ static enum status search(struct csv_rows *rows, const struct separator *separat
     return STATUS_OK;
 }
 
-static enum status find_header(struct csv_rows *rows, const char *text, size_t size,
+static enum status find_header(struct csv_reading *reading, const char *text, size_t size,
                                struct csv_header *best)
 {
+    struct csv_rows *rows = &reading->rows;
     enum status status = STATUS_OK;
     for (size_t i = 0; i < sizeof separators / sizeof separators[0] && status == STATUS_OK; i++) {
-        status = csv_rows_open(rows, text, size, separators[i].character);
+        status =
+            csv_rows_open(rows, text, size, separators[i].character, &reading->places->interrupt);
         if (status == STATUS_OK)
             status = search(rows, &separators[i], best);
         csv_rows_close(rows);
@@ -160,7 +162,7 @@ static enum status read_tables(struct csv_reading *reading, const char *text, si
 {
     struct import_places *places = reading->places;
     struct csv_header header = {0};
-    enum status status = find_header(&reading->rows, text, size, &header);
+    enum status status = find_header(reading, text, size, &header);
     if (status != STATUS_OK)
         return status;
     if (header.rating == 0) {
@@ -172,7 +174,8 @@ static enum status read_tables(struct csv_reading *reading, const char *text, si
     places_add_form(places, header.separator->name);
     places->ignored.table = true;
     places->ignored.counts[IGNORED_TITLE_ROW] = header.numbers_above;
-    status = csv_rows_open(&reading->rows, text, size, header.separator->character);
+    status =
+        csv_rows_open(&reading->rows, text, size, header.separator->character, &places->interrupt);
     if (status != STATUS_OK)
         return status;
     csv_rows_rewind(&reading->rows, header.mark);

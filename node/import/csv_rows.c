@@ -29,11 +29,15 @@ static void on_row(int last, void *context)
     rows->ended = true;
 }
 
-enum status csv_rows_open(struct csv_rows *rows, const char *text, size_t size, char separator)
+enum status csv_rows_open(struct csv_rows *rows, const char *text, size_t size, char separator,
+                          const struct import_interrupt *interrupt)
 {
     CHECK(size == 0 || text[size - 1] == '\n');
-    *rows =
-        (struct csv_rows){.text = text, .end = text + size, .next_line = 1, .separator = separator};
+    *rows = (struct csv_rows){.text = text,
+                              .end = text + size,
+                              .next_line = 1,
+                              .separator = separator,
+                              .interrupt = interrupt};
     /* A cell is never longer than its source, and its NUL replaces the separator. */
     rows->buffer = malloc(size + 1);
     if (rows->buffer == NULL || csv_init(&rows->parser, CSV_REPALL_NL) != 0) {
@@ -104,6 +108,8 @@ enum status csv_rows_next(struct csv_rows *rows)
     uint32_t lines = 0;
     if (begin == rows->end)
         return STATUS_NOT_FOUND;
+    if (import_is_interrupted(rows->interrupt))
+        return STATUS_TOO_LARGE;
     rows->line = rows->next_line;
     rows->used = rows->count = 0;
     rows->ended = rows->damaged = false;

@@ -13,6 +13,7 @@
 #include <csv.h>
 
 #include "cluster/base/status.h"
+#include "node/import/interrupt.h"
 
 /* Spreadsheets save every column that was ever touched. No list of places needs more than this. */
 #define CSV_CELLS_MAX 256
@@ -21,6 +22,7 @@ struct csv_rows {
     const char *text, *end; /* the unread input */
     uint32_t next_line;
     char separator;
+    const struct import_interrupt *interrupt;
     struct csv_parser parser;
     char *buffer; /* holds the cells' text; owned */
     size_t used;
@@ -35,10 +37,11 @@ struct csv_rows {
 
 /* The text is borrowed, and must end with a line feed. May return STATUS_NO_MEMORY. */
 MUST_USE enum status csv_rows_open(struct csv_rows *rows, const char *text, size_t size,
-                                   char separator);
+                                   char separator, const struct import_interrupt *interrupt);
 void csv_rows_close(struct csv_rows *rows);
 
-/* Reads the next row, even an empty one. STATUS_NOT_FOUND at the end; STATUS_NO_MEMORY. */
+/* Reads the next row, even an empty one. STATUS_NOT_FOUND at the end; STATUS_TOO_LARGE if
+ * interrupted; STATUS_NO_MEMORY. */
 MUST_USE enum status csv_rows_next(struct csv_rows *rows);
 
 /* Counts the current row's cells, without trailing empty ones. */

@@ -1,11 +1,14 @@
 #include "node/import/import.h"
 
+#include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/hunts/hunt_file.h"
 #include "node/import/decode.h"
 #include "node/import/hunt_yaml.h"
+#include "node/import/notation.h"
 #include "node/import/place_ids.h"
 #include "node/import/readers.h"
 #include "node/import/review.h"
@@ -106,6 +109,26 @@ enum status import_read(struct import_places *places, const char *bytes, size_t 
     if (places->count == 0 && places->faults.count == 0)
         explain_nothing(places);
     return STATUS_OK;
+}
+
+enum status import_read_position(struct import_places *places, const char *bytes, size_t size)
+{
+    /* With room for a link that is reported as too long. */
+    char text[2 * LINK_BYTES_MAX];
+    struct place_fields fields;
+    while (size > 0 && isspace((unsigned char)bytes[size - 1]))
+        size--;
+    fields_begin(&fields, 1, &places->ignored);
+    if (size < sizeof text && utf8_prefix(bytes, size) == size && memchr(bytes, 0, size) == NULL) {
+        (void)snprintf(text, sizeof text, "%.*s", (int)size, bytes);
+        fields.position = notation_read(text, NULL);
+    }
+    if (fields.position.state == POSITION_ABSENT || fields.position.state == POSITION_SHAPE)
+        fields.position =
+            position_invalid("the position cannot be parsed: write it like 52.5163, 13.3777");
+    const enum status status = places_take(places, &fields);
+    place_ids_assign(places);
+    return status;
 }
 
 enum status import_write(struct import_hunt *ret_hunt, struct import_places *places,

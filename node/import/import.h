@@ -1,17 +1,23 @@
-/* node/import/import.h -- Converter behind `cairnctl hunts import`: a list of places (future
- * treasures) to a hunt file. The format is detected from the content. This folder works on memory
- * only: it opens no file and prints nothing.
+/* node/import/import.h -- Converter behind `cairnctl hunts import` and the import route: a list of
+ * places (future treasures) to a hunt file. The format is detected from the content. This folder
+ * works on memory only, on any thread: it opens no file and prints nothing.
  *
  *   kmz_read, decode                     bytes to text: archives, encodings, line endings
  *   csv_read, xml_read, geojson_read     text to the raw fields of each place
  *   heading, notation, quantity, places  raw fields to values
  *   review, place_ids                    checks and ids that depend on all places
- *   hunt_yaml, summary                   values to the hunt file and its description */
+ *   hunt_yaml, summary, import_json      values to the hunt file and its description */
 #ifndef CAIRN_NODE_IMPORT_IMPORT_H
 #define CAIRN_NODE_IMPORT_IMPORT_H
 
 #include "cluster/hunt/definition.h"
 #include "node/import/places.h"
+
+/* Defaults for imported places. A phone's position can be off by 30 m. */
+#define IMPORT_RADIUS 30
+#define IMPORT_POINTS 10
+
+#define IMPORT_TOO_MANY "the file has %u places; a hunt can have at most %d"
 
 /* A track with a point every second takes a few MiB. No list of places comes close. */
 #define IMPORT_TEXT_BYTES_MAX ((size_t)16 << 20)
@@ -21,8 +27,12 @@
 
 /* Reads a file into `places`, which supplies the default radius and points, and assigns ids unless
  * there are more than TREASURES_MAX places. Unreadable input is recorded in places->faults, with
- * its line. May return STATUS_NO_MEMORY. */
+ * its line. Returns STATUS_TOO_LARGE if places->interrupt ends it, or STATUS_NO_MEMORY. */
 MUST_USE enum status import_read(struct import_places *places, const char *bytes, size_t size);
+
+/* Like import_read, for a text that is one position in any notation (notation.h), as pasted. */
+MUST_USE enum status import_read_position(struct import_places *places, const char *bytes,
+                                          size_t size);
 
 struct import_hunt {
     char *yaml; /* NUL-terminated */

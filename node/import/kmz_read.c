@@ -9,6 +9,12 @@
 #include "node/import/import.h"
 #include "node/import/readers.h"
 
+/* libzip keeps an entry for each file, and reads them again for each record that may end the
+ * archive. Such a record is within the last 64 KiB. */
+#define ENTRIES_MAX 20000
+#define ENDS_MAX    8
+#define TAIL_BYTES  ((size_t)66 << 10)
+
 struct kmz_index {
     unsigned count; /* may exceed KMZ_FILES_MAX */
     zip_uint64_t files[KMZ_FILES_MAX];
@@ -105,12 +111,33 @@ static enum status read_archive(struct import_places *places, zip_t *archive, fi
     return status;
 }
 
+static size_t count_records(const char *bytes, size_t size, const char signature[4])
+{
+    const char *end = bytes + size;
+    size_t count = 0;
+    for (; (bytes = memmem(bytes, (size_t)(end - bytes), signature, 4)) != NULL; bytes += 4)
+        count++;
+    return count;
+}
+
+/* Returns the error message for an archive that is too costly to open, or NULL. */
+static const char *check_size(const char *bytes, size_t size)
+{
+    const size_t tail = size < TAIL_BYTES ? size : TAIL_BYTES;
+    if (size > IMPORT_BYTES_MAX)
+        return "the archive exceeds 512 MiB: unzip it, and import the KML file";
+    if (count_records(bytes, size, "PK\x01\x02") > ENTRIES_MAX ||
+        count_records(bytes + size - tail, tail, "PK\x05\x06") > ENDS_MAX)
+        return "the archive has too many files: export only the places";
+    return NULL;
+}
+
 enum status kmz_read(struct import_places *places, const char *bytes, size_t size,
                      file_reader read_file)
 {
-    if (size > IMPORT_BYTES_MAX) {
-        hunt_fault(&places->faults, 0, "",
-                   "the archive exceeds 512 MiB: unzip it, and import the KML file");
+    const char *problem = check_size(bytes, size);
+    if (problem != NULL) {
+        hunt_fault(&places->faults, 0, "", "%s", problem);
         return STATUS_OK;
     }
     zip_source_t *source = zip_source_buffer_create(bytes, size, 0, NULL);

@@ -14,6 +14,7 @@
 #include "node/hunts/hunt_file_fault.h"
 #include "node/import/fields.h"
 #include "node/import/ignored.h"
+#include "node/import/interrupt.h"
 
 #define PLACE_TEXT_BYTES 201
 
@@ -36,7 +37,7 @@ struct import_place {
     uint16_t answer_count;
 };
 
-/* Initialise with zeros, except for radius, points, neutral_ids and no_titles. */
+/* Initialise with zeros, except for radius, points, neutral_ids, no_titles and interrupt. */
 struct import_places {
     uint32_t radius, points;   /* defaults */
     bool neutral_ids;          /* see place_ids_assign */
@@ -53,6 +54,7 @@ struct import_places {
     bool commas;               /* some numbers have a decimal comma */
     char form[80];             /* the detected format: "semicolons", "GPX" */
     struct ignored ignored;
+    struct import_interrupt interrupt;
 };
 
 #define PLACE_IS_TOTAL "looks like a row of totals: delete it, or rename it if it is a place"

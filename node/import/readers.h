@@ -1,6 +1,6 @@
 /* node/import/readers.h -- The readers of the import formats. Each takes text from decode.h and
  * passes raw fields to places.h. A fatal parse error is recorded in places->faults, and earlier
- * places are kept. Each may return STATUS_NO_MEMORY. */
+ * places are kept. Each may return STATUS_NO_MEMORY, or STATUS_TOO_LARGE if it is interrupted. */
 #ifndef CAIRN_NODE_IMPORT_READERS_H
 #define CAIRN_NODE_IMPORT_READERS_H
 

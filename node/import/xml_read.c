@@ -7,7 +7,11 @@
 
 #include "cluster/hunt/definition.h"
 #include "node/import/readers.h"
+#include "node/import/xml_memory.h"
 #include "node/import/xml_reading.h"
+
+/* expat copies what it is given. */
+#define CHUNK_BYTES ((size_t)64 << 10)
 
 #define WEB_PAGE "this is a web page: download the file itself"
 
@@ -126,6 +130,20 @@ static void on_end(void *context, const char *full_name)
 
 /* --- The document ----------------------------------------------------------------------------- */
 
+/* Returns false after an error. */
+static bool feed(struct xml_parsing *parsing, const char *text, size_t size)
+{
+    for (; size > CHUNK_BYTES; text += CHUNK_BYTES, size -= CHUNK_BYTES) {
+        if (import_is_interrupted(&parsing->reading.places->interrupt)) {
+            parsing->status = STATUS_TOO_LARGE;
+            return false;
+        }
+        if (XML_Parse(parsing->parser, text, (int)CHUNK_BYTES, XML_FALSE) != XML_STATUS_OK)
+            return false;
+    }
+    return XML_Parse(parsing->parser, text, (int)size, XML_TRUE) == XML_STATUS_OK;
+}
+
 static void parse(struct xml_parsing *parsing, const char *text, size_t size)
 {
     struct hunt_faults *faults = &parsing->reading.places->faults;
@@ -133,12 +151,14 @@ static void parse(struct xml_parsing *parsing, const char *text, size_t size)
     XML_SetStartDoctypeDeclHandler(parsing->parser, on_doctype);
     XML_SetElementHandler(parsing->parser, on_start, on_end);
     XML_SetCharacterDataHandler(parsing->parser, on_text);
-    if (XML_Parse(parsing->parser, text, (int)size, XML_TRUE) == XML_STATUS_OK ||
-        parsing->status != STATUS_OK)
+    if (feed(parsing, text, size) || parsing->status != STATUS_OK)
         return;
     const uint32_t line = (uint32_t)XML_GetCurrentLineNumber(parsing->parser);
     if (parsing->refusal != NULL)
         hunt_fault(faults, line, "", "%s", parsing->refusal);
+    else if (XML_GetErrorCode(parsing->parser) == XML_ERROR_NO_MEMORY)
+        hunt_fault(faults, line, "",
+                   "the XML needs more than 32 MiB of memory: export only the places");
     else
         hunt_fault(faults, line, "", "malformed XML, so the rest of the file is ignored: %s",
                    XML_ErrorString(XML_GetErrorCode(parsing->parser)));
@@ -147,7 +167,7 @@ static void parse(struct xml_parsing *parsing, const char *text, size_t size)
 enum status xml_read(struct import_places *places, const char *text, size_t size, bool archived)
 {
     /* The text is already UTF-8, whatever it declares. */
-    struct xml_parsing parsing = {.parser = XML_ParserCreate("UTF-8"),
+    struct xml_parsing parsing = {.parser = XML_ParserCreate_MM("UTF-8", &xml_memory, NULL),
                                   .reading = {.places = places, .archived = archived}};
     if (parsing.parser == NULL)
         return STATUS_NO_MEMORY;

@@ -5,6 +5,7 @@ import { randomId } from "./admin-fields.js";
 import { explain, explainRefusal } from "./admin-import-faults.js";
 import { pack } from "./admin-import-pack.js";
 import { Dialog } from "./admin-parts.js";
+import { addStations, STATIONS_MAX } from "./admin-station-edits.js";
 import { wordsOf } from "./words.js";
 
 /**
@@ -24,8 +25,6 @@ import { wordsOf } from "./words.js";
 /** @type {typeof import("./words/import-en.js").default} */
 const w = wordsOf("import");
 
-const STATIONS_MAX = 1024;
-const ROUTE_STATIONS_MAX = 64;
 const NAMES_SHOWN = 8;
 const FAULTS_SHOWN = 20;
 
@@ -86,21 +85,6 @@ const stationsOf = ({ treasures, places }, options) =>
     if (options.hints && description) station.hint ??= description;
     return station;
   });
-
-/**
- * Appends the stations to the hunt, and to its route as far as that has room. A prize cannot be on a route.
- *
- * @param {Tree} hunt
- * @param {Tree[]} stations
- * @returns {Tree}
- */
-export function withStations(hunt, stations) {
-  const treasures = [...(hunt.treasures ?? []), ...stations];
-  if (!Array.isArray(hunt.route?.stations)) return { ...hunt, treasures };
-  const room = Math.max(0, ROUTE_STATIONS_MAX - hunt.route.stations.length);
-  const added = stations.filter((one) => !one.supply).map((one) => one.id);
-  return { ...hunt, treasures, route: { ...hunt.route, stations: [...hunt.route.stations, ...added.slice(0, room)] } };
-}
 
 /** @param {{ title: string, faults: ImportFault[], total?: number, kind: string }} props */
 function Faults({ title, faults, total = faults.length, kind }) {
@@ -203,7 +187,7 @@ export function AddFromFile({ id, hunt, change }) {
   const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
   if (hunt.plane === "flat") return null;
   const room = STATIONS_MAX - (hunt.treasures?.length ?? 0);
-  const add = (/** @type {Tree[]} */ stations) => change((now) => withStations(now, stations));
+  const add = (/** @type {Tree[]} */ stations) => change((now) => addStations(now, stations));
   return html`<${ChooseFile} label=${w.addFromFile} take=${setFile} />
     ${file && html`<${ImportDialog} ...${{ id, file, room, add }} close=${() => setFile(undefined)} />`}`;
 }

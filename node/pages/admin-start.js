@@ -1,6 +1,7 @@
 /** The first screen of a new hunt: its name, and a template or a file of places to start from. */
 import { html, useEffect, useState } from "./vendor/preact.js";
-import { ChooseFile, ImportDialog, withStations } from "./admin-import.js";
+import { ChooseFile, ImportDialog } from "./admin-import.js";
+import { addStations } from "./admin-station-edits.js";
 import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES } from "./admin-templates.js";
 import { wordsOf } from "./words.js";
 
@@ -52,10 +53,10 @@ function useDrop(take) {
 /** @param {{ name: keyof typeof w.templates, choose: () => void }} props */
 const TemplateCard = ({ name, choose }) =>
   html`<li>
-    <button type="button" aria-labelledby="start-${name}" aria-describedby="start-${name}-help" onClick=${choose}>
+    <button type="button" onClick=${choose}>
       <${Drawing} name=${name} />
-      <strong id="start-${name}">${w.templates[name].name}</strong>
-      <span id="start-${name}-help">${w.templates[name].help} <small>${w.templates[name].next}</small></span>
+      <strong>${w.templates[name].name}</strong>
+      <span>${w.templates[name].help} <small>${w.templates[name].next}</small></span>
     </button>
   </li>`;
 
@@ -74,7 +75,7 @@ export function Start({ id, base, done }) {
     const stem = (file?.name ?? "").replace(/\.\w+$/, "");
     const name = title || stem.slice(0, TITLE_LENGTH_MAX).replace(/\p{Surrogate}/u, "");
     const settings = { ...(!stations.some((one) => one.answers) && OFFLINE_FINDS), map: { tiles: true } };
-    done(withStations(newHunt(name || w.untitled, settings, base), stations), "place");
+    done(addStations(newHunt(name || w.untitled, settings, base), stations), "place");
   };
 
   return html`<div class="start">

@@ -36,7 +36,7 @@ export const TEMPLATES = [
 ];
 
 /** The suffix keeps strangers from guessing the address of the board. */
-function huntId(/** @type {string} */ title) {
+export function huntId(/** @type {string} */ title) {
   const words = title.normalize("NFKD").toLowerCase().replace(/\p{M}/gu, "").replaceAll("ß", "ss");
   const slug = words
     .replace(/[^a-z0-9]+/g, "-")

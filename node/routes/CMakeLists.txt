@@ -38,6 +38,7 @@ cairn_sources(cairn_node
     routes_frozen.c
     routes_hunt_list.c
     routes_hunts.c
+    routes_import.c
     routes_join.c
     routes_level.c
     routes_lists.c

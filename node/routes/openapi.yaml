@@ -1494,6 +1494,52 @@ paths:
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
+  /v1/hunts/{hunt}/import:
+    post:
+      operationId: importPlaces
+      tags: [hunts]
+      summary: Convert a file of places to treasures
+      description: |
+        Reads CSV, GPX, KML, KMZ or GeoJSON as `cairnctl hunts import` does, and stores nothing. The hunt need not
+        exist. The format is recognised from the content, and `Content-Type` is ignored. With `Content-Encoding: gzip`,
+        the file may have 16 MiB, if the body is within `limits.body_bytes`. A node reads one file at a time, for up to
+        3 seconds of CPU time. It accepts 8 requests at once, and 2 for one hunt.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - name: position
+          in: query
+          description: The body is not a file but one position, such as a pair of coordinates or a map link.
+          schema: { type: boolean, default: false }
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: { schema: { type: string, description: The bytes of the file. } }
+      responses:
+        "200":
+          description: At least one place was read. Those in `errors` are left out.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Imported" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: The file has no readable place, or exceeds a limit of the importer (`invalid_import`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/ImportProblem" } }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+
   /v1/hunts/{hunt}/files:
     get:
       operationId: getFiles
@@ -2628,7 +2674,7 @@ components:
     retry_after: { required: true, description: Seconds., schema: { type: string, pattern: "^[1-9][0-9]*$" } }
     allow: { required: true, schema: { type: string, pattern: "^[A-Z]+(, [A-Z]+)*$" } }
     challenge: { required: true, schema: { enum: [Bearer, "Bearer error=\"invalid_token\""] } }
-    codings: { required: false, description: The encodings that are accepted., schema: { enum: [identity, "lz4, identity"] } }
+    codings: { required: false, description: The encodings that are accepted., schema: { enum: [identity, "lz4, identity", "gzip, identity"] } }
   responses:
     NotModified:
       description: The client's cached copy is current. `ETag` says which of its tags matched.
@@ -2709,8 +2755,9 @@ components:
     TooLarge:
       description: |
         The body exceeds its limit, as sent or after decompression (`body_too_large`): `limits.body_bytes` for actions,
-        hunts and previews, 512 KiB for a picture, otherwise 8 KiB. A request with a body above 8 KiB that is rejected for its
-        path, method or token gets that response before the body is read, and the connection is closed.
+        hunts, previews and imports (which may decompress to 16 MiB), 512 KiB for a picture, otherwise 8 KiB. A request
+        with a body above 8 KiB that is rejected for its path, method or token gets that response before the body is
+        read, and the connection is closed.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -2826,6 +2873,7 @@ components:
         - headers_too_large
         - incomplete_request
         - invalid_hunt
+        - invalid_import
         - invalid_key
         - invalid_name
         - join_closed
@@ -3876,6 +3924,53 @@ components:
       additionalProperties: false
       required: [text]
       properties: { text: { $ref: "#/components/schemas/Text" } }
+    ImportFaults:
+      description: At most 1000, in the order of their lines.
+      type: array
+      items:
+        type: object
+        additionalProperties: false
+        required: [detail]
+        properties:
+          line: { type: integer, minimum: 1 }
+          field: { type: string, minLength: 1, description: "The place's name, in quotes." }
+          detail: { type: string, minLength: 1 }
+    ImportReport:
+      type: object
+      required: [errors, error_count, notes, ignored]
+      properties:
+        errors: { $ref: "#/components/schemas/ImportFaults" }
+        error_count: { type: integer, minimum: 0, description: Includes the errors that are not listed. }
+        notes: { $ref: "#/components/schemas/ImportFaults" }
+        ignored:
+          type: object
+          additionalProperties: false
+          required: [names, lines, others]
+          properties:
+            names: { type: array, items: { type: string }, description: The first 64 unused columns or properties. }
+            lines: { type: integer, minimum: 0, description: "Tracks, routes, lines and shapes." }
+            others: { type: integer, minimum: 0, description: "Image overlays, links to other files, and rows above the header." }
+    Imported:
+      allOf: [{ $ref: "#/components/schemas/ImportReport" }]
+      required: [treasures, places]
+      properties:
+        treasures: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Treasure" } }
+        places:
+          description: The source of each treasure, in the same order. Texts are cut to 200 bytes.
+          type: array
+          minItems: 1
+          items:
+            type: object
+            additionalProperties: false
+            required: [line]
+            properties:
+              line: { type: integer, minimum: 1 }
+              name: { type: string, minLength: 1 }
+              description: { type: string, minLength: 1 }
+      unevaluatedProperties: false
+    ImportProblem:
+      allOf: [{ $ref: "#/components/schemas/ProblemMembers" }, { $ref: "#/components/schemas/ImportReport" }]
+      unevaluatedProperties: false
     FileContent:
       description: The bytes of a JPEG, PNG or WebP picture.
       type: string

@@ -5,6 +5,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/values/levels.h"
+#include "node/import/import.h"
 #include "node/routes/auth.h"
 #include "node/routes/names_text.h"
 #include "node/routes/params.h"
@@ -90,6 +91,9 @@ static const struct http_route table[] = {
     {"/v1/hunts/{hunt}/files",
      .get = {routes_get_files, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
              .level = NEEDS_FILES, .needs_cluster = true}},
+    {"/v1/hunts/{hunt}/import",
+     .post = {routes_post_import, .access = ACCESS_ORGANISER, .sheds = true,
+              .parameters = {"position"}, .body_bytes_max = IMPORT_TEXT_BYTES_MAX}},
     {"/v1/hunts/{hunt}/awards",
      .get = {routes_get_awards, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
              .sheds = true, .share = SHARE_QUERIES, .parameters = {"limit", "cursor", "epoch"}}},

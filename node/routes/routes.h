@@ -27,7 +27,8 @@ struct token_set *routes_backend_tokens(const struct routes *routes);
 /* Ends the event streams of trusted callers, so that they reconnect and present a token again. */
 void routes_end_trusted_streams(struct routes *routes);
 
-/* Ends the event streams, so that clients reconnect to another node, and answers the long polls. */
+/* Ends the event streams, so that clients reconnect to another node, answers the long polls, and
+ * interrupts the imports. */
 void routes_stop(struct routes *routes);
 
 /* Sets the server's callbacks, and starts serving requests forwarded by other nodes through it. Its

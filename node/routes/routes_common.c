@@ -15,6 +15,7 @@
 #include "node/routes/auth.h"
 #include "node/routes/description.h"
 #include "node/routes/files.h"
+#include "node/routes/imports.h"
 #include "node/routes/join_budget.h"
 #include "node/routes/origins.h"
 #include "node/routes/prepared_actions.h"
@@ -69,11 +70,12 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->origins = origins_new();
     routes->file_downloads = calloc(1, sizeof *routes->file_downloads);
     routes->file_uploads = file_uploads_new(routes);
+    routes->imports = imports_new(node_base(node));
     if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
         routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
         routes->player_keys == NULL || routes->join_budget == NULL || routes->feeds == NULL ||
         routes->proofs == NULL || routes->shares == NULL || routes->origins == NULL ||
-        routes->file_downloads == NULL || routes->file_uploads == NULL)
+        routes->file_downloads == NULL || routes->file_uploads == NULL || routes->imports == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -150,6 +152,12 @@ void routes_update_origins(const struct routes *routes)
     origins_update(routes->origins, cluster_system(node_cluster(routes->node)));
 }
 
+void routes_stop(struct routes *routes)
+{
+    feeds_stop(routes->feeds);
+    imports_stop(routes->imports);
+}
+
 void routes_free(struct routes *routes)
 {
     if (routes == NULL)
@@ -168,6 +176,7 @@ void routes_free(struct routes *routes)
         file_cache_fini(&routes->file_downloads->cache);
     free(routes->file_downloads);
     file_uploads_free(routes->file_uploads);
+    imports_free(routes->imports);
     free(routes->description_gzip);
     site_free(routes->site);
     if (routes->scratch != NULL)

@@ -20,40 +20,10 @@
 /* Maximum number of faults listed for a definition that parses. Further ones are only counted. */
 #define CHECKED_FAULTS_MAX 200
 
-/* Appends one element of `errors`, omitting members that do not apply. */
-static bool append_fault(json_t *errors, const struct hunt_fault *fault)
-{
-    json_t *error = json_object();
-    bool ok = error != NULL;
-    if (fault->line > 0)
-        ok = ok && json_object_set_new(error, "line", json_integer(fault->line)) == 0;
-    if (fault->field[0] != '\0')
-        ok = ok && json_object_set_new(error, "field", json_string(fault->field)) == 0;
-    ok = ok && json_object_set_new(error, "detail", json_string(fault->detail)) == 0;
-    if (ok)
-        return json_array_append_new(errors, error) == 0;
-    json_decref(error);
-    return false;
-}
-
-/* Returns {"errors": [...]}, or NULL if out of memory. */
-static json_t *faults_json(const struct hunt_faults *faults)
-{
-    json_t *errors = json_array();
-    bool ok = errors != NULL;
-    for (uint32_t i = 0; ok && i < faults->listed; i++)
-        ok = append_fault(errors, &faults->list[i]);
-    if (!ok) {
-        json_decref(errors);
-        return NULL;
-    }
-    return json_pack("{s:o}", "errors", errors);
-}
-
 void routes_refuse_faults(struct http_request *request, const struct hunt_faults *faults)
 {
     char detail[64];
-    json_t *members = faults_json(faults);
+    json_t *members = json_pack("{s:o}", "errors", hunt_faults_json(faults));
     (void)snprintf(detail, sizeof detail, "the hunt has %u error%s", faults->count,
                    faults->count == 1 ? "" : "s");
     http_reply_problem(

@@ -23,6 +23,7 @@ struct feeds;
 struct file_downloads;
 struct file_uploads;
 struct forwarder;
+struct imports;
 struct join_budget;
 struct origins;
 struct proofs;
@@ -49,6 +50,7 @@ struct routes {
     size_t description_gzip_bytes;
     struct file_downloads *file_downloads;
     struct file_uploads *file_uploads;
+    struct imports *imports;
     struct site *site;         /* the web pages */
     struct token_set *admin;   /* NULL if not configured: loopback is trusted */
     struct token_set *backend; /* NULL if not configured: anyone may claim */

@@ -88,11 +88,6 @@ void routes_end_trusted_streams(struct routes *routes)
     feeds_end_privileged(routes->feeds);
 }
 
-void routes_stop(struct routes *routes)
-{
-    feeds_stop(routes->feeds);
-}
-
 /* --- Streams ---------------------------------------------------------------------------------- */
 
 bool routes_wants_stream(const struct call *call)

@@ -1,6 +1,6 @@
 /* Fuzz target for imports of any format. The output must be a valid hunt file that has every place
  * that was read. */
-#include "node/import/import.h"
+#include "node/import/import_json.h"
 #include "node/import/summary.h"
 #include "tests/fuzz/fuzz.h"
 
@@ -25,6 +25,13 @@ static void check_summary(char *line)
     free(line);
 }
 
+static void check_json(const struct import_places *places, const struct definition *definition)
+{
+    json_t *result = import_json(places, definition);
+    CHECK(result != NULL);
+    json_decref(result);
+}
+
 static void check_hunt(struct import_places *places)
 {
     struct import_hunt hunt;
@@ -39,22 +46,31 @@ static void check_hunt(struct import_places *places)
         CHECK(name_equal(&definition->treasures[i].id, &places->list[i].id));
     }
     check_summary(summary_of_places(places, definition));
+    check_json(places, definition);
     import_hunt_fini(&hunt);
 }
 
-int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+static void check_import(enum status (*read)(struct import_places *, const char *, size_t),
+                         const char *bytes, size_t size)
 {
-    struct fuzz_input input = {data, size};
-    struct import_places places = {.radius = 30, .points = 10};
-    uint8_t *bytes = fuzz_bytes(&input, SIZE_MAX, &size);
-    CHECK(import_read(&places, (const char *)bytes, size) == STATUS_OK);
-    free(bytes);
+    struct import_places places = {.radius = IMPORT_RADIUS, .points = IMPORT_POINTS};
+    CHECK(read(&places, bytes, size) == STATUS_OK);
     CHECK(places.count > 0 || places.faults.count > 0);
     if (places.count > 0 && places.count <= TREASURES_MAX)
         check_hunt(&places);
     check_faults(&places.faults);
     check_faults(&places.notes);
     check_summary(summary_of_ignored(&places));
+    check_json(&places, NULL);
     places_fini(&places);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    struct fuzz_input input = {data, size};
+    uint8_t *bytes = fuzz_bytes(&input, SIZE_MAX, &size);
+    check_import(import_read, (const char *)bytes, size);
+    check_import(import_read_position, (const char *)bytes, size);
+    free(bytes);
     return 0;
 }

@@ -37,6 +37,7 @@ import steps_events
 import steps_fair_play
 import steps_files
 import steps_hunts
+import steps_import
 import steps_join
 import steps_names
 import steps_orders
@@ -132,6 +133,7 @@ STEPS = [
     steps_files.pictures_need_level_10,
     steps_files.a_hunt_has_room_for_8_mib,
     steps_files.only_downloads_are_public,
+    steps_import.places_are_imported,
     steps_organisers.tokens_are_issued_and_revoked,
     steps_organisers.bad_quotas_change_nothing,
     steps_organisers.organisers_need_level_11,

@@ -27,7 +27,8 @@ OPTIONAL = {
 }
 
 # Further ones, by operation.
-OPTIONAL_IN = {"getHuntInfo": {"reactions", "timing", "max_speed"}, "previewHunt": {"next_ms"}}
+OPTIONAL_IN = {"importPlaces": {"shown", "requires", "name", "description"},
+               "getHuntInfo": {"reactions", "timing", "max_speed"}, "previewHunt": {"next_ms"}}
 
 # Whose members have names of the players' or the organiser's choice.
 FREE = {"reactions", "titles", "places", "starts"}

@@ -1,0 +1,59 @@
+#include "node/import/import_json.h"
+
+#include "node/hunts/hunt_json.h"
+
+static const char *unless_empty(const char *text)
+{
+    return text[0] != '\0' ? text : NULL;
+}
+
+/* Frees the list and returns NULL if either is NULL, so that a failure is sticky. */
+static json_t *append(json_t *list, json_t *item)
+{
+    if (json_array_append_new(list, item) == 0)
+        return list;
+    json_decref(list);
+    return NULL;
+}
+
+static json_t *places_json(const struct import_places *places)
+{
+    json_t *list = json_array();
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct import_place *place = &places->list[i];
+        list = append(list, json_pack("{s:I, s:s*, s:s*}", "line", (json_int_t)place->line, "name",
+                                      unless_empty(place->name), "description",
+                                      unless_empty(place->note)));
+    }
+    return list;
+}
+
+static json_t *ignored_json(const struct ignored *ignored)
+{
+    const unsigned *counts = ignored->counts;
+    json_t *names = json_array();
+    for (unsigned i = 0; i < ignored->named; i++)
+        names = append(names, json_string(ignored->names[i]));
+    return json_pack(
+        "{s:o, s:I, s:I}", "names", names, "lines",
+        (json_int_t)counts[IGNORED_ROUTE] + counts[IGNORED_TRACK] + counts[IGNORED_SHAPE], "others",
+        (json_int_t)counts[IGNORED_OVERLAY] + counts[IGNORED_LINK] + counts[IGNORED_TITLE_ROW]);
+}
+
+json_t *import_json(const struct import_places *places, const struct definition *definition)
+{
+    json_t *result =
+        json_pack("{s:o, s:I, s:o, s:o}", "errors", hunt_faults_json(&places->faults),
+                  "error_count", (json_int_t)places->faults.count, "notes",
+                  hunt_faults_json(&places->notes), "ignored", ignored_json(&places->ignored));
+    if (definition == NULL)
+        return result;
+    json_t *hunt = hunt_json(definition);
+    const bool ok = json_object_set(result, "treasures", json_object_get(hunt, "treasures")) == 0 &&
+                    json_object_set_new(result, "places", places_json(places)) == 0;
+    json_decref(hunt);
+    if (ok)
+        return result;
+    json_decref(result);
+    return NULL;
+}

@@ -1,0 +1,20 @@
+/* node/import/interrupt.h -- The caller's means to end an import early. A zeroed struct never
+ * does. */
+#ifndef CAIRN_NODE_IMPORT_INTERRUPT_H
+#define CAIRN_NODE_IMPORT_INTERRUPT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct import_interrupt {
+    /* Polled for each row of a table and each chunk of XML. */
+    bool (*is_due)(void *context);
+    void *context;
+};
+
+static inline bool import_is_interrupted(const struct import_interrupt *interrupt)
+{
+    return interrupt->is_due != NULL && interrupt->is_due(interrupt->context);
+}
+
+#endif
