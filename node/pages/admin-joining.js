@@ -1,91 +1,108 @@
-// The organiser's controls for joining: close it, reopen it, and ban everyone who joined in a period.
+/** The Joining card: the link with which players join, or why they cannot and how to change that. */
 import { html, useState } from "./vendor/preact.js";
-import { correct } from "./admin-api.js";
-import { PlayerLinks } from "./admin-links.js";
-import { Dialog, Reason, Trouble } from "./admin-parts.js";
-import { publish, read } from "./admin-publish.js";
-import { w } from "./admin-words.js";
-import { toYaml } from "./admin-yaml.js";
+import { amend } from "./admin-ending.js";
+import { SharedLink, playLink } from "./admin-links.js";
+import { Dialog } from "./admin-parts.js";
+import { t } from "./admin-team-rules.js";
+import { randomCode } from "./admin-tree.js";
+import { moment, w } from "./admin-words.js";
+import { BASE_PATH } from "./base.js";
+import { readableCode, withJoinCode } from "./screen-link.js";
+import { phaseOf } from "./screen-state.js";
 
-/** @typedef {import("./admin-parts.js").Doer} Doer */
-
-/** The period that the dialog suggests ends now, and is this long. */
-const PERIOD_MS = 600_000;
-
-/**
- * Publishes the hunt's newest version with only `join.closed` changed.
- * @param {string} id
- * @param {boolean} closed
- */
-async function setClosed(id, closed) {
-  const stored = await read(id);
-  if (!stored.hunt) throw new Error(w.noSuchHunt);
-  await publish(toYaml({ ...stored.hunt, join: { ...stored.hunt.join, closed } }), stored);
-}
-
-/** The value of a datetime-local input: local time, to the second. */
-function localTime(/** @type {number} */ ms) {
-  return new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
-}
+/** @typedef {import("./admin-day.js").Day} Day */
 
 /**
- * Bans only as many players as the organiser has seen counted. If the count has changed since, it asks again.
- * @param {{ hunt: string, close: () => void, doer: Doer }} props
+ * Publishes the newest version with some members of `join` changed, and creates `join` if there is none.
+ *
+ * @param {Day} day
+ * @param {Record<string, unknown>} members
  */
-function BanPeriod({ hunt, close, doer }) {
-  const [period, setPeriod] = useState(() => ({ from: localTime(Date.now() - PERIOD_MS), to: localTime(Date.now()) }));
-  const [preview, setPreview] = useState(
-    /** @type {{ period: typeof period, count: number } | undefined} */ (undefined),
-  );
-  const count = preview?.period === period ? preview.count : undefined;
-  const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
-  const times = { joined_from_ms: new Date(period.from).getTime(), joined_to_ms: new Date(period.to).getTime() };
-  const dryRun = async () => {
-    setTrouble(undefined);
-    if (!(times.joined_from_ms < times.joined_to_ms)) throw new Error(w.badPeriod);
-    const { banned } = (await correct("POST", `/v1/hunts/${hunt}/bans?dry_run=true`, times)).value;
-    setPreview({ period, count: banned });
-    return banned;
-  };
+const setJoin = ({ hunt, again }, members) =>
+  amend(hunt.hunt, (file) => ({ join: { code: randomCode(), ...file.join, ...members } })).then(again);
+
+/** @param {Day & { close: () => void }} day */
+function RaiseLimit(day) {
+  const { file, quota, doer, close } = day;
   const act = async (/** @type {FormData} */ fields) => {
-    if ((await dryRun()) !== count) return true;
-    const { value } = await correct("POST", `/v1/hunts/${hunt}/bans`, { ...times, reason: fields.get("reason") });
-    doer.tell(w.areBanned(value.banned));
-    return false;
+    await setJoin(day, { max: Number(fields.get("max")) });
+    doer.tell(t.isRaised);
   };
-  const field = (/** @type {"from" | "to"} */ end, /** @type {string} */ label) =>
-    html`<label
-      >${label}<input
-        type="datetime-local"
-        step="1"
+  const range = { min: file.join.max + 1, max: quota ?? 100_000_000 };
+  return html`<${Dialog} title=${t.raise} label=${t.raise} ...${{ close, act }}>
+    <label>
+      ${t.limit}
+      <input
+        name="max"
+        type="number"
+        inputmode="numeric"
         required
-        value=${period[end]}
-        onInput=${(/** @type {any} */ event) => setPeriod({ ...period, [end]: event.target.value })}
-    /></label>`;
-  const label = count ? w.banCount(count) : w.ban;
-  return html`<${Dialog} title=${w.banPeriod} danger ready=${Boolean(count)} ...${{ label, close, act }}>
-    <p>${w.banPeriodHelp}</p>
-    ${field("from", w.joinedFrom)} ${field("to", w.joinedTo)}
-    <${Reason} />
-    <p><button type="button" onClick=${() => dryRun().catch(setTrouble)}>${w.countPlayers}</button></p>
-    <${Trouble} trouble=${trouble} />
-    <p role="status"><strong>${count !== undefined && w.wouldBan(count)}</strong></p>
+        ...${range}
+        defaultValue=${Math.min(2 * file.join.max, range.max)}
+      />
+    </label>
+    ${quota && html`<p class="quiet">${t.quota(quota)}</p>`}
   <//>`;
 }
 
-/** @param {{ hunt: import("./admin-hunts.js").Hunt, code?: string, again: () => Promise<void>, doer: Doer }} props */
-export function Joining({ hunt, code, again, doer }) {
-  const [banning, setBanning] = useState(false);
-  const closed = hunt.join_closed === true;
-  const toggle = () => doer.run(() => setClosed(hunt.hunt, !closed).then(again), closed ? w.isReopened : w.isClosed);
+/**
+ * Says so if the hunt is full. The places are divided among the ranges, so players may be turned away a little earlier.
+ *
+ * @param {Day} day
+ */
+export function Places(day) {
+  const { file, board, quota = Infinity } = day;
+  const [raising, setRaising] = useState(false);
+  const max = file.join?.max;
+  if (!max || !board) return null;
+  const tight = board.players >= max * 0.8;
+  return html`<div class=${board.players >= max ? "trouble obstacle" : "obstacle"}>
+    <p>
+      ${board.players >= max ? t.full(max) : t.placesTaken(board.players, max)} ${tight && max >= quota && t.askForMore}
+    </p>
+    ${tight && max < quota && html`<button onClick=${() => setRaising(true)}>${t.raise}…</button>`}
+    ${raising && html`<${RaiseLimit} ...${day} close=${() => setRaising(false)} />`}
+  </div>`;
+}
+
+/** @param {Day} day */
+function Link({ hunt, file }) {
+  const { code } = file.join;
+  const screen = withJoinCode(`${BASE_PATH}/screen/${hunt.hunt}`, code);
+  return html`<${SharedLink}
+      link=${playLink(hunt.hunt, "j", code)}
+      label=${w.playLink}
+      title=${hunt.title ?? hunt.hunt}
+    >
+      <a class="button" href=${`#/hunt/${hunt.hunt}/poster`}>${t.printPoster}</a>
+    <//>
+    <p>
+      ${t.huntCode} <b><code>${readableCode(code)}</code></b>
+    </p>
+    <p class="links">
+      <a href=${playLink(hunt.hunt, "j", code)} target="_blank" rel="noopener">${w.play}</a>
+      <a href=${screen} target="_blank" rel="noopener">${w.screenWithCode}</a>
+    </p>
+    ${phaseOf(hunt, Date.now()) === "early" && html`<p>${t.early(moment(hunt.opens_at_ms ?? 0))}</p>`}`;
+}
+
+/** @param {Day} day */
+export function Joining(day) {
+  const { file, quota, doer } = day;
+  const open = file.join && !file.join.closed;
+  const [text, label, act] = !file.join
+    ? [t.noJoin, t.turnOn, () => doer.run(() => setJoin(day, quota ? { max: quota } : {}), t.isOn)]
+    : open
+      ? [t.joinOpen, w.closeJoining, () => doer.run(() => setJoin(day, { closed: true }), w.isClosed)]
+      : [
+          file.look?.teams ? t.cardsOnly : w.joinClosedHelp,
+          w.reopenJoining,
+          () => doer.run(() => setJoin(day, { closed: false }), w.isReopened),
+        ];
   return html`<section class="card" aria-labelledby="joining">
     <h2 id="joining">${w.joining}</h2>
-    <p>${closed ? w.joinClosedHelp : w.joinOpenHelp}</p>
-    <${PlayerLinks} ...${{ hunt, code }} />
-    <p class="buttons">
-      <button onClick=${toggle}>${closed ? w.reopenJoining : w.closeJoining}</button>
-      <button onClick=${() => setBanning(true)}>${w.banPeriod}…</button>
-    </p>
-    ${banning && html`<${BanPeriod} hunt=${hunt.hunt} close=${() => setBanning(false)} doer=${doer} />`}
+    <p>${text}</p>
+    ${open && html`<${Places} ...${day} /><${Link} ...${day} />`}
+    <p class="buttons"><button class=${file.join ? "" : "main"} onClick=${act}>${label}</button></p>
   </section>`;
 }

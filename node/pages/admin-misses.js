@@ -1,6 +1,7 @@
 // The players with the most failed claims, who may be searching for places or codes by trial.
 import { html, useState } from "./vendor/preact.js";
 import { send } from "./admin-api.js";
+import { BanPeriod } from "./admin-ban-period.js";
 import { Badge, Trouble, usePolled } from "./admin-parts.js";
 import { Ban } from "./admin-player.js";
 import { clock, number, w } from "./admin-words.js";
@@ -50,8 +51,9 @@ function Table({ hunt, rows, ban }) {
   </div>`;
 }
 
-/** @param {{ hunt: string, doer: import("./admin-parts.js").Doer }} props */
-export function Misses({ hunt, doer }) {
+/** @param {{ hunt: string, joinable?: boolean, doer: import("./admin-parts.js").Doer }} props */
+export function Misses({ hunt, joinable, doer }) {
+  const [banning, setBanning] = useState(false);
   const [order, setOrder] = useState("");
   const [accused, accuse] = useState(/** @type {Row | undefined} */ (undefined));
   const read = async () =>
@@ -80,6 +82,8 @@ export function Misses({ hunt, doer }) {
     <${Trouble} trouble=${trouble} />
     ${rows?.length === 0 && html`<p class="quiet">${w.nobodyFound}</p>`}
     ${rows !== undefined && rows.length > 0 && html`<${Table} ...${{ hunt, rows }} ban=${accuse} />`}
+    ${joinable && html`<p class="buttons"><button onClick=${() => setBanning(true)}>${w.banPeriod}…</button></p>`}
+    ${banning && html`<${BanPeriod} hunt=${hunt} close=${() => setBanning(false)} doer=${doer} />`}
     ${accused && html`<${Ban} player=${accused} close=${() => accuse(undefined)} ...${{ hunt, again, doer }} />`}
   </section>`;
 }

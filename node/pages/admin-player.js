@@ -1,15 +1,19 @@
-// One player: what he has, and the organiser's hand on it.
+/** A player's page: what they have found and are looking for, and the organiser's corrections. */
 import { html, useEffect, useState } from "./vendor/preact.js";
 import { correct, send } from "./admin-api.js";
+import { Frame } from "./admin-day.js";
 import { Dialog, Reason, Trouble, usePolled } from "./admin-parts.js";
-import { read, titlesOf } from "./admin-publish.js";
+import { titlesOf } from "./admin-publish.js";
+import { countHeld, stationsOf } from "./admin-roster.js";
+import { Card } from "./admin-team-list.js";
+import { t } from "./admin-team-rules.js";
 import { clock, signed, treasureName, w, whatHappened } from "./admin-words.js";
-import { BASE_URL } from "./base.js";
 
 /**
  * @typedef {import("./admin-parts.js").Doer} Doer
  * @typedef {{ player: string, name?: string, score: string, banned?: boolean, rank?: number, last_seq: string,
- *             found: string[], pending: string[], won: string[], lost: string[], titles?: Map<string, string | undefined> }} Player
+ *             found: string[], pending: string[], won: string[], lost: string[], open?: { id: string }[],
+ *             titles?: Map<string, string | undefined> }} Player
  * @typedef {Pick<Player, "player" | "name" | "score" | "titles"> & { won?: string[] }} Subject
  * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number }} Claim
  * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
@@ -17,11 +21,11 @@ import { BASE_URL } from "./base.js";
  * @typedef {{ hunt: string, player: Player, close: () => void, again: () => Promise<void>, doer: Doer }} Asked
  */
 
-/** The hunt's titles and its `join` hardly ever change. */
-const HUNT_MS = 60_000;
+/** More open treasures are folded. */
+const OPEN_SHOWN = 4;
 
 /** @param {Subject} player */
-const callHim = (player) => player.name || player.player.slice(0, 8);
+const nameOf = (player) => player.name || player.player.slice(0, 8);
 
 /**
  * @param {Subject} player
@@ -29,10 +33,10 @@ const callHim = (player) => player.name || player.player.slice(0, 8);
  */
 const nameFor = (player, treasure) => treasureName(treasure, player.titles?.get(treasure));
 
-/** Whom an order hits: the name alone may be another's, too. */
+/** The player whom a correction affects. Names are not unique. */
 const Whom = (/** @type {{ player: Subject }} */ { player }) =>
   html`<p class="whom">
-    <b>${callHim(player)}</b> ${w.hasPoints(Number(player.score))}
+    <b>${nameOf(player)}</b> ${w.hasPoints(Number(player.score))}
     ${player.won !== undefined && player.won.length > 0 && html`<br />★ ${player.won.map((id) => nameFor(player, id)).join(", ")}`}
     <br /><small>${player.player}</small>
   </p>`;
@@ -43,7 +47,7 @@ async function liftBan(path) {
     await correct("DELETE", path);
   } catch (error) {
     const { status, code } = /** @type {import("./admin-api.js").Refusal} */ (error);
-    throw status === 422 && code === "full" ? new Error(w.unbanFull) : error;
+    throw status === 422 && code === "full" ? new Error(t.unbanFull) : error;
   }
 }
 
@@ -53,7 +57,7 @@ export function Ban({ hunt, player, close, again, doer }) {
   const act = async (/** @type {FormData} */ fields) => {
     await correct("PUT", path, { reason: fields.get("reason") });
     await again();
-    doer.tell(w.isBanned(callHim(player)), () => liftBan(path).then(again));
+    doer.tell(w.isBanned(nameOf(player)), () => liftBan(path).then(again));
   };
   return html`<${Dialog} title=${w.ban} label=${w.ban} danger ...${{ close, act }}>
     <${Whom} player=${player} />
@@ -63,7 +67,7 @@ export function Ban({ hunt, player, close, again, doer }) {
 }
 
 /**
- * His standing claim on a treasure: a list has those of all, so his is looked for.
+ * The player's valid claim on a treasure, from the list of everyone's.
  * @param {string} hunt
  * @param {string} treasure
  * @param {string} player
@@ -99,7 +103,7 @@ function Void({ hunt, player, treasure, close, again, doer }) {
       reason: fields.get("reason"),
     });
     await again();
-    doer.tell(w.isVoided(nameFor(player, treasure), callHim(player)));
+    doer.tell(w.isVoided(nameFor(player, treasure), nameOf(player)));
   };
   return html`<${Dialog}
     title=${w.voidTitle(nameFor(player, treasure))}
@@ -129,22 +133,7 @@ function Erase({ hunt, player, close, doer }) {
   <//>`;
 }
 
-/** @param {Asked} props */
-function NewToken({ hunt, player, close }) {
-  const [link, setLink] = useState("");
-  const act = async () => {
-    if (link) return false;
-    const { value } = await send("PUT", `/v1/hunts/${hunt}/players/${player.player}/token`, {});
-    setLink(`${BASE_URL}/play/${hunt}#t=${value.token}`);
-    return true;
-  };
-  return html`<${Dialog} title=${w.newToken} label=${link ? w.close : w.newToken} danger=${!link} ...${{ close, act }}>
-    <${Whom} player=${player} />
-    ${link ? html`<label>${w.tokenLink}<textarea readonly rows="4" value=${link}></textarea></label>` : html`<p>${w.tokenHelp}</p>`}
-  <//>`;
-}
-
-/** Points by hand have a name of their own, so that a repeated order counts once. */
+/** Each adjustment has its own key, so that a retry counts once. */
 const newKey = () => `hand-${Date.now().toString(36)}`;
 
 /** @param {Omit<Asked, "close">} props */
@@ -162,7 +151,7 @@ function Points({ hunt, player, again, doer }) {
       form.reset();
       await again();
     };
-    void doer.run(give, w.isAdjusted(callHim(player), points), () => correct("DELETE", path).then(again));
+    void doer.run(give, w.isAdjusted(nameOf(player), points), () => correct("DELETE", path).then(again));
   };
   return html`<section class="card" aria-labelledby="points">
     <h2 id="points">${w.points}</h2>
@@ -242,7 +231,7 @@ function Finds({ player, ask }) {
 }
 
 /**
- * The points by hand that count: what follows a withdrawn one under the same key is its withdrawal.
+ * The adjustments that count. The entry that follows a withdrawn one under the same key is its withdrawal.
  * @param {Correction[]} list
  * @returns {Correction[]}
  */
@@ -282,51 +271,102 @@ function Corrections({ hunt, player, again, doer }) {
   </section>`;
 }
 
+/**
+ * With hints and solutions, for helping a team that calls.
+ * @param {{ player: Player, file: import("./admin-yaml.js").Tree }} props
+ */
+function Open({ player, file }) {
+  const ids = new Set(player.open?.map((one) => one.id));
+  /** @type {import("./admin-yaml.js").Tree[]} */
+  const open = file.treasures.filter((/** @type {{ id: string }} */ one) => ids.has(one.id));
+  if (open.length === 0 || player.banned) return null;
+  const list = html`<ul class="sought" role="list">
+    ${open.map(
+      ({ id, hint, question, answers, code }) =>
+        html`<li key=${id}>
+          <b>${nameFor(player, id)}</b>
+          ${[hint, question].map((text) => text && html`<p class="quiet" dir="auto">${text}</p>`)}
+          ${
+            (answers || code) &&
+            html`<details>
+              <summary>${t.solution}</summary>
+              <bdi>${answers?.join(" · ") ?? code}</bdi>
+            </details>`
+          }
+        </li>`,
+    )}
+  </ul>`;
+  return html`<section class="card" aria-labelledby="open">
+    <h2 id="open">${t.sought}</h2>
+    ${
+      open.length > OPEN_SHOWN
+        ? html`<details>
+            <summary>${t.manyOpen(open.length)}</summary>
+            ${list}
+          </details>`
+        : list
+    }
+  </section>`;
+}
+
+/** @param {{ day: import("./admin-day.js").Day, page: any, again: () => Promise<void> }} props */
+function Details({ day, page, again }) {
+  const { file, doer } = day;
+  const hunt = day.hunt.hunt;
+  const [asked, ask] = useState("");
+  const close = () => ask("");
+  // The page lacks the titles of voided finds, and the file those of removed treasures.
+  /** @type {Player} */
+  const player = { ...page, titles: new Map([...titlesOf(file), ...Object.entries(page.titles ?? {})]) };
+  const all = { hunt, player, close, again, doer };
+  const unban = () =>
+    doer.run(() => liftBan(`/v1/hunts/${hunt}/players/${player.player}/ban`).then(again), w.isUnbanned(nameOf(player)));
+  const stations = stationsOf(file);
+  const facts = [
+    w.hasPoints(Number(player.score)),
+    player.rank && w.hasRank(player.rank),
+    t.foundOf(countHeld(stations, page), new Set(stations.values()).size),
+  ];
+  return html`<p>${facts.filter(Boolean).join(" · ")}</p>
+    <div class="columns">
+      <div>
+        <${Open} ...${{ player, file }} />
+        <${Points} ...${all} />
+        <${Finds} player=${player} ask=${(/** @type {string} */ treasure) => ask(`void ${treasure}`)} />
+      </div>
+      <div>
+        <${Corrections} ...${all} />
+        <${Name} key=${player.name} ...${all} />
+        <section class="card" aria-labelledby="hand">
+          <h2 id="hand">${w.hand}</h2>
+          <p class="buttons">
+            ${file.join && html`<button onClick=${() => ask("card")}>${t.cardOrPhone}…</button>`}
+            ${player.banned ? html`<button onClick=${unban}>${w.unban}</button>` : html`<button onClick=${() => ask("ban")}>${w.ban}…</button>`}
+            <button class="danger" onClick=${() => ask("erase")}>${w.erase}…</button>
+          </p>
+          <p><small class="quiet">${player.player}</small></p>
+        </section>
+      </div>
+    </div>
+    ${asked === "card" && html`<${Card} hunt=${day.hunt} team=${player} close=${close} />`}
+    ${asked === "ban" && html`<${Ban} ...${all} />`} ${asked === "erase" && html`<${Erase} ...${all} />`}
+    ${asked.startsWith("void ") && html`<${Void} ...${all} treasure=${asked.slice(5)} />`}`;
+}
+
 /** @param {{ hunt: string, id: string, doer: Doer }} props */
 export function PlayerPage({ hunt, id, doer }) {
   const path = `/v1/hunts/${hunt}/players/${id}`;
   const { value: page, trouble, again } = usePolled(async () => (await send("GET", path)).value, 4000, [path]);
-  const { value: file } = usePolled(async () => (await read(hunt)).hunt, HUNT_MS, [hunt]);
-  const [asked, ask] = useState("");
-  const close = () => ask("");
-  if (!page)
-    return html`<h1 tabindex="-1">${w.player}</h1>
-      <${Trouble} trouble=${trouble} />`;
-  // The page lacks the titles of voided finds, and the file those of removed treasures.
-  /** @type {Player} */
-  const value = { ...page, titles: new Map([...titlesOf(file), ...Object.entries(page.titles ?? {})]) };
-  const all = { hunt, player: value, close, again, doer };
-  const unban = () => doer.run(() => liftBan(`${path}/ban`).then(again), w.isUnbanned(callHim(value)));
-  return html`<p><a href=${`#/hunt/${hunt}`}>← ${hunt}</a></p>
-    <div class="title">
-      <h1 tabindex="-1">${callHim(value)}</h1>
-      ${value.banned && html`<span class="badge over">${w.banned}</span>`}
-    </div>
-    <p>
-      ${w.hasPoints(Number(value.score))}${value.rank ? `, ${w.hasRank(value.rank)}` : ""} ${" "}<small class="quiet"
-        >${id}</small
-      >
-    </p>
-    <${Trouble} trouble=${trouble} />
-    <div class="columns">
-      <div>
-        <${Finds} player=${value} ask=${(/** @type {string} */ treasure) => ask(`void ${treasure}`)} />
-        <${Corrections} ...${all} />
-      </div>
-      <div>
-        <${Points} ...${all} />
-        <${Name} key=${value.name} ...${all} />
-        <section class="card" aria-labelledby="hand">
-          <h2 id="hand">${w.hand}</h2>
-          <p class="buttons">
-            ${value.banned ? html`<button onClick=${unban}>${w.unban}</button>` : html`<button onClick=${() => ask("ban")}>${w.ban}…</button>`}
-            ${file?.join && html`<button onClick=${() => ask("token")}>${w.newToken}…</button>`}
-            <button class="danger" onClick=${() => ask("erase")}>${w.erase}…</button>
-          </p>
-        </section>
-      </div>
-    </div>
-    ${asked === "ban" && html`<${Ban} ...${all} />`} ${asked === "token" && html`<${NewToken} ...${all} />`}
-    ${asked === "erase" && html`<${Erase} ...${all} />`}
-    ${asked.startsWith("void ") && html`<${Void} ...${all} treasure=${asked.slice(5)} />`}`;
+  const heading = (/** @type {import("./admin-day.js").Hunt | undefined} */ info) =>
+    html`<p class="links">
+        <a href=${`#/hunt/${hunt}`}>← <bdi>${info?.title || hunt}</bdi></a>
+      </p>
+      <div class="title">
+        <h1 tabindex="-1">${page ? nameOf(page) : w.player}</h1>
+        ${page?.banned && html`<span class="badge over">${w.banned}</span>`}
+      </div>`;
+  // A token that has been revoked gets the public page, which has no finds.
+  const body = (/** @type {import("./admin-day.js").Day} */ day) =>
+    html`<${Trouble} trouble=${trouble} />${page?.found && html`<${Details} ...${{ day, page, again }} />`}`;
+  return html`<${Frame} id=${hunt} section="progress" ...${{ doer, heading, body }} />`;
 }

@@ -5,9 +5,12 @@ import { qrcode } from "./vendor/qrcode.js";
 /** The blank border that scanners need, in modules. */
 const MARGIN = 4;
 
-/** @param {string} text */
-function encode(text) {
-  const code = qrcode(0, "M");
+/**
+ * @param {string} text
+ * @param {"M" | "Q"} level
+ */
+function encode(text, level) {
+  const code = qrcode(0, level);
   code.addData(text);
   code.make();
   const size = code.getModuleCount();
@@ -17,9 +20,12 @@ function encode(text) {
   return { side: size + 2 * MARGIN, path };
 }
 
-/** @param {{ text: string, label: string }} props `text` is ASCII, such as a URL; `label` is for screen readers. */
-export function QrCode({ text, label }) {
-  const { side, path } = useMemo(() => encode(text), [text]);
+/**
+ * @param {{ text: string, label: string, level?: "M" | "Q" }} props `text` is ASCII, such as a URL; `label` is for screen
+ * readers. Level Q tolerates dirt or rain on a quarter of the symbol.
+ */
+export function QrCode({ text, label, level = "M" }) {
+  const { side, path } = useMemo(() => encode(text, level), [text, level]);
   return html`<svg class="qr" viewBox="0 0 ${side} ${side}" role="img" aria-label=${label}>
     <rect width=${side} height=${side} fill="#fff" />
     <path d=${path} fill="#000" />

@@ -182,7 +182,7 @@ export const longTests = {
     };
     for (const [locale, { opens, pages }] of Object.entries(languages)) {
       const page = await visitAdmin(stage, "/", { locale, timezoneId: "UTC", viewport: { width: 360, height: 740 } });
-      for (const [i, route] of ["/", "/hunt/soon", "/edit/soon", "/cluster"].entries()) {
+      for (const [i, route] of ["/", "/hunt/soon/invite", "/edit/soon", "/cluster"].entries()) {
         await page.evaluate((hash) => (location.hash = hash), route);
         await shows(page, "main", pages[i]);
         assert.ok(await fits(page), `${locale} ${route}`);

@@ -93,7 +93,7 @@ export const tests = {
     await invitation.waitFor();
     const phone = await visit(stage, await stage.profile(), "/play/door");
     await phone.getByRole("heading", { name: "Harbour Night" }).waitFor();
-    const admin = await visitAdmin(stage, "/hunt/door");
+    const admin = await visitAdmin(stage, "/hunt/door/invite");
 
     await press(admin, "Close joining");
     await admin.getByText("joining closed", { exact: true }).waitFor();
@@ -157,7 +157,7 @@ export const tests = {
       await waitUntil("a free place", () => enter(name).catch(() => undefined));
     await admin.locator(".events").getByRole("link", { name: "Guesser" }).click();
     await press(admin, "Unban");
-    await admin.getByText("Raise join.max in the hunt file").waitFor();
+    await admin.getByText("Raise the limit under Invite").waitFor();
     await stage.picture(admin, "admin-unban-full");
   },
 };

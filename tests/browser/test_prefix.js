@@ -98,10 +98,10 @@ export const longTests = {
     await withProxy(stage, { "/games/cairn": stage.cluster.nodes[0] }, async (proxy) => {
       const base = `${proxy.url}/games/cairn`;
       const context = await stage.screen();
-      const admin = await open(context, `${base}/admin#/hunt/links`);
+      const admin = await open(context, `${base}/admin#/hunt/links/invite`);
       await admin.locator("input[type=password]").fill(stage.cluster.token);
       await admin.keyboard.press("Enter");
-      await admin.getByRole("link", { name: `${base}/play/links#j=TENT` }).waitFor();
+      await admin.locator(`a[href="${base}/play/links#j=TENT"]`).waitFor();
       await assertLinksAreBelow(admin, base);
       await stage.picture(admin, "prefix-admin");
       assert.ok((await admin.evaluate(() => Object.keys(sessionStorage))).every((key) => key.startsWith("/games/")));

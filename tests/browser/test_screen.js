@@ -81,7 +81,8 @@ export const tests = {
     await card.getByRole("link", { name: "Class 4b" }).click();
     const play = `${home.url}/play/private`;
     const hrefOf = (name) => admin.getByRole("link", { name, exact: true }).getAttribute("href");
-    assert.equal(await hrefOf(`${play}#j=K7QXM2PLRT34`), `${play}#j=K7QXM2PLRT34`);
+    await admin.getByRole("link", { name: "Invite", exact: true }).click();
+    assert.equal(await hrefOf("Player page"), `${play}#j=K7QXM2PLRT34`);
     assert.equal(await admin.getByText("plain HTTP").count(), 0);
     await stage.picture(admin, "admin-links", { fullPage: true });
 
@@ -105,7 +106,7 @@ export const tests = {
     await showsQrCodeOf(screen, play);
 
     await home.ask("PUT", "/v1/hunts/private", huntOf("private", { listed: false, join: { code: "CHANGED" } }));
-    await admin.getByRole("link", { name: `${play}#j=CHANGED` }).waitFor();
+    await showsQrCodeOf(admin, `${play}#j=CHANGED`);
   },
 
   async "a screen keeps its display on, and works where it may not"(stage) {
@@ -151,7 +152,7 @@ export const tests = {
     const italian = await visit(stage, await stage.screen({ locale: "it-IT" }), "/screen/large");
     await shows(italian, ".awards li", "24.999 of 25.000 left");
 
-    await shows(admin, "tbody tr", /Nora.*12\.345/);
+    await shows(admin, ".standings li", /Nora.*12\.345/);
     await shows(admin, ".events li", /Nora.*gewonnen.*\+12\.000/);
     await shows(admin, ".events li", /Nora.*Punkte angepasst/);
     assert.deepEqual(new Set(await admin.locator(".events a").allTextContents()), new Set(["Nora"]));
@@ -207,18 +208,20 @@ export const tests = {
     await page.getByRole("link", { name: "Summer Night in the Park" }).click();
     await page.getByRole("button", { name: "Pause" }).click();
     await screen.getByText("Paused", { exact: true }).waitFor();
+    await page.getByRole("button", { name: "Message" }).click();
     await page.getByLabel("Shown on all phones and screens").fill("Storm: come back to the tent");
     await page.getByRole("button", { name: "Send" }).click();
     await screen.getByText("Storm: come back to the tent").waitFor();
     await stage.picture(screen, "screen-paused");
     await stage.accessible(page);
     await stage.picture(page, "admin-run");
-    await page.getByRole("button", { name: "Resume and extend" }).click();
+    await page.getByRole("button", { name: "Resume" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Resume" }).click();
     await screen.getByText("Paused", { exact: true }).waitFor({ state: "detached" });
 
     await page.getByLabel("Search by name or ID").fill("yus");
-    await page.getByRole("button", { name: "Search", exact: true }).click();
-    await page.getByRole("cell", { name: "Yusuf" }).getByRole("link").click();
+    await page.getByText("1 player found").waitFor();
+    await page.locator(".standings").getByRole("link", { name: "Yusuf" }).click();
     await page.getByLabel("to deduct").fill("500");
     await page.getByRole("button", { name: "Apply" }).click();
     await screen.locator(".board .first", { hasText: "Yusuf" }).filter({ hasText: "510" }).waitFor();
@@ -229,11 +232,10 @@ export const tests = {
     await page.getByRole("dialog").getByRole("button", { name: "Void" }).click();
     await screen.locator(".board .first", { hasText: "Yusuf" }).filter({ hasText: "500" }).waitFor();
     await page.getByText("points adjusted, Mia").waitFor();
-    await page.getByRole("button", { name: "Reset access" }).click();
-    await page.getByRole("dialog").getByRole("button", { name: "Reset access" }).click();
-    const link = await page.getByLabel("Open this link on the new phone").inputValue();
+    await page.getByRole("button", { name: "Card or lost phone" }).click();
+    const link = await page.getByRole("textbox", { name: "The card's link" }).inputValue();
     if (!link.startsWith(`${second.url}/play/fair#t=p1.`)) throw new Error(`the link is ${link}`);
-    await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
     await page.getByRole("button", { name: "Ban" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Ban" }).click();
     await page.getByText("Yusuf is banned.").waitFor();

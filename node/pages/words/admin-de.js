@@ -57,13 +57,7 @@ export default {
   noSuchHunt: "Diese Suche gibt es nicht.",
 
   state: "Status",
-  pause: "Unterbrechen",
-  pauseHelp: "In einer Pause lässt sich nichts finden. Was gefunden ist, bleibt.",
-  isPaused: "Die Suche ist unterbrochen.",
   resume: "Fortsetzen",
-  resumeExtend: "Fortsetzen und verlängern",
-  resumeHelp:
-    "Die Suche geht für alle zugleich weiter, nach höchstens zwei Ranglisten. Verlängern verschiebt die Zeiten um die Dauer der Pause. Eine eingefrorene Rangliste bleibt eingefroren.",
   goesOn: "Die Suche geht weiter.",
   message: "Nachricht an alle",
   messageLabel: "Auf allen Telefonen und Leinwänden",
@@ -74,16 +68,12 @@ export default {
   isUntold: "Nachricht entfernt.",
 
   frozen: "Rangliste eingefroren",
-  frozenHelp: (time) =>
-    `Die öffentliche Rangliste ist seit ${time} eingefroren. Den aktuellen Stand siehst nur du. Um ihn aufzudecken, entferne frozen_at aus der Datei und veröffentliche sie.`,
   revealing: "Die öffentliche Rangliste ist noch eingefroren. Sie wird aufgedeckt, sobald die neue Version gilt.",
 
   joining: "Anmeldung",
   joinClosed: "Anmeldung geschlossen",
-  joinOpenHelp: "Wer den Code der Suche kennt, kann mitspielen.",
   joinClosedHelp: "Es kann niemand mehr dazukommen. Wer schon dabei ist, spielt weiter.",
   playLink: "Link zum Mitspielen",
-  playLinkWithCode: "Link zum Mitspielen, mit dem Code der Suche",
   onlyThisMachine:
     "Diese Links funktionieren nur auf diesem Computer. Öffne diese Seite unter der öffentlichen Adresse des Servers, um Links für Telefone zu bekommen.",
   needsHttps:
@@ -126,7 +116,6 @@ export default {
   player: "Spieler",
   rank: "Platz",
   name: "Name",
-  score: "Punkte",
   banned: "gesperrt",
   searchLabel: "Nach Name oder ID suchen",
   search: "Suchen",
@@ -155,8 +144,6 @@ export default {
     "Nichts zählt mehr, was dieser Spieler tut, und die nächste Rangliste ist ohne ihn. Du kannst es zurücknehmen.",
   isBanned: (name) => `${name} ist gesperrt.`,
   unban: "Entsperren",
-  unbanFull:
-    "Der Platz ist inzwischen vergeben, und die Suche ist voll. Erhöhe join.max in der Datei und entsperre dann noch einmal.",
   isUnbanned: (name) => `${name} darf wieder mitspielen.`,
   void: "Annullieren",
   voidTitle: (treasure) => `Fund annullieren: ${treasure}`,
@@ -165,10 +152,6 @@ export default {
   noClaim: "Der Fund existiert nicht oder ist schon annulliert.",
   claimedAt: (time, points) => `Gefunden um ${time}, für ${counted(points, "Punkt", "Punkte")}.`,
   isVoided: (treasure, name) => `${name} hat ${treasure} nicht mehr.`,
-  newToken: "Zugang zurücksetzen",
-  tokenHelp:
-    "Für ein verlorenes Telefon. Das alte verliert den Zugang, und du bekommst einen Anmeldelink für das neue.",
-  tokenLink: "Auf dem neuen Telefon öffnen",
   erase: "Löschen",
   eraseHelp: "Entfernt Name und ID eines Spielers, der vergessen werden will. Alle anderen behalten ihren Platz.",
   isErased: "Dieser Spieler ist gelöscht.",

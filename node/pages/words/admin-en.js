@@ -57,13 +57,7 @@ export default {
   noSuchHunt: "Hunt not found.",
 
   state: "Status",
-  pause: "Pause",
-  pauseHelp: "While the hunt is paused, nobody can find anything. Existing finds are kept.",
-  isPaused: "Hunt paused.",
   resume: "Resume",
-  resumeExtend: "Resume and extend",
-  resumeHelp:
-    "The hunt resumes for everyone at once, within two leaderboard updates. Extending postpones its times by the length of the pause. A frozen leaderboard stays frozen.",
   goesOn: "Hunt resumed.",
   message: "Announcement",
   messageLabel: "Shown on all phones and screens",
@@ -74,16 +68,12 @@ export default {
   isUntold: "Announcement removed.",
 
   frozen: "leaderboard frozen",
-  frozenHelp: (/** @type {string} */ time) =>
-    `The public leaderboard has been frozen since ${time}. Only you see the live results here. To reveal them, remove frozen_at from the hunt file and publish it.`,
   revealing: "The public leaderboard is still frozen. It is revealed when the new version takes effect.",
 
   joining: "Joining",
   joinClosed: "joining closed",
-  joinOpenHelp: "Anyone with the hunt code can join.",
   joinClosedHelp: "Nobody else can join. Players who have joined keep playing.",
   playLink: "Link for players",
-  playLinkWithCode: "Link for players, with the hunt code",
   onlyThisMachine:
     "These links work only on this computer. Open this page at the server's public address for links that work on phones.",
   needsHttps:
@@ -126,7 +116,6 @@ export default {
   player: "Player",
   rank: "Rank",
   name: "Name",
-  score: "Points",
   banned: "banned",
   searchLabel: "Search by name or ID",
   search: "Search",
@@ -156,8 +145,6 @@ export default {
     "The player's actions stop counting, and the player is left off the next leaderboard. You can unban them later.",
   isBanned: (/** @type {string} */ name) => `${name} is banned.`,
   unban: "Unban",
-  unbanFull:
-    "The player's place has been taken, and the hunt is full. Raise join.max in the hunt file, then unban them.",
   isUnbanned: (/** @type {string} */ name) => `${name} is unbanned.`,
   void: "Void",
   voidTitle: (/** @type {string} */ treasure) => `Void find: ${treasure}`,
@@ -166,9 +153,6 @@ export default {
   claimedAt: (/** @type {string} */ time, /** @type {number} */ points) =>
     `Claimed at ${time}, for ${counted(points, "point", "points")}.`,
   isVoided: (/** @type {string} */ treasure, /** @type {string} */ name) => `Voided ${treasure} for ${name}.`,
-  newToken: "Reset access",
-  tokenHelp: "Use this for a lost phone. The old phone loses access, and you get a sign-in link for the new one.",
-  tokenLink: "Open this link on the new phone",
   erase: "Erase",
   eraseHelp: "Removes the name and ID of a player who asks to be forgotten. Other players keep their ranks.",
   isErased: "Player erased.",

@@ -57,13 +57,7 @@ export default {
   noSuchHunt: "No se ha encontrado la búsqueda.",
 
   state: "Estado",
-  pause: "Pausar",
-  pauseHelp: "Durante la pausa nadie puede encontrar nada. Los hallazgos anteriores se conservan.",
-  isPaused: "Búsqueda en pausa.",
   resume: "Reanudar",
-  resumeExtend: "Reanudar y prolongar",
-  resumeHelp:
-    "La búsqueda se reanuda para todos a la vez, tras dos actualizaciones de la clasificación como máximo. Al prolongarla, sus horarios se retrasan lo que haya durado la pausa. Una clasificación congelada sigue congelada.",
   goesOn: "Búsqueda reanudada.",
   message: "Aviso",
   messageLabel: "Se muestra en todos los teléfonos y pantallas",
@@ -74,16 +68,12 @@ export default {
   isUntold: "Aviso retirado.",
 
   frozen: "clasificación congelada",
-  frozenHelp: (time) =>
-    `La clasificación pública está congelada (${time}). Solo tú ves aquí los resultados en directo. Para revelarlos, quita frozen_at del archivo de la búsqueda y publícalo.`,
   revealing: "La clasificación pública sigue congelada. Se revelará cuando la nueva versión entre en vigor.",
 
   joining: "Inscripción",
   joinClosed: "inscripción cerrada",
-  joinOpenHelp: "Cualquiera que tenga el código de la búsqueda puede unirse.",
   joinClosedHelp: "Nadie más puede unirse. Quienes ya se han unido siguen jugando.",
   playLink: "Enlace para jugar",
-  playLinkWithCode: "Enlace para jugar, con el código de la búsqueda",
   onlyThisMachine:
     "Estos enlaces solo funcionan en este ordenador. Abre esta página en la dirección pública del servidor para obtener enlaces que funcionen en los teléfonos.",
   needsHttps:
@@ -126,7 +116,6 @@ export default {
   player: "Participante",
   rank: "Puesto",
   name: "Nombre",
-  score: "Puntos",
   banned: "expulsado",
   searchLabel: "Buscar por nombre o ID",
   search: "Buscar",
@@ -155,8 +144,6 @@ export default {
     "Las acciones de esta persona dejan de contar y no aparecerá en la próxima clasificación. Puedes readmitirla más tarde.",
   isBanned: (name) => `Se ha expulsado a ${name}.`,
   unban: "Readmitir",
-  unbanFull:
-    "Su plaza ya está ocupada y la búsqueda está completa. Aumenta join.max en el archivo de la búsqueda y vuelve a intentarlo.",
   isUnbanned: (name) => `Se ha readmitido a ${name}.`,
   void: "Anular",
   voidTitle: (treasure) => `Anular el hallazgo: ${treasure}`,
@@ -164,10 +151,6 @@ export default {
   noClaim: "El hallazgo no existe o ya está anulado.",
   claimedAt: (time, points) => `Hora del hallazgo: ${time}. Vale ${counted(points, "punto", "puntos")}.`,
   isVoided: (treasure, name) => `Se ha anulado el hallazgo «${treasure}» de ${name}.`,
-  newToken: "Restablecer el acceso",
-  tokenHelp:
-    "Úsalo si se ha perdido un teléfono. El antiguo pierde el acceso y obtienes un enlace de inicio de sesión para el nuevo.",
-  tokenLink: "Abre este enlace en el teléfono nuevo",
   erase: "Borrar",
   eraseHelp: "Borra el nombre y el ID de quien ejerce su derecho al olvido. Los demás conservan su puesto.",
   isErased: "Se han borrado sus datos.",

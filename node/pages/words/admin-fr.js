@@ -57,13 +57,7 @@ export default {
   noSuchHunt: "Chasse introuvable.",
 
   state: "État",
-  pause: "Mettre en pause",
-  pauseHelp: "Pendant la pause, personne ne peut rien trouver. Les trouvailles déjà faites sont conservées.",
-  isPaused: "Chasse mise en pause.",
   resume: "Reprendre",
-  resumeExtend: "Reprendre et prolonger",
-  resumeHelp:
-    "La chasse reprend pour tout le monde en même temps, après deux mises à jour du classement au plus. La prolonger décale ses horaires de la durée de la pause. Un classement gelé le reste.",
   goesOn: "La chasse a repris.",
   message: "Annonce",
   messageLabel: "Affichée sur tous les téléphones et écrans",
@@ -74,16 +68,12 @@ export default {
   isUntold: "Annonce retirée.",
 
   frozen: "classement gelé",
-  frozenHelp: (time) =>
-    `Le classement public est gelé (${time}). Les résultats en direct ne sont visibles qu’ici. Pour les dévoiler, retirez frozen_at du fichier de la chasse et publiez-le.`,
   revealing: "Le classement public est encore gelé. Il sera dévoilé quand la nouvelle version prendra effet.",
 
   joining: "Inscriptions",
   joinClosed: "inscriptions closes",
-  joinOpenHelp: "Toute personne qui a le code de la chasse peut s’inscrire.",
   joinClosedHelp: "Plus personne ne peut s’inscrire. Les joueurs inscrits continuent à jouer.",
   playLink: "Lien pour les joueurs",
-  playLinkWithCode: "Lien pour les joueurs, avec le code de la chasse",
   onlyThisMachine:
     "Ces liens ne fonctionnent que sur cet ordinateur. Ouvrez cette page à l’adresse publique du serveur pour obtenir des liens utilisables sur un téléphone.",
   needsHttps:
@@ -126,7 +116,6 @@ export default {
   player: "Joueur",
   rank: "Rang",
   name: "Nom",
-  score: "Points",
   banned: "exclu",
   searchLabel: "Rechercher par nom ou identifiant",
   search: "Rechercher",
@@ -155,8 +144,6 @@ export default {
     "Les actions de cette personne ne comptent plus, et elle disparaît du prochain classement. Vous pourrez la réintégrer plus tard.",
   isBanned: (name) => `${name} ne participe plus.`,
   unban: "Réintégrer",
-  unbanFull:
-    "Sa place a été prise, et la chasse est complète. Augmentez join.max dans le fichier de la chasse, puis réessayez.",
   isUnbanned: (name) => `${name} participe de nouveau.`,
   void: "Invalider",
   voidTitle: (treasure) => `Invalider la trouvaille\u00a0: ${treasure}`,
@@ -165,10 +152,6 @@ export default {
   noClaim: "Cette trouvaille n’existe pas ou a déjà été invalidée.",
   claimedAt: (time, points) => `Trouvé à ${time}, pour ${counted(points, "point", "points")}.`,
   isVoided: (treasure, name) => `Trouvaille «\u00a0${treasure}\u00a0» invalidée pour ${name}.`,
-  newToken: "Réinitialiser l’accès",
-  tokenHelp:
-    "En cas de téléphone perdu. L’ancien téléphone perd son accès, et vous obtenez un lien de connexion pour le nouveau.",
-  tokenLink: "Ouvrez ce lien sur le nouveau téléphone",
   erase: "Effacer",
   eraseHelp:
     "Efface le nom et l’identifiant d’une personne qui exerce son droit à l’oubli. Les autres joueurs gardent leur rang.",

@@ -1,0 +1,13 @@
+/** The texts of the printed poster and cards in German. They follow the hunt's language, not the organiser's. */
+
+/** @type {typeof import("./sheets-en.js").default} */
+export default {
+  join: "Scannen und mitspielen",
+  joinAsTeam: "Scannen und Team anmelden",
+  orOpen: "Oder öffne",
+  andEnter: "und gib diesen Code ein",
+  qrCode: "QR-Code",
+  scanTeam: "Scannt die Karte mit jedem Telefon eures Teams. Zeigt sie keinem anderen Team.",
+  scanCode: "Scanne die Karte oder gib den Code im Spiel ein. Bitte lass sie hier.",
+  numbered: (number) => `Karte ${number}`,
+};

@@ -1,0 +1,12 @@
+/** The texts of the printed poster and cards in English. They follow the hunt's language, not the organiser's. */
+
+export default {
+  join: "Scan to play",
+  joinAsTeam: "Scan to sign up your team",
+  orOpen: "Or open",
+  andEnter: "and enter the code",
+  qrCode: "QR code",
+  scanTeam: "Scan this with each of your team's phones. Do not show it to other teams.",
+  scanCode: "Scan this, or enter the code in the game. Please leave the card here.",
+  numbered: (/** @type {number} */ number) => `Card ${number}`,
+};

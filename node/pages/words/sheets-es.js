@@ -1,0 +1,13 @@
+/** The texts of the printed poster and cards in Spanish. They follow the hunt's language, not the organiser's. */
+
+/** @type {typeof import("./sheets-en.js").default} */
+export default {
+  join: "Escanea para jugar",
+  joinAsTeam: "Escanea para inscribir a tu equipo",
+  orOpen: "O abre",
+  andEnter: "y escribe el código",
+  qrCode: "Código QR",
+  scanTeam: "Escanea la tarjeta con cada teléfono de tu equipo. No se la enseñes a otros equipos.",
+  scanCode: "Escanea la tarjeta o escribe el código en el juego. Por favor, déjala aquí.",
+  numbered: (number) => `Tarjeta ${number}`,
+};

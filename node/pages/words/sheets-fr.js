@@ -1,0 +1,13 @@
+/** The texts of the printed poster and cards in French. They follow the hunt's language, not the organiser's. */
+
+/** @type {typeof import("./sheets-en.js").default} */
+export default {
+  join: "Scannez pour jouer",
+  joinAsTeam: "Scannez pour inscrire votre équipe",
+  orOpen: "Ou ouvrez",
+  andEnter: "et saisissez le code",
+  qrCode: "QR code",
+  scanTeam: "Scannez cette carte avec chaque téléphone de l’équipe. Ne la montrez pas aux autres équipes.",
+  scanCode: "Scannez la carte ou saisissez le code dans le jeu. Merci de la laisser ici.",
+  numbered: (number) => `Carte ${number}`,
+};
