@@ -73,7 +73,7 @@ def ask(node, token, method, target, body=None, status=None):
 class Cluster:
     def __init__(self, nodes):
         self.nodes, self.first, self.last = nodes, nodes[0], nodes[-1]
-        described = yaml.load(send(self.first, "GET", "/v1/openapi.yaml").body, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+        described = yaml.safe_load(send(self.first, "GET", "/v1/openapi.yaml").body)
         self.operations = [(method.upper(), path, about) for path, item in described["paths"].items()
                            for method, about in item.items()]
         self.files, self.players, self.tokens = {}, {}, {}
@@ -162,9 +162,9 @@ def assert_opens_nothing(cluster, token, name):
 
 def the_hunts_have_secrets(cluster):
     """Otherwise the comparisons with an anonymous caller could not fail."""
-    hunt = "/v1/hunts/park"
+    hunt, player = "/v1/hunts/park", cluster.players["park"]
     for target in ("/v1/hunts", "/v1/epochs/latest", hunt + "/awards", hunt + "/leaderboard", hunt + "/proof",
-                   hunt + "/leaderboard/around/" + cluster.players["park"], hunt + "/players/" + cluster.players["park"]):
+                   hunt + "/leaderboard/around/" + player, hunt + "/players/" + player):
         secret, public = (ask(cluster.first, token, "GET", target).body for token in (ADMIN, None))
         assert len(secret) > len(public), (target, secret, public)
 

@@ -28,12 +28,13 @@ def tokens_are_issued_and_revoked(contract):
 
 
 def bad_quotas_change_nothing(contract):
-    for body, status, code in [(b"", 400, "malformed"), (b"[30]", 400, "malformed"), (b"{}", 400, "missing_field"),
-                               (b'{"players_max":"30"}', 400, "wrong_type"), (b'{"players_max":30.5}', 400, "wrong_type"),
-                               (b'{"players_max":40,"token":"mine"}', 400, "unknown_field"),
-                               (b'{"players_max":0}', 422, "out_of_range"), (b'{"players_max":-1}', 422, "out_of_range"),
-                               (b'{"players_max":100000001}', 422, "out_of_range"),
-                               (b'{"players_max":4294967336}', 422, "out_of_range")]:
+    for body, status, code in [
+        (b"", 400, "malformed"), (b"[30]", 400, "malformed"), (b"{}", 400, "missing_field"),
+        (b'{"players_max":"30"}', 400, "wrong_type"), (b'{"players_max":30.5}', 400, "wrong_type"),
+        (b'{"players_max":40,"token":"mine"}', 400, "unknown_field"),
+        (b'{"players_max":0}', 422, "out_of_range"), (b'{"players_max":-1}', 422, "out_of_range"),
+        (b'{"players_max":100000001}', 422, "out_of_range"), (b'{"players_max":4294967336}', 422, "out_of_range"),
+    ]:
         contract.refused("PUT", SCHOOL, status, code, [JSON], body)
     contract.refused("PUT", SCHOOL, 415, "unsupported_type", body=b"players_max=40")
     contract.refused("DELETE", SCHOOL, 400, "malformed", body=b"{}")
