@@ -1932,7 +1932,7 @@ paths:
           description: The hunt has an organiser token.
           headers:
             Cache-Control: { $ref: "#/components/headers/no_store" }
-            Vary: { $ref: "#/components/headers/vary_origin" }
+            Vary: { $ref: "#/components/headers/vary" }
           content:
             application/json: { schema: { $ref: "#/components/schemas/OrganiserQuota" } }
         "400": { $ref: "#/components/responses/BadRequest" }

@@ -136,6 +136,7 @@ STEPS = [
     steps_import.places_are_imported,
     steps_organisers.tokens_are_issued_and_revoked,
     steps_organisers.bad_quotas_change_nothing,
+    steps_organisers.the_tile_server_is_for_those_who_edit,
     steps_organisers.organisers_need_level_11,
     steps_paths.broken_requests_are_refused_on_every_path,
     steps_paths.each_kind_of_malformed_http_has_its_code,

@@ -47,6 +47,11 @@ def bad_quotas_change_nothing(contract):
     expect(contract.get(SCHOOL).value, {"players_max": 30})
 
 
+def the_tile_server_is_for_those_who_edit(contract):
+    contract.refused("GET", "/v1/hunts/tiny/tiles", 401, "unauthorized", node=contract.small)
+    contract.refused("GET", "/v1/hunts/tiny/tiles", 403, "admin_only", [bearer(BACKEND)], node=contract.small)
+
+
 def organisers_need_level_11(contract):
     """The admin token is not taken for an organiser's, whatever it starts with."""
     with Node(level=10, token="o1." + TOKEN) as node:
