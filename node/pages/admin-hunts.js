@@ -1,7 +1,8 @@
 // All hunts, and what each is doing.
-import { html } from "./vendor/preact.js";
+import { html, useState } from "./vendor/preact.js";
 import { send } from "./admin-api.js";
 import { hasDraft } from "./admin-draft.js";
+import { InviteOrganiser, OrganiserLink, organiserWords } from "./admin-organiser.js";
 import { Badge, Trouble, usePolled } from "./admin-parts.js";
 import { moment, w } from "./admin-words.js";
 import { BASE_PATH } from "./base.js";
@@ -34,10 +35,17 @@ function Times({ hunt }) {
   return html`<span>${times.join(" · ")}</span>`;
 }
 
-export function Hunts() {
-  const { value: hunts, trouble } = usePolled(readHunts, 4000, []);
+/** @param {{ doer: import("./admin-parts.js").Doer }} props */
+export function Hunts({ doer }) {
+  const { value: hunts, trouble, again } = usePolled(readHunts, 4000, []);
+  const [asked, ask] = useState(/** @type {Hunt | "new" | undefined} */ (undefined));
+  const close = () => {
+    ask(undefined);
+    void again();
+  };
   return html`<div class="title">
       <h1 tabindex="-1">${w.hunts}</h1>
+      <button onClick=${() => ask("new")}>${organiserWords.invite}…</button>
       <a class="button main" href="#/new">${hasDraft("") ? w.continueNewHunt : w.newHunt}</a>
     </div>
     <${Trouble} trouble=${trouble} />
@@ -54,8 +62,11 @@ export function Hunts() {
               <a href=${`#/edit/${hunt.hunt}`}>${hasDraft(hunt.hunt) ? w.continueDraft : w.edit}</a>
               <a href=${`${BASE_PATH}/screen/${hunt.hunt}`} target="_blank" rel="noopener">${w.screen}</a>
               ${hunt.join && html`<a href=${`${BASE_PATH}/play/${hunt.hunt}`} target="_blank" rel="noopener">${w.play}</a>`}
+              ${hunt.join && html`<button class="plain" onClick=${() => ask(hunt)}>${organiserWords.link}…</button>`}
             </p>
           </li>`,
       )}
-    </ul>`;
+    </ul>
+    ${asked === "new" && html`<${InviteOrganiser} close=${close} />`}
+    ${typeof asked === "object" && html`<${OrganiserLink} id=${asked.hunt} title=${asked.title || asked.hunt} ...${{ close, doer }} />`}`;
 }

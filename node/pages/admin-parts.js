@@ -57,9 +57,9 @@ export const Badge = ({ kind = "", children }) => html`<span class="badge ${kind
 
 /**
  * Asks before something is done; what it says stands in its children, and their fields are given to
- * `act`. It stays open when that fails, or has something to show: then it gives true.
+ * `act`. It stays open when that fails, or has something to show: then it gives true. Without `act` it only informs.
  * @param {{ title: string, label: string, danger?: boolean, ready?: boolean, close: () => void,
- *           act: (fields: FormData) => Promise<boolean | void>, children: unknown }} props
+ *           act?: (fields: FormData) => Promise<boolean | void>, children: unknown }} props
  */
 export function Dialog({ title, label, danger = false, ready = true, close, act, children }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
@@ -73,7 +73,7 @@ export function Dialog({ title, label, danger = false, ready = true, close, act,
     setBusy(true);
     setTrouble(undefined);
     try {
-      const kept = (await act(new FormData(/** @type {HTMLFormElement} */ (event.target)))) === true;
+      const kept = (await act?.(new FormData(/** @type {HTMLFormElement} */ (event.target)))) === true;
       if (!kept) close();
       setBusy(false);
     } catch (refusal) {
@@ -87,7 +87,7 @@ export function Dialog({ title, label, danger = false, ready = true, close, act,
       ${children}
       <${Trouble} trouble=${trouble} />
       <div class="buttons">
-        <button type="button" onClick=${close}>${w.cancel}</button>
+        ${act && html`<button type="button" onClick=${close}>${w.cancel}</button>`}
         <button class=${danger ? "danger" : "main"} disabled=${busy || !ready}>${label}</button>
       </div>
     </form>

@@ -1,0 +1,23 @@
+/** The texts of the dialogs for organiser links in English. */
+
+export default {
+  invite: "Invite an organiser",
+  inviteHelp: "This creates an empty hunt and a link to it. With the link, the organiser builds and runs that hunt, and no other.",
+  title: "Name of the hunt",
+  quota: "Most players",
+  quotaHelp: "A team counts as one player.",
+  create: "Create link",
+  link: "Organiser link",
+  linkOf: (/** @type {string} */ title) => `Organiser link: ${title}`,
+  shownOnce: "Send this link to the organiser now: it is shown only once. Anyone who has it controls the hunt.",
+  copy: "Copy link",
+  copied: "Copied.",
+  notCopied: "Select the link and copy it.",
+  qr: "QR code of the organiser link",
+  noneHelp: "This hunt has no organiser link. With one, somebody can edit and run this hunt, and no other.",
+  existsHelp: "This hunt has an organiser link. A new link replaces it, and the old one stops working.",
+  needsLimit: "Set the most players who may join in the editor first. An organiser link needs that limit.",
+  replace: "Replace link",
+  revoke: "Revoke link",
+  revoked: "Organiser link revoked.",
+};
