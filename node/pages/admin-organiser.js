@@ -3,7 +3,8 @@ import { html, useEffect, useState } from "./vendor/preact.js";
 import { PLACEHOLDER, readQuota, send } from "./admin-api.js";
 import { Dialog, Trouble } from "./admin-parts.js";
 import { read } from "./admin-publish.js";
-import { huntIdOf, randomCode } from "./admin-random.js";
+import { huntId } from "./admin-templates.js";
+import { randomCode } from "./admin-tree.js";
 import { w as admin } from "./admin-words.js";
 import { BASE_URL } from "./base.js";
 import { sleep } from "./cluster.js";
@@ -108,7 +109,7 @@ export function InviteOrganiser({ close }) {
   const [made] = useState({ id: "" });
   const act = async (/** @type {FormData} */ fields) => {
     const title = String(fields.get("title")).trim();
-    made.id ||= huntIdOf(title);
+    made.id ||= huntId(title);
     setLink(await invite(made.id, title, Number(fields.get("quota"))));
     return true;
   };

@@ -1,0 +1,95 @@
+/** Organiser links: the administrator issues, replaces and revokes them, and an organiser sees only their hunt. */
+import assert from "node:assert/strict";
+
+import { huntOf, inviteOrganiser, visit, visitAdmin, visitOrganiser } from "./steps.js";
+
+const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+
+/** Reads the link from the dialog that shows it, and closes the dialog. Resolves to the link's path. */
+async function takeLink(admin) {
+  const link = new URL(await admin.getByRole("textbox", { name: "Organiser link" }).inputValue());
+  await admin.getByRole("dialog").getByRole("button", { name: "Close" }).click();
+  return link.pathname + link.hash;
+}
+
+export const tests = {
+  async "a link opens one hunt until it is replaced or revoked"(stage) {
+    await stage.cluster.play(huntOf("next-door", { title: "Next door" }));
+    const admin = await visitAdmin(stage, "/");
+    await press(admin, "Invite an organiser…");
+    await admin.getByLabel("Name of the hunt").fill("Fête <b>5B</b>");
+    await admin.getByLabel("Most players").fill("40");
+    await stage.accessible(admin);
+    await stage.picture(admin, "organiser-invite");
+    await press(admin, "Create link");
+    await admin.getByRole("img", { name: "QR code of the organiser link" }).waitFor();
+    await stage.accessible(admin);
+    await stage.picture(admin, "organiser-link");
+    const link = await takeLink(admin);
+    const id = /hunt=([^&]+)/.exec(link)[1];
+    assert.deepEqual(await stage.cluster.nodes[2].ask("GET", `/v1/hunts/${id}/organiser`), { players_max: 40 });
+    assert.equal(await admin.getByText("Last backup").count(), 0);
+
+    // The link as a messenger may pass it on.
+    const context = await stage.profile();
+    const paths = new Set();
+    context.on("request", (request) => paths.add(new URL(request.url()).pathname));
+    const page = await visitOrganiser(stage, `${link.replace("&", "%26")}).`, { context });
+    assert.equal(new URL(page.url()).hash, `#/edit/${id}`);
+    for (const route of ["#/", "#/cluster", "#/new", "#/hunt/next-door", "#/edit/next-door"]) {
+      await page.evaluate((hash) => (location.hash = hash), route);
+      await page.waitForURL(`**/admin#/edit/${id}`);
+    }
+    await page.getByRole("heading", { level: 1 }).waitFor();
+    assert.doesNotMatch(await page.locator("body").innerText(), /Next door|Cluster|backup/);
+    // The one exception tells the page which nodes to fail over to.
+    const foreign = [...paths].filter((path) => !/^\/(admin$|pages\/)/.test(path) && !path.includes(`/hunts/${id}`));
+    assert.deepEqual(foreign, ["/v1/cluster"]);
+
+    const later = await visit(stage, context, "/admin");
+    await later.waitForURL(`**/admin#/edit/${id}`);
+
+    const card = admin.getByRole("listitem").filter({ hasText: "Fête <b>5B</b>" });
+    await card.getByRole("button", { name: "Organiser link…" }).click();
+    await admin.getByLabel("Most players").fill("39");
+    await press(admin, "Replace link");
+    await admin.getByRole("alert").getByText("join.max").waitFor();
+    await stage.picture(admin, "organiser-replace");
+    await admin.getByLabel("Most players").fill("60");
+    await press(admin, "Replace link");
+    const second = await takeLink(admin);
+    await later.reload();
+    await later.getByRole("heading", { name: "This link does not work" }).waitFor();
+    await stage.accessible(later);
+    await stage.picture(later, "organiser-rejected");
+    await later.goto(stage.cluster.nodes[0].url + second);
+    await later.waitForURL(`**/admin#/edit/${id}`);
+
+    await card.getByRole("button", { name: "Organiser link…" }).click();
+    await press(admin, "Revoke link");
+    await admin.getByText("Organiser link revoked.").waitFor();
+    await stage.picture(admin, "organiser-hunts");
+    await later.reload();
+    await later.getByRole("heading", { name: "This link does not work" }).waitFor();
+
+    await admin.getByRole("link", { name: "Cluster" }).click();
+    await admin.getByText("Last backup").waitFor();
+    await stage.accessible(admin);
+    await stage.picture(admin, "admin-cluster", { fullPage: true });
+  },
+
+  async "signing out removes the link from every tab of the browser"(stage) {
+    await stage.cluster.play(huntOf("shared-laptop", { join: { code: "TENT", max: 30 } }));
+    const context = await stage.screen();
+    const page = await visitOrganiser(stage, await inviteOrganiser(stage, "shared-laptop"), { context });
+    assert.equal(new URL(page.url()).hash, "#/hunt/shared-laptop");
+    const other = await visit(stage, context, "/admin#/edit/shared-laptop");
+    await other.getByRole("button", { name: "Publish" }).waitFor();
+    await press(page, "Sign out");
+    await page.getByRole("heading", { name: "Sign in" }).waitFor();
+    await stage.picture(page, "admin-sign-in");
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /o1\./);
+    await other.reload();
+    await other.getByRole("heading", { name: "This link does not work" }).waitFor();
+  },
+};
