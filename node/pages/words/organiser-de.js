@@ -3,7 +3,8 @@
 /** @type {typeof import("./organiser-en.js").default} */
 export default {
   invite: "Organisation übergeben",
-  inviteHelp: "Das legt eine leere Suche und einen Link dazu an. Wer den Link hat, baut und leitet diese Suche, und keine andere.",
+  inviteHelp:
+    "Das legt eine leere Suche und einen Link dazu an. Wer den Link hat, baut und leitet diese Suche, und keine andere.",
   title: "Name der Suche",
   quota: "Höchstzahl an Teilnehmenden",
   quotaHelp: "Ein Team zählt als eine Person.",
@@ -15,9 +16,11 @@ export default {
   copied: "Kopiert.",
   notCopied: "Markiere den Link und kopiere ihn.",
   qr: "QR-Code des Organisationslinks",
-  noneHelp: "Diese Suche hat keinen Organisationslink. Damit kann jemand diese Suche bearbeiten und leiten, und keine andere.",
+  noneHelp:
+    "Diese Suche hat keinen Organisationslink. Damit kann jemand diese Suche bearbeiten und leiten, und keine andere.",
   existsHelp: "Diese Suche hat einen Organisationslink. Ein neuer Link ersetzt ihn, und der alte wird ungültig.",
-  needsLimit: "Lege zuerst im Editor fest, wie viele höchstens beitreten dürfen. Ein Organisationslink braucht diese Grenze.",
+  needsLimit:
+    "Lege zuerst im Editor fest, wie viele höchstens beitreten dürfen. Ein Organisationslink braucht diese Grenze.",
   replace: "Link ersetzen",
   revoke: "Link widerrufen",
   revoked: "Organisationslink widerrufen.",

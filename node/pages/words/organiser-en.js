@@ -2,7 +2,8 @@
 
 export default {
   invite: "Invite an organiser",
-  inviteHelp: "This creates an empty hunt and a link to it. With the link, the organiser builds and runs that hunt, and no other.",
+  inviteHelp:
+    "This creates an empty hunt and a link to it. With the link, the organiser builds and runs that hunt, and no other.",
   title: "Name of the hunt",
   quota: "Most players",
   quotaHelp: "A team counts as one player.",

@@ -3,7 +3,8 @@
 /** @type {typeof import("./organiser-en.js").default} */
 export default {
   invite: "Invitar a organizar",
-  inviteHelp: "Se crea una búsqueda vacía y un enlace a ella. Con el enlace se prepara y se dirige esa búsqueda, y ninguna otra.",
+  inviteHelp:
+    "Se crea una búsqueda vacía y un enlace a ella. Con el enlace se prepara y se dirige esa búsqueda, y ninguna otra.",
   title: "Nombre de la búsqueda",
   quota: "Número máximo de jugadores",
   quotaHelp: "Un equipo cuenta como un jugador.",
@@ -15,8 +16,10 @@ export default {
   copied: "Copiado.",
   notCopied: "Selecciona el enlace y cópialo.",
   qr: "Código QR del enlace de organización",
-  noneHelp: "Esta búsqueda no tiene enlace de organización. Con uno se puede editar y dirigir esta búsqueda, y ninguna otra.",
-  existsHelp: "Esta búsqueda tiene un enlace de organización. Un enlace nuevo lo sustituye, y el anterior deja de funcionar.",
+  noneHelp:
+    "Esta búsqueda no tiene enlace de organización. Con uno se puede editar y dirigir esta búsqueda, y ninguna otra.",
+  existsHelp:
+    "Esta búsqueda tiene un enlace de organización. Un enlace nuevo lo sustituye, y el anterior deja de funcionar.",
   needsLimit: "Fija primero en el editor el número máximo de jugadores. Un enlace de organización necesita ese límite.",
   replace: "Sustituir enlace",
   revoke: "Revocar enlace",
