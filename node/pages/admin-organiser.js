@@ -63,13 +63,13 @@ async function invite(id, title, quota) {
   }
 }
 
-/** @param {{ value: number }} props */
-const QuotaField = ({ value }) =>
+/** @param {{ value: number, min?: number }} props */
+const QuotaField = ({ value, min = 1 }) =>
   html`<label
       >${w.quota}<input
         name="quota"
         type="number"
-        min="1"
+        min=${min}
         max=${QUOTA_MAX}
         required
         defaultValue=${value}
@@ -146,7 +146,7 @@ export function OrganiserLink({ id, title, close, doer }) {
   const label = exists ? w.replace : w.create;
   return html`<${Dialog} title=${w.linkOf(title)} ready=${Boolean(state?.max)} ...${{ label, close, act }}>
     ${state && html`<p>${!state.max ? w.needsLimit : exists ? w.existsHelp : w.noneHelp}</p>`}
-    ${state?.max && html`<${QuotaField} value=${state.quota ?? state.max} />`}
+    ${state?.max && html`<${QuotaField} value=${state.quota ?? state.max} min=${state.max} />`}
     ${exists && html`<p><button type="button" class="danger" onClick=${revoke}>${w.revoke}</button></p>`}
     <${Trouble} trouble=${trouble} />
   <//>`;

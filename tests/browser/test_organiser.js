@@ -18,7 +18,7 @@ export const tests = {
     const admin = await visitAdmin(stage, "/");
     await press(admin, "Invite an organiser…");
     await admin.getByLabel("Name of the hunt").fill("Fête <b>5B</b>");
-    await admin.getByLabel("Most players").fill("40");
+    await admin.getByLabel("Maximum number of players").fill("40");
     await stage.accessible(admin);
     await stage.picture(admin, "organiser-invite");
     await press(admin, "Create link");
@@ -51,11 +51,10 @@ export const tests = {
 
     const card = admin.getByRole("listitem").filter({ hasText: "Fête <b>5B</b>" });
     await card.getByRole("button", { name: "Organiser link…" }).click();
-    await admin.getByLabel("Most players").fill("39");
-    await press(admin, "Replace link");
-    await admin.getByRole("alert").getByText("join.max").waitFor();
+    await admin.getByLabel("Maximum number of players").fill("39");
+    assert.equal(await admin.locator("dialog input:invalid").count(), 1, "the quota is below join.max");
     await stage.picture(admin, "organiser-replace");
-    await admin.getByLabel("Most players").fill("60");
+    await admin.getByLabel("Maximum number of players").fill("60");
     await press(admin, "Replace link");
     const second = await takeLink(admin);
     await later.reload();

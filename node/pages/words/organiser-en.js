@@ -5,7 +5,7 @@ export default {
   inviteHelp:
     "This creates an empty hunt and a link to it. With the link, the organiser builds and runs that hunt, and no other.",
   title: "Name of the hunt",
-  quota: "Most players",
+  quota: "Maximum number of players",
   quotaHelp: "A team counts as one player.",
   create: "Create link",
   link: "Organiser link",
@@ -17,7 +17,7 @@ export default {
   qr: "QR code of the organiser link",
   noneHelp: "This hunt has no organiser link. With one, somebody can edit and run this hunt, and no other.",
   existsHelp: "This hunt has an organiser link. A new link replaces it, and the old one stops working.",
-  needsLimit: "Set the most players who may join in the editor first. An organiser link needs that limit.",
+  needsLimit: "Set the maximum number of players in the editor first. An organiser link needs that limit.",
   replace: "Replace link",
   revoke: "Revoke link",
   revoked: "Organiser link revoked.",
