@@ -125,6 +125,26 @@ static inline void claim_at(struct stage *stage, const char *player, unsigned se
     assert_status(200);
 }
 
+/* Gives "harbour" an organiser, and returns their Authorization header in a static buffer. */
+static inline const char *invite_organiser(struct stage *stage)
+{
+    static char header[128];
+    play_harbour(stage, "hunt: harbour\nplane: flat\njoin: { code: HAFEN, max: 5 }\n"
+                        "treasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 1, points: 1 }]\n");
+    stage_call(stage,
+               &(struct asking){.method = "PUT",
+                                .path = "/v1/hunts/harbour/organiser",
+                                .type = "application/json",
+                                .body = "{\"players_max\":5}"},
+               &reply);
+    assert_status(200);
+    json_t *root = parsed();
+    (void)snprintf(header, sizeof header, "Authorization: Bearer %s\r\n",
+                   json_string_value(json_object_get(root, "token")));
+    json_decref(root);
+    return header;
+}
+
 static inline int close_stage(void **state)
 {
     stage_close(*state);

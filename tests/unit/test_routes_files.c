@@ -17,7 +17,7 @@
 
 static int fds[UPLOADS];
 
-static int start_upload(struct stage *stage, unsigned number)
+static int start_upload(struct stage *stage, unsigned number, const char *headers)
 {
     char body[32], path[128], text[FILE_HASH_TEXT_BYTES];
     struct file_hash hash;
@@ -25,7 +25,8 @@ static int start_upload(struct stage *stage, unsigned number)
     (void)crypto_hash_sha256(hash.bytes, (const uint8_t *)body, strlen(body));
     (void)snprintf(path, sizeof path, "/v1/hunts/harbour/files/%s", file_hash_format(&hash, text));
     const int fd = stage_connect(stage);
-    stage_send(fd, &(struct asking){.method = "PUT", .path = path, .body = body});
+    stage_send(fd,
+               &(struct asking){.method = "PUT", .path = path, .headers = headers, .body = body});
     for (unsigned i = 0; i < 10; i++)
         stage_turn(stage);
     return fd;
@@ -45,7 +46,7 @@ static int open_with_full_queue(void **state)
     struct stage *stage = *state;
     stage->node.deaf = true;
     for (unsigned i = 0; i < UPLOADS; i++)
-        fds[i] = start_upload(stage, i);
+        fds[i] = start_upload(stage, i, NULL);
     stage->node.deaf = false;
     return 0;
 }
@@ -61,7 +62,7 @@ static void fail_proposal(struct stage *stage, uint64_t token)
 static void uploads_are_proposed_one_at_a_time_from_a_bounded_queue(void **state)
 {
     struct stage *stage = *state;
-    finish_upload(stage, start_upload(stage, UPLOADS));
+    finish_upload(stage, start_upload(stage, UPLOADS, NULL));
     assert_problem(503, "overloaded", "");
     fail_proposal(stage, stage->node.last_token);
     for (unsigned i = 0; i < UPLOADS; i++) {
@@ -101,6 +102,23 @@ static void closing_the_server_releases_the_queue(void **state)
     }
 }
 
+static void uploads_that_wait_with_a_revoked_token_get_401(void **state)
+{
+    struct stage *stage = *state;
+    const char *organiser = invite_organiser(stage);
+    stage->node.deaf = true;
+    const int proposed = start_upload(stage, 0, NULL);
+    const uint64_t token = stage->node.last_token;
+    const int waiting = start_upload(stage, 1, organiser);
+    stage->node.deaf = false;
+    call(stage, "DELETE", "/v1/hunts/harbour/organiser");
+    assert_status(200);
+    fail_proposal(stage, token);
+    finish_upload(stage, proposed);
+    finish_upload(stage, waiting);
+    assert_problem(401, "unauthorized", "");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_with_full_queue, close_stage)
 
 int main(void)
@@ -109,6 +127,8 @@ int main(void)
         TEST(uploads_are_proposed_one_at_a_time_from_a_bounded_queue),
         TEST(uploads_that_wait_for_a_deleted_hunt_get_404),
         TEST(closing_the_server_releases_the_queue),
+        cmocka_unit_test_setup_teardown(uploads_that_wait_with_a_revoked_token_get_401, open_stage,
+                                        close_stage),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

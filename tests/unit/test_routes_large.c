@@ -353,6 +353,28 @@ static void the_server_may_close_meanwhile(void **state)
     (void)close(fd);
 }
 
+static void an_organisers_upload_does_not_recreate_a_hunt_deleted_meanwhile(void **state)
+{
+    struct stage *stage = *state;
+    const char *organiser = invite_organiser(stage);
+    busy(stage, 1);
+    const int fd = begin(stage, &(struct asking){.method = "PUT",
+                                                 .path = "/v1/hunts/harbour",
+                                                 .headers = organiser,
+                                                 .type = "application/yaml",
+                                                 .body = padded(HARBOUR "#", LARGE_BYTES)});
+    for (unsigned i = 0; i < PATIENCE && body_reader_waiting(stage->routes->body_reader) < 2; i++)
+        stage_turn(stage);
+    const int deletion =
+        begin(stage, &(struct asking){.method = "DELETE", .path = "/v1/hunts/harbour"});
+    assert_non_null(strstr(receive_meanwhile(stage, deletion), "\"deleted\":true"));
+    turn_until_done(stage);
+    stage_receive(stage, fd, &reply);
+    (void)close(fd);
+    assert_problem(401, "unauthorized", "");
+    assert_get_refused(stage, "/v1/hunts/harbour", 404, "unknown_hunt", "hunt");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_harbour, close_stage)
 
 int main(void)
@@ -370,6 +392,7 @@ int main(void)
         TEST(the_wait_is_no_part_of_the_time_it_takes_to_read),
         TEST(a_client_may_vanish_meanwhile),
         TEST(the_server_may_close_meanwhile),
+        TEST(an_organisers_upload_does_not_recreate_a_hunt_deleted_meanwhile),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
