@@ -244,7 +244,8 @@ static void only_claims_hunts_and_files_take_large_bodies(void **state)
         }
     }
     assert_string_equal(large, "POST /hunt;POST /v1/hunts/{hunt}/claims;"
-                               "PUT /v1/hunts/{hunt}/files/{file};PUT /v1/hunts/{hunt};");
+                               "PUT /v1/hunts/{hunt}/files/{file};POST /v1/hunts/{hunt}/import;"
+                               "PUT /v1/hunts/{hunt};POST /v1/hunts/{hunt}/preview;");
 }
 
 static void a_large_body_that_would_be_rejected_is_not_read(void **state)
