@@ -96,7 +96,7 @@ export function useHuntFile(id) {
  * @param {HuntFile} huntFile
  */
 async function relevantNotes({ notes, understood }, { placeholder, draft }) {
-  const waiting = new Map(await draftSizes());
+  const waiting = new Map(notes.some((note) => kindOf(note) === "noPicture") ? await draftSizes() : []);
   const isRelevant = (/** @type {Fault} */ note) => {
     const kind = kindOf(note);
     if (kind === "noPicture") return !waiting.has(getAt(understood, pathOf(note.field ?? "")));

@@ -82,6 +82,7 @@ const PATTERNS = {
   offPlan: /is outside `map\.bounds`/,
   unreachable: /cannot be found on \/play/,
   noPicture: /is not uploaded/,
+  joinRemoved: /^join: is removed/,
   reopens: /^join\.closed: is no longer set/,
   displaces: /changes which stations are open/,
   regroups: /extends the group|leaves its `one_of` group/,

@@ -71,6 +71,7 @@ export default {
     offPlan: "This place is outside the plan.",
     unreachable: "Players cannot reach this station on their map. Show its place, or give it a search area or a code.",
     noPicture: "This picture is neither published nor in this browser. Choose it again.",
+    joinRemoved: "Without a hunt code, anyone can read the players' pages. Keep a code, and close joining instead.",
     reopens: "Publishing lets new players join again.",
     displaces: "If play has begun, this changes the players' next stations, and finds made offline may be lost.",
     regroups: "If play has begun, some players get another station of this group.",
