@@ -78,7 +78,7 @@ export function DraftActions({ huntFile: { id, draft, stored, saved, stale, disc
   return html`<div class="draft foot">
     <p class="quiet">${edited && saved && (organiserOf() ? e.draftKeptHere : e.draftKept)}</p>
     ${edited && html`<button type="button" onClick=${() => ask("discard")}>${e.discard}…</button>`}
-    ${stored.hunt && !organiserOf() && html`<button type="button" class="danger" onClick=${() => ask("delete")}>${e.delete}…</button>`}
+    ${stored.hunt && !organiserOf() && html`<button type="button" class="danger" onClick=${() => ask("delete")}>${e.deleteHunt}…</button>`}
     ${asked === "delete" && html`<${Delete} ...${{ id, close, doer }} />`}
     ${
       asked === "discard" &&

@@ -51,7 +51,7 @@ export function teamFaults(hunt, teams) {
   if (!hunt || names.length === 0) return [];
   const full = names.length > hunt.join?.max ? e.tooManyTeams(names.length, hunt.join.max) : "";
   const detail = hunt.join ? checkTeamNames(names) || full : t.needsJoin;
-  return detail ? [{ field: "team_names", detail }] : [];
+  return detail ? [{ field: "team_names", detail, translated: true }] : [];
 }
 
 /**
@@ -119,6 +119,7 @@ const writeCode = (tree, code) => setAt(tree, ["join", "code"], code ?? "");
 /** @param {{ id: string, form: Form, teams: string, setTeams: (text: string) => void, published: boolean }} props */
 export function PlayersForm({ id, form, ...rest }) {
   const [quota, setQuota] = useState(/** @type {number | undefined} */ (undefined));
+  const [wasClosed] = useState(form.hunt.join?.closed);
   // Without the quota, the dry run still enforces it.
   useEffect(() => void (id && readQuota(id).then(setQuota, () => {})), [id]);
   const allow = () => form.change((tree) => ({ ...tree, join: { code: randomCode(), max: quota ?? PLAYERS_DEFAULT } }));
@@ -139,7 +140,7 @@ export function PlayersForm({ id, form, ...rest }) {
       label=${e.labels.max}
       help=${quota ? e.quota(quota) : e.help.max}
     />
-    ${form.hunt.join?.closed && html`<${CheckField} ...${form} path=${["join", "closed"]} label=${e.labels.closed} />`}`;
+    ${(wasClosed || form.hunt.join?.closed) && html`<${CheckField} ...${form} path=${["join", "closed"]} label=${e.labels.closed} />`}`;
   const noJoining = html`<p class="advice">${e.noJoining}</p>
     <p><button type="button" onClick=${allow}>${e.allowJoining}</button></p>`;
   return html`<div class="columns">

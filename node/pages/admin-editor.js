@@ -146,6 +146,7 @@ function useFaults(id, section, verdict, { tree, teams = "" }) {
   }, [here]);
   useEffect(() => listed && document.getElementById("summary")?.focus(), [listed]);
   useEffect(() => void (faults.length === 0 && list(undefined)), [faults.length]);
+  useEffect(() => void (verdict.checked && setTried(false)), [verdict]);
   const go = (/** @type {Fault} */ fault) => {
     setReveal({ ...fault });
     location.hash = addressOf(id, sectionOf(fault));

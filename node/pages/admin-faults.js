@@ -6,6 +6,7 @@ import { count, wordsOf } from "./words.js";
  * @property {string} detail The server's English.
  * @property {string} [field] Such as "treasures[3].radius".
  * @property {number} [line]
+ * @property {boolean} [translated] The page has found it, and `detail` is in its language.
  * @property {boolean} [note] It does not prevent publishing.
  */
 
@@ -93,7 +94,8 @@ const KINDS = /** @type {(keyof typeof PATTERNS)[]} */ (Object.keys(PATTERNS));
 const lineOf = (/** @type {Fault} */ { field = "", detail }) => `${field}: ${detail}`;
 
 /** The key of a fault's translation, if it has one. */
-export const kindOf = (/** @type {Fault} */ fault) => KINDS.find((kind) => PATTERNS[kind].test(lineOf(fault)));
+export const kindOf = (/** @type {Fault} */ fault) =>
+  fault.translated ? undefined : KINDS.find((kind) => PATTERNS[kind].test(lineOf(fault)));
 
 /** A sentence to show at the fault's field. Without a translation, it is the server's text. */
 export function explain(/** @type {Fault} */ fault) {

@@ -7,7 +7,7 @@ import { toYaml } from "./admin-yaml.js";
 const STARTS = /^ {2}starts:\n( {4}"?[0-9a-f-]{36}"?: .*\n)+/m;
 
 /** @type {(a: string, b: string) => boolean} Both are files as `toYaml` writes them. */
-export const sameButForStarts = (a, b) => a.replace(STARTS, "") === b.replace(STARTS, "");
+export const sameButForStarts = (a, b) => a === b || a.replace(STARTS, "") === b.replace(STARTS, "");
 
 /**
  * The draft with the starts that were published after `base`, where its route still has their stations.

@@ -100,6 +100,15 @@ function treasureEntry(treasure) {
   return `  - { ${members(rest).join(", ")}${last} }`;
 }
 
+/** @type {WeakMap<Tree, string>} The editor writes the file after each key, and never changes a treasure in place. */
+const written = new WeakMap();
+
+/** @param {Tree} treasure */
+function cachedEntry(treasure) {
+  if (!written.has(treasure)) written.set(treasure, treasureEntry(treasure));
+  return written.get(treasure);
+}
+
 /** @type {(hunt: Tree) => Tree} A hunt as GET returns it, without its version and its state of play. */
 export const withoutState = (hunt) => Object.fromEntries(Object.entries(hunt).filter(([key]) => !ADDED.includes(key)));
 
@@ -110,7 +119,7 @@ export const withoutState = (hunt) => Object.fromEntries(Object.entries(hunt).fi
  */
 export function toYaml(hunt) {
   const { treasures = [], ...rest } = withoutState(hunt);
-  const list = treasures.length > 0 ? `\n${treasures.map(treasureEntry).join("\n")}` : " []";
+  const list = treasures.length > 0 ? `\n${treasures.map(cachedEntry).join("\n")}` : " []";
   return `${block(rest).join("\n")}\ntreasures:${list}\n`;
 }
 

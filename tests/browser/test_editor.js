@@ -229,14 +229,14 @@ export const tests = {
       const origin = `http://${home.host}:${server.address().port}`;
       const context = await stage.screen();
       const page = await context.newPage();
-      await page.goto(`${origin}/admin#/hunt/plain-geo`);
+      await page.goto(`${origin}/admin#/hunt/plain-geo/invite`);
       await page.getByLabel("Token").fill(stage.cluster.token);
       await press(page, "Sign in");
       const warning = page.getByText("Serve Cairn over HTTPS.");
       await warning.waitFor();
       await stage.picture(page, "admin-plain", { fullPage: true });
-      await goTo(page, "/hunt/plain-flat");
-      await page.getByRole("link", { name: `${origin}/play/plain-flat#j=TENT` }).waitFor();
+      await goTo(page, "/hunt/plain-flat/invite");
+      await page.locator(`a[href="${origin}/play/plain-flat#j=TENT"]`).waitFor();
       assert.equal(await warning.count(), 0);
       await goTo(page, "/new/yaml");
       await warning.waitFor();

@@ -78,6 +78,8 @@ const FAULTY = [
       station("r", { supply: 1, area: { at: { lat: 0, lon: 0 }, radius: 5 } }),
       station("m", { one_of: "alone" }),
       station("m"),
+      station("n", { one_of: "alone", supply: 1 }),
+      station("o", { one_of: "single" }),
     ],
   },
   { route: { order: "rotate", stations: [] } },
@@ -90,9 +92,9 @@ const FAULTY = [
       station("b", { code: "1", area: { at: AT, radius: 100 } }),
       ...["c", "d"].map((id) => station(id, { one_of: "g" })),
       station("s", { at: { lat: AT.lon, lon: AT.lat } }),
-      station("f", { at: { lat: 10, lon: 60 } }),
     ],
   },
+  { treasures: [station("x"), station("y"), station("z", { at: { lat: 10, lon: 60 } })] },
   { join: { code: "A" }, rate: { claims: 1, per_ms: 1 }, max_speed: 1, look: { teams: true }, claim_ttl_ms: 1 },
   { timing: "player", claim_ttl_ms: 1, treasures: [station("q", { answers: ["x"] })] },
   { map: { bounds: [0, 1].map((lat) => ({ lat, lon: lat })) }, treasures: [station("y"), station("z")] },
@@ -226,7 +228,7 @@ export const longTests = {
     await checked;
     await stage.accessible(page);
     assert.equal(await page.locator(".error, .tally, .trouble, .flag, [aria-invalid=true]").count(), 0);
-    assert.equal(await page.getByRole("button", { name: "Delete…" }).or(field(page, "Id of the hunt")).count(), 0);
+    assert.equal(await page.getByRole("button", { name: "Delete hunt…" }).or(field(page, "Id of the hunt")).count(), 0);
     await stage.picture(page, "forms-fresh", { fullPage: true });
     await press(page, "Publish");
     await sees(page.locator("#summary"), "Add at least one station.");

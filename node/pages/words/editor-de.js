@@ -39,6 +39,7 @@ export default {
   isPut: (version, seconds) =>
     seconds > 0 ? `Version ${version} gilt in ${count(seconds)} s.` : `Version ${version} gilt.`,
   delete: "Löschen",
+  deleteHunt: "Suche löschen",
   deleteTitle: (hunt) => `${hunt} löschen`,
   deleteHelp: "Die Suche wird mit allen Spielern, Funden und Ranglisten gelöscht.",
   deleteLabel: (hunt) => `Gib zur Bestätigung „${hunt}“ ein`,

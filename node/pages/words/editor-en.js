@@ -36,6 +36,7 @@ export default {
   isPut: (/** @type {number} */ version, /** @type {number} */ seconds) =>
     seconds > 0 ? `Version ${version} takes effect in ${count(seconds)} s.` : `Version ${version} is live.`,
   delete: "Delete",
+  deleteHunt: "Delete hunt",
   deleteTitle: (/** @type {string} */ hunt) => `Delete ${hunt}`,
   deleteHelp: "The hunt is deleted with all of its players, finds and leaderboards.",
   deleteLabel: (/** @type {string} */ hunt) => `Type “${hunt}” to confirm`,

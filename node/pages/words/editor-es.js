@@ -41,6 +41,7 @@ export default {
       ? `La versión ${version} entra en vigor en ${count(seconds)} s.`
       : `La versión ${version} está en vigor.`,
   delete: "Eliminar",
+  deleteHunt: "Eliminar la búsqueda",
   deleteTitle: (hunt) => `Eliminar ${hunt}`,
   deleteHelp: "La búsqueda se eliminará con todos sus participantes, hallazgos y clasificaciones.",
   deleteLabel: (hunt) => `Escribe «${hunt}» para confirmar`,

@@ -41,6 +41,7 @@ export default {
       ? `La version ${version} prend effet dans ${count(seconds)}\u00a0s.`
       : `La version ${version} est en ligne.`,
   delete: "Supprimer",
+  deleteHunt: "Supprimer la chasse",
   deleteTitle: (hunt) => `Supprimer ${hunt}`,
   deleteHelp: "La chasse sera supprimée avec tous ses joueurs, ses trouvailles et ses classements.",
   deleteLabel: (hunt) => `Saisissez «\u00a0${hunt}\u00a0» pour confirmer`,

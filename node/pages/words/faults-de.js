@@ -76,7 +76,8 @@ export default {
     unreachable:
       "Diese Station ist auf der Karte der Spieler nicht erreichbar. Zeige ihren Ort oder gib ihr ein Suchgebiet oder einen Code.",
     noPicture: "Dieses Bild ist weder veröffentlicht noch in diesem Browser. Wähle es erneut.",
-    joinRemoved: "Ohne Code der Suche können alle die Seiten der Spieler lesen. Behalte einen Code und schließe stattdessen die Anmeldung.",
+    joinRemoved:
+      "Ohne Code der Suche können alle die Seiten der Spieler lesen. Behalte einen Code und schließe stattdessen die Anmeldung.",
     reopens: "Nach dem Veröffentlichen können sich wieder neue Spieler anmelden.",
     displaces:
       "Falls das Spiel schon läuft, ändern sich die nächsten Stationen, und Funde ohne Netz können verloren gehen.",

@@ -74,7 +74,8 @@ export default {
     unreachable:
       "Los jugadores no pueden llegar a esta estación en su mapa. Muestra su lugar o dale una zona de búsqueda o un código.",
     noPicture: "Esta imagen no está publicada ni en este navegador. Elígela de nuevo.",
-    joinRemoved: "Sin código de la búsqueda, cualquiera puede leer las páginas de los jugadores. Conserva un código y cierra la inscripción.",
+    joinRemoved:
+      "Sin código de la búsqueda, cualquiera puede leer las páginas de los jugadores. Conserva un código y cierra la inscripción.",
     reopens: "Al publicar se vuelve a abrir la inscripción.",
     displaces: "Si el juego ha empezado, cambian las próximas estaciones y pueden perderse hallazgos sin conexión.",
     regroups: "Si el juego ha empezado, algunos recibirán otra estación de este grupo.",

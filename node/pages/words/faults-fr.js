@@ -75,7 +75,8 @@ export default {
     unreachable:
       "Les joueurs ne peuvent pas atteindre cette étape sur leur carte. Montrez son lieu, ou donnez-lui une zone de recherche ou un code.",
     noPicture: "Cette image n’est ni publiée ni dans ce navigateur. Choisissez-la de nouveau.",
-    joinRemoved: "Sans code de la chasse, tout le monde peut lire les pages des joueurs. Gardez un code et fermez plutôt les inscriptions.",
+    joinRemoved:
+      "Sans code de la chasse, tout le monde peut lire les pages des joueurs. Gardez un code et fermez plutôt les inscriptions.",
     reopens: "La publication rouvre les inscriptions.",
     displaces:
       "Si le jeu a commencé, les prochaines étapes changent, et des trouvailles faites hors ligne peuvent être perdues.",
