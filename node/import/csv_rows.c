@@ -101,6 +101,18 @@ const char *csv_rows_cell(const struct csv_rows *rows, unsigned column)
     return column < rows->count && column < CSV_CELLS_MAX ? rows->cells[column] : "";
 }
 
+static enum status parse_line(struct csv_rows *rows, const char *line, size_t size)
+{
+    for (size_t at = 0; at < size; at += IMPORT_CHUNK_BYTES) {
+        const size_t bytes = size - at < IMPORT_CHUNK_BYTES ? size - at : IMPORT_CHUNK_BYTES;
+        if (import_is_interrupted(rows->interrupt))
+            return STATUS_TOO_LARGE;
+        if (csv_parse(&rows->parser, line + at, bytes, on_cell, on_row, rows) != bytes)
+            return STATUS_NO_MEMORY;
+    }
+    return STATUS_OK;
+}
+
 enum status csv_rows_next(struct csv_rows *rows)
 {
     const char *begin = rows->text;
@@ -108,16 +120,14 @@ enum status csv_rows_next(struct csv_rows *rows)
     uint32_t lines = 0;
     if (begin == rows->end)
         return STATUS_NOT_FOUND;
-    if (import_is_interrupted(rows->interrupt))
-        return STATUS_TOO_LARGE;
     rows->line = rows->next_line;
     rows->used = rows->count = 0;
     rows->ended = rows->damaged = false;
     for (; !rows->ended && at < rows->end && lines < LINES_MAX; lines++) {
         const char *end = line_end(at, rows->end);
-        const size_t size = (size_t)(end - at);
-        if (csv_parse(&rows->parser, at, size, on_cell, on_row, rows) != size)
-            return STATUS_NO_MEMORY;
+        const enum status status = parse_line(rows, at, (size_t)(end - at));
+        if (status != STATUS_OK)
+            return status;
         at = end;
     }
     if (!rows->ended || (lines > 1 && !is_strict(rows, begin, at))) {

@@ -6,8 +6,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+/* CSV and XML are parsed in chunks of at most this size. */
+#define IMPORT_CHUNK_BYTES ((size_t)64 << 10)
+
 struct import_interrupt {
-    /* Polled for each row of a table and each chunk of XML. */
+    /* Polled for each chunk, and for each line of a table. */
     bool (*is_due)(void *context);
     void *context;
 };

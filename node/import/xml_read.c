@@ -10,9 +10,6 @@
 #include "node/import/xml_memory.h"
 #include "node/import/xml_reading.h"
 
-/* expat copies what it is given. */
-#define CHUNK_BYTES ((size_t)64 << 10)
-
 #define WEB_PAGE "this is a web page: download the file itself"
 
 struct xml_parsing {
@@ -133,12 +130,12 @@ static void on_end(void *context, const char *full_name)
 /* Returns false after an error. */
 static bool feed(struct xml_parsing *parsing, const char *text, size_t size)
 {
-    for (; size > CHUNK_BYTES; text += CHUNK_BYTES, size -= CHUNK_BYTES) {
+    for (; size > IMPORT_CHUNK_BYTES; text += IMPORT_CHUNK_BYTES, size -= IMPORT_CHUNK_BYTES) {
         if (import_is_interrupted(&parsing->reading.places->interrupt)) {
             parsing->status = STATUS_TOO_LARGE;
             return false;
         }
-        if (XML_Parse(parsing->parser, text, (int)CHUNK_BYTES, XML_FALSE) != XML_STATUS_OK)
+        if (XML_Parse(parsing->parser, text, (int)IMPORT_CHUNK_BYTES, XML_FALSE) != XML_STATUS_OK)
             return false;
     }
     return XML_Parse(parsing->parser, text, (int)size, XML_TRUE) == XML_STATUS_OK;

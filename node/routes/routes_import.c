@@ -17,10 +17,8 @@
 #define IMPORTS_MAX      8
 #define IMPORTS_HUNT_MAX 2
 
-/* The largest real files take a tenth of this. CPU time does not depend on the node's load. */
+/* Far more than a real file takes. CPU time does not depend on the node's load. */
 #define CPU_MS_MAX 3000
-/* Reading the CPU time is a system call. */
-#define POLLS_PER_READING 16
 
 struct import_job {
     struct body_job job;
@@ -34,7 +32,6 @@ struct import_job {
 
     /* Written by the thread. */
     uint64_t began_ms; /* its CPU time */
-    unsigned polls;
     enum status unpacked, read;
     char *text;     /* the response, if there are treasures */
     json_t *report; /* the members of the problem, if there are none */
@@ -57,9 +54,8 @@ static uint64_t cpu_ms(void)
 
 static bool is_interrupted(void *context)
 {
-    struct import_job *job = context;
-    return atomic_load(&job->imports->stopping) ||
-           (++job->polls % POLLS_PER_READING == 0 && cpu_ms() - job->began_ms > CPU_MS_MAX);
+    const struct import_job *job = context;
+    return atomic_load(&job->imports->stopping) || cpu_ms() - job->began_ms > CPU_MS_MAX;
 }
 
 /* Sets `text` or `report`, unless memory runs out. */

@@ -74,6 +74,9 @@ def the_result_is_that_of_cairnctl(node):
         expect(result["error_count"], 1 if body == TABLE else 0)
         expect(result["ignored"]["lines"], 1 if body == GPX else 0)
     expect(post(node, TABLE, 200, headers=[]), post(node, TABLE, 200))
+    # A line is parsed in chunks of 64 KiB, and this one's position spans two.
+    wide = b"photo,lat,lon\n" + b"x" * 65532 + b",52.5163,13.3777"
+    expect(post(node, wide, 200)["treasures"][0]["at"], {"lat": 52.5163, "lon": 13.3777})
 
 
 def a_position_is_read_in_any_notation(node):
