@@ -19,7 +19,7 @@ import { wordsOf } from "./words.js";
  * @property {ImportFault[]} errors
  * @property {number} error_count
  * @property {ImportFault[]} notes
- * @property {{ names: string[], lines: number }} ignored
+ * @property {{ names: string[], lines: number, others: number }} ignored
  */
 
 /** @type {typeof import("./words/import-en.js").default} */
@@ -116,7 +116,8 @@ function Report({ imported: { treasures, places, errors, error_count, notes, ign
     />
     <${Faults} title=${w.pleaseCheck} faults=${notes} kind="" />
     ${ignored.names.length > 0 && html`<p class="quiet">${w.ignoredNames(ignored.names.join(", "))}</p>`}
-    ${ignored.lines > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredLines(ignored.lines)}</p>`}`;
+    ${ignored.lines > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredLines(ignored.lines)}</p>`}
+    ${ignored.others > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredOthers(ignored.others)}</p>`}`;
 }
 
 /** Without a hint, a question or a mark on the map, players would have nothing to go by. */

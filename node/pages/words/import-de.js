@@ -37,7 +37,7 @@ export default {
   orFile: "Oder beginne mit einer Liste von Orten",
   fileHelp: "Wähle eine Tabelle (CSV) oder eine Karte (GPX, KML, KMZ, GeoJSON), oder ziehe sie hierher.",
   fileLimits:
-    "Eine Tabelle braucht eine Spalte „Name“, dazu Koordinaten oder Antworten. Tracks und Fotos entfallen. Bis etwa 10 MB, ohne die Fotos.",
+    "Eine Tabelle braucht eine Spalte „Name“, dazu Koordinaten oder Antworten. Tracks und Fotos entfallen. Bis etwa 6 MB, ohne die Fotos.",
   chooseFile: "Datei wählen…",
   addFromFile: "Aus Datei hinzufügen…",
   reading: "Die Datei wird gelesen…",
@@ -53,6 +53,7 @@ export default {
   more: (faults) => `Und ${count(faults)} weitere.`,
   ignoredNames: (names) => `Nicht verwendete Spalten: ${names}`,
   ignoredLines: (lines) => `Nicht verwendete Tracks, Linien und Flächen: ${count(lines)}`,
+  ignoredOthers: (others) => `Nicht verwendete Zeilen über den Überschriften, Bilder und Links: ${count(others)}`,
   showOnMap: "Die Orte beim Spielen auf der Karte zeigen",
   useDescriptions: "Die Beschreibungen als Hinweise zeigen (lange werden gekürzt)",
   busy: "Der Server ist beschäftigt. Versuche es gleich noch einmal.",

@@ -36,7 +36,7 @@ export default {
   orFile: "Or start from a list of places",
   fileHelp: "Choose or drop a spreadsheet saved as CSV, or a map saved as GPX, KML, KMZ or GeoJSON.",
   fileLimits:
-    "A spreadsheet needs a name column, and coordinates or answers. Tracks and photos are left out. Up to about 10 MB, not counting photos.",
+    "A spreadsheet needs a name column, and coordinates or answers. Tracks and photos are left out. Up to about 6 MB, not counting photos.",
   chooseFile: "Choose a file…",
   addFromFile: "Add from a file…",
   reading: "Reading the file…",
@@ -53,6 +53,8 @@ export default {
   more: (/** @type {number} */ faults) => `And ${count(faults)} more.`,
   ignoredNames: (/** @type {string} */ names) => `Columns not used: ${names}`,
   ignoredLines: (/** @type {number} */ lines) => `Tracks, lines and shapes not used: ${count(lines)}`,
+  ignoredOthers: (/** @type {number} */ others) =>
+    `Rows above the headings, images and links not used: ${count(others)}`,
   showOnMap: "Show the places on the players’ map",
   useDescriptions: "Show the descriptions to players as hints (long ones are shortened)",
   busy: "The server is busy. Try again in a moment.",

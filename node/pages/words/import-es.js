@@ -37,7 +37,7 @@ export default {
   orFile: "O empieza con una lista de lugares",
   fileHelp: "Elige o arrastra una hoja de cálculo guardada como CSV, o un mapa en GPX, KML, KMZ o GeoJSON.",
   fileLimits:
-    "La hoja necesita una columna «nombre», y coordenadas o respuestas. Se omiten los recorridos y las fotos. Hasta unos 10 MB, sin contar las fotos.",
+    "La hoja necesita una columna «nombre», y coordenadas o respuestas. Se omiten los recorridos y las fotos. Hasta unos 6 MB, sin contar las fotos.",
   chooseFile: "Elegir un archivo…",
   addFromFile: "Añadir desde un archivo…",
   reading: "Leyendo el archivo…",
@@ -55,6 +55,7 @@ export default {
   more: (faults) => `Y ${count(faults)} más.`,
   ignoredNames: (names) => `Columnas no utilizadas: ${names}`,
   ignoredLines: (lines) => `Recorridos, líneas y formas no utilizados: ${count(lines)}`,
+  ignoredOthers: (others) => `Filas sobre los encabezados, imágenes y enlaces no utilizados: ${count(others)}`,
   showOnMap: "Mostrar los lugares en el mapa del juego",
   useDescriptions: "Mostrar las descripciones como pistas (las largas se acortan)",
   busy: "El servidor está ocupado. Vuelve a intentarlo en un momento.",

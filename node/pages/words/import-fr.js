@@ -37,7 +37,7 @@ export default {
   orFile: "Ou partez d’une liste de lieux",
   fileHelp: "Choisissez ou déposez un tableau enregistré en CSV, ou une carte en GPX, KML, KMZ ou GeoJSON.",
   fileLimits:
-    "Un tableau doit avoir une colonne «\u00a0nom\u00a0», et des coordonnées ou des réponses. Les traces et les photos sont ignorées. Jusqu’à 10 Mo environ, hors photos.",
+    "Un tableau doit avoir une colonne «\u00a0nom\u00a0», et des coordonnées ou des réponses. Les traces et les photos sont ignorées. Jusqu’à 6 Mo environ, hors photos.",
   chooseFile: "Choisir un fichier…",
   addFromFile: "Ajouter depuis un fichier…",
   reading: "Lecture du fichier…",
@@ -53,6 +53,7 @@ export default {
   more: (faults) => `Et ${count(faults)} de plus.`,
   ignoredNames: (names) => `Colonnes non utilisées\u00a0: ${names}`,
   ignoredLines: (lines) => `Traces, lignes et formes non utilisées\u00a0: ${count(lines)}`,
+  ignoredOthers: (others) => `Lignes au-dessus des en-têtes, images et liens non utilisés\u00a0: ${count(others)}`,
   showOnMap: "Afficher les lieux sur la carte des joueurs",
   useDescriptions: "Montrer les descriptions aux joueurs comme indices (les plus longues sont abrégées)",
   busy: "Le serveur est occupé. Réessayez dans un instant.",
