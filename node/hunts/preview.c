@@ -13,6 +13,7 @@
 
 struct preview {
     struct preview_clock clock;
+    struct player_id player;
     struct hunt hunt;
     struct definition unlimited; /* a shallow copy, for the engine */
     struct engine *engine;
@@ -91,7 +92,27 @@ static void publish(struct preview *preview, struct definition *definition)
     preview->unlimited.max_speed = 0;
 }
 
-struct preview *preview_new(struct definition *definition, const struct preview_clock *clock)
+static enum status start_engine(struct preview *preview)
+{
+    struct moment *moment = &preview->moment;
+    /* Each action may come from another player. */
+    preview->engine = engine_new(&(struct engine_config){.players_max = ACTIONS_PER_REQUEST_MAX + 1,
+                                                         .receipts_max = ACTIONS_PER_REQUEST_MAX,
+                                                         .epoch_ms = EPOCH_MS});
+    if (preview->engine == NULL)
+        return STATUS_NO_MEMORY;
+    moment->hlc = engine_raise(preview->engine, moment->rules, moment->hlc, moment->log_index);
+    const enum status status =
+        engine_activate(preview->engine, HUNT, VERSION, &preview->unlimited, moment->epoch);
+    if (status != STATUS_OK)
+        return status;
+    /* Reactions reach only a player who is known. */
+    return engine_enter_player(preview->engine, HUNT, &preview->player,
+                               &(struct engine_entry){.places = 1, .hlc = moment->hlc});
+}
+
+struct preview *preview_new(struct definition *definition, const struct player_id *player,
+                            const struct preview_clock *clock)
 {
     CHECK(clock->start_ms >= 0 && clock->start_ms <= clock->now_ms);
     CHECK(clock->now_ms <= PREVIEW_MS_MAX);
@@ -99,20 +120,14 @@ struct preview *preview_new(struct definition *definition, const struct preview_
     if (preview == NULL)
         return NULL;
     preview->clock = *clock;
+    preview->player = *player;
     preview->moment.rules = RULES_NEWEST;
     advance(preview, clock->start_ms);
     publish(preview, definition);
-    preview->engine = engine_new(&(struct engine_config){.players_max = ACTIONS_PER_REQUEST_MAX,
-                                                         .receipts_max = ACTIONS_PER_REQUEST_MAX,
-                                                         .epoch_ms = EPOCH_MS});
-    if (preview->engine == NULL ||
-        engine_activate(preview->engine, HUNT, VERSION, &preview->unlimited,
-                        preview->moment.epoch) != STATUS_OK) {
-        preview_free(preview);
-        return NULL;
-    }
-    preview->moment.hlc = engine_raise(preview->engine, RULES_NEWEST, preview->moment.hlc, 0);
-    return preview;
+    if (start_engine(preview) == STATUS_OK)
+        return preview;
+    preview_free(preview);
+    return NULL;
 }
 
 void preview_free(struct preview *preview)
@@ -206,8 +221,9 @@ static void describe(const struct preview *preview, const uint16_t *places, uint
     }
 }
 
-const struct query_reply *preview_player(struct preview *preview, const struct player_id *player)
+const struct query_reply *preview_player(struct preview *preview)
 {
+    const struct player_id *player = &preview->player;
     struct player_answer *answer = &preview->reply.player;
     advance(preview, preview->clock.now_ms);
     engine_player(preview->engine, HUNT, player, &preview->moment, &answer->page);

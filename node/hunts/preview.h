@@ -31,9 +31,10 @@ int64_t preview_next_ms(const struct definition *definition, int64_t now_ms);
 
 struct preview;
 
-/* Numbers the treasures of a valid definition, which must outlive the preview. Returns NULL if out
- * of memory. */
-struct preview *preview_new(struct definition *definition, const struct preview_clock *clock);
+/* Numbers the treasures of a valid definition, which must outlive the preview. The player joins at
+ * `start_ms`. Returns NULL if out of memory. */
+struct preview *preview_new(struct definition *definition, const struct player_id *player,
+                            const struct preview_clock *clock);
 /* Accepts NULL. */
 void preview_free(struct preview *preview);
 
@@ -47,7 +48,7 @@ void preview_judge(struct preview *preview, const struct action *actions, uint32
 /* Returns the hunt as the system group would hold it. */
 const struct hunt *preview_hunt(const struct preview *preview);
 
-/* Returns the player's state at `now_ms`, without a rank. It is valid until the next call. */
-const struct query_reply *preview_player(struct preview *preview, const struct player_id *player);
+/* Returns the player's state at `now_ms`, without a rank. It is valid until preview_free(). */
+const struct query_reply *preview_player(struct preview *preview);
 
 #endif

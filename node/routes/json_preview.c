@@ -122,7 +122,7 @@ void json_preview_answer(struct json_text *text, const struct json_preview *requ
                          const struct config *config)
 {
     const struct request_actions *actions = &request->actions;
-    struct preview *preview = preview_new(request->definition, &request->clock);
+    struct preview *preview = preview_new(request->definition, &request->player, &request->clock);
     struct result *results = calloc(actions->count + 1, sizeof *results);
     text->failed = preview == NULL || results == NULL;
     if (!text->failed) {
@@ -131,7 +131,7 @@ void json_preview_answer(struct json_text *text, const struct json_preview *requ
         json_text_object(text);
         json_results_member(text, results, actions->count);
         json_text_add_object(text, "player");
-        routes_write_page(text, hunt, &request->player, preview_player(preview, &request->player));
+        routes_write_page(text, hunt, &request->player, preview_player(preview));
         json_text_object_end(text);
         json_text_key(text, "info");
         routes_write_draft_info(text, config, hunt);

@@ -1716,7 +1716,7 @@ paths:
         - `rate` and `max_speed` do not apply.
         - An epoch lasts a millisecond and is settled at once. A claim of a limited treasure is `pending` in `results`,
           and the treasure is `won` before the next action.
-        - Nobody has to join, and there are no names, ranks or frozen boards.
+        - `player` has joined at `start_ms`, and nobody else has to. There are no names, ranks or frozen boards.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }

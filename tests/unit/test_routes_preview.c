@@ -248,6 +248,13 @@ static void windows_and_decay_follow_the_clock_but_rate_and_speed_do_not_apply(v
     assert_says("\"outcome\":\"ended\"");
 }
 
+static void a_reaction_reaches_the_player_before_their_first_claim(void **state)
+{
+    begin(HARBOUR);
+    add("reactions", OTHER, "{\"to\":\"" PLAYER "\",\"emoji\":\"x\"}", 0);
+    assert_plays(*state, "\"reactions_missing\":1");
+}
+
 static void assert_rejects(struct stage *stage, int status, const char *code, const char *field)
 {
     post_json(stage, PATH, game);
@@ -372,6 +379,7 @@ int main(void)
         TEST(a_preview_neither_changes_nor_reads_the_real_hunt, open_stage),
         TEST(a_preview_starts_while_the_hunt_is_open, open_stage),
         TEST(windows_and_decay_follow_the_clock_but_rate_and_speed_do_not_apply, open_stage),
+        TEST(a_reaction_reaches_the_player_before_their_first_claim, open_stage),
         TEST(a_bad_member_is_named, open_stage),
         TEST(a_game_has_at_most_1000_actions, open_stage),
         TEST(the_draft_and_the_body_have_limits, open_roomy_stage),
