@@ -40,7 +40,7 @@ const ADMIRER = playerId(0);
  */
 function withStart(hunt, team) {
   const { order, stations } = hunt.route ?? {};
-  if (order !== "rotate" || !(stations?.length > 0)) return hunt;
+  if (order !== "rotate") return hunt;
   return { ...hunt, route: { ...hunt.route, starts: { [playerId(team)]: stations[(team - 1) % stations.length] } } };
 }
 

@@ -2,8 +2,8 @@
 import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from "./vendor/preact.js";
 import { Trouble } from "./admin-parts.js";
 import { PreviewGame } from "./admin-preview-game.js";
+import { numberedName } from "./admin-station-words.js";
 import { moment, w } from "./admin-words.js";
-import { titleOf } from "./names.js";
 import { wordsOf } from "./words.js";
 
 /** @typedef {import("./admin-yaml.js").Tree} Tree */
@@ -19,7 +19,7 @@ const [AWAY, REAL] = [":away", ":real"];
 const AWAY_M = 150;
 const METRES_PER_DEGREE = 111_000;
 
-/** @param {Tree} hunt @returns {Tree[]} */
+/** @type {(hunt: Tree) => Tree[]} */
 const stationsOf = (hunt) => hunt.treasures;
 
 /**
@@ -30,11 +30,11 @@ const stationsOf = (hunt) => hunt.treasures;
 function positionOf(hunt, choice) {
   if (choice === REAL) return "real";
   const placed = stationsOf(hunt).filter(({ at }) => at?.lat !== undefined);
-  const { at } = placed.find(({ id }) => String(id) === choice) ?? {};
-  if (at !== undefined) return { lat: Number(at.lat), lon: Number(at.lon) };
+  const { at } = placed.find(({ id }) => id === choice) ?? {};
+  if (at !== undefined) return at;
   const south = placed.map(({ at, radius }) => ({
-    lat: Math.max(-90, at.lat - (Number(radius) + AWAY_M) / METRES_PER_DEGREE),
-    lon: Number(at.lon),
+    lat: Math.max(-90, at.lat - (radius + AWAY_M) / METRES_PER_DEGREE),
+    lon: at.lon,
   }));
   return south.sort((a, b) => a.lat - b.lat)[0] ?? { lat: 0, lon: 0 };
 }
@@ -68,16 +68,18 @@ function Whereabouts({ game, hunt, choice, choose }) {
   const stations = stationsOf(hunt);
   const open = new Set(game.played?.player.open.map(({ id }) => id));
   const group = (/** @type {string} */ label, /** @type {boolean} */ isOpen) => {
-    const members = stations.filter(({ id }) => open.has(String(id)) === isOpen);
-    const option = (/** @type {Tree} */ { id, title }) =>
-      html`<option key=${id} value=${id} selected=${String(id) === choice}>${title || titleOf(String(id))}</option>`;
-    return members.length > 0 && html`<optgroup label=${label}>${members.map(option)}</optgroup>`;
+    const options = stations.flatMap((station, at) => {
+      const { id } = station;
+      if (open.has(id) !== isOpen) return [];
+      return html`<option key=${id} value=${id} selected=${id === choice}>${numberedName(station, at)}</option>`;
+    });
+    return options.length > 0 && html`<optgroup label=${label}>${options}</optgroup>`;
   };
-  const { code, answers, at } = stations.find(({ id }) => String(id) === choice) ?? {};
-  const place = flat && at ? { x: Number(at.x), y: Number(at.y) } : undefined;
-  const answer = [answers ?? []].flat()[0];
+  const { code, answers, at } = stations.find(({ id }) => id === choice) ?? {};
+  const place = flat ? at : undefined;
+  const answer = answers?.[0];
   const onChange = (/** @type {Event} */ { target }) => choose(/** @type {HTMLSelectElement} */ (target).value);
-  const claim = () => game.phone?.claim({ ...place, ...(code && { code: String(code) }) });
+  const claim = () => game.phone?.claim({ ...place, code });
   return html`<div class="preview-place">
     <label for="preview-place">${words.standAt}</label>
     <select id="preview-place" value=${choice} onChange=${onChange}>
@@ -86,9 +88,7 @@ function Whereabouts({ game, hunt, choice, choose }) {
       ${group(words.openNow, true)}${group(words.others, false)}
     </select>
     ${(code || (place && answer === undefined)) && html`<button onClick=${claim}>${code ? words.scan : words.tap}</button>`}
-    <p class="quiet" aria-live="polite">
-      ${code ? words.code(String(code)) : answer !== undefined && words.answer(String(answer))}
-    </p>
+    <p class="quiet" aria-live="polite">${code ? words.code(code) : answer !== undefined && words.answer(answer)}</p>
   </div>`;
 }
 
@@ -121,7 +121,7 @@ function Controls({ game, hunt, restart }) {
   </div>`;
 }
 
-/** @param {{ id: string, hunt: Tree, close: () => void }} props `hunt` is valid, and stays as it is */
+/** @param {{ id: string, hunt: Tree, close: () => void }} props `hunt` as the dry run understood it */
 export function Preview({ id, hunt, close }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const [{ team, round }, setRound] = useState({ team: 1, round: 0 });

@@ -59,7 +59,7 @@ async function stored(page) {
 export const tests = {
   async "an organiser plays a draft to its end, and neither the hunt nor the browser keeps anything"(stage) {
     const page = await openEditor(stage, park("park"));
-    await page.getByLabel("Title of the hunt").fill("Spring Rally");
+    await page.getByLabel("Name of the hunt").fill("Spring Rally");
     await page.locator(".station").first().getByRole("button").first().click();
     const file = { name: "beach.webp", mimeType: "image/webp", buffer: BEACH.bytes };
     await page.locator(".station.is-open input[type=file]").first().setInputFiles(file);
@@ -71,7 +71,7 @@ export const tests = {
     await phone.getByText("Hello <b>").waitFor();
     await phone.locator("header img").waitFor();
     await phone.locator(".treasure img").first().waitFor();
-    await page.getByText(/own clock: 1 Jun 2090/).waitFor();
+    await page.getByText(/own clock: Jun 1, 2090/).waitFor();
     const band = await phone.locator("header").evaluate((one) => getComputedStyle(one).backgroundColor);
     assert.equal(band, "rgb(200, 16, 46)");
     await stage.picture(page, "preview-start");
@@ -86,12 +86,12 @@ export const tests = {
     await phone.getByRole("application", { name: "Map" }).waitFor();
     await press(phone, "I am here");
     await said(phone, "Nothing");
-    await standAt(page, "Oak");
+    await standAt(page, "2. Oak");
     await stage.picture(page, "preview-map");
     await press(phone, "I am here");
     await scoreIs(phone, "30");
     await heading(phone, "Gate");
-    await standAt(page, "Gate");
+    await standAt(page, "3. Gate");
     await press(page, "Scan its code");
     await heading(phone, "Cup");
     await press(phone, "I have a code");
@@ -133,13 +133,13 @@ export const longTests = {
     assert.equal(await page.getByRole("button", { name: "Try another team" }).count(), 0);
     await press(page, "Receive 2 reactions");
     await phone.getByText("👏 2").waitFor();
-    await press(page, "Skip to 1 Jun 2090, 12:00");
+    await press(page, "Skip to Jun 1, 2090, 12:00");
     await phone.getByRole("button", { name: "Claim: Noon" }).tap();
     await scoreIs(phone, "4");
     for (const [station, button, score] of [
-      ["Mill", "Tap its place", "5"],
-      ["Wall", "Scan its code", "7"],
-      ["Fans", "Tap its place", "15"],
+      ["Station 1", "Tap its place", "5"],
+      ["Station 2", "Scan its code", "7"],
+      ["Station 4", "Tap its place", "15"],
     ]) {
       await standAt(page, station);
       await press(page, button);
@@ -165,7 +165,7 @@ export const longTests = {
     await context.unrouteAll();
     const phone = await openPreview(page, "Réessayer");
     await phone.getByRole("application").waitFor();
-    await page.getByLabel("Position simulée").selectOption({ label: "Gate" });
+    await page.getByLabel("Position simulée").selectOption({ label: "3. Gate" });
     await stage.picture(page, "preview-fr");
     await stage.accessible(page);
     assert.equal(await page.getByRole("dialog").evaluate((one) => one.scrollWidth), 360);
