@@ -152,7 +152,9 @@ static void a_random_game_ends_as_in_a_real_hunt(void **state)
     begin(HARBOUR);
     set("start_ms", json_integer(0));
     set("now_ms", json_integer(HOUR_MS));
-    for (int64_t step = 0; step < 200; step++) {
+    /* The real hunt knows the player from here on, as the preview does. */
+    seen |= compare_step(stage, "claims", add("claims", PLAYER, FIND_IT, 0));
+    for (int64_t step = 1; step < 200; step++) {
         const char *move = moves[rng_below(&rng, sizeof moves / sizeof *moves)];
         const char *list = strstr(move, "emoji") != NULL ? "reactions" : "claims";
         const char *player = players[rng_below(&rng, 3)];
