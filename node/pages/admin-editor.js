@@ -11,6 +11,7 @@ import { YamlTab } from "./admin-editor-yaml.js";
 import { exampleHunt } from "./admin-example.js";
 import { Trouble } from "./admin-parts.js";
 import { PlanForm } from "./admin-plan-form.js";
+import { Preview } from "./admin-preview.js";
 import { titlesOf, UNPUBLISHED } from "./admin-publish.js";
 import { RouteForm } from "./admin-route.js";
 import { Start } from "./admin-start.js";
@@ -52,7 +53,7 @@ const Tabs = ({ id, section, faults }) =>
  * @param {{ hunt: string, faults: Fault[], step: import("./admin-editor-publish.js").Step, list: () => void,
  *           preview: () => void, publish: () => void }} props
  */
-function Actions({ hunt, faults, step, list, publish }) {
+function Actions({ hunt, faults, step, list, preview, publish }) {
   const { done = 0, of } = useTeamJob(hunt);
   const errors = faults.filter((fault) => !fault.note).length;
   const label = errors > 0 ? e.faults(errors) : e.noteCount(faults.length);
@@ -63,6 +64,7 @@ function Actions({ hunt, faults, step, list, publish }) {
         <span class="long">${label}</span><span class="short">${count(errors || faults.length)}${"\u202f!"}</span>
       </button>`
     }
+    <button type="button" onClick=${preview}>${e.preview}</button>
     <button type="button" class="main" aria-disabled=${step !== ""} onClick=${publish}>${e.put}</button>
     <p role="status">${step && e.steps[step]}${step === "teams" && of && ` ${count(done)}/${count(of)}`}</p>
   </div>`;
@@ -212,7 +214,8 @@ function Sections({ huntFile, draft, section, doer }) {
         act=${() => start(sure.understood)}
         ...${{ stale, close }}
       />`
-    }`;
+    }
+    ${asked.preview && html`<${Preview} id=${id || asked.preview.hunt} hunt=${asked.preview} close=${close} />`}`;
 }
 
 /** @param {{ huntFile: HuntFile }} props */

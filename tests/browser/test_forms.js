@@ -223,9 +223,7 @@ export const longTests = {
     const [home] = stage.cluster.nodes;
     const page = await visitOrganiser(stage, await placeholder(stage, "class", 30));
     await stage.picture(page, "forms-start", { fullPage: true });
-    const checked = page.waitForResponse(/dry_run/);
-    await press(page, "School rally");
-    await checked;
+    await Promise.all([page.waitForResponse(/dry_run/), press(page, "School rally")]);
     await stage.accessible(page);
     assert.equal(await page.locator(".error, .tally, .trouble, .flag, [aria-invalid=true]").count(), 0);
     assert.equal(await page.getByRole("button", { name: "Delete hunt…" }).or(field(page, "Id of the hunt")).count(), 0);
@@ -359,11 +357,9 @@ export const longTests = {
     const before = await put(stage, { hunt: "vast", plane: "geo", title: "Vast", treasures });
     const page = await visitAdmin(stage, "/edit/vast");
     await field(page, "Name of the hunt").fill("");
-    const began = Date.now();
-    await field(page, "Name of the hunt").pressSequentially("Twenty keys are here");
-    console.log(`        ${(Date.now() - began) / 20} ms for each key`);
+    await field(page, "Name of the hunt").pressSequentially("Wide");
     await publish(page);
     const after = await read(stage, "vast");
-    assert.deepEqual([after.title, after.treasures], ["Twenty keys are here", before.treasures]);
+    assert.deepEqual([after.title, after.treasures], ["Wide", before.treasures]);
   },
 };
