@@ -1,0 +1,60 @@
+/** The rules for teams' names and starting stations. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+const PAGES = new URL("../../node/pages/", import.meta.url);
+
+Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } });
+globalThis.document = { documentElement: {} };
+const { checkTeamNames, nameKey, splitTeamNames, spreadStarts } = await import(new URL("admin-team-rules.js", PAGES));
+await (await import(new URL("words.js", PAGES))).loadWords();
+
+const range = (length) => [...Array(length).keys()];
+const teamsOf = (count) => range(count).map((i) => ({ player: `team${i}`, found: [], won: [] }));
+const routeOf = (count, starts) => ({ order: "rotate", stations: range(count).map(String), starts });
+
+test("names are read as people paste them", () => {
+  const pasted = "\ufeffFoxes\t\r\n\r\n \u200b\n\u00a04b\tOwls \rÉlans\u2028";
+  assert.deepEqual(splitTeamNames(pasted), ["Foxes", "4b Owls", "Élans"]);
+  assert.equal(nameKey("\u200eE\u0301lans"), "Élans");
+});
+
+test("a name that a node would reject is named", () => {
+  assert.equal(checkTeamNames(["🦊".repeat(40), "e\u0301".repeat(40), "👨‍👩‍👧", "foxes", "Foxes"]), "");
+  assert.match(checkTeamNames(["ok", "x".repeat(41)]), /“x{41}” is too long/);
+  assert.match(checkTeamNames(["Élans", "E\u0301lans "]), /“Élans” is listed twice/);
+  for (const name of ["", "\u2800", "\u0301", "\u3164"]) assert.match(checkTeamNames([name]), /needs a name/);
+  for (const name of ["a\u0007b", "a\u202eb", "\uf8ff", "a\ud800"]) assert.match(checkTeamNames([name]), /character/);
+  assert.equal(checkTeamNames(range(1000).map(String)), "");
+  assert.match(checkTeamNames(range(1001).map(String)), /at most 1,000/);
+});
+
+test("teams start at equal distances", () => {
+  const teams = teamsOf(5);
+  assert.deepEqual(Object.values(spreadStarts(routeOf(10), teams, teams)), ["0", "2", "4", "6", "8"]);
+});
+
+test("teams that are added later move nobody, and no station has two more than another", () => {
+  for (const stations of [2, 7, 64]) {
+    let starts = {};
+    for (const count of [1, 3, 8, 9, 70, 256]) {
+      const teams = teamsOf(count);
+      const next = spreadStarts(routeOf(stations, starts), teams, teams);
+      assert.deepEqual({ ...next, ...starts }, next);
+      assert.equal(Object.keys(next).length, count);
+      const loads = range(stations).map((at) => Object.values(next).filter((one) => one === String(at)).length);
+      assert.ok(Math.max(...loads) - Math.min(...loads) <= 1, `${count} teams: ${loads}`);
+      starts = next;
+    }
+    assert.equal(spreadStarts(routeOf(stations, starts), teamsOf(257), teamsOf(257)), undefined);
+  }
+});
+
+test("a team on its way gets no start, and a banned team's station is free", () => {
+  const [playing, fresh] = teamsOf(2);
+  playing.found = ["1"];
+  const teams = [playing, fresh];
+  assert.deepEqual(spreadStarts(routeOf(2, { banned: "0" }), teams, teams), { banned: "0", team1: "0" });
+  assert.equal(spreadStarts({ ...routeOf(2), order: "shuffle" }, teams, teams), undefined);
+  assert.equal(spreadStarts(undefined, teams, teams), undefined);
+});
