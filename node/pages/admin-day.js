@@ -23,7 +23,7 @@ import { isFrozen } from "./screen-state.js";
 
 const HUNT_MS = 3000;
 /** For what is read whenever it changes, in case that failed. */
-const FALLBACK_MS = 15_000;
+const FALLBACK_MS = 30_000;
 
 /**
  * Reads again when `key` changes, and keeps the old value until then.
@@ -47,10 +47,8 @@ function useHunt(id) {
   const info = usePolled(/** @returns {Promise<Hunt>} */ () => readInfo(id), HUNT_MS, []);
   const readBoard = async () => (await send("GET", `/v1/hunts/${id}/leaderboard?limit=1`)).value;
   const board = usePolled(readBoard, HUNT_MS, []);
-  const file = useFollowing(
-    async () => (await read(id)).hunt,
-    info.value?.active_from_epoch.concat(` ${info.value.version}`),
-  );
+  const version = info.value && `${info.value.version} ${info.value.active_from_epoch}`;
+  const file = useFollowing(async () => (await read(id)).hunt, version);
   // The two routes above are public, so this one tells that a link has been revoked.
   const quota = usePolled(async () => (organiserOf() ? readQuota(id) : undefined), HUNT_MS, []);
   const troubles = [info.trouble, file.trouble, quota.trouble];

@@ -59,6 +59,7 @@ function Resume({ hunt, again, doer, close }) {
     doer.tell(w.goesOn);
   };
   return html`<${Dialog} title=${w.resume} label=${w.resume} ...${{ close, act }}>
+    <p><${State} hunt=${hunt} /></p>
     <p>${t.resumeHelp}</p>
     <label class="tick"><input type="checkbox" name="extend" defaultChecked /> ${t.extend}</label>
   <//>`;
@@ -75,7 +76,7 @@ export function Dock({ section, frozen, ...props }) {
   const pause = () => doer.run(() => send("PUT", path, {}).then(again), t.isPaused, undo);
   return html`<div class="dock">
       <section class="controls" aria-label=${w.state}>
-        <p role="status"><${State} ...${{ hunt, frozen }} /></p>
+        <p role="status"><${State} hunt=${{ ...hunt, paused_since_ms: undefined }} frozen=${frozen} /></p>
         <button onClick=${() => ask("announce")}>${t.announce}</button>
         <button
           class=${paused ? "main" : ""}

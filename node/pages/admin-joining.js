@@ -56,7 +56,7 @@ export function Places(day) {
   const max = file.join?.max;
   if (!max || !board) return null;
   const tight = board.players >= max * 0.8;
-  return html`<div class=${board.players >= max ? "trouble obstacle" : "obstacle"}>
+  return html`<div class=${board.players >= max && !file.join.closed ? "trouble obstacle" : "obstacle"}>
     <p>
       ${board.players >= max ? t.full(max) : t.placesTaken(board.players, max)} ${tight && max >= quota && t.askForMore}
     </p>

@@ -17,6 +17,7 @@ import { Silence } from "./cluster.js";
 export function usePolled(read, everyMs, inputs) {
   const [state, set] = useState(/** @type {{ value?: T, trouble?: Refusal }} */ ({}));
   const round = useRef(0);
+  const shown = useRef(0);
   const failures = useRef(0);
   const ask = useCallback(async () => {
     const mine = ++round.current;
@@ -27,8 +28,9 @@ export function usePolled(read, everyMs, inputs) {
     } catch (trouble) {
       next = { trouble: /** @type {Refusal} */ (trouble) };
     }
-    // What is slower than a later question is older.
-    if (mine !== round.current) return;
+    // On a slow network every response arrives after the next request, so only one that was overtaken is dropped.
+    if (mine <= shown.current) return;
+    shown.current = mine;
     failures.current = next.trouble ? failures.current + 1 : 0;
     // One request that a busy node sheds is no news while there is something to show.
     const passing = next.trouble instanceof Silence && failures.current === 1;
@@ -39,7 +41,7 @@ export function usePolled(read, everyMs, inputs) {
     void ask();
     const timer = setInterval(() => document.hidden || ask(), everyMs);
     return () => {
-      round.current += 1;
+      shown.current = round.current;
       clearInterval(timer);
     };
   }, [ask, everyMs]);

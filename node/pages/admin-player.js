@@ -3,8 +3,8 @@ import { html, useEffect, useState } from "./vendor/preact.js";
 import { correct, send } from "./admin-api.js";
 import { Frame } from "./admin-day.js";
 import { Dialog, Reason, Trouble, usePolled } from "./admin-parts.js";
+import { tallyOf } from "./admin-progress-rules.js";
 import { titlesOf } from "./admin-publish.js";
-import { countHeld, stationsOf } from "./admin-roster.js";
 import { Card } from "./admin-team-list.js";
 import { t } from "./admin-team-rules.js";
 import { clock, signed, treasureName, w, whatHappened } from "./admin-words.js";
@@ -321,11 +321,11 @@ function Details({ day, page, again }) {
   const all = { hunt, player, close, again, doer };
   const unban = () =>
     doer.run(() => liftBan(`/v1/hunts/${hunt}/players/${player.player}/ban`).then(again), w.isUnbanned(nameOf(player)));
-  const stations = stationsOf(file);
+  const { total, held } = tallyOf(file.treasures);
   const facts = [
     w.hasPoints(Number(player.score)),
     player.rank && w.hasRank(player.rank),
-    t.foundOf(countHeld(stations, page), new Set(stations.values()).size),
+    t.foundOf(held(page), total),
   ];
   return html`<p>${facts.filter(Boolean).join(" · ")}</p>
     <div class="columns">

@@ -1,10 +1,12 @@
 /** The Progress section: how far each player or team has got, and who may need help. */
-import { html, useMemo, useState } from "./vendor/preact.js";
+import { html, useRef, useState } from "./vendor/preact.js";
 import { Activity, useEvents } from "./admin-activity.js";
 import { Misses } from "./admin-misses.js";
 import { Badge, Trouble } from "./admin-parts.js";
-import { countHeld, matching, search, stationsOf, timeOf, usePages, useRoster } from "./admin-roster.js";
+import { STUCK_MINUTES, isStuck, rowsOf, tallyOf } from "./admin-progress-rules.js";
+import { matching, search, usePages, useRoster } from "./admin-roster.js";
 import { t } from "./admin-team-rules.js";
+import { epochBefore } from "./admin-teams.js";
 import { age, number, w } from "./admin-words.js";
 import { namesOf, titleOf } from "./names.js";
 import { phaseOf } from "./screen-state.js";
@@ -13,39 +15,15 @@ import { phaseOf } from "./screen-state.js";
  * @typedef {import("./admin-day.js").Day} Day
  * @typedef {import("./admin-roster.js").Person} Person
  * @typedef {import("./screen-feed.js").HuntEvent} HuntEvent
- * @typedef {Person & { lastFind?: number, since: number }} Row `since` is when the present search began.
+ * @typedef {import("./admin-progress-rules.js").Row} Row
  */
 
 /** Each row in view costs a request. */
 const ROWS = 20;
-/** Without a find for this long, a player is marked as stuck. */
-const STUCK_MINUTES = 15;
 /** More open stations are only counted. */
 const NAMED = 3;
-const FINDS = ["found", "pending", "won", "lost"];
 
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-
-/**
- * Teams are often created days before, so a search begins no earlier than the earliest find that is known.
- *
- * @param {Day["hunt"]} hunt
- * @param {Person[]} people
- * @param {HuntEvent[]} events Newest first.
- * @param {boolean} stamped `people` have their `hlc`.
- * @returns {Row[]}
- */
-function rowsOf(hunt, people, events, stamped) {
-  const finds = events.filter((one) => FINDS.includes(one.type));
-  const recent = new Map([...finds].reverse().map((one) => [one.player, one.time_ms]));
-  const times = people.map((one) => Math.max(one.hlc ? timeOf(one.hlc) : 0, recent.get(one.player) ?? 0) || undefined);
-  const began = Math.min(...times.flatMap((time) => time ?? []), ...finds.map((one) => one.time_ms));
-  return people.map((one, i) => {
-    const isUnknown = !stamped || (one.found?.length ?? 0) + (one.won?.length ?? 0) > 0;
-    const start = isUnknown ? Infinity : Math.max(began, one.joined_ms ?? 0);
-    return { ...one, lastFind: times[i], since: Math.max(times[i] ?? start, hunt.opens_at_ms ?? 0) };
-  });
-}
 
 /** @param {Person} person */
 function describeOpen({ open, remaining }) {
@@ -55,8 +33,9 @@ function describeOpen({ open, remaining }) {
   return t.lookingFor(open.map((one) => one.title ?? titleOf(one.id)).join(" · "));
 }
 
-/** @param {{ hunt: string, row: Row, name: string, held: number, total: number, stuck: boolean, playing: boolean }} props */
-function Standing({ hunt, row, name, held, total, stuck, playing }) {
+/** @param {{ hunt: string, row: Row, name: string, held: number, total: number, playing: boolean }} props */
+function Standing({ hunt, row, name, held, total, playing }) {
+  const stuck = playing && isStuck(row, Date.now());
   const wrong = (row.misses ?? 0) + (row.wrong_codes ?? 0);
   const facts = [
     row.found && t.foundOf(held, total),
@@ -120,92 +99,93 @@ function Pager({ first, count, go }) {
   </p>`;
 }
 
-/** @param {Day & { events: HuntEvent[] }} props */
-function Standings({ hunt, file, board, events }) {
-  const { value: roster, trouble } = useRoster({ hunt, board });
-  const { text, setText, found, look } = useSearch(hunt.hunt, roster?.complete !== false);
-  const [byWait, setByWait] = useState(false);
-  const [wanted, go] = useState(0);
-  const stations = useMemo(() => stationsOf(file), [file]);
-  const total = new Set(stations.values()).size;
-  const phase = phaseOf(hunt, Date.now());
-
-  // A prize that has gone to others does not keep a player searching.
-  const required = stationsOf({ treasures: file.treasures.filter((/** @type {any} */ one) => !one.supply) });
-  const needed = required.size > 0 ? required : stations;
-  const goal = new Set(needed.values()).size;
-  const isSearching = (/** @type {Row} */ row) => !row.banned && row.remaining !== 0 && countHeld(needed, row) < goal;
-  const isStuck = (/** @type {Row} */ row) =>
-    phase === "open" && row.found !== undefined && isSearching(row) && Date.now() - row.since >= STUCK_MINUTES * 60_000;
-  const waitingSince = (/** @type {Row} */ row) => (byWait && isSearching(row) ? Math.min(row.since, 1e15) : 2e15);
-
-  const all = rowsOf(hunt, found?.people ?? roster?.people ?? [], events, !found);
-  const rows = (roster?.complete ? all.filter(matching(text)) : all).sort(
-    (a, b) => waitingSince(a) - waitingSince(b) || (a.rank ?? 0) - (b.rank ?? 0),
-  );
-  const first = wanted < rows.length ? wanted : 0;
+/**
+ * Some rows at a time, each brought up to date by the player's page.
+ * @param {Day & { rows: Row[], events: HuntEvent[], selection: string }} props A new `selection` starts at the top.
+ */
+function Rows({ hunt, file, board, rows, events, selection }) {
+  const [wanted, setWanted] = useState({ selection, first: 0 });
+  const first = wanted.selection === selection && wanted.first < rows.length ? wanted.first : 0;
+  const list = useRef(/** @type {HTMLElement | null} */ (null));
+  const go = (/** @type {number} */ to) => {
+    setWanted({ selection, first: to });
+    list.current?.focus({ preventScroll: true });
+    list.current?.scrollIntoView();
+  };
   const inView = rows.slice(first, first + ROWS);
-  const active = Number(board?.epoch) >= Number(hunt.active_from_epoch) - 1;
+  const playing = phaseOf(hunt, Date.now()) === "open";
+  const active = Number(board?.epoch) >= epochBefore(hunt);
   const stampOf = (/** @type {Row} */ { player, score, name }) =>
-    [score, name, hunt.version, active, phase, events.find((one) => one.player === player)?.id].join();
+    [score, name, hunt.version, active, playing, events.find((one) => one.player === player)?.id].join();
   const pages = usePages(hunt.hunt, new Map(inView.map((row) => [row.player, stampOf(row)])));
+  const { total, held } = tallyOf(file.treasures);
   const names = namesOf(rows);
-  const stuck = all.filter(isStuck).length;
+  return html`<ol class="standings" role="list" tabindex="-1" ref=${list}>
+      ${inView.map((listed, i) => {
+        const row = { ...listed, ...pages.get(listed.player), rank: listed.rank };
+        const view = { row, total, playing, name: names[first + i], held: held(row) };
+        return html`<${Standing} key=${row.player} hunt=${hunt.hunt} ...${view} />`;
+      })}
+    </ol>
+    ${rows.length > ROWS && html`<${Pager} first=${first} count=${rows.length} go=${go} />`}`;
+}
 
+/** @param {Day & { roster: import("./admin-roster.js").Roster, events: HuntEvent[] }} props */
+function Standings({ roster: { people, complete }, ...props }) {
+  const { hunt, file, events } = props;
+  const { text, setText, found, look } = useSearch(hunt.hunt, complete);
+  const [byWait, setByWait] = useState(false);
+  const all = rowsOf(file, found?.people ?? people, events);
+  const rows = (complete ? all.filter(matching(text)) : all).sort(
+    (a, b) => (byWait && a.since - b.since) || (a.rank ?? 0) - (b.rank ?? 0),
+  );
+  const filter = (complete ? text : (found?.text ?? "")).trim();
+  const isWatched = complete && !filter && phaseOf(hunt, Date.now()) === "open";
+  const stuck = isWatched ? all.filter((row) => isStuck(row, Date.now())).length : 0;
+  const status = () => {
+    if (found?.busy) return t.searching;
+    if (filter) return rows.length === 0 ? w.nobodyFound : w.foundPeople(rows.length);
+    return complete ? stuck > 0 && t.stuckCount(stuck, STUCK_MINUTES) : t.leadersOnly;
+  };
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
     void look({ people: [], cursor: "" });
   };
-  const type = (/** @type {any} */ event) => {
-    setText(event.target.value);
-    go(0);
-  };
   const order = (/** @type {boolean} */ value, /** @type {string} */ label) =>
-    html`<button aria-pressed=${byWait === value} onClick=${() => (setByWait(value), go(0))}>${label}</button>`;
-  const isFiltered = found !== undefined || (roster?.complete && text.trim() !== "");
-  const matches = rows.length === 0 ? w.nobodyFound : w.foundPeople(rows.length);
-  const title = html`<h2 id="players">
-    ${file.look?.teams ? t.teams : w.players} ${board && html`<span class="quiet">${number(board.players)}</span>`}
-  </h2>`;
-  if (!roster || (roster.complete && all.length === 0)) {
-    return html`<section class="card" aria-labelledby="players">
-      ${title}<${Trouble} trouble=${trouble} />
-      ${
-        roster &&
-        html`<p>${t.nobodyYet}</p>
-          <p class="buttons"><a class="button main" href=${`#/hunt/${hunt.hunt}/invite`}>${t.invitePlayers}</a></p>`
-      }
-    </section>`;
-  }
-  return html`<section class="card" aria-labelledby="players">
-    ${title}
-    <form class="search" role="search" onSubmit=${submit}>
-      <label>${w.searchLabel}<input type="search" value=${text} onInput=${type} /></label>
-      ${!roster.complete && html`<button>${w.search}</button>`}
+    html`<button aria-pressed=${byWait === value} onClick=${() => setByWait(value)}>${label}</button>`;
+  return html`<form class="search" role="search" onSubmit=${submit}>
+      <label>
+        ${w.searchLabel}
+        <input type="search" value=${text} onInput=${(/** @type {any} */ event) => setText(event.target.value)} />
+      </label>
+      ${!complete && html`<button>${w.search}</button>`}
     </form>
-    <${Trouble} trouble=${found?.trouble ?? trouble} />
-    ${roster.complete && html`<p class="order">${order(false, t.byRank)}${order(true, t.byWait)}</p>`}
-    <p role="status" class=${stuck > 0 && !isFiltered ? "trouble" : "quiet"}>
-      ${found?.busy ? t.searching : isFiltered ? matches : !roster.complete ? t.leadersOnly : stuck > 0 && t.stuckCount(stuck, STUCK_MINUTES)}
-    </p>
-    <ol class="standings" role="list">
-      ${inView.map((listed, i) => {
-        const row = { ...listed, ...pages.get(listed.player), rank: listed.rank };
-        const view = { row, total, name: names[first + i], held: countHeld(stations, row), stuck: isStuck(row) };
-        return html`<${Standing} key=${row.player} hunt=${hunt.hunt} playing=${phase === "open"} ...${view} />`;
-      })}
-    </ol>
-    ${rows.length > ROWS && html`<${Pager} first=${first} count=${rows.length} go=${go} />`}
-    ${found?.cursor && html`<p><button onClick=${() => look(found)}>${w.searchOn}</button></p>`}
-  </section>`;
+    <${Trouble} trouble=${found?.trouble} />
+    ${complete && html`<p class="order">${order(false, t.byRank)}${order(true, t.byWait)}</p>`}
+    <p role="status" class=${stuck > 0 ? "trouble" : "quiet"}>${status()}</p>
+    <${Rows} ...${props} rows=${rows} selection=${`${byWait} ${filter}`} />
+    ${found?.cursor && html`<p><button onClick=${() => look(found)}>${w.searchOn}</button></p>`}`;
 }
 
 /** @param {Day} day */
 export function Progress(day) {
   const id = day.hunt.hunt;
   const events = useEvents(id);
+  const { value: roster, trouble } = useRoster(day);
+  const invitation = html`<p>${t.nobodyYet}</p>
+    <p class="buttons"><a class="button main" href=${`#/hunt/${id}/invite`}>${t.invitePlayers}</a></p>`;
+  const isEmpty = roster?.complete && roster.people.length === 0;
   return html`<div class="columns wide">
-    <div><${Standings} ...${day} events=${events ?? []} /></div>
+    <div>
+      <section class="card" aria-labelledby="players">
+        <h2 id="players">
+          ${day.file.look?.teams ? t.teams : w.players}
+          ${day.board && html`<span class="quiet">${number(day.board.players)}</span>`}
+        </h2>
+        <${Trouble} trouble=${trouble} />
+        ${isEmpty ? invitation : roster && html`<${Standings} ...${day} roster=${roster} events=${events ?? []} />`}
+      </section>
+    </div>
     <div>
       ${events && html`<${Activity} hunt=${id} events=${events} />`}
       <${Misses} hunt=${id} joinable=${day.hunt.join} doer=${day.doer} />

@@ -26,7 +26,7 @@ import { useFollowing } from "./admin-day.js";
  */
 
 /** The most players that are listed in full, and the length of a leaderboard. */
-export const ROSTER_MAX = 1000;
+const ROSTER_MAX = 1000;
 /** The leaders that are listed in a larger hunt, and the matches after which a search stops. */
 const PEOPLE = 100;
 /** The most pages of players that one reading takes. A page may be short. */
@@ -127,8 +127,8 @@ export function usePages(hunt, stamps) {
       const age = Date.now() - (last?.at ?? 0);
       if (!wanted.current.has(id) || age < (last?.stamp === stamp ? PAGE_MS : TICK_MS)) continue;
       const page = await send("GET", `/v1/hunts/${hunt}/players/${id}`).catch(() => undefined);
-      if (!page) break;
-      reads.current.set(id, { stamp, at: Date.now() });
+      reads.current.set(id, { stamp: page ? stamp : "", at: Date.now() });
+      if (!page) continue;
       setPages((before) => new Map([...before].filter(([one]) => wanted.current.has(one))).set(id, page.value));
     }
     busy.current = false;
@@ -143,24 +143,3 @@ export function usePages(hunt, stamps) {
   useEffect(() => void refresh(), [[...stamps].join()]);
   return pages;
 }
-
-/** The time of a stamp, which is 52 bits of microseconds and a 12-bit counter. */
-export const timeOf = (/** @type {string} */ hlc) => Number(BigInt(hlc) >> 12n) / 1000;
-
-/**
- * The station of each treasure: a `one_of` group is one station.
- *
- * @param {import("./admin-yaml.js").Tree} file
- * @returns {Map<string, string>}
- */
-export const stationsOf = (file) =>
-  new Map(file.treasures.map((/** @type {{ id: string, one_of?: string }} */ one) => [one.id, one.one_of ?? one.id]));
-
-/**
- * How many of the hunt's present stations a player holds.
- *
- * @param {Map<string, string>} stations
- * @param {Person} person
- */
-export const countHeld = (stations, { found = [], won = [] }) =>
-  new Set([...found, ...won].flatMap((id) => stations.get(id) ?? [])).size;

@@ -48,7 +48,8 @@ export function useTeams(day) {
     else if (outdated) void Promise.all([again(), day.again()]).then(() => setOutdated(false));
   }, [job.step === undefined]);
 
-  const people = /** @type {Team[]} */ (roster?.complete ? roster.people.filter((one) => !one.banned) : []);
+  // An erased team stays on the list of players, without its name.
+  const people = /** @type {Team[]} */ (roster?.complete ? roster.people.filter((one) => one.name && !one.banned) : []);
   const { compare } = new Intl.Collator(language, { numeric: true });
   const names = namesOf(people);
   const teams = people.map((one, i) => ({ ...one, name: names[i] })).sort((a, b) => compare(a.name, b.name));

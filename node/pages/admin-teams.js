@@ -159,7 +159,7 @@ function findTeams(all, names) {
 
 /**
  * @param {string} id
- * @param {string[] | undefined} names Undefined: all players.
+ * @param {string[] | undefined} names Undefined: all players who have a name.
  * @param {(job: Job) => void} report
  */
 async function run(id, names, report) {
@@ -167,7 +167,7 @@ async function run(id, names, report) {
   const { hunt } = await persist(() => read(id));
   if (!hunt?.join) throw new Error(hunt ? t.needsJoin : t.noHunt);
   const all = await listTeams(id, epochBefore(hunt));
-  const found = names ? findTeams(all, names) : [...all];
+  const found = names ? findTeams(all, names) : all.filter((team) => team.name);
   const needed = all.length + found.filter((team) => !team).length;
   if (needed > all.length && needed > hunt.join.max) throw new Error(t.tooFewPlaces(hunt.join.max, needed));
   /** @type {Team[]} */

@@ -1,4 +1,5 @@
 /** The texts of /admin, and its formats for numbers, times and treasures. */
+import { organiserOf } from "./admin-session.js";
 import { titleOf } from "./names.js";
 import { count, language, wordsOf } from "./words.js";
 
@@ -32,11 +33,11 @@ export function age(/** @type {number} */ time) {
 }
 
 /**
- * Players know a treasure by its title; the hunt file and cairnctl know it by its id.
+ * Players know a treasure by its title; the hunt file and cairnctl know it by its id, which an organiser never sees.
  * @param {string} id
  * @param {string} [title]
  */
-export const treasureName = (id, title) => (title ? `${title} (${id})` : titleOf(id));
+export const treasureName = (id, title) => (title ? (organiserOf() ? title : `${title} (${id})`) : titleOf(id));
 
 /** @param {{ type: string, treasure?: string, title?: string, reason?: string }} event */
 export const whatHappened = ({ type, treasure, title, reason }) =>

@@ -1,14 +1,16 @@
 """Prints, as JSON, the texts of the QR codes on each page of the PDF on standard input."""
 
 import ctypes
+import ctypes.util
 import json
+import shutil
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "integration"))
-from test_codes import read_symbols  # noqa: E402
+from test_codes import SKIPPED, read_symbols  # noqa: E402
 
 
 def read_page(zbar: ctypes.CDLL, path: Path) -> list[str]:
@@ -18,11 +20,15 @@ def read_page(zbar: ctypes.CDLL, path: Path) -> list[str]:
     return read_symbols(zbar, height, b"".join(rows))
 
 
-def main() -> None:
+def main() -> int:
+    if ctypes.util.find_library("zbar") is None or shutil.which("pdftoppm") is None:
+        print("the QR codes are not read: libzbar or pdftoppm is missing (./dev install brings them)")
+        return SKIPPED
     zbar = ctypes.CDLL("libzbar.so.0")
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["pdftoppm", "-gray", "-r", "150", "-", f"{folder}/page"], check=True)
         print(json.dumps([read_page(zbar, path) for path in sorted(Path(folder).iterdir())]))
+    return 0
 
 
-main()
+sys.exit(main())

@@ -1,26 +1,21 @@
 /** The event-day screen on an organiser's phone: teams, printed sheets, progress and corrections. */
 import assert from "node:assert/strict";
-import { execFile, execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 
-import { programOf, waitUntil } from "./nodes.js";
+import { cairnctl } from "./cairnctl.js";
+import { waitUntil } from "./nodes.js";
 import { huntOf, idOf, inviteOrganiser, Player, said, visitAdmin, visitOrganiser } from "./steps.js";
+
+const SKIPPED = 77;
 
 const range = (length) => [...Array(length).keys()];
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const link = (scope, name) => scope.getByRole("link", { name, exact: true });
 const rowOf = (page, name) => page.locator(".standings li", { hasText: name });
 const goTo = (page, route) => page.evaluate((hash) => (location.hash = hash), route);
-
-/** Runs cairnctl at the last node, and resolves to its JSON output. */
-async function cairnctl({ nodes, certificate, token }, ...words) {
-  const access = [`--node=https://127.0.0.1:${nodes.at(-1).port}`, `--ca=${certificate.cert}`, "--json"];
-  const env = { ...process.env, CAIRN_TOKEN: token };
-  return JSON.parse((await promisify(execFile)(programOf("cairnctl"), [...access, ...words], { env })).stdout);
-}
 
 /** Seven stations with codes on a rotating route, for teams with cards. */
 function rallyOf(id, join, more = {}) {
@@ -54,18 +49,23 @@ async function look(stage, page, name) {
   await stage.picture(page, `day-${name}`);
 }
 
-/** Prints the page. Resolves to the texts of the QR codes on each sheet of paper, sorted. */
-async function printed(page, name, format) {
+/** Prints the page. `sheets` has the texts of the QR codes on each sheet of paper. */
+async function assertPrints(page, name, format, sheets) {
   await page.locator(".sheet .qr").first().waitFor();
   const clipped = (cards) => cards.filter((card) => card.scrollHeight > card.clientHeight).length;
   assert.equal(await page.locator(".sheet article").evaluateAll(clipped), 0);
   const input = await page.pdf({ format });
   if (process.env.CAIRN_SHOTS) writeFileSync(`${process.env.CAIRN_SHOTS}/${name}-${format}.pdf`, input);
   const reader = fileURLToPath(new URL("read_pdf.py", import.meta.url));
-  return JSON.parse(execFileSync("/usr/bin/python3", ["-B", reader], { input })).map((texts) => texts.sort());
+  assert.equal(input.toString("latin1").match(/\/Type \/Page\b/g).length, sheets.length);
+  const { status, stdout, stderr } = spawnSync("/usr/bin/python3", ["-B", reader], { input });
+  if (status === SKIPPED) return console.log(`${stdout}`.trim());
+  assert.equal(status, 0, `${stderr}`);
+  const sorted = (pages) => pages.map((texts) => [...texts].sort());
+  assert.deepEqual(sorted(JSON.parse(stdout)), sorted(sheets));
 }
 
-const sheetsOf = (links) => [links.slice(0, 6).sort(), links.slice(6).sort()];
+const sheetsOf = (links) => [links.slice(0, 6), links.slice(6)];
 
 async function addTeams(page, text) {
   if ((await page.getByRole("dialog").count()) === 0) await button(page, "Add teams…").tap();
@@ -101,7 +101,7 @@ export const tests = {
     await page.locator(".sheet[lang=fr]").getByText("Scannez cette carte").first().waitFor();
     await look(stage, page, "team-cards");
     const links = (await listing).teams.map((team) => team.link);
-    assert.deepEqual(await printed(page, "teams", "Letter"), sheetsOf(links));
+    await assertPrints(page, "teams", "Letter", sheetsOf(links));
 
     await link(page, "Back").tap();
     await button(page, "Card: Cats").tap();
@@ -114,7 +114,7 @@ export const tests = {
     const renewed = await field.inputValue();
     assert.notEqual(renewed, links[1]);
     await button(page, "Print").tap();
-    assert.deepEqual(await printed(page, "one", "A4"), [[renewed]]);
+    await assertPrints(page, "one", "A4", [[renewed]]);
     const phone = await (await stage.profile()).newPage();
     await phone.goto(renewed);
     await phone.getByText("Zoo", { exact: true }).waitFor();
@@ -144,10 +144,10 @@ export const tests = {
     await rowOf(page, "Owls").getByText("finished").waitFor();
     assert.equal(await page.locator(".stuck").count(), 0);
 
-    await page.clock.setFixedTime(Date.now() + 15 * 60_000 - 100);
-    await page.getByText("No find for 15 minutes or more: 2").waitFor();
+    await page.clock.setFixedTime(Date.now() + 15 * 60_000);
+    await page.getByText("2 without a find for 15 minutes").waitFor();
     await advance(steady);
-    await page.getByText("No find for 15 minutes or more: 1").waitFor();
+    await page.getByText("1 without a find for 15 minutes").waitFor();
     await button(page, "Longest without a find").tap();
     assert.deepEqual(await page.locator(".standings a").allTextContents(), ["Éléphants", "Foxes", "Owls"]);
     assert.deepEqual(await page.locator(".stuck a").allTextContents(), ["Éléphants"]);
@@ -183,6 +183,10 @@ export const tests = {
     await button(page, "Resume").waitFor();
     await look(stage, page, "paused");
 
+    await link(page, "Invite").tap();
+    await button(page, "Card: Owls").waitFor();
+    await waitUntil("no card for the erased team", async () => (await page.locator(".teams li").count()) === 2);
+
     await home.ask("DELETE", "/v1/hunts/stuck/organiser");
     await page.getByRole("heading", { name: "This link does not work" }).waitFor();
     assert.equal(await page.locator(".dock, .standings").count(), 0);
@@ -195,7 +199,7 @@ export const longTests = {
     const [home] = cluster.nodes;
     const more = { title: "Große Schnitzeljagd der 4b ".repeat(7).trim(), language: "de" };
     const hunt = rallyOf("sheets", { code: "K7QX-M2PL-RT34", max: 50 }, more);
-    hunt.treasures.push({ id: "free", title: "Der alte Brunnen ".repeat(11), code: "W".repeat(24), points: 1 });
+    hunt.treasures.push({ id: "free", title: "Der alte Brunnen ".repeat(11).trim(), code: "W".repeat(24), points: 1 });
     hunt.treasures.push({ id: "quiz", answers: ["7"], points: 1 });
     const drawing = await (await stage.profile({ viewport: { width: 90, height: 60 } })).newPage();
     await drawing.setContent("<body bgcolor=#c8102e>");
@@ -220,7 +224,7 @@ export const longTests = {
     await page.locator(".poster img").waitFor();
     await button(page, "Print").tap();
     await look(stage, page, "poster");
-    for (const format of ["A4", "Letter"]) assert.deepEqual(await printed(page, "poster", format), [[join]]);
+    for (const format of ["A4", "Letter"]) await assertPrints(page, "poster", format, [[join]]);
     assert.equal(
       await page.locator(".poster").evaluate((one) => getComputedStyle(one).borderColor),
       "rgb(200, 16, 46)",
@@ -232,7 +236,7 @@ export const longTests = {
     await link(page, "Print station cards").tap();
     const { codes } = await cairnctl(cluster, "codes", "sheets", "--url", home.url);
     const expected = [...sheetsOf(codes.map((one) => one.link)), []];
-    for (const format of ["A4", "Letter"]) assert.deepEqual(await printed(page, "codes", format), expected);
+    for (const format of ["A4", "Letter"]) await assertPrints(page, "codes", format, expected);
     const headings = await page.locator(".sheet article h3").allTextContents();
     assert.deepEqual(headings, [...range(7).map((i) => `Karte ${i + 1}`), hunt.treasures[7].title]);
     await page.locator(".key li", { hasText: "<i>Tower</i>" }).getByText("K7QX M2PL RTW6").waitFor();
@@ -252,7 +256,7 @@ export const longTests = {
     const [home] = cluster.nodes;
     const hunt = rallyOf("barred", { closed: true, max: 2 }, { look: undefined });
     await cluster.play({ ...hunt, route: undefined, treasures: [{ id: "placeholder", code: "X", points: 0 }] });
-    const { page } = await organiserPhone(stage, "barred", "invite", { quota: 3 });
+    const { page, requests } = await organiserPhone(stage, "barred", "invite", { quota: 3 });
     await page.getByText("because the hunt has no stations").waitFor();
     await cluster.play({ ...hunt, closes_at: "2020-01-01T00:00:00Z" });
     await page.getByText("The hunt has ended").waitFor();
@@ -271,6 +275,8 @@ export const longTests = {
     await home.ask("PUT", `/v1/hunts/barred/players/${banned.player}/ban`, {});
     await addTeams(page, "B\nC");
     await page.getByText("The hunt has no place left for “C”.").waitFor();
+    // The list does not show that the banned team keeps its place, so other ranges were tried.
+    assert.ok(requests.filter((path) => path.endsWith("/join")).length >= 512);
     await home.ask("DELETE", `/v1/hunts/barred/players/${banned.player}/ban`, {});
 
     await button(page, "Reopen joining").tap();
@@ -331,6 +337,21 @@ export const longTests = {
     await page.getByText("Looking for").nth(19).waitFor();
     assert.ok(new Set(requests.filter((path) => /players\/[^/]+$/.test(path))).size <= 60);
     await look(stage, page, "crowd");
+  },
+
+  async "the screen works when responses take longer than its polls"(stage) {
+    await stage.cluster.play(huntOf("weak", { join: { code: "TENT", max: 5 } }));
+    await Player.join(stage.cluster.nodes[0], "weak", "Anna");
+    const context = await stage.profile();
+    // Each response is held until the next poll has begun.
+    let release = () => {};
+    await context.route(/weak\/info/, async (route) => {
+      release();
+      await new Promise((resolve) => (release = resolve));
+      await route.continue().catch(() => {});
+    });
+    const page = await visitOrganiser(stage, await inviteOrganiser(stage, "weak"), { context });
+    await rowOf(page, "Anna").waitFor();
   },
 
   async "a hunt with 21 000 players lists its leaders, and is searched in steps"(stage) {

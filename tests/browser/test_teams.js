@@ -1,9 +1,8 @@
 /** Teams on /play: one player on several phones, created by the organiser or formed by the players. */
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
 
-import { programOf, waitUntil } from "./nodes.js";
+import { cairnctl } from "./cairnctl.js";
+import { waitUntil } from "./nodes.js";
 import { poll, said, scoreIs, sendCode, storedMe, visit } from "./steps.js";
 
 /** Four phones that draw every celebration would keep a small machine busy. */
@@ -13,13 +12,6 @@ const waiting = (page, count) => page.getByText(new RegExp(`\\b${count} finds? t
 const nothingWaits = (page) => page.getByText(/finds? to send/).waitFor({ state: "detached" });
 const signedOut = (page) => page.getByText("Your team has a new card").waitFor();
 const range = (length) => [...Array(length).keys()];
-
-/** Runs cairnctl at the last node, and resolves to its JSON output. */
-async function cairnctl({ nodes, certificate, token }, ...words) {
-  const access = [`--node=https://127.0.0.1:${nodes.at(-1).port}`, `--ca=${certificate.cert}`, "--json"];
-  const env = { ...process.env, CAIRN_TOKEN: token };
-  return JSON.parse((await promisify(execFile)(programOf("cairnctl"), [...access, ...words], { env })).stdout);
-}
 
 /** Opens a card's link in a new tab, as a scanner does. */
 async function scan(context, link) {

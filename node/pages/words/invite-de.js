@@ -113,7 +113,7 @@ export default {
   searching: "Wird gesucht …",
   byRank: "Nach Platz",
   byWait: "Am längsten ohne Fund",
-  stuckCount: (stuck, minutes) => `Seit mindestens ${count(minutes)} Minuten ohne Fund: ${count(stuck)}`,
+  stuckCount: (stuck, minutes) => `${count(stuck)} seit mindestens ${count(minutes)} Minuten ohne Fund`,
   stuck: "steckt fest?",
   finished: "fertig",
   foundOf: (found, all) => `${count(found)} von ${count(all)} gefunden`,

@@ -118,7 +118,7 @@ export default {
   byRank: "By rank",
   byWait: "Longest without a find",
   stuckCount: (/** @type {number} */ stuck, /** @type {number} */ minutes) =>
-    `No find for ${count(minutes)} minutes or more: ${count(stuck)}`,
+    `${count(stuck)} without a find for ${count(minutes)} minutes or more`,
   stuck: "stuck?",
   finished: "finished",
   foundOf: (/** @type {number} */ found, /** @type {number} */ all) => `${count(found)} of ${count(all)} found`,

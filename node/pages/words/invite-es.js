@@ -114,7 +114,7 @@ export default {
   searching: "Buscando…",
   byRank: "Por puesto",
   byWait: "Más tiempo sin hallazgos",
-  stuckCount: (stuck, minutes) => `Sin hallazgos desde hace ${count(minutes)} minutos o más: ${count(stuck)}`,
+  stuckCount: (stuck, minutes) => `${count(stuck)} sin hallazgos desde hace ${count(minutes)} minutos o más`,
   stuck: "¿sin avanzar?",
   finished: "ha terminado",
   foundOf: (found, all) => `${count(found)} de ${count(all)}`,

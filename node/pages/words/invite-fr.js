@@ -116,7 +116,7 @@ export default {
   searching: "Recherche en cours…",
   byRank: "Par rang",
   byWait: "Sans trouvaille depuis longtemps",
-  stuckCount: (stuck, minutes) => `Sans trouvaille depuis au moins ${count(minutes)} minutes\u00a0: ${count(stuck)}`,
+  stuckCount: (stuck, minutes) => `${count(stuck)} sans trouvaille depuis au moins ${count(minutes)} minutes`,
   stuck: "en difficulté\u00a0?",
   finished: "terminé",
   foundOf: (found, all) => `${count(found)} sur ${count(all)}`,

@@ -1,4 +1,4 @@
-/** The rules for teams' names and starting stations. */
+/** The rules of the event-day screen: teams' names, their starting stations, and who is stuck. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -7,6 +7,7 @@ const PAGES = new URL("../../node/pages/", import.meta.url);
 Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } });
 globalThis.document = { documentElement: {} };
 const { checkTeamNames, nameKey, splitTeamNames, spreadStarts } = await import(new URL("admin-team-rules.js", PAGES));
+const { isStuck, rowsOf, tallyOf } = await import(new URL("admin-progress-rules.js", PAGES));
 await (await import(new URL("words.js", PAGES))).loadWords();
 
 const range = (length) => [...Array(length).keys()];
@@ -57,4 +58,36 @@ test("a team on its way gets no start, and a banned team's station is free", () 
   assert.deepEqual(spreadStarts(routeOf(2, { banned: "0" }), teams, teams), { banned: "0", team1: "0" });
   assert.equal(spreadStarts({ ...routeOf(2), order: "shuffle" }, teams, teams), undefined);
   assert.equal(spreadStarts(undefined, teams, teams), undefined);
+});
+
+const MINUTE = 60_000;
+const treasures = [{ id: "a" }, { id: "oak", one_of: "tree" }, { id: "elm", one_of: "tree" }, { id: "cup", supply: 1 }];
+const stampAt = (minute) => String(BigInt(minute * MINUTE * 1000) << 12n);
+
+/** The names of those who are stuck at the minute. */
+function stuckAt(minute, people, events = [], file = {}) {
+  const listed = people.map((one) => ({ player: one.name, found: [], won: [], joined_ms: 0, ...one }));
+  const rows = rowsOf({ join: {}, treasures, ...file }, listed, events);
+  return rows.filter((row) => isStuck(row, minute * MINUTE)).map((row) => row.name);
+}
+
+test("a group is one station, and a removed treasure is none", () => {
+  const { total, held } = tallyOf(treasures);
+  assert.deepEqual([total, held({ found: ["oak", "elm", "gone"], won: ["cup"] })], [3, 2]);
+});
+
+test("nobody is stuck before the first find, however long ago they joined", () => {
+  const people = [{ name: "idle" }, { name: "late", joined_ms: 110 * MINUTE }];
+  assert.deepEqual(stuckAt(1000, people), []);
+  people.push({ name: "first", found: ["a"], hlc: stampAt(100) });
+  assert.deepEqual(stuckAt(114, people), []);
+  assert.deepEqual(stuckAt(115, people), ["idle", "first"]);
+  assert.deepEqual(stuckAt(115, people, [{ type: "found", player: "first", time_ms: 101 * MINUTE }]), []);
+  assert.deepEqual(stuckAt(115, people, [], { opens_at: new Date(105 * MINUTE).toISOString() }), []);
+});
+
+test("a player who has finished, is banned or was erased is not stuck", () => {
+  const hlc = stampAt(1);
+  const people = [{ name: "done", found: ["a", "elm"], hlc }, { name: "out", banned: true }, {}, { name: "idle" }];
+  assert.deepEqual(stuckAt(60, people), ["idle"]);
 });
