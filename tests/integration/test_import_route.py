@@ -35,7 +35,7 @@ KML = b"<kml><Placemark><name>Oak</name><Point><coordinates>4.85,45.78</coordina
 TRACK = b"".join(b'<trkpt lat="45.%06d" lon="4.%06d"><ele>170.5</ele></trkpt>\n' % (i, 3 * i) for i in range(30000))
 GPX = b'<gpx><trk><trkseg>%s</trkseg></trk><wpt lat="45.78" lon="4.85"><name>Oak</name></wpt></gpx>' % TRACK
 GEOJSON = b'{"type":"Feature","properties":{"name":"Oak"},"geometry":{"type":"Point","coordinates":[4.85,45.78]}}'
-# Each row is a header, and is looked up in every language. That would take minutes.
+# Each row is a header, and is looked up in every language. That exceeds the limit many times over.
 SLOW = gzip.compress(b"name,lat,lon\n" * (TEXT_BYTES_MAX // 13))
 
 
