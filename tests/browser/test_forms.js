@@ -223,7 +223,7 @@ export const longTests = {
     const [home] = stage.cluster.nodes;
     const page = await visitOrganiser(stage, await placeholder(stage, "class", 30));
     await stage.picture(page, "forms-start", { fullPage: true });
-    await Promise.all([page.waitForResponse(/dry_run/), press(page, "School rally")]);
+    await Promise.all([page.waitForResponse(/dry_run/), page.getByRole("button", { name: "School rally" }).click()]);
     await stage.accessible(page);
     assert.equal(await page.locator(".error, .tally, .trouble, .flag, [aria-invalid=true]").count(), 0);
     assert.equal(await page.getByRole("button", { name: "Delete hunt…" }).or(field(page, "Id of the hunt")).count(), 0);
@@ -332,7 +332,7 @@ export const longTests = {
 
   async "a new hunt whose teams fail continues under its id"(stage) {
     const page = await visitAdmin(stage, "/new", { viewport: { width: 360, height: 740 } });
-    await press(page, "QR hunt");
+    await page.getByRole("button", { name: "QR hunt" }).click();
     await field(page, "Id of the hunt").fill("My Hunt");
     await saysAt(page, "hunt", "small letters");
     await field(page, "Id of the hunt").fill("moved");
@@ -348,6 +348,12 @@ export const longTests = {
     await publish(page, "Try again");
     await page.waitForURL(/#\/hunt\/moved\/invite$/);
     assert.equal((await stage.cluster.nodes[0].ask("GET", "/v1/hunts/moved/players")).players.length, 2);
+
+    await page.evaluate(() => (location.hash = "#/edit/moved"));
+    await press(page, "Delete hunt…");
+    await page.getByLabel("Type “moved” to confirm").fill("moved");
+    await press(page, "Delete");
+    await sees(page, "Deleted moved.");
   },
 
   async "a hunt of 1024 stations is edited in the forms"(stage) {
