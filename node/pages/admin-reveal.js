@@ -4,7 +4,6 @@ import { send } from "./admin-api.js";
 import { amend, atLatest, readClockAhead } from "./admin-ending.js";
 import { Dialog, Trouble, usePolled } from "./admin-parts.js";
 import { moment } from "./admin-words.js";
-import { BASE_PATH } from "./base.js";
 import { isFrozen, isLate, phaseOf } from "./screen-state.js";
 import { wordsOf } from "./words.js";
 
@@ -143,7 +142,7 @@ export function Reveal(props) {
   const texts = {
     freeze: freezes ? (frozen ? w.frozenSince : w.freezesAt)(freezes) : over ? w.notFrozenOver : w.notFrozen,
     end: closes ? (over ? w.endedAt : w.endsAt)(closes) : w.noEnd,
-    final: why ? html`<strong>${w.notFinal}</strong> ${why} ${late && hunt.play === "paused" && w.whyPaused}` : w.final,
+    final: why ? html`${w.notFinal} ${why} ${late && hunt.play === "paused" && w.whyPaused}` : w.final,
     reveal: frozen ? w.hidden : revealing ? w.revealing : over && !why ? w.onScreen : w.onScreenLater,
   };
   const hasBegun = now > (hunt.opens_at_ms ?? 0);
@@ -161,7 +160,6 @@ export function Reveal(props) {
       <//>
       <${Step} name="reveal" title=${w.steps.reveal} done=${shown && !why} text=${texts.reveal}>
         ${frozen && button(`${w.revealNow}…`, () => ask("reveal"), !why)}
-        <a href=${`${BASE_PATH}/screen/${id}`} target="_blank" rel="noopener">${w.openScreen}</a>
       <//>
     </ol>
     <${Trouble} trouble=${list.trouble} />

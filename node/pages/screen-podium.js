@@ -1,5 +1,5 @@
 /** The podium of a final board. Its places appear one after another, the first place last. */
-import { html, useEffect, useState } from "./vendor/preact.js";
+import { html, useEffect, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
 import { namesOf } from "./names.js";
 import { podiumOf } from "./screen-state.js";
 import { count, wordsOf } from "./words.js";
@@ -13,11 +13,19 @@ const OPENING_MS = 700;
 const STEP_MS = 3000;
 const PLACES = ["first", "second", "third"];
 const CONFETTI = 36;
+/** More names than this on one step run on in lines. */
+const LISTED_MAX = 4;
+/** Shares of the largest size of names, to be tried in turn. */
+const SCALES = [1, 0.88, 0.77, 0.68, 0.6, 0.52, 0.45];
 
-/** The class that sets the size of a step's names. */
-function sizeOf(/** @type {string[]} */ names) {
-  if (names.length > 4) return "crowd";
-  return names.length > 1 || names[0].length > 24 ? "small" : "";
+/** Shrinks the names until all fit and no word is broken. At the smallest size, words do break. */
+function fit(/** @type {HTMLElement} */ names) {
+  names.classList.remove("tight");
+  const fits = SCALES.some((scale) => {
+    names.style.setProperty("--scale", String(scale));
+    return names.scrollWidth <= names.clientWidth && names.scrollHeight <= names.clientHeight + 1;
+  });
+  names.classList.toggle("tight", !fits);
 }
 
 /**
@@ -35,13 +43,22 @@ function useCeremony(steps) {
 }
 
 /** @param {{ step: import("./screen-state.js").Step, names: string[] }} props */
-const Holders = ({ step, names }) =>
-  html`<div class="holders">
+function Holders({ step, names }) {
+  const list = useRef(/** @type {HTMLElement | null} */ (null));
+  // On every render, because an announcement can take some of the room.
+  useLayoutEffect(() => {
+    const refit = () => list.current && fit(list.current);
+    refit();
+    addEventListener("resize", refit);
+    return () => removeEventListener("resize", refit);
+  });
+  return html`<div class="holders">
     <span class="unseen">${w.places[step.rank - 1]} </span>
-    <p class="names">${names.map((name) => html`<bdi class="name">${name}</bdi>${" "}`)}</p>
+    <p class="names" ref=${list}>${names.map((name) => html`<bdi class="name">${name}</bdi>${" "}`)}</p>
     ${step.others > 0 && html`<p class="others">${step.others === Infinity ? w.manyMore : w.more(step.others)}</p>`}
     <p class="points">${w.points(Number(step.entries[0].score))}</p>
   </div>`;
+}
 
 /** @param {{ board: import("./screen-state.js").Board }} props The board must be final. */
 export function Podium({ board }) {
@@ -56,7 +73,11 @@ export function Podium({ board }) {
       ${steps.map((step, at) => {
         const own = step.entries.map(({ player }) => names.get(player) ?? "");
         const holders = step.entries.map(({ player }) => player).join();
-        return html`<li key=${step.rank} class="${PLACES[step.rank - 1]} ${sizeOf(own)}" aria-atomic="true">
+        return html`<li
+          key=${step.rank}
+          class="${PLACES[step.rank - 1]} ${own.length > LISTED_MAX ? "crowd" : ""}"
+          aria-atomic="true"
+        >
           ${steps.length - at <= shown && html`<${Holders} key=${holders} step=${step} names=${own} />`}
           <div class="step" aria-hidden="true"><b>${count(step.rank)}</b></div>
         </li>`;

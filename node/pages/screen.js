@@ -77,7 +77,7 @@ function useGlide(/** @type {string} */ epoch) {
  * @param {{ view: View, gold?: boolean, from?: number }} props
  */
 function Board({ view, gold = false, from = 0 }) {
-  const list = useGlide(view.board?.epoch ?? "");
+  const list = useGlide(view.board?.final ? "" : (view.board?.epoch ?? ""));
   const known = view.board?.entries.slice(0, from + ROWS) ?? [];
   const [entries, names] = [known.slice(from), namesOf(known).slice(from)];
   if (entries.length === 0) return html`<p class="wait">${w.noBoard}</p>`;

@@ -49,7 +49,6 @@ export default {
   revealing: "Wird aufgedeckt … Die Leinwand folgt gleich.",
   onScreen: "Das Podest ist auf der Leinwand.",
   onScreenLater: "Die Leinwand zeigt das Podest, sobald das Endergebnis feststeht.",
-  openScreen: "Leinwand öffnen",
   revealNow: "Jetzt aufdecken",
   revealAnyway: "Trotzdem aufdecken",
   revealTitle: "Ergebnis aufdecken?",

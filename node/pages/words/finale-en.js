@@ -45,7 +45,6 @@ export default {
   revealing: "Revealing… The big screen follows in a moment.",
   onScreen: "The podium is on the big screen.",
   onScreenLater: "The big screen shows the podium as soon as the results are final.",
-  openScreen: "Open the big screen",
   revealNow: "Reveal now",
   revealAnyway: "Reveal anyway",
   revealTitle: "Reveal the result?",

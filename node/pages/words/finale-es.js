@@ -49,7 +49,6 @@ export default {
   revealing: "Revelando… La pantalla grande se actualiza en un momento.",
   onScreen: "El podio está en la pantalla grande.",
   onScreenLater: "La pantalla grande muestra el podio en cuanto los resultados sean definitivos.",
-  openScreen: "Abrir la pantalla grande",
   revealNow: "Revelar ahora",
   revealAnyway: "Revelar de todos modos",
   revealTitle: "¿Revelar el resultado?",

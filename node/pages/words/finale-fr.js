@@ -50,7 +50,6 @@ export default {
   revealing: "Annonce en cours… Le grand écran suit dans un instant.",
   onScreen: "Le podium est sur le grand écran.",
   onScreenLater: "Le grand écran affiche le podium dès que les résultats sont définitifs.",
-  openScreen: "Ouvrir le grand écran",
   revealNow: "Dévoiler maintenant",
   revealAnyway: "Dévoiler quand même",
   revealTitle: "Dévoiler le résultat\u202f?",
