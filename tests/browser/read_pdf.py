@@ -14,10 +14,16 @@ from test_codes import SKIPPED, read_symbols  # noqa: E402
 
 
 def read_page(zbar: ctypes.CDLL, path: Path) -> list[str]:
+    """Reads overlapping squares, because zbar may miss one of many codes in an image."""
     _, size, _, pixels = path.read_bytes().split(b"\n", 3)
     width, height = map(int, size.split())
-    rows = (pixels[top:top + width].ljust(height, b"\xff") for top in range(0, len(pixels), width))
-    return read_symbols(zbar, height, b"".join(rows))
+    side = width * 6 // 10
+    found = set()
+    for top in [*range(0, height - side, side // 4), height - side]:
+        for left in (0, (width - side) // 2, width - side):
+            starts = range(top * width + left, (top + side) * width, width)
+            found.update(read_symbols(zbar, side, b"".join(pixels[at:at + side] for at in starts)))
+    return sorted(found)
 
 
 def main() -> int:
