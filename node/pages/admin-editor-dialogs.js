@@ -1,5 +1,5 @@
 /** The editor's confirmations, and its notices about the draft. */
-import { html, useState } from "./vendor/preact.js";
+import { html, useEffect, useState } from "./vendor/preact.js";
 import { organiserOf, send } from "./admin-api.js";
 import { discardDraft, isEdited } from "./admin-draft.js";
 import { e } from "./admin-editor-words.js";
@@ -58,12 +58,14 @@ export const Sure = ({ removed, stale, close, act }) =>
  */
 export function Alerts({ huntFile: { draft, stored, saved, stale }, checked, busy, retry }) {
   const unfinished = busy ? undefined : draft?.unfinished;
+  // Publish can be pressed far down the page.
+  useEffect(() => void (unfinished?.failed && document.getElementById("retry")?.focus()), [unfinished?.failed]);
   return html`${!saved && html`<p class="trouble" role="alert">${e.draftNotKept}</p>`}
   ${
     unfinished &&
     html`<div class="trouble draft" role="alert">
       <p>${unfinished.failed ? `${e.failed[unfinished.failed]} ${unfinished.reason}` : e.interrupted}</p>
-      <button type="button" onClick=${retry}>${e.retry}</button>
+      <button type="button" id="retry" onClick=${retry}>${e.retry}</button>
     </div>`
   }
   ${stale && html`<p class="trouble" role="alert">${stored.hunt ? e.draftStale(stored.hunt.version) : e.draftOrphaned}</p>`}

@@ -8,6 +8,7 @@ import { check, fileOf, huntOf, read, UNPUBLISHED } from "./admin-publish.js";
 import { sameButForStarts, withNewStarts } from "./admin-starts.js";
 import { getAt, pathOf } from "./admin-tree.js";
 import { withoutState } from "./admin-yaml.js";
+import { Silence } from "./cluster.js";
 import { draftSizes } from "./picture-drafts.js";
 
 /**
@@ -22,6 +23,8 @@ import { draftSizes } from "./picture-drafts.js";
 
 /** After the last key. */
 const REST_MS = 400;
+/** After a dry run that got no response. */
+const RETRY_MS = 5000;
 
 /**
  * The draft to continue with, given the published version.
@@ -130,7 +133,11 @@ export function useVerdict(file, huntFile) {
   useEffect(() => {
     if (!file) return setVerdict({ file, faults: [] });
     let old = false;
-    const timer = setTimeout(() => judge().then((found) => old || accept(found)), REST_MS);
+    const run = async () => {
+      const found = await judge();
+      if (!old && accept(found).trouble instanceof Silence) timer = setTimeout(run, RETRY_MS);
+    };
+    let timer = setTimeout(run, REST_MS);
     return () => {
       old = true;
       clearTimeout(timer);

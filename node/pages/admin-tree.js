@@ -51,8 +51,8 @@ const CHARACTERS = "CDFGHJKMNPRTWXY34679";
 const random = (/** @type {number} */ length) =>
   Array.from(crypto.getRandomValues(new Uint32Array(length)), (n) => CHARACTERS[n % CHARACTERS.length]).join("");
 
-/** An id that gives no place away. */
-export const randomId = () => random(8).toLowerCase();
+/** An id that gives no place away. The dry run takes a `y` for the vowel of a word. */
+export const randomId = () => random(8).toLowerCase().replaceAll("y", "z");
 
 /** Twelve characters, which is what a code needs to be safe from guessing. */
 export const randomCode = () => [random(4), random(4), random(4)].join("-");

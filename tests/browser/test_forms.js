@@ -269,6 +269,7 @@ export const longTests = {
     await failOnce(page, "POST", "**/join", "no team");
     await press(page, "Publish");
     await sees(page, "but not all of its pictures are. no upload");
+    await isFocused(page.getByRole("button", { name: "Try again" }));
     await page.reload();
     await stage.picture(page, "forms-unfinished");
     await press(page, "Try again");
@@ -354,6 +355,23 @@ export const longTests = {
     await page.getByLabel("Type “moved” to confirm").fill("moved");
     await press(page, "Delete");
     await sees(page, "Deleted moved.");
+  },
+
+  async "a lost connection neither locks the forms nor turns a publication into a conflict"(stage) {
+    const before = await put(stage, huntOf("lost"));
+    const page = await visitAdmin(stage, "/edit/lost/yaml");
+    await sees(page, "No changes.");
+    const file = field(page, "Hunt file");
+    await page.route(/dry_run/, (route) => route.abort());
+    await file.fill((await file.inputValue()).replace("Harbour Night", "Offline"));
+    await open(page, "Stations");
+    await sees(page, "could not be checked");
+    await page.unrouteAll();
+    assert.equal(await field(page, "Name of the hunt").inputValue(), "Offline");
+    // As if an earlier attempt had arrived, but not its response.
+    await put(stage, { ...before, title: "Offline" });
+    await publish(page);
+    assert.equal((await read(stage, "lost")).version, 2);
   },
 
   async "a hunt of 1024 stations is edited in the forms"(stage) {
