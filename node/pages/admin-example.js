@@ -1,18 +1,10 @@
-/** The file that a new hunt starts from. Published as it is, it has no warnings and can be played at /play. */
-
-/** The alphabet of `cairnctl codes`: no vowels, and no characters that look alike. */
-const CHARACTERS = "CDFGHJKMNPRTWXY34679";
-
-/** Twelve characters, which is what a join code needs to be safe from guessing. */
-function generateCode() {
-  const random = Array.from(crypto.getRandomValues(new Uint32Array(12)), (n) => CHARACTERS[n % CHARACTERS.length]);
-  return [0, 4, 8].map((at) => random.slice(at, at + 4).join("")).join("-");
-}
+/** The file that a new hunt's YAML tab starts from. As it is, it has no warnings and can be played at /play. */
+import { randomCode } from "./admin-tree.js";
 
 export const exampleHunt = () => `hunt: my-hunt
 title: "My hunt"
 plane: geo
-join: { code: ${generateCode()}, max: 500, reuse: true }
+join: { code: ${randomCode()}, max: 500, reuse: true }
 # opens_at: 2030-06-01T14:00:00+02:00
 # closes_at: 2030-06-01T18:00:00+02:00
 treasures:

@@ -2,6 +2,7 @@ cairn_test(unit_play_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_D
 cairn_test(unit_screen_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/screen_rules.js")
 cairn_test(unit_station_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/station_rules.js")
 cairn_test(unit_event_day_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/event_day_rules.js")
+cairn_test(unit_editor_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/editor_rules.js")
 cairn_test(unit_page_colour unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/colour.js")
 cairn_test(unit_page_words unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/words.js")
 cairn_test(integration_browser integration 900

@@ -144,7 +144,7 @@ export const longTests = {
   async "the editor draws the sample hunt on its plan, and publishes only what was changed"(stage) {
     const [home] = stage.cluster.nodes;
     await publishIsland(stage.cluster, "edited");
-    const page = await visitAdmin(stage, "/edit/edited");
+    const page = await visitAdmin(stage, "/edit/edited/yaml");
     await page.getByText("No changes.").waitFor();
     assert.equal(await page.getByText("count only if they arrive before").count(), 0);
     await page.locator(".plan image[href^='blob:']").waitFor();
@@ -182,7 +182,7 @@ export const longTests = {
     };
     for (const [locale, { opens, pages }] of Object.entries(languages)) {
       const page = await visitAdmin(stage, "/", { locale, timezoneId: "UTC", viewport: { width: 360, height: 740 } });
-      for (const [i, route] of ["/", "/hunt/soon/invite", "/edit/soon", "/cluster"].entries()) {
+      for (const [i, route] of ["/", "/hunt/soon/invite", "/edit/soon/yaml", "/cluster"].entries()) {
         await page.evaluate((hash) => (location.hash = hash), route);
         await shows(page, "main", pages[i]);
         assert.ok(await fits(page), `${locale} ${route}`);

@@ -161,7 +161,7 @@ export const tests = {
     await stage.picture(admin, "admin-german", { fullPage: true });
     await admin.locator(".misses").getByRole("link", { name: "Nora" }).click();
     await admin.getByRole("heading", { name: "Nora" }).waitFor();
-    await admin.goto(`${home.url}/admin#/edit/large`);
+    await admin.goto(`${home.url}/admin#/edit/large/yaml`);
     await admin.getByText("Keine Änderungen.").waitFor();
     assert.match(await admin.getByLabel("Datei der Suche").inputValue(), /points: 12000, supply: 25000/);
   },
@@ -249,6 +249,7 @@ export const tests = {
     await open(stage);
     const page = await signIn(stage, second);
     await page.locator(`a[href="#/edit/fair"]`).first().click();
+    await page.getByRole("link", { name: "YAML" }).click();
     const file = page.getByLabel("Hunt file");
     await page.getByText("No changes.").waitFor();
     const text = await file.inputValue();

@@ -156,46 +156,6 @@ export default {
   eraseHelp: "Entfernt Name und ID eines Spielers, der vergessen werden will. Alle anderen behalten ihren Platz.",
   isErased: "Dieser Spieler ist gelöscht.",
 
-  editTitle: (hunt) => `${hunt} bearbeiten`,
-  file: "Datei der Suche",
-  put: "Veröffentlichen",
-  line: (line) => `Zeile ${line}`,
-  faults: (faults) => `${count(faults)} Fehler`,
-  notes: "Warnungen",
-  joinMissing:
-    "fehlt, also kann sich niemand auf der Seite zum Mitspielen anmelden. Ergänze es, wenn ihr keine eigene App nutzt.",
-  lateFinds:
-    "Funde ohne Netz zählen nur, wenn sie vor closes_at ankommen. Setze late_ms, damit alle Zeit haben, wieder online zu gehen.",
-  commentsNotStored:
-    "Kommentare und Formatierung werden beim Veröffentlichen nicht gespeichert. Bewahre eine eigene Kopie auf, wenn du sie brauchst.",
-  draftKept: "Unveröffentlichter Entwurf. Er bleibt erhalten, bis du dich abmeldest oder diesen Tab schließt.",
-  draftNotKept:
-    "Der Entwurf ließ sich nicht speichern, weil der Speicher des Browsers voll ist. Veröffentliche oder kopiere ihn, bevor du die Seite verlässt.",
-  draftStale: (version) =>
-    `Version ${version} wurde veröffentlicht, nachdem du diesen Entwurf begonnen hast. Veröffentlichen ersetzt sie: Prüfe die Änderungen unten.`,
-  draftOrphaned: "Die Suche wurde gelöscht, nachdem du diesen Entwurf begonnen hast. Veröffentlichen legt sie neu an.",
-  discard: "Entwurf verwerfen",
-  discardTitle: "Entwurf verwerfen?",
-  discardHelp: "Deine unveröffentlichten Änderungen gehen verloren.",
-  replaceTitle: "Neuere Änderungen ersetzen?",
-  replaceHelp:
-    "Die Suche wurde geändert, nachdem du diesen Entwurf begonnen hast. Veröffentlichen macht diese Änderungen rückgängig.",
-  conflict: "Die Suche wurde inzwischen geändert, deshalb wurde nichts veröffentlicht. Dein Entwurf bleibt erhalten.",
-  idTaken: (hunt) => `Eine Suche mit der ID „${hunt}“ gibt es schon. Wähle eine andere ID.`,
-  changes: "Änderungen",
-  noChange: "Keine Änderungen.",
-  isNew: (treasures) => `Eine neue Suche mit ${counted(treasures, "Schatz", "Schätzen")}.`,
-  theHunt: "Einstellungen der Suche",
-  goes: "entfällt",
-  removesTitle: "Schätze entfernen?",
-  removesHelp: "Wer sie gefunden hat, behält sie. Sonst kann sie niemand mehr finden:",
-  isPut: (version, seconds) =>
-    seconds > 0 ? `Version ${version} gilt in ${count(seconds)} s.` : `Version ${version} gilt.`,
-  delete: "Löschen",
-  deleteTitle: (hunt) => `${hunt} löschen`,
-  deleteHelp: "Die Suche wird mit allen Spielern, Funden und Ranglisten gelöscht.",
-  deleteLabel: (hunt) => `Gib zur Bestätigung „${hunt}“ ein`,
-  isDeleted: (hunt) => `${hunt} ist gelöscht.`,
   planLabel: (places) => `Plan mit ${counted(places, "Ort", "Orten")}; in der Datei stehen dieselben`,
 
   node: "Knoten",

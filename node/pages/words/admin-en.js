@@ -157,44 +157,6 @@ export default {
   eraseHelp: "Removes the name and ID of a player who asks to be forgotten. Other players keep their ranks.",
   isErased: "Player erased.",
 
-  editTitle: (/** @type {string} */ hunt) => `Edit ${hunt}`,
-  file: "Hunt file",
-  put: "Publish",
-  line: (/** @type {number} */ line) => `Line ${line}`,
-  faults: (/** @type {number} */ faults) => counted(faults, "problem", "problems"),
-  notes: "Warnings",
-  joinMissing: "is missing, so nobody can join on the player page. Add it, unless your players use an app of your own.",
-  lateFinds:
-    "Finds made offline count only if they arrive before closes_at. Set late_ms to give your players time to get back online.",
-  commentsNotStored:
-    "Comments and layout are not stored when you publish. Keep your own copy of the file if you need them.",
-  draftKept: "Unpublished draft. It is kept until you sign out or close this tab.",
-  draftNotKept:
-    "This draft could not be saved, because the browser's storage is full. Publish or copy it before you leave this page.",
-  draftStale: (/** @type {number} */ version) =>
-    `Version ${version} was published after you began this draft. Publishing replaces it: check the changes below.`,
-  draftOrphaned: "The hunt was deleted after you began this draft. Publishing creates it again.",
-  discard: "Discard draft",
-  discardTitle: "Discard draft?",
-  discardHelp: "Your unpublished changes will be lost.",
-  replaceTitle: "Replace the newer changes?",
-  replaceHelp: "The hunt was changed after you began this draft. Publishing the draft undoes those changes.",
-  conflict: "The hunt has changed in the meantime, so nothing was published. Your draft is kept.",
-  idTaken: (/** @type {string} */ hunt) => `A hunt with the id “${hunt}” already exists. Choose another id.`,
-  changes: "Changes",
-  noChange: "No changes.",
-  isNew: (/** @type {number} */ treasures) => `A new hunt with ${counted(treasures, "treasure", "treasures")}.`,
-  theHunt: "Hunt settings",
-  goes: "removed",
-  removesTitle: "Remove treasures?",
-  removesHelp: "Players who have found these treasures keep them, but nobody else can find them:",
-  isPut: (/** @type {number} */ version, /** @type {number} */ seconds) =>
-    seconds > 0 ? `Version ${version} takes effect in ${count(seconds)} s.` : `Version ${version} is live.`,
-  delete: "Delete",
-  deleteTitle: (/** @type {string} */ hunt) => `Delete ${hunt}`,
-  deleteHelp: "The hunt is deleted with all of its players, finds and leaderboards.",
-  deleteLabel: (/** @type {string} */ hunt) => `Type “${hunt}” to confirm`,
-  isDeleted: (/** @type {string} */ hunt) => `Deleted ${hunt}.`,
   planLabel: (/** @type {number} */ places) =>
     `Map of the ${counted(places, "location", "locations")} listed in the file`,
 

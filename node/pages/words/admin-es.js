@@ -155,48 +155,6 @@ export default {
   eraseHelp: "Borra el nombre y el ID de quien ejerce su derecho al olvido. Los demás conservan su puesto.",
   isErased: "Se han borrado sus datos.",
 
-  editTitle: (hunt) => `Editar ${hunt}`,
-  file: "Archivo de la búsqueda",
-  put: "Publicar",
-  line: (line) => `Línea ${line}`,
-  faults: (faults) => counted(faults, "problema", "problemas"),
-  notes: "Advertencias",
-  joinMissing:
-    "falta, así que nadie puede unirse desde la página de juego. Añádelo, salvo que se juegue con tu propia aplicación.",
-  lateFinds:
-    "Los hallazgos hechos sin conexión solo cuentan si llegan antes de closes_at. Define late_ms para dar tiempo a que los teléfonos vuelvan a conectarse.",
-  commentsNotStored:
-    "Los comentarios y el formato no se guardan al publicar. Conserva tu propia copia del archivo si los necesitas.",
-  draftKept: "Borrador sin publicar. Se conserva hasta que cierres la sesión o esta pestaña.",
-  draftNotKept:
-    "No se ha podido guardar este borrador porque el almacenamiento del navegador está lleno. Publícalo o cópialo antes de salir de esta página.",
-  draftStale: (version) =>
-    `La versión ${version} se publicó después de que empezaras este borrador. Si lo publicas, la sustituirá: revisa los cambios de abajo.`,
-  draftOrphaned: "La búsqueda se eliminó después de que empezaras este borrador. Si lo publicas, se creará de nuevo.",
-  discard: "Descartar el borrador",
-  discardTitle: "¿Descartar el borrador?",
-  discardHelp: "Se perderán los cambios que no hayas publicado.",
-  replaceTitle: "¿Sustituir los cambios más recientes?",
-  replaceHelp:
-    "La búsqueda se modificó después de que empezaras este borrador. Si lo publicas, se desharán esos cambios.",
-  conflict: "La búsqueda ha cambiado mientras tanto, así que no se ha publicado nada. Tu borrador se conserva.",
-  idTaken: (hunt) => `Ya existe una búsqueda con el ID «${hunt}». Elige otro.`,
-  changes: "Cambios",
-  noChange: "No hay cambios.",
-  isNew: (treasures) => `Una búsqueda nueva con ${counted(treasures, "tesoro", "tesoros")}.`,
-  theHunt: "Ajustes de la búsqueda",
-  goes: "eliminado",
-  removesTitle: "¿Eliminar tesoros?",
-  removesHelp: "Quienes han encontrado estos tesoros los conservan, pero nadie más podrá encontrarlos:",
-  isPut: (version, seconds) =>
-    seconds > 0
-      ? `La versión ${version} entra en vigor en ${count(seconds)} s.`
-      : `La versión ${version} está en vigor.`,
-  delete: "Eliminar",
-  deleteTitle: (hunt) => `Eliminar ${hunt}`,
-  deleteHelp: "La búsqueda se eliminará con todos sus participantes, hallazgos y clasificaciones.",
-  deleteLabel: (hunt) => `Escribe «${hunt}» para confirmar`,
-  isDeleted: (hunt) => `Se ha eliminado ${hunt}.`,
   planLabel: (places) => `Mapa con ${counted(places, "lugar indicado", "lugares indicados")} en el archivo`,
 
   node: "Nodo",

@@ -157,48 +157,6 @@ export default {
     "Efface le nom et l’identifiant d’une personne qui exerce son droit à l’oubli. Les autres joueurs gardent leur rang.",
   isErased: "Joueur effacé.",
 
-  editTitle: (hunt) => `Modifier ${hunt}`,
-  file: "Fichier de la chasse",
-  put: "Publier",
-  line: (line) => `Ligne ${line}`,
-  faults: (faults) => counted(faults, "problème", "problèmes"),
-  notes: "Avertissements",
-  joinMissing:
-    "est absent\u00a0: personne ne peut donc s’inscrire sur la page des joueurs. Ajoutez-le, sauf si vos joueurs utilisent votre propre application.",
-  lateFinds:
-    "Les trouvailles faites hors ligne ne comptent que si elles arrivent avant closes_at. Définissez late_ms pour laisser aux joueurs le temps de se reconnecter.",
-  commentsNotStored:
-    "Les commentaires et la mise en forme ne sont pas enregistrés à la publication. Gardez une copie du fichier si vous en avez besoin.",
-  draftKept: "Brouillon non publié. Il est conservé jusqu’à votre déconnexion ou à la fermeture de cet onglet.",
-  draftNotKept:
-    "Ce brouillon n’a pas pu être enregistré, car le stockage du navigateur est plein. Publiez-le ou copiez-le avant de quitter cette page.",
-  draftStale: (version) =>
-    `La version ${version} a été publiée depuis que vous avez commencé ce brouillon. Le publier la remplacera\u00a0: vérifiez les modifications ci-dessous.`,
-  draftOrphaned: "La chasse a été supprimée depuis que vous avez commencé ce brouillon. Le publier la recréera.",
-  discard: "Abandonner le brouillon",
-  discardTitle: "Abandonner le brouillon\u202f?",
-  discardHelp: "Vos modifications non publiées seront perdues.",
-  replaceTitle: "Remplacer les modifications plus récentes\u202f?",
-  replaceHelp:
-    "La chasse a été modifiée depuis que vous avez commencé ce brouillon. Le publier annulera ces modifications.",
-  conflict: "La chasse a été modifiée entre-temps\u00a0: rien n’a été publié. Votre brouillon est conservé.",
-  idTaken: (hunt) => `Une chasse porte déjà l’identifiant «\u00a0${hunt}\u00a0». Choisissez-en un autre.`,
-  changes: "Modifications",
-  noChange: "Aucune modification.",
-  isNew: (treasures) => `Une nouvelle chasse avec ${counted(treasures, "trésor", "trésors")}.`,
-  theHunt: "Paramètres de la chasse",
-  goes: "retiré",
-  removesTitle: "Retirer des trésors\u202f?",
-  removesHelp: "Les joueurs qui ont trouvé ces trésors les gardent, mais plus personne ne pourra les trouver\u00a0:",
-  isPut: (version, seconds) =>
-    seconds > 0
-      ? `La version ${version} prend effet dans ${count(seconds)}\u00a0s.`
-      : `La version ${version} est en ligne.`,
-  delete: "Supprimer",
-  deleteTitle: (hunt) => `Supprimer ${hunt}`,
-  deleteHelp: "La chasse sera supprimée avec tous ses joueurs, ses trouvailles et ses classements.",
-  deleteLabel: (hunt) => `Saisissez «\u00a0${hunt}\u00a0» pour confirmer`,
-  isDeleted: (hunt) => `Chasse ${hunt} supprimée.`,
   planLabel: (places) => `Carte de ${counted(places, "lieu indiqué", "lieux indiqués")} dans le fichier`,
 
   node: "Nœud",
