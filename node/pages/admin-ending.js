@@ -21,7 +21,9 @@ export async function readClockAhead(id) {
   const { headers } = await send(`/v1/hunts/${id}/info`, { personal: true });
   const second = Date.parse(headers.get("Date") ?? "");
   if (Number.isNaN(second)) return 0;
-  return Math.min(Math.max(0, second - Date.now()), second + 1000 - before);
+  // The header bounds the difference. Its lower bound never puts "now" in the cluster's future.
+  const [least, most] = [second - Date.now(), second + 1000 - before];
+  return least <= 0 && most >= 0 ? 0 : least;
 }
 
 /**

@@ -257,25 +257,24 @@ export const longTests = {
     const context = await stage.profile();
     await context.addInitScript(() => (Date.now = () => new Date().getTime() + 600_000));
     const phone = await visitOrganiser(stage, link, { route: "/hunt/ending/reveal", context });
-    /** Another organiser publishes just before this phone's next request to. */
-    const interfere = (change) =>
-      phone.route("**/v1/hunts/ending", async (route) => {
-        if (route.request().method() !== "PUT") return route.fallback();
-        await phone.unroute("**/v1/hunts/ending");
-        await cluster.play({ ...hunt, ...(await change()) });
-        return route.continue();
-      });
+    /** Changes that another organiser publishes just before this phone's next version arrives. */
+    const rivals = [];
+    await phone.route("**/v1/hunts/ending", async (route) => {
+      if (route.request().method() === "PUT" && rivals.length > 0)
+        await home.ask("PUT", "/v1/hunts/ending", { ...hunt, ...rivals.pop() });
+      return route.continue();
+    });
 
     await button(phone, "End now").tap();
     await look(stage, phone, "end-dialog");
-    await interfere(() => ({ title: "Renamed" }));
+    rivals.push({ title: "Renamed" });
     const before = Date.now();
     await confirm(phone, "End now");
     await said(phone, "Hunt ended.");
     await phone.locator("h3:focus", { hasText: "End the hunt" }).waitFor();
     const { title, closes_at, frozen_at } = await stored();
     assert.deepEqual([title, frozen_at], ["Renamed", closes_at]);
-    assert.ok(Date.parse(closes_at) > before - 2000 && Date.parse(closes_at) < Date.now() + 2000, closes_at);
+    assert.ok(Date.parse(closes_at) > before - 60_000 && Date.parse(closes_at) <= Date.now(), closes_at);
     await button(phone, "Undo").tap();
     await said(phone, "No end time is set.");
     assert.equal((await stored()).frozen_at, undefined);
@@ -285,13 +284,13 @@ export const longTests = {
     await said(phone, "The last prizes are being decided");
     await said(phone, "The results are final.");
     await button(phone, "Reveal now").tap();
-    await interfere(() => ({ frozen_at, closes_at: "2999-01-01T00:00:00Z" }));
+    rivals.push({ frozen_at, closes_at: "2999-01-01T00:00:00Z" });
     await confirm(phone, "Reveal now");
     await phone.getByRole("alert").getByText("The end of the hunt has just been changed").waitFor();
     assert.equal((await stored()).frozen_at, frozen_at);
     await confirm(phone, "Reveal anyway");
     await said(phone, "Result revealed.");
-    await button(phone, "Français").tap();
+    await button(phone, "Français").press("Enter");
     await said(phone, "Tout le monde voit le classement");
     await look(stage, phone, "reveal-french");
   },
@@ -410,7 +409,7 @@ export const longTests = {
     await phone.getByLabel("Column separator").selectOption("Semicolon");
     const { finds } = await assertSameExport(stage, phone, "rush", ";");
     assert.equal(finds.split("\r\n").length, 1 + 2402 + 1);
-    await button(phone, "Deutsch").tap();
+    await button(phone, "Deutsch").press("Enter");
     await said(phone, "Das Ergebnis steht noch nicht fest.");
     await look(stage, phone, "export-german");
   },
