@@ -177,6 +177,33 @@ function stepsOf(phone, node, proxy) {
 }
 
 /**
+ * The editor runs /play in a frame without a URL, which each engine must allow under the security policy.
+ *
+ * @param {Phone} phone
+ * @param {Node} node
+ * @param {string} token the administrator's
+ */
+async function previewInEditor({ driver, page }, node, token) {
+  const shows = (/** @type {string} */ text) =>
+    waitUntil(text, () =>
+      page.evaluate((text) => document.querySelector("iframe")?.contentDocument?.body?.innerText.includes(text), text),
+    );
+  await page.evaluate((token) => sessionStorage.setItem("cairn-admin-token", token), token);
+  await driver.goto(`${node.url}/admin#/edit/${HUNT.hunt}/times`);
+  await page.getByRole("button", { name: "Preview" }).tap();
+  await shows("0 of 7 found");
+  await page.evaluate(() => {
+    const select = /** @type {HTMLSelectElement} */ (document.querySelector("#preview-place"));
+    select.value = "bridge";
+    select.dispatchEvent(new Event("change"));
+    /** @type {any} */ (frames[0].document.querySelector(".deck .main")).click();
+  });
+  await shows("Found: Bridge");
+  const keys = await page.evaluate(() => Object.keys(localStorage));
+  assert.ok(!keys.some((/** @type {string} */ key) => key.includes("srcdoc")), `the frame has stored ${keys}`);
+}
+
+/**
  * @param {Phone} phone
  * @param {Record<string, () => Promise<void>>} steps
  */
@@ -221,7 +248,10 @@ async function main(name) {
     const phone = new Phone(name, await engine.launch(proxy.address));
     await phone.reportFix();
     console.log(name, phone.driver.version);
-    await runSteps(phone, stepsOf(phone, cluster.nodes[0], proxy));
+    await runSteps(phone, {
+      ...stepsOf(phone, cluster.nodes[0], proxy),
+      "preview the hunt in the editor": () => previewInEditor(phone, cluster.nodes[0], cluster.token),
+    });
     return 0;
   } catch (error) {
     for (const { path, output } of Program.all) console.log(`Output of ${path}:\n${output}`);

@@ -1,7 +1,7 @@
 /** The editor's preview: /play in a frame, on a draft that is never published. */
 import assert from "node:assert/strict";
 
-import { cachedPaths, pictureOf, upload } from "./map_steps.js";
+import { cachedPaths, pictureOf, upload, withCluster } from "./map_steps.js";
 import { huntOf, inviteOrganiser, said, scoreIs, sendCode, visitOrganiser } from "./steps.js";
 
 const [SHIP, BEACH] = [pictureOf("ship"), pictureOf("beach")];
@@ -185,6 +185,20 @@ export const longTests = {
     await context.unrouteAll();
     await scoreIs(phone, "10");
     await page.getByRole("dialog").getByRole("alert").waitFor({ state: "hidden" });
+  },
+
+  async "an administrator previews a hunt that does not exist, below a path prefix"(stage) {
+    await withCluster(stage, { prefix: "/games" }, async (cluster) => {
+      const context = await stage.screen();
+      const signIn = (token) =>
+        location.protocol === "https:" && sessionStorage.setItem("/games#cairn-admin-token", token);
+      await context.addInitScript(signIn, cluster.token);
+      const page = await context.newPage();
+      await page.goto(`${cluster.nodes[0].url}/games/admin#/new/yaml`);
+      await openPreview(page);
+      assert.deepEqual((await cluster.nodes[0].ask("GET", "/v1/hunts")).hunts, []);
+      await page.close();
+    });
   },
 
   async "a preview that has too many actions says so, and can start again"(stage) {

@@ -32,6 +32,7 @@
 
 #define CARD     "treasures:\n- { id: card, code: K7QXM2PLRA, points: 10, supply: 1 }\n"
 #define FIND_IT  "{\"code\":\"k7qx-m2pl-ra\"}"
+#define APPLAUD  ("{\"to\":\"" PLAYER "\",\"emoji\":\"x\"}")
 #define YEAR2090 INT64_C(3786912000000)
 #define HOUR_MS  INT64_C(3600000)
 
@@ -143,7 +144,7 @@ static void a_random_game_ends_as_in_a_real_hunt(void **state)
                                         "{\"x\":400,\"y\":0}",
                                         "{\"treasure\":\"zoo\",\"answer\":\"ELEPHANT !\"}",
                                         FIND_IT,
-                                        "{\"to\":\"" PLAYER "\",\"emoji\":\"x\"}"};
+                                        APPLAUD};
     struct stage *stage = *state;
     struct rng rng;
     uint32_t seen = 0;
@@ -253,7 +254,7 @@ static void windows_and_decay_follow_the_clock_but_rate_and_speed_do_not_apply(v
 static void a_reaction_reaches_the_player_before_their_first_claim(void **state)
 {
     begin(HARBOUR);
-    add("reactions", OTHER, "{\"to\":\"" PLAYER "\",\"emoji\":\"x\"}", 0);
+    add("reactions", OTHER, APPLAUD, 0);
     assert_plays(*state, "\"reactions_missing\":1");
 }
 
