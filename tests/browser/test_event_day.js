@@ -1,15 +1,11 @@
 /** The event-day screen on an organiser's phone: teams, printed sheets, progress and corrections. */
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 
 import { cairnctl } from "./cairnctl.js";
 import { waitUntil } from "./nodes.js";
+import { assertPrints } from "./printing.js";
 import { huntOf, idOf, inviteOrganiser, Player, said, visitAdmin, visitOrganiser } from "./steps.js";
-
-const SKIPPED = 77;
 
 const range = (length) => [...Array(length).keys()];
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
@@ -47,22 +43,6 @@ async function look(stage, page, name) {
   assert.equal(Math.round(y + height), 740);
   await stage.accessible(page);
   await stage.picture(page, `day-${name}`);
-}
-
-/** Prints the page. `sheets` has the texts of the QR codes on each sheet of paper. */
-async function assertPrints(page, name, format, sheets) {
-  await page.locator(".sheet .qr").first().waitFor();
-  const clipped = (cards) => cards.filter((card) => card.scrollHeight > card.clientHeight).length;
-  assert.equal(await page.locator(".sheet article").evaluateAll(clipped), 0);
-  const input = await page.pdf({ format });
-  if (process.env.CAIRN_SHOTS) writeFileSync(`${process.env.CAIRN_SHOTS}/${name}-${format}.pdf`, input);
-  const reader = fileURLToPath(new URL("read_pdf.py", import.meta.url));
-  assert.equal(input.toString("latin1").match(/\/Type \/Page\b/g).length, sheets.length);
-  const { status, stdout, stderr } = spawnSync("/usr/bin/python3", ["-B", reader], { input });
-  if (status === SKIPPED) return console.log(`${stdout}`.trim());
-  assert.equal(status, 0, `${stderr}`);
-  const sorted = (pages) => pages.map((texts) => [...texts].sort());
-  assert.deepEqual(sorted(JSON.parse(stdout)), sorted(sheets));
 }
 
 const sheetsOf = (links) => [links.slice(0, 6), links.slice(6)];

@@ -1,0 +1,23 @@
+/** Printing a page to PDF, and scanning the QR codes on its sheets. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+
+const SKIPPED = 77;
+
+/** Prints the page. `sheets` has the texts of the QR codes on each sheet of paper. */
+export async function assertPrints(page, name, format, sheets) {
+  await page.locator(".sheet .qr").first().waitFor();
+  const clipped = (cards) => cards.filter((card) => card.scrollHeight > card.clientHeight).length;
+  assert.equal(await page.locator(".sheet article").evaluateAll(clipped), 0);
+  const input = await page.pdf({ format });
+  if (process.env.CAIRN_SHOTS) writeFileSync(`${process.env.CAIRN_SHOTS}/${name}-${format}.pdf`, input);
+  const reader = fileURLToPath(new URL("read_pdf.py", import.meta.url));
+  assert.equal(input.toString("latin1").match(/\/Type \/Page\b/g).length, sheets.length);
+  const { status, stdout, stderr } = spawnSync("/usr/bin/python3", ["-B", reader], { input });
+  if (status === SKIPPED) return console.log(`${stdout}`.trim());
+  assert.equal(status, 0, `${stderr}`);
+  const sorted = (pages) => pages.map((texts) => [...texts].sort());
+  assert.deepEqual(sorted(JSON.parse(stdout)), sorted(sheets));
+}
