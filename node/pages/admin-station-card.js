@@ -1,5 +1,5 @@
 /** The form of one station. */
-import { html, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
+import { html, useRef, useState } from "./vendor/preact.js";
 import { Choice, Toggle } from "./admin-choice.js";
 import { faultsAt, fieldOf, Messages, NumberField, randomCode, TextField } from "./admin-fields.js";
 import { PictureField } from "./admin-picture-field.js";
@@ -183,19 +183,18 @@ export function StationForm({ id, form, index, remove, showMap }) {
     }),
   };
   const { bind } = card;
-  const more = useRef(/** @type {HTMLDetailsElement | null} */ (null));
-  useLayoutEffect(() => {
-    if (more.current) more.current.open = "supply" in station || "one_of" in station;
-  }, []);
+  const [more, setMore] = useState("supply" in station || "one_of" in station);
+  // The menus list all stations, so they are rendered only when needed.
+  const needsLinks = more || ["requires", "one_of"].some((key) => faultsAt(form.faults, [...path, key]).length > 0);
   return html`<div class="fields station-form">
     <${TextField} ...${bind("title")} label=${sw.title} />
     <${TextField} ...${bind("hint")} label=${sw.hint} rows=${2} />
     <${Way} ...${card} />
     <${PictureField} ...${bind("picture")} id=${id} label=${sw.picture} />
     <${NumberField} ...${bind("points")} label=${sw.points} />
-    <details ref=${more}>
+    <details open=${more} onToggle=${(/** @type {any} */ event) => setMore(event.target.open)}>
       <summary>${sw.more}</summary>
-      <div class="fields"><${Prize} ...${card} /><${Links} ...${card} /></div>
+      <div class="fields"><${Prize} ...${card} />${needsLinks && html`<${Links} ...${card} />`}</div>
     </details>
     <${Others} ...${card} />
     <button type="button" class="danger" onClick=${remove}>${sw.remove}</button>

@@ -31,6 +31,7 @@ const LABELS_MAX = 200;
 const ZOOMS = { geo: { minZoom: 0, maxZoom: 21 }, flat: { minZoom: -25, maxZoom: 6 } };
 /** The highest zoom that tile servers commonly have. */
 const TILE_ZOOM_MAX = 19;
+const REACH = 10;
 const STREET_ZOOM = 16;
 /** Below it, a pixel is more than 10 m. */
 const EXACT_ZOOM = 14;
@@ -63,16 +64,16 @@ export class MapCanvas {
   constructor(element, plane, { onPick, onView }) {
     const animated = !matchMedia("(prefers-reduced-motion: reduce)").matches;
     this.plane = plane;
-    /** The least that fit() shows around a mark. */
-    this.reach = 10;
+    /** The least that fit() shows around a mark, unless there is a plan. */
+    this.reach = REACH;
     /** @type {number | undefined} longitudes are drawn within 180 degrees of this one, across the antimeridian */
     this.meridian = undefined;
     /** @type {Map<string, Layer>} */
     this.layers = new Map();
     /** @type {Mark[]} */
     this.marks = [];
-    /** @type {{ at: LatLng, label: HTMLElement }[]} the most important first */
-    this.labels = [];
+    /** @type {Map<string, { at: LatLng, label: HTMLElement, layer: Layer }>} the marks, the most important first */
+    this.drawn = new Map();
     /** @type {Bounds | undefined} */
     this.planBounds = undefined;
     this.map = L.map(element, {
@@ -166,23 +167,35 @@ export class MapCanvas {
     this.anchorAt(marks[0]?.at);
     const rank = (/** @type {Mark} */ { id, kind }) => (id === chosen ? 2 : Number(kind !== "found"));
     this.marks = [...marks].sort((a, b) => rank(b) - rank(a));
-    this.labels = [];
-    const layers = this.marks.flatMap((mark) => {
-      const at = this.toLatLng(mark.at);
-      const state = `is-${mark.kind}${mark.id === chosen ? " is-chosen" : ""}`;
-      const [node, label] = [span(`map-mark ${state}`), span("map-label", mark.label)];
-      label.dir = "auto";
-      node.append(span("map-pin", mark.kind === "found" ? "✓" : ""), label);
-      // An area's label is on its northern edge, where it does not cover what the player must search.
-      const north = this.plane === "geo" ? mark.radius / METRES_PER_DEGREE : mark.radius;
-      const anchor = mark.kind === "area" ? L.latLng(at.lat + north, at.lng) : at;
-      this.labels.push({ at: anchor, label });
-      const names = mark.radius > 0 ? [...(mark.kind === "area" ? ["map-halo"] : []), `map-circle ${state}`] : [];
-      const circles = names.map((className) => L.circle(at, { radius: mark.radius, className, interactive: false }));
-      return [marker(anchor, node, 1000 * rank(mark)), ...circles];
-    });
-    this.replace("marks", L.layerGroup(layers));
+    // Only what has changed is redrawn, as an editor may show a thousand marks.
+    const stale = this.drawn;
+    this.drawn = new Map();
+    for (const mark of this.marks) {
+      const key = JSON.stringify([mark, rank(mark)]);
+      this.drawn.set(key, this.drawn.get(key) ?? stale.get(key) ?? this.draw(mark, mark.id === chosen, rank(mark)));
+      stale.delete(key);
+    }
+    for (const { layer } of stale.values()) layer.remove();
     this.thinLabels();
+  }
+
+  /**
+   * @param {Mark} mark
+   * @param {boolean} isChosen
+   * @param {number} rank a higher one is drawn on top
+   */
+  draw(mark, isChosen, rank) {
+    const at = this.toLatLng(mark.at);
+    const state = `is-${mark.kind}${isChosen ? " is-chosen" : ""}`;
+    const [node, label] = [span(`map-mark ${state}`), span("map-label", mark.label)];
+    label.dir = "auto";
+    node.append(span("map-pin", mark.kind === "found" ? "✓" : ""), label);
+    // An area's label is on its northern edge, where it does not cover what the player must search.
+    const north = this.plane === "geo" ? mark.radius / METRES_PER_DEGREE : mark.radius;
+    const anchor = mark.kind === "area" ? L.latLng(at.lat + north, at.lng) : at;
+    const names = mark.radius > 0 ? [...(mark.kind === "area" ? ["map-halo"] : []), `map-circle ${state}`] : [];
+    const circles = names.map((className) => L.circle(at, { radius: mark.radius, className, interactive: false }));
+    return { at: anchor, label, layer: L.layerGroup([marker(anchor, node, 1000 * rank), ...circles]).addTo(this.map) };
   }
 
   /** @param {(Place & { accuracy: number }) | undefined} fix */
@@ -196,12 +209,16 @@ export class MapCanvas {
   /** Keeps labels within the frame, and hides those that would cover a more important one. */
   thinLabels() {
     const [view, size] = [this.map.getBounds(), this.map.getSize()];
-    const inView = this.labels.filter(({ at }) => view.contains(at)).slice(0, LABELS_MAX);
+    const labels = [...this.drawn.values()];
+    const inView = labels.filter(({ at }) => view.contains(at)).slice(0, LABELS_MAX);
+    const surplus = new Set(labels.length > LABELS_MAX ? labels.filter((one) => !inView.includes(one)) : []);
+    for (const one of labels)
+      one.label.closest(".leaflet-marker-icon")?.classList.toggle("is-surplus", surplus.has(one));
     const widths = inView.map(({ label }) => label.offsetWidth);
     const height = inView[0]?.label.offsetHeight;
     /** @type {{ left: number, right: number, y: number }[]} */
     const taken = [];
-    for (const { label } of this.labels) label.style.visibility = "hidden";
+    for (const { label } of labels) label.style.visibility = "hidden";
     inView.forEach(({ at, label }, i) => {
       const { x, y } = this.map.latLngToContainerPoint(at);
       const left = Math.max(2, Math.min(size.x - widths[i] - 2, x - widths[i] / 2));
@@ -231,7 +248,7 @@ export class MapCanvas {
   /** @param {Mark} mark */
   boundsOf({ at, radius }) {
     const centre = this.toLatLng(at);
-    const reach = Math.max(radius, this.reach);
+    const reach = Math.max(radius, this.planBounds ? REACH : this.reach);
     if (this.plane === "geo") return centre.toBounds(2 * reach);
     return L.latLngBounds([centre.lat - reach, centre.lng - reach], [centre.lat + reach, centre.lng + reach]);
   }
