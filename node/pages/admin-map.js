@@ -58,7 +58,7 @@ export function useTileSource(id) {
 }
 
 /**
- * A search area is drawn only for the chosen station, or in place of a pin.
+ * While a station is chosen, the search areas around the others' pins are left out.
  *
  * @param {Tree[]} stations
  * @param {import("./map-places.js").Plane} plane
@@ -73,7 +73,7 @@ function marksOf(stations, plane, chosen) {
     const label = numberedName(station, index);
     /** @type {Mark[]} */
     const marks = at ? [{ id, kind: "place", at, radius: length(radius), label }] : [];
-    if (centre && (!at || id === chosen))
+    if (centre && (!at || !chosen || id === chosen))
       marks.push({ id, kind: "area", at: centre, radius: length(area.radius), label: at ? "" : label });
     return marks;
   });

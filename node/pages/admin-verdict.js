@@ -2,8 +2,8 @@
 import { html } from "./vendor/preact.js";
 import { e } from "./admin-editor-words.js";
 import { PositionNeedsHttps } from "./admin-links.js";
+import { EditorMap } from "./admin-map.js";
 import { Trouble } from "./admin-parts.js";
-import { Plan } from "./admin-plan.js";
 import { titlesOf } from "./admin-publish.js";
 import { treasureName, w } from "./admin-words.js";
 import { differences } from "./admin-yaml.js";
@@ -79,20 +79,22 @@ function warningsOf({ notes, understood }) {
 /** @param {{ stored: Stored, stale: boolean, checked: Checked, go: (line: number) => void, pick: (id: string) => void }} props */
 function Valid({ stored, stale, checked, go, pick }) {
   const warnings = warningsOf(checked);
-  const { hunt, join, plane, closes_at, late_ms, map, treasures } = checked.understood;
+  const { hunt, join, plane, closes_at, late_ms, treasures } = checked.understood;
+  const hasPlaces = treasures.some((/** @type {Tree} */ one) => one.at ?? one.area);
+  const onPin = (/** @type {unknown} */ _, /** @type {string | undefined} */ id) => id && pick(id);
   return html`${join && html`<${PositionNeedsHttps} plane=${plane} />`}
-    ${
-      warnings.length > 0 &&
-      html`<h2>${e.notes}</h2>
-        <${Faults} faults=${warnings} go=${go} />`
-    }
-    ${
-      !stale &&
-      html`<h2>${e.changes}</h2>
-        <${Changes} ...${{ stored, checked }} />`
-    }
-    ${join && closes_at && !late_ms && html`<p class="advice">${e.lateFinds}</p>`}
-    <${Plan} marked=${[...checked.added, ...checked.changed]} ...${{ hunt, map, treasures, pick }} />`;
+  ${
+    warnings.length > 0 &&
+    html`<h2>${e.notes}</h2>
+      <${Faults} faults=${warnings} go=${go} />`
+  }
+  ${
+    !stale &&
+    html`<h2>${e.changes}</h2>
+      <${Changes} ...${{ stored, checked }} />`
+  }
+  ${join && closes_at && !late_ms && html`<p class="advice">${e.lateFinds}</p>`}
+  ${hasPlaces && html`<div aria-live="off"><${EditorMap} id=${hunt} hunt=${checked.understood} pick=${onPin} /></div>`}`;
 }
 
 /**

@@ -147,10 +147,10 @@ export const longTests = {
     const page = await visitAdmin(stage, "/edit/edited/yaml");
     await page.getByText("No changes.").waitFor();
     assert.equal(await page.getByText("count only if they arrive before").count(), 0);
-    await page.locator(".plan image[href^='blob:']").waitFor();
-    assert.equal(await page.locator(".plan .area").count(), 4);
+    await page.locator(".leaflet-image-layer[src^='blob:']").waitFor();
+    assert.equal(await page.locator(".map-circle.is-area").count(), 4);
     const file = page.getByLabel("Hunt file");
-    await page.locator(".plan text", { hasText: "★ Un año de café" }).click();
+    await page.locator(".map-mark.is-place", { hasText: "Un año de café" }).locator(".map-pin").click({ force: true });
     assert.equal(await file.evaluate((one) => one.value.slice(one.selectionStart, one.selectionEnd)), "  - id: prize");
 
     const before = await home.ask("GET", "/v1/hunts/edited");

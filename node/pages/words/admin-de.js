@@ -156,8 +156,6 @@ export default {
   eraseHelp: "Entfernt Name und ID eines Spielers, der vergessen werden will. Alle anderen behalten ihren Platz.",
   isErased: "Dieser Spieler ist gelöscht.",
 
-  planLabel: (places) => `Plan mit ${counted(places, "Ort", "Orten")}; in der Datei stehen dieselben`,
-
   node: "Knoten",
   leads: "Leader von",
   holds: "Replikate",

@@ -157,9 +157,6 @@ export default {
   eraseHelp: "Removes the name and ID of a player who asks to be forgotten. Other players keep their ranks.",
   isErased: "Player erased.",
 
-  planLabel: (/** @type {number} */ places) =>
-    `Map of the ${counted(places, "location", "locations")} listed in the file`,
-
   node: "Node",
   leads: "Leader of",
   holds: "Replicas",

@@ -155,8 +155,6 @@ export default {
   eraseHelp: "Borra el nombre y el ID de quien ejerce su derecho al olvido. Los demás conservan su puesto.",
   isErased: "Se han borrado sus datos.",
 
-  planLabel: (places) => `Mapa con ${counted(places, "lugar indicado", "lugares indicados")} en el archivo`,
-
   node: "Nodo",
   leads: "Líder de",
   holds: "Réplicas",

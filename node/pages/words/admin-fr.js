@@ -157,8 +157,6 @@ export default {
     "Efface le nom et l’identifiant d’une personne qui exerce son droit à l’oubli. Les autres joueurs gardent leur rang.",
   isErased: "Joueur effacé.",
 
-  planLabel: (places) => `Carte de ${counted(places, "lieu indiqué", "lieux indiqués")} dans le fichier`,
-
   node: "Nœud",
   leads: "Leader de",
   holds: "Répliques",
