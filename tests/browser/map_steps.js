@@ -1,6 +1,8 @@
 /** Steps and fixtures for the tests of the map and of pictures. */
 import { createHash } from "node:crypto";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { createServer } from "node:https";
 
 import { Cluster } from "./nodes.js";
 
@@ -26,6 +28,25 @@ export async function withCluster(stage, { prefix, environment = {} }, work) {
     await work(cluster);
   } finally {
     await cluster.stop();
+  }
+}
+
+/** Runs `work` with a tile server on loopback, which records its requests. */
+export async function withTiles(stage, work) {
+  const [cert, key] = [stage.cluster.certificate.cert, stage.cluster.certificate.key].map((file) => readFileSync(file));
+  const asked = [];
+  const server = createServer({ cert, key }, ({ url, headers }, response) => {
+    asked.push({ url, referrer: headers.referer });
+    response.writeHead(200, { "Content-Type": "image/webp" }).end(pictureOf("plan").bytes);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const origin = `https://${stage.cluster.nodes[0].host}:${server.address().port}`;
+  stage.origins.push(origin);
+  try {
+    await work(`${origin}/tiles/{z}/{x}/{y}.webp`, asked);
+  } finally {
+    server.close();
+    server.closeAllConnections();
   }
 }
 

@@ -1,11 +1,8 @@
 /** The organiser's editor: its example, its advice, and drafts. */
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import { createServer } from "node:http";
-import { request } from "node:https";
 
 import { waitUntil } from "./nodes.js";
+import { servePlain } from "./plain_proxy.js";
 import { huntOf, join, said, visit, visitAdmin } from "./steps.js";
 
 const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
@@ -32,22 +29,6 @@ async function beginDraft(stage, id, options) {
 
 function titleBecomes(node, id, title) {
   return waitUntil(`the title ${title}`, async () => (await node.ask("GET", `/v1/hunts/${id}`)).title === title);
-}
-
-/** A reverse proxy that serves a node over plain HTTP. */
-async function servePlain(node) {
-  const target = { host: "127.0.0.1", port: node.port, servername: node.host, ca: readFileSync(node.certificate.cert) };
-  const server = createServer((incoming, outgoing) => {
-    const { method, url: path, headers } = incoming;
-    const upstream = request({ ...target, method, path, headers }, (response) =>
-      response.pipe(outgoing.writeHead(response.statusCode, response.headers)),
-    );
-    upstream.on("error", () => outgoing.destroy());
-    outgoing.on("close", () => upstream.destroy());
-    incoming.pipe(upstream);
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return server;
 }
 
 export const tests = {

@@ -1,8 +1,5 @@
 /** The map on /play, on geo and flat hunts, and the celebration of a find. */
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import { createServer } from "node:https";
 
 import {
   cachedPaths,
@@ -16,6 +13,7 @@ import {
   swipe,
   upload,
   withCluster,
+  withTiles,
 } from "./map_steps.js";
 import { waitUntil } from "./nodes.js";
 import { eventually, huntOf, join, phoneIn, recordFrames, said, scoreIs, sendCode, visit } from "./steps.js";
@@ -61,25 +59,6 @@ async function celebratingPhone(stage, hunt, options) {
   const page = await visit(stage, context, `/play/${hunt}`);
   await join(page, "Anna", "TENT");
   return { context, page, celebrations: async () => (await frames(page)).filter(Boolean) };
-}
-
-/** Runs `work` with a tile server on loopback, which records its requests. */
-async function withTiles(stage, work) {
-  const [cert, key] = [stage.cluster.certificate.cert, stage.cluster.certificate.key].map((file) => readFileSync(file));
-  const asked = [];
-  const server = createServer({ cert, key }, ({ url, headers }, response) => {
-    asked.push({ url, referrer: headers.referer });
-    response.writeHead(200, { "Content-Type": "image/webp" }).end(PLAN.bytes);
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const origin = `https://${stage.cluster.nodes[0].host}:${server.address().port}`;
-  stage.origins.push(origin);
-  try {
-    await work(`${origin}/tiles/{z}/{x}/{y}.webp`, asked);
-  } finally {
-    server.close();
-    server.closeAllConnections();
-  }
 }
 
 export const tests = {

@@ -1,0 +1,421 @@
+/** The editor's station cards, map, route, plan and pictures. */
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+
+import { canvasOf, markOf, pictureOf, pointOf, showMap, upload, withCluster, withTiles } from "./map_steps.js";
+import { waitUntil } from "./nodes.js";
+import { drawing, gpsPhoto, hasMetadata } from "./photos.js";
+import { servePlain } from "./plain_proxy.js";
+import { inviteOrganiser, visitOrganiser } from "./steps.js";
+
+const DESK = { viewport: { width: 1400, height: 900 } };
+const CELLAR = { id: "cellar", title: "Cellar", code: "K7QXM2PLRA44", points: 5 };
+
+const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
+const field = (page, name) => page.getByRole("textbox", { name, exact: true });
+const check = (page, name) => page.getByLabel(name, { exact: true }).check();
+const told = (page, text) => page.getByText(text).first().waitFor();
+const names = (page) => page.locator(".station-name").allInnerTexts();
+const openCard = (page, name) => page.locator(".station-name").getByText(name, { exact: true }).click();
+const isFocused = (locator) => locator.and(locator.page().locator(":focus")).waitFor();
+const section = (page, name) => page.getByRole("link", { name, exact: true }).click();
+const fileInput = (page) => page.locator(".picture-field input").first();
+const filesOf = async (stage, id) => (await stage.cluster.nodes[0].ask("GET", `/v1/hunts/${id}/files`)).files;
+
+const huntOf = (hunt, more) => ({
+  hunt,
+  title: "Park",
+  plane: "geo",
+  join: { code: "TENT", max: 30 },
+  treasures: [CELLAR],
+  ...more,
+});
+
+/** Publishes a hunt, and opens it in the editor with its organiser's link. */
+async function edit(stage, id, more, options = DESK) {
+  await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${id}`, huntOf(id, more));
+  const page = await visitOrganiser(stage, await inviteOrganiser(stage, id), { route: `/edit/${id}`, ...options });
+  await page.locator(".station").first().waitFor();
+  return page;
+}
+
+/** Resolves to the published hunt. */
+async function publish(stage, page, id) {
+  const read = () => stage.cluster.nodes[0].ask("GET", `/v1/hunts/${id}`);
+  const { version } = await read();
+  await press(page, "Publish");
+  await told(page, `Version ${version + 1} `);
+  return read();
+}
+
+async function clickMap(page, right, down) {
+  const { width, height } = await canvasOf(page).boundingBox();
+  await canvasOf(page).click({ position: { x: width * right, y: height * down } });
+}
+
+async function look(stage, page, name) {
+  await stage.accessible(page);
+  await page.evaluate(() => scrollTo(0, 0));
+  await stage.picture(page, name, { fullPage: true });
+}
+
+async function link(page, label, station) {
+  await page.getByLabel(label, { exact: true }).selectOption({ label: station });
+  await press(page.locator(".field", { has: page.getByLabel(label, { exact: true }) }), "Add");
+}
+
+/** The size of a published picture, and the colour of its top right corner. */
+function inspect(page, id, file) {
+  return page.evaluate(async (url) => {
+    const blob = await (await fetch(url)).blob();
+    const image = await createImageBitmap(blob);
+    const context = new OffscreenCanvas(image.width, image.height).getContext("2d");
+    context.drawImage(image, 0, 0);
+    const corner = [...context.getImageData(image.width - 9, 9, 1, 1).data];
+    const text = new TextDecoder("latin1").decode(await blob.arrayBuffer());
+    return { width: image.width, height: image.height, bytes: blob.size, corner, text };
+  }, `/v1/hunts/${id}/files/${file}`);
+}
+
+export const tests = {
+  async "stations of each kind are placed without tiles, ordered, removed and put on a route"(stage) {
+    const decay = { per_ms: 60000, points: 1, floor: 1 };
+    const page = await edit(stage, "cards", { treasures: [{ ...CELLAR, decay }] });
+    await openCard(page, "Cellar");
+    await told(page, "only the YAML tab shows: points that fall over time");
+
+    await press(page, "Add a station");
+    await isFocused(field(page, "Station name"));
+    await page.keyboard.type("<b>Gate</b>");
+    assert.match(await field(page, "Code on the card").inputValue(), /^\w{4}-\w{4}-\w{4}$/);
+    await check(page, "Reach a place");
+    await told(page, "This server has no street map.");
+    await page.context().setGeolocation({ latitude: 45.78, longitude: 4.85, accuracy: 8 });
+    await press(page, "I am standing here");
+    await told(page, "accurate to 8 m");
+    await check(page, "A search area");
+    await markOf(page, "2. <b>Gate</b>").locator(".map-pin").waitFor();
+
+    await press(page, "Add a station");
+    await page.keyboard.type("Zoo");
+    await check(page, "Answer a question");
+    await field(page, "Question").fill("Who lives here?");
+    for (let i = 1; i <= 8; i++) await field(page, `Answer ${i}`).fill(`elephant ${i}`);
+    assert.equal(await field(page, "Answer 9").count(), 0);
+    await field(page, "Answer 2").fill("");
+    await field(page, "Answer 3").fill("?!");
+    await field(page, "Answer 3").and(page.locator("[aria-invalid=true]")).waitFor();
+    await field(page, "Answer 3").fill("l’éléphant");
+    await check(page, "Scan a QR code");
+    await check(page, "Answer a question");
+    await check(page, "Players must also be at the place");
+    await field(page, "Place").fill("behind the shed");
+    await page.keyboard.press("Enter");
+    await page.locator("[data-field$='.at'] [role=status] .error").waitFor();
+    await field(page, "Place").fill("https://www.openstreetmap.org/?mlat=45.7806&mlon=4.8507");
+    await page.keyboard.press("Enter");
+    await markOf(page, "3. Zoo").locator(".map-pin").waitFor();
+    await clickMap(page, 0.1, 0.9);
+    await press(page, "Undo");
+    assert.equal(await field(page, "Place").inputValue(), "45.7806, 4.8507");
+    await look(stage, page, "stations-question");
+
+    await press(page, "Done");
+    await clickMap(page, 0.2, 0.8);
+    await isFocused(field(page, "Station name"));
+    await page.keyboard.type("Pond");
+    await press(page, "Publish");
+    await page.locator("#summary").getByRole("button", { name: "Station 4: Pond" }).waitFor();
+    const pin = await showMap(page).then(() => pointOf(markOf(page, "3. Zoo")));
+    await page.mouse.click(pin.x, pin.y);
+    await field(page, "Answer 7").waitFor();
+    await page.locator("#summary").getByRole("button", { name: "Station 4: Pond" }).click();
+    await isFocused(field(page, "Answer 1"));
+    await check(page, "Reach a place");
+
+    await page.getByRole("button", { name: "Move “Pond” up" }).focus();
+    for (let i = 0; i < 4; i++) await page.keyboard.press("Enter");
+    await isFocused(page.getByRole("button", { name: "Move “Pond” up" }));
+    assert.deepEqual(await names(page), ["Pond", "Cellar", "<b>Gate</b>", "Zoo"]);
+
+    await section(page, "Route and map");
+    await check(page, "The same order for all");
+    const chain = (await publish(stage, page, "cards")).treasures;
+    const [pond, cellar, gate, zoo] = chain;
+    assert.deepEqual(
+      chain.map(({ requires }) => requires ?? []),
+      [[], [pond.id], [cellar.id], [gate.id]],
+    );
+    assert.deepEqual(
+      [cellar.decay.per_ms, gate.at, gate.points, gate.code],
+      [60000, { lat: 45.78, lon: 4.85 }, 5, undefined],
+    );
+    assert.ok(gate.area.radius === 150 && gate.area.at.lat !== gate.at.lat && pond.at.lat < zoo.at.lat);
+    assert.deepEqual([zoo.question, zoo.answers.length, zoo.answers[1]], ["Who lives here?", 7, "l’éléphant"]);
+
+    await check(page, "Staggered starts");
+    await page.getByLabel("Finish").selectOption({ label: "2. Cellar" });
+    await section(page, "Stations");
+    await openCard(page, "Pond");
+    await page.getByText("Prize, order and alternatives").click();
+    await link(page, "Alternatives", "4. Zoo");
+    await look(stage, page, "stations-alternatives");
+    await press(page, "Remove this station");
+    assert.doesNotMatch(await page.locator(".station-list").innerText(), /Alternative/);
+    await isFocused(page.getByRole("button", { name: "Undo" }));
+    await page.keyboard.press("Enter");
+    await press(page, "Add a station");
+    await check(page, "Scan a QR code");
+    await page.getByLabel("Players must also be at the place").uncheck();
+    await page.getByText("Prize, order and alternatives").click();
+    await check(page, "This station has a prize");
+    await field(page, "Number of prizes").fill("3");
+    await link(page, "Opens only after", "3. <b>Gate</b>");
+    await section(page, "Route and map");
+    await told(page, "Pond or Zoo");
+    await look(stage, page, "stations-route");
+    const { route, treasures } = await publish(stage, page, "cards");
+    assert.deepEqual(route, { order: "rotate", ahead: 2, stations: [treasures[3].one_of, gate.id], last: "cellar" });
+    assert.deepEqual([treasures[4].supply, treasures[4].requires, treasures[4].at], [3, [gate.id], undefined]);
+  },
+
+  async "pictures are upright, small and without metadata, survive a reload, and go at sign-out"(stage) {
+    const page = await edit(stage, "photos", { rate: { claims: 10, per_ms: 60000 } });
+    await openCard(page, "Cellar");
+    const heic = Buffer.from("\0\0\0\x18ftypheic\0\0\0\0mif1heic", "latin1");
+    await fileInput(page).setInputFiles({ name: "IMG_1.HEIC", mimeType: "image/heic", buffer: heic });
+    await told(page, "cannot read HEIC photos");
+    await fileInput(page).setInputFiles({ name: "plan.jpg", mimeType: "image/jpeg", buffer: Buffer.from("%PDF-1.7") });
+    await told(page, "not a picture, or is damaged");
+    const photo = await gpsPhoto(page, { orientation: 6 });
+    assert.ok(hasMetadata(photo.buffer) && photo.buffer.length > 512 << 10);
+    await fileInput(page).setInputFiles(photo);
+    await told(page, "Picture added");
+
+    await section(page, "Look");
+    const { buffer } = await drawing(page, { width: 600, height: 300, alpha: 0 });
+    const dataTransfer = await page.evaluateHandle(
+      (bytes) => {
+        const transfer = new DataTransfer();
+        transfer.items.add(new File([new Uint8Array(bytes)], "logo.png"));
+        return transfer;
+      },
+      [...buffer],
+    );
+    await page.locator(".picture-drop").dispatchEvent("drop", { dataTransfer });
+    await told(page, "Picture added");
+    await page.reload();
+    await page.getByRole("img", { name: "Logo" }).waitFor();
+
+    const { look, treasures } = await publish(stage, page, "photos");
+    const [stored, logo] = [
+      await inspect(page, "photos", treasures[0].picture),
+      await inspect(page, "photos", look.logo),
+    ];
+    assert.ok(stored.height <= 1280 && stored.height > stored.width && stored.bytes <= 150 << 10);
+    assert.ok(stored.corner[0] > 240 && stored.corner[1] < 15, "the red corner has turned to the right");
+    assert.ok(!hasMetadata(stored.text) && !hasMetadata(logo.text));
+    assert.deepEqual([logo.width, logo.height, logo.corner[3]], [512, 256, 0]);
+
+    await press(page, "Remove the picture");
+    await publish(stage, page, "photos");
+    assert.deepEqual(
+      (await filesOf(stage, "photos")).map(({ file }) => file),
+      [treasures[0].picture],
+    );
+
+    const kept = () =>
+      page.evaluate(async () => {
+        const result = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+        const database = await result(indexedDB.open("cairn-draft-pictures"));
+        return result(database.transaction("pictures").objectStore("pictures").count());
+      });
+    assert.equal(await kept(), 2);
+    await press(page, "Sign out");
+    await waitUntil("no pictures in the browser", async () => (await kept()) === 0);
+  },
+};
+
+export const longTests = {
+  async "on a phone, a flat hunt gets places by x and y and by a tap, and a plan that two stations align"(stage) {
+    const crane = { id: "crane", title: "Crane", at: { x: 100, y: 100 }, radius: 10, points: 1 };
+    const page = await edit(stage, "flat", { plane: "flat", treasures: [crane] }, { context: await stage.profile() });
+    await press(page, "Add a station");
+    await page.getByLabel("Take a photo").and(page.locator("[capture]")).waitFor();
+    await press(page, "Choose on the map");
+    await isFocused(canvasOf(page));
+    await clickMap(page, 0.25, 0.5);
+    assert.ok(Number(await field(page, "x").inputValue()) < 100);
+    await press(page, "Back to the station");
+    await field(page, "x").fill("300");
+    await field(page, "y").fill("150");
+    await look(stage, page, "stations-flat");
+
+    await section(page, "Route and map");
+    await fileInput(page).setInputFiles(await drawing(page, { width: 1000, height: 500 }));
+    const plan = page.locator(".plan-picture img");
+    const point = async (right, down) => {
+      const { width, height } = await plan.boundingBox();
+      await plan.click({ position: { x: width * right, y: height * down } });
+    };
+    await page.locator(".leaflet-image-layer").waitFor();
+    await point(0.75, 0.25);
+    await point(0.25, 0.5);
+    await told(page, "do not match the stations");
+    await point(0.25, 0.5);
+    await point(0.75, 0.25);
+    await told(page, "The plan is aligned.");
+    await look(stage, page, "stations-plan");
+    const { map } = await publish(stage, page, "flat");
+    const corners = map.bounds.flatMap(({ x, y }) => [x, y]);
+    [0, 0, 400, 200].forEach((exact, i) => assert.ok(Math.abs(corners[i] - exact) <= 4, String(corners)));
+    assert.equal((await inspect(page, "flat", map.picture)).width, 1000);
+  },
+
+  async "a new hunt is placed on the node's tiles below a path prefix, in French"(stage) {
+    await withTiles(stage, async (template) => {
+      const environment = { CAIRN_HTTP_MAP_TILES: template, CAIRN_HTTP_MAP_ATTRIBUTION: "© <Tiles> & Co" };
+      await withCluster(stage, { prefix: "/cairn", environment }, async (cluster) => {
+        const context = await stage.screen({ ...DESK, locale: "fr-FR", permissions: [] });
+        const signIn = (token) =>
+          location.protocol === "https:" && sessionStorage.setItem("/cairn#cairn-admin-token", token);
+        await context.addInitScript(signIn, cluster.token);
+        const page = await context.newPage();
+        await page.goto(`${cluster.nodes[0].url}/cairn/admin#/new`);
+        await page.getByRole("button", { name: "Balade en ville" }).click();
+        await told(page, "© <Tiles> & Co");
+        await page.locator("img.leaflet-tile-loaded").first().waitFor();
+        for (let i = 0; i < 5; i++) await clickMap(page, 0.52, 0.4);
+        assert.deepEqual(await names(page), [], "clicks on a map of the world zoom in");
+        await clickMap(page, 0.5, 0.5);
+        await isFocused(field(page, "Nom de l’étape"));
+        await press(page, "Je suis sur place");
+        await told(page, "n’a pas accès à votre position");
+        await fileInput(page).setInputFiles(await gpsPhoto(page, { width: 400, height: 300 }));
+        await told(page, "Image ajoutée");
+        await look(stage, page, "stations-tiles");
+        await section(page, "Parcours et carte");
+        assert.ok(await page.getByLabel("Montrer un fond de carte").isChecked());
+      });
+    });
+  },
+
+  async "a picture beyond the hunt's quota is refused, and files that nothing uses make room"(stage) {
+    const filler = () =>
+      pictureOf(Buffer.concat([Buffer.from([0xff, 0xd8, 0xff, 0xe0]), randomBytes((512 << 10) - 4)]));
+    const stations = (files) => [
+      CELLAR,
+      ...files.map(({ sha }, i) => ({ id: `s${i}`, code: `CODE${i}XXXXXXXX`, points: 1, picture: sha })),
+    ];
+    const large = Array.from({ length: 16 }, filler);
+    const page = await edit(stage, "quota", { treasures: stations(large) });
+    await upload(stage.cluster, "quota", ...large);
+    const photo = await gpsPhoto(page, { width: 400, height: 300 });
+    await openCard(page, "Cellar");
+    await fileInput(page).setInputFiles(photo);
+    await told(page, "at most 8 MB, and this one does not fit");
+    await openCard(page, "Station 2");
+    await fileInput(page).setInputFiles(photo);
+    await told(page, "Picture added");
+    const { treasures } = await publish(stage, page, "quota");
+    assert.deepEqual(
+      (await filesOf(stage, "quota")).map(({ file }) => file),
+      treasures.flatMap(({ picture }) => picture ?? []).sort(),
+    );
+
+    const many = Array.from({ length: 256 }, (_, i) => pictureOf(Buffer.from([i])));
+    const other = await edit(stage, "count", { treasures: stations(many) });
+    await openCard(other, "Cellar");
+    await fileInput(other).setInputFiles(photo);
+    await told(other, "at most 256 pictures");
+    await openCard(other, "Station 2");
+    await told(other, "This picture is not in this browser");
+  },
+
+  async "a station takes at most 16 requirements, and a group 16 members"(stage) {
+    const some = (prefix, more) =>
+      Array.from({ length: 16 }, (_, i) => ({ id: prefix + i, code: `${prefix}${i}XXXXXXXXXX`, points: 1, ...more }));
+    const requires = some("r").map(({ id }) => id);
+    const treasures = [...some("g", { one_of: "group" }), ...some("r"), CELLAR, { ...some("x")[0], requires }];
+    const page = await edit(stage, "caps", { treasures });
+    await openCard(page, "Station 1");
+    assert.equal(await page.getByLabel("Alternatives").locator("option").innerText(), "No station to add");
+    await openCard(page, "Station 34");
+    await page.getByText("Prize, order and alternatives").click();
+    assert.equal(await page.getByLabel("Opens only after").locator("option").innerText(), "No station to add");
+    await press(page, "Take “Station 17” off this list");
+    await link(page, "Opens only after", "33. Cellar");
+    assert.equal((await publish(stage, page, "caps")).treasures.at(-1).requires.at(-1), "cellar");
+  },
+
+  async "the browser's store of pictures is bounded, and a browser without one still publishes them"(stage) {
+    const page = await edit(stage, "stored");
+    const kept = await page.evaluate(async () => {
+      const { draftSizes, storeDraft } = await import("/pages/picture-drafts.js");
+      for (const file of "abcde") await storeDraft(file, new Blob([new Uint8Array(10 << 20)]), ["a"]);
+      return (await draftSizes()).map(([file]) => file).join("");
+    });
+    assert.equal(kept, "acde");
+
+    await openCard(page, "Cellar");
+    const dataTransfer = await page.evaluateHandle(() => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([new Uint8Array((64 << 20) + 1)], "film.jpg"));
+      return transfer;
+    });
+    await page.locator(".picture-drop").dispatchEvent("drop", { dataTransfer });
+    await told(page, "larger than 64 MB");
+    await page.evaluate(() => Object.defineProperty(window, "indexedDB", { value: undefined }));
+    await fileInput(page).setInputFiles(await gpsPhoto(page, { width: 400, height: 300 }));
+    await told(page, "This browser cannot store the picture.");
+    const { treasures } = await publish(stage, page, "stored");
+    assert.equal((await filesOf(stage, "stored"))[0].file, treasures[0].picture);
+  },
+
+  async "without HTTPS the position is explained, and pictures still work"(stage) {
+    const [home] = stage.cluster.nodes;
+    await home.ask("PUT", "/v1/hunts/no-https", huntOf("no-https"));
+    const server = await servePlain(home);
+    try {
+      const node = { url: `http://${home.host}:${server.address().port}` };
+      stage.origins.push(node.url);
+      const invitation = await inviteOrganiser(stage, "no-https");
+      const page = await visitOrganiser(stage, invitation, { route: "/edit/no-https", node });
+      await openCard(page, "Cellar");
+      await check(page, "Players must also be at the place");
+      await press(page, "I am standing here");
+      await told(page, "only to pages with an https address");
+      await page.getByLabel("Players must also be at the place").uncheck();
+      await fileInput(page).setInputFiles(await gpsPhoto(page, { width: 400, height: 300 }));
+      await told(page, "Picture added");
+      await page.reload();
+      const { treasures } = await publish(stage, page, "no-https");
+      assert.equal((await filesOf(stage, "no-https"))[0].file, treasures[0].picture);
+    } finally {
+      server.close();
+      server.closeAllConnections();
+    }
+  },
+
+  async "of 1024 stations only the open card changes while typing, and no more can be added"(stage) {
+    const treasures = Array.from({ length: 1023 }, (_, i) => {
+      return { id: `s${i}`, at: { lat: 45.7 + (i % 32) / 1000, lon: 4.8 + (i >> 5) / 1000 }, radius: 30, points: 1 };
+    });
+    const page = await edit(stage, "many", { treasures });
+    await press(page, "Add a station");
+    await told(page, "at most 1,024 stations");
+    const done = page.locator(".map-banner").getByText("Done");
+    await done.waitFor();
+    await page.evaluate(() => {
+      window.touched = new Set();
+      const note = ({ target }) => window.touched.add(target.parentElement?.closest(".station")?.dataset.field ?? "");
+      const everything = { subtree: true, childList: true, attributes: true, characterData: true };
+      new MutationObserver((all) => all.forEach(note)).observe(document.querySelector(".station-list"), everything);
+    });
+    await page.keyboard.type("The last of them all");
+    assert.deepEqual(await page.evaluate(() => [...window.touched].filter(Boolean)), ["treasures[1023]"]);
+    await done.click();
+    await clickMap(page, 0.02, 0.5);
+    assert.equal(await page.locator(".station").count(), 1024);
+  },
+};
