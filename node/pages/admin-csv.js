@@ -2,6 +2,7 @@
  * A hunt's players, finds and awards as CSV files. They are byte for byte those of `cairnctl export`
  * (node/ctl/export_command.c, csv_file.c), and a browser test compares the two.
  */
+import { finalityOf } from "./admin-finality.js";
 import { getWithRetries, pagesOf } from "./admin-lists.js";
 
 /**
@@ -105,9 +106,10 @@ export async function readResults(id, signal, progress) {
   const rows = { players: [], finds: [], awards: [] };
   /** @type {Set<string>} */
   const treasures = new Set();
+  const isFinal = await finalityOf(id);
   let final = true;
   for await (const page of pagesOf(`${path}/players`, signal)) {
-    final &&= page.final && page.behind_since_ms === undefined;
+    final &&= await isFinal(page);
     for (const player of page.players) {
       rows.players.push(playerRow(player));
       for (const treasure of [...player.found, ...player.won]) treasures.add(treasure);

@@ -25,6 +25,9 @@ export function keyOf(/** @type {string} */ treasure) {
   return key.slice(0, KEY_LENGTH_MAX - 16) + hash.toString(16).padStart(16, "0");
 }
 
+/** @param {{ key?: string, points?: number }} event */
+export const isHandover = ({ key, points }) => key?.startsWith(PREFIX) === true && points === 0;
+
 const slotOf = (/** @type {Win} */ { player, treasure }) => `${player} ${keyOf(treasure)}`;
 
 const isAfter = (/** @type {Handover} */ record, /** @type {Entry | undefined} */ entry) =>
@@ -80,7 +83,7 @@ export class Handovers {
    * @param {Handover & { player: string, key?: string }} event
    */
   take(event) {
-    if (!event.key?.startsWith(PREFIX)) return;
+    if (!isHandover(event)) return;
     const slot = `${event.player} ${event.key}`;
     const last = this.fed.get(slot);
     if (isAfter(event, last)) this.fed.set(slot, { record: event, handed: !last?.handed });

@@ -2,6 +2,7 @@
 import { html, useRef, useState } from "./vendor/preact.js";
 import { send } from "./admin-api.js";
 import { amend, atLatest, readClockAhead } from "./admin-ending.js";
+import { finalityOf } from "./admin-finality.js";
 import { Dialog, Trouble, usePolled } from "./admin-parts.js";
 import { moment } from "./admin-words.js";
 import { isFrozen, isLate, phaseOf } from "./screen-state.js";
@@ -17,8 +18,15 @@ import { wordsOf } from "./words.js";
 /** @type {typeof import("./words/finale-en.js").default} */
 const w = wordsOf("finale");
 
-const FINAL_MS = 2000;
+const FINAL_MS = 3000;
 const CLOCK_MS = 60_000;
+
+/** @param {string} id */
+async function readFinal(id) {
+  const isFinal = await finalityOf(id);
+  const { value: page } = await send("GET", `/v1/hunts/${id}/players?limit=1`);
+  return { final: await isFinal(page), behind_since_ms: page.behind_since_ms };
+}
 
 /**
  * Why the results are not final; "" if they are.
@@ -110,7 +118,7 @@ export function Reveal(props) {
   const phase = phaseOf(hunt, now);
   const over = phase === "over";
   const late = isLate(hunt, now);
-  const readList = async () => (over && !late ? (await send("GET", `/v1/hunts/${id}/players?limit=1`)).value : {});
+  const readList = async () => (over && !late ? readFinal(id) : { final: false });
   const list = usePolled(readList, FINAL_MS, [id, over, late]);
   const why = whyNotFinal(props, list, now);
   const frozen = isFrozen(hunt, now);

@@ -157,7 +157,6 @@ async function playFinale(stage, size) {
   await look(stage, helper, "winners");
 
   await goTo(phone, `/hunt/${hunt}/export`);
-  await waitUntil("a final list", async () => (await second.ask("GET", `/v1/hunts/${hunt}/players?limit=1`)).final);
   await button(phone, "Prepare files").tap();
   await said(phone, "The files have the final results");
   await look(stage, phone, "export");
@@ -368,6 +367,37 @@ export const longTests = {
     await crowd.ask("PUT", zoe, "adjustments/last", { points: 1 });
     await press(other, zoe, "Mug", "Hand over");
     await said(other, "No more handovers can be recorded for this player.");
+  },
+
+  async "the results stay final during handovers, but not during other corrections"(stage) {
+    const [home] = stage.cluster.nodes;
+    const hunt = codeHunt("busy", [{ id: "cup", points: 1, supply: 1 }]);
+    await stage.cluster.play(hunt);
+    const crowd = new Crowd(home, "busy");
+    const [zoe] = await crowd.add(["Zoë"]);
+    await crowd.find([zoe], "cup");
+    await stage.cluster.play({ ...hunt, closes_at: past() });
+    const link = await inviteOrganiser(stage, "busy", 5000);
+    const list = () => home.ask("GET", "/v1/hunts/busy/players");
+    await waitUntil("a final list", async () => (await list()).final);
+    const phone = await phoneAt(stage, link, "/hunt/busy/export");
+    for (const [key, points, text] of [
+      ["handed-cup", 0, "The files have the final results"],
+      ["quiz", 1, "These results are not final."],
+    ]) {
+      // The correction comes just before the list is read.
+      await phone.route(/players\?/, async (route) => {
+        const json = await waitUntil("a list that is not final", async () => {
+          await crowd.ask("DELETE", zoe, `adjustments/${key}`);
+          await crowd.ask("PUT", zoe, `adjustments/${key}`, { points });
+          return list().then((page) => !page.final && page);
+        });
+        await route.fulfill({ json });
+      });
+      await button(phone, /(Prepare|Update) files/).tap();
+      await said(phone, text);
+      await phone.unrouteAll();
+    }
   },
 
   async "thousands of winners cost a few requests, and their export has every page"(stage) {
