@@ -43,7 +43,9 @@ function Standing({ hunt, row, name, held, total, playing }) {
     wrong > 0 && t.wrongTries(wrong),
   ];
   return html`<li class=${stuck ? "stuck" : ""}>
-    <span class="rank"><span class="unseen">${w.rank} </span>${row.rank ? number(row.rank) : "–"}</span>
+    <span class="rank"
+      ><span class="unseen">${w.rank} </span>${row.rank && Number(row.score) > 0 ? number(row.rank) : "–"}</span
+    >
     <p class="who">
       <a href=${`#/hunt/${hunt}/${row.player}`}><bdi>${name}</bdi></a>
       ${row.banned && html`<${Badge} kind="over">${w.banned}<//>`}
@@ -179,7 +181,7 @@ export function Progress(day) {
     <div>
       <section class="card" aria-labelledby="players">
         <h2 id="players">
-          ${day.file.look?.teams ? t.teams : w.players}
+          ${day.file.look?.teams ? t.teams : w.players}${" "}
           ${day.board && html`<span class="quiet">${number(day.board.players)}</span>`}
         </h2>
         <${Trouble} trouble=${trouble} />

@@ -103,7 +103,9 @@ export const tests = {
       [],
     );
   },
+};
 
+export const longTests = {
   async "the organiser finds a stuck team, corrects it, and is told when their link is revoked"(stage) {
     const [home] = stage.cluster.nodes;
     const hunt = rallyOf("stuck", { max: 9 });
@@ -171,9 +173,7 @@ export const tests = {
     await page.getByRole("heading", { name: "This link does not work" }).waitFor();
     assert.equal(await page.locator(".dock, .standings").count(), 0);
   },
-};
 
-export const longTests = {
   async "the poster and the stations' cards fit A4 and Letter, whatever their texts"(stage) {
     const { cluster } = stage;
     const [home] = cluster.nodes;
