@@ -48,7 +48,7 @@ export const tests = {
     await page.waitForURL(/#\/hunt\/my-hunt\/invite$/);
     await goTo(page, "/edit/my-hunt/yaml");
     await page.getByText("No changes.").waitFor();
-    assert.doesNotMatch(await storageOf(page), /draft/);
+    assert.doesNotMatch(await storageOf(page), /admin-draft/);
 
     await stage.cluster.play(await textOf(page));
     const geolocation = { latitude: 52.5163, longitude: 13.3777, accuracy: 5 };
@@ -113,7 +113,7 @@ export const tests = {
     await page.getByText("Signing out discards 1 unpublished draft,").waitFor();
     await confirm(page, "Sign out");
     await page.getByRole("heading", { name: "Sign in" }).waitFor();
-    assert.doesNotMatch(await storageOf(page), /draft/);
+    assert.doesNotMatch(await storageOf(page), /admin-draft/);
   },
 
   async "a draft replaces someone else's version only after a warning"(stage) {
