@@ -101,6 +101,8 @@ export function usePublishing(huntFile, doer) {
       setStep("");
       throw error;
     });
+    // The next steps read the hunt at this node, and report it if that fails.
+    await readAtLeast(done.hunt, done.version).catch(() => {});
     const before = done.hunt === id ? stored.hunt : undefined;
     const unfinished = { first: !before || placeholder, before, ...draft.unfinished, failed: undefined };
     const published = { hunt: { ...done.merged, version: done.version }, etag: stored.etag };
@@ -115,7 +117,6 @@ export function usePublishing(huntFile, doer) {
     }
     const rest = async () => {
       const newest = (/** @type {Stored} */ found) => (found.hunt?.version >= done.version ? found : published);
-      await readAtLeast(done.hunt, done.version).catch(() => {});
       const left = await finish(done.merged, unfinished, splitTeamNames(draft.teams ?? ""), setStep);
       const found = await read(done.hunt).then(newest, () => published);
       if (done.hunt === id) store(found);
