@@ -147,7 +147,8 @@ function useFaults(id, section, verdict, { tree, teams = "" }) {
     };
   }, [here]);
   useEffect(() => listed && document.getElementById("summary")?.focus(), [listed]);
-  useEffect(() => void (faults.length === 0 && list(undefined)), [faults.length]);
+  // By the time this runs, Publish may have opened the list again.
+  useEffect(() => void (faults.length === 0 && list((now) => (now === listed ? undefined : now))), [faults.length]);
   useEffect(() => void (verdict.checked && setTried(false)), [verdict]);
   const go = (/** @type {Fault} */ fault) => {
     setReveal({ ...fault });
