@@ -92,7 +92,10 @@ function useCanvas(element, props) {
   useLayoutEffect(() => {
     const added = marks.filter(({ id, kind }) => kind !== "found" && !known.current.has(id));
     const first = known.current.size === 0 && bounds === undefined;
-    if (added.some((mark) => first || !canvas.current?.isInView(mark))) canvas.current?.fit();
+    // An editor's click must not move the map just because it put an area's centre out of view.
+    const isLost = (/** @type {Mark} */ mark) =>
+      !(props.reach && mark.kind === "area") && !canvas.current?.isInView(mark);
+    if (added.some((mark) => first || isLost(mark))) canvas.current?.fit();
     for (const { id } of marks) known.current.add(id);
   }, [marks]);
   const followed = props.reach ? marks.find(({ id }) => id === chosen) : undefined;
