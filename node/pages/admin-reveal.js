@@ -18,7 +18,7 @@ import { wordsOf } from "./words.js";
 /** @type {typeof import("./words/finale-en.js").default} */
 const w = wordsOf("finale");
 
-const FINAL_MS = 3000;
+const FINAL_MS = 2000;
 const CLOCK_MS = 60_000;
 
 /** @param {string} id */

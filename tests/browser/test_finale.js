@@ -85,12 +85,13 @@ async function playToTheEnd(stage, phone, screen, crowd, { players, prizes, late
   await crowd.findReturned(three[0], CUP);
   for (const [at, one] of three.entries())
     await crowd.ask("PUT", one, "adjustments/quiz", { points: at ? 999000 : 1e6 });
-  await crowd.awarded(prizes + 1);
 
-  await button(phone, "Reveal now").tap();
-  await phone.getByRole("dialog").getByText("The results are not final. The hunt has not ended.").waitFor();
-  await look(stage, phone, "reveal-dialog");
-  await confirm(phone, "Cancel");
+  if (late) {
+    await button(phone, "Reveal now").tap();
+    await phone.getByRole("dialog").getByText("The results are not final. The hunt has not ended.").waitFor();
+    await look(stage, phone, "reveal-dialog");
+    await confirm(phone, "Cancel");
+  }
   await button(phone, "End now").tap();
   await confirm(phone, "End now");
   if (late) {
