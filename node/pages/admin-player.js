@@ -182,7 +182,7 @@ function Name({ hunt, player, again, doer }) {
   return html`<section class="card" aria-labelledby="name">
     <h2 id="name">${w.name}</h2>
     <form onSubmit=${submit}>
-      <label>${w.nameLabel}<input name="name" required value=${before} /></label>
+      <label>${w.nameLabel}<input name="name" required defaultValue=${before} /></label>
       <p class="buttons">
         <button class="main">${w.rename}</button>
         ${

@@ -148,6 +148,8 @@ export const longTests = {
     await button(page.getByRole("dialog"), "Void").tap();
     await page.getByText("0 of 3 found").waitFor();
     await page.getByLabel("Shown on leaderboards").fill("Mammoths");
+    // The page is redrawn after each poll, which must not undo the typing.
+    for (let polls = 0; polls < 2; polls++) await page.waitForResponse(/stuck\/info/);
     await button(page, "Rename").tap();
     await page.getByRole("heading", { name: "Mammoths" }).waitFor();
     await button(page, "Ban…").tap();
