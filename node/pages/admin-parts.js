@@ -97,7 +97,7 @@ export function Dialog({ title, label, danger = false, ready = true, close, act,
 }
 
 /**
- * @typedef {{ text: string, bad?: boolean, undo?: () => Promise<unknown> }} Note
+ * @typedef {{ text: string, shown: number, bad?: boolean, undo?: () => Promise<unknown> }} Note
  *
  * @typedef {object} Doer Does what a button says, and tells what came of it.
  * @property {Note} [note]
@@ -107,12 +107,21 @@ export function Dialog({ title, label, danger = false, ready = true, close, act,
  * @property {() => void} clear
  */
 
+const NOTE_LINGER_MS = 3000;
+
 /** @returns {Doer} */
 export function useDoer() {
   const [note, set] = useState(/** @type {Note | undefined} */ (undefined));
+  // A note leaves with its page, unless it came just before and announces the next page.
+  useEffect(() => {
+    const leave = () => set((now) => (now && performance.now() - now.shown < NOTE_LINGER_MS ? now : undefined));
+    addEventListener("hashchange", leave);
+    return () => removeEventListener("hashchange", leave);
+  }, []);
   const tell = (/** @type {string} */ text, /** @type {(() => Promise<unknown>) | undefined} */ undo) =>
-    set({ text, undo });
-  const fail = (/** @type {Error} */ refusal) => set({ text: `${w.refused} ${refusal.message}`, bad: true });
+    set({ text, undo, shown: performance.now() });
+  const fail = (/** @type {Error} */ refusal) =>
+    set({ text: `${w.refused} ${refusal.message}`, bad: true, shown: performance.now() });
   /** @type {Doer["run"]} */
   const run = async (act, done, undo) => {
     try {
