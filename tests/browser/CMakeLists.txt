@@ -5,11 +5,17 @@ cairn_test(unit_event_day_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOU
 cairn_test(unit_editor_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/editor_rules.js")
 cairn_test(unit_page_colour unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/colour.js")
 cairn_test(unit_page_words unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/words.js")
-cairn_test(integration_browser integration 900
-    COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js" NEEDS cairnd cairnctl)
-cairn_test(integration_browser_long integration 900
-    COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js" --long NEEDS cairnd cairnctl)
-cairn_slow_tests(integration_browser 300 integration_browser_long 240)
+
+set(run "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/run.js")
+foreach(part RANGE 1 2)
+    cairn_test(integration_browser_${part} integration 1200 COMMAND ${run} --part=${part}/2 NEEDS cairnd cairnctl)
+    cairn_slow_tests(integration_browser_${part} 300)
+endforeach()
+foreach(part RANGE 1 4)
+    cairn_test(integration_browser_${part}_long integration 1200
+        COMMAND ${run} --long --part=${part}/4 NEEDS cairnd cairnctl)
+    cairn_slow_tests(integration_browser_${part}_long 240)
+endforeach()
 
 # ./dev soak browsers installs these browsers and runs the tests.
 foreach(engine IN ITEMS firefox webkit)

@@ -1,11 +1,12 @@
 /**
  * The pages in a real Chromium, at real nodes:
  *
- *     node tests/browser/run.js [--long] [play ...]
+ *     node tests/browser/run.js [--long] [--part=2/3] [play ...]
  *
  * Each file tests/browser/test_NAME.js exports `tests`, an object of functions by their names, which get a Stage. They
  * share one cluster and one browser; a test must undo its faults. CAIRN_SHOTS names a folder for pictures, and
  * CAIRN_ONLY selects the tests whose names contain a text. `--long` runs the files' `longTests` instead.
+ * `--part=2/3` runs the second of every three files, so that ctest can run several browsers side by side.
  */
 import { execFileSync } from "node:child_process";
 import { createHash, X509Certificate } from "node:crypto";
@@ -163,10 +164,11 @@ async function runTest(cluster, browser, name, test) {
 }
 
 const group = process.argv.includes("--long") ? "longTests" : "tests";
-const wanted = process.argv.slice(2).filter((argument) => argument !== "--long");
-const files = readdirSync(HERE).filter(
-  (file) => /^test_.*\.js$/.test(file) && (wanted.length === 0 || wanted.includes(file.slice(5, -3))),
-);
+const wanted = process.argv.slice(2).filter((argument) => !argument.startsWith("--"));
+const [, part, parts] = (/--part=(\d+)\/(\d+)/.exec(process.argv.join(" ")) ?? [0, 1, 1]).map(Number);
+const files = readdirSync(HERE)
+  .filter((file) => /^test_.*\.js$/.test(file) && (wanted.length === 0 || wanted.includes(file.slice(5, -3))))
+  .filter((_, i) => i % parts === part - 1);
 console.log(execFileSync(BROWSER, ["--version"]).toString().trim());
 const cluster = await Cluster.start();
 let failed = 0;
