@@ -1,0 +1,54 @@
+/** The last places of a hunt, when one range has used up its share of `join.max`. */
+import assert from "node:assert/strict";
+
+import { huntOf, join, storedMe, visit } from "./steps.js";
+
+const MAX = 8;
+
+/** Joins until a key is rejected. Resolves to that key and the number of players. */
+async function fillOneRange(node, id) {
+  for (let joined = 0; ; joined++) {
+    const key = crypto.randomUUID();
+    try {
+      await node.ask("POST", `/v1/hunts/${id}/join`, { key, code: "TENT" });
+    } catch (error) {
+      assert.match(error.message, /"code":"full"/);
+      return { key, joined };
+    }
+  }
+}
+
+/** Halving `max` leaves each range its first share and nothing to ask for. Both may fill at once, hence the loop. */
+async function unevenHunt({ cluster }) {
+  for (let round = 0; ; round++) {
+    const id = `last-place-${round}`;
+    for (const max of [2 * MAX, MAX]) await cluster.play(huntOf(id, { join: { code: "TENT", max } }));
+    const { key, joined } = await fillOneRange(cluster.nodes[0], id);
+    if (joined < MAX) return { id, key, joined };
+  }
+}
+
+export const longTests = {
+  async "phones whose key meets a full range take the places that are left, and no more"(stage) {
+    const { id, key, joined } = await unevenHunt(stage);
+    const phone = async () => {
+      const context = await stage.profile();
+      const seed = ([name, me]) => location.protocol === "https:" && localStorage.setItem(name, JSON.stringify(me));
+      await context.addInitScript(seed, [`cairn-play-${id}-me`, { key }]);
+      return visit(stage, context, `/play/${id}`);
+    };
+    for (let players = joined; players < MAX; players++) {
+      const page = await phone();
+      await join(page, `Pupil ${players}`, "TENT");
+      assert.notEqual((await storedMe(page, id)).key, key);
+    }
+    const late = await phone();
+    let joins = 0;
+    late.on("request", (request) => (joins += request.method() === "POST"));
+    await late.getByLabel("Your name").fill("Late");
+    await late.getByLabel("Hunt code").fill("TENT");
+    await late.getByRole("button", { name: "Start" }).tap();
+    await late.getByText(/is full/).waitFor();
+    assert.equal(joins, 24);
+  },
+};
