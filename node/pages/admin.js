@@ -1,5 +1,5 @@
 /** The frame of /admin: who is signed in, and which page the address names after its `#`. */
-import { html, render, useEffect, useRef, useState } from "./vendor/preact.js";
+import { html, render, useEffect, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
 import { checkAccess, isPlaceholder } from "./admin-api.js";
 import { ClusterPage } from "./admin-cluster.js";
 import { countDrafts, discardAllDrafts } from "./admin-draft.js";
@@ -31,8 +31,9 @@ const isAllowed = (/** @type {string[]} */ [part, id]) =>
 function Page({ doer, again }) {
   const [route, go] = useState(readRoute);
   const main = useRef(/** @type {HTMLElement | null} */ (null));
-  useEffect(() => {
+  useLayoutEffect(() => {
     const turn = () => (isAllowed(readRoute()) ? go(readRoute()) : again());
+    if (!isAllowed(route)) again();
     addEventListener("hashchange", turn);
     return () => removeEventListener("hashchange", turn);
   }, []);
@@ -67,7 +68,7 @@ function Page({ doer, again }) {
   const page = Object.hasOwn(pages, part)
     ? pages[/** @type {keyof typeof pages} */ (part)]
     : () => html`<${Hunts} doer=${doer} />`;
-  return html`<main ref=${main}>${page()}</main>`;
+  return html`<main ref=${main}>${isAllowed(route) && page()}</main>`;
 }
 
 /** @param {{ signedIn: boolean, leave?: () => void }} props */
@@ -102,7 +103,7 @@ function Admin() {
     refuse(null);
     void enter().then(refuse);
   };
-  useEffect(() => {
+  useLayoutEffect(() => {
     again();
     learnNodes().catch(() => {});
     const onLink = () => openOrganiserLink() && again();

@@ -10,9 +10,9 @@ export default {
   quotaHelp: "Une équipe compte pour un joueur.",
   create: "Créer le lien",
   link: "Lien d’organisation",
-  linkOf: (/** @type {string} */ title) => `Lien d’organisation : ${title}`,
+  linkOf: (/** @type {string} */ title) => `Lien d’organisation\u00a0: ${title}`,
   shownOnce:
-    "Envoyez ce lien maintenant : il ne s’affiche qu’une fois. Toute personne qui le possède contrôle la chasse.",
+    "Envoyez ce lien maintenant\u00a0: il ne s’affiche qu’une fois. Toute personne qui le possède contrôle la chasse.",
   copy: "Copier le lien",
   copied: "Copié.",
   notCopied: "Sélectionnez le lien et copiez-le.",
