@@ -118,10 +118,11 @@ class Ageing:
             raise Failure(f"the cluster was not aged as intended: {wrong[0]}")
 
     def _ask(self, method: str, path: str, body: Json | None = None, done: tuple[int, ...] = (200,)) -> Any:
-        """Every request here is idempotent, so it is retried while hunts start and leaders move."""
+        """Every request here is idempotent, so it is retried while hunts start and leaders move. On a busy
+        machine an early release takes many seconds over a large hunt, and an impatient retry would start it anew."""
         until = time.monotonic() + WAIT_S
         while True:
-            answer = ask(self.server.http, method, path, body, self.server.token)
+            answer = ask(self.server.http, method, path, body, self.server.token, wait_s=WAIT_S / 3)
             if answer is not None and answer.status in done:
                 return answer.value
             if time.monotonic() > until or (answer is not None and answer.status in (400, 401, 403, 413, 422)):
