@@ -53,7 +53,7 @@ if (unknown !== undefined) {
 }
 
 const { chromium } = createRequire(join(ROOT, "build/browser/node_modules/any.js"))("playwright-core");
-const browser = await chromium.launch({ executablePath: "/usr/bin/chromium" });
+const browser = await chromium.launch({ executablePath: "/usr/bin/chromium-headless-shell" });
 try {
   const page = await browser.newPage();
   for (const name of names) {

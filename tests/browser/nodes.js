@@ -13,7 +13,7 @@ const TOKEN = "the-token-of-a-test";
 export const programOf = (name) => join(process.env.CAIRN_BIN ?? "build/dev/bin", name);
 
 /** A certificate for all names of the test, which signs itself. */
-function makeCertificate(folder) {
+export function makeCertificate(folder) {
   const [cert, key] = [join(folder, "cert.pem"), join(folder, "key.pem")];
   execFileSync(
     "openssl",

@@ -3,24 +3,26 @@
  *
  *     node tests/browser/run.js [--long] [--part=2/3] [play ...]
  *
- * Each file tests/browser/test_NAME.js exports `tests`, an object of functions by their names, which get a Stage. They
- * share one cluster and one browser; a test must undo its faults. CAIRN_SHOTS names a folder for pictures, and
+ * Each file tests/browser/test_NAME.js exports `tests`, an object of functions by their names, which get a Stage. The
+ * tests of a file share a cluster, so each must undo its faults. CAIRN_SHOTS names a folder for pictures, and
  * CAIRN_ONLY selects the tests whose names contain a text. `--long` runs the files' `longTests` instead.
  * `--part=2/3` runs the second of every three files, so that ctest can run several browsers side by side.
  */
 import { execFileSync } from "node:child_process";
 import { createHash, X509Certificate } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { Cluster } from "./nodes.js";
+import { Cluster, makeCertificate } from "./nodes.js";
 
 const SKIPPED = 77;
 const HERE = fileURLToPath(new URL(".", import.meta.url));
 const TOOLS = resolve(HERE, "../../build/browser/node_modules");
-const BROWSER = ["/usr/bin/chromium", "/usr/lib/chromium/chromium"].find(existsSync);
+/** The headless shell has no browser windows to draw, which saves a third of the CPU time. */
+const BROWSER = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync);
 
 const missing =
   BROWSER === undefined ? "chromium" : ["playwright-core", "axe-core"].find((name) => !existsSync(join(TOOLS, name)));
@@ -42,13 +44,19 @@ function launch(cluster) {
     executablePath: BROWSER,
     args: [
       "--no-proxy-server",
+      "--disable-gpu",
       `--host-resolver-rules=${[...names, "MAP * ~NOTFOUND"].join(", ")}`,
       `--ignore-certificate-errors-spki-list=${key}`,
     ],
   });
 }
 
-const PHONE = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
+const PHONE = {
+  viewport: { width: 360, height: 740 },
+  deviceScaleFactor: process.env.CAIRN_SHOTS ? 2 : 1,
+  isMobile: true,
+  hasTouch: true,
+};
 const DESK = { viewport: { width: 1920, height: 1080 } };
 const LAPTOP = { width: 1400, height: 900 };
 
@@ -170,18 +178,22 @@ const files = readdirSync(HERE)
   .filter((file) => /^test_.*\.js$/.test(file) && (wanted.length === 0 || wanted.includes(file.slice(5, -3))))
   .filter((_, i) => i % parts === part - 1);
 console.log(execFileSync(BROWSER, ["--version"]).toString().trim());
-const cluster = await Cluster.start();
+const folder = mkdtempSync(join(tmpdir(), "cairn-test-browser-"));
+process.on("exit", () => rmSync(folder, { recursive: true }));
+const certificate = makeCertificate(folder);
+let browser;
 let failed = 0;
-try {
-  const browser = await launch(cluster);
-  for (const file of files) {
-    const tests = (await import(join(HERE, file)))[group] ?? {};
-    for (const [name, test] of Object.entries(tests)) {
-      if (name.includes(process.env.CAIRN_ONLY ?? "")) failed += !(await runTest(cluster, browser, name, test));
-    }
+for (const file of files) {
+  const all = Object.entries((await import(join(HERE, file)))[group] ?? {});
+  const tests = all.filter(([name]) => name.includes(process.env.CAIRN_ONLY ?? ""));
+  if (tests.length === 0) continue;
+  const cluster = await Cluster.start({ certificate });
+  try {
+    browser ??= await launch(cluster);
+    for (const [name, test] of tests) failed += !(await runTest(cluster, browser, name, test));
+  } finally {
+    await cluster.stop();
   }
-  await browser.close();
-} finally {
-  await cluster.stop();
 }
+await browser?.close();
 process.exit(failed > 0 ? 1 : 0);

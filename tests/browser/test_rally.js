@@ -141,7 +141,7 @@ export const tests = {
     assert.equal(phones.size, TEAMS, `the cards open ${[...phones.keys()]}`);
 
     const { phone, first } = phones.get("Le zoo");
-    await first.locator("img[src^='blob:']").waitFor();
+    await first.locator("img[src^='blob:']").first().waitFor();
     await first.getByRole("textbox").fill("L’ÉLÉPHANT");
     await button(first, "Valider").tap();
     await scoreIs(phone, String(treasures[0].points));
