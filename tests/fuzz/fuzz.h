@@ -36,27 +36,20 @@ struct fuzz_input {
     size_t left;
 };
 
-static inline uint8_t fuzz_u8(struct fuzz_input *input)
-{
-    if (input->left == 0)
-        return 0;
-    input->left--;
-    return *input->data++;
-}
-
-static inline uint16_t fuzz_u16(struct fuzz_input *input)
-{
-    const uint8_t low = fuzz_u8(input);
-    return (uint16_t)(low | fuzz_u8(input) << 8);
-}
-
-static inline uint64_t fuzz_u64(struct fuzz_input *input)
+static inline uint64_t fuzz_number(struct fuzz_input *input, size_t bytes)
 {
     uint64_t value = 0;
-    for (unsigned i = 0; i < 8; i++)
-        value |= (uint64_t)fuzz_u8(input) << (8 * i);
+    for (size_t i = 0; i < bytes && input->left > 0; i++, input->left--)
+        value |= (uint64_t)*input->data++ << (8 * i);
     return value;
 }
+
+/* Compilers order two reads in one initialiser, argument list or expression as they like, and a
+ * seed then misses its path. The increment makes clang reject such reads (-Wunsequenced). */
+static unsigned fuzz_reads __attribute__((unused));
+#define fuzz_u8(input)  (fuzz_reads++, (uint8_t)fuzz_number(input, 1))
+#define fuzz_u16(input) (fuzz_reads++, (uint16_t)fuzz_number(input, 2))
+#define fuzz_u64(input) (fuzz_reads++, fuzz_number(input, 8))
 
 /* Copies up to `wanted` bytes into a heap block of exactly that size, so that a sanitizer detects
  * overreads. The caller frees it; never NULL. */

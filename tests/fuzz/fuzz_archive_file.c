@@ -1,27 +1,11 @@
-/* Fuzzes the archive file reader. The first byte selects how the rest becomes a file: verbatim,
- * with valid checksums around an arbitrary header and entries, or through our writer. Our writer's
- * files must be readable to the end, and every failure must have a description. */
+/* Fuzzes the archive file reader. Every failure must have a description. */
 #include <stdio.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/bytes.h"
 #include "cluster/base/hash.h"
 #include "node/store/archive_file.h"
-#include "tests/fuzz/fuzz.h"
-
-enum making {
-    MADE_AS_IT_IS,
-    MADE_WITH_RIGHT_SUMS,
-    MADE_BY_OUR_WRITER,
-    MAKINGS,
-};
-
-static void put(int fd, const void *data, size_t bytes)
-{
-    CHECK(write(fd, data, bytes) == (ssize_t)bytes);
-}
+#include "tests/fuzz/fuzz_file.h"
 
 /* Uses the input as the entry stream, split into chunks of arbitrary length. */
 static void make_with_right_sums(int fd, struct fuzz_input *input)
@@ -43,22 +27,16 @@ static void make_with_right_sums(int fd, struct fuzz_input *input)
     CHECK(writer_ok(&bytes));
     CHECK(snapshot_file_writer_init_behind(&writer, fd, head, bytes.used, ARCHIVE_CHUNK_BYTES) ==
           STATUS_OK);
-    do {
-        size_t used = 0;
-        uint8_t *data = fuzz_bytes(input, (size_t)fuzz_u8(input) + 1, &used);
-        CHECK(snapshot_file_writer_chunk(&writer, used > 0 ? data : (const uint8_t *)"x",
-                                         used > 0 ? (uint32_t)used : 1) == STATUS_OK);
-        free(data);
-    } while (input->left > 0);
-    CHECK(snapshot_file_writer_end(&writer, &sum) == STATUS_OK);
+    fuzz_write_chunks(&writer, input, &sum);
     snapshot_file_writer_fini(&writer);
 }
 
 static void make_by_our_writer(int fd, struct fuzz_input *input)
 {
     struct archive_writer writer;
-    struct archive_head head = {.cluster = fuzz_u8(input), .first = fuzz_u8(input) + UINT64_C(1)};
+    struct archive_head head = {.cluster = fuzz_u8(input)};
     uint64_t bytes = 0;
+    head.first = fuzz_u8(input) + UINT64_C(1);
     head.last = head.first + fuzz_u8(input) % 16;
     head.last_term = fuzz_u8(input);
     CHECK(archive_writer_init(&writer, fd, &head) == STATUS_OK);
@@ -77,7 +55,6 @@ static void make_by_our_writer(int fd, struct fuzz_input *input)
     archive_writer_fini(&writer);
 }
 
-/* Returns true if the file was read to its end. */
 static bool read_it(int fd)
 {
     char path[64];
@@ -107,18 +84,7 @@ static bool read_it(int fd)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct fuzz_input input = {data, size};
-    const int fd = memfd_create("archive", MFD_CLOEXEC);
-    CHECK(fd >= 0);
-    const enum making making = (enum making)(fuzz_u8(&input) % MAKINGS);
-    if (making == MADE_AS_IT_IS)
-        put(fd, input.data, input.left);
-    else if (making == MADE_WITH_RIGHT_SUMS)
-        make_with_right_sums(fd, &input);
-    else
-        make_by_our_writer(fd, &input);
-    const bool read = read_it(fd);
-    CHECK(read || making != MADE_BY_OUR_WRITER);
-    CHECK(close(fd) == 0);
+    static const struct fuzz_format format = {make_with_right_sums, make_by_our_writer, read_it};
+    fuzz_file(&format, data, size);
     return 0;
 }

@@ -61,13 +61,11 @@ static void put_part(struct backup_writer *writer, struct fuzz_input *input)
     size_t bytes = 0;
     uint8_t *data = fuzz_bytes(input, fuzz_u16(input), &bytes);
     uint8_t *frame = NULL;
-    struct backup_part part = {
-        .kind = (enum backup_kind)(making % 6),
-        .group = fuzz_u8(input),
-        .node = fuzz_u8(input),
-        .index = fuzz_u16(input),
-        .term = fuzz_u8(input),
-    };
+    struct backup_part part = {.kind = (enum backup_kind)(making % 6)};
+    part.group = fuzz_u8(input);
+    part.node = fuzz_u8(input);
+    part.index = fuzz_u16(input);
+    part.term = fuzz_u8(input);
     if ((making & 64) != 0) {
         const struct store_entry entry = {
             .term = 1, .type = making % 5, .data = data, .bytes = bytes};

@@ -91,12 +91,9 @@ static void open_damaged(struct fuzz_input *input)
     size_t opened;
     const struct envelope_keys ring = ring_of(fuzz_u8(input) % 2 == 1);
     const struct envelope_reader reader = reader_of(&ring);
-    struct envelope envelope = {.cluster = CLUSTER,
-                                .node = 100U + fuzz_u8(input),
-                                .boot = fuzz_u8(input),
-                                .to_node = NODE,
-                                .to_boot = BOOT,
-                                .stamp = 1};
+    struct envelope envelope = {.cluster = CLUSTER, .to_node = NODE, .to_boot = BOOT, .stamp = 1};
+    envelope.node = 100U + fuzz_u8(input);
+    envelope.boot = fuzz_u8(input);
     envelope.number = fuzz_u64(input) | 1;
     uint8_t *data = fuzz_bytes(input, fuzz_u16(input) % BODY_MAX, &bytes);
     check_good(&envelope, &ring, data, bytes);

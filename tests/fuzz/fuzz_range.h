@@ -43,9 +43,9 @@ static inline struct action fuzz_action(struct fuzz_input *input, uint64_t stamp
         .kind = how % 4 == 3 ? ACTION_REACTION : ACTION_CLAIM,
         .hunt = how / 4 % 16 == 15 ? 9 : (how / 64) % FUZZ_HUNTS,
         .player = fuzz_player(fuzz_u8(input)),
-        .seq = 1 + (uint32_t)fuzz_u8(input) % 40,
         .time_ms = (int64_t)(hlc_us(stamp) / 1000),
     };
+    action.seq = 1 + (uint32_t)fuzz_u8(input) % 40;
     const uint8_t where = fuzz_u8(input);
     if (action.kind == ACTION_CLAIM) {
         action.x = where % 10 * 100;

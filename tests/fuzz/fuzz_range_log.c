@@ -119,10 +119,10 @@ static void step_body(struct lab *lab, struct fuzz_input *input)
 {
     static const enum record_kind kinds[] = {RECORD_ACTIONS, RECORD_LEARN, RECORD_SETTLE,
                                              RECORD_BARRIER};
-    struct record record = {.kind = kinds[fuzz_u8(input) % 4],
-                            .stamp = stamp_after(lab, fuzz_u16(input)),
-                            .hunt = fuzz_u8(input),
-                            .version = fuzz_u8(input)};
+    struct record record = {.kind = kinds[fuzz_u8(input) % 4]};
+    record.stamp = stamp_after(lab, fuzz_u16(input));
+    record.hunt = fuzz_u8(input);
+    record.version = fuzz_u8(input);
     record.count = record.kind == RECORD_ACTIONS ? fuzz_u8(input) : 0;
     uint8_t *body = fuzz_bytes(input, fuzz_u16(input) % 2048, &record.body_bytes);
     record.body = body;
@@ -247,11 +247,10 @@ static void step_settle(struct lab *lab)
 
 static void step_name(struct lab *lab, struct fuzz_input *input)
 {
-    struct record record = {.kind = RECORD_NAME,
-                            .rules = 3,
-                            .stamp = stamp_after(lab, fuzz_u16(input)),
-                            .hunt = fuzz_u8(input) % (FUZZ_HUNTS + 1),
-                            .player = fuzz_player(fuzz_u8(input))};
+    struct record record = {.kind = RECORD_NAME, .rules = 3};
+    record.stamp = stamp_after(lab, fuzz_u16(input));
+    record.hunt = fuzz_u8(input) % (FUZZ_HUNTS + 1);
+    record.player = fuzz_player(fuzz_u8(input));
     uint8_t *body = fuzz_bytes(input, fuzz_u8(input), &record.body_bytes);
     record.body = body;
     apply_record(lab, &record);
@@ -294,11 +293,11 @@ static void step_correction(struct lab *lab, struct fuzz_input *input)
         .kind = (enum correction_kind)(1 + how % (CORRECTION_KINDS - 1)),
         .hunt = how / 8 % FUZZ_HUNTS,
         .player = fuzz_player(fuzz_u8(input) % 4),
-        .seq = 1U + fuzz_u8(input) % 16,
-        .points = 10 * ((int32_t)fuzz_u8(input) - 128),
         .key.text = {'k', (char)('0' + how % 4)},
         .reason = {.text_bytes = 2, .text = "no"},
     };
+    correction.seq = 1U + fuzz_u8(input) % 16;
+    correction.points = 10 * ((int32_t)fuzz_u8(input) - 128);
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction_write(&correction, body, &record);
