@@ -45,7 +45,7 @@ class Operation:
 class Description:
     def __init__(self, text, messages):
         """`messages`: the module that protoc made of the protobuf schema."""
-        self.root = yaml.safe_load(text)
+        self.root = yaml.load(text, yaml.CSafeLoader)
         self.messages = messages
         self.operations = [
             Operation(path, method, about)
@@ -56,6 +56,7 @@ class Description:
         self.bodies = {}     # the same: (schema, body), one of each
         self.codes = set()
         self.outcomes = set()
+        self.validators = {}
 
     def find(self, method, target):
         """A HEAD is answered like a GET. A plain path comes before one with parameters."""
@@ -74,11 +75,17 @@ class Description:
             about = found
         return about
 
+    def validator(self, schema):
+        """Kept, because a new one scans all components before it resolves a reference."""
+        key = repr(schema)
+        if key not in self.validators:
+            self.validators[key] = jsonschema.Draft202012Validator(
+                {"allOf": [schema], "components": self.root["components"]})
+        return self.validators[key]
+
     def faults(self, schema, value):
-        judge = jsonschema.Draft202012Validator(
-            {"allOf": [schema], "components": self.root["components"]})
         return ["%s: %s" % ("/".join(map(str, one.absolute_path)), one.message[:300])
-                for one in judge.iter_errors(value)]
+                for one in self.validator(schema).iter_errors(value)]
 
     def check(self, method, target, answer):
         operation = self.find(method, target)

@@ -91,7 +91,7 @@ def nearly_right_answers_are_refused(contract):
             continue
         for what, mutant in mutants(value, name):
             tried += 1
-            if not description.faults(schema, mutant):
+            if description.validator(schema).is_valid(mutant):
                 survivors.append("%s %s %s" % (name, status, what))
     assert tried > 1000, tried
     assert not survivors, "\n".join(survivors[:40])
