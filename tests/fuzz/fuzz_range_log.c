@@ -123,7 +123,7 @@ static void step_body(struct lab *lab, struct fuzz_input *input)
     record.stamp = stamp_after(lab, fuzz_u16(input));
     record.hunt = fuzz_u8(input);
     record.version = fuzz_u8(input);
-    record.count = record.kind == RECORD_ACTIONS ? fuzz_u8(input) : 0;
+    record.count = record.kind == RECORD_ACTIONS ? (uint32_t)fuzz_u8(input) : 0U;
     uint8_t *body = fuzz_bytes(input, fuzz_u16(input) % 2048, &record.body_bytes);
     record.body = body;
     apply_record(lab, &record);
