@@ -313,6 +313,13 @@ bool group_ready_to_lead(const struct group *group);
  * start, or after losing contact with the leader, it is false until that is confirmed. */
 bool group_in_sync(const struct group *group);
 
+/* Like group_in_sync, but stays true for GROUP_LAGGING_MS after the contact with a leader is lost,
+ * and is true for a replica that does not vote, because its group does not depend on it. */
+bool group_keeps_up(const struct group *group);
+
+/* Returns true if this replica is a voter in its own configuration. */
+bool group_votes(const struct group *group);
+
 /* Returns true if we lead and the replica has lacked committed entries, or not replied, for
  * GROUP_LAGGING_MS. */
 bool group_lags(const struct group *group, uint64_t replica);

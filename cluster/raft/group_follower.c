@@ -128,9 +128,24 @@ void lag_watch_own(struct group *group)
     const uint64_t reached =
         group->applied < group->durable_index ? group->applied : group->durable_index;
     lag_update(group, &group->lag, reached, group->leader_index);
+    if (group_in_sync(group))
+        group->keeps_up_until_ms = group->lag.target_ms + lagging_ms(group);
+    else if (!group_votes(group)) /* a learner is promoted before it has applied its log */
+        group->keeps_up_until_ms = group->now_ms + lagging_ms(group);
 }
 
 bool group_in_sync(const struct group *group)
 {
     return !group->broken && group->now_ms < group->contact_until_ms && !group->lag.behind;
+}
+
+bool group_keeps_up(const struct group *group)
+{
+    return !group->broken && (group->now_ms < group->keeps_up_until_ms || !group_votes(group));
+}
+
+bool group_votes(const struct group *group)
+{
+    const struct replica *own = replica_set_find(&group->replicas, group->config.replica);
+    return own != NULL && own->role == REPLICA_VOTER;
 }

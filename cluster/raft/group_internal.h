@@ -123,6 +123,7 @@ struct group {
     bool leader_gone;             /* the failure detector reports that node dead */
     uint64_t leader_index;        /* index to reach to be in sync */
     uint64_t contact_until_ms;    /* we count as in contact with a leader until then */
+    uint64_t keeps_up_until_ms;   /* see group_keeps_up */
     struct lag lag;               /* our own */
     uint64_t commit, applied;
     uint64_t applied_bytes;              /* payload, since the start */

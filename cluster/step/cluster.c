@@ -245,10 +245,17 @@ static void take_request(struct cluster *cluster, const struct cluster_event *ev
     }
 }
 
+static void note_readiness(struct cluster *cluster)
+{
+    const char *reason;
+    cluster->was_ready = cluster->was_ready || cluster_ready(cluster, &reason);
+}
+
 static enum status dispatch(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
     case EVENT_TICK:
+        note_readiness(cluster);
         membership_tick(cluster);
         dispatch_sweep(cluster, SWEEP_TICK);
         return starts_tick(cluster);
@@ -471,12 +478,12 @@ bool cluster_system_caught_up(const struct cluster *cluster)
 }
 
 /* Returns why the local replicas are not ready, or NULL. */
-static const char *replicas_reason(const struct cluster *cluster)
+static const char *replicas_reason(const struct cluster *cluster, bool tolerant)
 {
     const char *reason = NULL;
     for (uint32_t i = cluster->range_end + 1; i-- > 0;) {
         const struct local_replica *replica = replicas_at(cluster, i);
-        if (replica == NULL)
+        if (replica == NULL || (tolerant && group_keeps_up(replica->group)))
             continue;
         if (!is_led(replica->group))
             return replica->number == GROUP_SYSTEM
@@ -488,7 +495,7 @@ static const char *replicas_reason(const struct cluster *cluster)
     return reason;
 }
 
-bool cluster_ready(const struct cluster *cluster, const char **ret_reason)
+static bool is_ready(const struct cluster *cluster, bool tolerant, const char **ret_reason)
 {
     *ret_reason =
         cluster->starting.reason[0] != '\0' ? cluster->starting.reason : "not in a cluster yet";
@@ -505,14 +512,30 @@ bool cluster_ready(const struct cluster *cluster, const char **ret_reason)
     if (cluster_settings(cluster) == NULL)
         return false;
     const char *apart = cluster->clocks.apart_reason;
-    const char *replicas = replicas_reason(cluster);
+    const char *replicas = replicas_reason(cluster, tolerant);
     if (replicas != NULL) {
         *ret_reason = apart[0] != '\0' ? apart : replicas;
         return false;
     }
+    *ret_reason = "the cluster has not recorded this node's zone yet";
+    if (!cluster->was_ready && join_lacks_zone(cluster))
+        return false;
     *ret_reason = "stopping";
     if (cluster->stopping)
         return false;
     *ret_reason = "";
     return true;
+}
+
+bool cluster_ready(const struct cluster *cluster, const char **ret_reason)
+{
+    return is_ready(cluster, false, ret_reason);
+}
+
+bool cluster_stays_ready(const struct cluster *cluster, const char **ret_reason)
+{
+    struct cluster_health health;
+    cluster_health(cluster, &health);
+    /* Without a quorum, no leader is about to follow. */
+    return is_ready(cluster, cluster->was_ready && health.ranges_stalled == 0, ret_reason);
 }

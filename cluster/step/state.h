@@ -73,6 +73,7 @@ struct cluster {
     struct raft_clock raft_clock;
     uint64_t skewed_messages; /* dropped for stamps too far ahead */
     bool started, stopping;
+    bool was_ready;       /* cluster_ready has been true at a tick */
     uint64_t stopping_ms; /* when stopping began */
 
     struct system_state *system;          /* the newest known system state */

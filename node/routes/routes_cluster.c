@@ -347,7 +347,7 @@ void routes_get_ready(const struct call *call)
     node_alarms(call->routes->node, &alarms);
     if (http_server_is_draining(http_request_server(call->request)))
         refuse_not_ready(call->request, &alarms, "this node is shutting down");
-    else if (cluster_ready(node_cluster(call->routes->node), &reason))
+    else if (cluster_stays_ready(node_cluster(call->routes->node), &reason))
         reply_ready(call->request, &alarms);
     else
         refuse_not_ready(call->request, &alarms, reason);

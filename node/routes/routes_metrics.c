@@ -75,7 +75,7 @@ static void write_node(const struct metrics_response *page)
     gauge_seconds(page, "cairn_uptime_seconds", up_us, "Time since the node started.");
     gauge(page, "cairn_memory_limit_bytes", page->metrics->memory_limit_bytes,
           "Memory limit of the node's cgroup, or the machine's memory if that is less.");
-    gauge(page, "cairn_ready", !draining && cluster_ready(node_cluster(page->node), &reason),
+    gauge(page, "cairn_ready", !draining && cluster_stays_ready(node_cluster(page->node), &reason),
           "1 if /readyz reports the node ready.");
 }
 

@@ -299,7 +299,9 @@ static void a_node_that_falls_behind_is_no_longer_ready(void **state)
     rig_settle(&play.rig);
     play.rig.nodes[SLOW].stuck = true;
     miss_claims((GROUP_LAGGING_MS + 500) / 40);
+    const char *reason;
     assert_false(is_ready(SLOW));
+    assert_false(cluster_stays_ready(core(SLOW), &reason));
     assert_int_equal(reported_lagging(), RANGES);
     play.rig.nodes[SLOW].stuck = false;
     rig_run(&play.rig, 1000);

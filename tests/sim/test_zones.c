@@ -192,10 +192,34 @@ static void a_node_with_a_wrong_clock_gives_way_to_its_neighbour(void **state)
     await_leaders("0606");
 }
 
+/* A joining node sends its zone only once it knows the cluster's level. */
+static void the_zone_of_a_ready_node_is_known(void **state)
+{
+    (void)state;
+    const char *reason;
+    begin("abcdef", 30000);
+    for (uint32_t ms = 0, ready = 0; ready < rig.count; ms++) {
+        assert_true(ms < PATIENCE_MS);
+        rig_run(&rig, 1);
+        ready = 0;
+        for (uint32_t node = 0; node < rig.count; node++) {
+            const struct cluster *core = rig.nodes[node].core;
+            if (!cluster_ready(core, &reason))
+                continue;
+            const struct member *listed =
+                system_state_find_member(cluster_system(core), rig.members[node].id);
+            assert_non_null(listed);
+            assert_string_equal(rig.members[node].zone.text, listed->zone.text);
+            ready++;
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(leaders_follow_the_setting, end),
+        cmocka_unit_test_teardown(the_zone_of_a_ready_node_is_known, end),
         cmocka_unit_test_teardown(replicas_move_to_the_zone_if_there_are_more_zones_than_replicas,
                                   end),
         cmocka_unit_test_teardown(leaders_return_once_to_a_zone_that_keeps_failing, end),

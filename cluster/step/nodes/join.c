@@ -77,6 +77,13 @@ static bool is_listed(const struct cluster *cluster, const struct member *member
             strcmp(known->public, member->public) == 0);
 }
 
+bool join_lacks_zone(const struct cluster *cluster)
+{
+    const struct member *known = system_state_find_member(cluster->system, cluster->config.node);
+    return known != NULL && known->zone.text[0] == '\0' &&
+           cluster->config.self.zone.text[0] != '\0' && cluster_level(cluster) >= LEVEL_MOVES;
+}
+
 /* Returns true if the system leader and its address are known, or the state is a peer's copy. */
 static bool is_in_touch(const struct cluster *cluster)
 {

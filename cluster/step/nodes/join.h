@@ -53,6 +53,9 @@ void join_list_changed(struct cluster *cluster);
 /* Makes the next tick send the next pull. */
 void join_ask_soon(struct cluster *cluster);
 
+/* Returns true if this node has a zone, and the member list does not have it yet. */
+bool join_lacks_zone(const struct cluster *cluster);
+
 /* Called for every message received. */
 void join_heard(struct cluster *cluster, uint64_t node, const struct message *message);
 

@@ -19,6 +19,18 @@
 
 /* --- Availability ----------------------------------------------------------------------------- */
 
+/* For a remote range, and for a new replica that is still catching up, uses the cluster-wide lower
+ * bound. */
+static uint64_t first_unsettled(const struct cluster *cluster, uint32_t range)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    const uint64_t bound = cluster->settling.all_settled_next;
+    if (local == NULL || local->state == NULL)
+        return bound;
+    const uint64_t own = range_state_settle_next(local->state);
+    return own < bound && !group_votes(local->replica.group) ? bound : own;
+}
+
 bool cluster_settled(const struct cluster *cluster, uint64_t *ret_epoch)
 {
     const struct settings *settings = cluster_settings(cluster);
@@ -26,11 +38,7 @@ bool cluster_settled(const struct cluster *cluster, uint64_t *ret_epoch)
         return false;
     uint64_t next = UINT64_MAX;
     for (uint32_t range = 0; range < settings->ranges; range++) {
-        const struct range_replica *local = cluster_range_replica(cluster, range);
-        /* For a remote range, use the cluster-wide lower bound. */
-        const bool here = local != NULL && local->state != NULL;
-        const uint64_t own =
-            here ? range_state_settle_next(local->state) : cluster->settling.all_settled_next;
+        const uint64_t own = first_unsettled(cluster, range);
         next = own < next ? own : next;
     }
     if (next <= settings->first_epoch)
