@@ -193,6 +193,18 @@ static struct settings_change initial_settings(const struct config *config)
     return change;
 }
 
+/* A node that must first hear from the others cannot found a second cluster by itself. */
+static const char *founding_message(const struct config *config)
+{
+    if (config->cluster.expect == 1)
+        return "founding a cluster; remove cluster.expect from the configuration afterwards, or "
+               "this node would found a second cluster if it lost its data directory";
+    if (config->cluster.join.count == 0)
+        return "founding a cluster; remove cluster.found from the configuration afterwards, or "
+               "this node would found a second cluster if it lost its data directory";
+    return "founding a cluster";
+}
+
 /* Founding takes one turn, and so one atomic write. */
 void node_bootstrap(struct node *node)
 {
@@ -217,9 +229,7 @@ void node_bootstrap(struct node *node)
                   .level = config->cluster.level,
                   .live = initial_settings(config)},
     };
-    log_write(LOG_LEVEL_INFO,
-              "founding a cluster; remove cluster.found from the configuration afterwards, or this "
-              "node would found a second cluster if it lost its data directory",
+    log_write(LOG_LEVEL_INFO, founding_message(config),
               LOG_FIELDS(log_id("cluster", settings.cluster_id),
                          log_number("ranges", settings.ranges),
                          log_number("epoch_ms", settings.epoch_ms)));
@@ -319,7 +329,9 @@ static enum status begin(struct node *node, int *ret_exit_code)
     enum status status = restore_groups(node, &groups, ret_exit_code);
     if (status != STATUS_OK)
         return status;
-    if (node->config->cluster.found && node->identity.cluster != 0)
+    /* cluster.expect implies cluster.found, but is meant to stay in the configuration. */
+    if (node->config->cluster.found && node->config->cluster.expect == 0 &&
+        node->identity.cluster != 0)
         log_write(LOG_LEVEL_INFO,
                   "cluster.found is ignored: the data directory belongs to a cluster already",
                   NULL);

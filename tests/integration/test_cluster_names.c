@@ -108,6 +108,8 @@ static void one_name_that_gains_addresses_makes_one_cluster(void **state)
     for (uint32_t i = 0; i < CLUSTER_NODES; i++)
         founders += process_count_said(&nodes.list[i], "founding a cluster");
     assert_int_equal(1, founders);
+    for (uint32_t i = 0; i < CLUSTER_NODES; i++) /* they were given cluster.expect */
+        assert_int_equal(0, process_count_said(&nodes.list[i], "cluster.found"));
 }
 
 static void nodes_that_swap_addresses_find_each_other(void **state)

@@ -241,6 +241,7 @@ static void what_was_acknowledged_is_there_after_kill_9(void **state)
     assert_int_equal(get(node, "/v1/hunts/yard/players/" PLAYER), 200);
     assert_says(node->body, "\"score\":\"5\"");
     assert_says(node->body, "\"last_seq\":\"5\"");
+    assert_says(process_said(&node->process), "remove cluster.found from the configuration");
     assert_says(process_said(&node->process), "cluster.found is ignored");
 }
 
