@@ -350,7 +350,7 @@ static enum status write_file(struct archive_segment_writing *writing)
         status = fail(writing, paced_status(), "renaming the file");
     if (status == STATUS_OK) {
         if (fsync(writing->folder) != 0) /* the file exists, so keep its base */
-            status = fail(writing, paced_status(), "renaming the file");
+            status = fail(writing, paced_status(), "syncing this node's folder");
     } else {
         writing->outcome->bytes = 0;
         (void)unlinkat(writing->folder, partial, 0);

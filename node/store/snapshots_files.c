@@ -127,7 +127,8 @@ static enum status refuse(const struct snapshots *snapshots, const char *name,
         error->text, sizeof error->text,
         "%s/%s is damaged at byte %" PRIu64
         " (%s), and the log that it replaces is gone. Nothing was changed. Replace it with an "
-        "undamaged copy of the same file, or rebuild this node from its peers under a new id.",
+        "undamaged copy of the same file, or rebuild this node from its peers by starting it with "
+        "an empty data directory.",
         snapshots->path, name, reader->at, reader->fault != NULL ? reader->fault : "unknown");
     return STATUS_CORRUPT;
 }
@@ -142,7 +143,8 @@ static enum status open_failure(const struct snapshots *snapshots, const char *n
     }
     (void)snprintf(error->text, sizeof error->text,
                    "%s/%s is missing, and the log that it replaces is gone. Nothing was changed. "
-                   "Put the file back, or rebuild this node from its peers under a new id.",
+                   "Put the file back, or rebuild this node from its peers by starting it with an "
+                   "empty data directory.",
                    snapshots->path, name);
     return STATUS_CORRUPT;
 }

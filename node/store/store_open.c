@@ -233,10 +233,11 @@ static enum status open_database(struct store *store, size_t memtable_bytes,
     status = read_marker(store->db, store->path, &newest, error);
     atomic_init(&store->durable_write, newest);
     if (status == STATUS_OK && newest < verdict.last_write) {
-        store_explain(error,
-                      "%s: the log holds write %" PRIu64 ", the database only %" PRIu64
-                      ": rebuild this node from its peers under a new id",
-                      store->path, verdict.last_write, newest);
+        store_explain(
+            error,
+            "%s: the log holds write %" PRIu64 ", the database only %" PRIu64
+            ": rebuild this node from its peers by starting it with an empty data directory",
+            store->path, verdict.last_write, newest);
         status = STATUS_CORRUPT;
     }
     return status;

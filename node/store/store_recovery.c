@@ -107,8 +107,8 @@ static enum status refuse(struct verifier *verifier, const char *name, size_t at
 {
     store_explain(
         verifier->error,
-        "%s/%s is damaged at byte %zu (%s): acknowledged writes may be lost. Do not start "
-        "this node from it; rebuild it from its peers under a new id.",
+        "%s/%s is damaged at byte %zu (%s): acknowledged writes may be lost. Do not use "
+        "it: rebuild this node from its peers by starting it with an empty data directory.",
         verifier->path, name, at, fault);
     return STATUS_CORRUPT;
 }

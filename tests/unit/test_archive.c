@@ -6,12 +6,14 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "cluster/base/hlc.h"
@@ -455,6 +457,32 @@ static void a_directory_without_rights_is_a_gap(void **state)
     assert_measures(fixture, 0, 2, true);
 }
 
+static _Thread_local bool fsync_fails;
+
+/* Replaces the C library's. */
+int fsync(int fd)
+{
+    if (!fsync_fails)
+        return (int)syscall(SYS_fsync, fd);
+    errno = EIO;
+    return -1;
+}
+
+static void a_failed_sync_of_the_folder_is_reported_as_such(void **state)
+{
+    struct fixture *fixture = *state;
+    const struct archive_segment segment = {
+        .id = {.cluster = CLUSTER, .node = NODE, .group = GROUP, .index = 10, .term = term_of(10)}};
+    struct archive_outcome outcome = {0};
+    log_through(fixture, 10);
+    fsync_fails = true;
+    const enum status status = archive_write_segment(fixture->archive, &segment, &outcome);
+    fsync_fails = false;
+    assert_int_equal(status, STATUS_IO);
+    assert_string_equal(outcome.why, "syncing this node's folder: Input/output error");
+    assert_holds(fixture, "1-10");
+}
+
 /* Opening a FIFO that has no reader blocks. */
 static void a_disk_that_blocks_holds_nobody_up(void **state)
 {
@@ -742,6 +770,7 @@ int main(void)
         TEST(a_full_disk_leaves_nothing_behind),
         TEST(the_disk_reserve_is_left_to_the_log),
         TEST(a_directory_without_rights_is_a_gap),
+        TEST(a_failed_sync_of_the_folder_is_reported_as_such),
         TEST(a_disk_that_blocks_holds_nobody_up),
         TEST(waits_are_short_after_a_timeout),
         TEST(a_disk_that_blocks_before_the_log_is_read_makes_a_gap),
