@@ -66,7 +66,9 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "Exits with 1 if the node is not ready.", .heading = "Cluster"},
     {"watch", "", ctl_watch, 0, 0, "Show the status live, with claim rate and latency",
      .options = TAKES(COUNT)},
-    {"members", "", ctl_members, 0, 0, .summary = "List the cluster's nodes"},
+    {"members", "", ctl_members, 0, 0, "List the cluster's nodes",
+     .details = "CLOCK US is the offset of a node's clock, in microseconds. Only the node that "
+                "answers shows its VERSION."},
     {"ranges", "", ctl_ranges, 0, 0, "List the ranges with their leaders and voters",
      .alias = "shards"},
     {"epoch", "[N]", ctl_epoch, 0, 1, .summary = "Show the latest complete epoch, or epoch N"},
@@ -74,7 +76,9 @@ const struct ctl_command_info ctl_commands[] = {
      .options = TAKES(WAIT) | TAKES(FORCE)},
     {"undrain", "NODE", ctl_undrain, 1, 1,
      .summary = "Cancel a drain, and rebalance onto the node"},
-    {"remove", "NODE", ctl_remove, 1, 1, .summary = "Remove a dead node permanently"},
+    {"remove", "NODE", ctl_remove, 1, 1, "Remove a dead node permanently",
+     .details = "Drain and stop a running node first. Its replicas are rebuilt on other nodes, and "
+                "it can rejoin only as a new member."},
     {"scale prepare", "SET COUNT", ctl_prepare_scale, 2, 2,
      "Drain the surplus nodes of a numbered set", .options = TAKES(WAIT),
      .details =
@@ -96,7 +100,9 @@ const struct ctl_command_info ctl_commands[] = {
     {"level raise", "", ctl_raise_level, 0, 0, "Raise the level without waiting",
      .options = TAKES(WITHOUT)},
     {"level hold", "[MINUTES]", ctl_hold_level, 0, 1,
-     .summary = "Hold the level, so that nodes can be rolled back"},
+     "Hold the level, so that nodes can be rolled back",
+     .details = "The hold ends after MINUTES, if given, with level release, or when all nodes are "
+                "down at once."},
     {"level release", "", ctl_release_level, 0, 0, .summary = "Let the level rise again"},
 
     {"hunts list", "", ctl_hunts, 0, 0, "List the hunts", .alias = "hunts", .heading = "Hunt"},
