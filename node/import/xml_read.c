@@ -21,6 +21,16 @@ struct xml_parsing {
     size_t used; /* of reading.text */
 };
 
+/* expat 2.9 deprecates the older function. */
+static uint32_t current_line(XML_Parser parser)
+{
+#if XML_MAJOR_VERSION > 2 || XML_MINOR_VERSION >= 9
+    return (uint32_t)XML_GetCurrentLineNumber64(parser);
+#else
+    return (uint32_t)XML_GetCurrentLineNumber(parser);
+#endif
+}
+
 const char *xml_attribute(const char **attributes, const char *name)
 {
     for (; attributes[0] != NULL; attributes += 2) {
@@ -86,7 +96,7 @@ static void on_start(void *context, const char *full_name, const char **attribut
     const char *name = local_name(full_name);
     parsing->used = 0;
     reading->truncated = false;
-    reading->line = (uint32_t)XML_GetCurrentLineNumber(parsing->parser);
+    reading->line = current_line(parsing->parser);
     if (++reading->depth == 1)
         begin_root(parsing, name);
     if (parsing->kml)
@@ -150,7 +160,7 @@ static void parse(struct xml_parsing *parsing, const char *text, size_t size)
     XML_SetCharacterDataHandler(parsing->parser, on_text);
     if (feed(parsing, text, size) || parsing->status != STATUS_OK)
         return;
-    const uint32_t line = (uint32_t)XML_GetCurrentLineNumber(parsing->parser);
+    const uint32_t line = current_line(parsing->parser);
     if (parsing->refusal != NULL)
         hunt_fault(faults, line, "", "%s", parsing->refusal);
     else if (XML_GetErrorCode(parsing->parser) == XML_ERROR_NO_MEMORY)
