@@ -15,13 +15,14 @@
 
 struct http_trust {
     SSL_CTX *context;
-    BIO_METHOD *quiet; /* a socket BIO that raises no SIGPIPE, which is the program's to handle */
+    BIO_METHOD *quiet; /* writes without raising SIGPIPE, which is the program's to handle */
 };
 
+/* The data of `bio` is the socket BIO from which its session reads. */
 static int send_quietly(BIO *bio, const char *bytes, int count)
 {
     int fd = -1;
-    (void)BIO_get_fd(bio, &fd);
+    (void)BIO_get_fd(BIO_get_data(bio), &fd);
     BIO_clear_retry_flags(bio);
     const ssize_t sent = send(fd, bytes, (size_t)count, MSG_NOSIGNAL);
     if (sent < 0 && BIO_sock_should_retry((int)sent) != 0)
@@ -29,18 +30,22 @@ static int send_quietly(BIO *bio, const char *bytes, int count)
     return (int)sent;
 }
 
-/* Otherwise identical to OpenSSL's socket BIO. */
+/* Nothing is buffered, so a flush succeeds. No other command is supported. */
+static long control_quiet(BIO *bio, int command, long number, void *pointer)
+{
+    (void)bio;
+    (void)number;
+    (void)pointer;
+    return command == BIO_CTRL_FLUSH;
+}
+
 static BIO_METHOD *make_quiet(void)
 {
-    const BIO_METHOD *socket = BIO_s_socket();
-    BIO_METHOD *method = BIO_meth_new(BIO_TYPE_SOCKET, "socket without signals");
+    BIO_METHOD *method = BIO_meth_new(BIO_TYPE_SOURCE_SINK, "socket writer without signals");
     if (method == NULL)
         return NULL;
     if (BIO_meth_set_write(method, send_quietly) == 1 &&
-        BIO_meth_set_read(method, BIO_meth_get_read(socket)) == 1 &&
-        BIO_meth_set_ctrl(method, BIO_meth_get_ctrl(socket)) == 1 &&
-        BIO_meth_set_create(method, BIO_meth_get_create(socket)) == 1 &&
-        BIO_meth_set_destroy(method, BIO_meth_get_destroy(socket)) == 1)
+        BIO_meth_set_ctrl(method, control_quiet) == 1)
         return method;
     BIO_meth_free(method);
     return NULL;
@@ -96,14 +101,17 @@ static bool expect_host(SSL *ssl, const char *host)
 struct ssl_st *http_session_new(const struct http_trust *trust, const char *host, int fd)
 {
     SSL *ssl = SSL_new(trust->context);
-    BIO *bio = ssl != NULL ? BIO_new(trust->quiet) : NULL;
-    if (bio == NULL || !expect_host(ssl, host)) {
-        BIO_free(bio);
+    BIO *reader = BIO_new_socket(fd, BIO_NOCLOSE);
+    BIO *writer = BIO_new(trust->quiet);
+    if (ssl == NULL || reader == NULL || writer == NULL || !expect_host(ssl, host)) {
+        BIO_free(writer);
+        BIO_free(reader);
         SSL_free(ssl);
         return NULL;
     }
-    (void)BIO_set_fd(bio, fd, BIO_NOCLOSE);
-    SSL_set_bio(ssl, bio, bio);
+    BIO_set_data(writer, reader);
+    BIO_set_init(writer, 1);
+    SSL_set_bio(ssl, reader, writer);
     SSL_set_connect_state(ssl);
     return ssl;
 }
