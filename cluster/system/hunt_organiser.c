@@ -33,7 +33,10 @@ void hunt_organiser_check_join(const struct definition *definition, uint32_t pla
     if (!code_given(&join->code))
         definition_fault(faults, "join", "is required in this hunt, with a `max` of at most %u",
                          players_max);
-    else if (join->max == 0 || join->max > players_max)
+    else if (join->max == 0)
+        definition_fault(faults, "join.max", "is required in this hunt, and must be at most %u",
+                         players_max);
+    else if (join->max > players_max)
         definition_fault(faults, "join.max", "must be at most %u in this hunt", players_max);
     if (join->reuse)
         definition_fault(faults, "join.reuse", "is not allowed in a hunt with an organiser");

@@ -74,11 +74,14 @@ static void refuse_hunt(const struct token_issue *issue)
     struct definition_faults faults = {.list = &fault, .capacity = 1};
     char detail[sizeof fault + 128] = "the hunt was being changed; retry";
     hunt_organiser_check(routes_waiting_hunt(issue->waiting), issue->players_max, &faults);
-    if (faults.count > 0)
+    if (faults.count > 0) {
+        /* No quota admits a hunt without `join.max`. */
+        const bool too_high =
+            strcmp(fault.field, "join.max") == 0 && strstr(fault.detail, "is required") == NULL;
         (void)snprintf(detail, sizeof detail,
                        "publish a version that is within an organiser's limits first%s: `%s` %s",
-                       strcmp(fault.field, "join.max") == 0 ? ", or raise " QUOTA : "", fault.field,
-                       fault.detail);
+                       too_high ? ", or raise " QUOTA : "", fault.field, fault.detail);
+    }
     routes_refuse(issue->waiting->request, 409, "conflict", NULL, detail);
 }
 

@@ -264,7 +264,7 @@ static void joining_must_be_limited_to_the_quota(void **state)
     struct definition definition = hunt_named("a", QUOTA + 1);
     assert_excluded(&definition, "join.max", "must be at most 30 in this hunt");
     definition = hunt_named("a", 0);
-    assert_excluded(&definition, "join.max", "must be at most 30 in this hunt");
+    assert_excluded(&definition, "join.max", "is required in this hunt, and must be at most 30");
     definition = hunt_named("a", 0);
     definition.join = (struct entrance){0};
     assert_excluded(&definition, "join", "is required in this hunt, with a `max` of at most 30");

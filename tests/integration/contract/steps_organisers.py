@@ -16,6 +16,8 @@ def issue(contract, status, players_max, target=SCHOOL):
 
 def tokens_are_issued_and_revoked(contract):
     """The last token stays, for the steps that visit every path."""
+    contract.put(SIMPLE % ("school", "join: { code: HAFEN }\n"))
+    assert "limits first: `join.max` is required" in issue(contract, 409, 30)["detail"]
     contract.put(SIMPLE % ("school", "join: { code: HAFEN, max: 30 }\n"))
     for _ in range(2):
         contract.refused("GET", SCHOOL, 404, "no_organiser")
