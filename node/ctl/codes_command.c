@@ -40,6 +40,34 @@ static size_t count_coded(const json_t *hunt)
 
 /* --- New codes -------------------------------------------------------------------------------- */
 
+/* Returns the first name in a list such as "gate,frog" that is no treasure's id, or NULL. The name
+ * ends at the next comma. */
+static const char *first_unknown(const json_t *hunt, const char *names)
+{
+    const json_t *treasures = json_object_get(hunt, "treasures");
+    while (names != NULL && *names != '\0') {
+        const size_t length = strcspn(names, ",");
+        bool known = false;
+        for (size_t i = 0; i < json_array_size(treasures) && !known; i++) {
+            const char *id = print_text(json_array_get(treasures, i), "id");
+            known = strlen(id) == length && memcmp(names, id, length) == 0;
+        }
+        if (!known)
+            return names;
+        names += length + (names[length] == ',');
+    }
+    return NULL;
+}
+
+static int fail_unknown(const struct ctl *ctl, const char *name)
+{
+    json_t *detail = json_sprintf("the hunt has no treasure `%.*s`", (int)strcspn(name, ","), name);
+    const int code =
+        fail(ctl, detail != NULL ? json_string_value(detail) : "the hunt has no such treasure");
+    json_decref(detail);
+    return code;
+}
+
 /* Generates codes for the named treasures that have neither a code nor answers. Returns false if
  * out of memory. */
 static bool draw_codes(json_t *hunt, const char *names, unsigned *ret_drawn)
@@ -48,10 +76,18 @@ static bool draw_codes(json_t *hunt, const char *names, unsigned *ret_drawn)
     for (size_t i = 0; i < json_array_size(treasures); i++) {
         json_t *treasure = json_array_get(treasures, i);
         char code[DRAWN_CODE_LENGTH + 1];
-        if (json_object_get(treasure, "code") != NULL ||
-            json_object_get(treasure, "answers") != NULL ||
-            !is_named(names, print_text(treasure, "id")))
+        const char *id = print_text(treasure, "id");
+        if (!is_named(names, id))
             continue;
+        const bool coded = json_object_get(treasure, "code") != NULL;
+        if (coded || json_object_get(treasure, "answers") != NULL) {
+            if (names != NULL) {
+                print_clean(stderr, id);
+                (void)fprintf(stderr, " gets no new code, because it has %s already.\n",
+                              coded ? "one" : "answers");
+            }
+            continue;
+        }
         code_generate(code);
         if (json_object_set_new(treasure, "code", json_string(code)) != 0)
             return false;
@@ -65,6 +101,9 @@ static int write_file(const struct ctl *ctl, json_t *hunt, const char *names)
 {
     static const char *const answered[] = {"version", "active_from_epoch", "play",
                                            "paused_since_ms", "message"};
+    const char *unknown = first_unknown(hunt, names);
+    if (unknown != NULL)
+        return fail_unknown(ctl, unknown);
     unsigned drawn = 0;
     if (!draw_codes(hunt, names, &drawn))
         return fail(ctl, "out of memory");

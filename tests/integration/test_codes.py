@@ -76,8 +76,16 @@ def new_codes_are_drawn_for_those_without(node: str) -> None:
         assert codes[2:] == [one["code"] for one in PARK["treasures"][2:]]
         drawn |= set(codes[:2])
     assert len(drawn) == 4 and all(re.fullmatch("[CDFGHJKMNPRTWXY34679]{10}", one) for one in drawn)
-    hunt = json.loads(run(node, "park", "frog,card-1", "--new")[0])
-    assert ["code" in one for one in hunt["treasures"]][:3] == [False, True, True]
+
+
+def a_named_treasure_gets_a_code_or_is_reported(node: str) -> None:
+    out, err = run(node, "park", "frog,card-1", "--new")
+    assert ["code" in one for one in json.loads(out)["treasures"]][:3] == [False, True, True]
+    assert err.startswith("card-1 gets no new code, because it has one already.\n1 new code."), err
+    assert "because it has answers" in run(node, "trail", "quiz", "--new")[1]
+    for names, unknown in (("frog,gat", "`gat`"), ("frogs,gate", "`frogs`"), ("é" * 200, "`éé")):
+        out, err = run(node, "park", names, "--new", code=1)
+        assert out == "" and "has no treasure " + unknown in err, err
 
 
 def codes_are_listed(node: str) -> None:
@@ -174,6 +182,7 @@ def main() -> int:
         zbar = None
     with a_node() as node:
         new_codes_are_drawn_for_those_without(node)
+        a_named_treasure_gets_a_code_or_is_reported(node)
         codes_are_listed(node)
         cards_have_only_titles_that_all_players_see(node)
         cards_are_read_by_phones(node, zbar)
