@@ -1,7 +1,7 @@
 /** The forms for the whole hunt: its name, players and teams, times and rules, and look. */
 import { html, useEffect, useState } from "./vendor/preact.js";
 import { readQuota } from "./admin-api.js";
-import { e } from "./admin-editor-words.js";
+import { e, MINUTE_MS, rateLabel } from "./admin-editor-words.js";
 import { CheckField, Field, Messages, NumberField, SelectField, TextField, TimeField } from "./admin-fields.js";
 import { PositionNeedsHttps } from "./admin-links.js";
 import { PictureField } from "./admin-picture-field.js";
@@ -16,7 +16,6 @@ import { language, LANGUAGES } from "./words.js";
  * @typedef {(tree: Tree, value: any) => Tree} Write
  */
 
-const MINUTE_MS = 60_000;
 const LATE_MS = 15 * MINUTE_MS;
 /** How long a find may wait on a phone when the phone's clock counts. The dry run asks for this much. */
 const OFFLINE_MS = 240 * MINUTE_MS;
@@ -201,7 +200,7 @@ export function TimesForm({ form }) {
       <${NumberField}
         ...${form}
         path=${["rate", "claims"]}
-        label=${period === MINUTE_MS ? e.labels.rate : e.ratePer(period / 1000)}
+        label=${rateLabel(period)}
         help=${e.help.rate}
         write=${write}
       />

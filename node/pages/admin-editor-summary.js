@@ -1,6 +1,6 @@
 /** Where each fault belongs in the editor, and the list that leads there. */
 import { html } from "./vendor/preact.js";
-import { e } from "./admin-editor-words.js";
+import { e, rateLabel } from "./admin-editor-words.js";
 import { explain, kindOf } from "./admin-faults.js";
 import { isWithin, pathOf } from "./admin-tree.js";
 
@@ -59,6 +59,7 @@ function labelOf(fault, hunt) {
   const [first, at] = pathOf(fault.field ?? "");
   const [, section = "yaml", label = ""] = placeOf(fault) ?? [];
   if (first === "treasures" && typeof at === "number") return e.station(at + 1, hunt?.treasures?.[at]?.title);
+  if (label === "rate") return rateLabel(hunt?.rate?.per_ms);
   return label ? e.labels[label] : e.sections[section];
 }
 

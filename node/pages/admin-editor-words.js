@@ -3,3 +3,9 @@ import { wordsOf } from "./words.js";
 
 /** @type {typeof import("./words/editor-en.js").default} */
 export const e = wordsOf("editor");
+
+export const MINUTE_MS = 60_000;
+
+/** The name of the field for `rate`, whose period only the YAML tab can change. */
+export const rateLabel = (/** @type {unknown} */ periodMs) =>
+  typeof periodMs === "number" && periodMs !== MINUTE_MS ? e.ratePer(periodMs / 1000) : e.labels.rate;

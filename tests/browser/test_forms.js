@@ -141,7 +141,7 @@ export const tests = {
     await isFocused(page.locator("#summary"));
     await stage.accessible(page);
     await stage.picture(page, "forms-look", { fullPage: true });
-    await press(page.locator("#summary"), "Versuche pro Minute");
+    await press(page.locator("#summary"), "Versuche in 3.600 s");
     await isFocused(rate);
     assert.deepEqual([await rate.inputValue(), await late.inputValue()], ["viele", "7,5"]);
     await saysAt(page, "rate.claims", "Gib eine ganze Zahl von 1 bis 1.000.000 ein.");
@@ -271,6 +271,7 @@ export const longTests = {
     await sees(page, "but not all of its pictures are. no upload");
     await isFocused(page.getByRole("button", { name: "Try again" }));
     await page.reload();
+    await page.getByRole("button", { name: "Try again" }).waitFor();
     await stage.picture(page, "forms-unfinished");
     await press(page, "Try again");
     await sees(page, "not all of its teams are ready. no team");
