@@ -12,6 +12,7 @@ import {
   hasClosed,
   hunt,
   isMiss,
+  onNews,
   say,
   sayResult,
   view,
@@ -29,7 +30,7 @@ const CODE_ALONE_MS = 1500;
 const CODE_KEY = storageName(`cairn-play-${hunt}-code`);
 
 /**
- * A code that is not in the queue yet: it came before the player joined, or waits for a position. It survives a reload
+ * A code that is not in the queue yet: it came before the player joined, or waits for its place. It survives a reload
  * of this tab.
  */
 let codeAtHand = "";
@@ -39,8 +40,8 @@ try {
   // Storage is blocked.
 }
 
-/** Codes that wait for a position. */
-let placing = 0;
+/** @type {Promise<unknown> | undefined} the position or the tap for which that code waits */
+let placing;
 
 export function heldCode() {
   return codeAtHand;
@@ -56,6 +57,29 @@ function holdCode(code) {
     // It then lasts only while the page is open.
   }
 }
+
+function releaseCode() {
+  placing = undefined;
+  holdCode("");
+}
+
+/**
+ * Holds a code until its place is known. A later code takes over.
+ *
+ * @template T
+ * @param {string} code
+ * @param {Promise<T>} place
+ */
+async function holdCodeUntil(code, place) {
+  placing = place;
+  holdCode(code);
+  const known = await place;
+  if (placing === place) releaseCode();
+  return known;
+}
+
+// The next player must not send this one's code.
+onNews(({ kind }) => kind === "forgotten" && placing !== undefined && releaseCode());
 
 /**
  * Never rejects.
@@ -132,11 +156,7 @@ export async function claimHere() {
 
 /** @param {string} code */
 async function claimCodeWithPosition(code) {
-  placing++;
-  holdCode(code);
-  const { fix, trouble } = await findPosition();
-  holdCode("");
-  placing--;
+  const { fix, trouble } = await holdCodeUntil(code, findPosition());
   if (fix === undefined) await claim({ action: { code }, unplaced: true }, trouble);
   else await claim({ action: { code, lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy });
 }
@@ -190,7 +210,7 @@ export async function claimCode(code) {
   }
   holdCode("");
   const coded = (game.page?.open ?? []).filter((open) => open.by_code);
-  if (game.info?.plane !== "geo") return claim({ action: { code, ...(await placeOnMap(coded)) } });
+  if (game.info?.plane !== "geo") return claim({ action: { code, ...(await holdCodeUntil(code, placeOnMap(coded))) } });
   if (game.info.placed_codes === false) return claim({ action: { code } });
   // The list may be out of date, so it decides only the order of the attempts.
   const allPlaced = coded.length > 0 && !coded.some((open) => open.placeless);
@@ -241,7 +261,7 @@ export async function claimAnswer(open, answer) {
 
 /** Claims a code that came before its player did. */
 export function claimHeldCode() {
-  if (codeAtHand !== "" && placing === 0 && game.mayPlay() && knowsEnoughForCode()) claimCode(codeAtHand);
+  if (codeAtHand !== "" && placing === undefined && game.mayPlay() && knowsEnoughForCode()) claimCode(codeAtHand);
 }
 
 /**

@@ -138,6 +138,8 @@ export const tests = {
     await sendCode(page, "SEABOX");
     await said(page, "Now tap the map");
     await stage.picture(page, "map-code");
+    await page.reload();
+    await said(page, "Now tap the map");
     await tapAt(page, { x: 300, y: 0 });
     await said(page, "Found: Box.");
     await page.locator("input[name=answer]").fill("Red");
