@@ -169,6 +169,42 @@ def new_keys_and_answers_wait_for_level_10(nodes):
         nodes[number % 3].ok("PUT", "hunts/new-%d?dry_run=true" % number, {**hunt, "hunt": "new-%d" % number})
 
 
+# --- Limits
+
+def group_of(size):
+    return {"treasures": [{"id": "t%d" % n, **at(n), "points": 1, "one_of": "either"} for n in range(size)]}
+
+
+def late_by(late_ms):
+    return {"closes_at": "2090-01-01T00:00:00Z", "late_ms": late_ms}
+
+
+def texts_of(size):
+    """1024 treasures with `size` bytes of hints, titles and answers. Only UTF-16 fits them into a hunt file."""
+    treasures = [{"id": "t%d" % n, "points": 1, "hint": "宝" * 166, "title": "宝" * 66, "answers": ["宝" * 66, "島" * 43]}
+                 for n in range(1024)]
+    for one in treasures:
+        one["hint"] += "."
+    treasures[0]["hint"] += "." * (size - (1 << 20))
+    return {"treasures": treasures}
+
+
+def a_hunt_may_reach_each_limit_but_not_exceed_it(node):
+    def check(keys):
+        text = json.dumps({"hunt": "limits", "plane": "flat", "treasures": PLAIN, **keys}, ensure_ascii=False)
+        answer = send(node, "PUT", "/v1/hunts/limits?dry_run=true", [("Content-Type", "application/yaml")],
+                      text.encode("utf-16"))
+        return answer.status, json.loads(answer.body)
+
+    for keys_of, limit, field in ((group_of, 16, ".one_of"), (late_by, 86400000, "late_ms"),
+                                  (texts_of, 1 << 20, "treasures")):
+        status, checked = check(keys_of(limit))
+        assert status == 200, (field, checked)
+        status, problem = check(keys_of(limit + 1))
+        assert (status, problem["code"]) == (422, "invalid_hunt"), problem
+        assert all(one["field"].endswith(field) and str(limit) in one["detail"] for one in problem["errors"]), problem
+
+
 # --- Answers
 
 SPELLINGS = {
@@ -464,6 +500,7 @@ def main():
                   for name, threads in (("n2", 0), ("n3", 3))]
         wait_until("three voters", lambda: has_three_voters(nodes[0]))
         new_keys_and_answers_wait_for_level_10(nodes)
+        a_hunt_may_reach_each_limit_but_not_exceed_it(nodes[2])
         answered = a_retry_at_another_node_in_another_spelling_is_the_same_claim(nodes)
         for node in nodes[1:]:
             a_wrong_answer_treasure_or_place_finds_nothing(node)
