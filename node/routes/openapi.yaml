@@ -108,11 +108,7 @@ paths:
       operationId: postClaims
       tags: [actions]
       summary: Submit claims and reactions, with the hunt in the path
-      description: |
-        Returns one result per action: claims first, then reactions, each in request order. Actions are judged in that
-        order too. A malformed field rejects the whole request, and none of its actions is judged. If every result
-        would be `unavailable`, the response is 503. In `geo` hunts, JSON claims take `lat` and `lon` in degrees instead
-        of `x` and `y`.
+      description: Otherwise the same as `POST /hunt`.
       security: [{ player: [] }, { backend: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -352,8 +348,8 @@ paths:
         current epoch on; leaderboards of closed epochs do not change. An empty name removes the name. Naming someone
         who has not played yet creates the player, with score 0, except with an organiser token. Names need not be unique.
 
-        From level 7, players cannot name themselves while they are banned, nor after a back end or the administrator
-        has removed their name, until one of those sets a new name.
+        From level 7, players cannot name themselves while they are banned, nor after someone else has removed their
+        name, until a back end, the organiser or the administrator sets a new one.
       security: [{ player: [] }, { backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -840,9 +836,10 @@ paths:
       description: |
         Without `epoch`, returns the latest published leaderboard, complete or partial. The latest 16 epochs are
         retained. A complete leaderboard never changes, so it can be cached indefinitely when requested by epoch or
-        cursor (see `Cache-Control`). From the hunt's `frozen_at` on, callers without a token keep getting the scores of
-        the last leaderboard that closed before that time. From level 7, that leaderboard still follows bans, names and
-        erasures, so it must be revalidated. The freeze also applies to all data about players, awards and epochs.
+        cursor (see `Cache-Control`). From the hunt's `frozen_at` on, players and callers without a token keep getting
+        the scores of the last leaderboard that closed before that time. From level 7, that leaderboard still follows
+        bans, names and erasures, so it must be revalidated.
+        The freeze also applies to all data about players, awards and epochs.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
@@ -1757,7 +1754,7 @@ paths:
       operationId: putMessage
       tags: [hunts]
       summary: Set the announcement for all players
-      description: "`GET /v1/hunts` shows it to everyone as the hunt's `message`."
+      description: "`GET /v1/hunts/{hunt}/info` shows it to everyone as `message`."
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -2644,7 +2641,7 @@ components:
     backend:
       type: http
       scheme: bearer
-      description: The token in the node's `http.backend_token_file`. If none is configured, anyone may submit claims.
+      description: The token in the node's `http.backend_token_file`. If none is configured, anyone may submit claims to a hunt without `join`.
   parameters:
     hunt: { name: hunt, in: path, required: true, schema: { $ref: "#/components/schemas/Id" } }
     player: { name: player, in: path, required: true, schema: { $ref: "#/components/schemas/PlayerId" } }
@@ -2814,8 +2811,8 @@ components:
         application/problem+json: { schema: { $ref: "#/components/schemas/RangesProblem" } }
     Frozen:
       description: |
-        The hunt's leaderboards are frozen, and the requested data is from after the freeze (`frozen`). Callers with a
-        token can read it; others can once a new version of the hunt lifts the freeze.
+        The hunt's leaderboards are frozen, and the requested data is from after the freeze (`frozen`). Back ends,
+        organisers and administrators can read it; others can once a new version of the hunt lifts the freeze.
       headers: { Cache-Control: { $ref: "#/components/headers/no_store" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
@@ -3123,10 +3120,10 @@ components:
         - `won`, `lost`: the result of a pending claim.
         - `tap`: the position is right, but the treasure's `taps` requires more claims.
         - `nothing`: no treasure that is open to the player is here.
-        - `already`: the player already has the treasure.
+        - `already`: the player already has the treasure, or a pending claim on it.
         - `sold_out`: the treasure's supply is exhausted.
-        - `closed`: outside the treasure's time window.
-        - `not_open`, `ended`: the hunt is not open, or has ended.
+        - `closed`: outside the treasure's time window, or a late claim on a limited treasure.
+        - `not_open`, `ended`: the hunt has not started or is paused; it is over or the player is banned.
         - `too_fast`, `rate_limited`: the hunt's `max_speed` or `rate` is exceeded.
         - `clock_skew`, `expired`: the client's time is too far ahead, or too old.
         - `reacted`: the reaction was accepted.
@@ -3135,7 +3132,7 @@ components:
           receipt. Or it jumps more than 65536 ahead into the last 2^20 possible numbers, which are reserved so that a
           faulty client cannot use up the player's numbers. Resume from `last_seq` + 1.
         - `conflict`: the `seq` was already used with different content.
-        - `full`: the player is new and the cluster has reached its player limit.
+        - `full`: the player's range has no room for another player, or for another accepted claim.
         - `unavailable`: the action may or may not have been judged. Retry it.
       enum: [found, pending, won, lost, tap, nothing, already, sold_out, closed, not_open, ended, too_fast, rate_limited,
              clock_skew, expired, reacted, invalid, stale, conflict, full, unavailable]
@@ -3251,7 +3248,7 @@ components:
       properties:
         key: { type: string, description: "A random secret: anyone who guesses it can act as the player.", pattern: "^[A-Za-z0-9_-]{22,64}$" }
         name: { type: string, description: Follows the same rules as `name` in `NameRequest`., maxLength: 40 }
-        code: { type: string, description: "The hunt's join code, which only the administrator may omit. It is compared like a `TreasureCode`." }
+        code: { type: string, description: "The hunt's join code, which only the administrator or the organiser may omit. It is compared like a `TreasureCode`." }
     Joined:
       type: object
       additionalProperties: false
