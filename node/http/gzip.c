@@ -8,8 +8,7 @@
 
 #include "cluster/base/check.h"
 
-/* A board of a thousand players (104 KB) takes 0.9 ms to become 41 KB; with level 6 it would take
- * 2.4 ms to become 37 KB. */
+/* Boards are compressed on the event loop, where higher levels cost much time for little gain. */
 #define LEVEL       1
 #define LEVEL_SMALL 9
 /* zlib's largest window; adding 16 selects the gzip header and checksum. */

@@ -6,7 +6,7 @@
 
 #include "node/routes/reply.h"
 
-/* Batch size: signing takes about 2 ms, and replying about 0.5 ms. */
+/* Batch size. It bounds the time that the event loop spends on the replies of one round. */
 #define ROUND_MAX 64
 
 struct slip {
