@@ -12,8 +12,15 @@ cairn_bench_test(bench_cluster cluster-smoke)
 cairn_bench_test(bench_scale scale-smoke)
 set_property(TEST integration_bench_scale PROPERTY SKIP_REGULAR_EXPRESSION "nodes cannot be held")
 
-cairn_python_test(integration_bench_greedy integration 240 bench/greedy.py --short
-    --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_greedy" NEEDS programs)
+foreach(name IN ITEMS archive events greedy moves replay)
+    cairn_python_test(integration_bench_${name} integration 240 bench/${name}.py --short
+        --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_${name}" NEEDS programs)
+endforeach()
+if(TARGET cairn-relay)
+    cairn_python_test(integration_bench_relay integration 240 bench/relay.py --short
+        --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_relay" NEEDS programs cairn-relay)
+    set_property(TEST integration_bench_relay PROPERTY SKIP_REGULAR_EXPRESSION "is missing: ./dev install")
+endif()
 
 cairn_python_test(integration_bench_envelope integration 600 bench/envelope --short all
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_envelope" NEEDS programs)

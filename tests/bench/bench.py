@@ -39,7 +39,7 @@ SCALES = {
               "redis_claims": 2000, "soak_players": 200, "soak_rate": 500, "soak_seconds": 6,
               "handshake_rate": 50},
 }
-HEADINGS = ("figure", "measured", "bound", "", "Redis, same run", "measured before")
+HEADINGS = ("figure", "measured", "bound", "", "Redis, same run")
 
 
 def begin(description: str) -> tuple[str, str, bool]:
@@ -80,7 +80,7 @@ def cells(row):
         bound = ("at least " if word == ">=" else "at most ") + number(
             limit, 0 if limit == int(limit) else len(str(limit).partition(".")[2]))
     verdict = {None: "", True: "holds", False: "MISSED"}[row.holds()]
-    return (row.title, measured, bound, verdict, row.redis, row.earlier)
+    return (row.title, measured, bound, verdict, row.redis)
 
 
 def without_empty(lines):
@@ -106,9 +106,9 @@ def in_columns(lines, right):
 
 
 def markdown(listed):
-    """The same for docs/figures.md, which has no figures of others."""
-    lines = without_empty([HEADINGS[:-1]] + [cells(row)[:-1] for row in listed])
-    return with_bars(lines, ["---", "--:", "--:", "---", "---", "---"])
+    """The same for docs/figures.md."""
+    lines = without_empty([HEADINGS] + [cells(row) for row in listed])
+    return with_bars(lines, ["---", "--:", "--:", "---", "---"])
 
 
 def with_bars(lines, rule):

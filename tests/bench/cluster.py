@@ -46,11 +46,9 @@ def quantile_99(values):
 
 
 ROWS = [
-    Row("known", "kill -9 detected by all other nodes", "ms", ("<=", 500), "serf 5 800 ms", 0),
-    Row("failover", "failover: a killed leader's ranges answer again", "ms", ("<=", 1000),
-        "Redis Cluster 4 100 ms", 0),
-    Row("failover_worst", "  slowest range", "ms", ("<=", 2000), "Redis Cluster 20 000 ms", 0,
-        pick=max),
+    Row("known", "kill -9 detected by all other nodes", "ms", ("<=", 500), digits=0),
+    Row("failover", "failover: a killed leader's ranges answer again", "ms", ("<=", 1000), digits=0),
+    Row("failover_worst", "  slowest range", "ms", ("<=", 2000), digits=0, pick=max),
     Row("join", "a joining node known to all nodes", "ms", ("<=", 300), digits=0),
     Row("boundary", "end of an epoch to its board on all nodes, 100 000 players", "ms",
         ("<=", 100)),
@@ -72,8 +70,7 @@ ROWS = [
     Row("valkey_one", "  to one Valkey, fsynced", "", digits=2),
     Row("single", "single claims over HTTP to all three", "claims/s", (">=", 8000), digits=0),
     Row("single_p99", "  p99 at 8 000 claims/s", "ms", ("<=", 50)),
-    Row("batch", "100 claims per request, protobuf + LZ4", "claims/s", (">=", 100000),
-        "Redis Cluster, pipelined: 45 700", 0),
+    Row("batch", "100 claims per request, protobuf + LZ4", "claims/s", (">=", 100000), digits=0),
     Row("idle_cpu", "idle node: CPU", "% of a core", ("<=", 1.5)),
     Row("idle_memory", "  memory", "MB", ("<=", 60), digits=0),
 ]

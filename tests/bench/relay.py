@@ -2,10 +2,11 @@
 """How long after a claim's answer its event is elsewhere: as a row of PostgreSQL that others can read,
 and at a reader of a JetStream stream.
 
-    relay.py --bin DIR [--seconds S]
+    relay.py --bin DIR --out DIR [--short]
 
 Three nodes, both servers and two cairn-relays on this machine, and 2000 claims a second, of which one
-in ten finds something. PostgreSQL itself says when it committed a row."""
+in ten finds something. PostgreSQL itself says when it committed a row. --short is a smoke test,
+whose figures mean nothing. DIR/relay-table.md gets the table."""
 
 import argparse
 import contextlib
@@ -30,6 +31,9 @@ from servers import PASSWORD, Nats, Postgres, missing, secret_file
 from waiting import wait_until
 
 STREAM = "cairn-" + HUNT
+
+FULL = {"players": 20000, "rate": 2000, "seconds": 30}
+SHORT = {"players": 500, "rate": 200, "seconds": 2}
 
 
 class Reader:
@@ -100,26 +104,29 @@ def measure(arguments: argparse.Namespace, folder: Path, stack: contextlib.ExitS
     wait_until("the stream: %s" % (folder / "relay.log"), stream_is_there)
     reader = Reader(nats)
     record = str(folder / "record")
-    run_json(load_command(arguments.bin, cluster.nodes, {
-        "players": 20000, "rate": 2000, "seconds": arguments.seconds, "record": record}), arguments.seconds + 60)
+    load = SHORT if arguments.short else FULL
+    run_json(load_command(arguments.bin, cluster.nodes, {**load, "record": record}), load["seconds"] + 60)
     answered = finds(record)
     if not answered:
         raise Failure("nobody found anything")
     wait_until("all rows", lambda: answered.keys() <= rows(postgres).keys())
     wait_until("all messages", lambda: answered.keys() <= reader.came.keys())
-    print("%d events\n" % len(answered))
-    print("| from a claim's answer to | p50, ms | p99, ms |\n| --- | --: | --: |")
-    print(line("its row in PostgreSQL", answered, rows(postgres)))
-    print(line("a reader of the JetStream stream", answered, reader.came))
+    table = "\n".join(["| from a claim's answer to | p50, ms | p99, ms |", "| --- | --: | --: |",
+                       line("its row in PostgreSQL", answered, rows(postgres)),
+                       line("a reader of the JetStream stream", answered, reader.came)])
+    (arguments.out / "relay-table.md").write_text(table + "\n", encoding="utf-8")
+    print("%d events\n\n%s" % (len(answered), table))
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--bin", required=True)
-    parser.add_argument("--seconds", type=int, default=20)
+    parser.add_argument("--out", required=True, type=Path)
+    parser.add_argument("--short", action="store_true")
     arguments = parser.parse_args()
     if missing():
         sys.exit("%s is missing: ./dev install brings it" % missing())
+    arguments.out.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix="cairn-relay-") as folder, contextlib.ExitStack() as stack:
         os.chmod(folder, 0o755)  # the database has another user
         measure(arguments, Path(folder), stack)

@@ -15,29 +15,15 @@ from node import Failure, Node, run_json
 ATTACK_HUNT = "bad-geo"
 ATTACK_SPARE_S = 5
 
-# What others took for the same on the same kind of machine, for the last column.
-EARLIER = {
-    "engine": "Rust 60 000, Redis 48 000, LuaJIT 970 000",
-    "close": "Rust 11 ms, Lua 217-592 ms",
-    "update": "Redis 6 us",
-    "rank": "Redis 3 us",
-    "single": "Redis, no HTTP: 28 600, pipelined 47 800",
-    "open": "Redis 0.9 ms",
-    "open99": "Redis 2.4 ms",
-    "clicks": "Go 112 ms",
-    "resident": "Rust 89 MB",
-}
-
 
 class Row:
     """A figure: its values as they were measured, which of them is shown (pick), its bound, and
     what stands beside it."""
 
-    def __init__(self, key, title, unit, bound=None, earlier="", digits=1,
-                 pick=statistics.median):
+    def __init__(self, key, title, unit, bound=None, digits=1, pick=statistics.median):
         self.key, self.title, self.unit = key, title, unit
         self.bound = bound  # (">=" or "<=", number)
-        self.earlier, self.digits, self.pick = earlier, digits, pick
+        self.digits, self.pick = digits, pick
         self.values, self.missing, self.redis = [], "", ""
 
     def figure(self):
@@ -53,30 +39,27 @@ class Row:
     def to_json(self):
         return {"key": self.key, "title": self.title, "unit": self.unit, "figure": self.figure(),
                 "values": self.values, "bound": self.bound, "holds": self.holds(),
-                "redis": self.redis, "earlier": self.earlier, "missing": self.missing}
+                "redis": self.redis, "missing": self.missing}
 
 
 ROWS = [
-    Row("engine_100k", "engine, 100 000 players, 64 treasures", "claims/s", (">=", 5e6),
-        EARLIER["engine"], 0),
-    Row("engine_100k_allocations", "  allocations per claim", "", ("<=", 0.0002), digits=4),
+    Row("engine_100k", "engine, 100 000 players, 64 treasures", "claims/s", (">=", 5e6), digits=0),
+    Row("engine_100k_allocations", "  allocations per claim", "", ("<=", 0.0002), digits=5),
     Row("engine_1m", "engine, 1 000 000 players", "claims/s", (">=", 3e6), digits=0),
-    Row("close_100k", "closing an epoch, 100 000 players", "ms", ("<=", 1.0), EARLIER["close"], 2),
+    Row("engine_routes", "engine, 100 000 players, a route of 64 stations", "claims/s", digits=0),
+    Row("close_100k", "closing an epoch, 100 000 players", "ms", ("<=", 1.0), digits=2),
     Row("close_1m", "closing an epoch, 1 000 000 players", "ms", ("<=", 8.0), digits=2),
-    Row("update", "score update", "ns", ("<=", 30), EARLIER["update"]),
-    Row("rank", "rank lookup", "ns", ("<=", 150), EARLIER["rank"]),
+    Row("update", "score update", "ns", ("<=", 30)),
+    Row("rank", "rank lookup", "ns", ("<=", 150)),
     Row("player", "memory per player", "bytes", ("<=", 480), digits=0),
     Row("receipt", "memory per receipt", "bytes", ("<=", 48), digits=0),
-    Row("single_protobuf", "single claims over HTTP, protobuf", "claims/s", (">=", 30000),
-        EARLIER["single"], 0),
+    Row("single_protobuf", "single claims over HTTP, protobuf", "claims/s", (">=", 30000), digits=0),
     Row("single_json", "single claims over HTTP, JSON", "claims/s", (">=", 30000), digits=0),
     Row("batch", "100 claims per request, protobuf + LZ4", "claims/s", (">=", 400000), digits=0),
-    Row("open_p50", "20 000 single claims/s, open loop, p50", "ms", ("<=", 1.0), EARLIER["open"],
-        2),
-    Row("open_p99", "20 000 single claims/s, open loop, p99", "ms", ("<=", 3.0),
-        EARLIER["open99"], 2),
+    Row("open_p50", "20 000 single claims/s, open loop, p50", "ms", ("<=", 1.0), digits=2),
+    Row("open_p99", "20 000 single claims/s, open loop, p99", "ms", ("<=", 3.0), digits=2),
     Row("clicks_p95", "20 000 players, a claim every 500 ms, 10 per request, p95", "ms",
-        ("<=", 10.0), EARLIER["clicks"], 2),
+        ("<=", 10.0), digits=2),
     Row("good_p99", "p99 at 2 000 claims/s", "ms", digits=2),
     Row("attacked_p99", "  during an attack with invalid input", "ms", digits=2),
     Row("attacked_ratio", "  ratio", "", ("<=", 2), digits=2),
@@ -85,8 +68,7 @@ ROWS = [
     Row("secure_ratio", "  ratio", "", (">=", 0.5), digits=2),
     Row("handshakes", "1 000 new HTTPS connections in a second: maximum latency", "ms", digits=0),
     Row("heartbeats_late", "  longest heartbeat delay", "ms", ("<=", 50), digits=0, pick=max),
-    Row("resident", "memory after a soak, 100 000 players, without receipts", "MB", ("<=", 89),
-        EARLIER["resident"]),
+    Row("resident", "memory after a soak, 100 000 players, without receipts", "MB", ("<=", 89)),
     Row("growth", "  growth in the second half", "MB", ("<=", 0.5)),
 ]
 BY_KEY = {row.key: row for row in ROWS}
@@ -132,7 +114,7 @@ class Bench:
     def engine(self):
         program = os.path.join(self.bin, "cairn-bench")
         if not os.path.exists(program):
-            miss([row.key for row in ROWS[:9]], "no cairn-bench")
+            miss([row.key for row in ROWS[:10]], "no cairn-bench")
             return
         for players, size in ((self.scale["engine_players"][0], "100k"),
                               (self.scale["engine_players"][1], "1m")):
@@ -150,6 +132,11 @@ class Bench:
                     add("rank", report["rank_ns"])
                     add("player", report["bytes_per_player"])
                     add("receipt", report["bytes_per_receipt"])
+        self.say("engine, with routes")
+        for _ in range(self.scale["runs"]):
+            add("engine_routes", self.note("cairn-bench routes", run_json(
+                [program, "--routes", "--players", str(self.scale["engine_players"][0]), "--claims",
+                 str(self.scale["engine_claims"]), "--json"], 300))["claims_per_s"])
 
     # A node over HTTP.
 
