@@ -15,6 +15,8 @@ export const PLACEHOLDER = "placeholder";
 /** @param {{ treasures?: { id: string }[] }} [hunt] */
 export const isPlaceholder = (hunt) => hunt?.treasures?.length === 1 && hunt.treasures[0].id === PLACEHOLDER;
 
+export const isPlayerId = (/** @type {string} */ text) => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text);
+
 /**
  * @param {string} method
  * @param {string} path

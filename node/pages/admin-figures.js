@@ -20,7 +20,7 @@ const POLLS_KEPT = 10;
  * @param {string} page
  * @returns {Counts}
  */
-export function readCounts(page) {
+function readCounts(page) {
   const one = (/** @type {string} */ name) => Number(new RegExp(`^${name} (\\S+)`, "m").exec(page)?.[1] ?? 0);
   const claims = [...page.matchAll(/^cairn_actions_total\{outcome="(\w+)"\} (\d+)/gm)]
     .filter(([, outcome]) => outcome !== "reacted")

@@ -17,7 +17,7 @@ const KEY_LENGTH_MAX = 63;
 const REASON_CHARACTERS_MAX = 46;
 
 /** An id may be as long as a key, so the end of a long one is replaced with the id's 64-bit FNV-1a hash. */
-export function keyOf(/** @type {string} */ treasure) {
+function keyOf(/** @type {string} */ treasure) {
   const key = PREFIX + treasure;
   if (key.length < KEY_LENGTH_MAX) return key;
   let hash = 0xcbf29ce484222325n;

@@ -11,7 +11,7 @@ import { isFrozen, isLate, phaseOf } from "./screen-state.js";
 /** @typedef {import("./screen-state.js").Hunt & { treasures: number, plane: string }} Hunt */
 
 /** @returns {Promise<Hunt[]>} */
-export const readHunts = async () => (await send("GET", "/v1/hunts")).value.hunts;
+const readHunts = async () => (await send("GET", "/v1/hunts")).value.hunts;
 
 /** @param {{ hunt: import("./screen-state.js").Hunt, frozen?: boolean }} props */
 export function State({ hunt, frozen = isFrozen(hunt, Date.now()) }) {

@@ -1,6 +1,7 @@
 /** The administrator's dialogs for organiser links: invite somebody to a new hunt, or manage a hunt's link. */
 import { html, useEffect, useState } from "./vendor/preact.js";
 import { PLACEHOLDER, readQuota, send } from "./admin-api.js";
+import { OnlyThisMachine, SharedLink } from "./admin-links.js";
 import { Dialog, Trouble } from "./admin-parts.js";
 import { read } from "./admin-publish.js";
 import { huntId } from "./admin-templates.js";
@@ -8,8 +9,6 @@ import { randomCode } from "./admin-tree.js";
 import { w as admin } from "./admin-words.js";
 import { BASE_URL } from "./base.js";
 import { sleep } from "./cluster.js";
-import { QrCode } from "./qr.js";
-import { isThisMachine } from "./screen-link.js";
 import { wordsOf } from "./words.js";
 
 /** @typedef {import("./admin-api.js").Refusal} Refusal */
@@ -79,26 +78,10 @@ const QuotaField = ({ value, min = 1 }) =>
 
 /** @param {{ link: string, close: () => void }} props */
 function IssuedLink({ link, close }) {
-  const [copied, setCopied] = useState("");
-  // Without HTTPS there is no clipboard.
-  const copy = () =>
-    Promise.resolve()
-      .then(() => navigator.clipboard.writeText(link))
-      .then(
-        () => setCopied(w.copied),
-        () => setCopied(w.notCopied),
-      );
   return html`<${Dialog} title=${w.link} label=${admin.close} close=${close}>
     <p>${w.shownOnce}</p>
-    <label
-      >${w.link}<input
-        readonly
-        value=${link}
-        onFocus=${(/** @type {FocusEvent} */ event) => /** @type {HTMLInputElement} */ (event.target).select()}
-    /></label>
-    <p><button type="button" onClick=${copy}>${w.copy}</button> <span role="status">${copied}</span></p>
-    ${isThisMachine && html`<p class="advice">${admin.onlyThisMachine}</p>`}
-    <p class="link-qr"><${QrCode} text=${link} label=${w.qr} /></p>
+    <${SharedLink} link=${link} label=${w.link} title=${w.link} />
+    <${OnlyThisMachine} />
   <//>`;
 }
 

@@ -33,7 +33,7 @@ const hashesIn = (values) => [...new Set(values.map(String))].filter((file) => /
  *
  * @param {Tree} [tree]
  */
-export const picturesOf = (tree) => hashesIn(referencesOf(tree));
+const picturesOf = (tree) => hashesIn(referencesOf(tree));
 
 /**
  * A picture of a draft, whether it is published or not. Never rejects.

@@ -1,6 +1,7 @@
 /** The Progress section: how far each player or team has got, and who may need help. */
 import { html, useRef, useState } from "./vendor/preact.js";
 import { Activity, useEvents } from "./admin-activity.js";
+import { isPlayerId } from "./admin-api.js";
 import { Misses } from "./admin-misses.js";
 import { Badge, Trouble } from "./admin-parts.js";
 import { STUCK_MINUTES, isStuck, rowsOf, tallyOf } from "./admin-progress-rules.js";
@@ -22,8 +23,6 @@ import { phaseOf } from "./screen-state.js";
 const ROWS = 20;
 /** More open stations are only counted. */
 const NAMED = 3;
-
-const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /** @param {Person} person */
 function describeOpen({ open, remaining }) {
@@ -74,7 +73,7 @@ function useSearch(hunt, complete) {
   );
   const found = !complete && result?.text === text ? result : undefined;
   const look = async (/** @type {{ people: Person[], cursor: string }} */ { people, cursor }) => {
-    if (UUID.test(text.trim())) location.hash = `#/hunt/${hunt}/${text.trim().toLowerCase()}`;
+    if (isPlayerId(text.trim())) location.hash = `#/hunt/${hunt}/${text.trim().toLowerCase()}`;
     else if (!complete && text.trim() && !found?.busy) {
       const started = { text, people, cursor, busy: /** @type {const} */ (true) };
       setResult(started);

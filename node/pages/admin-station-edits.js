@@ -48,7 +48,7 @@ function requiring(station, ids) {
  *
  * @param {Tree} station
  */
-export const suitsRoute = (station) =>
+const suitsRoute = (station) =>
   requiresOf(station).length === 0 && ["supply", "unlock", "window"].every((key) => !(key in station));
 
 /**

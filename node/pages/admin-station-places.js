@@ -12,7 +12,7 @@ import { distance } from "./position.js";
 
 /** In metres. Outdoors, a phone's position is off by 5 to 30 m. */
 export const RADIUS = 30;
-export const RADIUS_MAX = 1_000_000;
+const RADIUS_MAX = 1_000_000;
 const METRES_PER_DEGREE = 111_195;
 
 /** @param {Tree} station @returns {Way} */

@@ -1,6 +1,6 @@
 /** The frame of /admin: who is signed in, and which page the address names after its `#`. */
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from "./vendor/preact.js";
-import { checkAccess, isPlaceholder } from "./admin-api.js";
+import { checkAccess, isPlaceholder, isPlayerId } from "./admin-api.js";
 import { ClusterPage } from "./admin-cluster.js";
 import { countDrafts, discardAllDrafts } from "./admin-draft.js";
 import { Editor } from "./admin-editor.js";
@@ -17,8 +17,6 @@ import { Languages } from "./languages.js";
 import { language, loadWords } from "./words.js";
 
 /** @typedef {import("./admin-parts.js").Doer} Doer */
-
-const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /** Ids and section names need no escapes, so nothing is decoded. */
 const readRoute = () => location.hash.replace(/^#?\/?/, "").split("/");
@@ -38,7 +36,7 @@ function Page({ doer, again }) {
     return () => removeEventListener("hashchange", turn);
   }, []);
   const [part, id = "", last = ""] = route;
-  const [player, section] = UUID.test(last) ? [last, ""] : ["", last];
+  const [player, section] = isPlayerId(last) ? [last, ""] : ["", last];
   useEffect(() => {
     const heading = () => main.current?.querySelector("h1")?.textContent ?? "";
     const update = () => (document.title = `${heading()} – Cairn`);

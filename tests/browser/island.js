@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 
 const FOLDER = fileURLToPath(new URL("../../configs/hunts/island", import.meta.url));
 
-export const ISLAND = readFileSync(`${FOLDER}.yaml`, "utf8");
+const ISLAND = readFileSync(`${FOLDER}.yaml`, "utf8");
 export const ISLAND_CODE = /^join: { code: ([\w-]+)/m.exec(ISLAND)[1];
 
 /**

@@ -1,15 +1,12 @@
 /** A hunt's language and look on /play, and the size of that page. */
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { resolve } from "node:path";
 
-import { programOf, waitUntil } from "./nodes.js";
+import { publishIsland } from "./island.js";
+import { waitUntil } from "./nodes.js";
 import { eventually, huntOf, phoneIn, said, visit } from "./steps.js";
 
-const ISLAND = readFileSync(new URL("../../configs/hunts/island.yaml", import.meta.url), "utf8");
-const PICTURES = new URL("../../configs/hunts/island/", import.meta.url);
 const PAGE_BYTES_MAX = 100_000;
 const JOIN = { en: "Join the hunt", de: "Mitspielen", fr: "Participer", es: "Únete a la búsqueda" };
 
@@ -200,12 +197,7 @@ export const longTests = {
   },
 
   async "the sample hunt fits a 360 px screen and is accessible in every language"(stage) {
-    await stage.cluster.play(ISLAND);
-    const [home] = stage.cluster.nodes;
-    const access = [`--node=https://127.0.0.1:${home.port}`, `--ca=${stage.cluster.certificate.cert}`];
-    const pictures = readdirSync(PICTURES).filter((file) => file.endsWith(".webp"));
-    access.push(`--token-file=${stage.cluster.folder}/token`);
-    execFileSync(resolve(programOf("cairnctl")), [...access, "files", "put", "island", ...pictures], { cwd: PICTURES });
+    await publishIsland(stage.cluster, "island");
     const page = await visit(stage, await stage.profile(), "/play/island#j=ISLA-K7QX-M2PL");
     await page.locator("header img").waitFor();
     for (const view of ["join", "game"]) {

@@ -22,7 +22,7 @@ export const tests = {
     await stage.accessible(admin);
     await stage.picture(admin, "organiser-invite");
     await press(admin, "Create link");
-    await admin.getByRole("img", { name: "QR code of the organiser link" }).waitFor();
+    await admin.getByRole("img", { name: "QR code: Organiser link" }).waitFor();
     await stage.accessible(admin);
     await stage.picture(admin, "organiser-link");
     const link = await takeLink(admin);

@@ -12,10 +12,6 @@ export default {
   link: "Organisationslink",
   linkOf: (/** @type {string} */ title) => `Organisationslink: ${title}`,
   shownOnce: "Verschicke diesen Link jetzt: Er wird nur einmal angezeigt. Wer ihn hat, kann die Suche steuern.",
-  copy: "Link kopieren",
-  copied: "Kopiert.",
-  notCopied: "Markiere den Link und kopiere ihn.",
-  qr: "QR-Code des Organisationslinks",
   noneHelp:
     "Diese Suche hat keinen Organisationslink. Damit kann jemand diese Suche bearbeiten und leiten, und keine andere.",
   existsHelp: "Diese Suche hat einen Organisationslink. Ein neuer Link ersetzt ihn, und der alte wird ungültig.",

@@ -12,10 +12,6 @@ export default {
   link: "Enlace de organización",
   linkOf: (/** @type {string} */ title) => `Enlace de organización: ${title}`,
   shownOnce: "Envía este enlace ahora: solo se muestra una vez. Quien lo tenga controla la búsqueda.",
-  copy: "Copiar enlace",
-  copied: "Copiado.",
-  notCopied: "Selecciona el enlace y cópialo.",
-  qr: "Código QR del enlace de organización",
   noneHelp:
     "Esta búsqueda no tiene enlace de organización. Con uno se puede editar y dirigir esta búsqueda, y ninguna otra.",
   existsHelp:

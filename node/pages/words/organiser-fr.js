@@ -13,10 +13,6 @@ export default {
   linkOf: (/** @type {string} */ title) => `Lien d’organisation\u00a0: ${title}`,
   shownOnce:
     "Envoyez ce lien maintenant\u00a0: il ne s’affiche qu’une fois. Toute personne qui le possède contrôle la chasse.",
-  copy: "Copier le lien",
-  copied: "Copié.",
-  notCopied: "Sélectionnez le lien et copiez-le.",
-  qr: "Code QR du lien d’organisation",
   noneHelp:
     "Cette chasse n’a pas de lien d’organisation. Un tel lien permet de modifier et d’animer cette chasse, et aucune autre.",
   existsHelp: "Cette chasse a un lien d’organisation. Un nouveau lien le remplace, et l’ancien cesse de fonctionner.",
