@@ -64,7 +64,7 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->join_budget = join_budget_new();
     routes->shares = shares_new(node);
     routes->body_reader = body_reader_new(node_base(node));
-    routes->site = site_new();
+    routes->site = site_get();
     routes->feeds = routes_feeds_new(routes);
     routes->proofs = proofs_new(node);
     routes->origins = origins_new();
@@ -178,7 +178,6 @@ void routes_free(struct routes *routes)
     file_uploads_free(routes->file_uploads);
     imports_free(routes->imports);
     free(routes->description_gzip);
-    site_free(routes->site);
     if (routes->scratch != NULL)
         wire_scratch_fini(routes->scratch);
     free(routes->scratch);

@@ -51,7 +51,7 @@ struct routes {
     struct file_downloads *file_downloads;
     struct file_uploads *file_uploads;
     struct imports *imports;
-    struct site *site;         /* the web pages */
+    const struct site *site;   /* the web pages */
     struct token_set *admin;   /* NULL if not configured: loopback is trusted */
     struct token_set *backend; /* NULL if not configured: anyone may claim */
     struct derived_keys {
@@ -138,10 +138,9 @@ bool routes_player_tag(const struct call *call, const struct hunt *hunt,
 
 /* --- Web pages (routes_site.c) and event feeds (routes_stream.c) ------------------------------ */
 
-/* Returns NULL if out of memory. */
-struct site *site_new(void);
-/* Accepts NULL. */
-void site_free(struct site *site);
+/* Returns the compressed pages, or NULL if out of memory. The first call compresses them, and they
+ * last as long as the process. Event-loop thread only. */
+const struct site *site_get(void);
 /* Returns true if the path names a page or one of its assets. */
 bool site_has(const struct http_path *path);
 /* Returns NULL if out of memory, descriptors or threads. */

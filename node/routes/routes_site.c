@@ -36,7 +36,7 @@ struct site {
     struct packed packed[];
 };
 
-struct site *site_new(void)
+static struct site *site_new(void)
 {
     struct site *site = calloc(1, sizeof *site + site_files_count * sizeof site->packed[0]);
     if (site == NULL)
@@ -53,13 +53,12 @@ struct site *site_new(void)
     return site;
 }
 
-void site_free(struct site *site)
+const struct site *site_get(void)
 {
+    static const struct site *site;
     if (site == NULL)
-        return;
-    for (size_t i = 0; i < site_files_count; i++)
-        free(site->packed[i].data);
-    free(site);
+        site = site_new();
+    return site;
 }
 
 /* --- File lookup */
