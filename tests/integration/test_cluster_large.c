@@ -8,6 +8,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "tests/lib/environment.h"
 #include "tests/lib/process_fleet.h"
 
 /* From the start of the first node until all are ready and all ranges led. */
@@ -16,7 +17,7 @@
 static void all_nodes_are_ready_and_all_ranges_led_after_a_full_restart(void **state)
 {
     struct fleet *fleet = *state;
-    const uint32_t nodes = (uint32_t)process_number("CAIRN_NODES", 24);
+    const uint32_t nodes = (uint32_t)environment_number("CAIRN_NODES", 24);
     fleet_found(fleet, nodes, "ranges: 32, epoch_ms: 2000, players_max: 20000");
     fleet_await(fleet, "balance", fleet_is_balanced);
     load_put_hunt(&fleet->list[0]);

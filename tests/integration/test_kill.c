@@ -14,6 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/lib/environment.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_single.h"
 
@@ -46,7 +47,7 @@ static void kill_under_load(struct single *test)
 
 static uint32_t kill_again_and_again(struct single *test)
 {
-    const uint64_t wanted = process_number("CAIRN_KILLS", KILLS_DEFAULT);
+    const uint64_t wanted = environment_number("CAIRN_KILLS", KILLS_DEFAULT);
     const uint64_t start = process_now_ms();
     uint32_t kills = 0;
     while (kills < wanted) {

@@ -25,6 +25,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tests/lib/environment.h"
 #include "tests/lib/exit_code.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_single.h"
@@ -154,7 +155,7 @@ static void a_power_cut_loses_nothing_acknowledged(void **state)
 {
     struct single *test = *state;
     char digest[DIGEST_BYTES];
-    const uint64_t cuts = process_number("CAIRN_CUTS", CUTS_DEFAULT);
+    const uint64_t cuts = environment_number("CAIRN_CUTS", CUTS_DEFAULT);
     start(test);
     load_put_hunt(&test->process);
     for (uint64_t i = 0; i < cuts; i++) {

@@ -23,6 +23,7 @@
 
 #include "node/store/archive_file.h"
 #include "node/store/archive_folder.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_single.h"
 
@@ -208,7 +209,7 @@ static void kill_9_around_a_snapshot_loses_nothing(void **state)
     struct single *test = *state;
     char digest[DIGEST_BYTES];
     char digest_again[DIGEST_BYTES];
-    const uint64_t kills = process_number("CAIRN_KILLS", KILLS_DEFAULT);
+    const uint64_t kills = environment_number("CAIRN_KILLS", KILLS_DEFAULT);
     assert_int_equal(mkdir(process_path(&test->process, "archive"), 0700), 0);
     (void)snprintf(archive, sizeof archive, "--set=archive.directory=%s",
                    process_path(&test->process, "archive"));

@@ -44,18 +44,10 @@ struct test {
     struct load load;
 };
 
-static uint64_t seed(void)
-{
-    const char *text = getenv("CAIRN_SEED");
-    return text != NULL && *text != '\0' ? strtoull(text, NULL, 10) : (uint64_t)time(NULL);
-}
-
 static int setup(void **state)
 {
     static struct test test;
-    const uint64_t number = seed();
-    print_message("seed=%llu\n", (unsigned long long)number);
-    rng_init(&test.rng, number);
+    rng_init(&test.rng, process_seed());
     process_init(&test.process);
     players_init(&test.players, &test.rng);
     load_init(&test.load, &test.players);

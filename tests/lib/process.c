@@ -20,21 +20,16 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "tests/lib/environment.h"
 #include "tests/lib/folder.h"
 
 #define ARGUMENTS_MAX 32
 #define LINE_BYTES    256
 #define SAID_BYTES    (1 << 18)
 
-uint64_t process_number(const char *variable, uint64_t otherwise)
-{
-    const char *text = getenv(variable);
-    return text != NULL && *text != '\0' ? strtoull(text, NULL, 10) : otherwise;
-}
-
 uint64_t process_seed(void)
 {
-    const uint64_t seed = process_number("CAIRN_SEED", (uint64_t)time(NULL));
+    const uint64_t seed = environment_number("CAIRN_SEED", (uint64_t)time(NULL));
     print_message("seed=%llu\n", (unsigned long long)seed);
     return seed;
 }

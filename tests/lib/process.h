@@ -34,9 +34,6 @@ struct process {
     char peer[PROCESS_PATH_BYTES]; /* its latest peer address: "tcp://..." */
 };
 
-/* Returns the number in an environment variable, or `otherwise`. */
-uint64_t process_number(const char *variable, uint64_t otherwise);
-
 /* Prints and returns the seed: CAIRN_SEED, or else the time. */
 uint64_t process_seed(void);
 

@@ -23,6 +23,7 @@
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/values/levels.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/lib/environment.h"
 #include "tests/sim/generate_routes.h"
 #include "tests/sim/model.h"
 
@@ -60,12 +61,6 @@ struct game {
     uint64_t played, corrected;
     uint32_t outcomes[OUTCOME_COUNT];
 };
-
-static uint64_t number_from(const char *variable, uint64_t otherwise)
-{
-    const char *text = getenv(variable);
-    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
-}
 
 /* The next version is in force from the epoch that is about to begin. */
 static void activate_next(struct game *game, uint64_t epoch)
@@ -486,8 +481,8 @@ static void play_routed_game(uint64_t seed, struct model_paths *paths)
 static void the_engine_matches_the_model(void **state)
 {
     (void)state;
-    const uint64_t wanted = number_from("CAIRN_DIFFERENTIAL_ACTIONS", ACTIONS_DEFAULT);
-    uint64_t seed = number_from("CAIRN_DIFFERENTIAL_SEED", 1);
+    const uint64_t wanted = environment_number("CAIRN_DIFFERENTIAL_ACTIONS", ACTIONS_DEFAULT);
+    uint64_t seed = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
     uint32_t outcomes[OUTCOME_COUNT] = {0};
     uint64_t played = 0;
     uint64_t games = 0;
@@ -497,7 +492,7 @@ static void the_engine_matches_the_model(void **state)
     for (int i = 1; i < OUTCOME_COUNT; i++)
         print_message(" %s %u", outcome_name((enum outcome)i), outcomes[i]);
     print_message("\n");
-    if (wanted < ACTIONS_DEFAULT)
+    if (wanted < ACTIONS_DEFAULT / 4)
         return;
     /* Guard against a vacuous run: the outcomes must actually occur. */
     static const enum outcome must_occur[] = {
@@ -507,14 +502,14 @@ static void the_engine_matches_the_model(void **state)
         OUTCOME_CONFLICT, OUTCOME_STALE,    OUTCOME_INVALID,      OUTCOME_FULL,
     };
     for (size_t i = 0; i < sizeof must_occur / sizeof must_occur[0]; i++)
-        assert_true(outcomes[must_occur[i]] > 1000);
+        assert_true(outcomes[must_occur[i]] > wanted / 1000);
 }
 
 /* Under the first rules, a player who reaches the last seq is locked out. */
 static void the_engine_matches_the_model_when_seqs_wrap_around(void **state)
 {
     (void)state;
-    const uint64_t first = number_from("CAIRN_DIFFERENTIAL_SEED", 1);
+    const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
     uint32_t outcomes[OUTCOME_COUNT] = {0};
     for (uint64_t seed = first; seed < first + HIGH_GAMES; seed++)
         (void)play_game(seed, true, outcomes);
@@ -525,7 +520,7 @@ static void the_engine_matches_the_model_when_seqs_wrap_around(void **state)
 static void the_engine_matches_the_model_with_corrections(void **state)
 {
     (void)state;
-    const uint64_t first = number_from("CAIRN_DIFFERENTIAL_SEED", 1);
+    const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
     uint64_t corrected = 0;
     for (uint64_t seed = first; seed < first + CORRECTED_GAMES; seed++)
         corrected += play_corrected_game(seed);
@@ -535,7 +530,7 @@ static void the_engine_matches_the_model_with_corrections(void **state)
 static void the_engine_matches_the_model_with_routes_answers_and_late_claims(void **state)
 {
     (void)state;
-    const uint64_t first = number_from("CAIRN_DIFFERENTIAL_SEED", 1);
+    const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
     struct model_paths paths = {0};
     for (uint64_t seed = first; seed < first + ROUTED_GAMES; seed++)
         play_routed_game(seed, &paths);

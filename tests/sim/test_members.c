@@ -8,12 +8,20 @@
 #include <cmocka.h>
 
 #include "cluster/members/skew.h"
+#include "tests/lib/environment.h"
 #include "tests/sim/members_world.h"
 
 #define MS      UINT64_C(1000)
 #define SECOND  UINT64_C(1000000)
 #define PERIOD  MEMBERS_PERIOD_US
 #define FOREVER (UINT64_C(3600) * SECOND)
+
+/* CAIRN_SEEDS limits the number of seeds of the longer runs. */
+static uint64_t seeds(uint64_t all)
+{
+    const uint64_t most = environment_number("CAIRN_SEEDS", all);
+    return most < all ? most : all;
+}
 
 /* A fault-free local network. */
 static struct members_world_options quiet(uint64_t seed, uint32_t nodes)
@@ -55,7 +63,7 @@ static uint32_t any_node(struct members_world *world)
 static void a_killed_process_is_known_to_all_within_half_a_second(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 400; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(400); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
         const uint32_t node = any_node(world);
@@ -73,7 +81,7 @@ static void a_killed_process_is_known_to_all_within_half_a_second(void **state)
 static void a_kill_is_detected_despite_loss_and_without_links(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 100; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(100); seed++) {
         struct members_world_options options = quiet(seed, 3 + (uint32_t)(seed % 30));
         options.links = seed % 2 == 0;
         options.loss_permille = options.links ? 100 : 0;
@@ -90,7 +98,7 @@ static void a_kill_is_detected_despite_loss_and_without_links(void **state)
 static void a_silent_node_is_called_failed_by_all_in_bounded_time(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 200; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(200); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 30));
         struct members_world *world = settled(&options);
         const uint32_t node = any_node(world);
@@ -104,7 +112,7 @@ static void a_silent_node_is_called_failed_by_all_in_bounded_time(void **state)
 static void a_node_that_joins_is_known_to_all_within_three_tenths_of_a_second(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 200; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(200); seed++) {
         const struct members_world_options options = quiet(seed, 1 + (uint32_t)(seed % 40));
         struct members_world *world = settled(&options);
         members_world_join(world, options.nodes);
@@ -148,7 +156,7 @@ static void none_reported_failed(const struct members_world *world, uint32_t abo
 static void a_node_that_answers_two_observers_is_never_called_failed(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 300; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(300); seed++) {
         const struct members_world_options options = quiet(seed, 3 + (uint32_t)(seed % 6));
         struct members_world *world = settled(&options);
         for (uint32_t i = 3; i < options.nodes; i++) {
@@ -190,7 +198,7 @@ static void loss_and_delay_alone_cause_no_false_failure(void **state)
 static void a_paused_process_declares_no_other_node_failed(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 200; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(200); seed++) {
         struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
         const uint32_t node = any_node(world);
@@ -212,7 +220,7 @@ static void a_paused_process_declares_no_other_node_failed(void **state)
 static void a_suspicion_from_before_a_pause_can_be_refuted_after_it(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 100; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(100); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 4));
         struct members_world *world = settled(&options);
         for (uint32_t i = 1; i < options.nodes; i++)
@@ -234,7 +242,7 @@ static void a_suspicion_from_before_a_pause_can_be_refuted_after_it(void **state
 static void pausing_all_nodes_causes_no_false_failure(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 100; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(100); seed++) {
         struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
         const uint64_t pause_us = rng_between(&world->rng, SECOND, 100 * SECOND);
@@ -265,7 +273,7 @@ static void a_partition_of_any_length_heals_without_an_operator(void **state)
 {
     (void)state;
     static const uint64_t lengths[] = {300 * MS, SECOND, 3 * SECOND, 10 * SECOND, 100 * SECOND};
-    for (uint64_t seed = 1; seed <= 200; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(200); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 6));
         struct members_world *world = settled(&options);
         partition(world, 1 + (uint32_t)rng_below(&world->rng, options.nodes - 1));
@@ -376,7 +384,7 @@ static struct members_world *rough(uint64_t seed, uint64_t us)
 static void views_converge_within_three_periods_after_the_faults(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 400; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(400); seed++) {
         struct members_world *world = rough(seed, 10 * SECOND);
         end_faults(world);
         assert_within(world, members_world_until_agreed(world, 20 * SECOND), 3 * PERIOD);
@@ -403,7 +411,7 @@ static enum skew_verdict judge(const struct members_world *world, uint32_t node)
 static void a_node_detects_its_own_skew_and_the_others_do_not_follow(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 100; seed++) {
+    for (uint64_t seed = 1; seed <= seeds(100); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
         struct members_world *world = settled(&options);
         const uint32_t node = any_node(world);

@@ -13,6 +13,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "tests/lib/environment.h"
 #include "tests/sim/history.h"
 #include "tests/sim/recover_disks.h"
 
@@ -340,17 +341,11 @@ static void survive_disaster(struct history *history)
         disk_fini(&disaster.survivors[i].disk);
 }
 
-static uint64_t number_from(const char *variable, uint64_t otherwise)
-{
-    const char *text = getenv(variable);
-    return text != NULL && text[0] != '\0' ? strtoull(text, NULL, 10) : otherwise;
-}
-
 static void a_recovered_cluster_keeps_its_guarantees(void **state)
 {
     (void)state;
-    const uint64_t first = number_from("CAIRN_SEED", FIRST_SEED);
-    const uint64_t count = number_from("CAIRN_SEEDS", SEEDS);
+    const uint64_t first = environment_number("CAIRN_SEED", FIRST_SEED);
+    const uint64_t count = environment_number("CAIRN_SEEDS", SEEDS);
     uint32_t frozen_boards = 0;
     for (uint64_t seed = first; seed - first < count; seed++) {
         print_message("seed %" PRIu64 "\n", seed);

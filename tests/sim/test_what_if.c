@@ -8,22 +8,17 @@
 
 #include <stdlib.h>
 
+#include "tests/lib/environment.h"
 #include "tests/sim/world.h"
 
 #define SEEDS 12
-
-static uint64_t number_from(const char *variable, uint64_t otherwise)
-{
-    const char *text = getenv(variable);
-    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
-}
 
 /* Returns the number of changed results. CAIRN_WHAT_IF_SEED sets the first seed (default 1), and
  * CAIRN_WHAT_IF_SEEDS the number of seeds. */
 static uint64_t run(bool single, bool codes)
 {
-    const uint64_t first = number_from("CAIRN_WHAT_IF_SEED", 1);
-    const uint64_t seeds = number_from("CAIRN_WHAT_IF_SEEDS", SEEDS);
+    const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
+    const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS);
     uint64_t changed = 0;
     for (uint64_t seed = first; seed < first + seeds; seed++) {
         const struct world_options options = {
@@ -58,8 +53,8 @@ static void changed_rules_match_the_model_for_any_hunt(void **state)
 static void changed_routes_answers_and_late_claims_match_the_model(void **state)
 {
     (void)state;
-    const uint64_t first = number_from("CAIRN_WHAT_IF_SEED", 1);
-    const uint64_t seeds = number_from("CAIRN_WHAT_IF_SEEDS", SEEDS);
+    const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
+    const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS);
     struct model_paths played = {0}, changed = {0};
     /* Which worlds take the rarer paths changes with the core. */
     for (uint64_t i = 0; i < seeds || model_paths_missed(&played, 1) != NULL ||

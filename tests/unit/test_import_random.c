@@ -15,6 +15,7 @@
 #include <math.h>
 
 #include "cluster/base/rng.h"
+#include "tests/lib/environment.h"
 #include "tests/unit/import_checks.h"
 
 #define SEEDS      2000
@@ -397,17 +398,11 @@ static void check_seed(uint64_t seed)
     free(text);
 }
 
-static uint64_t number_from(const char *variable, uint64_t otherwise)
-{
-    const char *text = getenv(variable);
-    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
-}
-
 static void random_places_are_read_back(void **state)
 {
     (void)state;
-    const uint64_t first = number_from("CAIRN_SEED", 1);
-    const uint64_t count = number_from("CAIRN_SEEDS", SEEDS);
+    const uint64_t first = environment_number("CAIRN_SEED", 1);
+    const uint64_t count = environment_number("CAIRN_SEEDS", SEEDS);
     for (uint64_t i = 0; i < count; i++)
         check_seed(first + i);
 }
