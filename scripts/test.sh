@@ -4,7 +4,7 @@
 CORES=$(nproc)
 STEP=
 STEP_TIMES=()
-LINT_PID=
+declare -A BACKGROUND_PIDS=()
 
 # Runs a step and records its duration. Failed tests do not end the run, so that it reports them
 # all; a failed build does.
@@ -20,8 +20,8 @@ step() { # title command...
 }
 
 finish() {
-    local code=$?
-    if [[ -n $LINT_PID ]]; then kill -- "-$LINT_PID" 2>/dev/null || true; fi
+    local code=$? pid
+    for pid in "${BACKGROUND_PIDS[@]}"; do kill -- "-$pid" 2>/dev/null || true; done
     if ((code != 0)); then FAILURES+=("${STEP:-./dev}"); fi
     say
     printf '%s\n' "${STEP_TIMES[@]}" "$(printf '%5d s  in all' "$SECONDS")"
@@ -47,6 +47,27 @@ run_ctest() { # preset arguments...
     tally_ctest "$preset" "$code" "$log" "$(last_test_log "$preset")"
 }
 
+# Runs the tests of a build folder at the lowest priority, in a process group of their own. Each ctest
+# needs its own folder, where it keeps its logs.
+start_background() { # folder arguments...
+    set -m
+    nice -n 19 ctest --test-dir "build/$1" --output-on-failure --no-tests=error -j "$CORES" "${@:2}" \
+        >"build/$1.ctest" 2>&1 </dev/null &
+    BACKGROUND_PIDS[$1]=$!
+    set +m
+}
+
+finish_background() {
+    local folder code
+    for folder in "${!BACKGROUND_PIDS[@]}"; do
+        code=0
+        wait "${BACKGROUND_PIDS[$folder]}" || code=$?
+        unset 'BACKGROUND_PIDS[$folder]'
+        cat "build/$folder.ctest"
+        tally_ctest "${folder%/*}" "$code" "build/$folder.ctest" "$(last_test_log "$folder")"
+    done
+}
+
 # --- lint ---------------------------------------------------------------------------------------
 
 LINT_TESTS=(-L '^lint$' -L '^gate$')
@@ -54,24 +75,6 @@ LINT_TESTS=(-L '^lint$' -L '^gate$')
 lint() {
     build dev build_lint_tidy
     run_ctest dev "${LINT_TESTS[@]}"
-}
-
-# The linters at the lowest priority, in a process group of their own: they use the CPU time that
-# integration tests leave while they wait.
-start_lint() {
-    build dev build_lint_tidy
-    set -m
-    nice -n 19 ctest --preset dev -j "$CORES" "${LINT_TESTS[@]}" >build/dev.ctest 2>&1 </dev/null &
-    LINT_PID=$!
-    set +m
-}
-
-finish_lint() {
-    local code=0
-    wait "$LINT_PID" || code=$?
-    LINT_PID=
-    cat build/dev.ctest
-    tally_ctest dev "$code" build/dev.ctest "$(last_test_log dev)"
 }
 
 dev_lint() {
@@ -101,24 +104,31 @@ test_some() { # name preset
     run_ctest "$2" -R "$pattern"
 }
 
-test_gate() { # all|quick|thorough
-    step 'build: release' build release gate
-    if [[ $1 != thorough ]]; then
-        step 'unit tests and simulator' run_ctest release -L '^(unit|sim|fuzz|style)$' -L '^gate$'
-        start_lint
-    fi
-    if [[ $1 != quick ]]; then
-        # These tests mostly wait, so twice as many run at once as there are cores.
-        step 'integration tests' run_ctest release -L '^integration$' -L '^gate$' -j $((2 * CORES))
-    fi
-    if [[ $1 != thorough ]]; then step 'lint (the rest)' finish_lint; fi
-    if [[ $1 == quick ]]; then return; fi
-    # The rig skips itself if other work keeps the machine busy.
+# Linters and simulations do not depend on the clock, so they run in the background, on the CPU time
+# that the other steps leave while they wait.
+test_quick() {
+    build dev build_lint_tidy
+    start_background dev "${LINT_TESTS[@]}"
+    start_background release/tests -L '^sim$' -L '^gate$'
+    run_ctest release -L '^(unit|fuzz|style)$' -L '^gate$'
+}
+
+test_thorough() {
+    # Early, while there is background work for the idle cores. The rig skips itself if it lags.
     step 'chaos' run_ctest release -L '^chaos$'
-    step 'build: ASan and UBSan' build asan gate
-    step 'tests: ASan and UBSan' run_ctest asan -L '^gate$'
     step 'build: TSan' build tsan gate
     step 'tests: TSan' run_ctest tsan -L '^gate$'
+    # These tests mostly wait, so twice as many run at once as there are cores.
+    step 'integration tests' run_ctest release -L '^integration$' -L '^gate$' -j $((2 * CORES))
+    step 'build: ASan and UBSan' build asan gate
+    step 'tests: ASan and UBSan' run_ctest asan -L '^gate$'
+}
+
+test_gate() { # all|quick|thorough
+    step 'build: release' build release gate
+    if [[ $1 != thorough ]]; then step 'unit tests' test_quick; fi
+    if [[ $1 != quick ]]; then test_thorough; fi
+    if [[ $1 != thorough ]]; then step 'lint and simulator (the rest)' finish_background; fi
 }
 
 dev_test() {

@@ -21,7 +21,7 @@ elseif(CAIRN_SANITIZE)
     set(not_gate "^$")
 else()
     set(gate ".")
-    set(not_gate "^(kubernetes|package)_|^lint_analyzer$|^integration_(.*_long|bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)$")
+    set(not_gate "^(kubernetes|package)_|_long$|^lint_analyzer$|^integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)$")
     string(APPEND not_gate "|^integration_(bad_clients|cluster_rpc|contract|overload|proof|public_hunt|shedding.*|stop)_threads$")
 endif()
 add_custom_target(gate)
@@ -81,6 +81,10 @@ function(cairn_test name kind timeout_s)
         add_dependencies(gate build_${name})
     endif()
     math(EXPR timeout_s "${timeout_s} * ${slowdown}")
+    # The gate runs these at the lowest priority, so they may wait for the CPU until its other tests have ended.
+    if(kind MATCHES "^(lint|sim)$")
+        math(EXPR timeout_s "${timeout_s} + 2400")
+    endif()
     set_tests_properties(${name} PROPERTIES
         LABELS "${labels}"
         TIMEOUT ${timeout_s}
@@ -100,6 +104,17 @@ endfunction()
 # cairn_python_test(NAME KIND TIMEOUT_S SCRIPT arguments... [NEEDS targets...]): SCRIPT is relative to tests/.
 function(cairn_python_test name kind timeout_s script)
     cairn_test(${name} ${kind} ${timeout_s} COMMAND "${python}" -B "${PROJECT_SOURCE_DIR}/tests/${script}" ${ARGN})
+endfunction()
+
+# cairn_fewer_rounds(NAME VARIABLE=ROUNDS): the gate runs fewer rounds of the current folder's test_NAME.c, and
+# ./dev soak all, as KIND_NAME_long.
+function(cairn_fewer_rounds name setting)
+    cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME kind)
+    set(test "${kind}_${name}")
+    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT ${setting})
+    if(NOT CAIRN_SANITIZE)
+        cairn_test(${test}_long ${kind} 240 COMMAND ${test} NEEDS ${test})
+    endif()
 endfunction()
 
 # cairn_slow_tests(NAME SECONDS ...): ctest starts the longest first, and knows no durations in a fresh clone.
