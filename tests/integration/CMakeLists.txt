@@ -54,20 +54,14 @@ cairn_integration_test(store_flip cairn_scratch)
 cairn_integration_test(store_space cairn_scratch)
 cairn_integration_test(tls cairn_process cairn_certificates cairn_node)
 cairn_integration_test(tool_limits cairn_node)
-cairn_integration_test(tools cairn_node)
+cairn_integration_test(tools_ctl cairn_fake_node)
+cairn_integration_test(tools_load cairn_fake_node)
 cairn_integration_test(transport cairn_node)
 
-foreach(name IN ITEMS bad_clients engine_bench tls tool_limits tools)
+foreach(name IN ITEMS bad_clients engine_bench tls tool_limits tools_ctl tools_load)
     add_dependencies(integration_${name} ${all_programs})
 endforeach()
 
-# cairn_fewer_rounds(NAME VARIABLE=ROUNDS): the gate runs fewer rounds of a test, and ./dev soak all, as NAME_long.
-function(cairn_fewer_rounds name setting)
-    set_property(TEST integration_${name} APPEND PROPERTY ENVIRONMENT ${setting})
-    if(NOT CAIRN_SANITIZE)
-        cairn_test(integration_${name}_long integration 240 COMMAND integration_${name} NEEDS integration_${name})
-    endif()
-endfunction()
 cairn_fewer_rounds(cluster_kill CAIRN_KILLS=8)
 cairn_fewer_rounds(kill CAIRN_KILLS=25)
 cairn_fewer_rounds(power CAIRN_CUTS=6)
@@ -227,8 +221,8 @@ endif()
 
 cairn_slow_tests(
     integration_level_5_release 400 integration_first_release 300 integration_store_flip 200
-    integration_upgrade_five 190 integration_contract 150 integration_upgrade 130 integration_cluster_aged 120
-    integration_cluster_kill 100 integration_relay 80 integration_tools 60 integration_cluster_behind 60
+    integration_upgrade_five 190 integration_contract 40 integration_upgrade 130 integration_cluster_aged 120
+    integration_cluster_kill 100 integration_relay 80 integration_tools_load 50 integration_cluster_behind 60
     integration_cluster_pause 55 integration_power 45 integration_backup 45 integration_cluster_peers 45
     integration_clients 40 integration_cluster_parted 40 integration_peers 35 integration_stop 35
     integration_stored_data 45 integration_kill 30 integration_description 30 integration_cluster_hunts 25

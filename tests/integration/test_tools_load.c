@@ -1,0 +1,489 @@
+/* tests/integration/test_tools_load.c -- End-to-end tests of cairn-load, against a fake node. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cluster/base/hash.h"
+#include "cluster/values/action.h"
+#include "tests/lib/fake_node.h"
+
+static long long number(const json_t *object, const char *key)
+{
+    const json_t *value = json_object_get(object, key);
+    assert_true(json_is_integer(value));
+    return (long long)json_integer_value(value);
+}
+
+/* Runs cairn-load for a second, and returns its --json output. */
+static json_t *load(struct fake *fake, const char *const *more)
+{
+    const char *words[WORDS_MAX] = {"--target", fake->url,   "--hunt", "harbour",
+                                    "--json",   "--seconds", "1"};
+    size_t count = 7;
+    for (size_t i = 0; more[i] != NULL; i++)
+        words[count++] = more[i];
+    struct run *result = tool_run(fake, "cairn-load", words);
+    if (result->code != 0)
+        fail_msg("exit code %d: %s", result->code, result->error.text);
+    json_t *object = tool_object(result);
+    free(result);
+    assert_int_equal(number(object, "claims"), number(object, "acknowledged") +
+                                                   number(object, "unknown") +
+                                                   number(object, "refused"));
+    assert_int_equal(fake->changed, 0);
+    return object;
+}
+
+static void claims_come_at_the_rate_asked_for(void **state)
+{
+    struct fake *fake = *state;
+
+    json_t *report = load(fake, WORDS("--rate", "500", "--players", "300"));
+
+    assert_int_equal(number(report, "claims"), 500);
+    assert_int_equal(number(report, "acknowledged"), 500);
+    assert_int_equal(json_object_size(fake->claims), 500);
+    assert_int_equal(fake->requests, 500);
+    const json_t *outcomes = json_object_get(report, "outcomes");
+    assert_in_range(number(outcomes, "nothing"), 250, 380);
+    assert_in_range(number(outcomes, "found"), 20, 120);
+    assert_true(json_real_value(json_object_get(report, "p50_ms")) > 0);
+    assert_true(json_real_value(json_object_get(report, "rate")) <= 500.5);
+    json_decref(report);
+}
+
+static void connect_first_opens_even_the_connections_that_no_claim_needs(void **state)
+{
+    struct fake *fake = *state;
+
+    json_t *report = load(fake, WORDS("--rate", "2", "--connections", "20", "--connect-first"));
+
+    assert_int_equal(number(report, "acknowledged"), 2);
+    /* One more reads the hunt. */
+    assert_int_equal(http_server_counters(fake->server)->connections_total, 21);
+    json_decref(report);
+}
+
+/* Otherwise a busy client machine's delays would be blamed on the servers. */
+static void the_load_generator_tells_how_late_it_was_itself(void **state)
+{
+    struct fake *fake = *state;
+    fake->mood.halts_ms = 150;
+
+    json_t *report = load(fake, WORDS("--rate", "200"));
+
+    assert_int_equal(number(report, "acknowledged"), 200);
+    assert_true(json_real_value(json_object_get(report, "late_max_ms")) > 100);
+    assert_true(json_real_value(json_object_get(report, "late_p99_ms")) > 100);
+    json_decref(report);
+}
+
+static void batches_are_due_together(void **state)
+{
+    struct fake *fake = *state;
+
+    json_t *report = load(fake, WORDS("--rate", "1000", "--batch", "50"));
+
+    assert_int_equal(number(report, "acknowledged"), 1000);
+    assert_int_equal(fake->requests, 20);
+    json_decref(report);
+}
+
+/* Avoids coordinated omission, by which a server looks better the longer it hangs. */
+static void a_claim_that_waits_to_be_sent_is_late_all_the_same(void **state)
+{
+    struct fake *fake = *state;
+    fake->mood.hangs_ms = 1000;
+
+    json_t *report = load(fake, WORDS("--rate", "100", "--connections", "2"));
+
+    assert_int_equal(number(report, "acknowledged"), 100);
+    assert_true(json_real_value(json_object_get(report, "p50_ms")) > 300);
+    json_decref(report);
+}
+
+static void what_could_not_be_sent_is_counted_in_claims(void **state)
+{
+    struct fake *fake = *state;
+    fake->mood.silent = 8; /* so the only connection is never free again */
+
+    json_t *report = load(fake, WORDS("--rate", "1000", "--batch", "10", "--connections", "1"));
+
+    assert_true(number(report, "unsent") > 0);
+    assert_int_equal(number(report, "claims") + number(report, "unsent"), 1000);
+    json_decref(report);
+}
+
+static void claims_go_out_in_every_format(void **state)
+{
+    static const char *const formats[] = {"json", "protobuf", "protobuf+lz4"};
+    struct fake *fake = *state;
+    for (size_t i = 0; i < 3; i++) {
+        char path[] = "/tmp/cairn-record-XXXXXX";
+        const int fd = mkstemp(path);
+        assert_true(fd >= 0);
+        (void)close(fd);
+        json_t *report = load(fake, WORDS("--rate", "500", "--batch", "25", "--format", formats[i],
+                                          "--record", path));
+        assert_int_equal(number(report, "acknowledged"), 500);
+        assert_int_equal(fake->requests, 20 * (i + 1));
+        assert_int_equal(fake->protobuf, 20 * i);
+        json_decref(report);
+
+        char line[4096];
+        FILE *file = fopen(path, "re");
+        assert_non_null(file);
+        assert_non_null(fgets(line, sizeof line, file));
+        json_t *action = json_loads(line, 0, NULL);
+        const json_t *result = json_object_get(action, "result");
+        assert_true(json_is_string(json_object_get(result, "outcome")));
+        assert_string_equal(json_string_value(json_object_get(action, "player")),
+                            json_string_value(json_object_get(result, "player")));
+        json_decref(action);
+        (void)fclose(file);
+        (void)unlink(path);
+    }
+}
+
+static void rate_0_is_as_fast_as_it_goes(void **state)
+{
+    struct fake *fake = *state;
+
+    json_t *report = load(fake, WORDS("--rate", "0", "--connections", "8"));
+
+    assert_true(number(report, "acknowledged") > 100);
+    assert_int_equal(number(report, "unknown"), 0);
+    assert_int_equal(number(report, "acknowledged"), json_object_size(fake->claims));
+    json_decref(report);
+}
+
+static void what_is_not_answered_is_sent_again_unchanged(void **state)
+{
+    struct fake *fake = *state;
+    fake->mood = (struct mood){.busy = 5, .unavailable = 7, .silent = 2};
+
+    json_t *report = load(fake, WORDS("--rate", "200"));
+
+    assert_int_equal(number(report, "acknowledged"), 200);
+    /* Two of the seven are those that were not answered either. */
+    assert_int_equal(number(report, "retries"), 12);
+    assert_int_equal(fake->repeated, 7);
+    assert_true(json_real_value(json_object_get(report, "max_ms")) >= 2000);
+    json_decref(report);
+}
+
+static void of_a_batch_only_the_unavailable_are_sent_again(void **state)
+{
+    struct fake *fake = *state;
+    fake->mood.unavailable = 3;
+
+    json_t *report = load(fake, WORDS("--rate", "100", "--batch", "10"));
+
+    assert_int_equal(number(report, "acknowledged"), 100);
+    assert_int_equal(fake->requests, 11);
+    assert_int_equal(fake->repeated, 3);
+    json_decref(report);
+}
+
+static void what_is_never_answered_is_unknown(void **state)
+{
+    struct fake *fake = *state;
+    fake->mood.unavailable = UINT32_MAX;
+
+    json_t *report = load(fake, WORDS("--rate", "20"));
+
+    assert_int_equal(number(report, "acknowledged"), 0);
+    assert_int_equal(number(report, "unknown"), 20);
+    json_decref(report);
+}
+
+static void a_refusal_is_not_repeated(void **state)
+{
+    struct fake *fake = *state;
+    fake->mood.refuses = true;
+
+    json_t *report = load(fake, WORDS("--rate", "20"));
+
+    assert_int_equal(number(report, "refused"), 20);
+    assert_int_equal(fake->requests, 20);
+    tool_assert_contains(json_string_value(json_object_get(report, "trouble")), "no claims today");
+    json_decref(report);
+}
+
+static void an_answer_of_somebody_else_does_not_count(void **state)
+{
+    struct fake *fake = *state;
+    fake->mood.mixes_up = true;
+
+    json_t *report = load(fake, WORDS("--rate", "5"));
+
+    assert_int_equal(number(report, "acknowledged"), 0);
+    assert_int_equal(number(report, "unknown"), 5);
+    json_decref(report);
+}
+
+static void a_seed_goes_on_where_it_stopped(void **state)
+{
+    struct fake *fake = *state;
+    json_decref(load(fake, WORDS("--rate", "100", "--players", "4", "--seed", "5")));
+    assert_int_equal(json_object_size(fake->claims), 100);
+    assert_int_equal(json_object_size(fake->last_seqs), 4);
+
+    json_decref(load(fake, WORDS("--rate", "100", "--players", "4", "--seed", "5")));
+
+    assert_int_equal(fake->pages, 8);
+    assert_int_equal(json_object_size(fake->claims), 200);
+    assert_int_equal(json_object_size(fake->last_seqs), 4);
+    assert_int_equal(fake->repeated, 0);
+}
+
+static void without_a_seed_the_players_are_new(void **state)
+{
+    struct fake *fake = *state;
+    /* Each claim is by a random player, so with more players one might be left out. */
+    json_decref(load(fake, WORDS("--rate", "100", "--players", "2")));
+    json_decref(load(fake, WORDS("--rate", "100", "--players", "2")));
+    assert_int_equal(json_object_size(fake->last_seqs), 4);
+    assert_int_equal(fake->pages, 0);
+}
+
+static void the_record_has_a_line_for_each_claim(void **state)
+{
+    struct fake *fake = *state;
+    char path[] = "/tmp/cairn-record-XXXXXX";
+    const int fd = mkstemp(path);
+    assert_true(fd >= 0);
+    (void)close(fd);
+    json_decref(load(fake, WORDS("--rate", "50", "--record", path)));
+
+    FILE *file = fopen(path, "re");
+    char line[4096];
+    uint32_t lines = 0;
+    assert_non_null(file);
+    for (; fgets(line, sizeof line, file) != NULL; lines++) {
+        json_t *action = json_loads(line, 0, NULL);
+        const json_t *result = json_object_get(action, "result");
+        assert_string_equal(json_string_value(json_object_get(action, "player")),
+                            json_string_value(json_object_get(result, "player")));
+        assert_true(number(action, "invoked_us") <= number(action, "returned_us"));
+        tool_assert_contains(fake->url, json_string_value(json_object_get(action, "node")));
+        (void)number(action, "seq");
+        (void)number(action, "x");
+        (void)number(action, "y");
+        (void)number(action, "time_ms");
+        json_decref(action);
+    }
+    (void)fclose(file);
+    (void)unlink(path);
+    assert_int_equal(lines, 50);
+}
+
+static void a_target_that_is_down_is_left_out(void **state)
+{
+    struct fake *fake = *state;
+    char targets[200];
+    (void)snprintf(targets, sizeof targets, "%s,%s", fake->closed_url, fake->url);
+
+    json_t *report = load(fake, WORDS("--target", targets, "--rate", "100"));
+
+    assert_int_equal(number(report, "acknowledged"), 100);
+    assert_int_equal(number(report, "unknown"), 0);
+    json_decref(report);
+}
+
+/* Returns the number of players of this range, out of two, that claimed at the node. */
+static uint32_t players_of(const struct fake *fake, uint32_t range)
+{
+    uint32_t players = 0;
+    const char *text;
+    json_t *seq;
+    json_object_foreach(fake->last_seqs, text, seq)
+    {
+        struct player_id id;
+        assert_int_equal(player_id_parse(&id, text, strlen(text)), STATUS_OK);
+        players += hash_range(hash_player(&id), 2) == range;
+    }
+    return players;
+}
+
+#define LED_BY(first, second, term)                                                                \
+    "\"ranges\":[{\"range\":0,\"leader\":\"" first "\",\"term\":" term                             \
+    "},{\"range\":1,\"leader\":\"" second "\",\"term\":" term "}]}"
+
+static void claims_go_to_the_leader_of_the_players_range(void **state)
+{
+    static const char *const batches[] = {"1", "20"};
+    struct fake *fake = *state;
+    char targets[200];
+    struct fake *other = fake_new(fake->base);
+    (void)snprintf(targets, sizeof targets, "%s,%s", fake->url, other->url);
+    fake->mood.cluster = "{\"node\":\"n1\"," LED_BY("n2", "n1", "1");
+    other->mood.cluster = "{\"node\":\"n2\"," LED_BY("n2", "n1", "1");
+    for (size_t i = 0; i < 2; i++) {
+        json_t *report = load(
+            fake, WORDS("--target", targets, "--route", "--rate", "400", "--batch", batches[i]));
+        assert_int_equal(number(report, "acknowledged"), 400);
+        json_decref(report);
+    }
+    json_decref(load(fake, WORDS("--target", targets, "--route", "--rate", "0")));
+
+    assert_int_equal(players_of(fake, 0), 0);
+    assert_int_equal(players_of(other, 1), 0);
+    assert_true(players_of(fake, 1) > 50 && players_of(other, 0) > 50);
+    fake_free(other);
+}
+
+static void claims_for_a_leader_that_is_down_go_to_another(void **state)
+{
+    struct fake *fake = *state;
+    char targets[200];
+    struct fake *other = fake_new(fake->base);
+    (void)snprintf(targets, sizeof targets, "%s,%s", fake->url, other->url);
+    fake->mood.cluster = "{\"node\":\"n1\"," LED_BY("n1", "n2", "1");
+    other->mood.cluster = "{\"node\":\"n2\"," LED_BY("n1", "n2", "1");
+    other->mood.stops = true;
+
+    json_t *report = load(fake, WORDS("--target", targets, "--route", "--rate", "300"));
+
+    assert_int_equal(number(report, "acknowledged"), 300);
+    assert_int_equal(number(report, "unknown"), 0);
+    assert_true(players_of(fake, 1) > 10);
+    json_decref(report);
+    fake_free(other);
+}
+
+static void claims_follow_a_new_leader(void **state)
+{
+    struct fake *fake = *state;
+    char targets[200];
+    struct fake *other = fake_new(fake->base);
+    (void)snprintf(targets, sizeof targets, "%s,%s", fake->url, other->url);
+    fake->mood.cluster = "{\"node\":\"n1\"," LED_BY("n1", "n1", "1");
+    fake->mood.later = "{\"node\":\"n1\"," LED_BY("n1", "n2", "2");
+    other->mood.cluster = "{\"node\":\"n2\"," LED_BY("n1", "n1", "1");
+
+    json_t *report =
+        load(fake, WORDS("--target", targets, "--route", "--rate", "300", "--seconds", "2"));
+
+    assert_int_equal(number(report, "acknowledged"), 600);
+    assert_int_equal(players_of(other, 0), 0);
+    assert_true(players_of(other, 1) > 0);
+    json_decref(report);
+    fake_free(other);
+}
+
+/* Any node accepts any claim, whichever node is the leader. */
+static void claims_for_a_leader_that_is_no_target_go_to_another(void **state)
+{
+    struct fake *fake = *state;
+
+    json_t *report = load(fake, WORDS("--route", "--rate", "200"));
+
+    assert_int_equal(number(report, "acknowledged"), 200);
+    json_decref(report);
+}
+
+static void without_the_hunts_page_the_shown_places_must_do(void **state)
+{
+    struct fake *fake = *state;
+    fake->mood.forbids = true;
+
+    json_t *report = load(fake, WORDS("--rate", "100"));
+
+    assert_int_equal(number(report, "acknowledged"), 100);
+    tool_assert_contains(json_string_value(json_object_get(report, "note")), "--token-file");
+    json_decref(report);
+}
+
+static void people_get_a_table(void **state)
+{
+    struct fake *fake = *state;
+    struct run *result = tool_run(
+        fake, "cairn-load",
+        WORDS("--target", fake->url, "--hunt", "harbour", "--seconds", "1", "--rate", "50"));
+    assert_int_equal(result->code, 0);
+    tool_assert_contains(result->out.text, "acknowledged             50");
+    tool_assert_contains(result->out.text, "nothing");
+    tool_assert_contains(result->out.text, "p99.9");
+    assert_string_equal(result->error.text, "");
+    free(result);
+}
+
+static void a_run_that_cannot_take_place_exits_with_1(void **state)
+{
+    struct fake *fake = *state;
+    struct run *result =
+        tool_run(fake, "cairn-load", WORDS("--target", fake->url, "--hunt", "other"));
+    assert_int_equal(result->code, 1);
+    tool_assert_contains(result->error.text, "returned 404: there is nothing here");
+    free(result);
+    result = tool_run(fake, "cairn-load", WORDS("--target", fake->closed_url, "--hunt", "harbour"));
+    assert_int_equal(result->code, 1);
+    tool_assert_contains(result->error.text, "cannot connect");
+    free(result);
+}
+
+static void wrong_usage_exits_with_2(void **state)
+{
+    struct fake *fake = *state;
+    char other[96];
+    const char *const closed = fake->closed_url;
+    (void)snprintf(other, sizeof other, "ftp%s", closed + strlen("http"));
+    const char *const words[][8] = {
+        {"--hunt", "harbour"},
+        {"--target", closed},
+        {"--target", other, "--hunt", "harbour"},
+        {"--target", closed, "--hunt", "Harbour"},
+        {"--target", closed, "--hunt", "harbour", "--rate", "-1"},
+        {"--target", closed, "--hunt", "harbour", "--batch", "1001"},
+        {"--target", closed, "--hunt", "harbour", "--format", "xml"},
+        {"--target", closed, "--hunt", "harbour", "--players=1", "--batch=17"},
+        {"--target", closed, "--hunt", "harbour", "more"},
+        {"--target", closed, "--hunt", "harbour", "--route=n1"},
+    };
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        struct run *result = tool_run(fake, "cairn-load", words[i]);
+        assert_int_equal(result->code, 2);
+        assert_string_equal(result->out.text, "");
+        free(result);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        FAKE_TEST(claims_come_at_the_rate_asked_for),
+        FAKE_TEST(connect_first_opens_even_the_connections_that_no_claim_needs),
+        FAKE_TEST(the_load_generator_tells_how_late_it_was_itself),
+        FAKE_TEST(batches_are_due_together),
+        FAKE_TEST(a_claim_that_waits_to_be_sent_is_late_all_the_same),
+        FAKE_TEST(what_could_not_be_sent_is_counted_in_claims),
+        FAKE_TEST(claims_go_out_in_every_format),
+        FAKE_TEST(rate_0_is_as_fast_as_it_goes),
+        FAKE_TEST(what_is_not_answered_is_sent_again_unchanged),
+        FAKE_TEST(of_a_batch_only_the_unavailable_are_sent_again),
+        FAKE_TEST(what_is_never_answered_is_unknown),
+        FAKE_TEST(a_refusal_is_not_repeated),
+        FAKE_TEST(an_answer_of_somebody_else_does_not_count),
+        FAKE_TEST(a_seed_goes_on_where_it_stopped),
+        FAKE_TEST(without_a_seed_the_players_are_new),
+        FAKE_TEST(the_record_has_a_line_for_each_claim),
+        FAKE_TEST(a_target_that_is_down_is_left_out),
+        FAKE_TEST(claims_go_to_the_leader_of_the_players_range),
+        FAKE_TEST(claims_for_a_leader_that_is_down_go_to_another),
+        FAKE_TEST(claims_follow_a_new_leader),
+        FAKE_TEST(claims_for_a_leader_that_is_no_target_go_to_another),
+        FAKE_TEST(without_the_hunts_page_the_shown_places_must_do),
+        FAKE_TEST(people_get_a_table),
+        FAKE_TEST(a_run_that_cannot_take_place_exits_with_1),
+        FAKE_TEST(wrong_usage_exits_with_2),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
