@@ -59,6 +59,12 @@ cairn_library(cairn_sim SYSTEM
         world_thief.c
         world_what_if.c)
 
+# An object rather than a member of the archive, since nothing refers to its constructor.
+add_library(cairn_sim_memory OBJECT)
+cairn_sources(cairn_sim_memory memory.c)
+target_link_libraries(cairn_sim_memory PRIVATE cairn_flags)
+target_link_libraries(cairn_sim INTERFACE cairn_sim_memory $<TARGET_OBJECTS:cairn_sim_memory>)
+
 cairn_program(cairn-sim LINKS cairn_sim cairn_option Threads::Threads SOURCES main.c)
 set_target_properties(cairn-sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
@@ -71,7 +77,8 @@ endfunction()
 
 cairn_sim_run(sim_first_seeds --seed 1 --seeds 20)
 cairn_sim_run(sim_three_nodes --seed 1 --seeds 4 --nodes 3)
-cairn_sim_run(sim_more_three_nodes --seed 5 --seeds 76 --nodes 3)
+cairn_sim_run(sim_more_three_nodes --seed 5 --seeds 26 --nodes 3)
+cairn_sim_run(sim_three_nodes_long --seed 31 --seeds 50 --nodes 3)
 cairn_sim_run(sim_five_nodes --seed 1 --seeds 10 --nodes 5)
 cairn_sim_run(sim_six_nodes --seed 1 --seeds 10 --nodes 6)
 cairn_sim_run(sim_routes --seed 1 --seeds 10 --nodes 3 --routes)
@@ -157,4 +164,7 @@ cairn_sim_test(worklists)
 cairn_sim_test(world)
 cairn_sim_test(zones)
 
-cairn_slow_tests(sim_world 40 sim_more_three_nodes 30 sim_members 20 sim_differential 20)
+cairn_fewer_rounds(differential CAIRN_DIFFERENTIAL_ACTIONS=250000)
+cairn_fewer_rounds(members CAIRN_SEEDS=60)
+
+cairn_slow_tests(sim_world 40 sim_what_if 15 sim_more_three_nodes 10 sim_members 10 sim_differential 10)

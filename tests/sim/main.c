@@ -1,7 +1,5 @@
 /* cairn-sim: runs simulated clusters, one per seed, and checks their invariants. */
 #include <argp.h>
-#include <limits.h>
-#include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -396,15 +394,6 @@ static void run_part(const struct options *options)
     exchange_report(&exchange);
 }
 
-/* Tunes malloc. Every restart and snapshot check allocates megabytes that are hardly touched, so
- * zero pages from mmap are cheaper than clearing memory here. Smaller blocks are never returned to
- * the kernel. */
-static void keep_memory(void)
-{
-    (void)mallopt(M_MMAP_THRESHOLD, 128 << 10);
-    (void)mallopt(M_TRIM_THRESHOLD, INT_MAX);
-}
-
 int main(int argc, char **argv)
 {
     struct options options = {
@@ -423,7 +412,6 @@ int main(int argc, char **argv)
                "a violation, prints seed=... and exits with 1. The same seed always gives the same "
                "digest.",
     };
-    keep_memory();
     option_parse(&argp, argc, argv, &options);
 
     if (options.members > 0 || options.exchange.nodes > 0) {

@@ -6,7 +6,6 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include <malloc.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -912,9 +911,6 @@ static void a_fast_clock_does_not_affect_the_stamps_of_other_nodes(void **state)
 
 int main(void)
 {
-    /* Otherwise, once a large block has been freed, glibc zeroes memory that engines allocate and
-     * never touch: gigabytes for three nodes with a thousand ranges. */
-    (void)mallopt(M_MMAP_THRESHOLD, 128 << 10);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(nothing_is_acknowledged_before_its_entry_is_on_disk),
         cmocka_unit_test(three_nodes_acknowledge_what_two_disks_hold),

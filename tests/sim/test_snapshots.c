@@ -6,7 +6,6 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include <malloc.h>
 #include <stdio.h>
 
 #include "cluster/base/hash.h"
@@ -381,9 +380,6 @@ static void no_snapshot_is_taken_when_disabled(void **state)
 
 int main(void)
 {
-    /* Engines allocate memory that they hardly touch here. Keep glibc from zeroing it on its
-     * heap. */
-    (void)mallopt(M_MMAP_THRESHOLD, 128 << 10);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_restart_needs_only_the_log_after_the_snapshot),
         cmocka_unit_test(the_system_group_starts_from_a_snapshot_too),
