@@ -23,6 +23,8 @@ else()
     set(gate ".")
     set(not_gate "^(kubernetes|package)_|_long$|^lint_analyzer$|^integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)$")
     string(APPEND not_gate "|^integration_(bad_clients|cluster_rpc|contract|overload|proof|public_hunt|shedding.*|stop)_threads$")
+    # These need a build of the first release. The gate upgrades from the latest one, and opens stored data of both.
+    string(APPEND not_gate "|^integration_(first_release|mixed|poll_upgrade|upgrade)$")
 endif()
 add_custom_target(gate)
 
@@ -31,6 +33,9 @@ add_custom_target(gate)
 # Hundreds of test programs dominate the build. They need no LTO and little debug information, and lld links them
 # several times faster than ld. The product's own objects are the ones that ship.
 include(CheckLinkerFlag)
+if(NOT CAIRN_HAVE_LLD)
+    unset(CAIRN_HAVE_LLD CACHE) # ./dev test may have installed it since ./dev up
+endif()
 check_linker_flag(C -fuse-ld=lld CAIRN_HAVE_LLD)
 add_library(cairn_test_flags INTERFACE)
 target_link_libraries(cairn_test_flags INTERFACE cairn_flags)
