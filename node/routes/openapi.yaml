@@ -4245,7 +4245,7 @@ components:
             additionalProperties: false
             required: [players, digest]
             properties:
-              hunt: { $ref: "#/components/schemas/Id", description: Absent until this node knows the hunt. }
+              hunt: { $ref: "#/components/schemas/Id", description: "Absent if this node does not know the hunt yet, or it was deleted." }
               players: { $ref: "#/components/schemas/Count" }
               digest: { $ref: "#/components/schemas/Digest" }
         summaries:
