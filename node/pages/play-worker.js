@@ -113,6 +113,8 @@ async function renew({ language, map }) {
   const paths = before.length > 0 ? await pathsIn(before[0]) : [];
   const languages = new Set(paths.filter((path) => path.startsWith(WORDS)).map((path) => path.slice(-5, -3)));
   if (language !== undefined) languages.add(language);
+  // The page of release 0.2.0 has its two languages in one file, and never names the one in use.
+  if (paths.includes("/pages/play-words.js")) languages.add("en").add("de");
   const withMap = map || paths.includes(MAP_FILES[0]);
   const tables = withMap ? ["play", "map"] : ["play"];
   const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));
@@ -152,8 +154,14 @@ const isPage = (path) => !path.slice(`${BASE_PATH}/play/`.length).includes("/");
 /** @param {string} path */
 const isPart = (path) => FILES.includes(path) || MAP_FILES.includes(path) || path.startsWith(WORDS);
 
-/* The page names its language during the first renewal, and the installation waits for that one too. */
-worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(renewNext().then(() => renewal)));
+/*
+ * The page names its language during the first renewal, and the installation waits for that one too. The worker then
+ * takes over from its predecessor at once, which would serve only those files of the new cache that it knows.
+ */
+worker.addEventListener("install", (/** @type {any} */ event) => {
+  worker.skipWaiting();
+  event.waitUntil(renewNext().then(() => renewal));
+});
 worker.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(worker.clients.claim()));
 worker.addEventListener("fetch", (/** @type {any} */ event) => {
   const url = new URL(event.request.url);

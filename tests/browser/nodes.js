@@ -68,6 +68,7 @@ class Node {
     this.file = join(folder, `${name}.yaml`);
     this.certificate = certificate;
     this.folder = folder;
+    this.program = programOf("cairnd");
   }
 
   /** Resolves when it is ready. Without `join_at` it founds the cluster. */
@@ -88,7 +89,7 @@ class Node {
         cluster: { ...(join_at ? { join: [join_at] } : { found: true }), ranges: 2, epoch_ms: 1000 },
       }),
     );
-    this.process = spawn(programOf("cairnd"), ["--config", this.file], { stdio: ["ignore", "pipe", "pipe"] });
+    this.process = spawn(this.program, ["--config", this.file], { stdio: ["ignore", "pipe", "pipe"] });
     running.add(this.process);
     const one = this.process;
     one.once("exit", () => running.delete(one));
@@ -150,9 +151,9 @@ class Node {
 export class Cluster {
   /**
    * Three nodes: one may die, and the others go on. A test's own cluster takes the `certificate` that the browser
-   * trusts, and may have a path `prefix`.
+   * trusts, and may have a path `prefix`. `program`: another cairnd than this build's.
    */
-  static async start({ certificate, prefix = "" } = {}) {
+  static async start({ certificate, prefix = "", program = programOf("cairnd") } = {}) {
     const cluster = new Cluster();
     cluster.folder = mkdtempSync(join(tmpdir(), "cairn-test-browser-"));
     cluster.certificate = certificate ?? makeCertificate(cluster.folder);
@@ -161,6 +162,7 @@ export class Cluster {
     cluster.nodes = [];
     for (const name of ["n1", "n2", "n3"])
       cluster.nodes.push(new Node(cluster.folder, name, await freePort(), cluster.certificate, prefix));
+    for (const node of cluster.nodes) node.program = program;
     await cluster.startNodes();
     return cluster;
   }

@@ -1,11 +1,12 @@
 /**
  * The pages in a real Chromium, at real nodes:
  *
- *     node tests/browser/run.js [--long] [--part=2/3] [play ...]
+ *     node tests/browser/run.js [--long | --earlier=CAIRND] [--part=2/3] [play ...]
  *
  * Each file tests/browser/test_NAME.js exports `tests`, an object of functions by their names, which get a Stage. The
  * tests of a file share a cluster, so each must undo its faults. CAIRN_SHOTS names a folder for pictures, and
  * CAIRN_ONLY selects the tests whose names contain a text. `--long` runs the files' `longTests` instead.
+ * `--earlier` runs their `upgradeTests`, on a cluster that starts with that program.
  * `--part=2/3` runs the second of every three files, so that ctest can run several browsers side by side.
  */
 import { execFileSync } from "node:child_process";
@@ -171,7 +172,12 @@ async function runTest(cluster, browser, name, test) {
   }
 }
 
-const group = process.argv.includes("--long") ? "longTests" : "tests";
+const program = process.argv.find((argument) => argument.startsWith("--earlier="))?.slice("--earlier=".length);
+if (program !== undefined && !existsSync(program)) {
+  console.log(`skipped: ${program} is not built`);
+  process.exit(SKIPPED);
+}
+const group = program ? "upgradeTests" : process.argv.includes("--long") ? "longTests" : "tests";
 const wanted = process.argv.slice(2).filter((argument) => !argument.startsWith("--"));
 const [, part, parts] = (/--part=(\d+)\/(\d+)/.exec(process.argv.join(" ")) ?? [0, 1, 1]).map(Number);
 const files = readdirSync(HERE)
@@ -187,7 +193,7 @@ for (const file of files) {
   const all = Object.entries((await import(join(HERE, file)))[group] ?? {});
   const tests = all.filter(([name]) => name.includes(process.env.CAIRN_ONLY ?? ""));
   if (tests.length === 0) continue;
-  const cluster = await Cluster.start({ certificate });
+  const cluster = await Cluster.start({ certificate, program });
   try {
     browser ??= await launch(cluster);
     for (const [name, test] of tests) failed += !(await runTest(cluster, browser, name, test));

@@ -1,0 +1,120 @@
+/** Phones that have cached /play of release 0.2.0, while their cluster is upgraded to this build. */
+import assert from "node:assert/strict";
+
+import { programOf, waitUntil } from "./nodes.js";
+import { huntOf, join, said, scoreIs, sendCode, storedMe, visit } from "./steps.js";
+
+const OLD = {
+  name: "Your name",
+  code: "Code of the hunt",
+  start: "Start",
+  open: "To be found",
+  haveCode: "I have a code",
+  treasureCode: "Code at the treasure",
+  send: "Send",
+};
+const HUNT = huntOf("harbour", {
+  treasures: [
+    ...huntOf().treasures.slice(0, 2),
+    { id: "cellar", code: "K7QXM2PLRA", points: 50 },
+    { id: "frog", code: "WT4C93HNKX", points: 100, supply: 1 },
+  ],
+});
+const PATH = "/play/harbour";
+
+const claimOnOld = (page, treasure) => page.getByRole("button", { name: `I am there: ${treasure}` }).tap();
+const isOld = (page) => page.getByRole("heading", { name: OLD.open }).waitFor();
+const isNew = (page) => page.getByRole("heading", { name: "Treasures to find" }).waitFor();
+const waiting = (page, count) => page.getByText(new RegExp(`\\b${count} finds? to send`)).waitFor();
+
+/** A player who has joined, has the page in the cache, and has found the crane. */
+async function oldPhone(stage, name) {
+  const context = await stage.profile();
+  const page = await visit(stage, context, PATH);
+  await join(page, name, "TENT", OLD);
+  await claimOnOld(page, "Crane");
+  await said(page, "Found: Crane.");
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  return { context, page };
+}
+
+async function upgrade(cluster) {
+  for (const node of cluster.nodes) {
+    await cluster.kill(node);
+    node.program = programOf("cairnd");
+    await node.start(cluster.nodes.find((other) => other !== node).peer, node.peer);
+    await cluster.becomeWhole();
+  }
+  await cluster.nodes[0].ask("POST", "/v1/cluster/level/raise", "");
+  for (const node of cluster.nodes)
+    await waitUntil("the newest level", async () => {
+      const { level, next } = await node.ask("GET", "/v1/cluster/level");
+      return level > 5 && next === undefined;
+    });
+}
+
+/** The page that has stayed open delivers its queue, and plays on until it has a prize and its receipts. */
+async function playOnWithTheOldPage({ context, page }) {
+  await context.setOffline(false);
+  await scoreIs(page, "31");
+  await sendCode(page, "WRONG", OLD);
+  await said(page, "Nothing here");
+  await sendCode(page, "wt4c 93hn kx", OLD);
+  await said(page, "Won: Frog!");
+  await scoreIs(page, "131");
+  await page.getByText(/^Place 1 of /).waitFor();
+  await page.getByRole("button", { name: "Save proof of my finds" }).waitFor();
+}
+
+/** Resolves once the new worker has been installed, and has replaced the cached page. */
+function newPageIsCached(page) {
+  return waitUntil("the new page in the cache", () =>
+    page.evaluate(async () => {
+      const registration = await navigator.serviceWorker.ready;
+      await registration.update();
+      return registration.installing === null && (await caches.match("/pages/play-store.js")) !== undefined;
+    }),
+  );
+}
+
+/** Neither the page nor its worker reaches a node meanwhile. */
+async function whileAllAreDown(cluster, act) {
+  await Promise.all(cluster.nodes.map((node) => cluster.kill(node)));
+  await act();
+  await Promise.all(cluster.nodes.map((node) => node.start(cluster.nodes.find((one) => one !== node).peer, node.peer)));
+  await cluster.becomeWhole();
+}
+
+export const upgradeTests = {
+  async "the cached page plays on after an upgrade, and its successor delivers what it has queued"(stage) {
+    const { cluster } = stage;
+    await cluster.play(HUNT);
+    const [open, closed] = [await oldPhone(stage, "Anna"), await oldPhone(stage, "Ben")];
+    await closed.page.close();
+    await open.context.setOffline(true);
+    await claimOnOld(open.page, "Lighthouse");
+    await waiting(open.page, 1);
+    await upgrade(cluster);
+    await playOnWithTheOldPage(open);
+
+    // The first opening after the upgrade still comes from the cache.
+    const page = await visit(stage, closed.context, PATH);
+    await isOld(page);
+    await claimOnOld(page, "Lighthouse");
+    await said(page, "Found: Lighthouse.");
+    await newPageIsCached(page);
+    await whileAllAreDown(cluster, async () => {
+      await sendCode(page, "K7QXM2PLRA", OLD);
+      await sendCode(page, "WRONG", OLD);
+      await waiting(page, 2);
+      await page.reload();
+      await isNew(page);
+      await waiting(page, 2);
+    });
+    await said(page, "1 of 2 was a find");
+    await scoreIs(page, "81");
+    const { player } = await storedMe(page, "harbour");
+    const stored = await cluster.nodes[0].ask("GET", `/v1/hunts/harbour/players/${player}?consistent=true`);
+    assert.deepEqual([stored.name, stored.score], ["Ben", "81"]);
+  },
+};
