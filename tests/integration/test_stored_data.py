@@ -10,6 +10,7 @@ import json
 import os
 import re
 import signal
+import subprocess
 import sys
 import tarfile
 import tempfile
@@ -100,6 +101,7 @@ def stop(node):
 
 
 def open_release(release):
+    """Returns the sample's level."""
     with open(os.path.join(STORED, release, "answers.json"), encoding="utf-8") as file:
         answers = json.load(file)
     with tempfile.TemporaryDirectory(prefix="cairn-stored-") as folder:
@@ -107,6 +109,7 @@ def open_release(release):
             archive.extractall(folder)
         with Node(PROGRAM, folder, LATE) as node:
             compare(node, answers, "opened,")
+            level = node.get("/v1/cluster/level")[1]["level"]
         # What was killed was rewritten by this build, in part; and what is stopped is the same again.
         with Node(PROGRAM, folder, LATE) as node:
             compare(node, answers, "opened again,")
@@ -116,6 +119,16 @@ def open_release(release):
             assert claim(node, 21) == "already"
             play_on(node, answers)
             a_freeze_survives_a_higher_level(node, answers)
+    return level
+
+
+def every_level_has_a_sample(samples):
+    """Backups are stored from level 3 on, and archives from level 4."""
+    version = subprocess.run([PROGRAM, "--version"], stdout=subprocess.PIPE, text=True, check=True).stdout
+    for level in range(3, int(re.search(r"level (\d+)", version)[1]) + 1):
+        assert level in samples, "level %d has no sample: run tests/stored/make.py and make_archive.py" % level
+        for name in ["backup.cairn"] + ["archive.tar.xz"] * (level >= 4):
+            assert os.path.exists(os.path.join(STORED, samples[level], name)), (samples[level], name)
 
 
 def the_comparison_sees_what_is_missing():
@@ -129,9 +142,11 @@ def main():
     releases = [name for name in sorted(os.listdir(STORED))
                 if os.path.exists(os.path.join(STORED, name, "data.tar.xz"))]
     assert releases, "no data of earlier releases"
+    samples = {}
     for release in releases:
-        open_release(release)
+        samples[open_release(release)] = release
         print("ok " + release, flush=True)
+    every_level_has_a_sample(samples)
 
 
 if __name__ == "__main__":

@@ -21,6 +21,7 @@ import club
 import island
 import park
 import school
+import teams
 from directory import (CORRECTED, CORRECTED_PLAYERS, PLAYERS, Node, everything, player, send, targets,
                        wait_for_boards, wait_until)
 
@@ -211,6 +212,7 @@ def play_everything(node, level):
         more.append("/v1/cluster/settings")
     if level >= 10:
         more += island.play(node, put, "island", "rotate")
+        more += teams.play(node, put, "cup")
     if level >= 11:
         more += school.play(node, school.HUNTS[0])
     for edition in range(1, 13):
