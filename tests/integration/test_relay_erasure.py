@@ -397,7 +397,7 @@ def main(arguments: list[str]) -> int:
         postgres = Postgres(folder / "postgres", "fsync=off", "autovacuum=off")
         stack.callback(postgres.end, signal.SIGQUIT)
         if upgrade:
-            (node,) = start_cluster(stack, 1, level=7)
+            (node,) = start_cluster(stack, 1, level=11)
             an_earlier_relay_goes_on_and_its_successor_erases(Table(folder, postgres), node, arguments[1])
             return 0
         test_scripted(folder, postgres)

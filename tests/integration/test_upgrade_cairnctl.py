@@ -1,0 +1,208 @@
+#!/usr/bin/python3
+"""Every command of the cairnctl of release 0.2.0, at four nodes of this build and a hunt that uses the newest levels.
+
+    test_upgrade_cairnctl.py EARLIER    EARLIER: where tests/earlier/build has built it
+"""
+
+import contextlib
+import csv
+import json
+import re
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+
+from test_backup import restore  # noqa: E402
+from test_public_hunt import Node  # noqa: E402
+from test_upgrade_boards import is_placed  # noqa: E402
+from directory import everything, player, send, wait_for_boards, wait_until  # noqa: E402
+from make import put  # noqa: E402
+import club  # noqa: E402
+import island  # noqa: E402
+import park  # noqa: E402
+import school  # noqa: E402
+
+SKIPPED = 77
+
+
+class Ctl:
+    """Runs the earlier program, and notes which of its commands have not succeeded yet."""
+
+    def __init__(self, earlier, node, folder):
+        self.program, self.node, self.folder = earlier / "bin/cairnctl", node, folder
+        self.commands = re.findall(r'^    \{"([a-z ]+)", ctl_', (earlier / "source/node/ctl/main.c").read_text(), re.M)
+        self.untried = set(self.commands)
+
+    def run(self, *words, typed=""):
+        done = subprocess.run([self.program, "--node", "http://127.0.0.1:%d" % self.node.port, *words], input=typed,
+                              encoding="utf-8", capture_output=True, check=False, cwd=self.folder, timeout=120)
+        if done.returncode == 0:
+            self.untried.discard(next(one for one in self.commands if (" ".join(words) + " ").startswith(one + " ")))
+        return done
+
+    def __call__(self, *words, typed=""):
+        done = self.run(*words, typed=typed)
+        assert done.returncode == 0, done
+        return done.stdout
+
+    def shows(self, command, *texts):
+        """Waits, because lists, boards and copies of the system state follow a little later."""
+        until = time.monotonic() + 60
+        while True:
+            done = self.run(*command.split())
+            if done.returncode == 0 and all(text in done.stdout for text in texts):
+                return
+            assert time.monotonic() < until, (texts, done)
+            time.sleep(0.2)
+
+
+def level_of(node):
+    return node.get("/v1/cluster/level")[1]
+
+
+def the_level_is_held_and_raised(ctl, nodes):
+    ctl.shows("level", "5")
+    ctl("level", "hold", "5")
+    wait_until("the hold", lambda: "operator" in json.dumps(level_of(ctl.node)))
+    ctl("level", "release")
+    wait_until("the release", lambda: "operator" not in json.dumps(level_of(ctl.node)))
+    ctl("level", "raise")
+    wait_until("the newest level", lambda: all(level_of(node)["level"] > 5 and "next" not in level_of(node)
+                                               for node in nodes))
+    ctl.shows("level", str(level_of(ctl.node)["level"]))
+
+
+def the_cluster_is_shown(ctl):
+    ctl.shows("status", "ready")
+    ctl.shows("members", "n1", "n2", "n3", "n4", "alive")
+    for command in ("ranges", "shards"):
+        assert len(ctl(command).splitlines()) == 1 + 4
+    ctl.shows("epoch", "complete")
+    ctl.shows("watch --count 2", "n4")
+
+
+def new_keys_survive_get_and_put(ctl):
+    for command in ("hunts", "hunts list"):
+        ctl.shows(command, "island", "park", "school")
+    for hunt in ("island", "park", "school"):
+        before = ctl.node.get("/v1/hunts/" + hunt)[1]
+        text = ctl("hunts", "get", hunt)
+        ctl("hunts", "put", "-", "--dry-run", typed=text)
+        ctl("hunts", "put", "-", typed=text)
+        assert ctl.node.get("/v1/hunts/" + hunt)[1] == before
+
+
+def a_hunt_is_imported_given_codes_and_deleted(ctl):
+    (ctl.folder / "walk.csv").write_text("name,lat,lon\nFountain,52.5,13.4\n")
+    put(ctl.node, "walk", ctl("hunts", "import", "walk.csv"))
+    ctl.shows("hunts get walk", "fountain")
+    ctl("hunts", "put", "-", typed=ctl("codes", "walk", "fountain", "--new"))
+    ctl.shows("codes walk", "fountain")
+    ctl.shows("codes club --url https://play.example", "<svg", "K7QX")
+    wait_until("the deletion", lambda: ctl.run("hunts", "delete", "walk", "--yes").returncode == 0)
+    ctl("hunts", "delete", "school-trip", "--yes")
+    wait_until("the hunt to go", lambda: ctl.node.get("/v1/hunts/walk")[0] == 404)
+
+
+def results_are_read(ctl):
+    ctl.shows("board island", player(5))
+    ctl.shows("board island " + player(3), player(3))
+    ctl.shows("awards island", "finish", player(5))
+    ctl.shows("player island " + player(4), "zoo", "gate")
+    ctl.shows("events island", "zoo", "finish")
+    ctl.shows("events park", "banned", "erased")
+    ctl.shows("first island zoo", "first")
+    ctl("export", "island", "--out", "tables")
+    with open(ctl.folder / "tables/players.csv", encoding="utf-8-sig", newline="") as file:
+        assert ["1", player(5)] in [row[:2] for row in csv.reader(file)]
+    (ctl.folder / "island.proof").write_text(ctl("proof", "island"), encoding="utf-8")
+    ctl("verify", "island.proof", "--key", send(ctl.node, "GET", "/v1/hunts/island/proof/key").body.decode().strip())
+
+
+def a_hunt_is_paused(ctl):
+    def listed():
+        return next(one for one in ctl.node.get("/v1/hunts")[1]["hunts"] if one["hunt"] == "island")
+
+    ctl("message", "island", "Lunch")
+    ctl("pause", "island", "--reason", "storm")
+    wait_until("the pause", lambda: (listed().get("play"), listed().get("message")) == ("paused", "Lunch"))
+    ctl("resume", "island", "--extend")
+    wait_until("the hunt to go on", lambda: listed().get("play") != "paused")
+
+
+def a_player_is_corrected(ctl):
+    one = club.Member(ctl.node, "club", "Fay")
+    one.finds("found", **club.GATE)
+
+    def does(command, *more, **members):
+        ctl(command, "club", one.player, *more)
+        page = ctl.node.get(one.page + "?consistent=true")[1]
+        assert {name: page.get(name) for name in members} == members, (command, page)
+
+    does("name", "Faye", name="Faye")
+    does("adjust", "quiz=5", "--reason", "a riddle", score="15")
+    does("withdraw", "quiz", score="10")
+    does("void", "1", "--yes", score="0")
+    does("ban", "--yes", banned=True)
+    does("unban", banned=None)
+    ctl.shows("corrections club " + one.player, "a riddle", "voided", "unbanned")
+    one.tokens.append(re.search(r"p1\.[\w-]+", ctl("token", "club", one.player))[0])
+    one.finds("found", **club.CARD)
+    does("erase", "--yes", name=None, score="0")
+
+
+def a_backup_is_restored_by_this_build(ctl):
+    """The release cannot apply newer records, so it verifies only a backup of its own level, and says so."""
+    ctl("backup", "--verify", "level-5.cairn")
+    wait_for_boards(ctl.node)
+    answers = everything(ctl.node, ["/v1/hunts/island" + more for more in ("", "/leaderboard", "/awards", "/files")])
+    ctl("backup", "newest.cairn")
+    done = ctl.run("backup", "--verify", "newest.cairn")
+    assert done.returncode == 1 and "higher level" in done.stderr, done
+    restore(str(ctl.folder / "newest.cairn"), answers)
+
+
+def a_node_is_drained_and_removed(ctl, node):
+    def replicas():
+        return {one["name"]: one["replicas"] for one in ctl.node.get("/v1/cluster")[1]["members"]}
+
+    ctl("drain", "n3", "--wait")
+    assert replicas()["n3"] == 0
+    ctl("undrain", "n3")
+    wait_until("its share", lambda: replicas()["n3"] > 0 and is_placed(ctl.node))
+    node.process.kill()
+    ctl.shows("members", "failed")
+    ctl("remove", "n3")
+    wait_until("its removal", lambda: "n3" not in replicas())
+
+
+def main(earlier):
+    if not (earlier / "bin/cairnctl").exists():
+        print("skipped: release 0.2.0 is not built here")
+        return SKIPPED
+    with contextlib.ExitStack() as stack:
+        nodes = [stack.enter_context(Node(level=5, epoch_ms=400))]
+        nodes += [stack.enter_context(Node(level=5, name=name, join=nodes[0].peer)) for name in ("n2", "n3", "n4")]
+        wait_until("the replicas", lambda: is_placed(nodes[0]))
+        ctl = Ctl(earlier, nodes[3], Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="cairn-test-ctl-"))))
+        put(ctl.node, "club", club.CLUB % "club")
+        ctl("backup", "level-5.cairn")
+        the_level_is_held_and_raised(ctl, nodes)
+        island.play(ctl.node, put, "island", "rotate")
+        park.play_park(ctl.node, put)
+        school.play(ctl.node, "school")
+        for test in (the_cluster_is_shown, new_keys_survive_get_and_put, a_hunt_is_imported_given_codes_and_deleted,
+                     results_are_read, a_hunt_is_paused, a_player_is_corrected, a_backup_is_restored_by_this_build):
+            print(test.__name__.replace("_", " "), flush=True)
+            test(ctl)
+        a_node_is_drained_and_removed(ctl, nodes[2])
+        assert len(ctl.commands) == 41 and not ctl.untried, (len(ctl.commands), ctl.untried)
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(Path(sys.argv[1]).resolve()))
