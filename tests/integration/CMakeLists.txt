@@ -188,35 +188,54 @@ else()
     endfunction()
     cairn_earlier_release(first_release f6ad2cb)
     cairn_earlier_release(level_5_release bb513f9)
+    set(level_5 "${earlier}/bb513f9")
+
+    # cairn_level_5_program(NAME PROGRAM AFTER): one build at a time, after the fixture AFTER.
+    function(cairn_level_5_program name program after)
+        cairn_test(integration_${name} integration 600
+            COMMAND "${PROJECT_SOURCE_DIR}/tests/earlier/build" "${PROJECT_SOURCE_DIR}" bb513f9 "${level_5}" ${program})
+        set_tests_properties(integration_${name} PROPERTIES FIXTURES_REQUIRED ${after} FIXTURES_SETUP ${name})
+    endfunction()
     if(TARGET cairn-relay)
-        cairn_test(integration_level_5_relay integration 600 COMMAND
-            "${PROJECT_SOURCE_DIR}/tests/earlier/build" "${PROJECT_SOURCE_DIR}" bb513f9 "${earlier}/bb513f9" cairn-relay)
+        cairn_level_5_program(level_5_relay cairn-relay level_5_release)
         cairn_python_test(integration_relay_upgrade integration 240 integration/test_relay_erasure.py
-            upgrade "${earlier}/bb513f9/bin/cairn-relay" NEEDS cairnd cairn-relay)
-        set_tests_properties(integration_level_5_relay PROPERTIES
-            FIXTURES_REQUIRED level_5_release FIXTURES_SETUP level_5_relay)
+            upgrade "${level_5}/bin/cairn-relay" NEEDS cairnd cairn-relay)
         set_tests_properties(integration_relay_upgrade PROPERTIES FIXTURES_REQUIRED level_5_relay)
+
+        cairn_level_5_program(level_5_cairnctl_long cairnctl level_5_relay)
+        foreach(name IN ITEMS cairnctl clients)
+            cairn_python_test(integration_upgrade_${name}_long integration 300 integration/test_upgrade_${name}.py
+                "${level_5}" NEEDS ${all_programs})
+            set_tests_properties(integration_upgrade_${name}_long PROPERTIES FIXTURES_REQUIRED level_5_cairnctl_long)
+        endforeach()
     endif()
 
+    cairn_test(integration_upgrade_page_long integration 300 COMMAND
+        "${nodejs}" "${PROJECT_SOURCE_DIR}/tests/browser/run.js" "--earlier=${level_5}/bin/cairnd" NEEDS cairnd cairnctl)
+    set_tests_properties(integration_upgrade_page_long PROPERTIES FIXTURES_REQUIRED level_5_release)
+
     cairn_python_test(integration_upgrade_boards integration 240 integration/test_upgrade_boards.py
-        "${earlier}/bb513f9/bin/cairnd" NEEDS cairnd)
+        "${level_5}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_upgrade_boards PROPERTIES FIXTURES_REQUIRED level_5_release)
     cairn_python_test(integration_files_upgrade integration 240 integration/test_files.py
-        "${earlier}/bb513f9/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
+        "${level_5}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
     cairn_python_test(integration_files_upgrade_long integration 900 integration/test_files.py
-        "${earlier}/bb513f9/bin/cairnd" --long NEEDS cairnd cairnctl cairn-replay)
+        "${level_5}/bin/cairnd" --long NEEDS cairnd cairnctl cairn-replay)
     set_tests_properties(integration_files_upgrade integration_files_upgrade_long PROPERTIES
         FIXTURES_REQUIRED level_5_release)
     cairn_python_test(integration_poll_upgrade integration 240 integration/test_poll.py
-        "${earlier}/f6ad2cb/bin/cairnd" "${earlier}/bb513f9/bin/cairnd" NEEDS cairnd)
+        "${earlier}/f6ad2cb/bin/cairnd" "${level_5}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")
 
     cairn_integration_test(upgrade cairn_process)
     cairn_integration_test(upgrade_five cairn_process)
     set_tests_properties(integration_upgrade PROPERTIES FIXTURES_REQUIRED first_release)
-    set_tests_properties(integration_upgrade_five PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")
-    set_property(TEST integration_upgrade integration_upgrade_five APPEND PROPERTY ENVIRONMENT
-        "CAIRN_FIRST_RELEASE=${earlier}/f6ad2cb/bin/cairnd" "CAIRN_LEVEL_5_RELEASE=${earlier}/bb513f9/bin/cairnd")
+    set_tests_properties(integration_upgrade_five PROPERTIES FIXTURES_REQUIRED level_5_release)
+    cairn_test(integration_upgrade_five_long integration 600
+        COMMAND integration_upgrade_five --long NEEDS integration_upgrade_five)
+    set_tests_properties(integration_upgrade_five_long PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")
+    set_property(TEST integration_upgrade integration_upgrade_five integration_upgrade_five_long APPEND PROPERTY ENVIRONMENT
+        "CAIRN_FIRST_RELEASE=${earlier}/f6ad2cb/bin/cairnd" "CAIRN_LEVEL_5_RELEASE=${level_5}/bin/cairnd")
 endif()
 
 cairn_slow_tests(

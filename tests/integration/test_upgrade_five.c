@@ -1,5 +1,6 @@
 /* The aged cluster of an earlier release is upgraded node by node, under load. Two nodes have no
- * replica of the system group, and each node must be ready before the next is stopped.
+ * replica of the system group, and each node must be ready before the next is stopped. With --long,
+ * both earlier releases are upgraded while all their nodes run, and the new features are used.
  *
  * CAIRN_FIRST_RELEASE and CAIRN_LEVEL_5_RELEASE: their cairnd, which tests/earlier/build makes;
  * without it a test is skipped. */
@@ -9,9 +10,12 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
+#include "cluster/values/levels.h"
 #include "tests/lib/process_aged.h"
 
 #define PLAY_MS 200
@@ -23,31 +27,49 @@ static void use_release(struct fleet *fleet, const char *variable)
         skip();
 }
 
-/* From n5 down to n1; then a new node joins. */
-static void upgrade_remaining(struct fleet *fleet)
+static void restart_under_load(struct fleet *fleet, uint32_t number, const char *program)
 {
-    for (uint32_t number = AGED_NODES; number-- > 0;) {
-        if (fleet->list[number].program == NULL)
-            continue;
-        fleet_begin_load(fleet, PLAY_MS);
-        fleet_restart_as(fleet, number, NULL);
-    }
-    fleet->program = NULL;
-    fleet_add(fleet, AGED_SETTINGS);
+    fleet_begin_load(fleet, PLAY_MS);
+    fleet_restart_as(fleet, number, program);
 }
 
-static void the_first_release_is_upgraded_beginning_with_nodes_without_replicas(void **state)
+/* From n5 down to the node `last`. */
+static void upgrade_down_to(struct fleet *fleet, uint32_t last)
 {
-    struct fleet *fleet = *state;
-    use_release(fleet, "CAIRN_FIRST_RELEASE");
-    aged_build(fleet, AGED_FIXED_REPLICAS);
-    upgrade_remaining(fleet);
+    for (uint32_t number = AGED_NODES; number-- > last;) {
+        if (fleet->list[number].program != NULL)
+            restart_under_load(fleet, number, NULL);
+    }
+}
+
+static bool all_are_at_the_newest_level(struct fleet *fleet)
+{
+    bool all = true;
+    for (uint32_t number = 0; number < fleet->count; number++) {
+        json_t *page = fleet_get(fleet, number, "/v1/cluster/level");
+        all &= json_u64(page, "level") == RULES_NEWEST;
+        json_decref(page);
+    }
+    return all;
+}
+
+/* Upgrades the remaining nodes, adds a new one, and raises the level. */
+static void finish_upgrade(struct fleet *fleet)
+{
+    upgrade_down_to(fleet, 0);
+    fleet->program = NULL;
+    fleet_add(fleet, AGED_SETTINGS);
+    json_decref(fleet_ask(fleet, 0, "POST", "/v1/cluster/level/raise", "", 200));
+    fleet_await(fleet, "the newest level", all_are_at_the_newest_level);
     aged_check(fleet, AGED_NODES);
 }
 
 /* With this many hunts the release cannot restart the two nodes without the system group. */
-static void upgrade_while_two_nodes_are_stuck(struct fleet *fleet)
+static void level_5_is_upgraded_while_two_nodes_are_stuck(void **state)
 {
+    struct fleet *fleet = *state;
+    use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
+    aged_build(fleet, AGED_REPLACED_NODE);
     aged_reset(fleet);
     for (uint32_t number = 0; number < AGED_NODES; number++) {
         if (aged_holds_system_group(fleet, number))
@@ -61,45 +83,90 @@ static void upgrade_while_two_nodes_are_stuck(struct fleet *fleet)
 
     /* Until the level rises, a node can go back. */
     const uint32_t holder = aged_find_node(fleet, true);
-    fleet_begin_load(fleet, PLAY_MS);
-    fleet_restart_as(fleet, holder, NULL);
-    fleet_restart_as(fleet, holder, fleet->program);
-    upgrade_remaining(fleet);
-    aged_check(fleet, AGED_NODES);
+    restart_under_load(fleet, holder, NULL);
+    restart_under_load(fleet, holder, fleet->program);
+    finish_upgrade(fleet);
 }
 
-static bool has_left_level_5(struct fleet *fleet)
+/* --- With the new features -------------------------------------------------------------------- */
+
+/* Runs a step of upgrade_features.py on the nodes of this build. */
+static void run_features(struct fleet *fleet, const char *step)
 {
-    json_t *page = fleet_get(fleet, 0, "/v1/cluster/level");
-    const bool left = json_u64(page, "level") > 5;
-    json_decref(page);
-    return left;
+    char nodes[AGED_NODES + 1][PROCESS_PATH_BYTES + 8];
+    const char *command[AGED_NODES + 4] = {"tests/integration/upgrade_features.py", step};
+    size_t count = 2;
+    assert_true(fleet->count <= AGED_NODES + 1);
+    for (uint32_t i = 0; i < fleet->count; i++) {
+        const struct process *process = &fleet->list[i];
+        if (process->program != NULL)
+            continue;
+        (void)snprintf(nodes[i], sizeof nodes[i], "%u:%s", (unsigned)process->port,
+                       process->folder);
+        command[count++] = nodes[i];
+    }
+    if (process_run(command) != 0)
+        fail_msg("upgrade_features.py %s failed", step);
 }
 
-static void level_5_is_upgraded_both_running_and_stuck(void **state)
+static void upgrade_and_use_the_new_features(struct fleet *fleet)
+{
+    const char *const release = fleet->program;
+    const uint32_t holder = aged_find_node(fleet, true);
+    restart_under_load(fleet, aged_find_node(fleet, false), NULL);
+    restart_under_load(fleet, holder, NULL);
+    run_features(fleet, "rejected");
+    restart_under_load(fleet, holder, release);
+    aged_check(fleet, holder);
+
+    upgrade_down_to(fleet, 1);
+    run_features(fleet, "rejected");
+    finish_upgrade(fleet);
+    fleet_await(fleet, "balance", fleet_is_balanced);
+    run_features(fleet, "use");
+
+    fleet_begin_load(fleet, PLAY_MS);
+    fleet_kill_all(fleet);
+    /* Now the earlier release refuses the directory, and leaves it intact. */
+    fleet->list[holder].program = release;
+    fleet_launch(fleet, holder);
+    assert_int_not_equal(process_wait(&fleet->list[holder], PROCESS_WAIT_MS), 0);
+    fleet->list[holder].program = NULL;
+    fleet_launch_all(fleet);
+    fleet_wait_all_ready(fleet);
+    aged_check(fleet, holder);
+    run_features(fleet, "check");
+}
+
+static void the_first_release_is_upgraded_and_gets_the_new_features(void **state)
+{
+    struct fleet *fleet = *state;
+    use_release(fleet, "CAIRN_FIRST_RELEASE");
+    aged_build(fleet, AGED_FIXED_REPLICAS);
+    upgrade_and_use_the_new_features(fleet);
+}
+
+static void level_5_is_upgraded_and_gets_the_new_features(void **state)
 {
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
-    const char *const release = fleet->program;
     aged_build(fleet, AGED_REPLACED_NODE);
-    upgrade_remaining(fleet);
-    fleet_begin_load(fleet, PLAY_MS);
-    json_decref(fleet_ask(fleet, 0, "POST", "/v1/cluster/level/raise", "", 200));
-    fleet_await(fleet, "the next level", has_left_level_5);
-    aged_check(fleet, aged_find_node(fleet, false));
-
-    fleet->program = release;
-    upgrade_while_two_nodes_are_stuck(fleet);
+    upgrade_and_use_the_new_features(fleet);
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            the_first_release_is_upgraded_beginning_with_nodes_without_replicas, fleet_setup,
-            fleet_teardown),
-        cmocka_unit_test_setup_teardown(level_5_is_upgraded_both_running_and_stuck, fleet_setup,
+        cmocka_unit_test_setup_teardown(level_5_is_upgraded_while_two_nodes_are_stuck, fleet_setup,
                                         fleet_teardown),
     };
+    const struct CMUnitTest long_tests[] = {
+        cmocka_unit_test_setup_teardown(the_first_release_is_upgraded_and_gets_the_new_features,
+                                        fleet_setup, fleet_teardown),
+        cmocka_unit_test_setup_teardown(level_5_is_upgraded_and_gets_the_new_features, fleet_setup,
+                                        fleet_teardown),
+    };
+    if (argc > 1 && strcmp(argv[1], "--long") == 0)
+        return cmocka_run_group_tests(long_tests, NULL, NULL);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -12,6 +12,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tests/lib/process_http.h"
+
 #define PATH_BYTES (PROCESS_PATH_BYTES + 16)
 #define PLAY_MS    300
 
@@ -59,6 +61,20 @@ static bool has_three_voters(struct fleet *fleet)
     return all;
 }
 
+/* A node of an earlier release rejects claims with 404 until its copy has the hunt. */
+static bool all_know_the_field(struct fleet *fleet)
+{
+    bool all = true;
+    for (uint32_t number = 0; number < fleet->count; number++) {
+        struct link link;
+        link_init(&link);
+        const uint16_t port = fleet->list[number].port;
+        all &= http_ask(&link, port, "GET", "/v1/hunts/field", "").status == 200;
+        link_fini(&link);
+    }
+    return all;
+}
+
 void aged_build(struct fleet *fleet, enum aged_kind kind)
 {
     fleet->option = "--set=disk.snapshot_bytes=65536";
@@ -73,6 +89,7 @@ void aged_build(struct fleet *fleet, enum aged_kind kind)
     }
     run_step(fleet, "later", 0);
     load_put_hunt(&fleet->list[0]);
+    fleet_await(fleet, "the hunt at every node", all_know_the_field);
     save(fleet);
 }
 

@@ -1,0 +1,165 @@
+#!/usr/bin/python3
+"""The features of levels 7 to 11 on an aged cluster during and after its upgrade, for test_upgrade_five.c.
+
+    upgrade_features.py rejected|use|check PORT:FOLDER...
+
+rejected  an older node is still a member, and each given node rejects requests for the features
+use       after the level has risen: uses the features through the last node, until all groups have a newer snapshot
+check     every node gives the answers that `use` noted, and the features still work
+
+The first node's folder has the facts of the ageing (tests/lib/age.py), and the answers.
+"""
+
+import itertools
+import json
+import socket
+import sys
+import time
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+ROOT = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / "tests/stored"), str(ROOT / "chaos/rig")]
+
+# The rig comes first: `directory` adds a path with another module named `asking`.
+from play.ageing import large_hunt, page_of, player_ids, small_hunt  # noqa: E402
+from directory import ask, everything, send, wait_for_boards, wait_until  # noqa: E402
+from make import put  # noqa: E402
+from test_stored_data import differences  # noqa: E402
+import club  # noqa: E402
+import island  # noqa: E402
+import park  # noqa: E402
+import school  # noqa: E402
+import teams  # noqa: E402
+
+AGED = "harvest"  # created by the earlier release, so it has no instance
+BASE = "/v1/hunts/" + AGED
+LOGO = island.PICTURES[0]
+
+
+class Node:
+    def __init__(self, argument):
+        port, folder = argument.split(":", 1)
+        self.port, self.folder = int(port), Path(folder)
+
+    def connect(self):
+        return socket.create_connection(("127.0.0.1", self.port), timeout=60)
+
+    def get(self, target):
+        answer = send(self, "GET", target)
+        return answer.status, json.loads(answer.body)
+
+    def snapshots(self):
+        return {file.name for file in (self.folder / "data/snapshots").glob("*.snapshot")}
+
+
+def insist(node, method, target, body):
+    """Retries while there is no leader. `body`: bytes, or a value."""
+    headers, data = ([], body) if isinstance(body, bytes) else (club.JSON, json.dumps(body).encode())
+
+    def attempt():
+        answer = send(node, method, target, headers, data)
+        return answer.status != 503 and answer
+
+    return wait_until(method + " " + target, attempt)
+
+
+def new_version(team):
+    return small_hunt(AGED, join={"code": "HAFEN", "max": school.QUOTA, "closed": True}, look={"logo": island.LOGO},
+                      route={"order": "rotate", "stations": ["t1", "t2", "t3"], "starts": {team: "t1"}})
+
+
+def rejected(nodes):
+    route = {"order": "rotate", "stations": ["t1", "t2"]}
+    for node in nodes:
+        for level, method, target, body in (
+                (11, "PUT", BASE + "/organiser", {"players_max": school.QUOTA}),
+                (10, "PUT", island.file_of(AGED, LOGO), LOGO),
+                (10, "PUT", BASE, small_hunt(AGED, route=route)),
+                (10, "PUT", BASE, small_hunt(AGED, look={"teams": True})),
+                (9, "PATCH", "/v1/cluster/settings", {"players_max": 30000}),
+                (8, "PUT", BASE, small_hunt(AGED, listed=False)),
+                (7, "POST", BASE + "/bans", {"joined_from_ms": 1, "joined_to_ms": 2})):
+            answer = insist(node, method, target, body)
+            # The system group's leader parses hunt files, and an older one does not know the key.
+            named = b"level %d" % level in answer.body or (target == BASE and b"is no key that" in answer.body)
+            assert answer.status in (422, 501) and named, (target, answer.body)
+        # An older leader would ignore the token of a forwarded request.
+        assert park.request(node, "PUT", BASE, "o1." + "A" * 43, **small_hunt(AGED, title="Mine"))[0] == 401
+
+
+def an_aged_hunt_gets_an_organiser(node, facts_file):
+    """The organiser adds a picture and a route, and a team follows it. The earlier players keep their finds."""
+    put(node, AGED, json.dumps(small_hunt(AGED, join={"code": "HAFEN", "max": school.QUOTA})))
+    token = school.invite(node, AGED)
+    logo, bearer = island.file_of(AGED, LOGO), ("Authorization", "Bearer " + token)
+    wait_until("the upload", lambda: send(node, "PUT", logo, [bearer], LOGO).status == 200)
+    team = teams.create(node, AGED, "Foxes")
+    status, published = park.request(node, "PUT", BASE, token, **new_version(team[0]))
+    assert status == 200, published
+    facts = json.loads(facts_file.read_text(encoding="utf-8"))
+    facts["pages"][BASE]["version"] = published["version"]
+    facts["pages"][BASE + "/leaderboard"]["entries"].append({"name": "Foxes", "score": "20"})
+    facts_file.write_text(json.dumps(facts), encoding="utf-8")
+    wait_until("the version", lambda: int(node.get("/v1/cluster")[1]["epoch"]) >= int(published["active_from_epoch"]))
+    assert [teams.claim(node, AGED, team, seq, **place_of(at)) for seq, at in enumerate((2, 1, 2), 1)] == [
+        "nothing", "found", "found"]
+    return [logo, "%s as %s" % (page_of(AGED, team[0]), team[1]),
+            *("%s as %s" % (path, token) for path in (BASE, BASE + "/organiser", "/v1/hunts/spring")),
+            *(page_of(AGED, player) for player in player_ids(AGED))]
+
+
+def place_of(station):
+    return small_hunt(AGED)["treasures"][station]["at"]
+
+
+def take_snapshots(nodes):
+    """Every group logs each version of a hunt, so large ones make all of them compact their logs."""
+    before = [node.snapshots() for node in nodes]
+    assert any(before)
+    for edition in range(20):
+        if not any(node.snapshots() & old for node, old in zip(nodes, before)):
+            return
+        put(nodes[0], "ballast", json.dumps({**large_hunt(), "hunt": "ballast", "title": "Edition %d" % edition}))
+    raise AssertionError("old snapshots remain: %s" % [node.snapshots() & old for node, old in zip(nodes, before)])
+
+
+def all_answer(nodes, answers):
+    for node in nodes:
+        until = time.monotonic() + 60
+        while faults := list(differences(answers, everything(node, answers))):
+            assert time.monotonic() < until, "%s:\n%s" % (node.folder, "\n".join(faults[:20]))
+            time.sleep(0.2)
+
+
+def use(nodes):
+    node, folder = nodes[-1], nodes[0].folder
+    park.succeed(node, "PATCH", "/v1/cluster/settings", players_max=30000)
+    questions = ["/v1/cluster/settings", *an_aged_hunt_gets_an_organiser(node, folder / "facts.json"),
+                 *park.play_park(node, put), *island.play(node, put, "island", "rotate"),
+                 *teams.play(node, put, "cup"), *itertools.chain(*(school.play(node, hunt) for hunt in school.HUNTS))]
+    wait_for_boards(node)
+    answers = everything(node, questions)
+    assert all(status < 500 for status, _ in answers.values()), answers
+    (folder / "answers.json").write_text(json.dumps(answers), encoding="utf-8")
+    all_answer(nodes, answers)
+    take_snapshots(nodes)
+
+
+def check(nodes):
+    answers = json.loads((nodes[0].folder / "answers.json").read_text(encoding="utf-8"))
+    all_answer(nodes, answers)
+    node = nodes[-1]
+    park.check_park(node)
+    park.fill_park(node)
+    school.play_on(node, answers)
+    assert teams.claim(node, AGED, teams.create(node, AGED, "Foxes"), 4, **place_of(3)) == "found"
+    organiser = next(question for question in answers if question.startswith(BASE + "/organiser as "))
+    assert answers[organiser][0] == 200
+    park.succeed(node, "DELETE", BASE + "/organiser")
+    for one in nodes:
+        wait_until("the revocation", lambda one=one: ask(one, organiser)[0] == 401)
+
+
+if __name__ == "__main__":
+    {"rejected": rejected, "use": use, "check": check}[sys.argv[1]]([Node(one) for one in sys.argv[2:]])
