@@ -31,6 +31,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "up"))
 import cluster
 import confined
 import drill
+import island
 import pod
 from containers import Containers
 from image import Image
@@ -218,6 +219,13 @@ def put_hunt(machine: Machine) -> None:
     nodes.close()
 
 
+def play_island(machine: Machine, number: int) -> None:
+    token = "/etc/cairn/admin.token"
+    cairnctl = ("cairnctl", "--node", url(number), "--token-file", token)
+    island.run(url(number), lambda *words: machine.run(*cairnctl, *words), "/usr/share/doc/cairn/examples",
+               machine.root, machine.run("cat", token).strip())
+
+
 def begin_load(machine: Machine) -> "subprocess.Popen[str]":
     return subprocess.Popen(
         ["chroot", machine.root, "/usr/bin/cairn-load", "--target", ",".join(URLS), "--hunt", "harbour",
@@ -258,6 +266,8 @@ def play(machines: list[Machine], package: Path) -> None:
     wait_well(machines)
     put_hunt(machines[0])
     say("three nodes play")
+    play_island(machines[1], 2)  # the node whose system calls are checked
+    say("the island is played, with its pages and pictures")
 
     load = begin_load(machines[0])
     for number, machine in enumerate(machines, 1):
