@@ -24,7 +24,7 @@ struct snapshot_item_header {
 static bool section_ok(uint8_t section)
 {
     return (section >= SECTION_HEAD && section <= SECTION_FILES) ||
-           (section >= SECTION_LIST && section < SECTION_LIST + ENGINE_LISTS) ||
+           (section >= SECTION_LIST && section - SECTION_LIST < ENGINE_LISTS) ||
            section == SECTION_END;
 }
 
