@@ -17,7 +17,7 @@ add_subdirectory(backup)
 add_subdirectory(feed)
 add_subdirectory(routes)
 
-cairn_program(cairnd LTO LINKS cairn_node cairn_option SOURCES main.c)
+cairn_program(cairnd LTO LINKS cairn_node cairn_option SOURCES arguments.c main.c)
 
 # The other programs.
 add_subdirectory(ctl)

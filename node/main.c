@@ -1,5 +1,4 @@
 /* cairnd, the server: arguments, startup, signals and shutdown of one node. */
-#include <argp.h>
 #include <errno.h>
 #include <malloc.h>
 #include <signal.h>
@@ -12,6 +11,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
+#include "node/arguments.h"
 #include "node/backup/restore.h"
 #include "node/base/certificate.h"
 #include "node/base/cpus.h"
@@ -26,9 +26,9 @@
 #include "node/http/http.h"
 #include "node/recover/recover.h"
 #include "node/routes/routes.h"
-#include "node/turn/rejoin.h"
 #include "node/turn/contacts.h"
 #include "node/turn/node.h"
+#include "node/turn/rejoin.h"
 
 /* Timeouts between the requests of a connection, and for a client to read a response. */
 #define IDLE_MS  60000
@@ -42,15 +42,7 @@
 #define MMAP_THRESHOLD_BYTES (128 << 10)
 
 struct program {
-    /* Command-line arguments. */
-    struct config_source source;
-    const char **settings; /* the --set arguments, which `source` counts */
-    bool check, print, allow_clock_jump, recover;
-    const char **others; /* the --with arguments */
-    uint32_t other_count;
-    const char *lost;
-    const char *restore; /* the backup file */
-
+    struct cairnd_arguments arguments;
     struct config config;
     struct http_settings http_settings;
     struct ip_block proxies[CONFIG_LIST_MAX];
@@ -68,131 +60,6 @@ struct program {
     struct contacts known;   /* the other members' addresses, for rejoining */
     int exit_code;
 };
-
-/* --- Arguments -------------------------------------------------------------------------------- */
-
-const char *argp_program_version = "cairnd " CAIRN_VERSION;
-
-enum option_key {
-    OPTION_CONFIG = 'c',
-    OPTION_SET = 's',
-    OPTION_CHECK = 256,
-    OPTION_PRINT,
-    OPTION_JUMP,
-    OPTION_RECOVER,
-    OPTION_WITH,
-    OPTION_LOST,
-    OPTION_RESTORE,
-};
-
-static const struct argp_option options[] = {
-    {.name = "config",
-     .key = OPTION_CONFIG,
-     .arg = "FILE",
-     .doc = "The configuration file (YAML), if any"},
-    {.name = "set",
-     .key = OPTION_SET,
-     .arg = "SECTION.KEY=VALUE",
-     .doc = "Override a key. Repeat it to add items to a list"},
-    {.name = "check", .key = OPTION_CHECK, .doc = "Check the configuration and exit"},
-    {.name = "print-config",
-     .key = OPTION_PRINT,
-     .doc = "Print the effective configuration and exit"},
-    {.name = "allow-clock-jump",
-     .key = OPTION_JUMP,
-     .doc = "Trust a clock that is more than 30 days ahead of the log, without waiting for NTP or "
-            "for peers"},
-    {.name = "recover",
-     .key = OPTION_RECOVER,
-     .doc = "After the permanent loss of a quorum: report what survives, and create a new cluster "
-            "from it"},
-    {.name = "with",
-     .key = OPTION_WITH,
-     .arg = "DIRECTORY",
-     .doc = "With --recover: the data directory of another surviving node. May be repeated"},
-    {.name = "lost",
-     .key = OPTION_LOST,
-     .arg = "NAMES",
-     .doc = "With --recover: the lost nodes, separated by commas. Recovery proceeds only if this "
-            "list is exact"},
-    {.name = "restore",
-     .key = OPTION_RESTORE,
-     .arg = "FILE",
-     .doc = "Create a new cluster from a backup (cairnctl backup), in an empty data directory. A "
-            "FILE of - is standard input"},
-    {.name = NULL},
-};
-
-static error_t on_option(int key, char *argument, struct argp_state *state)
-{
-    struct program *program = state->input;
-    switch (key) {
-    case OPTION_CONFIG:
-        program->source.name = argument;
-        return 0;
-    case OPTION_SET:
-        program->settings[program->source.settings_count++] = argument;
-        return 0;
-    case OPTION_CHECK:
-        program->check = true;
-        return 0;
-    case OPTION_PRINT:
-        program->print = true;
-        return 0;
-    case OPTION_JUMP:
-        program->allow_clock_jump = true;
-        return 0;
-    case OPTION_RECOVER:
-        program->recover = true;
-        return 0;
-    case OPTION_WITH:
-        if (program->other_count == NODES_MAX - 1)
-            argp_error(state, "--with: too many directories");
-        program->others[program->other_count++] = argument;
-        return 0;
-    case OPTION_LOST:
-        program->lost = argument;
-        return 0;
-    case OPTION_RESTORE:
-        program->restore = argument;
-        return 0;
-    case ARGP_KEY_END:
-        if (!program->recover && (program->other_count > 0 || program->lost != NULL))
-            argp_error(state, "--with and --lost require --recover");
-        if (program->recover && program->restore != NULL)
-            argp_error(state, "--recover cannot be combined with --restore");
-        return 0;
-    default:
-        return ARGP_ERR_UNKNOWN;
-    }
-}
-
-static void parse_arguments(struct program *program, int count, char **arguments)
-{
-    static const struct argp parser = {
-        .options = options,
-        .parser = on_option,
-        .children = option_children,
-        .doc = "Run a node of a Cairn cluster.\vEvery key can also be set by an environment "
-               "variable, such as CAIRN_NODE_NAME for node.name, which overrides the file.\nPrints "
-               "one line that begins with \"ready\" once it is serving. SIGTERM stops it "
-               "gracefully. A second one skips http.shutdown_delay_ms or, if that has passed, "
-               "stops it immediately. SIGHUP reloads http.tls, the tokens, log.level and "
-               "log.format.\nExit codes: 0 stopped, 1 failure, 2 usage error, 74 disk error, 75 "
-               "restart required, 78 configuration error.",
-    };
-    program->settings = calloc((size_t)count, sizeof *program->settings);
-    program->others = calloc((size_t)count, sizeof *program->others);
-    if (program->settings == NULL || program->others == NULL) {
-        (void)fputs("cairnd: out of memory\n", stderr);
-        exit(EXIT_FAILURE);
-    }
-    program->source.settings = program->settings;
-    program->source.environment = (const char *const *)environ;
-    option_parse(&parser, count, arguments, program);
-}
-
-/* --- Running ---------------------------------------------------------------------------------- */
 
 /* Requests arrive only while the loop runs, by which time the routes exist. */
 static void on_request(struct http_request *request, void *context)
@@ -381,7 +248,7 @@ static bool start_reload(struct program *program)
 {
     program->reload = reload_start(&(struct reload_settings){
         .base = program->base,
-        .source = &program->source,
+        .source = &program->arguments.source,
         .config = &program->config,
         .certificate = http_server_certificate(program->http),
         .admin = routes_admin_tokens(program->routes),
@@ -484,7 +351,7 @@ static bool start_node(struct program *program)
     const struct node_settings settings = {
         .config = &program->config,
         .http = http_server_address(program->http),
-        .allow_clock_jump = program->allow_clock_jump,
+        .allow_clock_jump = program->arguments.allow_clock_jump,
         .known = &program->known,
         .ready = on_ready,
         .rejoin = on_rejoin,
@@ -575,9 +442,9 @@ static void recover(struct program *program)
 {
     program->exit_code = recover_run(&(struct recover_settings){
         .config = &program->config,
-        .others = program->others,
-        .other_count = program->other_count,
-        .lost = program->lost,
+        .others = program->arguments.others,
+        .other_count = program->arguments.other_count,
+        .lost = program->arguments.lost,
     });
 }
 
@@ -594,8 +461,9 @@ static void check_config(const struct program *program)
     if (config_has_secret(&program->config, CONFIG_TLS_CERT) &&
         reload_first_certificate(&certificate, &program->config) == STATUS_OK)
         certificate_fini(&certificate);
-    (void)printf("%s: the configuration is valid\n",
-                 program->source.name != NULL ? program->source.name : "cairnd");
+    (void)printf("%s: the configuration is valid\n", program->arguments.source.name != NULL
+                                                         ? program->arguments.source.name
+                                                         : "cairnd");
 }
 
 static void print_faults(const struct config_faults *faults)
@@ -608,7 +476,7 @@ static void print_faults(const struct config_faults *faults)
 
 int main(int argument_count, char **arguments)
 {
-    struct program program = {.settings = NULL};
+    struct program program = {.base = NULL};
     struct config_faults faults;
     /* The engines' arrays double as they fill. Once a large block has been freed, glibc would by
      * default serve such blocks from its heap, where it copies or zeroes all of their pages. */
@@ -616,28 +484,26 @@ int main(int argument_count, char **arguments)
     /* A broken connection or a file size limit should fail the write, not kill the process. */
     (void)signal(SIGPIPE, SIG_IGN);
     (void)signal(SIGXFSZ, SIG_IGN);
-    parse_arguments(&program, argument_count, arguments);
-    if (config_load(&program.config, &program.source, &faults) != STATUS_OK) {
-        config_warn_of_variables(program.source.environment);
+    cairnd_arguments_init(&program.arguments, argument_count, arguments);
+    if (config_load(&program.config, &program.arguments.source, &faults) != STATUS_OK) {
+        config_warn_of_variables(program.arguments.source.environment);
         print_faults(&faults);
-        free(program.settings);
-        free(program.others);
+        cairnd_arguments_fini(&program.arguments);
         return EXIT_CONFIGURATION;
     }
     log_setup(program.config.log.level, program.config.log.format);
-    config_warn_of_variables(program.source.environment);
-    if (program.print)
+    config_warn_of_variables(program.arguments.source.environment);
+    if (program.arguments.print)
         print_config(&program);
-    else if (program.check)
+    else if (program.arguments.check)
         check_config(&program);
-    else if (program.recover)
+    else if (program.arguments.recover)
         recover(&program);
-    else if (program.restore != NULL)
-        program.exit_code = restore_run(&program.config, program.restore);
+    else if (program.arguments.restore != NULL)
+        program.exit_code = restore_run(&program.config, program.arguments.restore);
     else
         serve(&program);
     config_fini(&program.config);
-    free(program.settings);
-    free(program.others);
+    cairnd_arguments_fini(&program.arguments);
     return program.exit_code;
 }

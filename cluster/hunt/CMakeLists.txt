@@ -43,6 +43,7 @@ cairn_sources(cairn_cluster
     received.c
     route_codec.c
     rules.c
+    score_tree.c
     stations.c
     stations_check.c
     tap_pool.c

@@ -3,42 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/array.h"
 #include "cluster/base/check.h"
-
-/* The tree of counters. A leaf counts the players at each of 128 consecutive scores; an inner node
- * counts the players under each of its 64 children. Both take 512 bytes, so they share one pool.
- * The root starts as a leaf, and a new root is added above it when a score does not fit; most hunts
- * stay below 2^19, which takes three levels. Nodes are numbered from 1; 0 means none. An empty node
- * is all zeros, so it returns to the pool without being cleared. */
-#define LEAF_BITS   7
-#define FAN_BITS    6
-#define LEAF_SCORES (UINT32_C(1) << LEAF_BITS)
-#define FAN         (UINT32_C(1) << FAN_BITS)
-#define CHUNK_BITS  3
-#define CHUNK_NODES (UINT32_C(1) << CHUNK_BITS)
-
-struct leaf {
-    uint32_t players[LEAF_SCORES];
-};
-
-struct inner {
-    uint32_t players[FAN];
-    uint32_t child[FAN];
-};
-
-union board_node {
-    struct leaf leaf;
-    struct inner inner;
-    uint32_t next_free; /* only while on the free list */
-};
-
-struct pool {
-    union board_node **chunks; /* nodes never move */
-    uint32_t chunk_count, chunk_capacity;
-    uint32_t used; /* node numbers allocated so far */
-    uint32_t free; /* head of the free list */
-};
+#include "cluster/hunt/score_tree.h"
 
 /* The top list grows as it fills, because a node has a board for each range and hunt. Its hash
  * index from slot to position stays at least half empty. */
@@ -56,11 +22,8 @@ _Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "a candidate's score fits 32 bits"
 _Static_assert(sizeof(struct board_candidate) == 32, "two candidates share a cache line");
 
 struct board {
+    struct score_tree scores;
     uint32_t range;
-    uint32_t players, buckets;
-    uint32_t root;   /* 0 until the first player joins */
-    unsigned levels; /* of inner nodes above the leaves */
-    struct pool pool;
     bool changed; /* since board_take_changed() */
     uint64_t renames;
 
@@ -82,48 +45,6 @@ int board_entry_compare(const struct board_entry *a, const struct board_entry *b
     if (a->range != b->range)
         return a->range < b->range ? -1 : 1;
     return player_id_compare(&a->player, &b->player);
-}
-
-static union board_node *node_at(const struct pool *pool, uint32_t number)
-{
-    return pool->chunks[number >> CHUNK_BITS] + (number & (CHUNK_NODES - 1));
-}
-
-static bool pool_grow(struct pool *pool)
-{
-    union board_node **chunks =
-        array_reserve(pool->chunks, sizeof *chunks, pool->chunk_count, &pool->chunk_capacity, 16);
-    if (chunks == NULL)
-        return false;
-    pool->chunks = chunks;
-    union board_node *chunk = calloc(CHUNK_NODES, sizeof *chunk);
-    if (chunk == NULL)
-        return false;
-    pool->chunks[pool->chunk_count++] = chunk;
-    return true;
-}
-
-/* Allocates a zeroed node. */
-static uint32_t node_take(struct pool *pool)
-{
-    const uint32_t number = pool->free;
-    if (number != 0) {
-        union board_node *node = node_at(pool, number);
-        pool->free = node->next_free;
-        node->next_free = 0;
-        return number;
-    }
-    if (pool->used + 1 >= pool->chunk_count << CHUNK_BITS) {
-        const bool out_of_memory = !pool_grow(pool);
-        CHECK(!out_of_memory);
-    }
-    return ++pool->used;
-}
-
-static void node_release(struct pool *pool, uint32_t number)
-{
-    node_at(pool, number)->next_free = pool->free;
-    pool->free = number;
 }
 
 /* Doubles the top list, and leaves its index empty. Returns false if out of memory. */
@@ -162,112 +83,16 @@ void board_free(struct board *board)
 {
     if (board == NULL)
         return;
-    for (uint32_t i = 0; i < board->pool.chunk_count; i++)
-        free(board->pool.chunks[i]);
-    free(board->pool.chunks);
+    score_tree_fini(&board->scores);
     free(board->candidates);
     free(board->order);
     free(board->index);
     free(board);
 }
 
-/* A tree with this many inner levels covers the scores below 2^span_bits. Each child of its root
- * covers FAN_BITS fewer bits. */
-static unsigned span_bits(unsigned levels)
-{
-    return LEAF_BITS + FAN_BITS * levels;
-}
-
-static uint32_t slot_at(uint64_t score, unsigned level)
-{
-    return (uint32_t)(score >> span_bits(level - 1)) & (FAN - 1);
-}
-
-static void grow_root(struct board *board)
-{
-    const uint32_t number = node_take(&board->pool);
-    struct inner *root = &node_at(&board->pool, number)->inner;
-    CHECK(board->players > 0);
-    root->players[0] = board->players;
-    root->child[0] = board->root;
-    board->root = number;
-    board->levels++;
-}
-
-static inline void grow_to_fit(struct board *board, uint64_t score)
-{
-    while (score >> span_bits(board->levels) != 0)
-        grow_root(board);
-}
-
-/* A node and its height; 0 is a leaf. */
-struct board_spot {
-    uint32_t number;
-    unsigned level;
-};
-
-static inline void count_add(struct board *board, struct board_spot spot, uint64_t score)
-{
-    uint32_t number = spot.number;
-    for (unsigned level = spot.level; level > 0; level--) {
-        struct inner *inner = &node_at(&board->pool, number)->inner;
-        const uint32_t slot = slot_at(score, level);
-        if (inner->players[slot]++ == 0)
-            inner->child[slot] = node_take(&board->pool);
-        number = inner->child[slot];
-    }
-    uint32_t *players = &node_at(&board->pool, number)->leaf.players[score & (LEAF_SCORES - 1)];
-    if ((*players)++ == 0)
-        board->buckets++;
-}
-
-/* Decrements the score's counters, and frees each node below `spot` that becomes empty. */
-static inline void count_remove(struct board *board, struct board_spot spot, uint64_t score)
-{
-    uint32_t number = spot.number;
-    bool emptied = false;
-    for (unsigned level = spot.level; level > 0; level--) {
-        struct inner *inner = &node_at(&board->pool, number)->inner;
-        const uint32_t slot = slot_at(score, level);
-        const uint32_t child = inner->child[slot];
-        CHECK(inner->players[slot] > 0);
-        const bool empties = --inner->players[slot] == 0;
-        if (empties)
-            inner->child[slot] = 0;
-        if (emptied)
-            node_release(&board->pool, number);
-        emptied = empties;
-        number = child;
-    }
-    uint32_t *players = &node_at(&board->pool, number)->leaf.players[score & (LEAF_SCORES - 1)];
-    CHECK(*players > 0);
-    if (--*players == 0)
-        board->buckets--;
-    if (emptied)
-        node_release(&board->pool, number);
-}
-
-/* Returns the lowest common ancestor of both scores. No counter above it changes. */
-static inline struct board_spot find_common_ancestor(const struct board *board, uint64_t before,
-                                                     uint64_t after)
-{
-    struct board_spot spot = {.number = board->root, .level = board->levels};
-    while (spot.level > 0 && (before ^ after) >> span_bits(spot.level - 1) == 0) {
-        const struct inner *inner = &node_at(&board->pool, spot.number)->inner;
-        spot.number = inner->child[slot_at(before, spot.level)];
-        CHECK(spot.number != 0);
-        spot.level--;
-    }
-    return spot;
-}
-
 void board_join(struct board *board)
 {
-    CHECK(board->players < UINT32_MAX);
-    if (board->root == 0)
-        board->root = node_take(&board->pool);
-    count_add(board, (struct board_spot){.number = board->root, .level = board->levels}, 0);
-    board->players++;
+    score_tree_add(&board->scores);
     board->changed = true;
 }
 
@@ -341,9 +166,9 @@ static void sort_by_insertion(const struct board_candidate *candidates, uint16_t
 
 /* Breaks ties among candidates that are already sorted by score. Ties are usually few, but players
  * can make all scores equal, so long runs use heapsort, which has no quadratic case. */
-#define FEW 32
+#define INSERTION_SORT_MAX 32
 
-static void sort_equals(struct board *board)
+static void sort_ties(struct board *board)
 {
     const struct board_candidate *candidates = board->candidates;
     uint32_t first = 0;
@@ -352,7 +177,7 @@ static void sort_equals(struct board *board)
         uint32_t end = first + 1;
         while (end < board->candidate_count && candidates[board->order[end]].score == score)
             end++;
-        if (end - first <= FEW)
+        if (end - first <= INSERTION_SORT_MAX)
             sort_by_insertion(candidates, &board->order[first], end - first);
         else
             sort_by_heap(candidates, &board->order[first], end - first);
@@ -413,7 +238,7 @@ static void sort_candidates(struct board *board)
     /* Every pass fills `spare`, which the analyzer cannot follow through the swap. */
     for (uint32_t i = 0; i < count; i++)
         board->order[i] = (uint16_t)keys[i]; /* NOLINT(clang-analyzer-core.uninitialized.Assign) */
-    sort_equals(board);
+    sort_ties(board);
     board->sorted = true;
 }
 
@@ -503,13 +328,9 @@ void board_score(struct board *board, const struct board_change *change)
     CHECK(change->before >= 0);
     CHECK(change->after > change->before);
     CHECK(change->after <= BOARD_SCORE_MAX);
-    CHECK(board->players > 0);
+    CHECK(board->scores.players > 0);
     board->changed = true;
-    const uint64_t before = (uint64_t)change->before, after = (uint64_t)change->after;
-    grow_to_fit(board, after);
-    const struct board_spot fork = find_common_ancestor(board, before, after);
-    count_remove(board, fork, before);
-    count_add(board, fork, after);
+    score_tree_move(&board->scores, (uint64_t)change->before, (uint64_t)change->after);
     if (board->was_pruned && change->after < board->threshold.score)
         return;
     const struct board_candidate candidate = candidate_of(change);
@@ -532,15 +353,11 @@ void board_correct(struct board *board, const struct board_change *change)
     CHECK(change->before >= 0);
     CHECK(change->after >= 0);
     CHECK(change->after <= BOARD_SCORE_MAX);
-    CHECK(board->players > 0);
+    CHECK(board->scores.players > 0);
     board->changed = true;
     const uint64_t before = (uint64_t)change->before, after = (uint64_t)change->after;
-    if (after != before) {
-        grow_to_fit(board, after);
-        const struct board_spot fork = find_common_ancestor(board, before, after);
-        count_remove(board, fork, before);
-        count_add(board, fork, after);
-    }
+    if (after != before)
+        score_tree_move(&board->scores, before, after);
     const struct board_candidate candidate = candidate_of(change);
     if (after > 0 && beats_threshold(board, &candidate))
         enter_candidate(board, &candidate);
@@ -550,11 +367,9 @@ void board_correct(struct board *board, const struct board_change *change)
 
 void board_leave(struct board *board, const struct board_change *change)
 {
-    CHECK(board->players > 0);
+    CHECK(board->scores.players > 0);
     CHECK(change->before >= 0);
-    const struct board_spot root = {.number = board->root, .level = board->levels};
-    count_remove(board, root, (uint64_t)change->before);
-    board->players--;
+    score_tree_remove(&board->scores, (uint64_t)change->before);
     board->changed = true;
     drop_candidate(board, change->slot);
 }
@@ -609,12 +424,12 @@ bool board_take_changed(struct board *board)
 
 uint64_t board_players(const struct board *board)
 {
-    return board->players;
+    return board->scores.players;
 }
 
 uint64_t board_buckets(const struct board *board)
 {
-    return board->buckets;
+    return board->scores.buckets;
 }
 
 uint32_t board_top(struct board *board, struct board_entry entries[BOARD_TOP])
@@ -633,72 +448,16 @@ uint32_t board_top_slot(const struct board *board, uint32_t place)
     return board->candidates[board->order[place]].slot;
 }
 
-/* Returns the index of the first non-zero counter at or after `from`, or `count`. */
-static inline uint32_t first_occupied(const uint32_t *players, uint32_t from, uint32_t count)
-{
-    CHECK(count % 8 == 0);
-    while (from % 8 != 0 && players[from] == 0)
-        from++;
-    if (from % 8 != 0)
-        return from;
-    for (; from < count; from += 8) {
-        const uint32_t *p = players + from;
-        if ((p[0] | p[1] | p[2] | p[3] | p[4] | p[5] | p[6] | p[7]) != 0)
-            break;
-    }
-    while (from < count && players[from] == 0)
-        from++;
-    return from;
-}
-
-/* Descends once from the root to the first occupied leaf at or after *score; the leaf's occupied
- * scores may all be below *score. If the subtree that contains *score is exhausted, advances *score
- * past it and returns NULL. */
-static const struct leaf *seek_leaf(const struct board *board, uint64_t *score)
-{
-    uint32_t number = board->root;
-    for (unsigned level = board->levels; level > 0; level--) {
-        const struct inner *inner = &node_at(&board->pool, number)->inner;
-        const unsigned bits = span_bits(level - 1);
-        const uint32_t slot = slot_at(*score, level);
-        const uint32_t found = first_occupied(inner->players, slot, FAN);
-        if (found != slot)
-            *score = ((*score >> bits) + (found - slot)) << bits;
-        if (found == FAN)
-            return NULL;
-        number = inner->child[found];
-    }
-    return &node_at(&board->pool, number)->leaf;
-}
-
 uint32_t board_buckets_after(const struct board *board, int64_t after, struct board_bucket *list,
                              uint32_t capacity)
 {
-    CHECK(after >= -1);
-    uint64_t score = (uint64_t)(after + 1);
-    uint32_t count = 0;
-    while (board->root != 0 && count < capacity && score >> span_bits(board->levels) == 0) {
-        const struct leaf *leaf = seek_leaf(board, &score);
-        if (leaf == NULL)
-            continue;
-        const uint64_t base = score & ~(uint64_t)(LEAF_SCORES - 1);
-        uint32_t slot = first_occupied(leaf->players, (uint32_t)(score - base), LEAF_SCORES);
-        while (slot < LEAF_SCORES && count < capacity) {
-            list[count++] = (struct board_bucket){.score = (int64_t)(base + slot),
-                                                  .players = leaf->players[slot]};
-            slot = first_occupied(leaf->players, slot + 1, LEAF_SCORES);
-        }
-        score = base + LEAF_SCORES;
-    }
-    return count;
+    return score_tree_list(&board->scores, after, list, capacity);
 }
 
 uint64_t board_bytes(const struct board *board)
 {
-    const struct pool *pool = &board->pool;
     const size_t top =
         board->candidate_capacity * (sizeof *board->candidates + sizeof *board->order) +
         (sizeof *board->index << board->index_bits);
-    return sizeof *board + top + pool->chunk_capacity * sizeof *pool->chunks +
-           (uint64_t)pool->chunk_count * CHUNK_NODES * sizeof(union board_node);
+    return sizeof *board + top + score_tree_bytes(&board->scores);
 }

@@ -1,20 +1,14 @@
 /* cluster/hunt/board.h -- The live leaderboard of one hunt in one range: an exact histogram of
  * scores, and the best BOARD_TOP players.
  *
- * Scores range from 0 to BOARD_SCORE_MAX. The histogram is a tree of counters indexed by score,
- * with lazily allocated leaves of 128 scores, so an update touches one counter per level.
+ * Scores range from 0 to BOARD_SCORE_MAX. The histogram is a tree of counters (score_tree.h).
  *
  * The top list holds up to 2 x BOARD_TOP candidates. It is pruned when full, and sorted only then
  * and when it is read. A pruned player has BOARD_TOP players above them, so can return only by
  * scoring again. Corrections can lower scores and remove players: the list stays correct while
  * BOARD_TOP candidates remain, and is otherwise rebuilt from all players.
  *
- * Memory: empty tree nodes return to a pool, so the tree never holds more than players x levels
- * nodes of 512 bytes. It has three levels up to a score of 2^19, and six up to BOARD_SCORE_MAX. The
- * pool grows by 32 KB at a time. If that fails, the process aborts, because a replica that skipped
- * a log entry would diverge.
- *
- * Not thread-safe. */
+ * The process aborts if an update runs out of memory. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_BOARD_H
 #define CAIRN_CLUSTER_HUNT_BOARD_H
 

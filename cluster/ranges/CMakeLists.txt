@@ -13,4 +13,5 @@ cairn_sources(cairn_cluster
     range_snapshot.c
     range_state.c
     range_summary.c
+    range_versions.c
     settling.c)

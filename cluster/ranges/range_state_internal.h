@@ -1,6 +1,7 @@
 /* cluster/ranges/range_state_internal.h -- Private definition of a range's state.
  *
  *   range_state.c     applies records
+ *   range_versions.c  learns and activates versions of hunts
  *   range_capacity.c  raises the capacity
  *   range_snapshot.c  writes snapshots
  *   range_restore.c   reads snapshots

@@ -8,6 +8,7 @@ cairn_sources(cairn_cluster
     placement.c
     plan.c
     reshape.c
+    system_hunts.c
     system_recover.c
     system_snapshot.c
     system_state.c)

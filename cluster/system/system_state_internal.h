@@ -34,6 +34,13 @@ struct system_state {
     struct graveyard graveyard; /* defers freeing definitions during a snapshot */
 };
 
+/* Applies DEFINE (system_hunts.c). */
+enum status system_hunts_define(struct system_state *state, const struct record *record,
+                                struct system_change *change);
+/* Applies ACTIVATE or CANCEL, which concern only the undecided version. */
+enum status system_hunts_decide(struct system_state *state, const struct record *record,
+                                struct system_change *change);
+
 /* Adds the hunt's next version as undecided. Takes ownership of the definition, whose treasures
  * must be numbered. */
 void system_state_enter_version(struct system_state *state, struct hunt *hunt,

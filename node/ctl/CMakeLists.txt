@@ -4,6 +4,7 @@ cairn_library(cairn_ctl SYSTEM
         backup_command.c
         backup_download.c
         backup_rotation.c
+        backup_sources.c
         backup_stream.c
         client.c
         cluster_commands.c

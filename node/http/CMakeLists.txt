@@ -18,6 +18,7 @@ cairn_sources(cairn_node
     http_received.c
     http_reply.c
     http_request.c
+    http_response_reader.c
     http_secure.c
     http_slots.c
     http_socket.c
@@ -25,5 +26,6 @@ cairn_sources(cairn_node
     http_stream.c
     http_target.c
     http_trust.c
+    http_url.c
     http_workers.c
     proxy.c)

@@ -19,39 +19,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
-#include <sys/socket.h>
 
-#include "cluster/base/status.h"
+#include "node/http/http_url.h"
 
 struct event_base;
 struct http_client;
-struct http_trust;
-
-/* A server's URL. */
-
-#define HTTP_URL_ADDRESSES_MAX 4
-#define HTTP_URL_BYTES         300
-
-struct http_url {
-    char text[HTTP_URL_BYTES];      /* "http://127.0.0.1:7801/cairn" */
-    char authority[HTTP_URL_BYTES]; /* "127.0.0.1:7801" */
-    const char *path;          /* "/cairn" or "", sent before each target; points into `text` */
-    char host[HTTP_URL_BYTES]; /* without port and brackets */
-    bool secure;               /* "https://" */
-    const struct http_trust *trust; /* set by the caller if `secure`; outlives the clients */
-    size_t addresses_count;
-    struct {
-        struct sockaddr_storage name;
-        socklen_t size;
-    } addresses[HTTP_URL_ADDRESSES_MAX];
-};
-
-/* Parses "http://HOST[:PORT][/PATH]", the same with "https://", or "HOST:PORT[/PATH]", and resolves
- * the host (may block). The result must not be copied. STATUS_INVALID: malformed. STATUS_NOT_FOUND:
- * unknown host. */
-MUST_USE enum status http_url_parse(struct http_url *ret_url, const char *text);
-
-/* Client. */
 
 struct http_client_settings {
     struct event_base *base;

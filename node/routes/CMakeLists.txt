@@ -10,6 +10,8 @@ cairn_sources(cairn_node
     json_members.c
     json_preview.c
     json_results.c
+    metrics_cluster.c
+    metrics_http.c
     origins.c
     page_cache.c
     page_treasures.c

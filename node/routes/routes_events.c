@@ -20,9 +20,7 @@
 bool routes_finds_are_public(const struct routes *routes, const struct hunt *hunt)
 {
     const struct settings *settings = cluster_settings(node_cluster(routes->node));
-    const struct hunt_version *version =
-        hunt_active_in(hunt, routes_present_epoch(routes, settings));
-    return version != NULL && version->definition->public_finds;
+    return hunt_finds_public(hunt, routes_present_epoch(routes, settings));
 }
 
 uint64_t routes_frozen_from(const struct routes *routes, const struct hunt *hunt)

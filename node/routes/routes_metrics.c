@@ -2,7 +2,8 @@
  *
  * The values are read on the event loop in under a millisecond, so they are mutually consistent.
  * Every label has a fixed set of values: cardinality does not grow with players, hunts or ranges.
- * docs/metrics.md is generated from this output. */
+ * This file has the metrics of the node, its store and its process; metrics_http.c and
+ * metrics_cluster.c have the others. docs/metrics.md is generated from the output. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -10,58 +11,22 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/ranges/range_state.h"
-#include "node/base/clock.h"
 #include "node/base/allocations.h"
+#include "node/base/clock.h"
 #include "node/base/metrics_text.h"
 #include "node/base/vitals.h"
 #include "node/feed/feeds.h"
 #include "node/peers/peers.h"
 #include "node/routes/files.h"
 #include "node/routes/join_budget.h"
-#include "node/routes/routes.h"
+#include "node/routes/metrics_page.h"
 #include "node/routes/reply.h"
+#include "node/routes/routes.h"
 #include "node/routes/table.h"
 #include "node/store/store.h"
 #include "node/turn/metrics.h"
 
-/* The output buffer and the sources of the values. */
-struct metrics_response {
-    struct metrics_text *text;
-    const struct call *call;
-    struct node *node;
-    const struct metrics *metrics;
-    struct now now;
-};
-
-static void counter(const struct metrics_response *page, const char *name, uint64_t value,
-                    const char *help)
-{
-    metrics_text_family(page->text, name, METRICS_COUNTER, help);
-    metrics_text_number(page->text, NULL, value);
-}
-
-static void gauge(const struct metrics_response *page, const char *name, uint64_t value,
-                  const char *help)
-{
-    metrics_text_family(page->text, name, METRICS_GAUGE, help);
-    metrics_text_number(page->text, NULL, value);
-}
-
-static void gauge_seconds(const struct metrics_response *page, const char *name, uint64_t value_us,
-                          const char *help)
-{
-    metrics_text_family(page->text, name, METRICS_GAUGE, help);
-    metrics_text_seconds(page->text, NULL, value_us);
-}
-
-static void durations(const struct metrics_response *page, const char *name,
-                      const struct histogram *histogram, const char *help)
-{
-    metrics_text_family(page->text, name, METRICS_HISTOGRAM, help);
-    metrics_text_histogram(page->text, histogram);
-}
-
-static void write_node(const struct metrics_response *page)
+static void write_node(const struct metrics_page *page)
 {
     const char *reason;
     const bool draining = http_server_is_draining(http_request_server(page->call->request));
@@ -79,7 +44,7 @@ static void write_node(const struct metrics_response *page)
           "1 if /readyz reports the node ready.");
 }
 
-static void write_actions(const struct metrics_response *page)
+static void write_actions(const struct metrics_page *page)
 {
     const struct metrics *metrics = page->metrics;
     metrics_text_family(page->text, "cairn_actions_total", METRICS_COUNTER,
@@ -100,129 +65,7 @@ static void write_actions(const struct metrics_response *page)
               "Duration of core steps that commit durable entries, apply them and build replies.");
 }
 
-static void write_connections(const struct metrics_response *page, const struct http_counters *http)
-{
-    gauge(page, "cairn_http_connections", http->connections_open, "Open HTTP connections.");
-    gauge(page, "cairn_http_connections_limit", http->connections_limit,
-          "limits.connections, or less if the descriptor limit requires it.");
-    counter(page, "cairn_http_connections_accepted_total", http->connections_total,
-            "HTTP connections accepted, including those that were then rejected.");
-    counter(
-        page, "cairn_http_connections_refused_total", http->connections_refused,
-        "HTTP connections over limits.connections, for which none could be evicted. They get 503, "
-        "except for health checks and administrators.");
-    counter(page, "cairn_http_accept_failures_total", http->accept_failures,
-            "Failures to accept a connection, for lack of descriptors or memory.");
-    counter(page, "cairn_http_handshakes_total", http->handshakes, "Successful TLS handshakes.");
-    counter(page, "cairn_http_handshakes_failed_total", http->handshakes_failed,
-            "Failed or abandoned TLS handshakes.");
-    gauge(page, "cairn_http_certificate_end_seconds", node_certificate_end(page->node),
-          "Expiry of the HTTPS certificate, in Unix seconds; 0 for plain HTTP.");
-}
-
-/* Per-client limits. Addresses are in the log, not in labels. */
-static void write_fairness(const struct metrics_response *page, const struct http_counters *http)
-{
-    const struct routes *routes = page->call->routes;
-    const struct join_measures joins = join_budget_measure(routes->join_budget);
-    const struct metrics_label connections = {"resource", "connections"};
-    const struct metrics_label buffers = {"resource", "buffers"};
-    const struct metrics_label readers = {"resource", "readers"};
-    const struct metrics_label join = {"reason", "join"};
-    gauge(page, "cairn_http_buffer_bytes", http->buffer_bytes,
-          "Memory of large request and response buffers, which share one budget.");
-    metrics_text_family(page->text, "cairn_http_evicted_total", METRICS_COUNTER,
-                        "Connections and event readers closed because a resource ran out, and "
-                        "their client held most of it.");
-    metrics_text_number(page->text, &connections, http->evicted_connections);
-    metrics_text_number(page->text, &buffers, http->evicted_buffers);
-    metrics_text_number(page->text, &readers, feeds_measure(routes->feeds).evicted);
-    metrics_text_family(page->text, "cairn_http_throttled_total", METRICS_COUNTER,
-                        "Requests delayed or rejected because their client had used up its share; "
-                        "troubleshoot.md explains the reasons.");
-    metrics_text_number(page->text, &join, joins.throttled);
-    for (enum share_kind kind = SHARE_NONE + 1; kind < SHARE_KINDS; kind++) {
-        const struct metrics_label reason = {"reason", shares_reason(kind)};
-        metrics_text_number(page->text, &reason, shares_throttled(routes->shares, kind));
-    }
-    counter(page, "cairn_join_wrong_code_total", joins.wrong_codes,
-            "Join requests whose code was compared and was wrong.");
-}
-
-static void write_files(const struct metrics_response *page)
-{
-    const struct routes *routes = page->call->routes;
-    gauge(page, "cairn_files_bytes", system_files_bytes(cluster_system(node_cluster(routes->node))),
-          "Size of the pictures of all hunts; at most 64 MiB.");
-    gauge(page, "cairn_file_cache_bytes", routes->file_downloads->cache.bytes,
-          "Size of the pictures that this node has fetched and cached; at most 32 MiB.");
-    counter(page, "cairn_file_fetches_total", routes->file_downloads->fetches,
-            "Downloads of pictures that this node passed to another node.");
-}
-
-static void write_threads(const struct metrics_response *page, const struct http_counters *http)
-{
-    const struct http_server *server = http_request_server(page->call->request);
-    gauge(page, "cairn_http_threads", http_server_threads(server),
-          "HTTP worker threads; 0 if the core thread serves HTTP itself.");
-    counter(page, "cairn_http_handoffs_total", http->handoffs,
-            "Batches of requests that HTTP worker threads passed to the core thread.");
-    metrics_text_family(
-        page->text, "cairn_thread_cpu_seconds_total", METRICS_COUNTER,
-        "CPU time used by the core thread, and by each HTTP worker thread (http-0, http-1, ...).");
-    metrics_text_seconds(page->text, &(struct metrics_label){"thread", "core"},
-                         clock_system_us(CLOCK_THREAD_CPUTIME_ID));
-    for (unsigned i = 0; i < http_server_threads(server); i++) {
-        char name[16];
-        (void)snprintf(name, sizeof name, "http-%u", i);
-        metrics_text_seconds(page->text, &(struct metrics_label){"thread", name},
-                             http_server_thread_cpu_us(server, i));
-    }
-}
-
-static void write_http(const struct metrics_response *page)
-{
-    static const struct {
-        unsigned at;
-        const char *name;
-    } classes[] = {{2, "2xx"}, {3, "3xx"}, {4, "4xx"}, {5, "5xx"}};
-    const struct http_counters *http =
-        http_server_counters(http_request_server(page->call->request));
-    counter(page, "cairn_http_requests_total", http->requests,
-            "Well-formed HTTP requests received.");
-    metrics_text_family(page->text, "cairn_http_responses_total", METRICS_COUNTER,
-                        "HTTP responses by status class, including those to malformed requests.");
-    for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++) {
-        const struct metrics_label class_label = {"class", classes[i].name};
-        metrics_text_number(page->text, &class_label, http->replies[classes[i].at]);
-    }
-    counter(page, "cairn_http_malformed_total", http->malformed,
-            "Requests rejected for violating the protocol or a limit.");
-    counter(page, "cairn_http_timeouts_total", http->timeouts,
-            "Requests that were not received in time. Also counted as malformed.");
-    counter(page, "cairn_http_received_bytes_total", http->bytes_in,
-            "Bytes received in HTTP requests.");
-    counter(page, "cairn_http_sent_bytes_total", http->bytes_out, "Bytes sent in HTTP responses.");
-    durations(page, "cairn_http_request_duration_seconds", &http->answer_time,
-              "Time from the last byte of a request to its response.");
-    write_connections(page, http);
-    write_fairness(page, http);
-    write_threads(page, http);
-}
-
-static void write_feeds(const struct metrics_response *page)
-{
-    const struct feeds_measures feeds = feeds_measure(page->call->routes->feeds);
-    gauge(page, "cairn_event_streams", feeds.streams, "Open event streams.");
-    gauge(page, "cairn_event_waiters", feeds.waiters, "Long polls waiting for events.");
-    counter(page, "cairn_events_told_total", feeds.published,
-            "Events published to live streams, each counted once for all readers.");
-    counter(page, "cairn_event_streams_cut_total", feeds.cut,
-            "Event streams closed because the consumer was too slow.");
-    counter(page, "cairn_event_sent_bytes_total", feeds.sent_bytes, "Bytes sent on event streams.");
-}
-
-static void write_queues(const struct metrics_response *page)
+static void write_queues(const struct metrics_page *page)
 {
     const struct node_load load = node_load(page->node);
     gauge(page, "cairn_requests_waiting", load.requests,
@@ -244,272 +87,7 @@ static void write_queues(const struct metrics_response *page)
           "Actions forwarded to leaders on other nodes and not yet answered.");
 }
 
-/* Incoming peer messages that were rejected. */
-static void write_refused(const struct metrics_response *page, const struct peers_measures *peers)
-{
-    metrics_text_family(page->text, "cairn_peer_messages_refused_total", METRICS_COUNTER,
-                        "Incoming peer messages rejected; troubleshoot.md explains the reasons.");
-    for (unsigned i = ENVELOPE_OK + 1; i < ENVELOPE_FAULTS; i++) {
-        const struct metrics_label why = {"reason", envelope_fault_name((enum envelope_fault)i)};
-        metrics_text_number(page->text, &why, peers->refused[i]);
-    }
-    counter(page, "cairn_peer_messages_replayed_total", peers->replayed,
-            "Duplicate or outdated peer messages.");
-    counter(page, "cairn_peer_pieces_malformed_total", page->metrics->messages_malformed,
-            "Frames of valid peer messages that this node could not decode.");
-}
-
-/* Outgoing peer messages that were dropped. */
-static void write_dropped(const struct metrics_response *page, const struct peers_measures *peers)
-{
-    const struct metrics_label full = {"reason", "full"};
-    const struct metrics_label stale = {"reason", "stale"};
-    const struct metrics_label no_link = {"reason", "no_link"};
-    metrics_text_family(
-        page->text, "cairn_peer_dropped_total", METRICS_COUNTER,
-        "Outgoing peer frames dropped, by reason: queue full, waited too long, or no connection.");
-    metrics_text_number(page->text, &full, peers->dropped_full);
-    metrics_text_number(page->text, &stale, peers->dropped_stale);
-    metrics_text_number(page->text, &no_link, peers->dropped_unlinked);
-    counter(page, "cairn_peer_connections_dropped_total", peers->connections_dropped,
-            "Incoming peer connections closed for a protocol error, a stall or an exceeded limit.");
-    counter(page, "cairn_messages_dropped_total", page->metrics->messages_dropped,
-            "Core messages dropped in either direction: no connection, a full queue, a busy core, "
-            "a wrong address or an unknown kind.");
-}
-
-static void write_peers(const struct metrics_response *page)
-{
-    struct peers_measures peers;
-    node_measure_peers(page->node, &peers);
-    gauge(page, "cairn_peer_links", peers.links, "Outbound peer connections, up or down.");
-    gauge(page, "cairn_peer_links_up", peers.links_up, "Outbound peer connections that are up.");
-    gauge(page, "cairn_peer_queued_bytes", peers.queued_bytes, "Bytes queued for peers.");
-    counter(page, "cairn_peer_messages_sent_total", peers.sent, "Messages sent to peers.");
-    counter(page, "cairn_peer_sent_bytes_total", peers.sent_bytes, "Bytes sent to peers.");
-    counter(page, "cairn_peer_messages_received_total", peers.received,
-            "Messages accepted from peers.");
-    counter(page, "cairn_peer_received_bytes_total", peers.received_bytes,
-            "Bytes accepted from peers.");
-    counter(page, "cairn_peer_links_replaced_total", peers.replaced,
-            "Silent peer connections that were reopened.");
-    write_dropped(page, &peers);
-    write_refused(page, &peers);
-}
-
-static void write_members(const struct metrics_response *page)
-{
-    struct cluster_membership membership;
-    cluster_membership(node_cluster(page->node), &membership);
-    const struct metrics_label live = {"state", "live"};
-    const struct metrics_label gone = {"state", "gone"};
-    metrics_text_family(page->text, "cairn_members", METRICS_GAUGE,
-                        "Members as seen by this node, including itself: live (alive or suspected) "
-                        "or gone (failed or left).");
-    metrics_text_number(page->text, &live, membership.live);
-    metrics_text_number(page->text, &gone, membership.gone);
-    counter(page, "cairn_member_failures_total", membership.failures,
-            "Times that a member was declared failed.");
-    counter(page, "cairn_gossip_messages_sent_total", membership.sent,
-            "Membership (gossip) messages sent.");
-    counter(page, "cairn_gossip_messages_received_total", membership.received,
-            "Membership (gossip) messages received.");
-    counter(page, "cairn_peer_messages_ahead_total", membership.messages_refused,
-            "Peer messages dropped for a stamp over 250 ms in the future.");
-    gauge(page, "cairn_clock_skewed", membership.skew != SKEW_NONE,
-          "1 while this node leads no group because its clock is over 250 ms from the majority's.");
-    gauge(page, "cairn_clocks_apart", membership.clocks_apart,
-          "Members whose clocks are over 250 ms from this node's.");
-}
-
-/* The warnings of /readyz, as gauges. */
-static void write_health(const struct metrics_response *page)
-{
-    struct cluster_health health;
-    struct alarms alarms;
-    cluster_health(node_cluster(page->node), &health);
-    node_alarms(page->node, &alarms);
-    metrics_text_family(
-        page->text, "cairn_warning", METRICS_GAUGE,
-        "1 while /readyz has a warning with this cause; troubleshoot.md explains each.");
-    for (int kind = 0; kind < ALARM_COUNT; kind++) {
-        const struct metrics_label cause = {"cause", alarm_cause((enum alarm_kind)kind)};
-        metrics_text_number(page->text, &cause, alarms.text[kind][0] != '\0');
-    }
-    gauge(page, "cairn_range_copies_wanted", health.copies_wanted,
-          "Target number of voting replicas for each range.");
-    gauge(page, "cairn_range_copies_least", health.copies_least,
-          "Fewest voting replicas on live nodes that any range has.");
-    gauge(page, "cairn_ranges_short", health.ranges_short, "Under-replicated ranges.");
-    gauge(page, "cairn_ranges_without_majority", health.ranges_stalled,
-          "Ranges that accept no claims because they have lost their quorum.");
-    gauge(page, "cairn_clock_synchronised", alarms.text[ALARM_UNSYNCHRONISED][0] == '\0',
-          "1 if the kernel reports the machine's clock as synchronised.");
-    gauge_seconds(page, "cairn_clock_uncertainty_seconds", page->now.uncertainty_us,
-                  "Error bound of this node's clock, as recorded in awards.");
-}
-
-/* Rebalancing and availability of ranges. */
-static void write_moves(const struct metrics_response *page, const struct settings *settings)
-{
-    const struct cluster *cluster = node_cluster(page->node);
-    const struct system_state *system = cluster_system(cluster);
-    uint64_t leaderless = 0, moving = 0, joining = 0, leaving = 0, draining = 0;
-    for (uint32_t range = 0; range < settings->ranges; range++) {
-        struct cluster_move move;
-        leaderless += cluster_behind_since_ms(cluster, range) != 0;
-        cluster_range_move(cluster, range, &move);
-        moving += move.joining_count + move.leaving_count > 0;
-        joining += move.joining_count;
-        leaving += move.leaving_count;
-    }
-    for (uint32_t i = 0; i < system_state_members(system); i++)
-        draining += system_state_member(system, i)->member_state != MEMBER_STATE_FULL;
-    gauge(page, "cairn_ranges_without_leader", leaderless,
-          "Ranges with no known leader for several seconds. They accept no claims.");
-    gauge(page, "cairn_ranges_moving", moving, "Ranges that are adding or removing a replica.");
-    gauge(page, "cairn_replicas_joining", joining,
-          "Replicas awaiting promotion to voter, in ranges held here.");
-    gauge(page, "cairn_replicas_leaving", leaving,
-          "Replicas that are being removed from their ranges.");
-    if (cluster_level(cluster) >= LEVEL_BACKUP_TIME)
-        gauge_seconds(page, "cairn_last_backup_seconds",
-                      routes_last_backup_ms(page->call->routes) * 1000,
-                      "Time up to which the latest complete backup has all data, in Unix seconds; "
-                      "0 if there is none. The same on all nodes.");
-    gauge(page, "cairn_members_draining", draining, "Members that an operator has set to drain.");
-    counter(page, "cairn_replicas_placed_total", system_state_placement(system)->next_number - 1,
-            "Replicas placed since the cluster was founded. Each move adds one.");
-}
-
-/* The cluster's level, and what the next level is waiting for. */
-static void write_level(const struct metrics_response *page)
-{
-    static const char *const names[] = {"nodes", "operator", "rest", "marks"};
-    static const enum level_waits waits[] = {LEVEL_WAITS_FOR_NODES, LEVEL_WAITS_FOR_OPERATOR,
-                                             LEVEL_WAITS_FOR_REST, LEVEL_WAITS_FOR_MARKS};
-    struct cluster_level_view view;
-    cluster_level_view(node_cluster(page->node), &view);
-    gauge(page, "cairn_level", view.level,
-          "The cluster's level: the version of the log and peer formats in use.");
-    gauge(page, "cairn_level_known", view.known, "Highest level that this node's cairnd supports.");
-    metrics_text_family(page->text, "cairn_level_waits", METRICS_GAUGE,
-                        "1 for what keeps the level from rising; releases.md explains the values.");
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        const struct metrics_label label = {"for", names[i]};
-        metrics_text_number(page->text, &label, view.waits == waits[i]);
-    }
-}
-
-/* Epochs by this node's clock, and the lag of boards and settlement. */
-static void write_epochs(const struct metrics_response *page, const struct settings *settings)
-{
-    const struct cluster *cluster = node_cluster(page->node);
-    const struct merge *merge = cluster_merge(cluster);
-    const uint64_t present = routes_present_epoch(page->call->routes, settings);
-    uint64_t complete = 0;
-    uint64_t settled = 0;
-    const uint64_t incomplete_from =
-        merge != NULL && merge_complete(merge, &complete) ? complete + 1 : settings->first_epoch;
-    const uint64_t unsettled_from =
-        cluster_settled(cluster, &settled) ? settled + 1 : settings->first_epoch;
-    const uint64_t end_us = hlc_us(epoch_start(incomplete_from, settings->epoch_ms));
-    const uint64_t now_us = page->now.physical_us;
-    gauge(page, "cairn_epoch", present, "Current epoch by this node's clock.");
-    gauge_seconds(page, "cairn_epoch_length_seconds", (uint64_t)settings->epoch_ms * 1000,
-                  "Configured length of an epoch.");
-    gauge_seconds(page, "cairn_epoch_lag_seconds", now_us > end_us ? now_us - end_us : 0,
-                  "Time since the end of the newest epoch with a complete board.");
-    durations(page, "cairn_epoch_completion_seconds", &page->metrics->completion,
-              "Time from the end of an epoch until its board is complete.");
-    counter(page, "cairn_epochs_completed_total", page->metrics->epochs_completed,
-            "Complete boards published. One board can cover several idle epochs.");
-    gauge_seconds(page, "cairn_epoch_duration_seconds", page->metrics->completing_us,
-                  "Measured time between the two newest complete boards.");
-    gauge(page, "cairn_settle_lag_epochs", present > unsettled_from ? present - unsettled_from : 0,
-          "Epochs that have ended but are not settled in all ranges.");
-}
-
-/* Totals over this node's replicas. */
-struct routes_metrics_share {
-    uint64_t replicas, led, applied, players, receipts, pending;
-};
-
-static struct routes_metrics_share add_up(const struct cluster *cluster, uint32_t ranges)
-{
-    struct routes_metrics_share share = {0};
-    uint64_t term;
-    for (uint32_t range = 0; range < ranges; range++) {
-        struct range_state *state = cluster_range_state(cluster, range);
-        if (state == NULL)
-            continue;
-        const struct engine *engine = range_state_engine(state);
-        share.replicas++;
-        share.led += cluster_leads(cluster, range, &term);
-        share.applied += cluster_applied(cluster, range);
-        share.players += engine_players(engine);
-        share.receipts += engine_receipts(engine);
-        share.pending += engine_pending(engine);
-    }
-    return share;
-}
-
-static void write_ranges(const struct metrics_response *page, const struct settings *settings)
-{
-    const struct cluster *cluster = node_cluster(page->node);
-    const struct merge *merge = cluster_merge(cluster);
-    const struct routes_metrics_share share = add_up(cluster, settings->ranges);
-    gauge(page, "cairn_ranges", settings->ranges, "Number of ranges in the cluster.");
-    gauge(page, "cairn_ranges_held", share.replicas, "Ranges with a replica on this node.");
-    gauge(page, "cairn_ranges_led", share.led, "Ranges that this node leads.");
-    counter(page, "cairn_log_entries_applied_total", share.applied,
-            "Log entries applied since the cluster was founded, in local replicas.");
-    gauge(page, "cairn_players", share.players,
-          "Players in local replicas, counted once per hunt.");
-    gauge(page, "cairn_receipts", share.receipts, "Receipts of accepted claims in local replicas.");
-    gauge(page, "cairn_claims_pending", share.pending,
-          "Claims awaiting settlement in local replicas.");
-    gauge(page, "cairn_boards_bytes", merge != NULL ? merge_bytes(merge) : 0,
-          "Memory for summaries and boards.");
-}
-
-/* Returns the usage of the local replica that has used the largest share, or zeros. */
-static struct usage fullest(const struct cluster *cluster, uint32_t ranges, enum resource resource)
-{
-    struct usage most = {0};
-    for (uint32_t range = 0; range < ranges; range++) {
-        struct range_state *state = cluster_range_state(cluster, range);
-        if (state == NULL)
-            continue;
-        const struct usage usage = engine_usage(range_state_engine(state), resource);
-        if ((uint64_t)usage.used * most.capacity >= (uint64_t)most.used * usage.capacity)
-            most = usage;
-    }
-    return most;
-}
-
-static void write_capacity(const struct metrics_response *page, const struct settings *settings)
-{
-    const struct cluster *cluster = node_cluster(page->node);
-    struct usage usages[RESOURCE_COUNT];
-    struct metrics_label labels[RESOURCE_COUNT];
-    for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++) {
-        usages[resource] = fullest(cluster, settings->ranges, resource);
-        labels[resource] = (struct metrics_label){"resource", resource_name(resource)};
-    }
-    gauge(page, "cairn_players_max", cluster_live_settings(cluster)->players_max,
-          "The cluster's players_max setting.");
-    metrics_text_family(page->text, "cairn_range_used", METRICS_GAUGE,
-                        "Use of each resource in the local replica that has the least of it left.");
-    for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++)
-        metrics_text_number(page->text, &labels[resource], usages[resource].used);
-    metrics_text_family(page->text, "cairn_range_capacity", METRICS_GAUGE,
-                        "Capacity of the same replica, which follows from players_max.");
-    for (enum resource resource = 0; resource < RESOURCE_COUNT; resource++)
-        metrics_text_number(page->text, &labels[resource], usages[resource].capacity);
-}
-
-static void write_store(const struct metrics_response *page)
+static void write_store(const struct metrics_page *page)
 {
     struct store_measures store;
     node_measure_store(page->node, &store);
@@ -536,7 +114,7 @@ static void write_store(const struct metrics_response *page)
           "Space available to this user on the data directory's file system.");
 }
 
-static void write_disk(const struct metrics_response *page)
+static void write_disk(const struct metrics_page *page)
 {
     const struct metrics *metrics = page->metrics;
     const struct node_disk disk = node_disk(page->node);
@@ -567,7 +145,7 @@ static void write_disk(const struct metrics_response *page)
 }
 
 /* All zero if no archive is configured. */
-static void write_archive(const struct metrics_response *page)
+static void write_archive(const struct metrics_page *page)
 {
     struct archive_measures archive = {0};
     (void)node_measure_archive(page->node, &archive);
@@ -580,25 +158,12 @@ static void write_archive(const struct metrics_response *page)
     gauge(page, "cairn_archive_failing", archive.failing, "1 while the archive cannot be written.");
 }
 
-/* Memory of the core outside the engines and boards. */
-static void write_pools(const struct metrics_response *page)
-{
-    struct cluster_memory memory;
-    cluster_memory(node_cluster(page->node), &memory);
-    gauge(page, "cairn_turn_memory_bytes", memory.turn_bytes,
-          "Memory retained between turns for the core's effects.");
-    gauge(page, "cairn_log_tail_bytes", memory.tails_bytes,
-          "Memory for log entries cached for other replicas.");
-    gauge(page, "cairn_ledgers_bytes", memory.ledgers_bytes,
-          "Memory for claims and reactions awaiting settlement, for all ranges.");
-}
-
 static uint64_t growth(uint64_t before, uint64_t after)
 {
     return after > before ? after - before : 0;
 }
 
-static void write_memory(const struct metrics_response *page, const struct vitals *vitals)
+static void write_memory(const struct metrics_page *page, const struct vitals *vitals)
 {
     const uint64_t resident_then = page->metrics->resident_at_ready_bytes;
     const uint64_t heap_then = page->metrics->heap_at_ready_bytes;
@@ -618,7 +183,7 @@ static void write_memory(const struct metrics_response *page, const struct vital
                 "Heap allocations and reallocations by all threads.");
 }
 
-static void write_process(const struct metrics_response *page)
+static void write_process(const struct metrics_page *page)
 {
     struct vitals vitals;
     vitals_read(&vitals);
@@ -638,27 +203,13 @@ static void write_process(const struct metrics_response *page)
     metrics_text_seconds(page->text, NULL, vitals.cpu_us);
 }
 
-static void write_page(const struct metrics_response *page)
+static void write_page(const struct metrics_page *page)
 {
-    const struct settings *settings =
-        system_state_settings(cluster_system(node_cluster(page->node)));
     write_node(page);
     write_actions(page);
-    write_http(page);
-    write_files(page);
-    write_feeds(page);
+    metrics_page_http(page);
     write_queues(page);
-    write_peers(page);
-    write_members(page);
-    write_level(page);
-    write_health(page);
-    write_pools(page);
-    if (settings != NULL) {
-        write_epochs(page, settings);
-        write_ranges(page, settings);
-        write_capacity(page, settings);
-        write_moves(page, settings);
-    }
+    metrics_page_cluster(page);
     write_store(page);
     write_disk(page);
     write_archive(page);
@@ -675,7 +226,7 @@ void routes_get_metrics(const struct call *call)
     text->used = 0;
     text->overflowed = false;
     text->family = NULL;
-    write_page(&(struct metrics_response){
+    write_page(&(struct metrics_page){
         .text = text,
         .call = call,
         .node = call->routes->node,

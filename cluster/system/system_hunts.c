@@ -1,0 +1,289 @@
+/* The system group's hunts and their versions: lookups, and DEFINE, ACTIVATE and CANCEL. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "cluster/system/hunt_versions.h"
+#include "cluster/system/system_state_internal.h"
+#include "cluster/values/levels.h"
+
+uint32_t system_state_hunts(const struct system_state *state)
+{
+    return state->hunt_count;
+}
+
+const struct hunt *system_state_hunt(const struct system_state *state, uint32_t number)
+{
+    return number < state->hunt_count ? state->hunts[number] : NULL;
+}
+
+const struct hunt *system_state_find_hunt(const struct system_state *state, const char *name)
+{
+    for (uint32_t i = 0; i < state->hunt_count; i++) {
+        if (state->hunts[i]->ended_from == 0 && strcmp(state->hunts[i]->name.text, name) == 0)
+            return state->hunts[i];
+    }
+    return NULL;
+}
+
+/* Returns the slot of a deleted and purged hunt, or NULL. */
+static struct hunt *find_freed(const struct system_state *state)
+{
+    for (uint32_t i = 0; i < state->hunt_count; i++) {
+        if (state->hunts[i]->freed)
+            return state->hunts[i];
+    }
+    return NULL;
+}
+
+bool system_state_has_capacity(const struct system_state *state)
+{
+    return state->hunt_count < HUNTS_MAX || find_freed(state) != NULL;
+}
+
+const struct hunt_version *hunt_undecided(const struct hunt *hunt)
+{
+    if (hunt->version_count == 0)
+        return NULL;
+    const struct hunt_version *newest = &hunt->versions[hunt->version_count - 1];
+    return newest->state == VERSION_DEFINED ? newest : NULL;
+}
+
+const struct hunt_version *hunt_active_in(const struct hunt *hunt, uint64_t epoch)
+{
+    for (uint32_t i = hunt->version_count; i-- > 0;) {
+        const struct hunt_version *version = &hunt->versions[i];
+        if (version->state == VERSION_ACTIVE && version->active_from_epoch <= epoch)
+            return version;
+    }
+    return NULL;
+}
+
+const struct hunt_version *hunt_newest_active(const struct hunt *hunt)
+{
+    for (uint32_t i = hunt->version_count; i-- > 0;) {
+        if (hunt->versions[i].state == VERSION_ACTIVE)
+            return &hunt->versions[i];
+    }
+    return NULL;
+}
+
+const struct hunt_version *hunt_version(const struct hunt *hunt, uint32_t version)
+{
+    for (uint32_t i = 0; i < hunt->version_count; i++) {
+        if (hunt->versions[i].version == version)
+            return &hunt->versions[i];
+    }
+    return NULL;
+}
+
+static const struct entrance *entrance_of(const struct hunt_version *version)
+{
+    const struct definition *definition = version != NULL ? version->definition : NULL;
+    return definition != NULL && code_given(&definition->join.code) ? &definition->join : NULL;
+}
+
+const struct entrance *hunt_entrance(const struct hunt *hunt)
+{
+    return entrance_of(hunt_newest_active(hunt));
+}
+
+const struct entrance *hunt_undecided_entrance(const struct hunt *hunt)
+{
+    return entrance_of(hunt_undecided(hunt));
+}
+
+bool hunt_requires_tokens(const struct hunt *hunt)
+{
+    const struct hunt_version *active = hunt_newest_active(hunt);
+    return entrance_of(active != NULL ? active : hunt_undecided(hunt)) != NULL;
+}
+
+bool hunt_finds_public(const struct hunt *hunt, uint64_t epoch)
+{
+    const struct hunt_version *version = hunt_active_in(hunt, epoch);
+    return version != NULL && version->definition != NULL && version->definition->public_finds;
+}
+
+/* --- Applying records ------------------------------------------------------------------------- */
+
+/* A new version is checked against the newest active or scheduled one. */
+static const struct hunt_version *version_before(const struct hunt *hunt)
+{
+    return hunt == NULL ? NULL : hunt_newest_active(hunt);
+}
+
+void system_state_check(const struct system_state *state, const struct definition *definition,
+                        struct definition_faults *faults)
+{
+    const struct hunt *hunt = system_state_find_hunt(state, definition->hunt.text);
+    const struct definition_feature news = definition_feature(definition);
+    const uint32_t faults_before = faults->count;
+    definition_check(definition, faults);
+    if (hunt != NULL && hunt->organiser.players_max != 0) {
+        if (faults->count == faults_before)
+            hunt_organiser_check_size(definition, faults);
+        hunt_organiser_check_join(definition, hunt->organiser.players_max, faults);
+    }
+    if (definition_rules(definition) > state->rules)
+        definition_fault(faults, news.field,
+                         "%s requires cluster level %u, but the cluster is at level %u; the level "
+                         "rises once all nodes are upgraded",
+                         news.what, definition_rules(definition), state->rules);
+    const struct hunt_version *before = version_before(hunt);
+    if (before != NULL && before->definition != NULL)
+        definition_check_change(before->definition, definition, &hunt->names, state->rules, faults);
+}
+
+static enum status define_allowed(const struct system_state *state,
+                                  const struct definition *definition)
+{
+    const struct hunt *hunt = system_state_find_hunt(state, definition->hunt.text);
+    if (hunt == NULL)
+        return system_state_has_capacity(state) ? STATUS_OK : STATUS_FULL;
+    if (hunt_undecided(hunt) != NULL)
+        return STATUS_CONFLICT;
+    struct definition_faults faults = {0};
+    system_state_check(state, definition, &faults);
+    return faults.count == 0 ? STATUS_OK : STATUS_INVALID;
+}
+
+static void forget_version(struct system_state *state, struct hunt *hunt)
+{
+    const uint32_t at = hunt_versions_evictable(hunt, state->rules);
+    graveyard_take(&state->graveyard, hunt->versions[at].definition);
+    hunt->version_count--;
+    memmove(&hunt->versions[at], &hunt->versions[at + 1],
+            (hunt->version_count - at) * sizeof hunt->versions[0]);
+}
+
+static struct hunt *enter_hunt(struct system_state *state, const struct definition *definition)
+{
+    struct hunt *freed = state->hunt_count == HUNTS_MAX ? find_freed(state) : NULL;
+    if (freed != NULL) {
+        /* Version and pause numbers continue, because the ranges remember those seen. */
+        *freed = (struct hunt){.number = freed->number,
+                               .name = definition->hunt,
+                               .newest = freed->newest,
+                               .pause = freed->pause};
+        return freed;
+    }
+    struct hunt *hunt = calloc(1, sizeof *hunt);
+    /* A replica that cannot apply the log must stop. It retries after a restart. */
+    CHECK(hunt != NULL);
+    hunt->number = (uint16_t)state->hunt_count;
+    hunt->name = definition->hunt;
+    state->hunts[state->hunt_count++] = hunt;
+    return hunt;
+}
+
+void system_state_enter_version(struct system_state *state, struct hunt *hunt,
+                                struct definition *definition)
+{
+    if (hunt->version_count == HUNT_VERSIONS_KEPT)
+        forget_version(state, hunt);
+    hunt->newest++;
+    hunt->versions[hunt->version_count++] = (struct hunt_version){
+        .version = hunt->newest, .state = VERSION_DEFINED, .definition = definition};
+}
+
+/* Returns the instance for the hunt's next version. An older hunt never gets one: after a restore
+ * from a backup without it, it would get a different one. */
+static uint64_t next_instance(const struct system_state *state, const struct hunt *hunt)
+{
+    const struct hunt_version *active = hunt_newest_active(hunt);
+    if (active != NULL)
+        return active->definition != NULL ? active->definition->instance : 0;
+    if (state->rules < LEVEL_HUNT_INSTANCE)
+        return 0;
+    /* The pair is unique in a cluster, as version numbers continue when a number is reused. */
+    uint8_t bytes[2 + 4];
+    struct writer writer;
+    writer_init(&writer, bytes, sizeof bytes);
+    put_u16(&writer, hunt->number);
+    put_u32(&writer, hunt->newest);
+    const uint64_t instance = hash_chain(state->settings.cluster_id, bytes, sizeof bytes);
+    return instance != 0 ? instance : 1;
+}
+
+/* Takes ownership of the definition on success. */
+static enum status enter_version(struct system_state *state, struct definition *definition,
+                                 struct system_change *change)
+{
+    const enum status allowed = define_allowed(state, definition);
+    if (allowed != STATUS_OK)
+        return allowed;
+
+    const struct hunt *known = system_state_find_hunt(state, definition->hunt.text);
+    static const struct definition_names no_names;
+    struct definition_names *names = malloc(sizeof *names);
+    CHECK(names != NULL);
+    *names = known != NULL ? known->names : no_names;
+    const enum status numbered = definition_number(definition, names);
+    if (numbered != STATUS_OK) {
+        free(names);
+        return STATUS_FULL;
+    }
+
+    struct hunt *hunt = known != NULL ? state->hunts[known->number] : enter_hunt(state, definition);
+    hunt->names = *names;
+    free(names);
+    definition->instance = next_instance(state, hunt);
+    system_state_enter_version(state, hunt, definition);
+    change->hunt = hunt->number;
+    change->version = hunt->newest;
+    return STATUS_OK;
+}
+
+enum status system_hunts_define(struct system_state *state, const struct record *record,
+                                struct system_change *change)
+{
+    struct definition *definition;
+    const enum status decoded = definition_decode(&definition, record->body, record->body_bytes);
+    CHECK(decoded != STATUS_NO_MEMORY);
+    if (decoded != STATUS_OK)
+        return STATUS_INVALID;
+    /* Only RESUME and DELETE may resume or end a hunt, and only this state assigns instances. */
+    const bool reserved = definition->resumes != 0 || definition->ends || definition->instance != 0;
+    const enum status status = reserved ? STATUS_INVALID : enter_version(state, definition, change);
+    if (status != STATUS_OK)
+        definition_free(definition);
+    return status;
+}
+
+void hunts_note_began(struct system_state *state)
+{
+    for (uint32_t i = 0; state->rules >= LEVEL_TOKENS && i < state->hunt_count; i++) {
+        struct hunt *hunt = state->hunts[i];
+        for (uint32_t j = 0; hunt->began_plus_1 == 0 && j < hunt->version_count; j++) {
+            if (hunt->versions[j].state == VERSION_ACTIVE)
+                hunt->began_plus_1 = hunt->versions[j].active_from_epoch + 1;
+        }
+    }
+}
+
+enum status system_hunts_decide(struct system_state *state, const struct record *record,
+                                struct system_change *change)
+{
+    change->hunt = record->hunt;
+    change->version = record->version;
+    if (record->hunt >= state->hunt_count)
+        return STATUS_INVALID;
+    struct hunt *hunt = state->hunts[record->hunt];
+    if (hunt_undecided(hunt) == NULL || hunt->newest != record->version)
+        return STATUS_INVALID;
+    struct hunt_version *version = &hunt->versions[hunt->version_count - 1];
+    if (record->kind == RECORD_ACTIVATE) {
+        const struct hunt_version *before = hunt_newest_active(hunt);
+        if (before != NULL)
+            definition_retire(before->definition, version->definition, &hunt->names);
+        version->state = VERSION_ACTIVE;
+        version->active_from_epoch = record->epoch;
+        hunt_command_activated(state, hunt, version);
+        hunt_quota_begin(state, hunt);
+    } else {
+        version->state = VERSION_CANCELLED;
+    }
+    return STATUS_OK;
+}
