@@ -30,8 +30,8 @@
 #include "cluster/values/action.h"
 #include "cluster/values/caps.h"
 #include "cluster/values/effects.h"
-#include "cluster/values/now.h"
 #include "cluster/values/levels.h"
+#include "cluster/values/now.h"
 
 /* The default of level_wait_ms: time to observe the last upgraded node and to roll it back. */
 #define LEVEL_WAIT_MS UINT32_C(600000)
@@ -448,7 +448,6 @@ struct cluster_member {
     const char *name, *http, *peer; /* as last advertised */
     enum liveness liveness;         /* SUSPECT until first heard from */
     uint32_t leads;                 /* ranges led, self-reported */
-    uint32_t replicas;              /* range replicas placed on it */
     enum member_state member_state;
     const char *zone;                /* "": none */
     const char *public;              /* the URL for browsers; "": none */
@@ -492,13 +491,11 @@ void cluster_range_move(const struct cluster *cluster, uint32_t range,
 struct cluster_membership {
     uint32_t live;             /* alive or suspect, including this node */
     uint32_t gone;             /* failed, or left */
-    uint32_t health;           /* members_health: 0 (healthy) to 8 */
     uint64_t failures;         /* member failures detected */
     uint64_t sent, received;   /* gossip messages */
     uint64_t messages_refused; /* stamped too far ahead */
     enum skew_verdict skew;    /* whether this node's clock is considered skewed */
     uint32_t clocks_apart;     /* members whose clocks differ greatly from ours */
-    bool usurped;              /* a newer process has this node's id: stop this one */
 };
 void cluster_membership(const struct cluster *cluster, struct cluster_membership *ret_membership);
 

@@ -12,7 +12,7 @@
 
 #define CAPACITY 4096
 
-enum bad_protobuf_wire { VARINT = 0, FIXED_64 = 1, BYTES = 2, GROUP = 3, FIXED_32 = 5 };
+enum bad_protobuf_wire { VARINT = 0, BYTES = 2 };
 
 static void add_bytes(struct bad_requests *requests, const char *name,
                       const struct bad_answer *answer, const void *bytes, size_t count)

@@ -420,7 +420,6 @@ enum status certificate_load(struct certificate *ret_certificate, const struct s
     if (status == STATUS_OK) {
         const X509 *own = sk_X509_value(list, 0);
         *ret_certificate = (struct certificate){.context = context,
-                                                .begin_s = seconds_of(X509_get0_notBefore(own)),
                                                 .own_end_s = end_of(own),
                                                 .end_s = chain_end(list),
                                                 .digest = digest};

@@ -20,8 +20,8 @@ struct certificate_fault {
 
 /* A server certificate with its key. */
 struct certificate {
-    struct ssl_ctx_st *context;  /* for accepted connections; NULL: no certificate */
-    uint64_t begin_s, own_end_s; /* validity period, in Unix time */
+    struct ssl_ctx_st *context; /* for accepted connections; NULL: no certificate */
+    uint64_t own_end_s;         /* expiry, in Unix time */
     uint64_t end_s;  /* the earliest expiry, of it or of an issuer in its chain that clients need */
     uint64_t digest; /* of the text of the chain */
 };

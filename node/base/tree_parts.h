@@ -21,9 +21,6 @@ MUST_USE enum status tree_text_open(struct tree_text *ret_text, const char *byte
                                     struct tree_fault *ret_fault);
 void tree_text_close(struct tree_text *text);
 
-/* Returns the line of an offset, from 1. Lines end with LF, CR LF or CR. */
-uint32_t text_line(const char *text, size_t at);
-
 /* If `text` starts with an invisible character, returns its name ("a soft hyphen"), else NULL. */
 const char *invisible_at(const char *text, size_t left, size_t *ret_bytes);
 

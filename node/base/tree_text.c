@@ -95,7 +95,8 @@ void text_trim(const char **text, size_t *length)
 
 /* --- Encodings -------------------------------------------------------------------------------- */
 
-uint32_t text_line(const char *text, size_t at)
+/* Returns the line of an offset, from 1. Lines end with LF, CR LF or CR. */
+static uint32_t text_line(const char *text, size_t at)
 {
     uint32_t line = 1;
     for (size_t i = 0; i < at; i++)

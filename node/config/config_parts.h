@@ -70,11 +70,6 @@ struct config_loader {
     bool no_memory;
 };
 
-/* Reports an error at a node of the file, under the key `name`. */
-PRINTF_LIKE(4, 5)
-void config_fail_at(struct config_loader *loader, const struct tree_node *node, const char *name,
-                    const char *format, ...);
-
 /* Reports an error where the field was given. `item` is an index into its list, or negative. */
 PRINTF_LIKE(4, 5)
 void config_fail(struct config_loader *loader, size_t field, long item, const char *format, ...);

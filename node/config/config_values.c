@@ -28,8 +28,10 @@ static void add_fault(struct config_faults *faults, uint32_t line, const char *p
     (void)snprintf(faults->list[at].text, sizeof faults->list[at].text, "%s: %s", place, what);
 }
 
-void config_fail_at(struct config_loader *loader, const struct tree_node *node, const char *name,
-                    const char *format, ...)
+/* Reports an error at a node of the file, under the key `name`. */
+PRINTF_LIKE(4, 5)
+static void config_fail_at(struct config_loader *loader, const struct tree_node *node,
+                           const char *name, const char *format, ...)
 {
     char place[256];
     va_list arguments;

@@ -32,7 +32,7 @@ uint64_t peers_now_ms(void)
     return clock_monotonic_ms();
 }
 
-struct link *peers_find(struct peers *peers, uint64_t peer)
+static struct link *peers_find(struct peers *peers, uint64_t peer)
 {
     for (uint32_t i = 0; i < peers->links_end; i++) {
         if (peers->links[i].in_use && peers->links[i].peer == peer)
@@ -149,7 +149,6 @@ static void deliver(struct peers *peers, const struct envelope *envelope, size_t
         .boot = envelope->boot,
         .stamp = envelope->stamp,
         .to_us = to_us,
-        .in_cluster = envelope->cluster != 0 && envelope->cluster == peers->settings.cluster,
         .body = peers->buffer,
         .body_bytes = body_bytes,
     };

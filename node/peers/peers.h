@@ -73,9 +73,8 @@ enum peer_news {
 
 struct peer_delivery {
     uint64_t node, boot;
-    uint64_t stamp;  /* the sender's HLC */
-    bool to_us;      /* addressed to this boot; if not, see message_is_first_contact() */
-    bool in_cluster; /* the sender names our cluster */
+    uint64_t stamp; /* the sender's HLC */
+    bool to_us;     /* addressed to this boot; if not, see message_is_first_contact() */
     const uint8_t *body;
     size_t body_bytes; /* above 0 */
 };

@@ -12,10 +12,10 @@
 #include "node/base/loop.h"
 #include "node/peers/bulk.h"
 #include "node/peers/drop_log.h"
-#include "node/peers/peer_conn.h"
 #include "node/peers/lookup.h"
-#include "node/peers/peers.h"
+#include "node/peers/peer_conn.h"
 #include "node/peers/peer_listener.h"
+#include "node/peers/peers.h"
 
 /* Set in the sequence number of a message on the separate bulk connection. */
 #define NUMBER_BULK (UINT64_C(1) << 63)
@@ -130,7 +130,6 @@ struct peers {
 };
 
 uint64_t peers_now_ms(void);
-struct link *peers_find(struct peers *peers, uint64_t peer);
 struct sender *peers_sender(struct peers *peers, uint64_t node);
 /* Logs that `count` frames for the link were dropped. */
 void peers_log_drop(const struct link *link, enum drop_reason reason, uint64_t count);

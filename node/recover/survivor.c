@@ -8,7 +8,8 @@
 
 #define PATH_BYTES 4096
 
-uint32_t survivor_group_index(uint32_t group)
+/* Returns a group's index in the recovery's arrays, or RECOVERY_PLACES if its id is invalid. */
+static uint32_t survivor_group_index(uint32_t group)
 {
     if (group == GROUP_SYSTEM)
         return RECOVERY_SYSTEM;

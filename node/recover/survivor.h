@@ -44,7 +44,4 @@ MUST_USE enum status survivor_read(struct survivor *survivor, enum survivor_part
                                    const struct recovery_choice *choice, uint32_t place,
                                    struct recovery *recovery);
 
-/* Returns a group's index in the recovery's arrays, or RECOVERY_PLACES if its id is invalid. */
-uint32_t survivor_group_index(uint32_t group);
-
 #endif

@@ -33,8 +33,9 @@ uint64_t routes_frozen_from(const struct routes *routes, const struct hunt *hunt
                : 0;
 }
 
-bool routes_admit_events(const struct call *call, const struct hunt *hunt,
-                         struct events_access *ret_access)
+/* Implements ACCESS_EVENTS. Replies and returns false if the caller may not read the events. */
+static bool routes_admit_events(const struct call *call, const struct hunt *hunt,
+                                struct events_access *ret_access)
 {
     if (!routes_sees_hunt(call) && routes_finds_are_public(call->routes, hunt)) {
         *ret_access = (struct events_access){.view = EVENT_VIEW_FINDS,

@@ -5,9 +5,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "node/base/json_text.h"
 #include "node/hunts/event_cursor.h"
 #include "node/hunts/event_json.h"
-#include "node/base/json_text.h"
 #include "node/routes/routes_internal.h"
 
 /* The events that a caller may see. */
@@ -26,10 +26,6 @@ struct events_request {
     bool long_cursors;
     struct event_cursor cursor;
 };
-
-/* Implements ACCESS_EVENTS. Replies and returns false if the caller may not read the events. */
-bool routes_admit_events(const struct call *call, const struct hunt *hunt,
-                         struct events_access *ret_access);
 
 /* Returns true if the hunt makes its finds public. */
 bool routes_finds_are_public(const struct routes *routes, const struct hunt *hunt);

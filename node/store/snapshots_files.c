@@ -24,8 +24,9 @@ void snapshots_name_partial(char name[SNAPSHOT_NAME_BYTES], uint32_t group, uint
                    index);
 }
 
-bool snapshots_name_read(const char *name, uint32_t *ret_group, uint64_t *ret_index,
-                         bool *ret_partial)
+/* Returns false if `name` is not that of a snapshot file. */
+static bool snapshots_name_read(const char *name, uint32_t *ret_group, uint64_t *ret_index,
+                                bool *ret_partial)
 {
     uint32_t group = 0;
     uint64_t index = 0;

@@ -79,10 +79,6 @@ void snapshots_worker_run(void *context);
 void snapshots_name(char name[SNAPSHOT_NAME_BYTES], uint32_t group, uint64_t index);
 void snapshots_name_partial(char name[SNAPSHOT_NAME_BYTES], uint32_t group, uint64_t index);
 
-/* Returns false if `name` is not that of a snapshot file. */
-bool snapshots_name_read(const char *name, uint32_t *ret_group, uint64_t *ret_index,
-                         bool *ret_partial);
-
 /* Deletes the snapshot files for which `stays` returns false. Returns their number. */
 uint32_t snapshots_remove(struct snapshots *snapshots,
                           bool (*stays)(void *context, uint32_t group, uint64_t index,

@@ -82,7 +82,6 @@ struct log_file {
     uint64_t number;
     uint64_t size;
     uint64_t whole; /* length to truncate to; equal to `size` if intact */
-    uint64_t torn;  /* bytes of a torn write after `whole` */
 };
 
 struct verifier {
@@ -302,7 +301,6 @@ static enum status check_tail(struct verifier *verifier, struct log_file *log,
         return status;
     verifier->torn = verifier->torn || framing->whole < framing->data_end;
     log->whole = framing->whole;
-    log->torn = written->size - framing->whole;
     return STATUS_OK;
 }
 

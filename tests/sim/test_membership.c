@@ -94,7 +94,6 @@ static void members_are_reported_with_their_announced_details(void **state)
         assert_string_equal(play.rig.members[whom].name.text, member.name);
         assert_string_equal(play.rig.members[whom].peer, member.peer);
         assert_int_equal(1, member.boot);
-        assert_int_equal(RANGES, member.replicas);
         assert_int_equal(led_by(whom) - (whom == rig_leader(&play.rig, GROUP_SYSTEM)),
                          member.leads);
         assert_true(member.measured);

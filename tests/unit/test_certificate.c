@@ -75,7 +75,6 @@ static void expect_good(const char *name, const char *key_name)
                          &fault) != STATUS_OK)
         fail_msg("%s, %s: %s", name, key_name, fault.text);
     const uint64_t now_s = (uint64_t)time(NULL);
-    assert_in_range(certificate.begin_s, now_s - 2 * DAY_S, now_s);
     assert_in_range(certificate.end_s, now_s + 29 * DAY_S, now_s + 30 * DAY_S);
     certificate_fini(&certificate);
 }

@@ -4,10 +4,10 @@
 
 #include "cluster/base/check.h"
 #include "cluster/ranges/range_pauses.h"
-#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/membership.h"
-#include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
+#include "cluster/step/replicas/replicas.h"
+#include "cluster/step/state.h"
 
 #define REPORT_MS 50
 #define ANSWER_MS 2000 /* the deadline for the ranges' reports */
@@ -77,7 +77,6 @@ void pausing_received(struct cluster *cluster, const struct paused_message *mess
     cluster->pausing.reports[hunt->number] = reports;
     if (reports->number != message->number)
         *reports = (struct pause_reports){.number = message->number};
-    reports->count += !reports->taken[message->range];
     reports->taken[message->range] = true;
 }
 

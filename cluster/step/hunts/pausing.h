@@ -20,7 +20,6 @@ struct range_replica;
 /* On the system group's leader: the ranges that have applied a hunt's newest pause, `number`. */
 struct pause_reports {
     uint32_t number;
-    uint32_t count;
     bool taken[RANGES_MAX];
 };
 

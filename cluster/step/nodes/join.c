@@ -3,20 +3,20 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/inquiry.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/links.h"
-#include "cluster/step/nodes/membership.h"
-#include "cluster/step/replicas/moves.h"
-#include "cluster/step/replicas/planning.h"
 #include "cluster/step/nodes/member_states.h"
+#include "cluster/step/nodes/membership.h"
 #include "cluster/step/nodes/starting.h"
-#include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/nodes/system_changes.h"
 #include "cluster/step/nodes/system_copy.h"
+#include "cluster/step/replicas/moves.h"
+#include "cluster/step/replicas/planning.h"
+#include "cluster/step/replicas/replicas.h"
+#include "cluster/step/state.h"
 
 /* A rejection is logged at most this often. */
 #define REFUSED_LOG_MS 5000
@@ -133,6 +133,9 @@ static uint64_t choose_contact(const struct cluster *cluster)
                ? joining->informed
                : joining->contacts[turn / INFORMED_TURNS % joining->contact_count];
 }
+
+static void join_member(struct cluster *cluster, uint64_t from, const struct member *member,
+                        bool needs_copy);
 
 /* Sends JOIN unless the member list has this node's current details. */
 static void announce(struct cluster *cluster)
@@ -333,8 +336,9 @@ static void pass_on(struct cluster *cluster, const struct member *member, bool n
         send_member(cluster, node, member, needs_copy);
 }
 
-void join_member(struct cluster *cluster, uint64_t from, const struct member *member,
-                 bool needs_copy)
+/* Handles a request to add or update a member. `from` is that member or a forwarder. */
+static void join_member(struct cluster *cluster, uint64_t from, const struct member *member,
+                        bool needs_copy)
 {
     const bool own = from == member->id;
     if (own)

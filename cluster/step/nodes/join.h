@@ -62,9 +62,6 @@ void join_heard(struct cluster *cluster, uint64_t node, const struct message *me
 /* Sends this node's current address over a new link, as the peer's may be outdated. */
 void join_introduce(struct cluster *cluster, const struct cluster_event *event);
 
-/* Handles a request to add or update a member. `from` is that member or a forwarder. */
-void join_member(struct cluster *cluster, uint64_t from, const struct member *member,
-                 bool needs_copy);
 void join_received(struct cluster *cluster, uint64_t from, const struct join_message *message);
 /* Handles a pull of the system state. A node without a replica forwards it. */
 void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pull_message *wanted);

@@ -5,12 +5,12 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/nodes/clocks.h"
-#include "cluster/step/requests/forward.h"
-#include "cluster/step/replicas/dispatch.h"
-#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/links.h"
 #include "cluster/step/replicas/capacity.h"
+#include "cluster/step/replicas/dispatch.h"
+#include "cluster/step/replicas/replicas.h"
+#include "cluster/step/requests/forward.h"
 #include "cluster/step/state.h"
 
 /* A stopping node gossips its departure for LEAVE_US: five rounds, to four members each. It begins
@@ -409,18 +409,6 @@ static uint32_t count_leads(const struct member_hints *hints)
     return leads;
 }
 
-static uint32_t count_replicas(const struct cluster *cluster, uint64_t node)
-{
-    const struct placement *placement = system_state_placement(cluster->system);
-    const uint32_t ranges = cluster_settings(cluster)->ranges;
-    uint32_t replicas = 0;
-    for (uint32_t range = 0; range < ranges; range++) {
-        uint64_t number;
-        replicas += placement_find(placement, range, node, &number);
-    }
-    return replicas;
-}
-
 static void describe(const struct cluster *cluster, const struct member *member,
                      struct cluster_member *described)
 {
@@ -431,7 +419,6 @@ static void describe(const struct cluster *cluster, const struct member *member,
         .http = member->http,
         .peer = member->peer,
         .liveness = LIVENESS_SUSPECT,
-        .replicas = count_replicas(cluster, member->id),
         .member_state = member->member_state,
         .zone = member->zone.text,
         .public = member->public,
@@ -477,13 +464,11 @@ void cluster_membership(const struct cluster *cluster, struct cluster_membership
     *ret_membership = (struct cluster_membership){
         .live = members_live(membership->members),
         .gone = membership->gone,
-        .health = members_health(membership->members),
         .failures = membership->failures,
         .sent = membership->sent,
         .received = membership->received,
         .messages_refused = cluster->skewed_messages,
         .skew = cluster->clocks.skew.verdict,
         .clocks_apart = cluster->clocks.apart,
-        .usurped = members_usurped(membership->members),
     };
 }

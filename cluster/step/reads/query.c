@@ -5,8 +5,8 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
-#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/scatter.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
@@ -78,8 +78,10 @@ void query_board_view_close(struct board_view *view)
     global_board_release(view->board);
 }
 
-uint64_t query_rank(const struct board_view *view, const struct engine *engine, uint16_t hunt,
-                    const struct player_id *player)
+/* Ranks a player of the engine's range by their score at the end of the epoch. Returns 0 if they
+ * are not on the board. */
+static uint64_t query_rank(const struct board_view *view, const struct engine *engine,
+                           uint16_t hunt, const struct player_id *player)
 {
     if (!engine_known_before(engine, hunt, player, view->end))
         return 0;

@@ -37,11 +37,6 @@ bool query_board_view_open_at(const struct cluster *cluster, uint64_t epoch,
                               struct board_view *ret_view);
 void query_board_view_close(struct board_view *view);
 
-/* Ranks a player of the engine's range by their score at the end of the epoch. Returns 0 if they
- * are not on the board. */
-uint64_t query_rank(const struct board_view *view, const struct engine *engine, uint16_t hunt,
-                    const struct player_id *player);
-
 /* Treasure indexes in the active definition, and the time and reaction count to evaluate at. */
 struct open_places {
     uint16_t hunt;

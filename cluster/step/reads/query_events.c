@@ -184,7 +184,7 @@ struct events_report {
 };
 
 struct events {
-    uint32_t limit, ranges;
+    uint32_t limit;
     bool newest, more;
     struct event_positions from, reached;
     struct events_report *report;
