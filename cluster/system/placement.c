@@ -1,7 +1,7 @@
 #include "cluster/system/placement.h"
 
-#include "cluster/values/levels.h"
 #include "cluster/base/check.h"
+#include "cluster/values/levels.h"
 
 #include <string.h>
 
@@ -36,6 +36,16 @@ bool placement_find(const struct placement *placement, uint32_t place, uint64_t 
             *ret_number = placed->list[i].number;
             return true;
         }
+    }
+    return false;
+}
+
+bool placement_has_node(const struct placement *placement, uint64_t node)
+{
+    uint64_t number;
+    for (uint32_t place = 0; place < placement->group_count; place++) {
+        if (placement_find(placement, place, node, &number))
+            return true;
     }
     return false;
 }

@@ -97,6 +97,9 @@ struct placement_step {
 bool placement_next(const struct placement *placement, const uint64_t *nodes, uint32_t node_count,
                     uint32_t wanted, struct placement_step *ret_step);
 
+/* Returns true if any group has a replica placed on the node. */
+bool placement_has_node(const struct placement *placement, uint64_t node);
+
 /* Returns true, with its number, if the group has a replica placed on the node. */
 bool placement_find(const struct placement *placement, uint32_t place, uint64_t node,
                     uint64_t *ret_number);

@@ -4,25 +4,16 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
+#include "cluster/base/digits.h"
 
 static const char digits[] = "0123456789abcdef";
-
-/* Returns -1 for anything but a hex digit. */
-static int digit_value(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
-}
 
 bool file_hash_parse(struct file_hash *ret_hash, const char *text)
 {
     if (strlen(text) != FILE_HASH_TEXT_BYTES - 1)
         return false;
     for (size_t i = 0; i < FILE_HASH_BYTES; i++) {
-        const int high = digit_value(text[2 * i]), low = digit_value(text[2 * i + 1]);
+        const int high = digits_hex_value(text[2 * i]), low = digits_hex_value(text[2 * i + 1]);
         if (high < 0 || low < 0)
             return false;
         ret_hash->bytes[i] = (uint8_t)(high * 16 + low);

@@ -12,6 +12,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/values/record.h"
 #include "node/backup/backup_input.h"
+#include "node/base/file_write.h"
 #include "proto/frame_lz4.h"
 
 #define FILE_VERSION 1
@@ -23,22 +24,9 @@
 
 enum status backup_writer_bytes(struct backup_writer *writer, const void *data, size_t bytes)
 {
-    if (writer->sink != NULL) {
-        writer->bytes += bytes;
-        return writer->sink(writer->context, data, bytes);
-    }
-    const uint8_t *at = data;
-    while (bytes > 0) {
-        const ssize_t put = write(writer->fd, at, bytes);
-        if (put < 0 && errno == EINTR)
-            continue;
-        if (put < 0)
-            return errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO;
-        at += put;
-        bytes -= (size_t)put;
-        writer->bytes += (uint64_t)put;
-    }
-    return STATUS_OK;
+    writer->bytes += bytes;
+    return writer->sink != NULL ? writer->sink(writer->context, data, bytes)
+                                : file_write_all(writer->fd, data, bytes);
 }
 
 /* Appends the checksum to `bytes` and writes both. */

@@ -11,6 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/base/file_write.h"
+
 #define STALL_MS 50
 
 static bool is_open_as(const struct stat *file, int fd)
@@ -68,11 +70,6 @@ void backup_stream_close(struct backup_stream *stream)
     stream->fd = -1;
 }
 
-static enum status failure(void)
-{
-    return errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO;
-}
-
 /* A writable pipe takes PIPE_BUF bytes without blocking. O_NONBLOCK would allow larger writes, but
  * also affect the other processes that share the descriptor. */
 enum status backup_stream_write(void *context, const void *data, size_t bytes)
@@ -89,7 +86,7 @@ enum status backup_stream_write(void *context, const void *data, size_t bytes)
         if (put < 0 && (errno == EINTR || errno == EAGAIN))
             continue;
         if (put < 0)
-            return failure();
+            return file_write_status();
         at += put;
         bytes -= (size_t)put;
     }
@@ -119,5 +116,5 @@ enum status backup_stream_finish(const struct backup_stream *stream)
         return STATUS_IO;
     if (S_ISFIFO(about.st_mode))
         return await_reader(stream->fd);
-    return fsync(stream->fd) == 0 || errno == EINVAL ? STATUS_OK : failure();
+    return fsync(stream->fd) == 0 || errno == EINVAL ? STATUS_OK : file_write_status();
 }

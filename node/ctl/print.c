@@ -4,9 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/base/check.h"
 #include "cluster/base/bounds.h"
+#include "cluster/base/check.h"
 #include "node/base/escape.h"
+#include "node/base/json_text.h"
 #include "node/hunts/hunt_json.h"
 
 const char *print_text(const json_t *object, const char *key)
@@ -118,6 +119,15 @@ void print_json(const json_t *object)
 {
     (void)dump(stdout, object, JSON_COMPACT);
     (void)fflush(stdout);
+}
+
+bool print_json_text(struct json_text *text)
+{
+    const bool ok = json_text_ok(text);
+    if (ok)
+        (void)printf("%.*s\n", (int)text->used, text->data);
+    json_text_fini(text);
+    return ok;
 }
 
 void print_hunt_file(const json_t *hunt)

@@ -27,6 +27,9 @@ void print_list(FILE *file, const json_t *list);
 
 /* Prints the object on one line of stdout. */
 void print_json(const json_t *object);
+/* The same for a text, which it frees. Returns false, printing nothing, if the text has failed. */
+struct json_text;
+bool print_json_text(struct json_text *text);
 
 /* Prints a hunt on stdout as a file that can be published again: indented, or on one line if that
  * would exceed the limit for hunt files. Warns on stderr if it exceeds the limit even so. */

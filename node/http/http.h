@@ -224,6 +224,8 @@ const char *http_request_query(const struct http_request *request);
 /* Returns the trimmed value of the first header of that name (case-insensitive), or NULL. Host,
  * Content-Type and Authorization occur at most once. */
 const char *http_request_header(const struct http_request *request, const char *name);
+/* Returns the bearer token in Authorization, or NULL. */
+const char *http_request_bearer(const struct http_request *request);
 /* Returns true if Content-Type is this media type, ignoring case and parameters. */
 bool http_request_is_type(const struct http_request *request, const char *type);
 /* Returns true if Accept-Encoding names this coding (not "*") with q above 0. */

@@ -14,6 +14,7 @@
 #include <event2/event_struct.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/digits.h"
 #include "node/base/address.h"
 #include "node/base/clock.h"
 #include "node/base/loop.h"
@@ -87,12 +88,8 @@ static bool append_text(struct http_client_buffer *buffer, const char *text)
 
 static bool append_number(struct http_client_buffer *buffer, size_t number)
 {
-    char digits[20];
-    size_t at = sizeof digits;
-    do {
-        digits[--at] = (char)('0' + number % 10);
-        number /= 10;
-    } while (number > 0);
+    char digits[DIGITS_DECIMAL_MAX];
+    const size_t at = digits_decimal(digits, number);
     return http_client_buffer_append(buffer, digits + at, sizeof digits - at);
 }
 

@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/digits.h"
 #include "node/http/http_connection.h"
 #include "node/http/http_stream.h"
 #include "node/http/http_workers.h"
@@ -82,12 +83,8 @@ static void put_text(struct http_reply_head *head, const char *text)
 
 static void put_number(struct http_reply_head *head, uint64_t number)
 {
-    char digits[20];
-    size_t at = sizeof digits;
-    do {
-        digits[--at] = (char)('0' + number % 10);
-        number /= 10;
-    } while (number > 0);
+    char digits[DIGITS_DECIMAL_MAX];
+    const size_t at = digits_decimal(digits, number);
     put(head, digits + at, sizeof digits - at);
 }
 

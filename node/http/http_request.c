@@ -58,6 +58,16 @@ const char *http_request_header(const struct http_request *request, const char *
     return next_field(request, name, &at);
 }
 
+const char *http_request_bearer(const struct http_request *request)
+{
+    static const char scheme[] = "Bearer ";
+    const char *text = http_request_header(request, "Authorization");
+    if (text == NULL || strncasecmp(text, scheme, sizeof scheme - 1) != 0)
+        return NULL;
+    text += sizeof scheme - 1;
+    return text + strspn(text, " ");
+}
+
 bool http_request_is_type(const struct http_request *request, const char *type)
 {
     const char *value = request->connection->message + request->head.type_at;

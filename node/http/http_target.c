@@ -4,17 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-
-static int hex_digit(char digit)
-{
-    if (digit >= '0' && digit <= '9')
-        return digit - '0';
-    if (digit >= 'a' && digit <= 'f')
-        return digit - 'a' + 10;
-    if (digit >= 'A' && digit <= 'F')
-        return digit - 'A' + 10;
-    return -1;
-}
+#include "cluster/base/digits.h"
 
 /* Decodes one character at *at. Returns -1 for a bad sequence or a control character, which no
  * valid name has and which would garble logs. */
@@ -25,8 +15,8 @@ static int decode_one(const char **at)
         *at = text + 1;
         return (unsigned char)text[0];
     }
-    const int high = hex_digit(text[1]);
-    const int low = high < 0 ? -1 : hex_digit(text[2]);
+    const int high = digits_hex_value(text[1]);
+    const int low = high < 0 ? -1 : digits_hex_value(text[2]);
     if (low < 0)
         return -1;
     const int value = high * 16 + low;

@@ -32,16 +32,13 @@ static bool starts_with(const char *text, const char *prefix)
 /* Returns the Authorization header if it has a player's or an organiser's token, or else NULL. */
 static const char *forwarded_token(const struct http_request *request, bool sees_all)
 {
-    static const char scheme[] = "Bearer ";
-    const char *text = http_request_header(request, "Authorization");
-    if (text == NULL || strncasecmp(text, scheme, sizeof scheme - 1) != 0)
+    const char *token = http_request_bearer(request);
+    if (token == NULL)
         return NULL;
-    /* Parse it as the routes do, or the other node would not see that there is one to verify. */
-    const char *token = text + sizeof scheme - 1;
-    token += strspn(token, " ");
     /* An admin or back-end token may have any prefix. */
     const bool of_organiser = !sees_all && starts_with(token, ORGANISER_TOKEN_PREFIX);
-    return of_organiser || starts_with(token, PLAYER_TOKEN_PREFIX) ? text : NULL;
+    const bool forwarded = of_organiser || starts_with(token, PLAYER_TOKEN_PREFIX);
+    return forwarded ? http_request_header(request, "Authorization") : NULL;
 }
 
 static void put_text(struct writer *writer, const char *text)

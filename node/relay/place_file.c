@@ -15,6 +15,7 @@
 #include <jansson.h>
 
 #include "cluster/base/check.h"
+#include "node/base/file_write.h"
 
 #define MODE 0600
 
@@ -96,17 +97,7 @@ static char *place_text(const struct place_file *file, const struct relay_positi
 
 static bool write_whole(int fd, const char *text)
 {
-    size_t left = strlen(text);
-    while (left > 0) {
-        const ssize_t put = write(fd, text, left);
-        if (put < 0 && errno == EINTR)
-            continue;
-        if (put < 0)
-            return false;
-        text += put;
-        left -= (size_t)put;
-    }
-    return true;
+    return file_write_all(fd, text, strlen(text)) == STATUS_OK;
 }
 
 /* A rename is durable only after an fsync of the directory. */

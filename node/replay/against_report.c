@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "node/base/json_text.h"
+#include "node/ctl/print.h"
 #include "node/ctl/stamp_text.h"
 
 #define ANSWER_BYTES 320
@@ -278,11 +279,7 @@ bool against_report_json(const struct against_report *report, const struct again
     json_text_array_end(&text);
     put_deleted(&text, against_claims_deleted(claims));
     json_text_object_end(&text);
-    const bool ok = json_text_ok(&text);
-    if (ok)
-        (void)printf("%.*s\n", (int)text.used, text.data);
-    json_text_fini(&text);
-    return ok;
+    return print_json_text(&text);
 }
 
 void against_report_fini(struct against_report *report)

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/raft/group.h"
 #include "node/backup/backup_input.h"
@@ -53,14 +54,11 @@ static enum status refuse(const struct joined *joined, enum status status, const
 
 static enum status add_part(struct joined *joined, const struct backup_part *part)
 {
-    if (joined->parts_count == joined->parts_capacity) {
-        const size_t capacity = joined->parts_capacity > 0 ? 2 * joined->parts_capacity : 256;
-        struct joined_part *parts = realloc(joined->parts, capacity * sizeof *parts);
-        if (parts == NULL)
-            return STATUS_NO_MEMORY;
-        joined->parts = parts;
-        joined->parts_capacity = capacity;
-    }
+    struct joined_part *parts = array_reserve(joined->parts, sizeof *parts, joined->parts_count,
+                                              &joined->parts_capacity, 256);
+    if (parts == NULL)
+        return STATUS_NO_MEMORY;
+    joined->parts = parts;
     joined->parts[joined->parts_count++] =
         (struct joined_part){.part = *part, .at = joined->file.at};
     return STATUS_OK;

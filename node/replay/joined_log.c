@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/raft/group.h"
@@ -26,7 +27,7 @@ struct joined_log_source {
 struct own {
     size_t part;            /* the next part to load */
     struct log_entry *list; /* entries of the loaded part */
-    size_t at, count, capacity;
+    uint32_t at, count, capacity;
     uint8_t *data;
     size_t used;
 };
@@ -40,7 +41,7 @@ struct joined_log_parts {
     const char *from;               /* source of the last entry */
     size_t run;                     /* the group's next segment */
     struct joined_log_source *sources;
-    size_t count, capacity;
+    uint32_t count, capacity;
     struct own own;
     const char *damaged; /* the last file that was abandoned, or NULL */
     bool contradicts;
@@ -53,14 +54,11 @@ struct joined_log_parts {
 static enum status keep_entry(void *context, const struct log_entry *entry)
 {
     struct own *own = context;
-    if (own->count == own->capacity) {
-        const size_t capacity = own->capacity > 0 ? 2 * own->capacity : 1024;
-        struct log_entry *list = realloc(own->list, capacity * sizeof *list);
-        if (list == NULL)
-            return STATUS_NO_MEMORY;
-        own->list = list;
-        own->capacity = capacity;
-    }
+    struct log_entry *list =
+        array_reserve(own->list, sizeof *list, own->count, &own->capacity, 1024);
+    if (list == NULL)
+        return STATUS_NO_MEMORY;
+    own->list = list;
     /* The entries are smaller in total than the frame's content, which has this limit. */
     CHECK(entry->bytes <= BACKUP_LOG_BYTES_MAX - own->used);
     struct log_entry kept = *entry;
@@ -78,7 +76,8 @@ static enum status load_part(struct joined_log_parts *log, const char **ret_faul
     const struct joined_part *part = &log->group->log[own->part++];
     struct backup_reader file = log->joined->file;
     file.at = part->at;
-    own->at = own->count = own->used = 0;
+    own->at = own->count = 0;
+    own->used = 0;
     if (own->data == NULL)
         own->data = malloc(BACKUP_LOG_BYTES_MAX);
     if (own->data == NULL)
@@ -92,7 +91,7 @@ static enum status load_part(struct joined_log_parts *log, const char **ret_faul
         *ret_fault = "log entries are missing";
         return STATUS_CORRUPT;
     }
-    own->at = (size_t)(log->next - part->part.index);
+    own->at = (uint32_t)(log->next - part->part.index);
     return STATUS_OK;
 }
 
@@ -155,14 +154,11 @@ static enum status skip(struct joined_log_parts *log, struct joined_log_source *
 
 static enum status add_source(struct joined_log_parts *log, const struct joined_run *run)
 {
-    if (log->count == log->capacity) {
-        const size_t capacity = log->capacity > 0 ? 2 * log->capacity : 4;
-        struct joined_log_source *sources = realloc(log->sources, capacity * sizeof *sources);
-        if (sources == NULL)
-            return STATUS_NO_MEMORY;
-        log->sources = sources;
-        log->capacity = capacity;
-    }
+    struct joined_log_source *sources =
+        array_reserve(log->sources, sizeof *sources, log->count, &log->capacity, 4);
+    if (sources == NULL)
+        return STATUS_NO_MEMORY;
+    log->sources = sources;
     struct joined_log_source *source = &log->sources[log->count];
     uint64_t term = 0;
     source->run = run;

@@ -50,7 +50,7 @@ struct joined {
     struct settings settings;
     uint64_t index_secret;
     struct joined_part *parts;
-    size_t parts_count, parts_capacity;
+    uint32_t parts_count, parts_capacity;
     struct archive_list list; /* owns the paths */
     struct joined_base *bases;
     size_t bases_count;

@@ -17,6 +17,7 @@
 #include "node/base/clock.h"
 #include "node/base/json_text.h"
 #include "node/base/unfinished.h"
+#include "node/ctl/print.h"
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/replay/mode.h"
 
@@ -299,9 +300,7 @@ static void print(const struct until *until, uint64_t players, bool json)
     json_text_add_number(&text, "players", players);
     json_text_add_bool(&text, "hunts_may_be_later", until->later[0] != '\0');
     json_text_object_end(&text);
-    if (json_text_ok(&text))
-        (void)printf("%.*s\n", (int)text.used, text.data);
-    json_text_fini(&text);
+    (void)print_json_text(&text);
 }
 
 static int write_out(struct until *until, bool json)

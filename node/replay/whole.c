@@ -16,6 +16,7 @@
 #include "node/base/clock.h"
 #include "node/base/json_text.h"
 #include "node/base/worker.h"
+#include "node/ctl/print.h"
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/replay/mode.h"
 
@@ -262,8 +263,8 @@ static void list_json(struct json_text *text, const struct whole *whole, const c
     json_text_array_end(text);
 }
 
-static bool print_json(const struct whole *whole, const struct whole_total *total,
-                       const struct times *times)
+static bool print_as_json(const struct whole *whole, const struct whole_total *total,
+                          const struct times *times)
 {
     struct json_text text = {0};
     json_text_object(&text);
@@ -282,11 +283,7 @@ static bool print_json(const struct whole *whole, const struct whole_total *tota
     list_json(&text, whole, "unreadable", cannot_be_read);
     list_json(&text, whole, "missing", lacks);
     json_text_object_end(&text);
-    const bool ok = json_text_ok(&text);
-    if (ok)
-        (void)printf("%.*s\n", (int)text.used, text.data);
-    json_text_fini(&text);
-    return ok;
+    return print_json_text(&text);
 }
 
 static void print_faults(const struct whole *whole)
@@ -335,7 +332,7 @@ static int report(const struct whole *whole, const struct replay_arguments *argu
     times.whole = total.begins <= began;
     if (!arguments->json)
         print_plain(whole, &total, &times);
-    else if (!print_json(whole, &total, &times))
+    else if (!print_as_json(whole, &total, &times))
         return replay_fail("out of memory");
     return total.faults == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -10,19 +10,9 @@
 #include "node/peers/rpc_http.h"
 #include "node/routes/reply.h"
 
-const char *routes_bearer(const struct http_request *request)
-{
-    static const char scheme[] = "Bearer ";
-    const char *text = http_request_header(request, "Authorization");
-    if (text == NULL || strncasecmp(text, scheme, sizeof scheme - 1) != 0)
-        return NULL;
-    text += sizeof scheme - 1;
-    return text + strspn(text, " ");
-}
-
 static bool has_token(const struct http_request *request, struct token_set *tokens)
 {
-    const char *text = tokens != NULL ? routes_bearer(request) : NULL;
+    const char *text = tokens != NULL ? http_request_bearer(request) : NULL;
     return text != NULL && token_set_has(tokens, text);
 }
 

@@ -64,8 +64,6 @@ bool routes_may_submit(const struct call *call);
 void routes_challenge(struct http_request *request, const char *detail);
 /* The same, with the member `why` unless it is NULL. */
 void routes_challenge_why(struct http_request *request, const char *detail, const char *why);
-/* Returns the request's bearer token, or NULL. */
-const char *routes_bearer(const struct http_request *request);
 
 /* --- Organiser tokens (auth_organiser.c) ------------------------------------------------------ */
 

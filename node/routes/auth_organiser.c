@@ -18,7 +18,7 @@
 
 bool routes_has_organiser_token(const struct call *call)
 {
-    const char *text = routes_bearer(call->request);
+    const char *text = http_request_bearer(call->request);
     return text != NULL &&
            strncmp(text, ORGANISER_TOKEN_PREFIX, sizeof ORGANISER_TOKEN_PREFIX - 1) == 0 &&
            !routes_has_token(call);
@@ -38,7 +38,7 @@ bool routes_may_be_organiser(const struct call *call)
 {
     struct http_path path;
     return routes_has_organiser_token(call) &&
-           strlen(routes_bearer(call->request)) == ORGANISER_TOKEN_BYTES - 1 &&
+           strlen(http_request_bearer(call->request)) == ORGANISER_TOKEN_BYTES - 1 &&
            hunt_id(call, &path) != NULL;
 }
 
@@ -49,7 +49,7 @@ bool routes_is_organiser(const struct call *call)
     const char *id = routes_has_organiser_token(call) ? hunt_id(call, &path) : NULL;
     if (id == NULL)
         return false;
-    organiser_token_hash(hash, routes_bearer(call->request));
+    organiser_token_hash(hash, http_request_bearer(call->request));
     const struct hunt *hunt =
         system_state_find_hunt(cluster_system(node_cluster(call->routes->node)), id);
     return hunt != NULL && sodium_memcmp(hunt->organiser.token_hash, hash, sizeof hash) == 0 &&

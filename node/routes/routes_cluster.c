@@ -109,17 +109,6 @@ static uint32_t write_share(struct json_text *text, const struct cluster_report 
     return leads;
 }
 
-static bool holds_any(const struct system_state *system, uint64_t node)
-{
-    const struct placement *placement = system_state_placement(system);
-    uint64_t number;
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        if (placement_find(placement, place, node, &number))
-            return true;
-    }
-    return false;
-}
-
 /* For a draining member, writes whether it can be stopped. */
 static void write_drained(struct json_text *text, const struct cluster_report *report,
                           const struct cluster_member *member, uint32_t leads)
@@ -127,8 +116,10 @@ static void write_drained(struct json_text *text, const struct cluster_report *r
     const bool stays = member->member_state == MEMBER_STATE_PASSIVE;
     if (member->member_state == MEMBER_STATE_FULL)
         return;
-    json_text_add_bool(text, "drained",
-                       leads == 0 && (stays || !holds_any(report->system, member->id)));
+    json_text_add_bool(
+        text, "drained",
+        leads == 0 &&
+            (stays || !placement_has_node(system_state_placement(report->system), member->id)));
 }
 
 /* The version is known only for this node, and the clock offset only once it is measured. */

@@ -6,10 +6,10 @@
 
 #include "node/base/loop.h"
 #include "node/feed/feeds.h"
-#include "node/routes/routes.h"
-#include "node/routes/routes_events.h"
 #include "node/routes/auth.h"
 #include "node/routes/reply.h"
+#include "node/routes/routes.h"
+#include "node/routes/routes_events.h"
 #include "node/routes/table.h"
 
 #define STREAM_TYPE "text/event-stream"
@@ -110,7 +110,7 @@ static bool may_be_event_source(const struct http_request *request)
 {
     const char *last = strrchr(http_request_path(request), '/');
     return http_request_verb(request) == HTTP_VERB_GET && last != NULL &&
-           strcmp(last, "/events") == 0 && routes_bearer(request) == NULL &&
+           strcmp(last, "/events") == 0 && http_request_bearer(request) == NULL &&
            http_request_prefers_type(request, STREAM_TYPE, "application/json");
 }
 

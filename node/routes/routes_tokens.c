@@ -25,7 +25,7 @@ const struct player_keys *routes_player_keys(const struct call *call)
 /* Returns the request's player token, or NULL. */
 static const char *token_of(const struct http_request *request)
 {
-    const char *text = routes_bearer(request);
+    const char *text = http_request_bearer(request);
     if (text == NULL)
         return NULL;
     return strncmp(text, PLAYER_TOKEN_PREFIX, sizeof PLAYER_TOKEN_PREFIX - 1) == 0 ? text : NULL;

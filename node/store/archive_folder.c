@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
+
 /* --- Names ------------------------------------------------------------------------------------ */
 
 void archive_name_write(char text[ARCHIVE_NAME_BYTES], const struct archive_name *name)
@@ -74,14 +76,11 @@ static char *join(const char *directory, const char *name)
 static enum status add(struct archive_list *list, const char *directory, const char *text,
                        const struct archive_name *name)
 {
-    if (list->count == list->capacity) {
-        const size_t capacity = list->capacity == 0 ? 64 : 2 * list->capacity;
-        struct archive_item *items = realloc(list->items, capacity * sizeof *items);
-        if (items == NULL)
-            return STATUS_NO_MEMORY;
-        list->items = items;
-        list->capacity = capacity;
-    }
+    struct archive_item *items =
+        array_reserve(list->items, sizeof *items, list->count, &list->capacity, 64);
+    if (items == NULL)
+        return STATUS_NO_MEMORY;
+    list->items = items;
     char *path = join(directory, text);
     if (path == NULL)
         return STATUS_NO_MEMORY;

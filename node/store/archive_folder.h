@@ -52,7 +52,7 @@ struct archive_item {
 /* Initialise with zeros. */
 struct archive_list {
     struct archive_item *items;
-    size_t count, capacity;
+    uint32_t count, capacity;
 };
 
 /* Adds the files in `directory` and in its folders for this cluster's nodes, then sorts the list by

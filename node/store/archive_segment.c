@@ -11,6 +11,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/values/record.h"
+#include "node/base/file_write.h"
 #include "node/store/archive_file.h"
 #include "node/store/archive_folder.h"
 #include "node/store/archive_parts.h"
@@ -216,18 +217,14 @@ static enum status copy_all(const struct archive_segment_writing *writing, int f
     while (status == STATUS_OK && (got = read(from, buffer, sizeof buffer)) > 0) {
         if (!has_capacity(writing))
             return STATUS_FULL;
-        for (ssize_t put = 0; put < got;) {
-            const ssize_t more = write(to, buffer + put, (size_t)(got - put));
-            if (more < 0 && errno != EINTR)
-                return paced_status();
-            put += more > 0 ? more : 0;
-        }
         bytes += (uint64_t)got;
-        status = paced_write_out(&paced, bytes);
+        status = file_write_all(to, buffer, (size_t)got);
+        if (status == STATUS_OK)
+            status = paced_write_out(&paced, bytes);
     }
     if (status == STATUS_OK && got < 0)
         status = STATUS_IO;
-    return status == STATUS_OK && fdatasync(to) != 0 ? paced_status() : status;
+    return status == STATUS_OK && fdatasync(to) != 0 ? file_write_status() : status;
 }
 
 /* Fallback for when a hard link fails, as it does across file systems. */
@@ -242,7 +239,7 @@ static enum status copy_base(const struct archive_segment_writing *writing, cons
                  : openat(writing->folder, partial, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     enum status status = to < 0 ? STATUS_IO : copy_all(writing, from, to);
     if (status == STATUS_OK && renameat(writing->folder, partial, writing->folder, name) != 0)
-        status = paced_status();
+        status = file_write_status();
     const int why = errno;
     if (from >= 0)
         (void)close(from);
@@ -278,7 +275,7 @@ static enum status put_base(struct archive_segment_writing *writing)
     } else if (copy_base(writing, path, text) == STATUS_OK) {
         return STATUS_OK;
     }
-    return fail(writing, paced_status(), "adding the base snapshot");
+    return fail(writing, file_write_status(), "adding the base snapshot");
 }
 
 /* --- The file --------------------------------------------------------------------------------- */
@@ -312,7 +309,7 @@ static enum status write_entries(struct archive_segment_writing *writing, int fd
     if (status == STATUS_OK)
         status = archive_writer_end(&writer, &writing->outcome->bytes);
     if (status == STATUS_OK && fdatasync(fd) != 0)
-        status = paced_status();
+        status = file_write_status();
     if (status != STATUS_OK)
         (void)fail(writing, status, "writing");
     archive_writer_fini(&writer);
@@ -324,11 +321,11 @@ static enum status write_partial(struct archive_segment_writing *writing, const 
 {
     const int fd = openat(writing->folder, partial, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     if (fd < 0)
-        return fail(writing, paced_status(), "creating the file");
+        return fail(writing, file_write_status(), "creating the file");
     const enum status status = write_entries(writing, fd);
     /* Network file systems may report a write error only on close. */
     if (close(fd) != 0 && status == STATUS_OK)
-        return fail(writing, paced_status(), "closing the file");
+        return fail(writing, file_write_status(), "closing the file");
     return status;
 }
 
@@ -347,10 +344,10 @@ static enum status write_file(struct archive_segment_writing *writing)
     if (status == STATUS_OK)
         status = write_partial(writing, partial);
     if (status == STATUS_OK && renameat(writing->folder, partial, writing->folder, text) != 0)
-        status = fail(writing, paced_status(), "renaming the file");
+        status = fail(writing, file_write_status(), "renaming the file");
     if (status == STATUS_OK) {
         if (fsync(writing->folder) != 0) /* the file exists, so keep its base */
-            status = fail(writing, paced_status(), "syncing this node's folder");
+            status = fail(writing, file_write_status(), "syncing this node's folder");
     } else {
         writing->outcome->bytes = 0;
         (void)unlinkat(writing->folder, partial, 0);

@@ -5,14 +5,10 @@
 #include <time.h>
 
 #include "node/base/clock.h"
+#include "node/base/file_write.h"
 
 #define PORTION_BYTES (UINT64_C(1) << 20)
 #define REST_MAX_US   20000
-
-enum status paced_status(void)
-{
-    return errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO;
-}
 
 static void rest(uint64_t us)
 {
@@ -28,7 +24,7 @@ static enum status range_status(int result)
 {
     if (result == 0 || errno == ENOSYS || errno == EINVAL || errno == EOPNOTSUPP || errno == ESPIPE)
         return STATUS_OK;
-    return paced_status();
+    return file_write_status();
 }
 
 enum status paced_write_out(struct paced *paced, uint64_t written)

@@ -21,7 +21,4 @@ struct paced {
  * errno. The kernel reports a failure only once, so the file must then be abandoned. */
 MUST_USE enum status paced_write_out(struct paced *paced, uint64_t written);
 
-/* Maps errno to STATUS_FULL or STATUS_IO. */
-enum status paced_status(void);
-
 #endif

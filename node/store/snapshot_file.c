@@ -10,6 +10,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/values/effects.h"
+#include "node/base/file_write.h"
 #include "proto/frame_lz4.h"
 
 #define FILE_VERSION    1
@@ -30,23 +31,9 @@ static size_t frame_capacity(uint32_t chunk_bytes_max)
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-static enum status write_all(int fd, const uint8_t *data, size_t bytes)
-{
-    while (bytes > 0) {
-        const ssize_t put = write(fd, data, bytes);
-        if (put < 0 && errno == EINTR)
-            continue;
-        if (put < 0)
-            return errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO;
-        data += put;
-        bytes -= (size_t)put;
-    }
-    return STATUS_OK;
-}
-
 static enum status put_out(struct snapshot_file_writer *writer, const uint8_t *data, size_t bytes)
 {
-    const enum status status = write_all(writer->fd, data, bytes);
+    const enum status status = file_write_all(writer->fd, data, bytes);
     if (status == STATUS_OK)
         writer->sum.file_bytes += bytes;
     return status;

@@ -6,6 +6,7 @@
 
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
+#include "node/base/file_write.h"
 #include "node/store/archive.h"
 #include "node/store/snapshots_parts.h"
 
@@ -14,7 +15,7 @@ static enum status status_of_opening(void)
 {
     if (errno == EMFILE || errno == ENFILE || errno == ENOMEM)
         return STATUS_NO_MEMORY;
-    return paced_status();
+    return file_write_status();
 }
 
 /* --- One snapshot ----------------------------------------------------------------------------- */
@@ -104,10 +105,10 @@ static enum status make_durable(struct snapshots *snapshots)
     snapshots_name_partial(partial, snapshots->id.group, snapshots->id.index);
     snapshots_name(name, snapshots->id.group, snapshots->id.index);
     if (fdatasync(snapshots->fd) != 0)
-        return paced_status();
+        return file_write_status();
     if (renameat(snapshots->directory, partial, snapshots->directory, name) != 0)
-        return paced_status();
-    return fsync(snapshots->directory) == 0 ? STATUS_OK : paced_status();
+        return file_write_status();
+    return fsync(snapshots->directory) == 0 ? STATUS_OK : file_write_status();
 }
 
 static void remove_whole(const struct snapshots *snapshots, const struct snapshot_id *id)
@@ -132,7 +133,7 @@ static void commit(struct snapshots *snapshots, const struct snapshot_command *c
     }
     /* Network file systems may report a write error only on close. */
     const bool closed = close(snapshots->fd) == 0;
-    status = closed ? STATUS_OK : paced_status();
+    status = closed ? STATUS_OK : file_write_status();
     snapshots->fd = -1;
     snapshot_file_writer_fini(&snapshots->writer);
     snapshots->dropped = true; /* ignore any further commands for it */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/bytes.h"
 #include "cluster/base/check.h"
 #include "node/store/store_format.h"
@@ -293,20 +294,16 @@ struct gathering {
     size_t used;
     size_t capacity;
     struct store_entry *entries; /* their `data` is set last, as realloc moves the block */
-    size_t count;
-    size_t count_max;
+    uint32_t count, count_max;
 };
 
 static bool gathering_grow(struct gathering *gathering, size_t bytes)
 {
-    if (gathering->count == gathering->count_max) {
-        const size_t count_max = gathering->count_max == 0 ? 64 : 2 * gathering->count_max;
-        struct store_entry *entries = realloc(gathering->entries, count_max * sizeof *entries);
-        if (entries == NULL)
-            return false;
-        gathering->entries = entries;
-        gathering->count_max = count_max;
-    }
+    struct store_entry *entries = array_reserve(gathering->entries, sizeof *entries,
+                                                gathering->count, &gathering->count_max, 64);
+    if (entries == NULL)
+        return false;
+    gathering->entries = entries;
     if (bytes > gathering->capacity - gathering->used) {
         const size_t capacity = 2 * gathering->capacity + bytes;
         uint8_t *data = realloc(gathering->data, capacity);

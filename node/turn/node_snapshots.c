@@ -3,6 +3,7 @@
  * the latest reference. Once that is durable, older files and the compacted log are deleted. */
 #include <stdlib.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "node/turn/node_parts.h"
 
@@ -22,14 +23,11 @@ static struct held_snapshot *find_or_add(struct node_snapshots *held, uint32_t g
     struct held_snapshot *known = find(held, group);
     if (known != NULL)
         return known;
-    if (held->count == held->capacity) {
-        const uint32_t capacity = held->capacity == 0 ? 32 : 2 * held->capacity;
-        struct held_snapshot *list = realloc(held->list, capacity * sizeof *list);
-        if (list == NULL)
-            node_die(EXIT_FAILURE, "out of memory", NULL);
-        held->list = list;
-        held->capacity = capacity;
-    }
+    struct held_snapshot *list =
+        array_reserve(held->list, sizeof *list, held->count, &held->capacity, 32);
+    if (list == NULL)
+        node_die(EXIT_FAILURE, "out of memory", NULL);
+    held->list = list;
     held->list[held->count] = (struct held_snapshot){.group = group};
     return &held->list[held->count++];
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/base/loop.h"
@@ -62,14 +63,11 @@ static void append(struct node *node, const struct effect *effect)
 
 static void ask_for_log(struct log_readings *readings, const struct effect *effect)
 {
-    if (readings->count == readings->capacity) {
-        const uint32_t capacity = readings->capacity == 0 ? 16 : 2 * readings->capacity;
-        struct log_reading *list = realloc(readings->list, capacity * sizeof *list);
-        if (list == NULL)
-            node_die(EXIT_FAILURE, "out of memory", NULL);
-        readings->list = list;
-        readings->capacity = capacity;
-    }
+    struct log_reading *list =
+        array_reserve(readings->list, sizeof *list, readings->count, &readings->capacity, 16);
+    if (list == NULL)
+        node_die(EXIT_FAILURE, "out of memory", NULL);
+    readings->list = list;
     readings->list[readings->count++] = (struct log_reading){
         .group = effect->group,
         .first = effect->read_log.first,

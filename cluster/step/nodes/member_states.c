@@ -1,11 +1,11 @@
 #include "cluster/step/nodes/member_states.h"
 
 #include "cluster/base/check.h"
-#include "cluster/step/replicas/replicas.h"
-#include "cluster/step/nodes/membership.h"
 #include "cluster/step/hunts/rollout.h"
-#include "cluster/step/state.h"
+#include "cluster/step/nodes/membership.h"
 #include "cluster/step/nodes/system.h"
+#include "cluster/step/replicas/replicas.h"
+#include "cluster/step/state.h"
 #include "cluster/system/plan.h"
 
 static bool is_pending(const struct cluster *cluster, const struct proposed_member_state *proposed)
@@ -58,17 +58,6 @@ static uint32_t count_others(const struct cluster *cluster, uint64_t node, bool 
     return others;
 }
 
-static bool holds_nothing(const struct cluster *cluster, uint64_t node)
-{
-    const struct placement *placement = system_state_placement(cluster->system);
-    uint64_t number;
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        if (placement_find(placement, place, node, &number))
-            return false;
-    }
-    return true;
-}
-
 bool member_states_needed_for_quorum(const struct cluster *cluster, uint64_t node)
 {
     struct cluster_health health;
@@ -103,7 +92,9 @@ static enum status judge(const struct cluster *cluster, const struct member_comm
         member_state_of(cluster, member) == MEMBER_STATE_DRAINING)
         return STATUS_OK;
     if (settings->replicas < MOVED_REPLICAS_MIN)
-        return holds_nothing(cluster, command->node) ? STATUS_OK : STATUS_FULL;
+        return placement_has_node(system_state_placement(cluster->system), command->node)
+                   ? STATUS_FULL
+                   : STATUS_OK;
     if (count_others(cluster, command->node, false) >= settings->replicas)
         return STATUS_OK;
     /* With two remaining members only one votes, so leadership could not move. */

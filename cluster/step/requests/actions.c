@@ -3,12 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
-#include "cluster/step/requests/forward.h"
-#include "cluster/step/replicas/replicas.h"
-#include "cluster/step/nodes/membership.h"
 #include "cluster/step/hunts/settle.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/replicas/replicas.h"
+#include "cluster/step/requests/forward.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
@@ -37,14 +38,11 @@ void actions_reply(struct cluster *cluster, struct origin origin, const struct r
 /* Reserves space for one more action. Returns false if out of memory. */
 static bool batch_grow(struct batch *batch)
 {
-    if (batch->count == batch->count_max) {
-        const uint32_t count_max = batch->count_max == 0 ? 64 : 2 * batch->count_max;
-        struct origin *origins = realloc(batch->origins, count_max * sizeof *origins);
-        if (origins == NULL)
-            return false;
-        batch->origins = origins;
-        batch->count_max = count_max;
-    }
+    struct origin *origins =
+        array_reserve(batch->origins, sizeof *origins, batch->count, &batch->count_max, 64);
+    if (origins == NULL)
+        return false;
+    batch->origins = origins;
     if (batch->capacity - batch->used < ACTION_BYTES_MAX) {
         const size_t capacity = batch->capacity == 0 ? 4096 : 2 * batch->capacity;
         uint8_t *bytes = realloc(batch->bytes, capacity);
