@@ -5,8 +5,8 @@
 #include "cluster/base/check.h"
 #include "cluster/values/effects.h"
 #include "proto/gossip.h"
-#include "proto/peer_player_command.h"
 #include "proto/peer_group.h"
+#include "proto/peer_player_command.h"
 #include "proto/peer_query.h"
 #include "proto/peer_results.h"
 #include "proto/peer_summary.h"
@@ -341,6 +341,28 @@ static bool read_level(struct level_message *level, struct arena *arena, struct 
     return true;
 }
 
+static void write_left(const struct left_message *message, struct writer *writer)
+{
+    put_u32(writer, message->group);
+    put_u64(writer, message->replica);
+}
+
+static void write_paused(const struct paused_message *message, struct writer *writer)
+{
+    put_u32(writer, message->range);
+    put_u16(writer, message->hunt);
+    put_u32(writer, message->number);
+}
+
+static void write_quota_request(const struct quota_request_message *message, struct writer *writer)
+{
+    put_u32(writer, message->range);
+    put_u16(writer, message->hunt);
+    put_u32(writer, message->entered);
+    if (message->released != 0) /* from LEVEL_JOIN_CONTROL */
+        put_u32(writer, message->released);
+}
+
 static void write_content(const struct message *message, struct writer *writer)
 {
     switch (message->kind) {
@@ -348,27 +370,20 @@ static void write_content(const struct message *message, struct writer *writer)
         peer_group_write(&message->group, writer);
         return;
     case MESSAGE_LEFT:
-        put_u32(writer, message->left.group);
-        put_u64(writer, message->left.replica);
+        write_left(&message->left, writer);
         return;
     case MESSAGE_LEARNED:
         write_learned(&message->learned, writer);
         return;
     case MESSAGE_PAUSED:
-        put_u32(writer, message->paused.range);
-        put_u16(writer, message->paused.hunt);
-        put_u32(writer, message->paused.number);
+        write_paused(&message->paused, writer);
         return;
     case MESSAGE_FORWARD:
     case MESSAGE_FORWARD_TOKENS:
         write_forward(&message->forward, message->kind == MESSAGE_FORWARD_TOKENS, writer);
         return;
     case MESSAGE_QUOTA_REQUEST:
-        put_u32(writer, message->quota_request.range);
-        put_u16(writer, message->quota_request.hunt);
-        put_u32(writer, message->quota_request.entered);
-        if (message->quota_request.released != 0) /* from LEVEL_JOIN_CONTROL */
-            put_u32(writer, message->quota_request.released);
+        write_quota_request(&message->quota_request, writer);
         return;
     case MESSAGE_RESULTS:
         peer_results_write(&message->results, writer);

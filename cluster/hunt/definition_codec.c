@@ -232,13 +232,8 @@ static void put_further(struct writer *writer, const struct definition *definiti
         route_codec_encode(&definition->route, writer);
 }
 
-void definition_encode(const struct definition *definition, struct writer *writer)
+static void put_flags(struct writer *writer, const struct definition *definition)
 {
-    CHECK(definition->emoji_count <= EMOJI_MAX);
-    CHECK(definition->treasures != NULL);
-    put_u8(writer, DEFINITION_FORMAT);
-    put_u8(writer, (uint8_t)definition->plane);
-    put_u8(writer, (uint8_t)definition->ties);
     put_u8(writer, (uint8_t)((definition->has_opens_at ? FLAG_OPENS : 0u) |
                              (definition->has_closes_at ? FLAG_CLOSES : 0u) |
                              (definition->player_timing ? FLAG_TIMING : 0u) |
@@ -251,8 +246,10 @@ void definition_encode(const struct definition *definition, struct writer *write
         put_u8(writer, more_flags(definition));
     if (further_flags(definition) != 0)
         put_u8(writer, further_flags(definition));
-    put_string(writer, definition->hunt.text);
-    put_text(writer, definition->title);
+}
+
+static void put_optional(struct writer *writer, const struct definition *definition)
+{
     if (definition->has_opens_at)
         put_i64(writer, definition->opens_at_ms);
     if (definition->has_closes_at)
@@ -269,6 +266,19 @@ void definition_encode(const struct definition *definition, struct writer *write
     }
     if (definition->instance != 0)
         put_u64(writer, definition->instance);
+}
+
+void definition_encode(const struct definition *definition, struct writer *writer)
+{
+    CHECK(definition->emoji_count <= EMOJI_MAX);
+    CHECK(definition->treasures != NULL);
+    put_u8(writer, DEFINITION_FORMAT);
+    put_u8(writer, (uint8_t)definition->plane);
+    put_u8(writer, (uint8_t)definition->ties);
+    put_flags(writer, definition);
+    put_string(writer, definition->hunt.text);
+    put_text(writer, definition->title);
+    put_optional(writer, definition);
     put_u32(writer, definition->claim_ttl_ms);
     put_u32(writer, definition->clock_tolerance_ms);
     put_u32(writer, definition->max_speed);

@@ -4,42 +4,42 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/step/requests/actions.h"
-#include "cluster/step/snapshots/backup.h"
-#include "cluster/step/nodes/clocks.h"
-#include "cluster/step/requests/corrections.h"
-#include "cluster/step/requests/player_commands.h"
-#include "cluster/step/requests/join_quota.h"
 #include "cluster/step/hunts/epochs.h"
 #include "cluster/step/hunts/exchange.h"
-#include "cluster/step/requests/forward.h"
 #include "cluster/step/hunts/frozen.h"
-#include "cluster/step/replicas/dispatch.h"
-#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/hunt_commands.h"
-#include "cluster/step/nodes/inquiry.h"
-#include "cluster/step/snapshots/snapshot_recv.h"
-#include "cluster/step/nodes/join.h"
-#include "cluster/step/nodes/level.h"
-#include "cluster/step/nodes/membership.h"
-#include "cluster/step/replicas/moves.h"
 #include "cluster/step/hunts/pausing.h"
-#include "cluster/step/replicas/quiesce.h"
-#include "cluster/step/reads/query.h"
-#include "cluster/step/reads/scatter.h"
-#include "cluster/step/replicas/restore.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
-#include "cluster/step/snapshots/snapshot_file.h"
-#include "cluster/step/snapshots/snapshots.h"
-#include "cluster/step/nodes/member_states.h"
-#include "cluster/step/nodes/starting.h"
-#include "cluster/step/nodes/settings_commands.h"
-#include "cluster/step/state.h"
-#include "cluster/step/snapshots/snapshot_send.h"
 #include "cluster/step/hunts/summary_parts.h"
+#include "cluster/step/nodes/clocks.h"
+#include "cluster/step/nodes/inquiry.h"
+#include "cluster/step/nodes/join.h"
+#include "cluster/step/nodes/level.h"
+#include "cluster/step/nodes/member_states.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/nodes/settings_commands.h"
+#include "cluster/step/nodes/starting.h"
 #include "cluster/step/nodes/system_copy.h"
 #include "cluster/step/nodes/watermark.h"
+#include "cluster/step/reads/query.h"
+#include "cluster/step/reads/scatter.h"
+#include "cluster/step/replicas/dispatch.h"
+#include "cluster/step/replicas/moves.h"
+#include "cluster/step/replicas/quiesce.h"
+#include "cluster/step/replicas/replicas.h"
+#include "cluster/step/replicas/restore.h"
+#include "cluster/step/requests/actions.h"
+#include "cluster/step/requests/corrections.h"
+#include "cluster/step/requests/forward.h"
+#include "cluster/step/requests/join_quota.h"
+#include "cluster/step/requests/player_commands.h"
+#include "cluster/step/snapshots/backup.h"
+#include "cluster/step/snapshots/snapshot_file.h"
+#include "cluster/step/snapshots/snapshot_recv.h"
+#include "cluster/step/snapshots/snapshot_send.h"
+#include "cluster/step/snapshots/snapshots.h"
+#include "cluster/step/state.h"
 
 /* Arena memory retained between turns, so that a typical turn does not allocate. */
 #define TURN_BYTES_KEPT ((size_t)2 << 20)
@@ -101,6 +101,7 @@ void cluster_free(struct cluster *cluster)
 static enum status receive_work(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct message *message = event->received.message;
+    const uint64_t from = event->received.node;
     switch (message->kind) {
     case MESSAGE_GROUP:
         dispatch_message(cluster, &message->group);
@@ -115,49 +116,49 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
         moves_received(cluster, &message->left);
         break;
     case MESSAGE_JOIN:
-        join_received(cluster, event->received.node, &message->join);
+        join_received(cluster, from, &message->join);
         break;
     case MESSAGE_REFUSED:
         join_refused(cluster, &message->refused);
         break;
     case MESSAGE_SYSTEM_PULL:
-        join_pulled(cluster, event->received.node, &message->system_pull);
+        join_pulled(cluster, from, &message->system_pull);
         break;
     case MESSAGE_SYSTEM_CHANGES:
         system_changes_received(cluster, &message->system_changes);
         break;
     case MESSAGE_RANGE_SIZES:
-        range_sizes_received(cluster, event->received.node, &message->range_sizes);
+        range_sizes_received(cluster, from, &message->range_sizes);
         break;
     case MESSAGE_SNAPSHOT:
         if (message->snapshot.to == 0)
-            return system_copy_received(cluster, event->received.node, &message->snapshot);
-        snapshot_recv_chunk(cluster, event->received.node, &message->snapshot);
+            return system_copy_received(cluster, from, &message->snapshot);
+        snapshot_recv_chunk(cluster, from, &message->snapshot);
         break;
     case MESSAGE_SUMMARY:
-        return exchange_received(cluster, event->received.node, &message->summary);
+        return exchange_received(cluster, from, &message->summary);
     case MESSAGE_PULL:
-        exchange_pulled(cluster, event->received.node, &message->pull);
+        exchange_pulled(cluster, from, &message->pull);
         break;
     case MESSAGE_SUMMARY_PART:
-        return exchange_part_received(cluster, event->received.node, &message->summary_part);
+        return exchange_part_received(cluster, from, &message->summary_part);
     case MESSAGE_SUMMARY_PART_PULL:
-        exchange_part_pulled(cluster, event->received.node, &message->summary_part_pull);
+        exchange_part_pulled(cluster, from, &message->summary_part_pull);
         break;
     case MESSAGE_SNAPSHOT_TAKEN:
-        snapshot_send_acked(cluster, event->received.node, &message->snapshot_taken);
+        snapshot_send_acked(cluster, from, &message->snapshot_taken);
         break;
     case MESSAGE_QUERY:
-        scatter_serve(cluster, event->received.node, message->query);
+        scatter_serve(cluster, from, message->query);
         break;
     case MESSAGE_QUERY_REPLY:
-        scatter_answered(cluster, event->received.node, message->query_reply);
+        scatter_answered(cluster, from, message->query_reply);
         break;
     case MESSAGE_PLAYER_COMMAND:
-        player_commands_received(cluster, event->received.node, message->command);
+        player_commands_received(cluster, from, message->command);
         break;
     case MESSAGE_PLAYER_COMMAND_RESULT:
-        player_commands_answered(cluster, event->received.node, message->player_command_result);
+        player_commands_answered(cluster, from, message->player_command_result);
         break;
     case MESSAGE_GOSSIP:
     case MESSAGE_LEVEL:
@@ -168,13 +169,13 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
         break;
     case MESSAGE_FORWARD:
     case MESSAGE_FORWARD_TOKENS:
-        forward_received(cluster, event->received.node, &message->forward);
+        forward_received(cluster, from, &message->forward);
         break;
     case MESSAGE_RESULTS:
-        forward_answered(cluster, event->received.node, &message->results);
+        forward_answered(cluster, from, &message->results);
         break;
     case MESSAGE_REMARKS:
-        forward_remarked(cluster, event->received.node, &message->remarks);
+        forward_remarked(cluster, from, &message->remarks);
         break;
     }
     return STATUS_OK;
@@ -251,6 +252,22 @@ static void note_readiness(struct cluster *cluster)
     cluster->was_ready = cluster->was_ready || cluster_ready(cluster, &reason);
 }
 
+static void persisted(struct cluster *cluster, const struct cluster_event *event)
+{
+    if (event->ticket > cluster->persisted_ticket)
+        cluster->persisted_ticket = event->ticket;
+    level_persisted(cluster);
+    watermark_persisted(cluster, event->write);
+    dispatch_sweep(cluster, SWEEP_PERSISTED);
+}
+
+static void stop(struct cluster *cluster)
+{
+    cluster->stopping = true;
+    cluster->stopping_ms = cluster_now_ms(cluster);
+    snapshot_file_stop(cluster);
+}
+
 static enum status dispatch(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
@@ -276,11 +293,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
         starts_link(cluster, event);
         return STATUS_OK;
     case EVENT_PERSISTED:
-        if (event->ticket > cluster->persisted_ticket)
-            cluster->persisted_ticket = event->ticket;
-        level_persisted(cluster);
-        watermark_persisted(cluster, event->write);
-        dispatch_sweep(cluster, SWEEP_PERSISTED);
+        persisted(cluster, event);
         return STATUS_OK;
     case EVENT_LOG_READ:
         dispatch_log_read(cluster, event);
@@ -317,9 +330,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
         backup_taken(cluster, event);
         return STATUS_OK;
     case EVENT_STOP:
-        cluster->stopping = true;
-        cluster->stopping_ms = cluster_now_ms(cluster);
-        snapshot_file_stop(cluster);
+        stop(cluster);
         return STATUS_OK;
     case EVENT_SNAPSHOT_WRITTEN:
         snapshot_file_written(cluster, event);

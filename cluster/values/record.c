@@ -15,78 +15,59 @@ enum {
     HAS_PLAYER = 16, /* 16 bytes player */
 };
 
+/* The level that introduced each kind, and the fields in its body. */
+static const struct {
+    uint8_t level, parts;
+} kinds[] = {
+    [RECORD_ACTIONS] = {RULES_FIRST, HAS_BODY | HAS_COUNT},
+    [RECORD_CLOSE] = {RULES_FIRST, HAS_EPOCH},
+    [RECORD_LEARN] = {RULES_FIRST, HAS_HUNT | HAS_BODY},
+    [RECORD_RESOLVE] = {RULES_FIRST, HAS_HUNT | HAS_EPOCH},
+    [RECORD_ACTIVATE] = {RULES_FIRST, HAS_HUNT | HAS_EPOCH},
+    [RECORD_CANCEL] = {RULES_FIRST, HAS_HUNT},
+    [RECORD_FOUND] = {RULES_FIRST, HAS_BODY},
+    [RECORD_DEFINE] = {RULES_FIRST, HAS_BODY},
+    [RECORD_MEMBER] = {RULES_FIRST, HAS_BODY},
+    [RECORD_JOIN] = {RULES_FIRST, HAS_BODY},
+    [RECORD_PLACE] = {RULES_FIRST, HAS_BODY},
+    [RECORD_BARRIER] = {RULES_FIRST, HAS_BODY},
+    [RECORD_SETTLE] = {RULES_FIRST, HAS_BODY},
+    [RECORD_LEVEL] = {LEVEL_UPGRADES, HAS_BODY},
+    [RECORD_LEAVE] = {LEVEL_MOVES, HAS_BODY},
+    [RECORD_GONE] = {LEVEL_MOVES, HAS_BODY},
+    [RECORD_LEAD] = {LEVEL_MOVES, HAS_BODY},
+    [RECORD_MEMBER_STATE] = {LEVEL_MOVES, HAS_BODY},
+    [RECORD_BAN] = {LEVEL_CORRECTIONS, HAS_HUNT | HAS_PLAYER | HAS_BODY},
+    [RECORD_ADJUST] = {LEVEL_CORRECTIONS, HAS_HUNT | HAS_PLAYER | HAS_BODY},
+    [RECORD_VOID] = {LEVEL_CORRECTIONS, HAS_HUNT | HAS_PLAYER | HAS_BODY},
+    [RECORD_BACKUP] = {LEVEL_BACKUP_TIME, HAS_EPOCH},
+    [RECORD_PAUSED] = {LEVEL_HUNT_COMMANDS, HAS_HUNT | HAS_BODY},
+    [RECORD_PAUSE] = {LEVEL_HUNT_COMMANDS, HAS_HUNT | HAS_BODY},
+    [RECORD_RESUME] = {LEVEL_HUNT_COMMANDS, HAS_HUNT | HAS_BODY},
+    [RECORD_MESSAGE] = {LEVEL_HUNT_COMMANDS, HAS_HUNT | HAS_BODY},
+    [RECORD_DELETE] = {LEVEL_HUNT_COMMANDS, HAS_HUNT},
+    [RECORD_FREE] = {LEVEL_HUNT_COMMANDS, HAS_HUNT},
+    [RECORD_NAME] = {LEVEL_PLAYER_COMMANDS, HAS_HUNT | HAS_PLAYER | HAS_BODY},
+    [RECORD_ERASE] = {LEVEL_PLAYER_COMMANDS, HAS_HUNT | HAS_PLAYER | HAS_BODY},
+    [RECORD_ENTER] = {LEVEL_TOKENS, HAS_HUNT | HAS_PLAYER | HAS_BODY},
+    [RECORD_RENEW] = {LEVEL_TOKENS, HAS_HUNT | HAS_PLAYER | HAS_BODY},
+    [RECORD_SECRET] = {LEVEL_TOKENS, HAS_BODY},
+    [RECORD_JOIN_QUOTA] = {LEVEL_TOKENS, HAS_HUNT | HAS_BODY},
+    [RECORD_CAPACITY] = {LEVEL_CAPACITY, HAS_BODY},
+    [RECORD_OWN_NAME] = {LEVEL_FAIR_PLAY, HAS_HUNT | HAS_PLAYER | HAS_BODY},
+    [RECORD_JOIN_COUNTS] = {LEVEL_JOIN_CONTROL, HAS_HUNT | HAS_BODY},
+    [RECORD_SETTINGS] = {LEVEL_SETTINGS, HAS_BODY},
+    [RECORD_BAN_JOINED] = {LEVEL_JOIN_CONTROL, HAS_HUNT | HAS_PLAYER | HAS_BODY},
+    [RECORD_FILE] = {LEVEL_FILES, HAS_HUNT | HAS_BODY},
+    [RECORD_FILE_DELETE] = {LEVEL_FILES, HAS_HUNT | HAS_BODY},
+    [RECORD_ORGANISER] = {LEVEL_ORGANISERS, HAS_HUNT | HAS_BODY},
+};
+
 /* Returns the fields in the body of a kind, or 0 if the kind does not exist in this version. */
 static unsigned record_parts(unsigned kind, uint32_t rules)
 {
-    switch (kind) {
-    case RECORD_ACTIONS:
-        return HAS_BODY | HAS_COUNT;
-    case RECORD_CLOSE:
-        return HAS_EPOCH;
-    case RECORD_LEARN:
-        return HAS_HUNT | HAS_BODY;
-    case RECORD_RESOLVE:
-    case RECORD_ACTIVATE:
-        return HAS_HUNT | HAS_EPOCH;
-    case RECORD_CANCEL:
-        return HAS_HUNT;
-    case RECORD_FOUND:
-    case RECORD_DEFINE:
-    case RECORD_MEMBER:
-    case RECORD_JOIN:
-    case RECORD_PLACE:
-    case RECORD_BARRIER:
-    case RECORD_SETTLE:
-        return HAS_BODY;
-    case RECORD_LEVEL:
-        return rules >= LEVEL_UPGRADES ? HAS_BODY : 0;
-    case RECORD_LEAVE:
-    case RECORD_GONE:
-    case RECORD_LEAD:
-    case RECORD_MEMBER_STATE:
-        return rules >= LEVEL_MOVES ? HAS_BODY : 0;
-    case RECORD_BAN:
-    case RECORD_ADJUST:
-    case RECORD_VOID:
-        return rules >= LEVEL_CORRECTIONS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
-    case RECORD_BACKUP:
-        return rules >= LEVEL_BACKUP_TIME ? HAS_EPOCH : 0;
-    case RECORD_PAUSED:
-    case RECORD_PAUSE:
-    case RECORD_RESUME:
-    case RECORD_MESSAGE:
-        return rules >= LEVEL_HUNT_COMMANDS ? HAS_HUNT | HAS_BODY : 0;
-    case RECORD_DELETE:
-    case RECORD_FREE:
-        return rules >= LEVEL_HUNT_COMMANDS ? HAS_HUNT : 0;
-    case RECORD_NAME:
-    case RECORD_ERASE:
-        return rules >= LEVEL_PLAYER_COMMANDS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
-    case RECORD_ENTER:
-    case RECORD_RENEW:
-        return rules >= LEVEL_TOKENS ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
-    case RECORD_SECRET:
-        return rules >= LEVEL_TOKENS ? HAS_BODY : 0;
-    case RECORD_JOIN_QUOTA:
-        return rules >= LEVEL_TOKENS ? HAS_HUNT | HAS_BODY : 0;
-    case RECORD_CAPACITY:
-        return rules >= LEVEL_CAPACITY ? HAS_BODY : 0;
-    case RECORD_OWN_NAME:
-        return rules >= LEVEL_FAIR_PLAY ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
-    case RECORD_JOIN_COUNTS:
-        return rules >= LEVEL_JOIN_CONTROL ? HAS_HUNT | HAS_BODY : 0;
-    case RECORD_SETTINGS:
-        return rules >= LEVEL_SETTINGS ? HAS_BODY : 0;
-    case RECORD_BAN_JOINED:
-        return rules >= LEVEL_JOIN_CONTROL ? HAS_HUNT | HAS_PLAYER | HAS_BODY : 0;
-    case RECORD_FILE:
-    case RECORD_FILE_DELETE:
-        return rules >= LEVEL_FILES ? HAS_HUNT | HAS_BODY : 0;
-    case RECORD_ORGANISER:
-        return rules >= LEVEL_ORGANISERS ? HAS_HUNT | HAS_BODY : 0;
-    default:
-        return 0;
-    }
+    const bool exists = kind < sizeof kinds / sizeof kinds[0] && rules >= kinds[kind].level;
+    return exists ? kinds[kind].parts : 0;
 }
 
 static uint32_t rules_of(const struct record *record)

@@ -112,39 +112,42 @@ static void read_plane_and_ties(struct section *section)
 
 /* A GET response can be published again, so its read-only members, such as the version and its
  * epoch, are accepted and ignored. */
+static const char *const hunt_keys[] = {
+    "hunt",
+    "title",
+    "plane",
+    "opens_at",
+    "closes_at",
+    "frozen_at",
+    "ties",
+    "claim_ttl_ms",
+    "clock_tolerance_ms",
+    "max_speed",
+    "max_speed_misses",
+    "timing",
+    "rate",
+    "join",
+    "public",
+    "listed",
+    "reactions",
+    "treasures",
+    "language",
+    "look",
+    "map",
+    "route",
+    "late_ms",
+    "version",
+    "active_from_epoch",
+    "play",
+    "paused_since_ms",
+    "message",
+    NULL,
+};
+
 static enum status read_head(const struct section *section)
 {
-    static const char *const known[] = {"hunt",
-                                        "title",
-                                        "plane",
-                                        "opens_at",
-                                        "closes_at",
-                                        "frozen_at",
-                                        "ties",
-                                        "claim_ttl_ms",
-                                        "clock_tolerance_ms",
-                                        "max_speed",
-                                        "max_speed_misses",
-                                        "timing",
-                                        "rate",
-                                        "join",
-                                        "public",
-                                        "listed",
-                                        "reactions",
-                                        "treasures",
-                                        "language",
-                                        "look",
-                                        "map",
-                                        "route",
-                                        "late_ms",
-                                        "version",
-                                        "active_from_epoch",
-                                        "play",
-                                        "paused_since_ms",
-                                        "message",
-                                        NULL};
     struct definition *definition = section->definition;
-    section_keys(section, known);
+    section_keys(section, hunt_keys);
     section_get_name(section, "hunt", &definition->hunt);
     definition->has_opens_at =
         section_get_time(section, "opens_at", &definition->opens_at_ms) == GOT_VALUE;

@@ -103,6 +103,23 @@ static enum status probe_disk_space(const struct store *store, struct store_erro
 
 /* --- RocksDB ---------------------------------------------------------------------------------- */
 
+/* Entries are compact and last until the next snapshot: use few, large, uncompressed tables. */
+static void set_table_options(rocksdb_options_t *options, size_t memtable_bytes)
+{
+    rocksdb_options_set_compression(options, rocksdb_no_compression);
+    rocksdb_options_set_level0_file_num_compaction_trigger(options, LEVEL0_COMPACT);
+    rocksdb_options_set_level0_slowdown_writes_trigger(options, LEVEL0_SLOW);
+    rocksdb_options_set_level0_stop_writes_trigger(options, LEVEL0_STOP);
+    rocksdb_options_set_max_bytes_for_level_base(options,
+                                                 LEVEL1_MEMTABLES * (uint64_t)memtable_bytes);
+    rocksdb_options_set_target_file_size_base(options, 2 * (uint64_t)memtable_bytes);
+    rocksdb_options_set_bytes_per_sync(options, TABLE_SYNC_BYTES);
+    rocksdb_ratelimiter_t *limiter =
+        rocksdb_ratelimiter_create(TABLE_BYTES_S, TABLE_PORTION_US, TABLE_FAIRNESS);
+    rocksdb_options_set_ratelimiter(options, limiter);
+    rocksdb_ratelimiter_destroy(limiter); /* the options hold a reference */
+}
+
 /* Uses one column family, so that a single log orders all writes. */
 static void set_options(struct store *store, size_t memtable_bytes)
 {
@@ -128,19 +145,7 @@ static void set_options(struct store *store, size_t memtable_bytes)
     rocksdb_options_set_max_open_files(options, STORE_OPEN_FILES_MAX);
     rocksdb_options_set_max_file_opening_threads(options, 1);
 
-    /* Entries are compact and last until the next snapshot: use few, large, uncompressed tables. */
-    rocksdb_options_set_compression(options, rocksdb_no_compression);
-    rocksdb_options_set_level0_file_num_compaction_trigger(options, LEVEL0_COMPACT);
-    rocksdb_options_set_level0_slowdown_writes_trigger(options, LEVEL0_SLOW);
-    rocksdb_options_set_level0_stop_writes_trigger(options, LEVEL0_STOP);
-    rocksdb_options_set_max_bytes_for_level_base(options,
-                                                 LEVEL1_MEMTABLES * (uint64_t)memtable_bytes);
-    rocksdb_options_set_target_file_size_base(options, 2 * (uint64_t)memtable_bytes);
-    rocksdb_options_set_bytes_per_sync(options, TABLE_SYNC_BYTES);
-    rocksdb_ratelimiter_t *limiter =
-        rocksdb_ratelimiter_create(TABLE_BYTES_S, TABLE_PORTION_US, TABLE_FAIRNESS);
-    rocksdb_options_set_ratelimiter(options, limiter);
-    rocksdb_ratelimiter_destroy(limiter); /* the options hold a reference */
+    set_table_options(options, memtable_bytes);
 
     rocksdb_options_set_info_log_level(options, INFO_LOG_WARN);
     rocksdb_options_set_max_log_file_size(options, INFO_LOG_BYTES);

@@ -1,7 +1,7 @@
 #include "cluster/step/hunts/hunt_commands.h"
 
-#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/rollout.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
 /* DELETE applies only to a hunt with an active version, and only DELETE makes the ranges drop what
@@ -72,20 +72,10 @@ static const uint8_t *encode_organiser(struct cluster *cluster, const struct org
     return body;
 }
 
-void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command)
+static void propose_command(struct cluster *cluster, const struct hunt_command *command)
 {
     const uint8_t extends = command->extends;
     struct record record = {.hunt = command->hunt};
-    const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
-    if (cluster_level(cluster) < level_needed(command->kind) ||
-        would_reveal(cluster, hunt, command)) {
-        rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
-        return;
-    }
-    if (command->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {
-        delete_cancelled(cluster, command->token, hunt);
-        return;
-    }
     switch (command->kind) {
     case HUNT_PAUSE:
         record.kind = RECORD_PAUSE;
@@ -124,6 +114,21 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
         break;
     }
     rollout_propose(cluster, command->token, &record);
+}
+
+void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command)
+{
+    const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
+    if (cluster_level(cluster) < level_needed(command->kind) ||
+        would_reveal(cluster, hunt, command)) {
+        rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
+        return;
+    }
+    if (command->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {
+        delete_cancelled(cluster, command->token, hunt);
+        return;
+    }
+    propose_command(cluster, command);
 }
 
 /* A number can be reused once all ranges have settled past the deletion and dropped the hunt, and
