@@ -216,6 +216,9 @@ def a_mounted_certificate_is_reloaded_and_its_issuer_counts(folder):
             mount(folder / "tls", crt=second, key=key_of(folder, "second"))
         assert serves(node, second)
         contract.wait_until("its end", lambda: "certificate" not in readiness(node), 20)
+        with logs(node, "is longer than 1 MiB"):  # reading all of this sparse file would take minutes
+            os.truncate(folder / "tls/crt", 1 << 40)
+        assert serves(node, second)
 
 
 def unusable_certificates_keep_the_old_one_and_are_logged_once(folder):

@@ -109,6 +109,31 @@ static void a_ban_or_an_erasure_frees_one_place_for_any_range(void **state)
     play_fini(&play);
 }
 
+static void expect_hunt_full(const struct query_reply *reply)
+{
+    assert_int_equal(reply->status, STATUS_OK);
+    assert_int_equal(reply->done.status, STATUS_TOO_LARGE);
+}
+
+static void at_most_32_joins_wait_for_a_place_to_be_released(void **state)
+{
+    (void)state;
+    enum { WAITING = 32, JOINS = 50 };
+    begin((struct entrance){.max = 3, .reuse = true});
+    fill_three();
+    const uint32_t before = play.rig.answer_count;
+    play.rig.answered = expect_hunt_full;
+    for (uint32_t number = 0; number < JOINS; number++) {
+        const struct player_command joining = entry(1, number);
+        play_ask_player_command(&play, rig_leader(&play.rig, 1), &joining);
+    }
+    rig_run(&play.rig, 100);
+    assert_int_equal(play.rig.answer_count - before, JOINS - WAITING);
+    rig_run(&play.rig, 1000);
+    assert_int_equal(play.rig.answer_count - before, JOINS);
+    play_fini(&play);
+}
+
 static void an_unban_takes_a_place_or_is_rejected(void **state)
 {
     (void)state;
@@ -276,6 +301,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_ban_or_an_erasure_frees_one_place_for_any_range),
+        cmocka_unit_test(at_most_32_joins_wait_for_a_place_to_be_released),
         cmocka_unit_test(an_unban_takes_a_place_or_is_rejected),
         cmocka_unit_test(an_unban_that_cannot_reach_the_system_group_fails_as_unavailable),
         cmocka_unit_test(enabling_reuse_frees_the_places_of_those_who_are_still_banned),

@@ -178,6 +178,25 @@ static uint64_t stamp_of(const struct stage *stage, uint8_t player)
     return page_of(stage, player)->score_hlc;
 }
 
+/* The texts of one erasure for each player would not fit into 32 bits. */
+static void capacities_do_not_overflow_up_to_the_highest_player_limit(void **state)
+{
+    (void)state;
+    enum { STEP = PLAYERS_MAX_LIMIT / 100 };
+    struct corrections corrections;
+    assert_int_equal(corrections_init(&corrections, 1), STATUS_OK);
+    for (uint32_t players = STEP; players <= PLAYERS_MAX_LIMIT; players += STEP) {
+        const uint32_t count = corrections.capacity, bytes = corrections.text_capacity;
+        corrections_raise_capacity(&corrections, players);
+        assert_true(corrections.capacity > count);
+        assert_true(corrections.text_capacity >= bytes);
+        assert_true(corrections_fit(&corrections, &(struct correction){.kind = CORRECTION_BAN}));
+        assert_true(corrections_fit_erasure(&corrections));
+    }
+    assert_in_range(corrections.reserved, 30000000, PLAYERS_MAX_LIMIT - 1);
+    corrections_fini(&corrections);
+}
+
 static void a_corrected_player_ranks_as_if_always_corrected(void **state)
 {
     (void)state;
@@ -355,6 +374,7 @@ int main(void)
         cmocka_unit_test(the_same_adjustment_counts_once_and_another_under_its_key_does_not),
         cmocka_unit_test(adjustments_per_player_are_limited),
         cmocka_unit_test(adjustments_leave_capacity_for_other_corrections),
+        cmocka_unit_test(capacities_do_not_overflow_up_to_the_highest_player_limit),
         cmocka_unit_test(a_corrected_player_ranks_as_if_always_corrected),
         cmocka_unit_test(a_voided_find_brings_nothing_and_can_be_found_again),
         cmocka_unit_test(what_brought_nothing_cannot_be_voided),

@@ -415,6 +415,24 @@ static void sending_slowly_does_not_keep_a_connection_young(void **state)
     ask(idle);
 }
 
+/* Reads a request on each of the oldest connections, and accepts a client before they get their
+ * turn. Returns the newcomer's own socket. */
+static int admit_behind_requests(struct world *world, size_t count)
+{
+    static const char request[] = "GET /" HOST "\r\n";
+    struct http_connection *connection = TAILQ_FIRST(&world->server->connections);
+    for (size_t i = 0; i < count; i++, connection = TAILQ_NEXT(connection, all)) {
+        assert_true(http_received_add(&connection->received, request, sizeof request - 1));
+        http_connection_on_input(connection);
+    }
+    int ends[2];
+    const struct ip_address y = address_of("127.0.0.3");
+    assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, ends), 0);
+    const struct http_newcomer newcomer = {ends[0], y, true, true};
+    assert_int_equal(http_server_admit(world->server, &newcomer), HTTP_ADMITTED);
+    return ends[1];
+}
+
 static void a_connection_whose_request_has_just_arrived_is_passed_over(void **state)
 {
     needs_one_thread(); /* it arranges the order of events */
@@ -422,19 +440,29 @@ static void a_connection_whose_request_has_just_arrived_is_passed_over(void **st
     serve(world, 2);
     struct client *oldest = ask(arrive(world, X));
     struct client *idle = ask(arrive(world, X));
-    /* The request is read, and a client accepted, before the connection gets its turn. */
-    static const char request[] = "GET /" HOST "\r\n";
-    struct http_connection *connection = TAILQ_FIRST(&world->server->connections);
-    assert_true(http_received_add(&connection->received, request, sizeof request - 1));
-    http_connection_on_input(connection);
-    int ends[2];
-    const struct ip_address y = address_of("127.0.0.3");
-    assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, ends), 0);
-    const struct http_newcomer newcomer = {ends[0], y, true, true};
-    assert_int_equal(http_server_admit(world->server, &newcomer), HTTP_ADMITTED);
+    const int newcomer = admit_behind_requests(world, 1);
     expect_body(oldest, "ok");
     expect_end(idle);
-    assert_int_equal(close(ends[1]), 0);
+    assert_int_equal(close(newcomer), 0);
+}
+
+static void at_most_16_connections_are_passed_over(void **state)
+{
+    enum { PASSED = 16, BUSY = PASSED + 2 };
+    needs_one_thread(); /* it arranges the order of events */
+    struct world *world = *state;
+    serve(world, BUSY + 1);
+    for (size_t i = 0; i <= BUSY; i++)
+        ask(arrive(world, X));
+    const int newcomer = admit_behind_requests(world, BUSY);
+    ask(&clients[BUSY]); /* though it was the only idle one */
+    for (size_t i = 0; i < BUSY; i++) {
+        if (i == PASSED)
+            expect_end(&clients[i]);
+        else
+            expect_body(&clients[i], "ok");
+    }
+    assert_int_equal(close(newcomer), 0);
 }
 
 static void a_request_being_handled_goes_last_and_outlives_its_connection(void **state)
@@ -1108,6 +1136,7 @@ int main(int argc, char **argv)
         ON_LIMITS(a_client_replaces_its_own_connection_only_after_the_grace_period),
         ON_LIMITS(sending_slowly_does_not_keep_a_connection_young),
         ON_LIMITS(a_connection_whose_request_has_just_arrived_is_passed_over),
+        ON_LIMITS(at_most_16_connections_are_passed_over),
         ON_LIMITS(a_request_being_handled_goes_last_and_outlives_its_connection),
         ON_LIMITS(privileged_connections_are_evicted_last),
         ON_LIMITS(a_busy_proxy_does_not_push_out_a_new_health_check),
