@@ -17,7 +17,8 @@
 #define PLAY_RANGES_MAX 8
 #define PLAY_EACH       60 /* players per range */
 #define PLAY_SENT_MAX   8192
-#define PLAY_OWN_MAX    20 /* unlimited treasures */
+#define PLAY_OWN_MAX    20    /* unlimited treasures */
+#define PLAY_GROWN_MS   30000 /* bound for joins and moves of replicas */
 
 /* Treasure i is at (100 i, 0). */
 enum {
@@ -178,6 +179,28 @@ static inline void play_init(struct play *play, uint32_t nodes, uint32_t ranges,
 static inline void play_fini(struct play *play)
 {
     rig_fini(&play->rig);
+}
+
+/* Returns true if every range has a leader and three voters. */
+static inline bool play_grown(const struct play *play)
+{
+    for (uint32_t range = 0; range < play->rig.settings.ranges; range++) {
+        const uint32_t leader = rig_leader(&play->rig, range);
+        if (leader == RIG_NO_NODE || cluster_voters(play->rig.nodes[leader].core, range) != 3)
+            return false;
+    }
+    return true;
+}
+
+/* Grows a cluster that node 0 founded alone to this many nodes. */
+static inline void play_grow(struct play *play, uint32_t nodes)
+{
+    for (uint32_t node = 1; node < nodes; node++)
+        rig_join(&play->rig, node, 0);
+    for (uint32_t ms = 0; !play_grown(play); ms += 10) {
+        assert_true(ms < PLAY_GROWN_MS);
+        rig_run(&play->rig, 10);
+    }
 }
 
 /* Returns the engine of a range on a node. */

@@ -14,22 +14,11 @@
 #define RANGES   8
 #define EPOCH_MS 1000
 
-#define GROWN_MS 30000
 #define QUIET_MS 5000 /* time for replicas and leaders to rebalance */
 
 static struct play play;
 
 /* ---- The cluster. */
-
-static bool grown(void)
-{
-    for (uint32_t range = 0; range < RANGES; range++) {
-        const uint32_t leader = rig_leader(&play.rig, range);
-        if (leader == RIG_NO_NODE || cluster_voters(play.rig.nodes[leader].core, range) != 3)
-            return false;
-    }
-    return true;
-}
 
 static void begin(void)
 {
@@ -38,12 +27,7 @@ static void begin(void)
     asking_begin(&play.rig);
     rig_settle(&play.rig);
     play_find_players(&play);
-    for (uint32_t node = 1; node < NODES; node++)
-        rig_join(&play.rig, node, 0);
-    for (uint32_t ms = 0; !grown(); ms += 10) {
-        assert_true(ms < GROWN_MS);
-        rig_run(&play.rig, 10);
-    }
+    play_grow(&play, NODES);
     rig_run(&play.rig, QUIET_MS);
     rig_settle(&play.rig);
     play_define(&play, play_hunt(5));
@@ -64,7 +48,7 @@ static bool have_settled(uint64_t epoch)
 static void settle(uint64_t epoch)
 {
     for (uint32_t ms = 0; !have_settled(epoch); ms += 10) {
-        assert_true(ms < GROWN_MS);
+        assert_true(ms < PLAY_GROWN_MS);
         rig_run(&play.rig, 10);
     }
 }

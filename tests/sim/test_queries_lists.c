@@ -13,20 +13,9 @@
 #define RANGES   8
 #define EPOCH_MS 1000
 
-#define GROWN_MS  30000
 #define LISTS_MAX ASKING_LINES_MAX
 
 static struct play play;
-
-static bool grown(void)
-{
-    for (uint32_t range = 0; range < RANGES; range++) {
-        const uint32_t leader = rig_leader(&play.rig, range);
-        if (leader == RIG_NO_NODE || cluster_voters(play.rig.nodes[leader].core, range) != 3)
-            return false;
-    }
-    return true;
-}
 
 /* All tests share one cluster, and each builds on the previous one. */
 static int begin(void **state)
@@ -37,12 +26,7 @@ static int begin(void **state)
     asking_begin(&play.rig);
     rig_settle(&play.rig);
     play_find_players(&play);
-    for (uint32_t node = 1; node < NODES; node++)
-        rig_join(&play.rig, node, 0);
-    for (uint32_t ms = 0; !grown(); ms += 10) {
-        assert_true(ms < GROWN_MS);
-        rig_run(&play.rig, 10);
-    }
+    play_grow(&play, NODES);
     rig_settle(&play.rig);
     play_define(&play, play_hunt(5));
     play_run_to_epoch(&play, play.rig.defined.active_from_epoch);

@@ -17,7 +17,6 @@
 #define RANGES   8
 #define EPOCH_MS 1000
 
-#define GROWN_MS    30000
 #define JOINED_MS   4000
 #define REPLACED_MS 8000 /* until a dead node's replicas have moved */
 #define PAUSE_MS    60
@@ -35,16 +34,6 @@ static struct cluster *core(uint32_t node)
 }
 
 /* ---- The cluster. */
-
-static bool grown(void)
-{
-    for (uint32_t range = 0; range < RANGES; range++) {
-        const uint32_t leader = rig_leader(&play.rig, range);
-        if (leader == RIG_NO_NODE || cluster_voters(core(leader), range) != 3)
-            return false;
-    }
-    return true;
-}
 
 static const struct query awards_query = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 50};
 
@@ -70,12 +59,7 @@ static void begin(void)
     asking_begin(&play.rig);
     rig_settle(&play.rig);
     play_find_players(&play);
-    for (uint32_t node = 1; node < FIRST; node++)
-        rig_join(&play.rig, node, 0);
-    for (uint32_t ms = 0; !grown(); ms += 10) {
-        assert_true(ms < GROWN_MS);
-        rig_run(&play.rig, 10);
-    }
+    play_grow(&play, FIRST);
     play_define(&play, play_hunt(5));
     play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 2, PLAY_RARE);
@@ -195,7 +179,7 @@ static void ask_until_all_are_ready(void)
 {
     for (uint32_t node = 0; node < NODES; node++) {
         for (uint32_t ms = 0; !is_ready(node); ms += PAUSE_MS) {
-            assert_true(ms < GROWN_MS);
+            assert_true(ms < PLAY_GROWN_MS);
             keep_asking(PAUSE_MS);
         }
     }
