@@ -293,7 +293,8 @@ void routes_get_leaderboard(const struct call *call)
     global_board_release(shown.board);
 }
 
-/* Omits unlisted hunts, and those whose freeze hides this epoch from the caller, or may do so. */
+/* Omits unlisted hunts, and those whose freeze hides this epoch from the caller, or may do so.
+ * A deleted hunt counts as unknown, because its id may name a new hunt by now. */
 static void write_hunts(struct json_text *text, const struct call *call,
                         const struct global_board *board, uint64_t epoch)
 {
@@ -302,6 +303,8 @@ static void write_hunts(struct json_text *text, const struct call *call,
     for (uint32_t i = 0; board != NULL && i < board->hunt_count; i++) {
         const struct global_hunt *played = board->hunts[i];
         const struct hunt *hunt = system_state_hunt(system, played->hunt);
+        if (hunt != NULL && hunt->ended_from != 0)
+            hunt = NULL;
         uint64_t last;
         if (hunt != NULL ? !routes_lists_hunt(call, hunt) ||
                                (routes_frozen(call, hunt, &last) && epoch > last)

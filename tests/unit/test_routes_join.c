@@ -368,6 +368,25 @@ static void a_deleted_hunt_stays_unlisted(void **state)
     }
 }
 
+static void an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id(void **state)
+{
+    struct stage *stage = *state;
+    (void)enter(stage, KEY);
+    pass_epochs(stage, 2);
+    json_t *latest = get_json(stage, "/v1/epochs/latest");
+    assert_true(tells("harbour"));
+    char path[64];
+    (void)snprintf(path, sizeof path, "/v1/epochs/%s", text_of(latest, "epoch"));
+    json_decref(latest);
+    call(stage, "DELETE", PATH);
+    assert_status(200);
+    put_hunt(stage, PATH, JOINED);
+    assert_status(200);
+    get(stage, path);
+    assert_true(tells("\"hunts\":[{\"players\":1,"));
+    assert_false(is_public_in(stage, path));
+}
+
 static void a_new_code_is_not_called_wrong_before_it_is_active(void **state)
 {
     struct stage *stage = *state;
@@ -495,6 +514,7 @@ int main(void)
         JOINS(a_limit_that_comes_later_counts_who_is_in),
         JOINS(a_hunt_is_unlisted_while_any_current_version_says_so),
         JOINS(a_deleted_hunt_stays_unlisted),
+        JOINS(an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id),
         JOINS(the_code_is_the_organisers),
         JOINS(a_new_code_is_not_called_wrong_before_it_is_active),
         cmocka_unit_test_setup_teardown(
