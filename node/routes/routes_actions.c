@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt_numbers.h"
 #include "node/base/clock.h"
 #include "node/routes/json_actions.h"
 #include "node/routes/auth.h"
@@ -134,6 +135,10 @@ static const struct hunt *find_hunt(const struct call *call, const struct name *
     const struct hunt *hunt = name != NULL ? routes_find_hunt(call, name) : routes_path_hunt(call);
     if (hunt == NULL)
         return NULL;
+    if (!cluster_may_hold_any_write(node_cluster(call->routes->node))) {
+        routes_refuse_stale(call->request);
+        return NULL;
+    }
     const struct definition *definition = any_definition(hunt);
     if (definition == NULL) {
         routes_refuse_unknown_hunt(call);

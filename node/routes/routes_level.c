@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt_numbers.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
@@ -74,9 +75,25 @@ static void describe_shortfall(char detail[DETAIL_BYTES], const char *what, uint
                    what, needed, level);
 }
 
+/* Clients do not retry a 501, and a node that is behind, for example while it replays its log after
+ * a restart, may have missed a rise. Returns false after replying 503. */
+static bool admit_known_level(const struct call *call)
+{
+    if (routes_settings(call) == NULL)
+        return false;
+    if (cluster_system_current(node_cluster(call->routes->node)))
+        return true;
+    routes_refuse(
+        call->request, 503, "unavailable", NULL,
+        "this node's view of the cluster's level may be out of date; it is safe to retry");
+    return false;
+}
+
 void routes_refuse_level(const struct call *call, const char *field, const char *what,
                          uint32_t needed)
 {
+    if (!admit_known_level(call))
+        return;
     const struct cluster *cluster = node_cluster(call->routes->node);
     struct json_text text = {0};
     char detail[DETAIL_BYTES];
@@ -111,6 +128,8 @@ bool routes_admit_level_brief(const struct call *call, const char *field)
     char detail[DETAIL_BYTES];
     if (level >= needed->minimum)
         return true;
+    if (!admit_known_level(call))
+        return false;
     describe_shortfall(detail, needed->feature, needed->minimum, level);
     routes_refuse(call->request, 501, "not_supported", field, detail);
     return false;

@@ -146,6 +146,20 @@ NEW_HUNT_KEYS = [
 ]
 
 
+def a_node_that_may_be_behind_rejects_nothing_for_good(nodes):
+    """The level may have risen, and the hunt may have been created again on another plane."""
+    def status(method, target, body=None):
+        data = body and json.dumps(body).encode()
+        return send(nodes[0], method, "/v1/hunts/old" + target, [("Content-Type", "application/json")], data).status
+
+    publish(nodes, {"hunt": "old", "treasures": PLAIN})
+    for node in nodes[1:]:
+        node.process.kill()
+    for place in ({"treasure": "a", "answer": "a"}, {"lat": 1, "lon": 1}):
+        wait_until("503", lambda: status("POST", "/claims", {"claims": [claim(new_player(), 1, **place)]}) == 503)
+    assert status("GET", "/organiser") == 503
+
+
 def new_keys_and_answers_wait_for_level_10(nodes):
     hunts = [{"hunt": "old", "plane": "flat", "treasures": PLAIN, **keys} for keys in NEW_HUNT_KEYS]
     for number, hunt in enumerate(hunts):
@@ -493,12 +507,20 @@ def everything_survives_restarts(nodes, answered, pages):
     assert nodes[2].read("dusk/leaderboard")["final"]
 
 
-def main():
+@contextlib.contextmanager
+def cluster():
     with contextlib.ExitStack() as stack:
         nodes = [stack.enter_context(Node())]
         nodes += [stack.enter_context(Node(threads, name=name, join=nodes[0].peer))
                   for name, threads in (("n2", 0), ("n3", 3))]
         wait_until("three voters", lambda: has_three_voters(nodes[0]))
+        yield nodes
+
+
+def main():
+    with cluster() as nodes:
+        a_node_that_may_be_behind_rejects_nothing_for_good(nodes)
+    with cluster() as nodes:
         new_keys_and_answers_wait_for_level_10(nodes)
         a_hunt_may_reach_each_limit_but_not_exceed_it(nodes[2])
         answered = a_retry_at_another_node_in_another_spelling_is_the_same_claim(nodes)

@@ -91,3 +91,11 @@ bool cluster_may_hold_write(const struct cluster *cluster, const struct player_i
            !stale_reads_cut_off(cluster,
                                 hash_range(hash_player(player), cluster_settings(cluster)->ranges));
 }
+
+bool cluster_may_hold_any_write(const struct cluster *cluster)
+{
+    bool may = has_lease(cluster);
+    for (uint32_t range = 0; !may && range < cluster_settings(cluster)->ranges; range++)
+        may = !stale_reads_cut_off(cluster, range);
+    return may;
+}
