@@ -54,7 +54,7 @@ def add_common(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--out", type=Path, default=Path("build/chaos"),
                         help="parent of the output directory SCENARIO-SEED (default: build/chaos)")
     parser.add_argument("--earlier", type=Path,
-                        help="cairnd of release 0.1.0, for upgrades (default: the one that the tests build)")
+                        help="cairnd of the release to upgrade from (default: the one that the tests build)")
 
 
 def parse() -> argparse.Namespace:

@@ -24,7 +24,7 @@ def ask(host: str, method: str, path: str, body: Any = None, token: str = "",
     headers = {"Content-Type": "application/json", **(more or {})}
     if token:
         headers["Authorization"] = f"Bearer {token}"
-    text = None if body is None else json.dumps(body, ensure_ascii=False).encode()
+    text = body if body is None or isinstance(body, bytes) else json.dumps(body, ensure_ascii=False).encode()
     try:
         connection.request(method, path, text, headers)
         response = connection.getresponse()

@@ -27,6 +27,7 @@ from stage.server import Server
 
 HUNT = "chaos"
 CAIRN = "Cairn"
+PRELUDE = "prelude"  # the subfolder for its record
 PLAIN = 200  # treasures where Redis judges
 ALIKE = {"deaf", "half-partition", "kill", "loss", "mute", "partition", "pause", "reset", "stop"}
 
@@ -53,7 +54,7 @@ class Run:
 
     def _game(self, servers: list[Server], hunt: str, settings: dict[str, int]) -> Game:
         return Game(servers, Rules(hunt, self.options.seed, settings,
-                                   self.options.programs.load, self.options.folder, self.say))
+                                   self.options.programs.load, self.options.folder, self.say), self.facts)
 
     def _begin(self, where: str) -> None:
         folder = self.options.folder
@@ -73,7 +74,7 @@ class Run:
             "scenario": self.scenario.name, "title": self.scenario.title, "seed": self.options.seed,
             "again": self.options.again, **game.rules.settings, "hunt": game.hunt, "begun_us": game.begun_us,
             "level": game.level, "healed_us": game.healed_us, "ended_us": now_us(), "late": game.late,
-            "stuck": game.stuck, "clock_moved_ms": moved_ms(), **self.layout, **more},
+            "stuck": game.stuck, "rallies": game.rallies, "clock_moved_ms": moved_ms(), **self.layout, **more},
             indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
 
     def _age(self, cluster: Cluster) -> None:
@@ -89,16 +90,17 @@ class Run:
             cluster.wait_even()
         ageing.later_hunts()
 
-    def _break(self, cluster: Cluster, game: Game, steps: list[Step], system: str) -> None:
-        """While they play."""
+    def _break(self, cluster: Cluster, game: Game, steps: list[Step]) -> dict[str, Any]:
+        """While they play. Returns what the judge needs to know of it."""
         injector = Injector(cluster, steps, self.say)
-        try:
-            game.play(injector.run, injector.mend)
-        finally:
-            injector.finish()
+        game.play(injector.run, injector.mend)
         injector.look_for_fallen()
         lost = [] if game.stuck else [
             sentence for node in cluster.members_now for sentence in differences(node, self.facts)]
+        return {"faults": [fault.told() for fault in injector.faults], "fallen": injector.fallen, "aged_lost": lost}
+
+    def _end(self, cluster: Cluster, game: Game, broken: dict[str, Any], system: str) -> None:
+        """Stops the cluster and records the run."""
         backup = self.options.folder / "backup.cairn"
         if self.options.archive:
             game.attempt(partial(cluster.back_up, backup))
@@ -107,15 +109,39 @@ class Run:
         replayed: dict[str, Any] = {}
         if backup.exists():
             game.attempt(lambda: replayed.update(cluster.replay(backup, self.options.folder / "archive")))
-        self._leave(game, {"faults": [fault.told() for fault in injector.faults], "system": system,
-                           "fallen": injector.fallen, "exits": exits, "replayed": replayed, "aged_lost": lost})
+        self._leave(game, {**broken, "system": system, "exits": exits, "replayed": replayed})
+
+    def _prepare(self, cluster: Cluster, settings: dict[str, int]) -> Game:
+        """Publishes the hunts."""
+        cluster.wait_spread()
+        game = self._game(list(cluster.nodes), HUNT, settings)
+        if "limits.readers" in cluster.nodes[0].settings and level_of(cluster.nodes[0]) >= FULL_LEVEL:
+            game.publish(open_hunt(greedy.HUNT, greedy.CODE), new=False)
+        game.put_hunt(NOISE, 1, new=False)
+        game.put_hunt(HUNT, settings["seconds"], new=False)
+        return game
+
+    def _play_prelude(self, cluster: Cluster, prelude: Scenario) -> None:
+        """Its hunt is deleted afterwards, so the main scenario's players play a re-created one."""
+        run = Run(prelude, replace(self.options, folder=self.options.folder / PRELUDE))
+        run.facts = self.facts
+        run._begin("the prelude")
+        game = run._prepare(cluster, {**prelude.settings, **cluster.settings})
+        broken = run._break(cluster, game, prelude.plan(self.options.seed, MIX))
+        run._leave(game, {**broken, "system": CAIRN, "exits": {}, "is_prelude": True})
+        if game.stuck:
+            raise Failure(f"the prelude failed: {game.stuck[0]}; its record is in {run.options.folder}")
+        game.delete_hunt()
+        self.say("the prelude has ended")
 
     def run(self) -> None:
         """Starts a cluster, and breaks it."""
         settings, folder = self.scenario.settings, self.options.folder
+        prelude = self.scenario.prelude if settings["aged"] else None
         steps = self.scenario.plan(self.options.seed, MIX)
-        kinds = [KINDS[step.kind] for step in steps]
-        limits = greedy.limits(settings["players"]) if greedy.Greedy in kinds else {}
+        kinds = [KINDS[step.kind] for step in steps + (prelude.plan(self.options.seed, MIX) if prelude else [])]
+        players = max(settings["players"], prelude.settings["players"] if prelude else 0)
+        limits = greedy.limits(players) if greedy.Greedy in kinds else {}
         limits["http.threads"] = settings["threads"]
         remove_leftovers()
         thaw_leftovers()
@@ -133,13 +159,10 @@ class Run:
                 undo.callback(distances.stop)
                 distances.start()
                 self.layout = {"layout": {"preferred": cluster.preferred, "skipped": distances.skipped}}
-            cluster.wait_spread()
-            game = self._game(list(cluster.nodes), HUNT, settings)
-            if limits and level_of(cluster.nodes[0]) >= FULL_LEVEL:
-                game.publish(open_hunt(greedy.HUNT, greedy.CODE), new=False)
-            game.put_hunt(NOISE, 1, new=False)
-            game.put_hunt(HUNT, settings["seconds"], new=False)
-            self._break(cluster, game, steps, CAIRN)
+            if prelude is not None:
+                self._play_prelude(cluster, prelude)
+            game = self._prepare(cluster, settings)
+            self._end(cluster, game, self._break(cluster, game, steps), CAIRN)
         for node in cluster.nodes:
             shutil.rmtree(node.data, ignore_errors=True)
 
@@ -154,14 +177,15 @@ class Run:
         if strange:
             raise Failure(f"only {', '.join(sorted(ALIKE))} can be injected into Redis, not "
                           f"{', '.join(sorted(strange))}")
-        settings = {**self.scenario.settings, "nodes": 2 * DOORS, "reactions": 0, "organiser": 0, "aged": 0}
+        settings = {**self.scenario.settings, "nodes": 2 * DOORS, "reactions": 0, "organiser": 0, "aged": 0,
+                    "teams": 0}
         self._begin(f"a Redis Cluster of {settings['nodes']} nodes")
         programs = replace(self.options.programs, node=Path("redis-server"))
         with RedisCluster(self.options.folder, programs, settings["nodes"], settings) as cluster, Doors(
                 cluster, settings["ranges"], settings["epoch_ms"]) as doors:
             game = self._game(doors.servers, HUNT, settings)
             game.hunt = doors.put(make_plain(HUNT, PLAIN))
-            self._break(cluster, game, steps, "Redis Cluster")
+            self._end(cluster, game, self._break(cluster, game, steps), "Redis Cluster")
 
     def visit(self, hosts: list[str], hunt: str, token_file: Path | None) -> None:
         """Plays a hunt of its own on a cluster that is there, and breaks nothing."""
@@ -171,7 +195,7 @@ class Run:
                 raise Failure(f"{server.url} did not return the cluster's state")
         view = servers[0].page("/v1/cluster")
         settings = {**self.scenario.settings, "epoch_ms": view["epoch_ms"],
-                    "ranges": len(view["ranges"]), "nodes": len(servers), "aged": 0}
+                    "ranges": len(view["ranges"]), "nodes": len(servers), "aged": 0, "teams": 0}
         if servers[0].page(f"/v1/hunts/{hunt}") is not None:
             raise Failure(f"the hunt {hunt} already exists, and the judge needs a new one: give --hunt "
                           "another name")

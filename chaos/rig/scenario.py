@@ -11,6 +11,9 @@ new). `joiners 3`: so many more nodes are there, and come in by the fault `join`
 `routes 1`: the hunt has routes, groups, typed answers and late claims.
 `zones 1`: the nodes are in three distant zones (stage/zones.py), each a target such as `zone-a`.
 `threads 3`: each node has so many HTTP worker threads.
+`teams 1`: short team hunts are created, played and deleted meanwhile (play/rally.py).
+`release 2`: upgrades begin with release 0.2.0 instead of 0.1.0.
+`after NAME`: the scenario NAME of the same folder is played first, as a prelude on the same cluster.
 
 A fault is its kind, whom it hits (any, busiest, all, two, others, n2), and then, in seconds: `from`
 its first time, `every` so many again until `until` (or near the end), each `for` so long. `a..b` is
@@ -26,7 +29,7 @@ from stage.zones import ZONES
 
 SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (20, 900), "rate": (10, 5000),
             "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64),
-            "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1)}
+            "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1), "teams": (0, 1), "release": (1, 2)}
 WHOM = ("any", "busiest", "all", "two", "others", *(f"zone-{zone}" for zone in ZONES))
 RANDOM = "random"
 NODES_MAX = 9
@@ -42,6 +45,7 @@ class Step:
     kind: str
     whom: str
     seed: int
+    drawn: bool = False  # its kind was `random`
 
 
 @dataclass
@@ -58,8 +62,10 @@ class Scenario:
     title: str = ""
     settings: dict[str, int] = field(default_factory=lambda: {
         "nodes": 5, "joiners": 0, "seconds": 30, "players": 150, "rate": 200, "reactions": 15, "epoch_ms": 1000,
-        "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0, "routes": 0})
+        "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0, "routes": 0, "teams": 0, "release": 1})
     lines: list[Line] = field(default_factory=list)
+    after: str = ""
+    prelude: "Scenario | None" = None
 
     def set(self, name: str, value: str) -> None:
         low, high = SETTINGS[name]
@@ -80,7 +86,7 @@ class Scenario:
                 for_s = chance.uniform(*line.times.get("for", (1, 1)))
                 kind = chance.choice(mix) if line.kind == RANDOM else line.kind
                 steps.append(Step(round(at, 2), round(min(for_s, end - at), 2), kind, line.whom,
-                                  chance.randrange(1 << 30)))
+                                  chance.randrange(1 << 30), line.kind == RANDOM))
                 if "every" not in line.times:
                     break
                 at += chance.uniform(*line.times["every"])
@@ -109,6 +115,10 @@ def read_times(words: list[str]) -> dict[str, tuple[float, float]]:
 def take_line(scenario: Scenario, number: int, words: list[str], kinds: list[str]) -> None:
     if words[0] == "title":
         scenario.title = " ".join(words[1:])
+    elif words[0] == "after":
+        if len(words) != 2 or "/" in words[1]:
+            raise ValueError("after takes the name of a scenario in the same folder")
+        scenario.after = words[1]
     elif words[0] in SETTINGS:
         scenario.set(words[0], " ".join(words[1:]))
     elif words[0] in (*kinds, RANDOM):
@@ -121,7 +131,7 @@ def take_line(scenario: Scenario, number: int, words: list[str], kinds: list[str
                          f"({', '.join(kinds)}, {RANDOM})")
 
 
-def read(path: Path, kinds: list[str]) -> Scenario:
+def read(path: Path, kinds: list[str], is_prelude: bool = False) -> Scenario:
     """kinds: the faults that there are."""
     scenario = Scenario(path.name)
     try:
@@ -144,4 +154,10 @@ def read(path: Path, kinds: list[str]) -> Scenario:
             raise Failure(f"{path}:{one.number}: there is no node {one.whom}")
         if one.whom.startswith("zone-") and not scenario.settings["zones"]:
             raise Failure(f"{path}:{one.number}: the target {one.whom} needs the setting 'zones 1'")
+    if scenario.after and is_prelude:
+        raise Failure(f"{path}: a prelude cannot have a prelude of its own")
+    if scenario.after:
+        scenario.prelude = read(path.with_name(scenario.after), kinds, is_prelude=True)
+        if scenario.prelude.settings["nodes"] != scenario.settings["nodes"]:
+            raise Failure(f"{path}: its prelude {scenario.after} has another number of nodes")
     return scenario

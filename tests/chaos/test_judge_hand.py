@@ -244,16 +244,18 @@ class Judge(unittest.TestCase):
         held = next(line for line in GOOD.history if line["result"].get("why") == "paused")
         sent = {**held, "seq": held["seq"] + 1, "result": {**held["result"], "outcome": "rate_limited"}}
         del sent["result"]["why"]
-        for took_us, right in ((3000000, True), (1000, False)):
+        for took_us, tokens, right in ((300000, 1, True), (300000, 2, False), (1000, 1, False)):
             findings = Findings()
             replay = Replay(GOOD, gather([sent]), Hand(GOOD, Findings()), findings)
             epoch = int(held["result"]["epoch"])
             replay.hold(epoch, {**held, "invoked_us": held["returned_us"] - took_us})
+            bucket = tokens * GOOD.run["hunt"]["rate"]["per_ms"] * 1000, int(held["result"]["hlc"]) >> 12
+            replay.players[held["player"]] = Player(held["player"], held["result"]["range"], epoch, bucket=bucket)
             replay.step(epoch, gather([sent])[sent["player"], sent["seq"]])
             self.assertEqual(findings.total == 0, right, str(findings.examples))
 
     @staticmethod
-    def frozen_findings(level: int, banned_epochs_ago: int | None, shown: slice) -> list[str]:
+    def frozen_findings(level: int, banned_epochs_ago: int | None, shown: slice, *faults: Json) -> list[str]:
         """A visitor sees part of the frozen board, whose first player may have been banned since."""
         hand, findings = Hand(Evidence(GOOD.run, [], []), Findings()), Findings()
         last = frozen.last_public_epoch(hand, 1 << 61, 1 << 61)
@@ -265,7 +267,8 @@ class Judge(unittest.TestCase):
             hlc = at_us - banned_epochs_ago * EPOCH_MS * 1000 << 12
             hand.corrections = [Correction("anna", 0, hlc, "banned", "", 0, 0)]
         public = [{**entry, "rank": rank} for rank, entry in enumerate(entries[shown], 1)]
-        frozen.check(hand, level, [{"node": "n1", "asked_us": at_us, "at_us": at_us, "body": {
+        run = {"level": level, "faults": faults}
+        frozen.check(hand, run, [{"node": "n1", "asked_us": at_us, "at_us": at_us, "body": {
             "status": 200, "known": last + 8, "answer": {**whole, "entries": public}}}], {last: whole}, findings)
         return [one["promise"] for one in findings.examples]
 
@@ -275,6 +278,12 @@ class Judge(unittest.TestCase):
         self.assertEqual(self.frozen_findings(7, 5, everybody), ["exact"])
         self.assertEqual(self.frozen_findings(7, 1, everybody), [])
         self.assertEqual(self.frozen_findings(6, 5, everybody), [])
+
+    def test_the_frozen_board_begins_to_follow_when_the_level_rises(self) -> None:
+        for begun_us, undone_us, kept, left in ((0, 0, ["exact"], []), (0, 1 << 62, [], []),
+                                                (1 << 62, 1 << 62, [], ["same"])):
+            rise = {"kind": "raise-level", "effect": "seen", "begun_us": begun_us, "undone_us": undone_us}
+            self.assertEqual([self.frozen_findings(5, 5, shown, rise) for shown in (slice(3), slice(1, 3))], [kept, left])
 
     def test_nobody_else_leaves_the_frozen_board(self) -> None:
         self.assertEqual(self.frozen_findings(7, None, slice(1, 3)), ["same"])

@@ -56,6 +56,10 @@ class Scenarios(unittest.TestCase):
                 ("kill n6 from 3", "there is no node n6"),
                 ("kill zone-a from 3", "zone-a needs the setting 'zones 1'"),
                 ("joiners 2\njoin n8 from 3", "there is no node n8"),
+                ("after", "after takes the name of a scenario"),
+                ("after nothing", "nothing"),
+                ("after made", "a prelude cannot have a prelude of its own"),
+                (f"nodes 3\nafter {SCENARIOS}/upgrade", "after takes the name of a scenario in the same folder"),
                 ("nodes 6\njoiners 4", "there are at most 9 nodes")):
             with self.subTest(text), self.assertRaises(Failure) as raised:
                 parse(text)
@@ -67,6 +71,12 @@ class Scenarios(unittest.TestCase):
         self.assertEqual(made.settings["seconds"], 300)
         with self.assertRaisesRegex(ValueError, "seconds takes a number from 8 to 3600"):
             made.set("seconds", "7")
+
+    def test_everything_mixes_all_faults_but_the_loss_of_a_quorum(self) -> None:
+        made = read(SCENARIOS / "everything", sorted(KINDS))
+        made.set("seconds", "300")
+        kinds = {step.kind for seed in range(10) for part in (made.prelude, made) for step in part.plan(seed, MIX)}
+        self.assertEqual(set(KINDS) - kinds, {"region-down"})
 
     def test_all_scenarios_can_be_read_and_do_something(self) -> None:
         for path in SCENARIOS.iterdir():

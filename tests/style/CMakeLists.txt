@@ -1,9 +1,7 @@
 set(here "${CMAKE_CURRENT_SOURCE_DIR}")
 set(root "${PROJECT_SOURCE_DIR}")
 
-# The gate runs the linters at the lowest priority beside the integration tests. Even a quick one may get no CPU time
-# until those have ended, so they all share a time limit that is longer than that step.
-set(limit 2400)
+set(limit 1600)
 
 # ./dev lint: checks that need no compiled code.
 cairn_test(lint_format lint ${limit} COMMAND "${here}/format" "${root}")
@@ -20,8 +18,8 @@ endforeach()
 cairn_test(lint_pages_format lint ${limit} COMMAND "${nodejs}" "${root}/tests/browser/format.js")
 cairn_test(lint_pages_types lint ${limit} COMMAND tsc -p "${root}/tests/browser/types.json")
 cairn_test(lint_chaos_types lint ${limit}
-    COMMAND env "MYPYPATH=${root}/chaos/rig" mypy --strict --explicit-package-bases --python-version 3.11
-            --cache-dir=/dev/null "${root}/chaos/rig" "${root}/chaos/rig/cairn-chaos")
+    COMMAND env "MYPYPATH=${root}/chaos/rig:${root}/docs/clients" mypy --strict --explicit-package-bases
+            --python-version 3.11 --cache-dir=/dev/null "${root}/chaos/rig" "${root}/chaos/rig/cairn-chaos")
 cairn_test(lint_checks lint ${limit} COMMAND "${here}/test_checks" "${CMAKE_C_COMPILER}" "${CMAKE_NM}" "${CMAKE_AR}")
 
 # The static analyzer takes most of clang-tidy's time, so lint_tidy runs it on changed files only.

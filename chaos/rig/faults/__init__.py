@@ -10,7 +10,7 @@ from faults.links import (Deaf, Delay, HalfOpen, HalfPartition, Jitter, Loss, Mu
                           Refuse, Reorder, Reset, SlowLink, Unreachable)
 from faults.points import CrashPoint
 from faults.processes import Crash, Kill, Pause, Stop
-from faults.programs import Downgrade, Upgrade
+from faults.programs import Downgrade, RaiseLevel, Upgrade
 from faults.regions import RegionDown
 from faults.scarcity import (Descriptors, Flood, Garbage, Memory, PeerGarbage, SlowClients,
                              Starved)
@@ -57,6 +57,7 @@ KINDS: dict[str, type[Fault]] = {
     "unreachable": Unreachable,
     # programs
     "downgrade": Downgrade,
+    "raise-level": RaiseLevel,
     "upgrade": Upgrade,
     # regions
     "region-down": RegionDown,
@@ -75,6 +76,5 @@ KINDS: dict[str, type[Fault]] = {
     "replace": Replace,
 }
 
-# What `random` may be: all but what belongs into a story of its own.
-MIX = sorted(set(KINDS) - {"clone", "downgrade", "drain", "flipped-bit", "join", "lost-directory",
-                         "old-directory", "region-down", "replace", "upgrade"})
+# What `random` may be: any accident that the cluster survives without an operator.
+MIX = sorted(name for name, kind in KINDS.items() if not kind.planned and not kind.recovers)

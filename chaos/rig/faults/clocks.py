@@ -3,7 +3,7 @@
 import time
 from pathlib import Path
 
-from faults.fault import Cannot, Fault
+from faults.fault import Cannot, Fault, await_start
 from stage.node import Node
 
 LOOK_S = 0.2
@@ -42,7 +42,7 @@ class Clock(Fault):
         node.start()
 
     def end(self) -> None:
-        for node in self.nodes:
+        for node in [] if self.skipped else self.nodes:
             self.effect = node.wait_said(self.says, SAYS_S) or self.effect
             ready = node.get("/readyz")
             if not self.effect and ready is not None and ready.status == 503:
@@ -65,7 +65,7 @@ class Drift(Clock):
     def begin(self) -> None:
         for node in self.nodes:
             self.restart(node, 0)
-            node.wait_ready()
+            await_start(node)
             (node.folder / "clock").write_text("+0s x1.2\n", encoding="utf-8")
 
     def away_us(self) -> int:
@@ -95,5 +95,5 @@ class ClockJump(Clock):
     def begin(self) -> None:
         for node in self.nodes:
             self.restart(node, 0)
-            node.wait_ready()
+            await_start(node)
             self.set(node, self.chance.choice([-3600, 3600]))

@@ -4,14 +4,21 @@ new member; the others come back with their own."""
 
 import shutil
 import signal
+import subprocess
 import time
 from pathlib import Path
 
-from faults.fault import Fault
+from faults.fault import Cannot, Fault, await_start
 from stage.node import Node
 
 SAYS_S = 15.0  # how long a node may take to say why
 PLAYED_S = 2.0  # what an old directory has missed
+
+
+def copy_durably(source: Path, target: Path) -> None:
+    """The node may go on with the copy, so a later power cut must not take it."""
+    shutil.copytree(source, target)
+    subprocess.run(["sync", "--file-system", str(target)], check=True)
 
 
 class Directory(Fault):
@@ -25,6 +32,8 @@ class Directory(Fault):
 
     def end(self) -> None:
         """While the others cannot do without what it holds, it does not begin anew."""
+        if self.skipped:
+            return
         for node in self.nodes:
             if self.back and node.wait_said(self.back, SAYS_S):
                 shutil.rmtree(self.aside(node), ignore_errors=True)
@@ -45,6 +54,7 @@ class Directory(Fault):
 class OldDirectory(Directory):
     """Yesterday's backup is put back: it has forgotten votes and acknowledged claims."""
 
+    loses_data = True
     words = "this directory is older than"
     back = "rejoining as a new member"
 
@@ -52,9 +62,13 @@ class OldDirectory(Directory):
         for node in self.nodes:
             old = node.data.with_name(f"old-{self.step.seed}")
             node.kill()
-            shutil.copytree(node.data, old)
+            copy_durably(node.data, old)
             node.start()
-            node.wait_ready()
+            try:
+                await_start(node)
+            except Cannot:
+                shutil.rmtree(old)
+                raise
             time.sleep(PLAYED_S)
             node.kill()
             node.data.rename(self.aside(node))
@@ -65,6 +79,7 @@ class OldDirectory(Directory):
 class LostDirectory(Directory):
     """The node starts with nothing, as when a volume was not mounted."""
 
+    loses_data = True
     words = back = "in the cluster now"
 
     def begin(self) -> None:
@@ -84,7 +99,7 @@ class FlippedBit(Directory):
             node.kill()
             files = sorted((node.data / "snapshots").glob("*.snapshot"))
             if files:
-                shutil.copytree(node.data, self.aside(node))
+                copy_durably(node.data, self.aside(node))
                 content = bytearray(files[self.step.seed % len(files)].read_bytes())
                 content[self.step.seed % len(content)] ^= 1 << self.step.seed % 8
                 files[self.step.seed % len(files)].write_bytes(content)
@@ -107,7 +122,9 @@ class Clone(Fault):
         self.clones: list[Node] = []
 
     def begin(self) -> None:
+        """Of two copies that start together either may win, and the rig would then destroy the winner."""
         for node in self.nodes:
+            await_start(node)
             clone = self.cluster.clone(node, f"clone-{self.step.seed}")
             self.clones.append(clone)
             node.signal(signal.SIGSTOP)

@@ -19,6 +19,7 @@ class Cannot(Exception):
 
 
 START_S = 10.0
+DRAWN_MAX = 2  # a random fault is skipped while so many are in effect
 
 
 def await_start(node: Node) -> None:
@@ -36,8 +37,11 @@ class Fault:
     called where `begin` failed halfway."""
 
     needs_disk = False  # each node has a disk of its own from the beginning
-    needs_earlier = False  # all nodes begin with the first release
-    resizes = False  # no accident: nodes come or go on purpose, and other faults may hit them too
+    needs_earlier = False  # all nodes begin with an earlier release
+    planned = False  # an operator's step, which waits until it can begin
+    resizes = False  # nodes come or go on purpose
+    exclusive = True  # no other fault may hit its nodes
+    loses_data = False  # its nodes lose their replicas
     recovers = False  # another cluster goes on afterwards
     outage = False  # while it lasts, nobody can answer
 
@@ -47,18 +51,32 @@ class Fault:
         self.nodes: list[Node] = []
         self.effect = ""
         self.skipped = ""
-        self.begun_us = self.ended_us = 0
+        self.begun_us = self.ended_us = self.undone_us = 0
+
+    def can_begin(self, others: list["Fault"]) -> bool:
+        """others: those in effect. A range survives the loss of one replica, so the next loss waits for the repair."""
+        if self.step.drawn and sum(other.step.drawn for other in others) >= DRAWN_MAX:
+            return False
+        return not self.loses_data or (not any(other.loses_data for other in others) and self.cluster.is_repaired())
 
     def choose(self) -> bool:
         """Whom it hits: nodes that run and have no other fault. False: there is none."""
-        self.nodes = self._choose()
-        if not self.resizes:
-            self.cluster.troubled |= {node.name for node in self.nodes}
+        with self.cluster.lock:
+            self.nodes = self._choose()
+            if self.exclusive:
+                self.cluster.troubled |= {node.name for node in self.nodes}
         return bool(self.nodes)
 
+    def _is_candidate(self, node: Node) -> bool:
+        """Random faults spare earlier releases, whose bugs are known. A node that lost its data would forget that it
+        is being drained."""
+        if node.name in self.cluster.draining and (self.loses_data or self.resizes):
+            return False
+        return node.runs and node.name not in self.cluster.troubled and not (
+            self.step.drawn and node.program == node.earlier)
+
     def _choose(self) -> list[Node]:
-        running = [node for node in self.cluster.nodes
-                   if node.runs and node.name not in self.cluster.troubled]
+        running = [node for node in self.cluster.members_now if self._is_candidate(node)]
         named = [node for node in running if self.step.whom in (node.name, f"zone-{node.zone}")]
         if self.step.whom == "all" or not running:
             return running
@@ -90,15 +108,18 @@ class Fault:
         return now_us() >= self.begun_us + self.step.for_s * 1e6
 
     def finish(self) -> None:
-        if not self.ended_us:
-            self.ended_us = now_us()
-            try:
-                self.end()
-            except Cannot as reason:
-                self.skipped = self.skipped or str(reason)
+        self.ended_us = now_us()
+        try:
+            self.end()
+        except Cannot as reason:
+            self.skipped = self.skipped or str(reason)
+        finally:
             self.effect = self.effect[:SEEN_MAX]
-            if not self.resizes:
-                self.cluster.troubled -= {node.name for node in self.nodes}
+            self.cluster.damaged |= self.loses_data
+            with self.cluster.lock:
+                if self.exclusive:
+                    self.cluster.troubled -= {node.name for node in self.nodes}
+            self.undone_us = now_us()
 
     def begin(self) -> None:
         raise NotImplementedError
@@ -113,5 +134,6 @@ class Fault:
 
     def told(self) -> dict[str, Any]:
         return {"kind": self.step.kind, "nodes": [node.name for node in self.nodes],
-                "begun_us": self.begun_us, "ended_us": self.ended_us, "effect": self.effect,
-                "skipped": self.skipped, "outage": self.outage, "recovers": self.recovers}
+                "begun_us": self.begun_us, "ended_us": self.ended_us, "undone_us": self.undone_us,
+                "effect": self.effect, "skipped": self.skipped, "outage": self.outage, "recovers": self.recovers,
+                "drawn": self.step.drawn}

@@ -1,17 +1,20 @@
-"""Begins each fault at its time, and ends it."""
+"""Begins each fault at its time, and ends it. Each has a thread, so one that waits for a node does not prolong the
+others, which may be what the node is waiting for."""
 
-import time
+import threading
+from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, Callable
 
 from clock import now_us
+from failure import Failure
 from faults import KINDS
 from faults.fault import Fault
 from scenario import Step
 from stage.cluster import Cluster
 
-
-# A fault that comes later than this would be there when nobody plays any more.
-LATE_S = 5.0
+LOOK_S = 0.01
+RETRY_S = 0.5  # of a step that has to wait
+PATIENCE_S = 150.0  # for that step
 
 
 class Injector:
@@ -20,19 +23,42 @@ class Injector:
         self.faults: list[Fault] = []
         self.fallen: list[dict[str, Any]] = []
         self.begun_us = 0
+        self.over = threading.Event()
 
     def run(self) -> None:
-        """Returns when all have ended."""
+        """Returns when all have ended. The first that fails ends the others early."""
         self.begun_us = now_us()
-        steps = list(self.steps)
-        while steps or any(not fault.ended_us for fault in self.faults):
-            for fault in self.faults:
-                if not fault.ended_us and fault.is_over:
-                    fault.finish()
-                    self._tell(f"{fault.step.kind} ends: {fault.seen}")
-            if steps and self.passed_s >= steps[0].at_s:
-                self._begin(steps.pop(0))
-            time.sleep(0.01)
+        running: list[Future[None]] = []
+        with ThreadPoolExecutor(len(self.steps) + 1) as pool:
+            try:
+                self._schedule(lambda fault: running.append(pool.submit(self._carry_out, fault)))
+                while not all(one.done() for one in running) and not self.over.wait(LOOK_S):
+                    pass
+            finally:
+                self.over.set()
+        for one in running:
+            one.result()
+
+    def _schedule(self, start: Callable[[Fault], None]) -> None:
+        """An operator's steps wait for earlier faults, and keep their order. An accident is skipped instead."""
+        planned = [step for step in self.steps if KINDS[step.kind].planned]
+        accidents = [step for step in self.steps if not KINDS[step.kind].planned]
+        retry_s = begun_s = 0.0
+        while (planned or accidents) and not self.over.wait(LOOK_S):
+            if planned and self.passed_s >= max(planned[0].at_s, retry_s):
+                may_wait = bool(self._in_effect()) or (KINDS[planned[0].kind].loses_data and self.cluster.damaged)
+                if self._begin(planned[0], start, may_wait):
+                    planned.pop(0)
+                    begun_s = self.passed_s
+                elif self.passed_s > max(planned[0].at_s, begun_s) + PATIENCE_S:
+                    raise Failure(f"{planned[0].kind} could not begin within {PATIENCE_S:.0f} s")
+                else:
+                    retry_s = self.passed_s + RETRY_S
+            if accidents and self.passed_s >= accidents[0].at_s:
+                self._begin(accidents.pop(0), start, may_wait=False)
+
+    def _in_effect(self) -> list[Fault]:
+        return [fault for fault in self.faults if not fault.undone_us]
 
     @property
     def passed_s(self) -> float:
@@ -41,33 +67,41 @@ class Injector:
     def _tell(self, text: str) -> None:
         self.say(f"{self.passed_s:5.1f} s  {text}")
 
-    def _begin(self, step: Step) -> None:
-        if self.passed_s > step.at_s + LATE_S:
-            self._tell(f"{step.kind} skipped: an earlier fault took too long")
-            return
+    def _begin(self, step: Step, start: Callable[[Fault], None], may_wait: bool) -> bool:
+        """False: it has to wait."""
         fault = KINDS[step.kind](self.cluster, step)
-        if not fault.choose():
-            self._tell(f"{step.kind} skipped: every candidate node already has a fault")
-            return
+        if not fault.can_begin(self._in_effect()) or not fault.choose():
+            if not may_wait:
+                self._tell(f"{step.kind} skipped: no node can take it now")
+            return not may_wait
         self.faults.append(fault)
         self._tell(f"{step.kind} {', '.join(node.name for node in fault.nodes)}")
-        fault.start()
+        start(fault)
+        return True
 
-    def finish(self) -> None:
-        """Undoes what is still broken."""
-        for fault in self.faults:
-            fault.finish()
+    def _carry_out(self, fault: Fault) -> None:
+        try:
+            try:
+                fault.start()
+                while not fault.is_over and not self.over.wait(LOOK_S):
+                    pass
+            finally:
+                fault.finish()
+        except BaseException:
+            self.over.set()
+            raise
+        self._tell(f"{fault.step.kind} ends: {fault.seen}")
 
     def mend(self) -> None:
         """All nodes run, and every range is whole."""
-        self.finish()
         self.look_for_fallen()
         for node in self.cluster.members_now:
             if not node.runs:
                 node.start()
+        for node in self.cluster.members_now:
             node.wait_ready()
         self.cluster.wait_whole()
-        if any(fault.resizes for fault in self.faults):
+        if any(fault.resizes or fault.loses_data for fault in self.faults):
             self.cluster.wait_even()
 
     def look_for_fallen(self) -> None:

@@ -1,4 +1,4 @@
-"""Nodes that get another program while people play. The cluster begins with the first release."""
+"""Nodes that get another program while people play. The cluster begins with the scenario's `release`."""
 
 import os
 
@@ -6,16 +6,23 @@ from faults.fault import Cannot, Fault
 from faults.firewall import Rules
 from stage.network import CLIENTS
 from stage.node import Node
+from waiting import wait_for
+
+NOT_BUILT = "the earlier release is not built; run tests/earlier/build"
 
 
 class Upgrade(Fault):
     """Stopped, and started with the present program."""
 
-    needs_earlier = True
+    needs_earlier = planned = True
+
+    def can_begin(self, others: list[Fault]) -> bool:
+        """One node at a time."""
+        return not any(other.needs_earlier for other in others)
 
     def begin(self) -> None:
         if self.cluster.programs.earlier is None:
-            raise Cannot("release 0.1.0 is not built; run tests/earlier/build")
+            raise Cannot(NOT_BUILT)
         for node in self.nodes:
             node.stop()
             self.exchange(node)
@@ -51,3 +58,31 @@ class Downgrade(Upgrade):
     def exchange(self, node: Node) -> None:
         assert self.cluster.programs.earlier is not None
         node.program = self.cluster.programs.earlier
+
+
+class RaiseLevel(Upgrade):
+    """The operator ends an upgrade without waiting ten minutes. Its target does not matter."""
+
+    exclusive = False
+
+    def _choose(self) -> list[Node]:
+        return self.cluster.members_now
+
+    def _has_risen(self) -> bool:
+        """The request is repeated, because a leader that dies forgets it."""
+        self.cluster.order("POST", "/v1/cluster/level/raise")
+        pages = [node.page("/v1/cluster/level") for node in self.cluster.members_now if node.runs]
+        levels = [page for page in pages if page is not None]
+        if not levels or any(page["level"] < page["known"] for page in levels):
+            return False
+        self.effect = f"the level rose to {levels[0]['level']}"
+        return True
+
+    def begin(self) -> None:
+        self.outage = False
+        if self.cluster.programs.earlier is None:
+            raise Cannot(NOT_BUILT)
+        wait_for("the level to rise", self._has_risen)
+
+    def end(self) -> None:
+        """It cannot be undone."""

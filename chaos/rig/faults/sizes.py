@@ -1,12 +1,10 @@
 """Clusters that grow and shrink while everything else happens: no accidents, but what an operator does.
 They go on beside other faults, which may hit the same nodes."""
 
-import threading
 import time
 from functools import partial
 from typing import Any, Callable
 
-from asking import ask
 from failure import Failure
 from faults.fault import Fault
 from stage.node import Node
@@ -14,27 +12,20 @@ from waiting import wait_for
 
 # However much else happens meanwhile.
 PATIENCE_S = 150.0
-ANSWERS_S = 1.0
 
 
 class Resize(Fault):
-    resizes = True
+    planned = resizes = True
+    exclusive = False
 
     def __init__(self, *given: object) -> None:
         super().__init__(*given)  # type: ignore[arg-type]
         self.began = 0.0
-        self.failure: Failure | None = None
-        self.thread = threading.Thread(target=self._follow)
 
     def begin(self) -> None:
+        """It must come to its end without an operator."""
         self.began = time.monotonic()
-        self.thread.start()
-
-    def _follow(self) -> None:
-        try:
-            self.effect = self.go_through()
-        except Failure as failure:
-            self.failure = failure
+        self.effect = self.go_through()
 
     def go_through(self) -> str:
         """All of it; what was seen of it."""
@@ -43,13 +34,10 @@ class Resize(Fault):
     @property
     def is_over(self) -> bool:
         """It takes as long as it takes."""
-        return not self.thread.is_alive()
+        return True
 
     def end(self) -> None:
-        """It must come to its end without an operator."""
-        self.thread.join()
-        if self.failure is not None:
-            raise self.failure
+        """There is nothing to undo."""
 
     def wait(self, what: str, condition: Callable[[], Any]) -> Any:
         return wait_for(what, condition, max(0.0, self.began + PATIENCE_S - time.monotonic()))
@@ -85,33 +73,26 @@ class Join(Resize):
 class Replace(Resize):
     """The node loses its disk and starts with an empty one, as a new member in the old one's place."""
 
+    exclusive = loses_data = True
+
     def _leads(self, node: Node) -> bool:
         return bool(node.says_ready() and self.cluster.members().get(node.name, {}).get("leads"))
 
-    def begin(self) -> None:
-        """No other fault may stop or start it until it is a member again."""
-        for node in self.nodes:
-            self.cluster.troubled.add(node.name)
-            self.cluster.replace_disk(node)
-        super().begin()
-
     def go_through(self) -> str:
         for node in self.nodes:
+            self.cluster.replace_disk(node)
+        for node in self.nodes:
             self.wait(f"{node.name} to lead ranges again", partial(self._leads, node))
-            self.cluster.troubled.discard(node.name)
         return f"replaced, and led ranges after {self.passed_s:.1f} s"
 
 
 class Drain(Resize):
     """The node gives away all that it holds, then it stops, and is removed."""
 
-    def _order(self, method: str, path: str) -> bool:
-        """Any member that answers passes it on."""
-        for node in self.cluster.members_now:
-            answer = ask(node.http, method, path, token=node.token, wait_s=ANSWERS_S) if node.runs else None
-            if answer is not None and answer.status == 200:
-                return True
-        return False
+    def choose(self) -> bool:
+        chosen = super().choose()
+        self.cluster.draining |= {node.name for node in self.nodes}
+        return chosen
 
     def _is_removed(self, node: Node) -> bool:
         """The answer to an earlier try may have been lost."""
@@ -120,20 +101,22 @@ class Drain(Resize):
 
     def _can_stop(self, node: Node) -> bool:
         """Not while it has another trouble: it would be started again when that ends."""
-        if not self.cluster.members().get(node.name, {}).get("drained") or not node.runs or (
-                node.name in self.cluster.troubled):
+        if not self.cluster.members().get(node.name, {}).get("drained"):
             return False
-        self.cluster.outside.add(node.name)
+        with self.cluster.lock:
+            if not node.runs or node.name in self.cluster.troubled or not node.says_ready():
+                return False
+            self.cluster.outside.add(node.name)
         return True
 
     def _leave(self, node: Node) -> None:
         path = f"/v1/cluster/nodes/{node.name}"
-        self.wait(f"{node.name} to drain", lambda: self._order("POST", f"{path}/drain"))
+        self.wait(f"{node.name} to drain", lambda: self.cluster.order("POST", f"{path}/drain"))
         self.wait(f"{node.name} to be empty", lambda: self._can_stop(node))
         if node.stop() != 0:
             raise Failure(f"{node.name} did not stop cleanly; {node.last_words()}")
         self.wait(f"{node.name} to be removed",
-                  lambda: self._order("DELETE", path) or self._is_removed(node))
+                  lambda: self.cluster.order("DELETE", path) or self._is_removed(node))
 
     def go_through(self) -> str:
         for node in self.nodes:

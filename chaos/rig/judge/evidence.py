@@ -12,7 +12,7 @@ from typing import Any
 
 Json = dict[str, Any]
 
-RETRIED_US = 1000000  # an answer that took longer may be that of a second try
+RETRIED_US = 100000  # an answer that took longer may be that of a second try
 
 
 @dataclass

@@ -15,14 +15,19 @@ TURNED_AWAY = ("closed", "503 too_many_connections", "503 too_many_readers", "42
 SHED = "503 overloaded"
 
 
+def undone_us(fault: Json) -> int:
+    """Ending a fault takes time, and may restart its node."""
+    return int(fault.get("undone_us", fault["ended_us"]))
+
+
 def other_faults(run: Json, visit: Json) -> list[Json]:
     return [fault for fault in run["faults"] if "visits" not in fault and not fault["skipped"]
-            and fault["begun_us"] <= visit["returned_us"] and visit["invoked_us"] <= fault["ended_us"] + RECOVERY_US]
+            and fault["begun_us"] <= visit["returned_us"] and visit["invoked_us"] <= undone_us(fault) + RECOVERY_US]
 
 
 def failure_of(visit: Json, others: list[Json]) -> str | None:
     """The result that no other fault explains."""
-    if any(fault.get("recovers") or (visit["node"] in fault["nodes"] and visit["invoked_us"] <= fault["ended_us"])
+    if any(fault.get("recovers") or (visit["node"] in fault["nodes"] and visit["invoked_us"] <= undone_us(fault))
            for fault in others):
         return None
     tries: list[str] = visit["tries"]

@@ -1,12 +1,15 @@
 """The public board of a hunt with `frozen_at`. It shows no later epoch, and has the scores of the administrator's
 board of its epoch. While it is frozen, it follows bans, names and erasures."""
 
+import math
+
 from judge.erasures import OFF_US
 from judge.evidence import Json
 from judge.findings import Findings
 from judge.hand import Hand
 
 FOLLOWS_LEVEL = 7
+RISE_US = 5000000  # for the ranges to follow the system group to a new level
 
 
 def last_public_epoch(hand: Hand, from_us: int, until_us: int) -> int | None:
@@ -61,7 +64,16 @@ def check_departures(hand: Hand, visit: Json, findings: Findings) -> None:
             findings.add("exact", "the public board still identifies an erased player", entry=entry, node=visit["node"])
 
 
-def check(hand: Hand, level: int, visits: list[Json], boards: dict[int, Json], findings: Findings) -> None:
+def following_since(run: Json) -> tuple[float, float]:
+    """From when frozen boards may follow, and from when they must. Those differ if the level rose during the run."""
+    if run.get("level", 0) >= FOLLOWS_LEVEL:
+        return 0, 0
+    return next(((fault["begun_us"], fault["undone_us"] + RISE_US) for fault in run["faults"]
+                 if fault["kind"] == "raise-level" and fault["effect"]), (math.inf, math.inf))
+
+
+def check(hand: Hand, run: Json, visits: list[Json], boards: dict[int, Json], findings: Findings) -> None:
+    may_follow_us, must_follow_us = following_since(run)
     for visit in visits:
         last = last_public_epoch(hand, visit["asked_us"], visit["at_us"])
         if last is None or visit["body"]["status"] != 200:
@@ -73,8 +85,8 @@ def check(hand: Hand, level: int, visits: list[Json], boards: dict[int, Json], f
                          node=visit["node"])
         if board["state"] != "complete":
             continue
-        follows = level >= FOLLOWS_LEVEL and epoch == last
-        if follows and visit["body"].get("known"):
+        follows = visit["at_us"] >= may_follow_us and epoch == last
+        if follows and (visit["body"].get("known") or 0) * hand.epoch_ms * 1000 > must_follow_us:
             check_departures(hand, visit, findings)
         if epoch in boards:
             ended_us = (epoch + 1) * hand.epoch_ms * 1000

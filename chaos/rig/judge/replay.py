@@ -15,7 +15,7 @@ from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json, may_be_judged_late
 from judge.findings import Findings
 from judge.hand import LATE_US, Correction, Hand
-from judge.rules import Claim, Player, Ruling, View, brings, judge, place_of, write_down
+from judge.rules import Claim, Player, Ruling, View, brings, bucket_units, judge, place_of, write_down
 
 # Of a stored answer: what may have become of a claim since.
 LATER = {"pending": ("pending", "won", "lost")}
@@ -38,7 +38,8 @@ class Replay:
         self.erased = {one.player: one for one in hand.erased.values()}  # by the old id
         self.outcomes: dict[str, int] = {}
         self.paths: Counter[str] = Counter()  # of rules.PATHS
-        self.late_until: dict[str, int] = {}  # by player: a late try may take a token of `rate` until then
+        self.late_tries: Counter[str] = Counter()  # by player: tries that may have been judged unnoticed
+        self.late_until: dict[str, int] = {}  # by player: until when that may have happened
         self.late_places: dict[str, list[tuple[tuple[int, int], int]]] = {}  # of such tries, and when they were sent
         for action in actions.values():
             if action.answers and "hlc" in action.first:
@@ -82,6 +83,11 @@ class Replay:
                       View(settled, lambda one: awarded.get(one, 0) - self.back(one, settled + 1), received))
                 for moved in (player, *(replace(player, position=position) for position in positions))
                 for received in self.received(player, settled)]
+
+    def may_lack_token(self, player: Player, t_us: int) -> bool:
+        """A late try may have taken one of `rate`. A player who keeps to the limit never regains it."""
+        hunt, late = self.hand.hunt_at(t_us), self.late_tries[player.id]
+        return hunt.rate is not None and bucket_units(hunt, player, t_us) < (1 + late) * hunt.rate[1] * 1000
 
     def back(self, treasure: str, before: int) -> int:
         """So many wins were voided in earlier epochs."""
@@ -128,7 +134,7 @@ class Replay:
                     self.settled[player.range] = settled
                     self.accept(epoch, player, action, ruling)
                     return
-        if answer["outcome"] == "rate_limited" and int(answer["hlc"]) >> 12 < self.late_until.get(player.id, 0):
+        if answer["outcome"] == "rate_limited" and self.may_lack_token(player, int(answer["hlc"]) >> 12):
             self.accept(epoch, player, action, Ruling("rate_limited", rule=3))
             return
         self.wrong.add(player.id)
@@ -164,6 +170,7 @@ class Replay:
         """An answer that the action was not judged. If a late try was, a find has left a receipt;
         other outcomes show only in what follows."""
         if may_be_judged_late(line):
+            self.late_tries[line["player"]] += 1
             self.late_until[line["player"]] = int(line["returned_us"]) + LATE_US
             if (place := place_of(line)) is not None:
                 self.late_places.setdefault(line["player"], []).append((place, int(line["invoked_us"])))

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from judge import answers, erasures, fairness, frozen, hand as by_hand, views, zones
+from judge import answers, erasures, fairness, frozen, hand as by_hand, rallies, views, zones
 from judge.evidence import Action, Evidence, Json, gather
 from judge.findings import BROKEN, PROMISES, Findings
 from judge.replay import Replay
@@ -10,6 +10,7 @@ from judge.rules import ACCEPTED, PATHS
 
 # What a run has to have seen at least; else nobody should take comfort in it.
 ANSWERED_SHARE = 0.5  # of what was sent while somebody could answer
+MISSED_SHARE = 0.25  # of the random faults
 WINNERS = 3
 LOSERS = 1
 REACTIONS = 5
@@ -31,14 +32,21 @@ def answered_share(evidence: Evidence) -> float:
     return sum("result" in line for line in played) / len(played) if played else 0.0
 
 
+def ineffective(faults: list[Json]) -> list[Json]:
+    """A few random faults may miss, for example a node that another fault has left idle."""
+    missed = [fault for fault in faults if not fault.get("effect") and not fault.get("skipped")]
+    drawn = sum(bool(fault.get("drawn")) for fault in faults)
+    chosen = [fault for fault in missed if not fault.get("drawn")]
+    return chosen if len(missed) - len(chosen) <= MISSED_SHARE * drawn else missed
+
+
 def proves_little(evidence: Evidence, replay: Replay) -> list[str]:
     reasons = zones.proves_little(evidence.run)
     share = answered_share(evidence)
     if share < ANSWERED_SHARE:
         reasons.append(f"only {100 * share:.0f} % of the actions were answered during play")
-    for fault in evidence.run["faults"]:
-        if not fault.get("effect") and not fault.get("skipped"):
-            reasons.append(f"{fault['kind']} of {', '.join(fault['nodes'])} had no effect")
+    reasons += [f"{fault['kind']} of {', '.join(fault['nodes'])} had no effect"
+                for fault in ineffective(evidence.run["faults"])]
     if evidence.run["faults"] and all(fault.get("skipped") for fault in evidence.run["faults"]):
         reasons.append("this machine can inject none of the faults")
     reasons += replay.hand.proves_little() if evidence.run.get("organiser") else []
@@ -72,9 +80,9 @@ def sentence_of(findings: Findings, little: list[str], actions: int, faults: lis
     if little:
         return f"No check failed, but the run is inconclusive: {little[0]}."
     skipped = sum(bool(fault["skipped"]) for fault in faults)
-    seen = len(faults) - skipped
+    seen = sum(bool(fault["effect"]) and not fault["skipped"] for fault in faults)
     broken = f", {seen} fault{'s' if seen != 1 else ''}" if seen else ""
-    missing = f" (Skipped: {skipped} that cannot be injected here.)" if skipped else ""
+    missing = f" (Skipped: {skipped} that could not be injected.)" if skipped else ""
     return (f"All checks passed: {actions} actions{broken}, nothing lost or duplicated."
             f"{missing}")
 
@@ -97,6 +105,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     actions = gather(evidence.history)
     boards = views.check(evidence, findings)
     fairness.check(evidence.run, findings)
+    rallies.check(evidence.run, findings)
     # These checks have deadlines, which an overloaded machine explains.
     overdue = Findings()
     zones.check(evidence.run, evidence.shown("cluster"), overdue if late_worst_ms(evidence) >= LATE_MS else findings)
@@ -104,7 +113,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     answers.check(actions, moved_ms < MOVED_MS, findings)
     answers.check_reads(actions, evidence.shown("read"), findings)
     hand = by_hand.check(evidence, actions, findings)
-    frozen.check(hand, evidence.run.get("level", 0), evidence.shown("visit"), boards, findings)
+    frozen.check(hand, evidence.run, evidence.shown("visit"), boards, findings)
     replay = Replay(evidence, actions, hand, findings)
     replay.run(boards, bodies(evidence.shown("awards")), bodies(evidence.shown("player")))
     for page in evidence.shown("awards") if replay.all_known else []:
@@ -141,9 +150,19 @@ def judge(evidence: Evidence) -> dict[str, Any]:
             "outcomes": dict(sorted(replay.outcomes.items())),
             "paths": dict(sorted(replay.paths.items())),
             "by_hand": hand.counts(),
+            "rallies": len(evidence.run.get("rallies", [])),
             "late_worst_ms": late_worst_ms(evidence),
         },
     }
+
+
+def with_prelude(verdict: dict[str, Any], prelude: dict[str, Any]) -> dict[str, Any]:
+    """The verdict of a run is no better than that of the scenario that was played before it."""
+    order = ("held", "proves little", "broken")
+    if order.index(prelude["verdict"]) <= order.index(verdict["verdict"]):
+        return verdict
+    return {**verdict, "verdict": prelude["verdict"], "spoiled": prelude["spoiled"],
+            "sentence": f"In the prelude (prelude/report.html): {prelude['sentence']}"}
 
 
 def bodies(pages: list[Json]) -> list[Json]:

@@ -2,6 +2,7 @@
 here."""
 
 import random
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -11,10 +12,11 @@ from asking import ask
 from clock import follow_wall, now_us
 from failure import Failure
 from play.after import After
-from play.ageing import level_of
+from play.ageing import Facts, level_of
 from play.hunt import ROUTES_LEVEL, make, with_routes
 from play.load import Load
 from play.organiser import Organiser
+from play.rally import RALLY_LEVEL, Rallies
 from play.watch import Watch
 from stage.server import Server
 from waiting import wait_for
@@ -36,8 +38,9 @@ class Rules:
 
 
 class Game:
-    def __init__(self, servers: list[Server], rules: Rules) -> None:
-        self.servers, self.rules = servers, rules
+    def __init__(self, servers: list[Server], rules: Rules, facts: Facts) -> None:
+        self.servers, self.rules, self.facts = servers, rules, facts
+        self.rallies: list[Json] = []
         self.epoch_ms = rules.settings["epoch_ms"]
         self.stuck: list[str] = []
         self.history: list[Json] = []
@@ -63,7 +66,20 @@ class Game:
             if self.level < ROUTES_LEVEL:
                 raise Failure(f"'routes 1' needs level {ROUTES_LEVEL}, but the cluster is at level {self.level}")
             hunt = with_routes(hunt, begins_ms, seconds, chance)
+        if self.rules.settings["teams"] and self.level < RALLY_LEVEL:
+            raise Failure(f"'teams 1' needs level {RALLY_LEVEL}, but the cluster is at level {self.level}")
         self.hunt = self.publish(hunt, new)
+
+    def delete_hunt(self) -> None:
+        """Returns once no node shows it."""
+        path = f"/v1/hunts/{self.rules.hunt}"
+
+        def status(server: Server, method: str) -> int:
+            answer = ask(server.http, method, path, token=server.token)
+            return answer.status if answer is not None else 0
+
+        wait_for("the hunt's deletion", lambda: status(self.servers[0], "DELETE") in (200, 404))
+        wait_for("the hunt to end", lambda: all(status(server, "GET") == 404 for server in self._running()))
 
     def publish(self, hunt: Json, new: bool) -> Json:
         """Returns it as nodes show it, once it is active; new: not where there is such a hunt, whose players
@@ -102,6 +118,9 @@ class Game:
         load = Load(rules.load, rules.folder, self._running(), {
             "hunt": rules.hunt, "seed": rules.seed, **{key: rules.settings[key] for key in (
                 "players", "rate", "seconds", "reactions")}})
+        rallies = Rallies(self._running, rules.seed, self.facts)
+        beside = ThreadPoolExecutor(1)
+        rallying = beside.submit(rallies.run) if rules.settings["teams"] else None
         try:
             with Watch(self.servers, rules.hunt, rules.folder, self.by_hand) as watch, Organiser(
                     self._running, rules.hunt, rules.seed, rules.settings["seconds"], watch) as organiser:
@@ -112,6 +131,7 @@ class Game:
                 rules.say("healing the cluster and retrying unanswered actions")
                 healed = self.attempt(mend)
                 self.healed_us = now_us()
+                rallies.over.set()
                 healed = healed and self.attempt(organiser.finish)
                 healed = healed and self.ask_again(set(organiser.erased))
                 watch.stop()
@@ -120,7 +140,12 @@ class Game:
                 players = {line["player"] for line in self.history} | set(organiser.aliases.values())
                 watch.collect(sorted(players) if healed else [], now_us() // 1000 // self.epoch_ms - 1)
                 self.late = watch.late.seen
+            if rallying is not None:
+                self.attempt(rallying.result)
+                self.rallies = rallies.records
         finally:
+            rallies.over.set()
+            beside.shutdown(wait=False)
             load.close()
 
     def ask_again(self, erased: set[str]) -> bool:

@@ -76,19 +76,19 @@ ROUTED = [
     treasure("north", -2, 5, one_of="poles"),
     treasure("south", -3, 5, one_of="poles"),
 ]
-CLOSES = 0.5  # of the time that is played; pauses may postpone it
-LATE = 0.25  # of that time: the grace period
+CLOSED_S = 30  # before the players stop, or half their time; pauses may postpone it. Late claims get half of that.
 
 
 def with_routes(hunt: dict[str, Any], begins_ms: int, seconds: int, chance: random.Random) -> dict[str, Any]:
     """Adds a route, groups, answers and late claims. The higher rate limit lets players finish their routes."""
     route = {"order": chance.choice(("rotate", "shuffle")), "ahead": chance.randint(1, 2),
              "stations": ["riddle", "street", "trees"], "last": "finish"}
-    closes_ms = begins_ms + int(1000 * CLOSES * seconds)
+    closed_ms = min(1000 * CLOSED_S, 500 * seconds)
+    closes_ms = begins_ms + 1000 * seconds - closed_ms
     # Every claim on this prize is late, however far pauses have moved the times.
     encore = treasure("encore", -4, 50, supply=1,
                       window={"from": moment(closes_ms), "to": moment(closes_ms + 1000 * seconds)})
     gate, *others = hunt["treasures"]
     return {**hunt, "route": route, "closes_at": moment(closes_ms),
-            "late_ms": int(1000 * LATE * seconds), "rate": {"claims": 12, "per_ms": 2000},
+            "late_ms": closed_ms // 2, "rate": {"claims": 12, "per_ms": 2000},
             "treasures": [gate, *ROUTED, *others, encore]}

@@ -9,7 +9,7 @@ from faults import KINDS
 
 def tell_kinds(folder: Path) -> int:
     """A row for each kind; 1: a kind had no effect in any run."""
-    runs = sorted(folder.glob("*/run.json"))
+    runs = sorted(folder.glob("*/run.json")) + sorted(folder.glob("*/prelude/run.json"))
     if not runs:
         raise Failure(f"no recorded runs in {folder}")
     faults = [fault for path in runs for fault in json.loads(path.read_text(encoding="utf-8"))["faults"]]

@@ -88,7 +88,8 @@ def numbers(evidence: Evidence, verdict: Json) -> str:
     outcomes = ", ".join(f"{count} {name.replace('_', ' ')}"
                          for name, count in sorted(figures["outcomes"].items(), key=lambda one: -int(one[1])))
     names = [f"n{at + 1}" for at in range(evidence.run["nodes"] + evidence.run.get("joiners", 0))]
-    logs = " ".join(f'<a href="{name}/log">{name}</a>' for name in names)
+    above = "../" if evidence.run.get("is_prelude") else ""
+    logs = " ".join(f'<a href="{above}{name}/log">{name}</a>' for name in names)
     metrics = " ".join(f'<a href="{name}.metrics">{name}</a>' for name in names)
     return (f"<h2>Statistics</h2><p>{figures['actions']} actions, {figures['answers']} answers, "
             f"{100 * figures['answered_while_playing']:.1f} % answered during play; "

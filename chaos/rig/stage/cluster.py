@@ -4,11 +4,14 @@ import base64
 import json
 import shutil
 import subprocess
+import threading
+import time
 from dataclasses import replace
 from pathlib import Path
 from types import TracebackType
 from typing import Any
 
+from asking import ask
 from failure import Failure
 from stage import zones
 from stage.disk import Disk
@@ -19,6 +22,8 @@ from waiting import wait_for
 
 PLAYERS_MAX = 20000
 BACKUP_S = 120
+QUICK_S = 1.0  # for a node that a fault may have silenced
+REPAIRED_S = 3.0
 
 
 class Cluster:
@@ -30,18 +35,22 @@ class Cluster:
                  own_disks: bool = False, upgrades: bool = False, joiners: int = 0,
                  archives: Path | None = None, limits: dict[str, int] | None = None,
                  zoned: bool = False) -> None:
-        """upgrades: the nodes begin with the first release, if it is there. joiners: so many more
+        """upgrades: the founders begin with the earlier release, if it is there. joiners: so many more
         are there, and come in later. archives: a directory that is made for theirs. limits: settings of
         every node. zoned: the nodes are laid out as in stage/zones.py."""
         self.network = Network(nodes + joiners)
         self.programs = programs
-        first = programs.earlier if upgrades else None
+        first = (programs.earlier if upgrades else None) or programs.node
         self.settings = settings
         self.troubled: set[str] = set()  # nodes that have a fault now
+        self.draining: set[str] = set()
+        self.lock = threading.Lock()  # for choosing a node by those, and by `outside`
+        self.damaged = False  # replicas were lost, and may not have been rebuilt yet
+        self.whole_since: float | None = None
         self.key = folder / "cluster.key"
         self.key.write_bytes(base64.b64encode(bytes(range(32))) + b"\n")
         self.key.chmod(0o600)
-        self.nodes = [self.node_type(f"n{at + 1}", place, folder, first or programs.node)
+        self.nodes = [self.node_type(f"n{at + 1}", place, folder, first if at < nodes else programs.node)
                       for at, place in enumerate(self.network.places)]
         if own_disks and self.network.separate:
             self._make_disks()
@@ -49,7 +58,7 @@ class Cluster:
             archives.mkdir()
         for at, node in enumerate(self.nodes):
             node.settings = {**(limits or {}), **({"archive.directory": archives} if archives else {})}
-            node.earlier = programs.earlier
+            node.earlier, node.earlier_keys = programs.earlier, programs.release.keys
             if zoned:
                 node.zone = zones.zone_of(at)
                 node.settings.update(zones.node_settings(node.zone))
@@ -164,6 +173,24 @@ class Cluster:
     def wait_whole(self) -> None:
         wait_for("all ranges to have their leaders and voters", self.is_whole)
 
+    def is_repaired(self) -> bool:
+        """The replicas that were lost have been rebuilt, as the nodes without a fault have seen it for some time.
+        The system group, which they do not report, is rebuilt in that time."""
+        if not self.damaged:
+            return True
+        names = sorted(node.name for node in self.members_now)
+        views = [node.page("/v1/cluster", QUICK_S) for node in self.members_now if node.name not in self.troubled]
+        views = [view for view in views if view is not None]
+        if 2 * len(views) <= len(names) or not all(
+                sorted(member["name"] for member in view["members"]) == names and not view["ranges_moving"]
+                and all(len(set(one["voters"])) >= 3 for one in view["ranges"]) for view in views):
+            self.whole_since = None
+            return False
+        self.whole_since = self.whole_since or time.monotonic()
+        if time.monotonic() >= self.whole_since + REPAIRED_S:
+            self.damaged, self.whole_since = False, None
+        return not self.damaged
+
     def is_even(self) -> bool:
         """As all see it: the members are those that should be, nothing moves, and none holds or leads
         two ranges more than another."""
@@ -202,9 +229,17 @@ class Cluster:
             if node.runs:
                 exits[node.name] = node.stop()
 
+    def order(self, method: str, path: str) -> bool:
+        """An administrator's request, which any member that answers passes on. True: it succeeded."""
+        for node in self.members_now:
+            answer = ask(node.http, method, path, token=node.token, wait_s=QUICK_S) if node.runs else None
+            if answer is not None and answer.status == 200:
+                return True
+        return False
+
     def members(self) -> dict[str, Any]:
-        """By their names, as whoever answers first lists them."""
-        for node in self.nodes:
+        """By their names, as whoever answers first lists them. A node with a fault may lag, and is asked last."""
+        for node in sorted(self.nodes, key=lambda node: node.name in self.troubled):
             view = node.page("/v1/cluster", wait_s=0.5) if node.runs else None
             if view is not None:
                 return {member["name"]: member for member in view["members"]}

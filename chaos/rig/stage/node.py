@@ -36,7 +36,8 @@ class Node(Server):
         self.environment: dict[str, str] = {}
         self.zone = ""
         self.settings: dict[str, Any] = {}  # for --set
-        self.earlier: Path | None = None  # a program that does not know them
+        self.earlier: Path | None = None  # a program that does not know them,
+        self.earlier_keys: tuple[str, ...] = ()  # except for these
 
     def configure(self, cluster: dict[str, Any], key: Path, name: str = "") -> None:
         """YAML takes JSON."""
@@ -49,7 +50,8 @@ class Node(Server):
         }, indent=1) + "\n", encoding="utf-8")
 
     def command(self) -> list[str]:
-        settings = self.settings if self.program != self.earlier else {}
+        settings = {key: value for key, value in self.settings.items()
+                    if self.program != self.earlier or key in self.earlier_keys}
         return [str(self.program), "--config", str(self.folder / "config.yaml"),
                 *(f"--set={key}={value}" for key, value in settings.items())]
 

@@ -6,7 +6,14 @@ from pathlib import Path
 
 from failure import Failure
 
-FIRST_RELEASE = "f6ad2cb"
+
+@dataclass(frozen=True)
+class Release:
+    commit: str
+    keys: tuple[str, ...]  # the rig's settings that it has too
+
+
+RELEASES = {1: Release("f6ad2cb", ()), 2: Release("bb513f9", ("archive.directory",))}  # 0.1.0 and 0.2.0
 
 
 def if_there(path: Path) -> Path | None:
@@ -18,10 +25,11 @@ class Programs:
     node: Path  # cairnd
     load: Path  # cairn-load
     planted: Path | None  # a cairnd with faults on purpose, as the preset `planted` makes it
-    earlier: Path | None  # cairnd of the first release
+    earlier: Path | None  # cairnd of `release`
+    release: Release
 
     @staticmethod
-    def find(folder: Path, earlier: Path | None) -> "Programs":
+    def find(folder: Path, earlier: Path | None, release: Release) -> "Programs":
         """folder: as build/release/bin."""
         node, load = if_there(folder / "cairnd"), if_there(folder / "cairn-load")
         if node is None or load is None:
@@ -29,4 +37,4 @@ class Programs:
                           "; set the directory with --bin")
         return Programs(
             node, load, if_there(folder.resolve().parents[1] / "planted" / "bin" / "cairnd"),
-            if_there(earlier or folder.parent / "earlier" / FIRST_RELEASE / "bin" / "cairnd"))
+            if_there(earlier or folder.parent / "earlier" / release.commit / "bin" / "cairnd"), release)

@@ -1,0 +1,82 @@
+"""The injector's scheduling, with faults that only take their nodes for a while."""
+
+import sys
+import threading
+import unittest
+from pathlib import Path
+from types import SimpleNamespace
+from unittest.mock import patch
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
+
+from failure import Failure  # noqa: E402
+from faults import KINDS  # noqa: E402
+from faults.fault import DRAWN_MAX, Fault  # noqa: E402
+from faults.injector import Injector  # noqa: E402
+from scenario import Step  # noqa: E402
+
+
+class Accident(Fault):
+    """Lasts until the injector reports a skipped step."""
+
+    skipped_one = threading.Event()
+
+    @property
+    def is_over(self):
+        return self.skipped_one.is_set()
+
+    def begin(self):
+        pass
+
+    def end(self):
+        self.effect = "seen"
+
+
+class Loss(Accident):
+    loses_data = True
+
+
+class Operation(Accident):
+    planned = is_over = True
+
+
+class Broken(Accident):
+    def begin(self):
+        raise Failure("it broke")
+
+
+def inject(*steps):
+    """steps: (kind, target, drawn), all due at once. Returns the faults that began."""
+    nodes = [SimpleNamespace(name=f"n{at}", zone="", runs=True, program="new", earlier="old") for at in range(1, 6)]
+    cluster = SimpleNamespace(members_now=nodes, troubled=set(), draining=set(), lock=threading.Lock(), damaged=False,
+                              is_repaired=lambda: True, members=dict)
+    Accident.skipped_one.clear()
+    with patch.dict(KINDS, accident=Accident, loss=Loss, operation=Operation, broken=Broken):
+        injector = Injector(cluster, [Step(0.05 * at, 1, kind, whom, 1, drawn)
+                                      for at, (kind, whom, drawn) in enumerate(steps)],
+                            lambda text: "skipped" in text and Accident.skipped_one.set())
+        injector.run()
+    return injector.faults
+
+
+class Scheduling(unittest.TestCase):
+    def test_an_operation_waits_for_its_node_and_an_accident_is_skipped(self):
+        accident, first, second = inject(("accident", "n1", False), ("operation", "n1", False),
+                                         ("operation", "n2", False), ("accident", "n1", False))
+        self.assertEqual([(one.step.kind, one.step.whom) for one in (accident, first, second)],
+                         [("accident", "n1"), ("operation", "n1"), ("operation", "n2")])
+        self.assertGreaterEqual(first.begun_us, accident.ended_us)
+
+    def test_only_a_few_random_faults_overlap(self):
+        self.assertEqual(len(inject(*[("accident", "any", True)] * (DRAWN_MAX + 1))), DRAWN_MAX)
+
+    def test_only_one_node_loses_its_data_at_a_time(self):
+        self.assertEqual(len(inject(("loss", "n1", False), ("loss", "n2", False))), 1)
+
+    def test_a_fault_that_fails_ends_the_others(self):
+        with self.assertRaisesRegex(Failure, "it broke"):
+            inject(("accident", "n1", False), ("broken", "n2", False))
+
+
+if __name__ == "__main__":
+    unittest.main()
