@@ -606,8 +606,8 @@ static const struct cluster_shape LARGE = {.ranges = 1, .hunts = 48, .players = 
 
 static void change_all_of_large(uint16_t treasure)
 {
-    for (uint16_t hunt = 0; hunt < LARGE.hunts; hunt++)
-        claim(hunt, 0, 1, treasure);
+    for (uint32_t hunt = 0; hunt < LARGE.hunts; hunt++)
+        claim((uint16_t)hunt, 0, 1, treasure);
 }
 
 static void a_large_delta_is_sent_in_parts_and_only_announced_to_replicas(void **state)
