@@ -20,6 +20,7 @@ OPTIONAL = {
     "misses", "wrong_codes",                                               # from level 7
     "listed", "instance", "placeless",                                     # from level 8
     "remaining", "titles", "places", "display", "by_answer", "late_ms",    # from level 10
+    "title_hidden",
     "question", "picture", "area", "language", "look", "map", "bounds", "tiles",
     "colour", "logo", "welcome", "farewell", "teams", "route", "last", "starts", "one_of", "rename",
     "more",                                                                # events
