@@ -28,6 +28,7 @@ from stage.server import Server
 HUNT = "chaos"
 CAIRN = "Cairn"
 PRELUDE = "prelude"  # the subfolder for its record
+PRELUDE_SEEDS = 1 << 40  # so that it has other random faults than the main scenario
 PLAIN = 200  # treasures where Redis judges
 ALIKE = {"deaf", "half-partition", "kill", "loss", "mute", "partition", "pause", "reset", "stop"}
 
@@ -92,7 +93,7 @@ class Run:
 
     def _break(self, cluster: Cluster, game: Game, steps: list[Step]) -> dict[str, Any]:
         """While they play. Returns what the judge needs to know of it."""
-        injector = Injector(cluster, steps, self.say)
+        injector = Injector(cluster, steps, game.rules.settings["seconds"], self.say)
         game.play(injector.run, injector.mend)
         injector.look_for_fallen()
         lost = [] if game.stuck else [
@@ -121,13 +122,13 @@ class Run:
         game.put_hunt(HUNT, settings["seconds"], new=False)
         return game
 
-    def _play_prelude(self, cluster: Cluster, prelude: Scenario) -> None:
+    def _play_prelude(self, cluster: Cluster, prelude: Scenario, steps: list[Step]) -> None:
         """Its hunt is deleted afterwards, so the main scenario's players play a re-created one."""
         run = Run(prelude, replace(self.options, folder=self.options.folder / PRELUDE))
         run.facts = self.facts
         run._begin("the prelude")
         game = run._prepare(cluster, {**prelude.settings, **cluster.settings})
-        broken = run._break(cluster, game, prelude.plan(self.options.seed, MIX))
+        broken = run._break(cluster, game, steps)
         run._leave(game, {**broken, "system": CAIRN, "exits": {}, "is_prelude": True})
         if game.stuck:
             raise Failure(f"the prelude failed: {game.stuck[0]}; its record is in {run.options.folder}")
@@ -139,7 +140,8 @@ class Run:
         settings, folder = self.scenario.settings, self.options.folder
         prelude = self.scenario.prelude if settings["aged"] else None
         steps = self.scenario.plan(self.options.seed, MIX)
-        kinds = [KINDS[step.kind] for step in steps + (prelude.plan(self.options.seed, MIX) if prelude else [])]
+        first_steps = prelude.plan(PRELUDE_SEEDS + self.options.seed, MIX) if prelude else []
+        kinds = [KINDS[step.kind] for step in steps + first_steps]
         players = max(settings["players"], prelude.settings["players"] if prelude else 0)
         limits = greedy.limits(players) if greedy.Greedy in kinds else {}
         limits["http.threads"] = settings["threads"]
@@ -160,7 +162,7 @@ class Run:
                 distances.start()
                 self.layout = {"layout": {"preferred": cluster.preferred, "skipped": distances.skipped}}
             if prelude is not None:
-                self._play_prelude(cluster, prelude)
+                self._play_prelude(cluster, prelude, first_steps)
             game = self._prepare(cluster, settings)
             self._end(cluster, game, self._break(cluster, game, steps), CAIRN)
         for node in cluster.nodes:

@@ -40,20 +40,24 @@ class Operation(Accident):
     planned = is_over = True
 
 
+class Resize(Operation):
+    resizes = True
+
+
 class Broken(Accident):
     def begin(self):
         raise Failure("it broke")
 
 
-def inject(*steps):
-    """steps: (kind, target, drawn), all due at once. Returns the faults that began."""
+def inject(*steps, seconds=60):
+    """steps: (kind, target, drawn), due in quick succession. Returns the faults that began."""
     nodes = [SimpleNamespace(name=f"n{at}", zone="", runs=True, program="new", earlier="old") for at in range(1, 6)]
     cluster = SimpleNamespace(members_now=nodes, troubled=set(), draining=set(), lock=threading.Lock(), damaged=False,
                               is_repaired=lambda: True, members=dict)
     Accident.skipped_one.clear()
-    with patch.dict(KINDS, accident=Accident, loss=Loss, operation=Operation, broken=Broken):
+    with patch.dict(KINDS, accident=Accident, loss=Loss, operation=Operation, resize=Resize, broken=Broken):
         injector = Injector(cluster, [Step(0.05 * at, 1, kind, whom, 1, drawn)
-                                      for at, (kind, whom, drawn) in enumerate(steps)],
+                                      for at, (kind, whom, drawn) in enumerate(steps)], seconds,
                             lambda text: "skipped" in text and Accident.skipped_one.set())
         injector.run()
     return injector.faults
@@ -66,6 +70,10 @@ class Scheduling(unittest.TestCase):
         self.assertEqual([(one.step.kind, one.step.whom) for one in (accident, first, second)],
                          [("accident", "n1"), ("operation", "n1"), ("operation", "n2")])
         self.assertGreaterEqual(first.begun_us, accident.ended_us)
+
+    def test_a_change_of_membership_is_skipped_once_the_players_have_stopped(self):
+        _, operation = inject(("accident", "n1", False), ("resize", "n1", False), ("operation", "n1", False), seconds=1)
+        self.assertEqual(operation.step.kind, "operation")
 
     def test_only_a_few_random_faults_overlap(self):
         self.assertEqual(len(inject(*[("accident", "any", True)] * (DRAWN_MAX + 1))), DRAWN_MAX)

@@ -12,6 +12,7 @@ from faults.fault import Cannot, Fault, await_start
 from stage.node import Node
 
 SAYS_S = 15.0  # how long a node may take to say why
+UNREADY_S = 4.0  # until a node that is cut off says so
 PLAYED_S = 2.0  # what an old directory has missed
 
 
@@ -115,6 +116,7 @@ class FlippedBit(Directory):
 class Clone(Fault):
     """A copy of a running node's directory is started beside it, as by a copied machine."""
 
+    loses_data = True  # if the copy wins
     words = "directory"
 
     def __init__(self, *given: object) -> None:
@@ -141,3 +143,14 @@ class Clone(Fault):
                 clone.kill()
         if told and all(told) and all(node.runs for node in self.nodes):
             self.effect = told[0]
+        if self.step.drawn and self.clones:
+            self._restart_displaced()
+
+    def _restart_displaced(self) -> None:
+        """A peer that has just restarted knows no better than to confirm the copy. The original is then ignored until
+        it is restarted, as docs/troubleshoot.md says."""
+        time.sleep(UNREADY_S)
+        for node in self.nodes:
+            if node.runs and not node.says_ready():
+                node.kill()
+                node.start()

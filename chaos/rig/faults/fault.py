@@ -57,7 +57,8 @@ class Fault:
         """others: those in effect. A range survives the loss of one replica, so the next loss waits for the repair."""
         if self.step.drawn and sum(other.step.drawn for other in others) >= DRAWN_MAX:
             return False
-        return not self.loses_data or (not any(other.loses_data for other in others) and self.cluster.is_repaired())
+        return not self.loses_data or (
+            not any(other.loses_data or other.needs_earlier for other in others) and self.cluster.is_repaired())
 
     def choose(self) -> bool:
         """Whom it hits: nodes that run and have no other fault. False: there is none."""

@@ -18,8 +18,9 @@ PATIENCE_S = 150.0  # for that step
 
 
 class Injector:
-    def __init__(self, cluster: Cluster, steps: list[Step], say: Callable[[str], None]) -> None:
-        self.cluster, self.steps, self.say = cluster, steps, say
+    def __init__(self, cluster: Cluster, steps: list[Step], seconds: float, say: Callable[[str], None]) -> None:
+        """seconds: how long the players play."""
+        self.cluster, self.steps, self.seconds, self.say = cluster, steps, seconds, say
         self.faults: list[Fault] = []
         self.fallen: list[dict[str, Any]] = []
         self.begun_us = 0
@@ -40,13 +41,16 @@ class Injector:
             one.result()
 
     def _schedule(self, start: Callable[[Fault], None]) -> None:
-        """An operator's steps wait for earlier faults, and keep their order. An accident is skipped instead."""
+        """An operator's steps wait for earlier faults, and keep their order. An accident is skipped instead, and so
+        is a change of membership that has waited until nobody plays."""
         planned = [step for step in self.steps if KINDS[step.kind].planned]
         accidents = [step for step in self.steps if not KINDS[step.kind].planned]
         retry_s = begun_s = 0.0
         while (planned or accidents) and not self.over.wait(LOOK_S):
-            if planned and self.passed_s >= max(planned[0].at_s, retry_s):
-                may_wait = bool(self._in_effect()) or (KINDS[planned[0].kind].loses_data and self.cluster.damaged)
+            if planned and KINDS[planned[0].kind].resizes and self.passed_s > self.seconds:
+                self._tell(f"{planned.pop(0).kind} skipped: the players have stopped")
+            elif planned and self.passed_s >= max(planned[0].at_s, retry_s):
+                may_wait = bool(self._in_effect()) or self.cluster.damaged
                 if self._begin(planned[0], start, may_wait):
                     planned.pop(0)
                     begun_s = self.passed_s

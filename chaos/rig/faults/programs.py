@@ -17,8 +17,8 @@ class Upgrade(Fault):
     needs_earlier = planned = True
 
     def can_begin(self, others: list[Fault]) -> bool:
-        """One node at a time."""
-        return not any(other.needs_earlier for other in others)
+        """One node at a time, and not while lost replicas are being rebuilt."""
+        return not any(other.needs_earlier or other.loses_data for other in others) and self.cluster.is_repaired()
 
     def begin(self) -> None:
         if self.cluster.programs.earlier is None:

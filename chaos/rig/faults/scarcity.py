@@ -10,11 +10,13 @@ import time
 from pathlib import Path
 
 from faults.fault import Cannot, Fault, await_start
+from stage.node import Node
 
 GROUPS = Path("/sys/fs/cgroup")
 PREFIX = "cairn-chaos-"
 FILLED_S = 30.0
 EMPTY_S = 2.0
+DYING_S = 30.0
 
 
 def remove_leftovers() -> None:
@@ -64,18 +66,22 @@ class Limited(Fault):
         """How often the limit was felt."""
         raise NotImplementedError
 
+    def await_victim(self, node: Node, group: Path) -> None:
+        """If the limit has killed the node, which takes a while to exit on a busy machine."""
+
     def end(self) -> None:
         hits = 0
         for node in self.nodes:
             group = self.group(node.name)
             if not group.is_dir():
                 continue
-            hits += self.hits(group)
             if node.process is not None and node.runs:
                 try:
                     (GROUPS / self.kind / "cgroup.procs").write_text(str(node.process.pid))
                 except ProcessLookupError:
                     pass  # it has just been killed
+            hits += self.hits(group)
+            self.await_victim(node, group)
             remove(group)
         if hits:
             self.effect = f"the node hit the limit {hits} times"
@@ -101,6 +107,10 @@ class Memory(Limited):
     def hits(self, group: Path) -> int:
         return int((group / "memory.failcnt").read_text())
 
+    def await_victim(self, node: Node, group: Path) -> None:
+        if "oom_kill 0" not in (group / "memory.oom_control").read_text():
+            node.ends_within(DYING_S)
+
     def end(self) -> None:
         super().end()
         killed = [node for node in self.nodes if node.fell == -signal.SIGKILL]
@@ -112,8 +122,9 @@ class Memory(Limited):
 
 
 class Descriptors(Fault):
-    """It may open nothing more, and strangers hold connections."""
+    """It may open nothing more, and strangers hold connections. If its store needs a new file, it must exit with 75."""
 
+    EXHAUSTED = 75
     HELD = 40
     WAIT_S = 0.3
 
@@ -156,6 +167,10 @@ class Descriptors(Fault):
                                check=False, capture_output=True)
         if refused:
             self.effect = "the node accepted no new connections"
+        for node in self.nodes:
+            if node.ends_within(self.WAIT_S) and node.fell == self.EXHAUSTED:
+                self.effect = f"the node exited with code {node.wait_end()}"
+                node.start()
 
 
 class Garbage(Fault):

@@ -22,6 +22,7 @@ FIRST_S = 2.0
 EACH_S = (0.1, 0.5)
 PAUSE_S = (1.0, 2.0)
 PAUSES = 2
+EXTENSION_MAX_S = 2.5  # in all, before the freeze: players aim at the prizes' first windows, and would miss them
 PAUSES_END = 0.5  # of the time that is played: boards are frozen later
 FROZEN_PAUSE = 0.85  # of that time: one more pause, whose extension must not move the freeze
 FROZEN_PAUSE_LEVEL = 7
@@ -47,6 +48,7 @@ class Organiser:
         self.frozen_pause_at = time.monotonic() + FROZEN_PAUSE * seconds
         self.erasures_from = time.monotonic() + ERASURES_BEGIN * seconds
         self.pauses = 0
+        self.extended_s = 0.0
         self.paused = False
         self.resumes_us = 0
         self.players: list[str] = []  # on the board, aliases of erased players included
@@ -92,7 +94,8 @@ class Organiser:
 
     def _order(self, order: Json, patience_s: float) -> Any:
         """Until it is answered; the answer is noted. None: in vain, so it may be done or not."""
-        until = time.monotonic() + patience_s
+        persists = order["what"] in ("pause", "resume") and not self.over.is_set()  # or nobody could play on
+        until = math.inf if persists else time.monotonic() + patience_s
         order.setdefault("asked_us", now_us())
         while True:
             order["tries"] = order.get("tries", 0) + 1
@@ -200,7 +203,7 @@ class Organiser:
     def pause(self) -> None:
         if self.pauses < PAUSES and time.monotonic() <= self.pauses_until and self._may_pause():
             self.pauses += 1
-            self._pause(self.chance.random() < 0.6)
+            self._pause(self.chance.random() < 0.6, EXTENSION_MAX_S - self.extended_s)
 
     def _pause_while_frozen(self) -> None:
         if time.monotonic() >= self.frozen_pause_at and self._may_pause():
@@ -210,12 +213,14 @@ class Organiser:
     def _may_pause(self) -> bool:
         return not self.paused and now_us() >= self.resumes_us + MOMENT_US
 
-    def _pause(self, extends: bool) -> None:
+    def _pause(self, extends: bool, extension_max_s: float = math.inf) -> None:
         """For a while. Whether it is done or not: `finish` asks once more, and lets it go on."""
-        self.paused = True
+        self.paused, began = True, time.monotonic()
         if self.order("pause", "PUT", "/pause", self._why()):
             self.over.wait(self.chance.uniform(*PAUSE_S))
+            extends = extends and time.monotonic() - began <= extension_max_s
             self.resume(extends)
+            self.extended_s += time.monotonic() - began if extends else 0
 
     def resume(self, extends: bool) -> None:
         self.order("resume", "DELETE", f"/pause?extend={str(extends).lower()}", extends=extends)
