@@ -2,7 +2,8 @@
  *
  * The groups' logs end at different times, so a version may be active in one range and unknown to
  * another or to the system group. A version that any range has activated is kept, and all other
- * groups learn it. One undecided everywhere is cancelled, as its upload was never acknowledged. */
+ * groups learn it. One undecided in every surviving log is cancelled. A lost log of the system
+ * group may have activated it, but may equally have cancelled it. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"

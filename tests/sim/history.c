@@ -436,6 +436,10 @@ static void delete_hunt(struct history *history, struct history_hunt *hunt)
 {
     send_order(history, (struct hunt_command){.kind = HUNT_DELETE, .hunt = hunt->number});
     (void)await_version(history);
+    /* The answer means only that the system group has decided. After other versions, the step's
+     * claims wait for the ranges to log the decision. */
+    for (uint32_t range = 0; range < history->rig.settings.ranges; range++)
+        AWAIT(history, range_state_hunt_ended(state_of(history, range), hunt->number));
     /* Once all numbers have been used, the next hunt needs a freed one. */
     if (rng_chance(&history->rng, 1, 3) || system_state_hunts(system_of(history)) == HUNTS_MAX)
         AWAIT(history, system_state_hunt(system_of(history), hunt->number)->freed);

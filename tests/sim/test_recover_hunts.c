@@ -6,6 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "cluster/values/record.h"
 #include "tests/sim/play.h"
 #include "tests/sim/recover_disks.h"
 
@@ -91,6 +92,44 @@ static void a_pending_deletion_completes(void **state)
         assert_true(ms < 10000);
         rig_run(&play.rig, 1);
     }
+    assert_int_equal(play.rig.error_count, 0);
+    play_fini(&play);
+}
+
+/* Returns the index of the RESOLVE for this epoch in the survivor's log of a range. */
+static uint64_t resolve_index(uint32_t range, uint64_t epoch)
+{
+    const struct disk_group *group = disk_find(&play.rig.nodes[LEFT].disk, range);
+    for (uint64_t index = group->count;; index--) {
+        assert_true(index > group->compacted);
+        const struct log_entry *entry = &group->entries[index - 1];
+        struct record record;
+        if (entry->type == ENTRY_COMMAND &&
+            record_decode(&record, entry->data, entry->bytes) == STATUS_OK &&
+            record.kind == RECORD_RESOLVE && record.epoch == epoch)
+            return index;
+    }
+}
+
+/* The ranges have learned the deletion, but only the lost logs say whether it was cancelled. */
+static void an_undecided_deletion_is_cancelled(void **state)
+{
+    (void)state;
+    begin();
+    const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
+    const uint64_t from = delete_hunt();
+    play_run_to_epoch(&play, from);
+    lose_all();
+    for (uint32_t range = 0; range < RANGES; range++)
+        cut_log(range, resolve_index(range, from));
+    cut_log(GROUP_SYSTEM, end + 1);
+    recover();
+    rig_run(&play.rig, 3 * EPOCH_MS);
+    assert_non_null(system_state_find_hunt(system_left(), "harbour"));
+    assert_int_equal(players_left(), PLAYERS * RANGES);
+    /* It can be repeated. */
+    play_run_to_epoch(&play, delete_hunt() + 3);
+    assert_int_equal(players_left(), 0);
     assert_int_equal(play.rig.error_count, 0);
     play_fini(&play);
 }
@@ -194,6 +233,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_pending_deletion_completes),
+        cmocka_unit_test(an_undecided_deletion_is_cancelled),
         cmocka_unit_test(a_purged_hunt_does_not_reappear),
         cmocka_unit_test(a_hunt_deleted_only_in_the_ranges_stays_deleted),
         cmocka_unit_test(a_frozen_board_is_unchanged_by_recovery),
