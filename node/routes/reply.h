@@ -33,8 +33,6 @@ void routes_refuse_level(const struct call *call, const char *field, const char 
 /* 422 `invalid_hunt`, with the errors of a hunt file. */
 struct hunt_faults;
 void routes_refuse_faults(struct http_request *request, const struct hunt_faults *faults);
-/* Replies with the reason why a proposal to the system group failed. */
-void routes_refuse_failed_proposal(struct http_request *request, const struct effect *defined);
 
 /* --- Bodies ----------------------------------------------------------------------------------- */
 

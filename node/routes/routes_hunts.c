@@ -75,7 +75,7 @@ static void refuse_missing(struct http_request *request, const struct effect *de
                          defined->defined.missing_count);
 }
 
-void routes_refuse_failed_proposal(struct http_request *request, const struct effect *defined)
+static void refuse_failed_proposal(struct http_request *request, const struct effect *defined)
 {
     switch (defined->defined.status) {
     case STATUS_CONFLICT:
@@ -116,7 +116,15 @@ void routes_refuse_failed_rollout(const struct waiting *waiting, const struct hu
             "the change is still being rolled out to the ranges, which can take a minute; "
             "check the hunt before you retry");
     else
-        routes_refuse_failed_proposal(waiting->request, defined);
+        refuse_failed_proposal(waiting->request, defined);
+}
+
+void routes_refuse_failed_command(const struct waiting *waiting, const struct effect *defined)
+{
+    if (defined->defined.status == STATUS_INVALID)
+        routes_refuse(waiting->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
+    else
+        refuse_failed_proposal(waiting->request, defined);
 }
 
 /* Returns the definition of the newest active version before this one, or NULL if there is none or

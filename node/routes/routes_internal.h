@@ -92,7 +92,11 @@ struct waiting {
 struct waiting *routes_wait(const struct call *call);
 /* Returns the hunt numbered `waiting->hunt`, which must exist. */
 const struct hunt *routes_waiting_hunt(const struct waiting *waiting);
-/* Like routes_refuse_failed_proposal(), for publishing or deleting `hunt`, which may be NULL. */
+/* Replies with the reason why a hunt command failed. STATUS_INVALID means that the hunt was deleted
+ * first. */
+void routes_refuse_failed_command(const struct waiting *waiting, const struct effect *defined);
+/* The same for publishing or deleting `hunt`, which may be NULL. Here it means an incompatible
+ * version. */
 void routes_refuse_failed_rollout(const struct waiting *waiting, const struct hunt *hunt,
                                   const struct effect *defined);
 

@@ -95,15 +95,6 @@ static void reply_issued(const struct token_issue *issue)
     routes_reply(issue->waiting->request, &text);
 }
 
-/* STATUS_INVALID means that the hunt was deleted first. */
-static void refuse_change(struct http_request *request, const struct effect *defined)
-{
-    if (defined->defined.status == STATUS_INVALID)
-        routes_refuse(request, 404, "unknown_hunt", "hunt", "there is no such hunt");
-    else
-        routes_refuse_failed_proposal(request, defined);
-}
-
 static void issued(void *context, const struct effect *defined)
 {
     struct token_issue *issue = context;
@@ -118,7 +109,7 @@ static void issued(void *context, const struct effect *defined)
     else if (waiting->request != NULL && status == STATUS_CONFLICT)
         refuse_hunt(issue);
     else if (waiting->request != NULL)
-        refuse_change(waiting->request, defined);
+        routes_refuse_failed_command(waiting, defined);
     sodium_memzero(issue->token, sizeof issue->token);
     free(waiting);
     free(issue);
@@ -176,7 +167,7 @@ static void revoked(void *context, const struct effect *defined)
         json_text_object_end(&text);
         routes_reply(waiting->request, &text);
     } else if (waiting->request != NULL) {
-        refuse_change(waiting->request, defined);
+        routes_refuse_failed_command(waiting, defined);
     }
     free(waiting);
 }

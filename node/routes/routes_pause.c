@@ -121,24 +121,26 @@ static void paused(void *context, const struct effect *defined)
     if (waiting->request != NULL && defined->defined.status == STATUS_OK)
         reply_paused(waiting, defined);
     else if (waiting->request != NULL)
-        routes_refuse_failed_proposal(waiting->request, defined);
+        routes_refuse_failed_command(waiting, defined);
     free(waiting);
 }
 
-/* STATUS_INVALID means that another request resumed the hunt first. */
+/* STATUS_INVALID means that another request resumed or deleted the hunt first. */
 static void resumed(void *context, const struct effect *defined)
 {
     struct waiting *waiting = context;
     const struct call call = {.routes = waiting->routes, .request = waiting->request};
     const enum status status = defined->defined.status;
-    if (waiting->request != NULL && (status == STATUS_OK || status == STATUS_INVALID))
+    const bool runs = status == STATUS_OK ||
+                      (status == STATUS_INVALID && routes_waiting_hunt(waiting)->ended_from == 0);
+    if (waiting->request != NULL && runs)
         reply_resumed(&call, routes_waiting_hunt(waiting));
     else if (waiting->request != NULL && status == STATUS_UNSUPPORTED)
         routes_refuse(waiting->request, 501, "not_supported", "extend",
                       "below cluster level 7, extending a frozen hunt would reveal its board; "
                       "resume without extending, then publish the hunt with later times");
     else if (waiting->request != NULL)
-        routes_refuse_failed_proposal(waiting->request, defined);
+        routes_refuse_failed_command(waiting, defined);
     free(waiting);
 }
 
@@ -233,7 +235,7 @@ static void message_set(void *context, const struct effect *defined)
     if (waiting->request != NULL && defined->defined.status == STATUS_OK)
         reply_message(waiting);
     else if (waiting->request != NULL)
-        routes_refuse_failed_proposal(waiting->request, defined);
+        routes_refuse_failed_command(waiting, defined);
     free(waiting);
 }
 
@@ -296,6 +298,8 @@ static void deleted(void *context, const struct effect *defined)
                              hlc_us(epoch_start(from, settings->epoch_ms)) / 1000);
         json_text_object_end(&text);
         routes_reply(waiting->request, &text);
+    } else if (waiting->request != NULL && defined->defined.status == STATUS_INVALID) {
+        routes_refuse_failed_command(waiting, defined);
     } else if (waiting->request != NULL) {
         routes_refuse_failed_rollout(waiting, routes_waiting_hunt(waiting), defined);
     }

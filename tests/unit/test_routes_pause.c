@@ -155,6 +155,38 @@ static void a_deleted_hunt_is_unknown_and_may_come_again(void **state)
     assert_non_null(strstr(reply.body, "\"replayed\":false"));
 }
 
+/* A retry can be proposed before the deletion that it repeats is applied. */
+static void a_command_that_a_deletion_overtakes_gets_404(void **state)
+{
+    struct stage *stage = *state;
+    const struct asking askings[] = {
+        {.method = "DELETE", .path = PATH},
+        {.method = "DELETE", .path = PAUSE},
+        {.method = "DELETE", .path = PATH "/message"},
+        {.method = "PUT", .path = PAUSE, .type = "application/json", .body = "{}"},
+    };
+    for (size_t i = 0; i < sizeof askings / sizeof askings[0]; i++) {
+        put_json(stage, PAUSE, "{}");
+        assert_status(200);
+        const uint64_t token = stage->node.last_token + 1;
+        const int fd = stage_connect(stage);
+        stage->node.deaf = true;
+        stage_send(fd, &askings[i]);
+        for (unsigned turn = 0; turn < PATIENCE && stage->node.last_token < token; turn++)
+            stage_turn(stage);
+        stage->node.deaf = false;
+        call(stage, "DELETE", PATH);
+        assert_status(200);
+        const struct effect overtaken = {.kind = EFFECT_DEFINED,
+                                         .defined = {.token = token, .status = STATUS_INVALID}};
+        stage_carry_out(&stage->node, &overtaken);
+        stage_receive(stage, fd, &reply);
+        (void)close(fd);
+        assert_problem(404, "unknown_hunt", "hunt");
+        play_harbour(stage, harbour);
+    }
+}
+
 static int open_first_level(void **state)
 {
     stage_level = RULES_FIRST;
@@ -183,6 +215,7 @@ int main(void)
         TEST(invalid_commands_are_rejected),
         TEST(a_message_is_set_and_deleted),
         TEST(a_deleted_hunt_is_unknown_and_may_come_again),
+        TEST(a_command_that_a_deletion_overtakes_gets_404),
         cmocka_unit_test_setup_teardown(the_level_says_whom_it_waits_for, open_first_level,
                                         close_stage),
     };
