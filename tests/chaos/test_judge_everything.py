@@ -57,8 +57,10 @@ class Verdicts(unittest.TestCase):
     def test_only_a_quarter_of_the_random_faults_may_miss(self):
         hit = {"kind": "kill", "nodes": ["n1"], "begun_us": 0, "ended_us": 0, "effect": "seen", "skipped": "",
                "drawn": True}
-        for drawn, hits, expected in ((True, 3, "held"), (True, 2, "proves little"), (False, 9, "proves little")):
-            faults = [{**hit, "drawn": drawn, "effect": ""}, *[hit] * hits]
+        for kind, drawn, hits, expected in (("stop", True, 3, "held"), ("stop", True, 2, "proves little"),
+                                            ("stop", False, 9, "proves little"), ("kill", False, 4, "held"),
+                                            ("kill", False, 3, "proves little")):
+            faults = [{**hit, "kind": kind, "drawn": drawn, "effect": ""}, *[hit] * hits]
             verdict = judge(Evidence({**GOOD["run"], "faults": faults}, GOOD["history"], GOOD["pages"]))
             self.assertEqual(verdict["verdict"], expected, (drawn, hits))
 

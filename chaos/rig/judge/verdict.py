@@ -33,10 +33,12 @@ def answered_share(evidence: Evidence) -> float:
 
 
 def ineffective(faults: list[Json]) -> list[Json]:
-    """A few random faults may miss, for example a node that another fault has left idle."""
+    """Amid random faults a few may miss, for example a node that another has left idle. Each kind that the scenario
+    names must still hit once."""
     missed = [fault for fault in faults if not fault.get("effect") and not fault.get("skipped")]
     drawn = sum(bool(fault.get("drawn")) for fault in faults)
-    chosen = [fault for fault in missed if not fault.get("drawn")]
+    hit = {fault["kind"] for fault in faults if fault.get("effect")}
+    chosen = [fault for fault in missed if not fault.get("drawn") and fault["kind"] not in hit]
     return chosen if len(missed) - len(chosen) <= MISSED_SHARE * drawn else missed
 
 
