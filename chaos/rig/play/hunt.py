@@ -85,10 +85,10 @@ def with_routes(hunt: dict[str, Any], begins_ms: int, seconds: int, chance: rand
              "stations": ["riddle", "street", "trees"], "last": "finish"}
     closed_ms = min(1000 * CLOSED_S, 500 * seconds)
     closes_ms = begins_ms + 1000 * seconds - closed_ms
-    # Every claim on this prize is late, however far pauses have moved the times.
-    encore = treasure("encore", -4, 50, supply=1,
-                      window={"from": moment(closes_ms), "to": moment(closes_ms + 1000 * seconds)})
+    # Every claim on these is late, however far pauses have moved the times. Players may have all others by then.
+    window = {"from": moment(closes_ms), "to": moment(closes_ms + 1000 * seconds)}
+    late = [treasure("encore", -4, 50, supply=1, window=window), treasure("afterglow", -5, 5, window=window)]
     gate, *others = hunt["treasures"]
     return {**hunt, "route": route, "closes_at": moment(closes_ms),
             "late_ms": closed_ms // 2, "rate": {"claims": 12, "per_ms": 2000},
-            "treasures": [gate, *ROUTED, *others, encore]}
+            "treasures": [gate, *ROUTED, *others, *late]}
