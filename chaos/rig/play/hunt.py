@@ -1,5 +1,5 @@
 """The hunt that is played: each rule of docs/hunts.md has something to do, and from the beginning to
-the end there are two or three limited treasures that everybody wants."""
+the end there are limited treasures that everybody wants."""
 
 import datetime
 import random
@@ -10,7 +10,7 @@ MISSES_LEVEL = 7
 ROUTES_LEVEL = 10
 SPACING = 1000
 RUSH_MS = 1200  # a limited treasure opens each so many ms
-OPEN_MS = 3600
+OPEN_MS = 7200  # longer than pauses may postpone it, since players aim at its first window
 EMOJI = ["\U0001F525", "\u2693"]
 
 

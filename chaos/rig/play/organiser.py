@@ -22,7 +22,8 @@ FIRST_S = 2.0
 EACH_S = (0.1, 0.5)
 PAUSE_S = (1.0, 2.0)
 PAUSES = 2
-EXTENSION_MAX_S = 2.5  # in all, before the freeze: players aim at the prizes' first windows, and would miss them
+EXTENSION_MAX_S = 5.0  # in all, before the freeze: see OPEN_MS in hunt.py
+RESUME_S = 2.0  # a resume takes effect up to two epochs later, which counts towards the extension
 PAUSES_END = 0.5  # of the time that is played: boards are frozen later
 FROZEN_PAUSE = 0.85  # of that time: one more pause, whose extension must not move the freeze
 FROZEN_PAUSE_LEVEL = 7
@@ -218,9 +219,9 @@ class Organiser:
         self.paused, began = True, time.monotonic()
         if self.order("pause", "PUT", "/pause", self._why()):
             self.over.wait(self.chance.uniform(*PAUSE_S))
-            extends = extends and time.monotonic() - began <= extension_max_s
+            extends = extends and time.monotonic() + RESUME_S - began <= extension_max_s
             self.resume(extends)
-            self.extended_s += time.monotonic() - began if extends else 0
+            self.extended_s += time.monotonic() + RESUME_S - began if extends else 0
 
     def resume(self, extends: bool) -> None:
         self.order("resume", "DELETE", f"/pause?extend={str(extends).lower()}", extends=extends)
