@@ -45,12 +45,17 @@ static void reserve(struct awards *awards)
                                 &awards->allocated, &awards->cut);
 }
 
-struct award *awards_append(struct awards *awards, const struct award *award)
+static struct award *append_reserved(struct awards *awards, const struct award *award)
 {
-    reserve(awards);
     struct award *added = &awards->list[awards->count++];
     *added = *award;
     return added;
+}
+
+struct award *awards_append(struct awards *awards, const struct award *award)
+{
+    reserve(awards);
+    return append_reserved(awards, award);
 }
 
 void awards_add(struct awards *awards, struct award_chain *chain, const struct award *award)
@@ -58,7 +63,7 @@ void awards_add(struct awards *awards, struct award_chain *chain, const struct a
     CHECK(award->receipt > 0);
     reserve(awards); /* first, because `link` may point into the array */
     uint32_t *link = find_link(awards, chain, award->place);
-    struct award *added = awards_append(awards, award);
+    struct award *added = append_reserved(awards, award);
     added->next = *link;
     *link = awards->count;
     if (added->next == 0)

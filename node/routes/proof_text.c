@@ -17,16 +17,20 @@ struct proof_text *proof_text_share(struct proof_text *text)
     return text;
 }
 
+static void destroy(struct proof_text *text)
+{
+    free(text->data);
+    free(text->gzip);
+    free(text);
+}
+
 void proof_text_release(struct proof_text *text)
 {
     if (text == NULL)
         return;
     CHECK(text->users > 0);
-    if (--text->users > 0)
-        return;
-    free(text->data);
-    free(text->gzip);
-    free(text);
+    if (--text->users == 0)
+        destroy(text);
 }
 
 static size_t portion(size_t at, size_t count)
@@ -88,6 +92,6 @@ struct proof_text *proof_text_write(struct proof_news *news)
         text->digest = hash_bytes(text->data, text->bytes);
         return text;
     }
-    proof_text_release(text);
+    destroy(text);
     return NULL;
 }
