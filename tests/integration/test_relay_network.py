@@ -7,6 +7,7 @@ import os
 import socket
 import subprocess
 import sys
+import threading
 from pathlib import Path
 from typing import Iterator
 
@@ -19,18 +20,12 @@ from test_relay import STREAM, start_cluster  # noqa: E402
 from waiting import wait_until  # noqa: E402
 
 RULES = """table inet test {
-    set silent { type inet_service; }
-    chain input { type filter hook input priority 0; tcp sport @silent drop; tcp dport @silent drop; }
+    set silent { type inet_service . inet_service; }
+    chain input { type filter hook input priority 0; tcp sport . tcp dport @silent drop; }
 }"""
+RESERVED = Path("/proc/sys/net/ipv4/ip_local_reserved_ports")  # of the namespace
+RESERVING = threading.Lock()
 PLAYER = "d8d61fe0-83d7-4e14-b4d0-000000000001"
-
-
-@contextlib.contextmanager
-def silent(*ports: int) -> Iterator[None]:
-    elements = "element inet test silent { %s }" % ", ".join(map(str, ports))
-    subprocess.run(["nft", "add " + elements], check=True)
-    yield
-    subprocess.run(["nft", "delete " + elements], check=True)
 
 
 def connections(relay: Process, port: int) -> dict[int, str]:
@@ -38,6 +33,19 @@ def connections(relay: Process, port: int) -> dict[int, str]:
     lines = subprocess.check_output(["ss", "-Htnpo", "state", "established", "dport = :%d" % port], text=True)
     return {int(line.split()[2].rsplit(":", 1)[1]): line for line in lines.splitlines()
             if "pid=%d," % relay.process.pid in line}
+
+
+@contextlib.contextmanager
+def silent(relay: Process, port: int) -> Iterator[set[int]]:
+    """Drops the packets of the relay's present connections to `port`, and yields their local ports. These are reserved,
+    or a later connection could get one and be silent too."""
+    local = set(connections(relay, port))
+    with RESERVING:
+        RESERVED.write_text(",".join([*RESERVED.read_text().split(), *map(str, local)]))
+    elements = "element inet test silent { %s }" % ", ".join(f"{one} . {port}, {port} . {one}" for one in local)
+    subprocess.run(["nft", "add " + elements], check=True)
+    yield local
+    subprocess.run(["nft", "delete " + elements], check=True)
 
 
 def start_postgres(case: Case, address: str) -> tuple[Postgres, str]:
@@ -58,7 +66,7 @@ def a_database_falls_silent_during_a_statement(case: Case) -> None:
         # Unacknowledged data would time out without any probe.
         wait_until("its acknowledgement", lambda: all(
             line.split()[1] == "0" for line in connections(relay, 5432).values()))
-        with silent(*connections(relay, 5432)):
+        with silent(relay, 5432):
             relay.wait_logged("waiting for the database")
     case.wait_for_events(postgres.events)
 
@@ -79,7 +87,7 @@ def a_node_falls_silent(case: Case) -> None:
     nats = case.server(Nats(case.folder / "nats"))
     relay = case.relay(nats.url, "relay:" + PASSWORD, CAIRN_NODE="http://127.0.0.1:%d" % node.port)
     wait_until("the connection", lambda: connections(relay, node.port))
-    with silent(*connections(relay, node.port)):
+    with silent(relay, node.port):
         relay.wait_logged("timed out waiting for data")
         relay.wait_logged("event feed resumed")
 
@@ -89,7 +97,7 @@ def nats_falls_silent_while_the_hunt_is_idle(case: Case) -> None:
     nats = case.server(Nats(case.folder / "nats"))
     relay = case.relay(nats.url, "relay:" + PASSWORD, CAIRN_NODE="http://127.0.0.1:%d" % node.port)
     relay.wait_logged(" relaying")
-    with silent(*connections(relay, nats.port)):
+    with silent(relay, nats.port):
         relay.wait_logged("stopped answering pings")
         relay.wait_logged("the sink is available again")
 
@@ -98,7 +106,7 @@ def nats_falls_silent_before_a_message(case: Case) -> None:
     nats = case.server(Nats(case.folder / "nats"))
     relay = case.relay(nats.url, "relay:" + PASSWORD)
     relay.wait_logged(" relaying")
-    with silent(*connections(relay, nats.port)):
+    with silent(relay, nats.port):
         case.feed.happen(5)
         case.wait_for_events(lambda: nats.events(STREAM))
     assert "no acknowledgement" in relay.log()
@@ -122,9 +130,8 @@ def a_webhook_retry_avoids_the_other_dead_connections(case: Case) -> None:
     relay = case.relay(receiver.url, SECRET, "--state", str(case.folder / "state"))
     case.wait_for_events(receiver.events)
     wait_until("the responses", (case.folder / "state").exists)
-    dead = set(connections(relay, receiver.server.server_port))
-    assert len(dead) > 1
-    with silent(*dead):
+    with silent(relay, receiver.server.server_port) as dead:
+        assert len(dead) > 1
         case.feed.happen(1)
         case.wait_for_events(receiver.events)
         assert dead & set(connections(relay, receiver.server.server_port)), "it timed out on each of them"
