@@ -75,7 +75,8 @@ export function saveDraft(id, draft) {
 
 /**
  * The editor's state, saved with each change and shared with other tabs. It is undefined until the hunt has been read.
- * After the editor has closed, `update` changes the stored draft, so that a publication can finish.
+ * After the editor has closed, `update` changes the stored draft, so that a publication can finish. `show` does not
+ * save: a tab that wrote back what it had read could restore a draft that another tab has just published.
  *
  * @param {string} id
  * @param {() => void} reopen Called when another tab has published or discarded the draft.
@@ -83,12 +84,13 @@ export function saveDraft(id, draft) {
 export function useDraft(id, reopen) {
   const [state, setState] = useState(/** @type {{ draft?: Draft, saved: boolean }} */ ({ saved: true }));
   const live = useRef({ draft: state.draft, open: true }).current;
+  const show = (/** @type {Draft} */ draft) => setState({ draft: (live.draft = draft), saved: true });
   useEffect(() => {
     const follow = (/** @type {StorageEvent} */ { key, storageArea }) => {
       if (key !== PREFIX + id || storageArea !== privateStorage()) return;
       const theirs = readDraft(id);
       if (!theirs || theirs.base !== live.draft?.base) return reopen();
-      setState({ draft: (live.draft = theirs), saved: true });
+      show(theirs);
     };
     addEventListener("storage", follow);
     return () => {
@@ -102,5 +104,5 @@ export function useDraft(id, reopen) {
     const draft = (live.draft = edit(before));
     setState({ draft, saved: saveDraft(id, draft) });
   }, []);
-  return { ...state, update, isOpen: () => live.open };
+  return { ...state, show, update, isOpen: () => live.open };
 }

@@ -50,11 +50,12 @@ export function useHuntFile(id) {
     const found = id ? await read(id) : UNPUBLISHED;
     const kept = keepDraft ? readDraft(id) : undefined;
     store(found);
-    update(() => rebase(kept, found));
+    if (keepDraft) show(rebase(kept, found));
+    else update(() => rebase(undefined, found));
     setTrouble(id && !found.hunt && !kept ? new Error(e.noSuchHunt) : undefined);
   };
   const reopen = () => void open(true).catch(setTrouble);
-  const { draft, saved, update, isOpen } = useDraft(id, reopen);
+  const { draft, saved, show, update, isOpen } = useDraft(id, reopen);
   useEffect(reopen, []);
 
   const change = useCallback(

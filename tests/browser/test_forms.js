@@ -320,6 +320,17 @@ export const longTests = {
     await press(other, "Clear: Freeze the leaderboard");
     await field(other, "Guesses per minute").fill("12");
     await waitUntil("the other tab's change", async () => (await file.inputValue()).includes("claims: 12"));
+    // A tab that only reads the draft must not store it, or it could undo the other tab's changes.
+    await other.addInitScript(() => {
+      const { setItem } = Storage.prototype;
+      Storage.prototype.setItem = function (key, value) {
+        if (key.includes("admin-draft")) document.body.dataset.stored = key;
+        setItem.call(this, key, value);
+      };
+    });
+    await other.reload();
+    await other.getByText("Unpublished draft").waitFor();
+    assert.equal(await other.locator("body").getAttribute("data-stored"), null);
     await file.fill((await file.inputValue()).replace(/.*old-mill.*\n/, ""));
     await press(page, "Publish");
     await sees(page.getByRole("dialog"), "Old mill");
