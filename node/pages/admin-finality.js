@@ -4,9 +4,30 @@
  */
 import { isHandover } from "./admin-handovers.js";
 import { getWithRetries } from "./admin-lists.js";
+import { sleep } from "./cluster.js";
 
 /** With more corrections than this in one epoch, the answer waits for the next. */
 const CORRECTIONS = 100;
+/** A node polls for new events, so they can lag behind the list. */
+const TRIES = 4;
+const RETRY_MS = 300;
+
+/**
+ * The corrections that the list of `epoch` does not count yet.
+ *
+ * @param {string} id
+ * @param {string} epoch
+ */
+async function correctionsAfter(id, epoch) {
+  const query = `cursor=latest&limit=${CORRECTIONS}&types=adjusted,voided,banned,unbanned,erased`;
+  for (let tries = 1; ; tries++) {
+    /** @type {{ events: { epoch: string, key?: string, points?: number }[] }} */
+    const { events } = await getWithRetries(`/v1/hunts/${id}/events?${query}`);
+    const uncounted = events.filter((event) => Number(event.epoch) > Number(epoch));
+    if (uncounted.length > 0 || tries === TRIES) return uncounted;
+    await sleep(RETRY_MS);
+  }
+}
 
 /**
  * Call it before reading the list. Resolves to a function that judges a page of the list.
@@ -20,10 +41,7 @@ export async function finalityOf(id) {
     if (behind_since_ms !== undefined) return false;
     if (final) return true;
     if (!board.final || Number(board.epoch) > Number(epoch)) return false;
-    const query = `cursor=latest&limit=${CORRECTIONS}&types=adjusted,voided,banned,unbanned,erased`;
-    /** @type {{ events: { epoch: string, key?: string, points?: number }[] }} */
-    const { events } = await getWithRetries(`/v1/hunts/${id}/events?${query}`);
-    const uncounted = events.filter((event) => Number(event.epoch) > Number(epoch));
+    const uncounted = await correctionsAfter(id, epoch);
     return uncounted.length > 0 && uncounted.length < CORRECTIONS && uncounted.every(isHandover);
   };
 }

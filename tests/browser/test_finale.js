@@ -393,6 +393,10 @@ export const longTests = {
           await crowd.ask("PUT", zoe, `adjustments/${key}`, { points });
           return list().then((page) => !page.final && page);
         });
+        // Its event reaches the node a moment later.
+        await phone.route(/events\?.*types=adjusted,voided/, (late) => late.fulfill({ json: { events: [] } }), {
+          times: 1,
+        });
         await route.fulfill({ json });
       });
       await button(phone, /(Prepare|Update) files/).tap();
