@@ -323,6 +323,16 @@ class Judge(unittest.TestCase):
         epoch["hunts"] += [{"players": 0, "digest": digit * 16} for digit in "12"]
         self.assertEqual(judge(made.evidence)["verdict"], "held")
 
+    def test_a_node_that_lags_may_give_an_id_to_the_deleted_hunt(self) -> None:
+        for other_digest, verdict in (("new", "held"), ("third", "broken")):
+            made = Copy()
+            last = [body for body in made.bodies("epoch") if body["state"] == "complete"][-1]
+            for node, hunts in (("n1", [{"hunt": "again", "digest": "old"}, {"digest": "new"}]),
+                                ("n2", [{"digest": "old"}, {"hunt": "again", "digest": other_digest}])):
+                made.evidence.pages.append({"at_us": 2, "asked_us": 1, "node": node, "page": "epoch",
+                                            "body": {**last, "hunts": hunts}})
+            self.assertEqual(judge(made.evidence)["verdict"], verdict)
+
     def test_a_freeze_that_moves_changes_no_board(self) -> None:
         made = Copy()
         made.board()["frozen_epoch"] = "1"

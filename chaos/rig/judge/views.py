@@ -35,7 +35,9 @@ def check_epochs(pages: list[Json], findings: Findings) -> None:
         named += [(f"range {one['range']}", one["digest"]) for one in body["summaries"]]
         for name, digest in named:
             first = digests.setdefault((body["epoch"], name), (digest, page))
-            if first[0] != digest:
+            # An id that was deleted and created again names the old hunt on a node that lags behind.
+            if first[0] != digest and digest not in (one["digest"] for one in first[1]["body"]["hunts"]
+                                                     if "hunt" not in one):
                 findings.add("same", f"{name} has two digests in epoch {body['epoch']}",
                              nodes=(first[1]["node"], page["node"]))
 
