@@ -2,6 +2,7 @@
  * while it lasts, and when it clears. */
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 #include "node/base/certificate.h"
@@ -192,7 +193,9 @@ static void log_alarm(struct logged_alarm *logged, enum alarm_kind kind, const c
         *logged = (struct logged_alarm){0};
         return;
     }
-    if (logged->since_us != 0 && !(repeats && now_us - logged->since_us >= REPEAT_US))
+    /* The cause of a stalled join may show only after the stall. */
+    const bool changed = kind == ALARM_JOINING && strcmp(text, logged->text) != 0;
+    if (logged->since_us != 0 && !changed && !(repeats && now_us - logged->since_us >= REPEAT_US))
         return;
     logged->since_us = now_us;
     (void)snprintf(logged->text, sizeof logged->text, "%s", text);

@@ -104,7 +104,12 @@ static void a_node_with_another_key_stays_out_and_disturbs_nobody(void **state)
     assert_true(refused_for(trio, 0, "other_key") > 1);
     assert_false(is_ready(&stranger));
     assert_int_equal(process_count_said(&stranger, "in the cluster now"), 0);
+
+    /* A new cause is logged at once. The next reminder would come after this wait has timed out. */
+    process_kill(&trio->nodes.list[0]);
+    wait_until_said(trio, &stranger, "nobody answers at");
     process_fini(&stranger);
+    nodes_start(&trio->nodes, 0, CLUSTER_PEER_PORT);
     nodes_wait_whole(&trio->nodes);
     trio_compare(trio);
 }
