@@ -263,7 +263,8 @@ def main():
 
 def a_rejoined_node_deletes_its_old_data(nodes):
     node = nodes[1]
-    node.process.args.append("--set=peer.listen=" + node.peer)  # a node at a new address does not rejoin
+    config = pathlib.Path(node.folder, "n1.yaml")  # a node at a new address does not rejoin
+    config.write_text(config.read_text().replace("tcp://127.0.0.1:0", node.peer))
     node.kill()
     shutil.copytree(node.data, node.folder + "/copy")
     for _ in range(3):
