@@ -332,6 +332,8 @@ static bool claim_round(struct link *link, unsigned seq)
 static void a_store_without_descriptors_does_not_blame_the_disk(void **state)
 {
     struct test *test = *state;
+    /* The leak check at exit needs a descriptor too. */
+    test->process.before = (const char *const[]){"env", "LSAN_OPTIONS=detect_leaks=0", NULL};
     start(test, "limits.request_ms=30000");
     load_put_hunt(&test->process);
     ask(test);

@@ -170,11 +170,13 @@ static void a_request_half_sent_at_sigterm_is_answered_with_503(void **state)
     process_start(&test->process);
     load_put_hunt(&test->process);
     const uint32_t claim = make_body(test, 0, body, sizeof body);
-    const size_t bytes = http_write(text, sizeof text, "POST", "/hunt", body);
+    size_t bytes = http_write(text, sizeof text, "GET", "/healthz", "");
+    bytes += http_write(text + bytes, sizeof text - bytes, "POST", "/hunt", body);
 
     assert_true(link_open(&half, test->process.port));
     assert_true(link_send(&half, text, bytes - 20));
-    /* When this is answered, the other connection's bytes have been read. */
+    /* When the first request is answered, the bytes behind it have been read too. */
+    assert_int_equal(link_await(&half, "the first request").status, 200);
     assert_int_equal(http_ask(&idle, test->process.port, "GET", "/healthz", "").status, 200);
     process_signal(&test->process, SIGTERM);
     wait_readable(&idle);

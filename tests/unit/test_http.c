@@ -958,7 +958,8 @@ static void a_client_has_more_time_as_long_as_it_takes_a_big_answer(void **state
     assert_int_equal(setsockopt(client->fd, SOL_SOCKET, SO_RCVBUF, &window, sizeof window), 0);
     const uint64_t began_ms = now_ms();
     client_send(client, "GET /big HTTP/1.1\r\nHost: x\r\n\r\n");
-    client_await(client, BIG_BYTES / 4);
+    while (client->used < BIG_BYTES / 4 && !client->ended)
+        WAIT_UNTIL(world, client_receive(client) || client->ended);
     const bool in_time = now_ms() - began_ms < world->settings.write_ms;
     WAIT_UNTIL(world, counters(world)->connections_open == 0);
     if (!in_time)
