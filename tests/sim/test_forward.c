@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "cluster/step/requests/leaders.h"
+#include "cluster/step/state.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/sim/roster.h"
 
@@ -527,6 +528,27 @@ static void a_repeatedly_redirected_claim_backs_off(void **state)
     play_fini(&play);
 }
 
+/* A receiver would keep an old leader with the new term, and ignore that term's real leader. */
+static void during_an_election_a_hint_gives_the_old_leader_its_own_term(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const uint32_t dead = rig_leader(&play.rig, 1);
+    const uint64_t dead_id = play.rig.members[dead].id;
+    struct cluster *core = play.rig.nodes[another(1)].core;
+    const uint64_t term = cluster_range_term(core, 1);
+    router_learn(&core->router, 1, dead_id, term);
+    rig_off(&play.rig, dead);
+    struct forwarded_result hint = {.leader.node = dead_id};
+    for (uint32_t ms = 0; hint.leader.node == dead_id; ms++) {
+        assert_true(ms < HELD_MS);
+        rig_run(&play.rig, 1);
+        leaders_fill_hint(core, 1, &hint);
+        assert_int_equal(hint.leader.node == dead_id, hint.leader.term == term);
+    }
+    play_fini(&play);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -549,6 +571,7 @@ int main(void)
         cmocka_unit_test(forwards_in_flight_are_bounded),
         cmocka_unit_test(a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead),
         cmocka_unit_test(a_repeatedly_redirected_claim_backs_off),
+        cmocka_unit_test(during_an_election_a_hint_gives_the_old_leader_its_own_term),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -73,12 +73,8 @@ uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range)
 void leaders_fill_hint(const struct cluster *cluster, uint32_t range,
                        struct forwarded_result *answer)
 {
-    answer->leader.node = cluster_range_leader(cluster, range);
-    answer->leader.term = router_term(&cluster->router, range);
-    const struct range_replica *local = cluster_range_replica(cluster, range);
-    if (local != NULL && group_term(local->replica.group) >= answer->leader.term)
-        answer->leader.term = group_term(local->replica.group);
     /* The hint may be this node, elected but not yet serving. */
+    answer->leader.node = newest_leader(cluster, range, &answer->leader.term);
     if (answer->leader.node == 0)
         answer->leader.term = 0;
 }
