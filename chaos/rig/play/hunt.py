@@ -87,8 +87,10 @@ def with_routes(hunt: dict[str, Any], begins_ms: int, seconds: int, chance: rand
     closes_ms = begins_ms + 1000 * seconds - closed_ms
     # Every claim on these is late, however far pauses have moved the times. Players may have all others by then.
     window = {"from": moment(closes_ms), "to": moment(closes_ms + 1000 * seconds)}
-    late = [treasure("encore", -4, 50, supply=1, window=window), treasure("afterglow", -5, 5, window=window)]
-    gate, *others = hunt["treasures"]
+    late = [treasure("afterglow", -5, 5, window=window), treasure("encore", -4, 50, supply=1, window=window)]
+    # Prizes that stay open for long after closing would draw the late claims away from these.
+    last = moment(closes_ms + OPEN_MS // 2)
+    gate, *others = (one for one in hunt["treasures"] if "window" not in one or one["window"]["to"] <= last)
     return {**hunt, "route": route, "closes_at": moment(closes_ms),
             "late_ms": closed_ms // 2, "rate": {"claims": 12, "per_ms": 2000},
             "treasures": [gate, *ROUTED, *others, *late]}

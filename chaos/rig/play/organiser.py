@@ -29,6 +29,7 @@ FROZEN_PAUSE = 0.85  # of that time: one more pause, whose extension must not mo
 FROZEN_PAUSE_LEVEL = 7
 ERASURES_BEGIN = 0.2  # of that time: by then most players are on the board
 ERASED_SHARE = 0.2  # of the players, at most
+BANNED_SHARE = 0.2  # of the players, at most, or few would be left to play in a long run
 AGAIN_S = 0.1
 MOMENT_US = 1000000
 WAIT_S = 3.0
@@ -158,6 +159,8 @@ class Organiser:
         player = player or self._somebody()
         if self.of_player("ban", "PUT", player, "/ban", self._why()):
             self.banned.append(player)
+        if len(self.banned) > BANNED_SHARE * len(self.regulars):
+            self.unban()
 
     def unban(self) -> None:
         if self.banned and (player := self._record(self.banned.pop(0))):
