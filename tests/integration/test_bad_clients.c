@@ -332,13 +332,14 @@ static bool claim_round(struct link *link, unsigned seq)
 static void a_store_without_descriptors_does_not_blame_the_disk(void **state)
 {
     struct test *test = *state;
-    /* The leak check at exit needs a descriptor too. */
+    /* Sanitizers need descriptors too: for the leak check, and for a type's first virtual call. */
     test->process.before = (const char *const[]){"env", "LSAN_OPTIONS=detect_leaks=0", NULL};
     start(test, "limits.request_ms=30000");
     load_put_hunt(&test->process);
     ask(test);
+    assert_true(claim_round(&test->good, 1));
     (void)set_descriptors(&test->process, 3);
-    for (unsigned seq = 1; claim_round(&test->good, seq); seq++)
+    for (unsigned seq = 2; claim_round(&test->good, seq); seq++)
         assert_true(seq < 1000);
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 75);
     assert_int_equal(process_count_said(&test->process, "error out of file descriptors"), 1);
