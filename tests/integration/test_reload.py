@@ -11,6 +11,7 @@ import ssl
 import subprocess
 import sys
 import tempfile
+import time
 import threading
 from pathlib import Path
 
@@ -156,6 +157,23 @@ def unusable_token_files_keep_the_old_token_and_are_logged_once(folder):
 
 # --- Certificates
 
+# Only `openssl ca` issues expired certificates in all versions of OpenSSL 3.
+CA_CONFIG = """
+[ca]
+default_ca = test
+[test]
+database = index
+new_certs_dir = .
+rand_serial = yes
+default_md = sha256
+policy = policy
+x509_extensions = extensions
+[policy]
+commonName = supplied
+[extensions]
+basicConstraints = critical,CA:TRUE
+"""
+
 
 def issue(folder, name, issuer, days, subject=None):
     """Returns a certificate for the subject's key, which is created if need be. A subject may be its own issuer."""
@@ -166,10 +184,12 @@ def issue(folder, name, issuer, days, subject=None):
     if not (folder / f"{subject}.key").exists():
         openssl("req", "-new", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-subj",
                 "/CN=" + subject, "-keyout", subject + ".key", "-out", subject + ".csr")
-    (folder / "extensions").write_text("basicConstraints=critical,CA:TRUE\n")
-    signer = ["-key", subject + ".key"] if issuer == subject else ["-CA", issuer + ".pem", "-CAkey", issuer + ".key"]
-    openssl("x509", "-req", "-in", subject + ".csr", *signer, "-days", str(days), "-extfile", "extensions",
-            "-out", name + ".pem")
+    (folder / "ca.cnf").write_text(CA_CONFIG)
+    (folder / "index").write_text("")
+    signer = ["-selfsign"] if issuer == subject else ["-cert", issuer + ".pem"]
+    start, end = (time.strftime("%y%m%d%H%M%SZ", time.gmtime(time.time() + 86400 * day)) for day in (-2, days))
+    openssl("ca", "-config", "ca.cnf", "-batch", "-notext", "-in", subject + ".csr", *signer, "-keyfile",
+            issuer + ".key", "-startdate", start, "-enddate", end, "-out", name + ".pem")
     return (folder / f"{name}.pem").read_text()
 
 
