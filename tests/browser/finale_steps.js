@@ -1,5 +1,6 @@
 /** Fixtures for the end of an event: a crowd of players, and the comparison of the two exports. */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -35,7 +36,7 @@ export class Crowd {
 
   /** Adds a player for each name; "" for none. */
   async add(names) {
-    const added = names.map((name) => ({ id: crypto.randomUUID(), name, seq: 0 }));
+    const added = names.map((name) => ({ id: randomUUID(), name, seq: 0 }));
     const named = added.filter(({ name }) => name);
     for (let at = 0; at < named.length; at += 20)
       await Promise.all(named.slice(at, at + 20).map((one) => this.ask("PUT", one, "name", { name: one.name })));

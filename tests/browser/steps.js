@@ -1,5 +1,6 @@
 /** Steps and fixtures that several test files share. */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 
 import { waitUntil } from "./nodes.js";
 
@@ -43,7 +44,7 @@ export class Player {
 
   static async join(node, hunt, name) {
     const { player } = await node.ask("POST", `/v1/hunts/${hunt}/join`, {
-      key: crypto.randomUUID(),
+      key: randomUUID(),
       code: "TENT",
       name,
     });

@@ -1,5 +1,6 @@
 /** Finds and identities on /play: offline finds, several tabs and phones, and a hunt that is created again. */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 
 import { waitUntil } from "./nodes.js";
 import { huntOf, join, phoneIn, poll, said, scoreIs, sendCode, storedMe, visit } from "./steps.js";
@@ -141,7 +142,7 @@ export const tests = {
     await stage.cluster.play(huntOf("upgraded"));
     const context = await stage.profile();
     const old = await visit(stage, context, "/");
-    const key = crypto.randomUUID();
+    const key = randomUUID();
     const { player, token } = await home.ask("POST", "/v1/hunts/upgraded/join", { key, code: "TENT", name: "Eve" });
     const time_ms = Date.now();
     const claims = [0, 1, 2].map((at) => ({ player, seq: at + 1, time_ms, place: huntOf().treasures[at].at }));

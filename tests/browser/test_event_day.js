@@ -1,6 +1,6 @@
 /** The event-day screen on an organiser's phone: teams, printed sheets, progress and corrections. */
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 
 import { cairnctl } from "./cairnctl.js";
 import { waitUntil } from "./nodes.js";
@@ -278,7 +278,7 @@ export const longTests = {
     const admin = await visitAdmin(stage, "/hunt/no-door/invite");
     await button(admin, "Turn on joining").click();
     const address = await admin.getByRole("textbox", { name: "Link for players" }).inputValue();
-    const request = { key: crypto.randomUUID(), code: address.split("#j=")[1] };
+    const request = { key: randomUUID(), code: address.split("#j=")[1] };
     await waitUntil("a join", () => home.ask("POST", "/v1/hunts/no-door/join", request).catch(() => undefined));
     await home.ask("DELETE", "/v1/hunts/no-door");
     await admin.getByText("Hunt not found.").waitFor();

@@ -1,5 +1,6 @@
 /** The last places of a hunt, when one range has used up its share of `join.max`. */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 
 import { huntOf, join, storedMe, visit } from "./steps.js";
 
@@ -8,7 +9,7 @@ const MAX = 8;
 /** Joins until a key is rejected. Resolves to that key and the number of players. */
 async function fillOneRange(node, id) {
   for (let joined = 0; ; joined++) {
-    const key = crypto.randomUUID();
+    const key = randomUUID();
     try {
       await node.ask("POST", `/v1/hunts/${id}/join`, { key, code: "TENT" });
     } catch (error) {

@@ -5,6 +5,7 @@
  * A seed fixes the actions and the faults, though not their timing. CAIRN_SEED runs one seed.
  */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 
 import { waitUntil } from "./nodes.js";
 import { visit } from "./steps.js";
@@ -94,7 +95,7 @@ async function playPhone({ seed, hunt, me, friend, actions, emoji }) {
 /** Two phones share one token. */
 async function playSeed(node, pages, hunt, seed) {
   const path = `/v1/hunts/${hunt}`;
-  const join = (name) => node.ask("POST", `${path}/join`, { key: crypto.randomUUID(), code: "TENT", name });
+  const join = (name) => node.ask("POST", `${path}/join`, { key: randomUUID(), code: "TENT", name });
   const [me, friend] = await Promise.all([join("Team"), join("Friend")]);
   const stations = [...Array(STATIONS).keys()];
   const routes = [stations.map((at) => ({ x: 100 * at, y: 0 })), stations.map((at) => ({ code: `CODE${at}` }))];
