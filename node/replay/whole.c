@@ -313,7 +313,7 @@ static void print_plain(const struct whole *whole, const struct whole_total *tot
         (void)printf("the cluster began at %s: claims before %s were not verified\n", times->began,
                      times->from);
     (void)printf("compared: the final boards of %" PRIu64 " ranges, and %" PRIu64
-                 " intermediate snapshot%s (%" PRIu64 " byte for byte)\n",
+                 " intermediate snapshot%s, %" PRIu64 " of them byte for byte\n",
                  total->boards, total->marks, total->marks == 1 ? "" : "s", total->bytes);
     if (total->cpu_us >= 1000000)
         (void)printf("%" PRIu64 " claims/s per core\n", rate(total));
