@@ -4,7 +4,7 @@ import os
 import signal
 from pathlib import Path
 
-from faults.fault import Cannot, Fault, await_start
+from faults.fault import Cannot, Fault, await_start, exit_after_shortage
 from faults.firewall import Rules
 from faults.strace import Strace
 from stage.disk import Disk
@@ -114,7 +114,7 @@ class DiskFull(Fault):
         for node in self.nodes:
             said = node.wait_said("the disk is nearly full", SAYS_S)
             (disk_of(node).mount_point / "filler").unlink(missing_ok=True)
-            if node.fell == REFUSED:
+            if exit_after_shortage(node) == REFUSED:
                 told.append(f"{node.name} exited with code {node.wait_end()}")
                 node.start()
             elif node.runs and said:

@@ -19,6 +19,7 @@ class Cannot(Exception):
 
 
 START_S = 10.0
+SURVIVED_S = 10.0  # for a node that has nothing to write
 DRAWN_MAX = 2  # a random fault is skipped while so many are in effect
 
 
@@ -30,6 +31,17 @@ def await_start(node: Node) -> None:
         if time.monotonic() > until or not node.runs:
             raise Cannot(f"{node.name} is not ready")
         time.sleep(0.05)
+
+
+def exit_after_shortage(node: Node) -> int | None:
+    """The exit code, if a shortage that has just ended was fatal. The store may report it only with a later write, and
+    exiting takes time, so a node has survived only once it has written again."""
+    counts: set[str] = set()
+    until = time.monotonic() + SURVIVED_S
+    # The first write to complete may have begun before the failure, so wait for two.
+    while len(counts) < 3 and time.monotonic() < until and not node.ends_within(0.1):
+        counts.update(line for line in node.metrics(1.0) if line.startswith("cairn_log_turns_total "))
+    return node.fell
 
 
 class Fault:

@@ -9,7 +9,7 @@ import threading
 import time
 from pathlib import Path
 
-from faults.fault import Cannot, Fault, await_start
+from faults.fault import Cannot, Fault, await_start, exit_after_shortage
 from stage.node import Node
 
 GROUPS = Path("/sys/fs/cgroup")
@@ -168,7 +168,7 @@ class Descriptors(Fault):
         if refused:
             self.effect = "the node accepted no new connections"
         for node in self.nodes:
-            if node.ends_within(self.WAIT_S) and node.fell == self.EXHAUSTED:
+            if exit_after_shortage(node) == self.EXHAUSTED:
                 self.effect = f"the node exited with code {node.wait_end()}"
                 node.start()
 

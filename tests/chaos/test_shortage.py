@@ -1,0 +1,67 @@
+"""The end of a shortage of descriptors or disk space, with a process that is slow to exit because of it."""
+
+import itertools
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from types import SimpleNamespace
+from unittest.mock import Mock, patch
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
+
+from faults import KINDS  # noqa: E402
+from faults.fault import exit_after_shortage  # noqa: E402
+from scenario import Step  # noqa: E402
+from stage.node import Node  # noqa: E402
+
+WRITES = "cairn_log_turns_total"
+
+
+class Shortage(unittest.TestCase):
+    def start(self, seconds, code):
+        """A process that logs a full disk, writes nothing more, and exits after the given time."""
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        node = Node("n1", SimpleNamespace(http="", host="", prefix=[]), folder, Path(sys.executable))
+        script = f"import sys, time; print('the disk is nearly full'); time.sleep({seconds}); sys.exit({code})"
+        node.command = lambda: [sys.executable, "-uc", script]
+        node.metrics = Mock(return_value=[f"{WRITES} 7"])
+        node.disk = SimpleNamespace(mount_point=folder)
+        node.start()
+        self.addCleanup(node.kill)
+        return node
+
+    def end(self, kind, node):
+        fault = KINDS[kind](None, Step(0, 1, kind, "n1", 1, True))
+        fault.nodes, fault.answers = [node], Mock(return_value=0)
+        fault.end()
+        return fault
+
+    def test_a_node_that_exits_late_is_restarted(self):
+        for kind, code in (("descriptors", 75), ("disk-full", 74)):
+            with self.subTest(kind):
+                node = self.start(1, code)
+                first = node.process
+                self.assertIn(f"exited with code {code}", self.end(kind, node).effect)
+                self.assertIsNot(node.process, first)
+
+    def test_another_exit_is_left_for_the_judge(self):
+        for kind in ("descriptors", "disk-full"):
+            with self.subTest(kind):
+                node = self.start(1, 1)
+                self.end(kind, node)
+                self.assertEqual(node.fell, 1)
+
+    def test_the_wait_ends_after_two_writes(self):
+        node = self.start(60, 0)
+        node.metrics.side_effect = ([f"{WRITES} {at // 2}", f"other {at}"] for at in itertools.count())
+        self.assertIsNone(exit_after_shortage(node))
+        self.assertEqual(node.metrics.call_count, 5)
+
+    def test_an_idle_node_is_not_awaited_forever(self):
+        with patch("faults.fault.SURVIVED_S", 0.3):
+            self.assertIsNone(exit_after_shortage(self.start(60, 0)))
+
+
+if __name__ == "__main__":
+    unittest.main()
