@@ -1,4 +1,4 @@
-foreach(name IN ITEMS scale versus moves envelope cores)
+foreach(name IN ITEMS scale versus moves envelope cores rows)
     cairn_python_test(unit_bench_${name} unit 60 bench/test_${name}.py)
 endforeach()
 

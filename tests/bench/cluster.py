@@ -137,7 +137,7 @@ class Background:
         if self.process.returncode != 0:
             raise Failure(f"{self.words[0]}: {error.decode()[-500:]}")
         report = json.loads(text)
-        check_report(report)
+        check_report(report, may_time_out=True)
         return report
 
 

@@ -259,6 +259,9 @@ def run_json(words, timeout_s):
         raise Failure(f"{name} printed no JSON: {error}") from error
 
 
-def check_report(report):
+def check_report(report, may_time_out=False):
+    """Latencies cover only the acknowledged claims, so after a timeout they would show no more than its length."""
     if report["acknowledged"] == 0 or report.get("refused", 0) > 0:
         raise Failure("cairn-load: " + report.get("trouble", "nothing was acknowledged"))
+    if report.get("unknown", 0) > 0 and not may_time_out:
+        raise Failure(f"cairn-load: {report['unknown']} claims got no response: {report.get('trouble', 'timed out')}")

@@ -177,7 +177,7 @@ def run_trial(nodes: list[Node], load: Callable[[], dict[str, Any]], rate: float
     report = load()
     used, seconds = spell.percent(), spell.seconds()
     after = idle_time()
-    check_report(report)
+    check_report(report, may_time_out=True)
     return Trial(rate=rate or report["rate"], p99_ms=report["p99_ms"],
                  holds=report["p99_ms"] <= p99_ms and report["unsent"] == 0 and report["unknown"] == 0,
                  cpu_us=1e4 * sum(used) * seconds / report["acknowledged"],

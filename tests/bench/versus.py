@@ -126,7 +126,7 @@ def try_once(runs: Runs, at_once: int, options: Json) -> tuple[Trial, Json]:
     report = run_json(command, options["seconds"] + ANSWER_S)
     players = children_s() - players
     after = processor_s(pids), runs.syncs(), messages(pids)
-    check_report(report)
+    check_report(report, may_time_out=True)
     claims = report["acknowledged"]
     sent = None if before[2] is None or after[2] is None else (after[2] - before[2]) / claims
     return Trial(report["rate"], report["p50_ms"], report["p99_ms"], 1e6 * (after[0] - before[0]) / claims,
