@@ -380,12 +380,27 @@ export const longTests = {
     await stage.cluster.play({ ...hunt, closes_at: past() });
     const link = await inviteOrganiser(stage, "busy", 5000);
     const list = () => home.ask("GET", "/v1/hunts/busy/players");
-    await waitUntil("a final list", async () => (await list()).final);
     const phone = await phoneAt(stage, link, "/hunt/busy/export");
-    for (const [key, points, text] of [
-      ["handed-cup", 0, "The files have the final results"],
-      ["quiz", 1, "These results are not final."],
+    // More handovers than the page reads events, so that it cannot see the correction before them.
+    const handOverMany = async () => {
+      for (let i = 0; i < 51; i++) {
+        await crowd.ask("DELETE", zoe, "adjustments/handed-cup");
+        await crowd.ask("PUT", zoe, "adjustments/handed-cup", { points: 0 });
+      }
+      await waitUntil("the handovers' events", async () => {
+        const { events } = await home.ask("GET", "/v1/hunts/busy/events?cursor=latest&limit=100&types=adjusted");
+        return events.every(({ key }) => key === "handed-cup");
+      });
+    };
+    for (const { key, points, emptyPolls = 1, next, text = "These results are not final." } of [
+      { key: "handed-cup", points: 0, text: "The files have the final results" },
+      { key: "handed-cup", points: 0, emptyPolls: 4 },
+      { key: "quiz", points: 1 },
+      { key: "quiz", points: 2, next: handOverMany },
     ]) {
+      await waitUntil("a final list", async () => (await list()).final);
+      await waitUntil("a final board", async () => (await home.ask("GET", "/v1/hunts/busy/leaderboard")).final);
+      await phone.reload();
       // The correction comes just before the list is read.
       await phone.route(/players\?/, async (route) => {
         const json = await waitUntil("a list that is not final", async () => {
@@ -393,13 +408,14 @@ export const longTests = {
           await crowd.ask("PUT", zoe, `adjustments/${key}`, { points });
           return list().then((page) => !page.final && page);
         });
+        await next?.();
         // Its event reaches the node a moment later.
         await phone.route(/events\?.*types=adjusted,voided/, (late) => late.fulfill({ json: { events: [] } }), {
-          times: 1,
+          times: emptyPolls,
         });
         await route.fulfill({ json });
       });
-      await button(phone, /(Prepare|Update) files/).tap();
+      await button(phone, "Prepare files").tap();
       await said(phone, text);
       await phone.unrouteAll();
     }
