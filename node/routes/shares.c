@@ -155,15 +155,16 @@ static void refuse(struct http_request *request)
                   "too many requests from this address are in progress; retry shortly");
 }
 
-/* Resumes or rejects the first waiting request. Returns false if it has to wait on. */
+/* Resumes or rejects the first waiting request. Returns false if it has to wait on. An overdue
+ * request still runs if there is room: in a flood, the first one may always be overdue. */
 static bool advance(struct share *share, uint64_t now_us)
 {
     struct share_use *use = TAILQ_FIRST(&share->waiting);
-    const bool overdue = now_us - use->since_us >= WAIT_US;
-    if (!overdue && !has_room(share, now_us))
+    const bool full = !has_room(share, now_us);
+    if (full && now_us - use->since_us < WAIT_US)
         return false;
     dequeue(use);
-    if (overdue) {
+    if (full) {
         refuse(use->request);
         return true;
     }

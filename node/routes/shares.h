@@ -1,9 +1,9 @@
 /* node/routes/shares.h -- Each client's share of the node's bounded tables and work queues.
  *
  * A client's slot (http_caller.h) may use only a part of each such resource at a time, which leaves
- * room for the others. Its further requests wait in order, and get 503 `overloaded` after
- * SHARES_WAIT_MS. This limits concurrency, not rate: a crowd behind one address is served as fast
- * as its requests complete.
+ * room for the others. Its further requests wait in order, and get 503 `overloaded` if the share
+ * is still full after SHARES_WAIT_MS. This limits concurrency, not rate: a crowd behind one address
+ * is served as fast as its requests complete.
  *
  *   shares_take --> waiting --> running --> shares_return, or the end of the request
  *         |            +--> 503    ^

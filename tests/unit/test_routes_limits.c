@@ -452,6 +452,18 @@ static void slow_queries_make_way_up_to_half_the_table(void **state)
     assert_int_equal(pending(stage), SHARE_QUERIES_MAX);
 }
 
+/* In a flood, rejections can take so long that the first waiting request is always overdue. */
+static void overdue_requests_fill_a_free_share_and_only_the_rest_are_rejected(void **state)
+{
+    struct stage *stage = *state;
+    stage->node.deaf = true;
+    const int last = begin_many(stage, X, &awards, 3 * SHARE_RECENT_QUERIES_MAX);
+    stage_pass(&stage->node, SHARES_WAIT_MS * MS);
+    finish(stage, last);
+    assert_problem(503, "overloaded", "");
+    assert_int_equal(pending(stage), 2 * SHARE_RECENT_QUERIES_MAX);
+}
+
 static const struct asking long_poll = {.method = "GET", .path = PATH "/events?wait_ms=60000"};
 
 static int open_many_readers(void **state)
@@ -467,13 +479,13 @@ static int open_many_readers(void **state)
 static void a_long_poll_uses_the_share_only_while_it_queries(void **state)
 {
     struct stage *stage = *state;
-    const int last = begin_many(stage, X, &long_poll, 2 * SHARE_RECENT_QUERIES_MAX);
-    assert_int_equal(feeds_measure(stage->routes->feeds).waiters, 2 * SHARE_RECENT_QUERIES_MAX);
+    const int last = begin_many(stage, X, &long_poll, 3 * SHARE_RECENT_QUERIES_MAX);
+    assert_int_equal(feeds_measure(stage->routes->feeds).waiters, 3 * SHARE_RECENT_QUERIES_MAX);
     stage->node.deaf = true;
     routes_stop(stage->routes);
     WAIT_UNTIL(stage, feeds_measure(stage->routes->feeds).waiters == 0);
     assert_int_equal(shares_throttled(stage->routes->shares, SHARE_QUERIES),
-                     SHARE_RECENT_QUERIES_MAX);
+                     2 * SHARE_RECENT_QUERIES_MAX);
     stage_pass(&stage->node, SHARES_WAIT_MS * MS);
     finish(stage, last);
     assert_problem(503, "overloaded", "");
@@ -803,6 +815,7 @@ int main(void)
         TEST(a_local_caller_is_not_throttled_without_an_admin_token),
         TEST(a_query_that_ends_starts_the_oldest_waiting_one),
         TEST(slow_queries_make_way_up_to_half_the_table),
+        TEST(overdue_requests_fill_a_free_share_and_only_the_rest_are_rejected),
         TEST_IN(a_long_poll_uses_the_share_only_while_it_queries, open_many_readers),
         TEST(joins_share_the_player_commands),
         TEST(renames_share_the_player_commands),
