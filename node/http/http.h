@@ -270,8 +270,8 @@ bool http_request_origin_is_own(const struct http_request *request);
 /* Return true if settings.cors lists the request's origin; _allowed also accepts "*". */
 bool http_request_origin_listed(const struct http_request *request);
 bool http_request_origin_allowed(const struct http_request *request);
-/* Returns when the request's last bytes were read, or when it was last redispatched:
- * CLOCK_MONOTONIC in microseconds. */
+/* Returns the time of the connection's last read before the request was dispatched, or of its last
+ * redispatch: CLOCK_MONOTONIC in microseconds. */
 uint64_t http_request_received_us(const struct http_request *request);
 
 /* Returns what the prepare callback returned for it, or NULL. */

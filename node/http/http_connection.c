@@ -477,11 +477,12 @@ void http_connection_on_input(struct http_connection *connection)
         http_connection_run(connection);
         return;
     }
+    /* A busy connection may stay in the ready queue indefinitely, so this applies to it too. */
+    connection->arrived_us = server->now_us;
     if (connection->seat.ready) {
         regulate_input(connection);
     } else {
         server->reads = true;
-        connection->arrived_us = server->now_us;
         http_server_resume(connection);
     }
     http_limits_count(connection);

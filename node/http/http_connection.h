@@ -120,7 +120,7 @@ struct http_connection {
     bool evicted;            /* for its buffers */
     bool misplaced;          /* plain HTTP on a TLS port: gets a 400 */
     uint32_t served;         /* requests */
-    uint64_t arrived_us;     /* when the pending input was read */
+    uint64_t arrived_us;     /* when input was last read */
     uint64_t dropped_bytes;  /* input discarded while LINGERING */
 
     /* For the handler's thread (http_workers.h), which also reads the atomic members above. */

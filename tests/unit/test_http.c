@@ -52,10 +52,18 @@ static void reply_facts(struct http_request *request)
     reply_text(request, text);
 }
 
-/* A slow handler; the first call sets an urgent timer. */
+static void reply_arrival(struct http_request *request)
+{
+    char text[32];
+    (void)snprintf(text, sizeof text, "%llu",
+                   (unsigned long long)http_request_received_us(request));
+    reply_text(request, text);
+}
+
+/* A slow handler; the first call sets the urgent timer, if there is one. */
 static void reply_slowly(struct http_request *request, struct world *world)
 {
-    if (world->handled == 1)
+    if (world->handled == 1 && world->beat != NULL)
         loop_timer_after(world->beat, BEAT_US);
     const uint64_t until_us = clock_monotonic_us() + SLOW_US;
     while (clock_monotonic_us() < until_us)
@@ -96,6 +104,8 @@ static void handle(struct http_request *request, void *context)
         reply_slowly(request, world);
     else if (strcmp(path, "/facts") == 0)
         reply_facts(request);
+    else if (strcmp(path, "/arrival") == 0)
+        reply_arrival(request);
     else if (strcmp(path, "/big") == 0)
         http_reply(request, &(struct http_answer){
                                 .status = 200, .body = world->big, .body_bytes = BIG_BYTES});
@@ -232,6 +242,37 @@ static void a_long_run_of_pipelined_requests_is_answered(void **state)
         (void)snprintf(body, sizeof body, "GET /%d  []", i);
         expect_body(client, body);
     }
+}
+
+/* Unlike a plain loop, a node's loop polls its sockets between time slices. */
+static void use_node_loop(struct world *world)
+{
+    event_base_free(world->base);
+    world->base = loop_new();
+    assert_non_null(world->base);
+    world->settings.priority = LOOP_REQUESTS;
+}
+
+/* Admission control takes the time since the arrival for the queueing delay. */
+static void a_request_on_a_busy_connection_has_its_own_arrival_time(void **state)
+{
+    static const char slow[] = "GET /slow HTTP/1.1\r\nHost: x\r\n\r\n";
+    struct world *world = *state;
+    use_node_loop(world);
+    struct client *client = start_and_connect(world);
+    char burst[BURST * sizeof slow];
+    for (size_t i = 0; i < BURST; i++)
+        memcpy(burst + i * strlen(slow), slow, sizeof slow);
+    client_send(client, burst);
+    WAIT_UNTIL(world, world->handled > 0);
+
+    const uint64_t sent_us = clock_monotonic_us();
+    client_send(client, "GET /arrival HTTP/1.1\r\nHost: x\r\n\r\n");
+    for (size_t i = 0; i < BURST; i++)
+        expect_body(client, "done");
+    struct reply reply;
+    read_reply(client, &reply);
+    assert_in_range(strtoull(reply.body, NULL, 10), sent_us, clock_monotonic_us());
 }
 
 static void what_a_client_sends_ahead_stays_in_the_kernel(void **state)
@@ -1043,10 +1084,7 @@ static void a_burst_of_requests_does_not_delay_urgent_events(void **state)
 {
     struct world *world = *state;
     struct client clients[BURST];
-    event_base_free(world->base);
-    world->base = loop_new();
-    assert_non_null(world->base);
-    world->settings.priority = LOOP_REQUESTS;
+    use_node_loop(world);
     world->beat = loop_timer_new(world->base, LOOP_URGENT, on_beat, world);
     assert_non_null(world->beat);
     start(world);
@@ -1417,6 +1455,7 @@ int main(int argc, char **argv)
         ON_SOCKETS(a_request_may_come_byte_by_byte),
         ON_SOCKETS(pipelined_requests_are_answered_in_order),
         ON_SOCKETS(a_long_run_of_pipelined_requests_is_answered),
+        ON_SOCKETS(a_request_on_a_busy_connection_has_its_own_arrival_time),
         ON_SOCKETS(what_a_client_sends_ahead_stays_in_the_kernel),
         ON_SOCKETS(a_half_closed_client_gets_its_answers),
         ON_SOCKETS(a_half_closed_client_sees_why_it_is_refused),
