@@ -17,7 +17,7 @@ sys.path.insert(0, str(HERE.parent.parent / "chaos" / "rig"))
 sys.dont_write_bytecode = True
 
 from judge import erasures, frozen  # pylint: disable=wrong-import-position
-from judge.evidence import Evidence, gather, read
+from judge.evidence import Evidence, gather, may_be_judged_late, read
 from judge.findings import Findings
 from judge.hand import Correction, Hand
 from judge.replay import Replay
@@ -253,6 +253,20 @@ class Judge(unittest.TestCase):
             replay.players[held["player"]] = Player(held["player"], held["result"]["range"], epoch, bucket=bucket)
             replay.step(epoch, gather([sent])[sent["player"], sent["seq"]])
             self.assertEqual(findings.total == 0, right, str(findings.examples))
+
+    def test_a_quick_rejection_may_have_a_late_try_only_as_its_pause_or_ban_ends(self) -> None:
+        resume, unban = (next(one for one in GOOD.shown("hand") if one["body"]["what"] == what)
+                         for what in ("resume", "unban"))
+
+        def is_late(order: Json, player: str, invoked_us: int) -> bool:
+            return may_be_judged_late({"player": player, "invoked_us": invoked_us, "returned_us": invoked_us + 50000,
+                                       "result": {"why": "paused" if order is resume else "banned"}}, [order])
+
+        for order, player, ends_us in ((resume, "anna", 1000 * resume["body"]["answer"]["resumes_ms"]),
+                                       (unban, unban["body"]["player"], unban["asked_us"])):
+            self.assertEqual([is_late(order, player, ends_us + off_us) for off_us in (-200000, -20000, 60000000)],
+                             [False, True, False])
+        self.assertFalse(is_late(unban, "anna", unban["asked_us"] - 20000))
 
     @staticmethod
     def frozen_findings(level: int, banned_epochs_ago: int | None, shown: slice, *faults: Json) -> list[str]:

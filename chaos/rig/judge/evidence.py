@@ -6,6 +6,7 @@ pages.jsonl     what nodes showed: {at_us, node, page, body}
 run.json        the scenario, its seed, the hunt, the cluster's settings, and the faults"""
 
 import json
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -42,10 +43,23 @@ class Action:
         return self.answers[0]["result"]  # type: ignore[no-any-return]
 
 
-def may_be_judged_late(line: Json) -> bool:
-    """A ban or a pause rejected it, which uses no seq, and an earlier try may have arrived after
-    that ended."""
-    return "why" in line.get("result", {}) and int(line["returned_us"]) - int(line["invoked_us"]) > RETRIED_US
+def is_lifted_meanwhile(line: Json, order: Json) -> bool:
+    """The order, a "hand" page, may have ended the player's ban or the pause while the action was in flight."""
+    body = order["body"]
+    if body["what"] == "resume" and body["status"] == 200:
+        from_us = until_us = 1000 * body["answer"].get("resumes_ms", 0)
+    elif body["what"] == "unban" and body["player"] == line["player"]:
+        from_us, until_us = order["asked_us"], order["at_us"]
+    else:
+        return False
+    return bool(line["invoked_us"] <= until_us and from_us <= line["returned_us"] + RETRIED_US)
+
+
+def may_be_judged_late(line: Json, orders: Sequence[Json]) -> bool:
+    """A ban or a pause rejected it, which uses no seq, and another try may have arrived after that
+    ended. A node retries without delay when it learns of another leader."""
+    return "why" in line.get("result", {}) and (int(line["returned_us"]) - int(line["invoked_us"]) > RETRIED_US
+                                                or any(is_lifted_meanwhile(line, order) for order in orders))
 
 
 def read_lines(path: Path) -> list[Json]:

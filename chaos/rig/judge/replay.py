@@ -25,6 +25,7 @@ class Replay:
     def __init__(self, evidence: Evidence, actions: dict[tuple[str, int], Action], hand: Hand,
                  findings: Findings) -> None:
         self.findings, self.hand = findings, hand
+        self.orders = evidence.shown("hand")
         self.epoch_ms: int = evidence.run["epoch_ms"]
         self.hunt = hand.versions[0]  # what no pause moves
         self.players: dict[str, Player] = {}
@@ -169,7 +170,7 @@ class Replay:
     def hold(self, epoch: int, line: Json) -> None:
         """An answer that the action was not judged. If a late try was, a find has left a receipt;
         other outcomes show only in what follows."""
-        if may_be_judged_late(line):
+        if may_be_judged_late(line, self.orders):
             self.late_tries[line["player"]] += 1
             self.late_until[line["player"]] = int(line["returned_us"]) + LATE_US
             if (place := place_of(line)) is not None:

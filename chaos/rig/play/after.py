@@ -2,6 +2,7 @@
 accepted is asked for again, and everybody claims once more. So everything is known."""
 
 import time
+from collections.abc import Sequence
 from typing import Any
 
 from clock import now_us
@@ -90,12 +91,12 @@ class After:
             self.lines.append({**line, "node": node.http, "returned_us": now_us(), "phase": "receipt",
                                "result": {**answer.value, "replayed": True}})
 
-    def run(self, history: list[Json], erased: set[str]) -> list[Json]:
+    def run(self, history: list[Json], erased: set[str], orders: Sequence[Json] = ()) -> list[Json]:
         """Lines for the history. What an erased player was answered is not sent again: it would be
         judged anew."""
         self._send_all([line for line in history if "result" not in line], "unanswered")
         for turn, line in enumerate(history):
-            if may_be_judged_late(line) and line["player"] not in erased:
+            if may_be_judged_late(line, orders) and line["player"] not in erased:
                 self._ask_receipt(line, self.nodes[turn % len(self.nodes)])
         last: dict[str, int] = {}
         for line in history:

@@ -133,7 +133,7 @@ class Game:
                 self.healed_us = now_us()
                 rallies.over.set()
                 healed = healed and self.attempt(organiser.finish)
-                healed = healed and self.ask_again(set(organiser.erased))
+                healed = healed and self.ask_again(set(organiser.erased), watch.orders)
                 watch.stop()
                 if self.by_hand and healed:
                     self.attempt(partial(organiser.collect, self.history))
@@ -148,9 +148,9 @@ class Game:
             beside.shutdown(wait=False)
             load.close()
 
-    def ask_again(self, erased: set[str]) -> bool:
+    def ask_again(self, erased: set[str], orders: list[Json]) -> bool:
         after = After(self._running(), self.rules.hunt)
-        self.attempt(partial(after.run, self.history, erased))
+        self.attempt(partial(after.run, self.history, erased, orders))
         self.history += after.lines
         return self.attempt(self.wait_settled)
 

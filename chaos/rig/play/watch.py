@@ -45,6 +45,7 @@ class Watch:
         """visits: boards are looked at without a token, too."""
         self.nodes, self.hunt, self.folder, self.visits = nodes, hunt, folder, visits
         self.file = open(folder / "pages.jsonl", "w", encoding="utf-8")
+        self.orders: list[dict[str, Any]] = []  # the organiser's, as the judge will read them
         self.lock = threading.Lock()
         self.over = threading.Event()
         self.late = Lateness()
@@ -67,10 +68,12 @@ class Watch:
             thread.join()
 
     def note(self, node: Server, page: str, body: Any, asked_us: int) -> None:
-        line = json.dumps({"at_us": now_us(), "asked_us": asked_us, "node": node.name, "page": page,
-                           "body": body}, ensure_ascii=False)
+        seen = {"at_us": now_us(), "asked_us": asked_us, "node": node.name, "page": page, "body": body}
+        line = json.dumps(seen, ensure_ascii=False)
         with self.lock:
             self.file.write(line + "\n")
+            if page == "hand":
+                self.orders.append(seen)
 
     def look(self, node: Server, page: str, path: str, wait_s: float = WAIT_S) -> Any:
         asked = now_us()
