@@ -36,7 +36,7 @@ static struct http_connection *find_victim(struct http_server *server, uint16_t 
         if (seat == NULL)
             return NULL;
         struct http_connection *victim = http_connection_of(seat);
-        if (!seat->ready || victim->wait != HTTP_WAIT_IDLE || passed == PASSED_MAX)
+        if (victim->wait != HTTP_WAIT_IDLE || http_input_bytes(victim) == 0 || passed == PASSED_MAX)
             return victim;
         http_server_await(victim, HTTP_WAIT_IDLE);
     }

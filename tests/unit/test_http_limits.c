@@ -446,6 +446,21 @@ static void a_connection_whose_request_has_just_arrived_is_passed_over(void **st
     assert_int_equal(close(newcomer), 0);
 }
 
+/* A connection is also queued if its last response used up its time slice. */
+static void a_queued_connection_without_a_request_is_not_passed_over(void **state)
+{
+    needs_one_thread(); /* it arranges the order of events */
+    struct world *world = *state;
+    serve(world, 2);
+    struct client *oldest = ask(arrive(world, X));
+    struct client *newest = arrive(world, X);
+    http_server_resume(TAILQ_FIRST(&world->server->connections));
+    const int newcomer = admit_behind_requests(world, 0);
+    ask(newest);
+    expect_end(oldest);
+    assert_int_equal(close(newcomer), 0);
+}
+
 static void at_most_16_connections_are_passed_over(void **state)
 {
     enum { PASSED = 16, BUSY = PASSED + 2 };
@@ -1136,6 +1151,7 @@ int main(int argc, char **argv)
         ON_LIMITS(a_client_replaces_its_own_connection_only_after_the_grace_period),
         ON_LIMITS(sending_slowly_does_not_keep_a_connection_young),
         ON_LIMITS(a_connection_whose_request_has_just_arrived_is_passed_over),
+        ON_LIMITS(a_queued_connection_without_a_request_is_not_passed_over),
         ON_LIMITS(at_most_16_connections_are_passed_over),
         ON_LIMITS(a_request_being_handled_goes_last_and_outlives_its_connection),
         ON_LIMITS(privileged_connections_are_evicted_last),
