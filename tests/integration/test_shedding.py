@@ -239,12 +239,13 @@ class Crowds(Case):
 
 
 class Buffers(Case):
-    async def beside(self, node: GuardedNode, load: Any, players: list[str]) -> None:
+    async def beside(self, node: GuardedNode, load: Any, players: list[str], evicts: bool = True) -> None:
         count, before_mb = size(5, 20), node.memory_mb("VmRSS")
         with greedy(load):
             sent = (claims(players, seq + 2, "") for seq in range(count))
             self.assertEqual(await claim_labels(node.path(Y), sent), {"200": count})
-            node.wait_until(lambda: node.metric(evicted("buffers")) > 0, "an eviction")
+            if evicts:
+                node.wait_until(lambda: node.metric(evicted("buffers")) > 0, "an eviction")
             if not SANITIZED:
                 self.assertLess(node.memory_mb("VmHWM") - before_mb, GROWTH_MB)
 
@@ -255,10 +256,12 @@ class Buffers(Case):
         node.wait_until(lambda: node.metric("cairn_http_buffer_bytes") < BODY_BYTES, "the budget to be returned")
 
     async def test_unread_boards_take_bounded_memory(self) -> None:
-        """The short form over TLS only exceeds the budget, which needs half as many handshakes."""
+        """The short form over TLS only exceeds the budget, which needs half as many handshakes. A sanitized node
+        may render so slowly that the first responses time out before the budget is full."""
         node, players = self.node(PATIENT, backend=False), player_ids(1000)
         await self.fill_board(node, players)
-        await self.beside(node, Unread(node.path(X), size(800 if TLS else 1600, 2000), HUNT), players)
+        await self.beside(node, Unread(node.path(X), size(800 if TLS else 1600, 2000), HUNT), players,
+                          evicts=not SANITIZED)
 
     async def test_large_bodies_of_joins_and_names_are_rejected(self) -> None:
         node = self.node()
