@@ -179,13 +179,13 @@ static void take_socket(struct http_server *server, int fd, const union socket_a
 {
     const struct http_newcomer newcomer = {.fd = fd,
                                            .address = ip_from_socket(&peer->any),
-                                           .may_evict_handled = true,
+                                           .may_evict_active = true,
                                            .may_enter_reserve = true};
     server->counters.connections_total++;
     if (server->workers != NULL)
         http_sockets_distribute(server->workers, fd, &newcomer.address);
     else
-        (void)http_server_admit(server, &newcomer);
+        (void)http_server_admit(server, &newcomer, NULL);
 }
 
 static void on_accept(evutil_socket_t fd, short what, void *context)

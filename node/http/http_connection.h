@@ -224,18 +224,20 @@ const char *http_server_date(struct http_server *server);
 struct http_newcomer {
     int fd;
     struct ip_address address;
-    bool may_evict_handled; /* a connection whose request is being handled may give way to it */
+    bool may_evict_active; /* a connection that is being handled, or was used within grace_ms */
     bool may_enter_reserve;
 };
 enum http_admission {
     HTTP_ADMITTED, /* or closed, if out of memory */
     HTTP_NO_VICTIM,
-    HTTP_VICTIM_HANDLED, /* there is one, but `may_evict_handled` is not set */
+    HTTP_VICTIM_ACTIVE, /* there is one, but `may_evict_active` is not set */
 };
 /* Takes over a socket that was just accepted. At the limit, closes another connection. Unless it
- * returns HTTP_ADMITTED, which it does if both flags are set, the socket is left alone. */
+ * returns HTTP_ADMITTED, which it does if both flags are set, the socket is left alone.
+ * Only HTTP_VICTIM_ACTIVE sets `ret_used_us`: the victim's last use, or UINT64_MAX if it is being
+ * handled. */
 enum http_admission http_server_admit(struct http_server *server,
-                                      const struct http_newcomer *newcomer);
+                                      const struct http_newcomer *newcomer, uint64_t *ret_used_us);
 /* Returns true while too many evicted TLS handshakes are still open to admit another socket. */
 bool http_limits_are_closing(const struct http_server *server);
 /* Returns true once enough sockets have entered the reserve since `connections_refused` was

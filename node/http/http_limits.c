@@ -25,14 +25,20 @@ static void warn(const struct http_connection *about, struct log_limit *limit, c
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
+/* A connection that was used after this time is active. */
+static uint64_t idle_since_us(const struct http_server *server)
+{
+    const uint64_t grace_us = (uint64_t)server->settings.grace_ms * 1000;
+    return server->now_us > grace_us ? server->now_us - grace_us : 0;
+}
+
 /* A connection whose next request has arrived is not idle, although it has not run yet. A few of
  * those are passed over. */
 static struct http_connection *find_victim(struct http_server *server, uint16_t slot)
 {
-    const uint64_t grace_us = (uint64_t)server->settings.grace_ms * 1000;
-    const uint64_t idle_since_us = server->now_us > grace_us ? server->now_us - grace_us : 0;
     for (unsigned passed = 0;; passed++) {
-        struct http_seat *seat = http_slots_connection_victim(&server->slots, slot, idle_since_us);
+        struct http_seat *seat =
+            http_slots_connection_victim(&server->slots, slot, idle_since_us(server));
         if (seat == NULL)
             return NULL;
         struct http_connection *victim = http_connection_of(seat);
@@ -56,7 +62,8 @@ static struct http_connection *find_reserve_victim(const struct http_server *ser
 }
 
 /* The newcomer enters before the victim leaves, so that no other thread takes its place. */
-static enum http_admission enter(struct http_connection *newcomer, bool may_evict_handled)
+static enum http_admission enter(struct http_connection *newcomer, bool may_evict_active,
+                                 uint64_t *ret_used_us)
 {
     struct http_server *server = newcomer->server;
     struct http_seat *seat = &newcomer->seat;
@@ -66,8 +73,12 @@ static enum http_admission enter(struct http_connection *newcomer, bool may_evic
     struct http_connection *victim = find_victim(server, seat->slot);
     if (victim == NULL)
         return HTTP_NO_VICTIM;
-    if (victim->state == HTTP_HANDLING_STATE && !may_evict_handled)
-        return HTTP_VICTIM_HANDLED;
+    const uint64_t used_us =
+        victim->state == HTTP_HANDLING_STATE ? UINT64_MAX : victim->seat.since_us;
+    if (!may_evict_active && used_us > idle_since_us(server)) {
+        *ret_used_us = used_us;
+        return HTTP_VICTIM_ACTIVE;
+    }
     server->counters.evicted_connections++;
     warn(victim, &server->front->connections_warning, HTTP_EVICTING_TEXT, "connections");
     http_slots_enter(&server->slots, seat, server->now_us);
@@ -88,7 +99,7 @@ static void enter_reserve(struct http_connection *newcomer)
 }
 
 enum http_admission http_server_admit(struct http_server *server,
-                                      const struct http_newcomer *newcomer)
+                                      const struct http_newcomer *newcomer, uint64_t *ret_used_us)
 {
     const struct http_settings *settings = &server->settings;
     struct http_connection *connection = http_connection_new(server);
@@ -101,7 +112,8 @@ enum http_admission http_server_admit(struct http_server *server,
     connection->proxied =
         ip_blocks_contain(settings->proxies, settings->proxies_count, &newcomer->address);
     connection->seat.slot = connection->proxied ? HTTP_SLOT_PRIVILEGED : connection->peer.slot;
-    const enum http_admission admission = enter(connection, newcomer->may_evict_handled);
+    const enum http_admission admission =
+        enter(connection, newcomer->may_evict_active, ret_used_us);
     if (admission != HTTP_ADMITTED && !newcomer->may_enter_reserve) {
         http_connection_free(connection);
         return admission;

@@ -4,9 +4,10 @@
  * small pool badly, and would hide a second node on the same port.
  *
  * The connection limit is the whole server's, but a worker can evict only its own connections. So
- * at the limit a socket visits the workers in turn, until one has a victim that is not being
- * handled. Failing that, it returns to one whose victim is, and finally enters the reserve, all of
- * which is on the first worker. */
+ * at the limit a socket visits the workers in turn, until one has an idle victim. Failing that, it
+ * returns to the one whose victim was used least recently. If other sockets have taken the victims
+ * there meanwhile, it goes round once more. Finally it enters the reserve, all of which is on the
+ * first worker. */
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -18,7 +19,8 @@ struct socket_mail {
     struct http_worker *worker;
     struct http_newcomer newcomer;
     unsigned visited;             /* workers that had no room */
-    struct http_worker *fallback; /* one whose victim was being handled, or NULL */
+    struct http_worker *fallback; /* the one with the oldest active victim, or NULL */
+    uint64_t fallback_used_us;
 };
 
 static void on_socket(struct mail *mail)
@@ -92,11 +94,12 @@ void http_sockets_distribute(struct http_workers *workers, int fd, const struct 
 static struct http_worker *next_worker(struct socket_mail *socket)
 {
     struct http_workers *workers = socket->worker->all;
+    struct http_worker *next = &workers->list[(socket->worker->index + 1) % workers->count];
     if (++socket->visited < workers->count)
-        return &workers->list[(socket->worker->index + 1) % workers->count];
-    socket->newcomer.may_evict_handled = true;
-    if (socket->visited == workers->count && socket->fallback != NULL)
-        return socket->fallback;
+        return next;
+    socket->newcomer.may_evict_active = true;
+    if (socket->fallback != NULL && socket->visited < 2 * workers->count)
+        return socket->visited == workers->count ? socket->fallback : next;
     socket->newcomer.may_enter_reserve = true;
     return &workers->list[0];
 }
@@ -111,14 +114,18 @@ static void admit_first(struct http_worker *worker)
 {
     struct socket_mail *socket = (struct socket_mail *)STAILQ_FIRST(&worker->sockets);
     enum http_admission admission = HTTP_ADMITTED;
+    uint64_t used_us = 0;
     STAILQ_REMOVE_HEAD(&worker->sockets, entry);
     if (worker->server->stopping)
         (void)close(socket->newcomer.fd);
     else
-        admission = http_server_admit(worker->server, &socket->newcomer);
+        admission = http_server_admit(worker->server, &socket->newcomer, &used_us);
     worker->arriving--;
-    if (admission == HTTP_VICTIM_HANDLED)
+    if (admission == HTTP_VICTIM_ACTIVE &&
+        (socket->fallback == NULL || used_us < socket->fallback_used_us)) {
         socket->fallback = worker;
+        socket->fallback_used_us = used_us;
+    }
     if (admission != HTTP_ADMITTED) {
         pass_on(socket);
         return;

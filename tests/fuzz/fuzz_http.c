@@ -227,7 +227,7 @@ static void run(const uint8_t *data, size_t bytes, size_t chunk, bool forgets)
     play = (struct play){.client = ends[0], .answers = answers, .forgets = forgets};
     http_server_update_time(server);
     const struct http_newcomer newcomer = {ends[1], {{[IP_BYTES - 1] = 1}}, true, true};
-    CHECK(http_server_admit(server, &newcomer) == HTTP_ADMITTED);
+    CHECK(http_server_admit(server, &newcomer, NULL) == HTTP_ADMITTED);
     for (size_t at = 0; at < bytes; at += chunk)
         send_chunk(data + at, chunk < bytes - at ? chunk : bytes - at);
     (void)shutdown(play.client, SHUT_WR);

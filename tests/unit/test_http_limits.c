@@ -346,7 +346,6 @@ static void privilege_is_not_inherited_by_the_next_request(void **state)
 
 static void the_largest_client_loses_its_least_recently_used_connection(void **state)
 {
-    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     serve(world, 4);
     struct client *y = ask(arrive(world, Y));
@@ -368,7 +367,6 @@ static void the_largest_client_loses_its_least_recently_used_connection(void **s
 
 static void of_equal_clients_the_one_that_is_idle_longest_gives_way(void **state)
 {
-    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     serve(world, 3);
     struct client *x = arrive(world, X);
@@ -429,7 +427,7 @@ static int admit_behind_requests(struct world *world, size_t count)
     const struct ip_address y = address_of("127.0.0.3");
     assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, ends), 0);
     const struct http_newcomer newcomer = {ends[0], y, true, true};
-    assert_int_equal(http_server_admit(world->server, &newcomer), HTTP_ADMITTED);
+    assert_int_equal(http_server_admit(world->server, &newcomer, NULL), HTTP_ADMITTED);
     return ends[1];
 }
 

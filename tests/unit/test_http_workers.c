@@ -318,6 +318,21 @@ static void an_idle_connection_of_any_worker_goes_before_one_being_handled(void 
     WAIT_UNTIL(world, count_ended(handled, 2) == 1);
 }
 
+/* Each worker has one connection of X. A browser does not retry if a new one is closed. */
+static void a_new_connection_outlasts_an_older_one_of_any_worker(void **state)
+{
+    struct world *world = *state;
+    world->settings.connections_max = 3;
+    serve(world);
+    struct client *oldest = ask(arrive(world, X));
+    struct client *newer = arrive(world, X);
+    struct client *newest = arrive(world, X);
+    ask(arrive(world, Y));
+    ask(newer);
+    ask(newest);
+    expect_end(oldest);
+}
+
 static void a_client_replaces_its_own_idle_connection_on_any_worker(void **state)
 {
     struct world *world = *state;
@@ -549,6 +564,7 @@ int main(void)
         ON_WORKERS(the_connection_limit_is_the_whole_servers),
         ON_WORKERS(the_largest_client_of_all_workers_gives_way),
         ON_WORKERS(an_idle_connection_of_any_worker_goes_before_one_being_handled),
+        ON_WORKERS(a_new_connection_outlasts_an_older_one_of_any_worker),
         ON_WORKERS(a_client_replaces_its_own_idle_connection_on_any_worker),
         ON_WORKERS(privileged_connections_of_all_workers_are_evicted_last),
         ON_WORKERS(buffers_are_freed_on_the_worker_of_the_largest_client),
