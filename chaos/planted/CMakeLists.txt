@@ -11,7 +11,7 @@ if(CAIRN_PLANTED)
     foreach(name
             store_append rocksdb_write group_persisted group_next_committed range_state_new
             range_restore_take range_state_apply requests_result requests_deliver snapshots_commit group_compact
-            engine_close_epoch engine_settle engine_correct group_transfer)
+            engine_close_epoch engine_settle engine_correct group_transfer purge_needs_snapshot)
         target_link_options(cairnd PRIVATE "LINKER:--wrap=${name}")
     endforeach()
 endif()

@@ -42,6 +42,11 @@ __attribute__((constructor)) static void choose(void)
     }
 }
 
+bool point_is_selected(enum point point)
+{
+    return point == chosen;
+}
+
 void point_reached(enum point point)
 {
     if (point != chosen || atomic_fetch_sub(&left, 1) != 1)

@@ -3,6 +3,8 @@
 #ifndef CAIRN_CHAOS_PLANTED_POINTS_H
 #define CAIRN_CHAOS_PLANTED_POINTS_H
 
+#include <stdbool.h>
+
 enum point {
     BEFORE_APPEND, /* entries are handed to the store */
     AFTER_APPEND,
@@ -25,6 +27,7 @@ enum point {
     POINTS,
 };
 
+bool point_is_selected(enum point point);
 void point_reached(enum point point);
 
 #endif

@@ -9,6 +9,7 @@
 #include "chaos/planted/points.h"
 #include "cluster/raft/group.h"
 #include "cluster/ranges/range_snapshot.h"
+#include "cluster/step/snapshots/purge.h"
 #include "node/store/snapshots.h"
 #include "node/store/store.h"
 #include "node/turn/node_requests.h"
@@ -98,6 +99,13 @@ WRAP(void, requests_deliver, struct requests *requests, uint64_t now_us, struct 
     if (answered)
         point_reached(AFTER_ANSWER);
     answered = false;
+}
+
+/* A large range takes snapshots so seldom that a run might never reach these points. */
+WRAP(bool, purge_needs_snapshot, struct cluster *cluster, struct local_replica *replica)
+{
+    return __real_purge_needs_snapshot(cluster, replica) || point_is_selected(BEFORE_SNAPSHOT) ||
+           point_is_selected(AFTER_SNAPSHOT);
 }
 
 WRAP(void, snapshots_commit, struct snapshots *snapshots)
