@@ -3,7 +3,8 @@
  * A void is recorded only in the winner's range; the others just count the award as returned. If
  * the winner's range survives only in a replica from before the void, the award is valid again,
  * although another player may have won in its stead. There is no way to identify the award, so all
- * are reported.
+ * are reported. If its claim is lost too, an undecided claim may have taken its place
+ * (recovery_supplies.h).
  *
  * The returned count is lowered to the number of surviving voids. Otherwise the treasure could be
  * won once more, and again when the organiser repeats the void. */

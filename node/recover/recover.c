@@ -245,7 +245,8 @@ static void report_conflict(const struct recovery_conflict *conflict)
         (void)printf("  place %-4u player %s seq %u\n", (unsigned)award->place, player,
                      (unsigned)award->seq);
     }
-    (void)printf("After the recovery, repeat each lost void: cairnctl void %s PLAYER SEQ\n",
+    (void)printf("After the recovery, repeat each lost void: cairnctl void %s PLAYER SEQ\n"
+                 "If the voided claim was lost too, void the winner who now has its place.\n",
                  conflict->hunt_id.text);
 }
 

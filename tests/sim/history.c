@@ -317,15 +317,16 @@ void history_check_frozen(struct history *history)
 /* --- The organiser ---------------------------------------------------------------------------- */
 
 void history_void(struct history *history, struct history_hunt *hunt,
-                  const struct player_id *player)
+                  const struct engine_award *award)
 {
-    struct history_claim *claim = history_claim_of(history, player);
+    struct history_claim *claim = history_claim_of(history, &award->player);
     HISTORY_EXPECT(history, claim != NULL);
     const struct correction correction = {
-        .kind = CORRECTION_VOID, .hunt = hunt->number, .player = *player, .seq = 1};
+        .kind = CORRECTION_VOID, .hunt = hunt->number, .player = award->player, .seq = 1};
     const struct cluster_event event = {
         .kind = EVENT_CORRECT, .correct = {.token = ++history->token, .correction = &correction}};
     claim->voided = true;
+    history->voided_places[hunt->serial][award->place] = true;
     rig_event(&history->rig, leader_of(history, claim->range), &event);
     AWAIT(history, history->rig.answer_token == history->token);
     HISTORY_EXPECT(history, history->rig.answer.status == STATUS_OK);
@@ -337,7 +338,7 @@ static void void_any(struct history *history, struct history_hunt *hunt)
     struct engine_award winners[HISTORY_AWARDS_MAX];
     const uint32_t count = history_winners(history, hunt, winners);
     if (count > 0) {
-        history_void(history, hunt, &winners[rng_below(&history->rng, count)].player);
+        history_void(history, hunt, &winners[rng_below(&history->rng, count)]);
         history_settle(history);
     }
     race(history, hunt);

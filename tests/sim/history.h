@@ -60,6 +60,8 @@ struct history {
     uint32_t prize_claims[HISTORY_STEPS_MAX + 1]; /* ever accepted, by serial */
     void (*each_ms)(void *context);               /* may be NULL */
     void *context;
+    /* Of the prize, by serial, since the last recovery. */
+    bool voided_places[HISTORY_STEPS_MAX + 1][HISTORY_AWARDS_MAX];
 };
 
 #define HISTORY_EXPECT(history, condition)                                                         \
@@ -94,7 +96,7 @@ struct history_claim *history_claim_of(struct history *history, const struct pla
 uint32_t history_winners(const struct history *history, const struct history_hunt *hunt,
                          struct engine_award ret_list[HISTORY_AWARDS_MAX]);
 void history_void(struct history *history, struct history_hunt *hunt,
-                  const struct player_id *player);
+                  const struct engine_award *award);
 
 /* Players claim both treasures and try to join, in every range. Checks the pause state, the supply
  * and the limit on joins. */

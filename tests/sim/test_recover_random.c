@@ -12,6 +12,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "tests/lib/environment.h"
 #include "tests/sim/history.h"
@@ -276,6 +277,14 @@ static const struct recovery_conflict *conflict_of(const struct recovery *recove
     return NULL;
 }
 
+/* The claim itself, or a lost one whose place it has taken. */
+static bool was_voided(struct history *history, const struct history_hunt *hunt,
+                       const struct engine_award *award)
+{
+    return history_claim_of(history, &award->player)->voided ||
+           history->voided_places[hunt->serial][award->place];
+}
+
 /* There are no more winners than before unless that was reported, and a report is about voids that
  * were really lost. Repeating them leaves no more winners than the supply. */
 static void check_winners(struct history *history, const struct recovery *recovery,
@@ -286,7 +295,7 @@ static void check_winners(struct history *history, const struct recovery *recove
     const struct recovery_conflict *conflict = conflict_of(recovery, hunt->number);
     uint32_t voided = 0;
     for (uint32_t i = 0; i < count; i++)
-        voided += history_claim_of(history, &winners[i].player)->voided;
+        voided += was_voided(history, hunt, &winners[i]);
     if (conflict != NULL) {
         HISTORY_EXPECT(history, conflict->winner_count == count);
         HISTORY_EXPECT(history, conflict->lost_voids <= voided);
@@ -295,9 +304,10 @@ static void check_winners(struct history *history, const struct recovery *recove
     hunt->excess = count > hunt->supply ? count - hunt->supply : 0;
     history_exercise(history, hunt);
     for (uint32_t i = 0; i < count; i++) {
-        if (history_claim_of(history, &winners[i].player)->voided)
-            history_void(history, hunt, &winners[i].player);
+        if (was_voided(history, hunt, &winners[i]))
+            history_void(history, hunt, &winners[i]);
     }
+    memset(history->voided_places[hunt->serial], 0, sizeof history->voided_places[0]);
     HISTORY_EXPECT(history, hunt->excess == 0);
     history_settle(history);
     history_exercise(history, hunt);
@@ -360,10 +370,21 @@ static void a_recovered_cluster_keeps_its_guarantees(void **state)
     assert_true(frozen_boards > 0 || count < SEEDS);
 }
 
+/* In the second disaster, a claim that had lost takes the place of a voided one that is gone. */
+static void a_winner_in_a_voided_place_is_reported(void **state)
+{
+    (void)state;
+    struct history *history = history_new(UINT64_C(17985508000213));
+    for (uint32_t i = 0; i < DISASTERS; i++)
+        survive_disaster(history);
+    history_free(history);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_recovered_cluster_keeps_its_guarantees),
+        cmocka_unit_test(a_winner_in_a_voided_place_is_reported),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
