@@ -209,6 +209,66 @@ static void the_most_hunts_can_be_published_at_once_to_the_most_ranges(void **st
     play_fini(&play);
 }
 
+static void move_a_range_leader_away(uint32_t trip_ms)
+{
+    uint32_t range = 0;
+    while (rig_leader(rig, range) == rig_leader(rig, GROUP_SYSTEM)) {
+        range++;
+        assert_true(range < rig->settings.ranges);
+    }
+    const uint32_t far = rig_leader(rig, range);
+    for (uint32_t node = 0; node < rig->count; node++)
+        rig->trips_ms[node][far] = rig->trips_ms[far][node] = node != far ? trip_ms : 0;
+}
+
+/* One leader is two epochs away, so its promises are out of date once they are applied.
+ * Each hunt gets its next version as soon as the last is decided. */
+static void claim_during_endless_rollouts(uint32_t hunts)
+{
+    enum { RANGES = 6, TRIP_MS = 200, ROUNDS = 5, WAIT_MS_MAX = 4000 };
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, 3, RANGES, TRIP_MS / 2);
+    rig->round_trip_ms = TRIP_MS;
+    rig_found(rig, 3);
+    play_begin(&play, play_hunt(1));
+    for (uint32_t i = 1; i <= hunts; i++)
+        play_define(&play, hunt_new(i, 1));
+    move_a_range_leader_away(TRIP_MS);
+    const struct system_state *system = core(rig_leader(rig, GROUP_SYSTEM))->system;
+    for (uint32_t round = 0; round < ROUNDS; round++) {
+        const struct play_sent *sent[RANGES];
+        for (uint32_t range = 0; range < RANGES; range++)
+            sent[range] = play_claim(&play, range, round, PLAY_OWN);
+        for (uint32_t ms = 0; ms < WAIT_MS_MAX; ms += 10) {
+            for (uint32_t i = 1; i <= hunts; i++) {
+                if (hunt_undecided(system_state_hunt(system, i)) == NULL)
+                    start_rollout(i, 1);
+            }
+            rig_run(rig, 10);
+        }
+        for (uint32_t range = 0; range < RANGES; range++) {
+            assert_non_null(rig_result(rig, sent[range]->token, 0));
+            assert_int_equal(OUTCOME_FOUND, rig_result(rig, sent[range]->token, 0)->outcome);
+        }
+    }
+    for (uint32_t i = 1; i <= hunts; i++)
+        assert_true(hunt_newest_active(system_state_hunt(system, i))->version > ROUNDS);
+    assert_null(strstr(rig->warning, "cancelled"));
+    play_fini(&play);
+}
+
+static void consecutive_rollouts_do_not_starve_claims(void **state)
+{
+    (void)state;
+    claim_during_endless_rollouts(1);
+}
+
+static void overlapping_rollouts_starve_neither_claims_nor_each_other(void **state)
+{
+    (void)state;
+    claim_during_endless_rollouts(5);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -218,6 +278,8 @@ int main(void)
         cmocka_unit_test(a_slow_rollout_is_cancelled_when_it_holds_up_a_claim),
         cmocka_unit_test(a_slow_rollout_is_cancelled_after_a_minute),
         cmocka_unit_test(the_most_hunts_can_be_published_at_once_to_the_most_ranges),
+        cmocka_unit_test(consecutive_rollouts_do_not_starve_claims),
+        cmocka_unit_test(overlapping_rollouts_starve_neither_claims_nor_each_other),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -37,6 +37,13 @@ static bool can_learn(const struct range_replica *local, const struct record *le
            range_state_learned(local->state, learn->hunt) < learn->version;
 }
 
+static bool is_deferred(const struct cluster *cluster, const struct range_replica *local,
+                        uint16_t hunt)
+{
+    const uint64_t blocked_since_ms = local->logged.rollout.blocked_since_ms;
+    return blocked_since_ms != 0 && cluster->rollout.seen[hunt].at_ms > blocked_since_ms;
+}
+
 static bool propose(struct cluster *cluster, struct range_replica *local, struct record *learn)
 {
     struct range_rollout *logged = &local->logged.rollout;
@@ -64,7 +71,7 @@ static size_t learn_hunt(struct cluster *cluster, const struct hunt *hunt, size_
     for (uint32_t range = 0;
          range < cluster->range_end && window > 0 && cluster_has_capacity(cluster); range++) {
         struct range_replica *local = led_range(cluster, range);
-        if (!can_learn(local, &learn))
+        if (!can_learn(local, &learn) || is_deferred(cluster, local, hunt->number))
             continue;
         if (body == NULL)
             learn.body = body = definition_encoded(version->definition, &learn.body_bytes);
@@ -80,9 +87,14 @@ static size_t learn_hunt(struct cluster *cluster, const struct hunt *hunt, size_
 void learning_tick(struct cluster *cluster)
 {
     size_t window = SIZE_MAX; /* not measured yet */
-    for (uint32_t i = 0; i < system_state_hunts(cluster->system) && window > 0; i++) {
+    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         const struct hunt *hunt = system_state_hunt(cluster->system, i);
-        if (hunt_undecided(hunt) != NULL)
-            window = learn_hunt(cluster, hunt, window != SIZE_MAX ? window : window_left(cluster));
+        const struct hunt_version *version = hunt_undecided(hunt);
+        if (version == NULL)
+            continue;
+        struct rollout_seen *seen = &cluster->rollout.seen[hunt->number];
+        if (seen->version != version->version)
+            *seen = (struct rollout_seen){version->version, cluster_now_ms(cluster)};
+        window = learn_hunt(cluster, hunt, window != SIZE_MAX ? window : window_left(cluster));
     }
 }

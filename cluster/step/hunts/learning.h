@@ -2,7 +2,12 @@
  *
  * Every range's log gets the whole definition, which for a large hunt and many ranges is hundreds
  * of megabytes. So the ranges that a node leads share a window of bytes that are proposed and not
- * yet applied. That keeps the queues to the disks and the peers short, and heartbeats on time. */
+ * yet applied. That keeps the queues to the disks and the peers short, and heartbeats on time.
+ *
+ * A range whose promises keep it from the current epoch is blocked, and its claims wait.
+ * Overlapping rollouts could keep it so forever. It therefore learns only the versions that its
+ * node had seen when it became blocked. These are a prefix of the system log, so ranges do not wait
+ * for each other in a cycle. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_LEARNING_H
 #define CAIRN_CLUSTER_STEP_HUNTS_LEARNING_H
 

@@ -306,6 +306,10 @@ void rollout_tick_range(struct cluster *cluster, struct range_replica *local)
         local->reports_due_ms = now_ms + REPORT_MS;
     else if (!any)
         local->reports_due_ms = 0; /* report the next promise at once */
+    if (!proposal_must_hold(cluster, local, hlc_from_us(cluster->now.physical_us), 1))
+        local->logged.rollout.blocked_since_ms = 0;
+    else if (local->logged.rollout.blocked_since_ms == 0)
+        local->logged.rollout.blocked_since_ms = now_ms;
 }
 
 /* Returns the promises for a hunt's undecided version, allocating on first use. */

@@ -66,6 +66,11 @@ struct rollout {
     struct rollout_promises *rollout_promises[HUNTS_MAX];
     uint64_t progress_ms; /* when the last new promise arrived, for any version */
     uint64_t free_index;  /* of the last FREE proposed, which releases a deleted hunt's number */
+    /* Each hunt's latest undecided version, and when this node first saw it (learning.h). */
+    struct rollout_seen {
+        uint32_t version;
+        uint64_t at_ms;
+    } seen[HUNTS_MAX];
 };
 
 /* The rollout records that a range's leader has proposed in its term. */
@@ -75,6 +80,7 @@ struct range_rollout {
     size_t learn_bytes;                  /* its size */
     uint32_t learn_version[HUNTS_MAX];   /* the newest LEARN per hunt */
     uint32_t resolve_version[HUNTS_MAX]; /* the newest RESOLVE per hunt */
+    uint64_t blocked_since_ms; /* while its promises keep it from the current epoch; else 0 */
 };
 
 void rollout_free(struct cluster *cluster);
