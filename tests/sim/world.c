@@ -307,7 +307,7 @@ static void quiet_down(struct world *world)
         advance(world);
     }
     const uint64_t epoch = present_epoch(world);
-    const uint64_t more = world->now_us + QUIET_US_MAX;
+    const uint64_t more = world->now_us + QUIET_US_MAX * regions_snapshot_slowdown(world);
     while (!world->report->failed && !converged(world, epoch)) {
         if (world->now_us > more) {
             fail_to_converge(world, epoch);

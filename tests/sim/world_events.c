@@ -45,15 +45,20 @@ uint64_t follower_next_us(const struct world *world)
 
 /* --- Polling ---------------------------------------------------------------------------------- */
 
-/* Returns false if every hunt has been read to the end. */
+/* Returns false if there is nothing to read. The last choice then stands, because the answer to its
+ * query may still arrive. */
 static bool choose_hunt(struct world *world)
 {
     struct world_events *events = &world->events;
-    events->hunt = (uint32_t)rng_below(&events->rng, world->hunt_count);
+    const uint32_t first = (uint32_t)rng_below(&events->rng, world->hunt_count);
     for (uint32_t i = 0; i < world->hunt_count; i++) {
-        if (!events->last || !events->readers[events->hunt].done)
-            return world->hunts[events->hunt].known;
-        events->hunt = (events->hunt + 1) % world->hunt_count;
+        const uint32_t hunt = (first + i) % world->hunt_count;
+        if (events->last && events->readers[hunt].done)
+            continue;
+        if (!world->hunts[hunt].known)
+            return false;
+        events->hunt = hunt;
+        return true;
     }
     return false;
 }

@@ -470,6 +470,8 @@ void regions_wake(struct world *world);
 uint64_t regions_one_way_us(const struct world *world, uint32_t from, uint32_t to);
 /* Extends a time for the longest setting that the world may have. */
 uint64_t regions_extend_us(const struct world *world, uint64_t base_us, uint32_t round_trips);
+/* Returns the factor by which a lowered send window slows snapshot transfers between regions. */
+uint32_t regions_snapshot_slowdown(const struct world *world);
 
 /* world_faults.c */
 void faults_draw(struct world *world);
