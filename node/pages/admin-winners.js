@@ -88,7 +88,8 @@ const whenAndWho = (/** @type {Handover} */ { time_ms, by }) => [moment(time_ms)
 
 /**
  * The button stays the same element, and is never disabled, so that it keeps the focus.
- * @param {{ id: string, win: Win, handover?: Handover, busy: boolean, press: () => void }} props
+ * @param {{ id: string, win: Win, handover?: Handover, busy: boolean,
+ *   press: (win: Win, shown?: Handover) => void }} props
  */
 function Row({ id, win, handover, busy, press }) {
   const label = handover ? common.undo : w.handOver;
@@ -106,7 +107,7 @@ function Row({ id, win, handover, busy, press }) {
         class=${handover ? "plain" : ""}
         aria-label=${`${label}: ${win.prize}, ${win.label}`}
         aria-disabled=${busy}
-        onClick=${() => busy || press()}
+        onClick=${() => busy || press(win, handover)}
       >
         ${label}
       </button>`
@@ -150,11 +151,10 @@ function useDesk(wins, handovers, doer) {
     if (doubts.length > 0) ask({ win, kind: "doubt", text: doubts.join(" ") });
     else await record(win);
   };
+  // A button does what its label says, even if `handovers` has news that is not shown yet.
   // Undoing asks first, or a double tap would undo its own handover.
-  const press = (/** @type {Win} */ win) =>
-    handovers.of(win)
-      ? ask({ win, kind: "undo", text: w.undoHelp })
-      : during(win, () => handOver(win)).catch(doer.fail);
+  const press = (/** @type {Win} */ win, /** @type {Handover | undefined} */ shown) =>
+    shown ? ask({ win, kind: "undo", text: w.undoHelp }) : during(win, () => handOver(win)).catch(doer.fail);
   const acts = {
     doubt: record,
     undo: (/** @type {Win} */ win) => undo(win).then(() => doer.tell(common.undone)),
@@ -216,7 +216,7 @@ export function Winners({ hunt, file, doer }) {
                   win=${win}
                   handover=${handovers.of(win)}
                   busy=${busy.includes(win.key)}
-                  press=${() => press(win)}
+                  press=${press}
                 />`,
             )}
         </ul>

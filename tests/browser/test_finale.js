@@ -28,6 +28,21 @@ async function look(stage, page, name) {
 
 const isWhole = (one) => one.scrollHeight <= one.clientHeight + 1 && one.scrollWidth <= one.clientWidth;
 
+/** Presses a button once the page has read a handover from the event feed, but has not shown it yet. */
+function pressBeforeRedraw(button) {
+  const original = window.fetch;
+  let handed = false;
+  window.fetch = async (url, options) => {
+    if (handed && `${url}`.includes("/awards")) {
+      window.fetch = original;
+      button.click();
+    }
+    const response = await original(url, options);
+    if (`${url}`.includes("types=adjusted")) handed ||= / #\w+"/.test(await response.clone().text());
+    return response;
+  };
+}
+
 function describeScreen() {
   const texts = (selector) => [...document.querySelectorAll(selector)].map((one) => one.textContent);
   return {
@@ -324,14 +339,13 @@ export const longTests = {
     await said(warned === one ? other : one, /Cup.* handed over to .*Zoë/);
     await look(stage, warned, "twice-dialog");
     await confirm(warned, "OK");
-    for (const phone of phones) await phone.unrouteAll();
+    await other.unrouteAll();
 
     // The handover is stored, but its confirmation fails. The retry is no second handover.
-    await one.route(/types=adjusted|corrections/, (route) => route.abort());
+    for (const url of [/types=adjusted/, /corrections/]) await one.route(url, (route) => route.abort());
     await press(one, zoe, "Mug", "Hand over");
     await said(one, "Request failed");
-    await one.unrouteAll();
-    await one.route(/types=adjusted/, (route) => route.abort());
+    await one.unroute(/corrections/);
     await press(one, zoe, "Mug", "Hand over");
     await said(one, /Mug.* handed over to/);
     await one.unrouteAll();
@@ -340,7 +354,10 @@ export const longTests = {
     await press(other, zoe, "Mug", "Undo");
     await confirm(other, "Undo");
     await tallyIs(one, "1 of 3");
+    await button(rowOf(other, zoe, "Mug"), "Hand over").evaluate(pressBeforeRedraw);
     await press(one, zoe, "Mug", "Hand over");
+    await other.getByText("Do not give it out again").waitFor();
+    await confirm(other, "OK");
     await tallyIs(other, "2 of 3");
     await other.reload();
     await tallyIs(other, "2 of 3");
