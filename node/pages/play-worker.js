@@ -140,7 +140,7 @@ function renewNext(parts = {}) {
 async function answer(request) {
   const [name] = await kept();
   const path = request.mode === "navigate" ? PAGE : new URL(request.url).pathname;
-  const here = name !== undefined && (await (await caches.open(name)).match(path));
+  const here = name !== undefined && (await caches.match(path, { cacheName: name }));
   return here || fetch(request);
 }
 

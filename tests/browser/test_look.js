@@ -129,22 +129,31 @@ export const longTests = {
     await page.getByRole("button", { name: "Français" }).tap();
     await isKept(page, "fr");
     await waitUntil("the stored map", () => page.evaluate(async () => !!(await caches.match("/pages/map.js"))));
-    const stored = () =>
-      page.evaluate(async () => {
-        const names = (await caches.keys()).filter((name) => name.startsWith("cairn-play-"));
-        return { names, files: (await (await caches.open(names[0])).keys()).map(({ url }) => url).sort() };
-      });
+    const names = async () => (await page.evaluate(() => caches.keys())).filter((one) => one.startsWith("cairn-play-"));
+    const filesIn = (name) =>
+      page.evaluate(async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url).sort(), name);
     await page.getByRole("button", { name: "English" }).tap();
-    const before = await stored();
+    // A renewal that overlapped the renaming below would delete the old release.
+    const url = page.url();
+    await page.goto(new URL("/", url).href);
+    await context.serviceWorkers()[0].evaluate("renewal");
+    const [name] = await names();
+    const files = await filesIn(name);
     // The cache's name is the release's tag.
-    await page.evaluate(async ({ names: [name], files }) => {
+    await page.evaluate(async (name) => {
       const [old, present] = await Promise.all([caches.open("cairn-play-0000000000000000"), caches.open(name)]);
-      for (const file of files) await old.put(file, await present.match(file));
+      for (const file of await present.keys()) await old.put(file, await present.match(file));
       await caches.delete(name);
-    }, before);
-    await page.reload();
-    await waitUntil("the new release", async () => `${(await stored()).names}` === `${before.names}`);
-    assert.deepEqual(await stored(), before);
+    }, name);
+    await page.goto(url);
+    await waitUntil("the new release", async () => `${await names()}` === name);
+    assert.deepEqual(await filesIn(name), files);
+    // A request that overlaps the replacement has listed the old release, and must not create its cache again.
+    await context.serviceWorkers()[0].evaluate(() => {
+      caches.keys = async () => delete caches.keys && ["cairn-play-0000000000000000"];
+      return self.answer(new Request("/pages/map.js"));
+    });
+    assert.deepEqual(await names(), [name]);
     await context.setOffline(true);
     await page.reload();
     await page.getByRole("button", { name: "Français" }).tap();
