@@ -32,10 +32,15 @@ def leads_nothing(node):
     return all(one.get("leader") in ("n1", "n2") for one in node.get("/v1/cluster")[1]["ranges"])
 
 
+def has_archived(node):
+    return b"\ncairn_archive_files_total 0\n" not in contract.send(node, "GET", "/metrics").body
+
+
 def start_cluster(stack, archive):
     """The third node keeps its replicas, and is drained of leaderships."""
-    nodes = [stack.enter_context(Node(epoch_ms=200, more="archive: { directory: '%s' }\n" % archive))]
-    nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer)) for name in ("n2", "n3")]
+    more = "archive: { directory: '%s' }\n" % archive
+    nodes = [stack.enter_context(Node(epoch_ms=200, more=more))]
+    nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer, more=more)) for name in ("n2", "n3")]
     contract.wait_until("three voters", lambda: has_three_voters(nodes[0]))
     park.succeed(nodes[0], "POST", "/v1/cluster/nodes/n3/drain?force=true")
     contract.wait_until("the leaderships to move", lambda: leads_nothing(nodes[2]))
@@ -75,6 +80,8 @@ def main():
         answers = everything(nodes[2], park.play_park(nodes[2], put))
         compare(nodes[0], answers, "at another node,")
         back_up(nodes[2].port, backup)
+        # The backup waits for one replica to purge the erasure, but only the founder is sure to have the first entries.
+        contract.wait_until("the founder's archive", lambda: has_archived(nodes[0]))
         the_log_replays(folder, backup, archive)
         a_follower_is_recovered(nodes, answers)
         restore(backup, answers)
