@@ -347,7 +347,8 @@ class Reads(Case):
     async def test_queries_to_all_ranges_are_shared_fairly(self) -> None:
         node = self.enterContext(three_nodes(BIN, self.folder, TLS))
         honest, count = await node.join(Y), size(30, 200)
-        with greedy(Queries(node.path(X), 600, HUNT, per_s=50000, pipelined=8)) as running:
+        # A sanitized node may need over a second for 4800 requests, and then sheds them before they reach their share.
+        with greedy(Queries(node.path(X), 600, HUNT, per_s=50000, pipelined=1 if SANITIZED else 8)) as running:
             wait_for("the queries", lambda: running.counts()["queries 200"] > 600)
             self.assertEqual(await labels(node.path(Y), count * [player.awards(CLUB)]), {"200": count})
             self.assertEqual(await claim_labels(node.path(Y), (honest.claim() for _ in range(count))), {"200": count})
