@@ -175,6 +175,7 @@ static void a_lost_void_is_reported_before_anything_is_written(void **state)
     (void)snprintf(with, sizeof with, "--with=%s", process_path(&fleet->list[stale], "data"));
     const char *report = recover(process, with, NULL, EXIT_USAGE);
     assert_non_null(strstr(report, "conflict: treasure gold of hunt park"));
+    assert_non_null(strstr(report, "void the winner who now has its place"));
     assert_non_null(strstr(report, first.text));
     assert_non_null(strstr(report, second.text));
     (void)snprintf(lost, sizeof lost, "--lost=%s,%s", fleet->names[(fresh + 2) % NODES],

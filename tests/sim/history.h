@@ -62,6 +62,7 @@ struct history {
     void *context;
     /* Of the prize, by serial, since the last recovery. */
     bool voided_places[HISTORY_STEPS_MAX + 1][HISTORY_AWARDS_MAX];
+    uint32_t taken_places; /* voided places that another claim held after a recovery */
 };
 
 #define HISTORY_EXPECT(history, condition)                                                         \

@@ -304,8 +304,10 @@ static void check_winners(struct history *history, const struct recovery *recove
     hunt->excess = count > hunt->supply ? count - hunt->supply : 0;
     history_exercise(history, hunt);
     for (uint32_t i = 0; i < count; i++) {
-        if (was_voided(history, hunt, &winners[i]))
-            history_void(history, hunt, &winners[i]);
+        if (!was_voided(history, hunt, &winners[i]))
+            continue;
+        history->taken_places += !history_claim_of(history, &winners[i].player)->voided;
+        history_void(history, hunt, &winners[i]);
     }
     memset(history->voided_places[hunt->serial], 0, sizeof history->voided_places[0]);
     HISTORY_EXPECT(history, hunt->excess == 0);
@@ -377,6 +379,7 @@ static void a_winner_in_a_voided_place_is_reported(void **state)
     struct history *history = history_new(UINT64_C(17985508000213));
     for (uint32_t i = 0; i < DISASTERS; i++)
         survive_disaster(history);
+    assert_true(history->taken_places > 0);
     history_free(history);
 }
 
