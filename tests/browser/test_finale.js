@@ -294,9 +294,15 @@ export const longTests = {
     await said(phone, "No end time is set.");
     assert.equal((await stored()).frozen_at, undefined);
 
+    // The last epoch may be settled before the page asks, so the list is held at its present state.
+    const json = await waitUntil("a list that is not final", () =>
+      home.ask("GET", "/v1/hunts/ending/players?limit=1").then((page) => !page.final && page),
+    );
+    await phone.route(/players\?/, (route) => route.fulfill({ json }));
     await button(phone, "End now").tap();
     await confirm(phone, "End now");
     await said(phone, "The last prizes are being decided");
+    await phone.unroute(/players\?/);
     await said(phone, "The results are final.");
     await button(phone, "Reveal now").tap();
     rivals.push({ frozen_at, closes_at: "2999-01-01T00:00:00Z" });
