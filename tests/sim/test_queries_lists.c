@@ -313,10 +313,17 @@ static void events_wait_for_no_range(void **state)
 
 /* ---- Final lists. */
 
+static bool is_final(uint32_t node)
+{
+    const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = LISTS_MAX};
+    (void)asking_ask(&play.rig, node, &query);
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    return heard.reply.list.final;
+}
+
 static void a_list_is_final_when_all_is_counted(void **state)
 {
     (void)state;
-    const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = LISTS_MAX};
     struct definition *definition = play_hunt(5);
     definition->has_closes_at = true;
     definition->closes_at_ms = (int64_t)((RIG_START_US + play.rig.now_us) / 1000) + 6 * EPOCH_MS;
@@ -325,10 +332,8 @@ static void a_list_is_final_when_all_is_counted(void **state)
     play_define(&play, definition);
     play_run_to_epoch(&play, last - 1);
     play_claim_everywhere(&play, 0, 1, PLAY_BELL);
-    for (uint32_t asked = 0; asked == 0 || !heard.reply.list.final; asked++) {
+    for (uint32_t asked = 0; !is_final(asked % NODES); asked++) {
         assert_true(asked < 1000);
-        (void)asking_ask(&play.rig, asked % NODES, &query);
-        assert_int_equal(heard.reply.status, STATUS_OK);
         rig_run(&play.rig, 50);
     }
     assert_true(rig_epoch(&play.rig) > last);
@@ -345,6 +350,43 @@ static void a_list_is_final_when_all_is_counted(void **state)
     assert_true(scores == points);
 }
 
+static void a_list_is_not_final_once_a_reopening_is_published(void **state)
+{
+    (void)state;
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    assert_true(is_final(0));
+    play_define(&play, play_hunt(5));
+    rig_run(&play.rig, EPOCH_MS / 2);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_false(is_final(node));
+    assert_true(rig_epoch(&play.rig) < play.rig.defined.active_from_epoch);
+}
+
+static enum rig_fate lose_summaries(const struct message *message)
+{
+    return message->kind == MESSAGE_SUMMARY ? RIG_LOST : RIG_ARRIVES;
+}
+
+static void an_end_in_the_past_waits_for_the_claims_since(void **state)
+{
+    (void)state;
+    const int64_t past_ms = (int64_t)((RIG_START_US + play.rig.now_us) / 1000);
+    play_define(&play, play_hunt(100));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 3);
+    struct definition *definition = play_hunt(100);
+    definition->has_closes_at = true;
+    definition->closes_at_ms = past_ms;
+    play_define(&play, definition);
+    const struct play_sent *sent = play_claim(&play, 0, PLAY_EACH - 1, PLAY_RARE);
+    play.rig.fate = lose_summaries;
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 1);
+    assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_PENDING);
+    assert_false(is_final(0));
+    play.rig.fate = NULL;
+    rig_run(&play.rig, 5 * EPOCH_MS);
+    assert_true(is_final(0));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -353,6 +395,8 @@ int main(void)
         cmocka_unit_test(paging_skips_and_repeats_no_player_while_others_join),
         cmocka_unit_test(events_wait_for_no_range),
         cmocka_unit_test(a_list_is_final_when_all_is_counted),
+        cmocka_unit_test(a_list_is_not_final_once_a_reopening_is_published),
+        cmocka_unit_test(an_end_in_the_past_waits_for_the_claims_since),
     };
     return cmocka_run_group_tests(tests, begin, end);
 }

@@ -6,6 +6,7 @@
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/step/reads/query_merge.h"
 #include "cluster/step/state.h"
+#include "cluster/system/hunt_versions.h"
 
 _Static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "a single row always fits");
 
@@ -223,11 +224,19 @@ static void read_finders(const struct cluster *cluster, struct lines *lines)
     }
 }
 
+/* An engine knows only the version in effect. Its end may have passed before that, with claims
+ * still pending, and a published successor may reopen the hunt. */
 static bool is_over(const struct cluster *cluster, const struct query_message *ask,
                     const struct range_set *ranges)
 {
+    const struct hunt *hunt = system_state_hunt(cluster->system, ask->hunt);
+    const uint64_t closed_from =
+        hunt != NULL ? hunt_versions_closed_from(hunt, cluster_settings(cluster)->epoch_ms)
+                     : UINT64_MAX;
     for (uint32_t range = 0; range < cluster->range_end; range++) {
-        if (range_set_has(ranges, range) &&
+        if (!range_set_has(ranges, range))
+            continue;
+        if (range_state_settle_next(cluster->range_replicas[range]->state) < closed_from ||
             !engine_is_over(engine_of(cluster, range), ask->hunt, ask->before))
             return false;
     }
