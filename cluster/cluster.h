@@ -474,9 +474,11 @@ struct cluster_health {
 };
 void cluster_health(const struct cluster *cluster, struct cluster_health *ret_health);
 
-/* Returns true if every group in which one of these nodes votes has a reachable quorum without
- * them, as far as this node knows. The settings must be known. */
-bool cluster_can_spare(const struct cluster *cluster, const uint64_t *nodes, uint32_t count);
+/* Checks that the cluster can do without these nodes permanently. The settings must be known.
+ * STATUS_FULL: a group has no quorum without them, and their data may be its only copy.
+ * STATUS_NOT_LEADER: unknown until one of their ranges has elected a leader. */
+MUST_USE enum status cluster_check_spare(const struct cluster *cluster, const uint64_t *nodes,
+                                         uint32_t count);
 
 /* A range's move in progress: the nodes whose replica is yet to be promoted (known only to nodes
  * with a replica), and those whose replica is leaving. The settings must be known. */

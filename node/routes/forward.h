@@ -25,9 +25,9 @@ uint64_t routes_system_node(const struct call *call);
 void routes_refuse_unknown_hunt(const struct call *call);
 
 /* Returns the monotonic time until which the call is retried if it finds no leader. That is 0 for a
- * write, and for a request from another node, which retries it itself. */
+ * write without `retry_ms`, and for a request from another node, which retries it itself. */
 uint64_t routes_retry_deadline_ms(const struct call *call);
-/* Handles a read that the core rejected for lack of a leader: dispatches it again after a backoff,
+/* Handles a call that the core rejected for lack of a leader: dispatches it again after a backoff,
  * or replies 503 once `waiting->retry_until_ms` has passed. The caller still frees `waiting`. */
 void routes_retry_leaderless(const struct waiting *waiting);
 

@@ -174,9 +174,10 @@ static const struct http_route table[] = {
               .level = NEEDS_MOVES, .parameters = {"force"}, .early_flag = "force"},
      .remove = {routes_undrain_node, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
                 .level = NEEDS_MOVES}},
+    /* Waits until the dead node's ranges have elected leaders, or have failed to. */
     {"/v1/cluster/nodes/{name}",
      .remove = {routes_remove_node, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
-                .level = NEEDS_MOVES}},
+                .level = NEEDS_MOVES, .retry_ms = 5000}},
     {"/v1/backup",
      .get = {routes_get_backup, .access = ACCESS_ADMIN, .needs_cluster = true,
              .parameters = {"node", "epoch", "purge"}},

@@ -168,11 +168,13 @@ uint64_t routes_retry_deadline_ms(const struct call *call)
     const enum http_verb verb = http_request_verb(call->request);
     if (forwarder->again == call->request)
         return forwarder->retry_until_ms;
-    if ((verb != HTTP_VERB_GET && verb != HTTP_VERB_HEAD) ||
-        http_request_is_inside(call->request) || proxy_was_forwarded(call->request))
+    const uint32_t write_ms = call->method != NULL ? call->method->retry_ms : 0;
+    const uint32_t retry_ms = verb == HTTP_VERB_GET || verb == HTTP_VERB_HEAD ? RETRY_MS : write_ms;
+    if (retry_ms == 0 || http_request_is_inside(call->request) ||
+        proxy_was_forwarded(call->request))
         return 0;
     return now_ms(call->routes) +
-           timeouts_extend(cluster_timeouts(core_of(call)), RETRY_MS, TIMEOUTS_FAILOVER_TRIPS);
+           timeouts_extend(cluster_timeouts(core_of(call)), retry_ms, TIMEOUTS_FAILOVER_TRIPS);
 }
 
 static void queue_retry(struct forwarded_request *forwarded, uint32_t backoff_ms)

@@ -203,8 +203,9 @@ static bool take_without(const struct call *call, const char *names, struct leve
         }
         command->without[command->without_count++] = member->id;
     }
-    if (cluster_can_spare(node_cluster(call->routes->node), command->without,
-                          command->without_count))
+    /* During an election the command is accepted, and the level waits for the outcome. */
+    if (cluster_check_spare(node_cluster(call->routes->node), command->without,
+                            command->without_count) != STATUS_FULL)
         return true;
     routes_refuse(call->request, 409, "too_few_nodes", "without",
                   "without these nodes some ranges would lose their quorum permanently: start the "

@@ -99,7 +99,7 @@ static void refuse(const struct waiting *waiting, enum status status)
             refuse_few(waiting);
         return;
     default:
-        routes_refuse_leaderless(waiting->request);
+        routes_retry_leaderless(waiting);
     }
 }
 
@@ -175,6 +175,7 @@ static void command(const struct call *call, enum member_state member_state, boo
         return;
     waiting->name = name;
     waiting->forced = forced;
+    waiting->retry_until_ms = routes_retry_deadline_ms(call);
     waiting->removes = member_state == MEMBER_STATE_REMOVED;
     node_member_command(call->routes->node, &given, decided, waiting);
 }

@@ -67,6 +67,7 @@ struct route_method {
     struct route_level level;
     enum share_kind share; /* what an unprivileged request uses until it ends (shares.h) */
     size_t body_bytes_max; /* above ROUTE_BODY_BYTES, or 0 for that */
+    uint32_t retry_ms;     /* of an idempotent write: how long it waits for a leader */
     bool sheds;            /* rejected under overload; for requests that load the core */
     bool needs_cluster;    /* rejected until this node knows the cluster's settings */
     const char *parameters[ROUTE_PARAMETERS_MAX]; /* the accepted query parameters */

@@ -97,6 +97,35 @@ static void every_node_reaches_the_leader_of_the_system_group_at_the_first_try(v
     }
 }
 
+/* A node is known to be dead before its ranges are known to have new leaders. */
+static void remove_during_failover(struct fleet *fleet, uint32_t through)
+{
+    struct link link;
+    struct answer answer;
+    fleet_found(fleet, 4, "ranges: 16");
+    fleet_await(fleet, "the replicas are balanced", fleet_is_balanced);
+    await_answer(&fleet->list[3], "GET", "/v1/cluster", 200, "\"leader\":\"n4\"");
+    process_kill(&fleet->list[3]);
+    link_init(&link);
+    const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
+    do
+        answer = http_ask(&link, fleet->list[through].port, "DELETE", NODES "n4", "");
+    while (strstr(answer.body, "node_alive") != NULL && process_now_ms() < until);
+    if (answer.status != 200)
+        fail_msg("%d %s", answer.status, answer.body);
+    link_fini(&link);
+}
+
+static void a_removal_waits_for_the_failover(void **state)
+{
+    remove_during_failover(*state, 0);
+}
+
+static void a_forwarded_removal_waits_for_the_failover(void **state)
+{
+    remove_during_failover(*state, 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -107,6 +136,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             every_node_reaches_the_leader_of_the_system_group_at_the_first_try, fleet_setup,
             fleet_teardown),
+        cmocka_unit_test_setup_teardown(a_removal_waits_for_the_failover, fleet_setup,
+                                        fleet_teardown),
+        cmocka_unit_test_setup_teardown(a_forwarded_removal_waits_for_the_failover, fleet_setup,
+                                        fleet_teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

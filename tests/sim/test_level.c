@@ -407,8 +407,8 @@ static void a_node_that_a_quorum_needs_is_not_excluded(void **state)
     begin(&play);
     run_program(&play, 0, 0);
     const uint64_t named[] = {play.rig.members[1].id, play.rig.members[2].id};
-    assert_true(cluster_can_spare(play.rig.nodes[0].core, named, 1));
-    assert_false(cluster_can_spare(play.rig.nodes[0].core, named, 2));
+    assert_int_equal(cluster_check_spare(play.rig.nodes[0].core, named, 1), STATUS_OK);
+    assert_int_equal(cluster_check_spare(play.rig.nodes[0].core, named, 2), STATUS_FULL);
     command(
         &play, 0,
         &(struct level_command){
@@ -418,6 +418,31 @@ static void a_node_that_a_quorum_needs_is_not_excluded(void **state)
     assert_int_equal(view_of(&play, 0).count, 2);
     assert_int_equal(play.rig.nodes[0].disk.level, 0);
     play_on(&play);
+    play_fini(&play);
+}
+
+static void the_only_copy_is_not_excluded_in_favour_of_empty_replicas(void **state)
+{
+    (void)state;
+    struct play play;
+    rig_init_alone_old(&play.rig, NODES, NODES, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(2));
+    play.rig.silent_group = 0;
+    for (uint32_t node = 1; node < NODES; node++) {
+        play.rig.nodes[node].knows = 0;
+        rig_join(&play.rig, node, 0);
+    }
+    rig_run(&play.rig, WAIT_MS);
+    rig_off(&play.rig, 0);
+    play.rig.silent_group = RIG_NO_GROUP;
+    command(&play, 1,
+            &(struct level_command){.mode = LEVEL_RAISE,
+                                    .level = 3,
+                                    .without_count = 1,
+                                    .without = {play.rig.members[0].id}});
+    rig_run(&play.rig, 2 * WAIT_MS);
+    assert_int_not_equal(rig_leader(&play.rig, GROUP_SYSTEM), RIG_NO_NODE);
+    assert_int_equal(level_of(&play, 1), 2);
     play_fini(&play);
 }
 
@@ -594,6 +619,7 @@ int main(void)
         cmocka_unit_test(the_leader_may_die_while_directories_are_marked),
         cmocka_unit_test(a_new_node_must_know_the_level),
         cmocka_unit_test(a_node_that_a_quorum_needs_is_not_excluded),
+        cmocka_unit_test(the_only_copy_is_not_excluded_in_favour_of_empty_replicas),
         cmocka_unit_test(an_excluded_node_is_no_reason_to_refuse_a_recovery),
         cmocka_unit_test(one_command_raises_the_level_as_far_as_all_nodes_support),
         cmocka_unit_test(a_command_does_not_raise_the_level_after_a_later_upgrade),

@@ -640,6 +640,51 @@ static void of_two_simultaneous_drains_only_the_possible_one_is_accepted(void **
     play_fini(&play);
 }
 
+/* The founder dies when the system group has three voters, but range 0 has not been copied yet. */
+static void lose_the_only_copy(void)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(&play.rig, NODES, 3, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(3));
+    claim_all(1);
+    play.rig.silent_group = 0;
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    rig_run(&play.rig, 3000);
+    assert_true(is_whole(RANGES) && is_planned(0));
+    assert_int_equal(cluster_voters(core(0), 0), 1);
+    rig_off(&play.rig, 0);
+    play.rig.silent_group = RIG_NO_GROUP;
+    rig_run(&play.rig, 1500);
+}
+
+static void the_only_copy_is_not_removed_in_favour_of_empty_replicas(void **state)
+{
+    (void)state;
+    lose_the_only_copy();
+    assert_int_equal(STATUS_NOT_LEADER, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
+    rig_run(&play.rig, 5000);
+    assert_int_equal(STATUS_FULL, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
+    rig_restart(&play.rig, 0);
+    run_until_whole();
+    nothing_is_lost();
+    play_fini(&play);
+}
+
+/* As when the founder restarts without its volume. */
+static void the_only_copy_is_not_replaced_by_an_empty_namesake(void **state)
+{
+    (void)state;
+    lose_the_only_copy();
+    const uint64_t founder = play.rig.members[0].id;
+    rig_replace_disk(&play.rig, 0);
+    rig_join(&play.rig, 0, 1);
+    rig_run(&play.rig, REPLACED_MS);
+    assert_non_null(system_state_find_member(cluster_system(core(1)), founder));
+    assert_non_null(strstr(play.rig.error, "does not take this node in"));
+    play_fini(&play);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -656,6 +701,8 @@ int main(void)
         cmocka_unit_test(with_too_few_other_nodes_a_drain_moves_only_leaders),
         cmocka_unit_test(placement_converges_after_random_failures),
         cmocka_unit_test(a_node_that_a_range_needs_is_not_removed),
+        cmocka_unit_test(the_only_copy_is_not_removed_in_favour_of_empty_replicas),
+        cmocka_unit_test(the_only_copy_is_not_replaced_by_an_empty_namesake),
         cmocka_unit_test(of_two_simultaneous_drains_only_the_possible_one_is_accepted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

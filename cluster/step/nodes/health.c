@@ -81,23 +81,59 @@ static bool is_among(uint64_t node, const uint64_t *nodes, uint32_t count)
     return false;
 }
 
-bool cluster_can_spare(const struct cluster *cluster, const uint64_t *nodes, uint32_t count)
+static bool keeps_quorum(const struct cluster *cluster, uint32_t place, const uint64_t *nodes,
+                         uint32_t count)
 {
-    for (uint32_t place = 0; place <= cluster_settings(cluster)->ranges; place++) {
-        uint64_t voters[REPLICA_SET_MAX];
-        const uint32_t voter_count = health_voters(cluster, place, voters);
-        uint32_t spared = 0, left = 0;
-        for (uint32_t i = 0; i < voter_count; i++) {
-            if (is_among(voters[i], nodes, count))
-                spared++;
-            else
-                left += !membership_gone(cluster, voters[i]) &&
-                        !system_state_left_out(cluster->system, voters[i]);
-        }
-        if (spared > 0 && 2 * left <= voter_count)
-            return false;
+    uint64_t voters[REPLICA_SET_MAX];
+    const uint32_t voter_count = health_voters(cluster, place, voters);
+    uint32_t spared = 0, left = 0;
+    for (uint32_t i = 0; i < voter_count; i++) {
+        if (is_among(voters[i], nodes, count))
+            spared++;
+        else
+            left += !membership_gone(cluster, voters[i]) &&
+                    !system_state_left_out(cluster->system, voters[i]);
     }
-    return true;
+    return spared == 0 || 2 * left > voter_count;
+}
+
+static bool is_placed_on(const struct cluster *cluster, uint32_t range, const uint64_t *nodes,
+                         uint32_t count)
+{
+    const struct placed *placed = &system_state_placement(cluster->system)->groups[range];
+    for (uint32_t i = 0; i < placed->count; i++) {
+        if (is_among(placed->list[i].node, nodes, count))
+            return true;
+    }
+    return false;
+}
+
+/* health_voters() can be wrong: a local configuration may be stale, and a placed replica may still
+ * be empty. So the range must also have a live leader, on another node or replicating to this one.
+ */
+static bool is_confirmed(const struct cluster *cluster, uint32_t range, const uint64_t *nodes,
+                         uint32_t count)
+{
+    const uint64_t leader = cluster_range_live_leader(cluster, range);
+    return leader != 0 && (!is_among(leader, nodes, count) || cluster_voters(cluster, range) > 0);
+}
+
+enum status cluster_check_spare(const struct cluster *cluster, const uint64_t *nodes,
+                                uint32_t count)
+{
+    const uint32_t ranges = cluster_settings(cluster)->ranges;
+    enum status status = STATUS_OK;
+    for (uint32_t place = 0; place <= ranges; place++) {
+        if (!keeps_quorum(cluster, place, nodes, count))
+            return STATUS_FULL;
+        if (place == ranges || !is_placed_on(cluster, place, nodes, count) ||
+            is_confirmed(cluster, place, nodes, count))
+            continue;
+        if (cluster_behind_since_ms(cluster, place) != 0)
+            return STATUS_FULL;
+        status = STATUS_NOT_LEADER;
+    }
+    return status;
 }
 
 static bool votes(const struct group_view *view, uint64_t number)

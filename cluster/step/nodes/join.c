@@ -299,9 +299,12 @@ static bool replaces_dead(struct cluster *cluster, const struct member *member)
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct member *known = system_state_member(cluster->system, i);
         if (!name_equal(&known->name, &member->name) || cluster_level(cluster) < LEVEL_MOVES ||
-            !is_dead(cluster, known, member) || member_states_needed_for_quorum(cluster, known->id))
+            !is_dead(cluster, known, member))
             continue;
-        if (cluster->joining.index <= applied)
+        const enum status spare = cluster_check_spare(cluster, &known->id, 1);
+        if (spare == STATUS_FULL)
+            continue;
+        if (spare == STATUS_OK && cluster->joining.index <= applied)
             (void)member_states_log(cluster, known->id, MEMBER_STATE_REMOVED,
                                     &cluster->joining.index);
         return true; /* the node retries */

@@ -385,7 +385,7 @@ static bool can_exclude(const struct cluster *cluster, uint32_t next)
         if (holds_back(cluster, &advert, next) && is_named(&cluster->levels.command, advert.node))
             nodes[count++] = advert.node;
     }
-    return cluster_can_spare(cluster, nodes, count);
+    return cluster_check_spare(cluster, nodes, count) == STATUS_OK;
 }
 
 /* Returns true if the level must wait for this member. One that the operator excluded still counts

@@ -58,17 +58,6 @@ static uint32_t count_others(const struct cluster *cluster, uint64_t node, bool 
     return others;
 }
 
-bool member_states_needed_for_quorum(const struct cluster *cluster, uint64_t node)
-{
-    struct cluster_health health;
-    cluster_health(cluster, &health);
-    for (uint32_t i = 0; i < health.missing_count; i++) {
-        if (health.missing[i] == node)
-            return true;
-    }
-    return false;
-}
-
 /* Validates the command, and determines the resulting state. */
 static enum status judge(const struct cluster *cluster, const struct member_command *command,
                          enum member_state *ret_member_state)
@@ -85,9 +74,8 @@ static enum status judge(const struct cluster *cluster, const struct member_comm
     *ret_member_state = command->member_state;
     if (command->member_state == MEMBER_STATE_REMOVED && !membership_gone(cluster, command->node))
         return STATUS_CONFLICT;
-    if (command->member_state == MEMBER_STATE_REMOVED &&
-        member_states_needed_for_quorum(cluster, command->node))
-        return STATUS_FULL;
+    if (command->member_state == MEMBER_STATE_REMOVED)
+        return cluster_check_spare(cluster, &command->node, 1);
     if (command->member_state != MEMBER_STATE_DRAINING ||
         member_state_of(cluster, member) == MEMBER_STATE_DRAINING)
         return STATUS_OK;

@@ -32,9 +32,6 @@ struct member_commands {
 /* Proposes the command on the system group's leader, and replies with DEFINED. */
 void member_states_command(struct cluster *cluster, const struct cluster_event *event);
 
-/* Returns true if some range has no quorum without this member, whose data may be the only copy. */
-bool member_states_needed_for_quorum(const struct cluster *cluster, uint64_t node);
-
 /* Proposes a member state. Returns false if Raft does not accept it. */
 bool member_states_log(struct cluster *cluster, uint64_t node, enum member_state member_state,
                        uint64_t *ret_index);
