@@ -223,10 +223,12 @@ class Crowds(Case):
     async def test_a_load_generator_and_its_readers_reach_no_default_limit(self) -> None:
         readers, connections, seconds = size((30, 32, 1), (1000, 192, 5))
         node = self.enterContext(Node(BIN, self.folder, EPOCH_MS, secure=TLS))
+        # Handshakes yield the CPU to claims, so on a busy machine they would outlast the first requests' timeout.
+        options = {"connections": connections, "seconds": seconds, "connect-first": None}
         with Readers(BIN, [node], readers, os.path.join(self.folder, "events"), 1) as following:
-            node.load({"rate": 2000, "connections": connections, "players": 2000, "seconds": seconds})
+            node.load({"rate": 2000, "players": 2000, **options})
             self.assertEqual(following.report()["ended"], 0)
-        node.load({"rate": 0, "connections": connections, "players": 20000, "batch": 100, "seconds": seconds})
+        node.load({"rate": 0, "players": 20000, "batch": 100, **options})
         self.assertEqual(node.shed(), {})
 
     async def test_the_load_generator_retries_on_connections_that_were_closed(self) -> None:
