@@ -138,8 +138,15 @@ static bool translate(const struct group *group, const struct raft_message *raft
         message->timeout_now.last_index = raft->timeout_now.last_log_index;
         message->timeout_now.last_term = raft->timeout_now.last_log_term;
         return true;
+    case RAFT_INSTALL_SNAPSHOT: /* becomes a heartbeat: see absorb_messages */
+        message->type = GROUP_APPEND;
+        message->term = raft->install_snapshot.term;
+        message->append.previous_index = raft->install_snapshot.last_index;
+        message->append.previous_term = raft->install_snapshot.last_term;
+        message->append.commit = group->commit;
+        return true;
     default:
-        return false; /* InstallSnapshot: see absorb_messages */
+        return false;
     }
 }
 
@@ -192,15 +199,21 @@ static void translate_back(const struct group_message *message, struct raft_mess
 
 /* --- One step --------------------------------------------------------------------------------- */
 
-static void absorb_messages(struct group *group, const struct raft_update *update)
+/* An InstallSnapshot means that the follower needs compacted entries; the caller sends the
+ * snapshot. On a timeout libraft emits it instead of a heartbeat, which the follower still needs.
+ * A heartbeat in reply to a rejection would be rejected in turn, in a tight loop. */
+static void absorb_messages(struct group *group, const struct raft_event *event,
+                            const struct raft_update *update)
 {
     for (unsigned i = 0; i < update->messages.n; i++) {
         const struct raft_message *raft = &update->messages.batch[i];
         uint64_t number, node;
         struct group_message message;
-        /* The follower needs compacted entries. The caller sends the snapshot. */
-        if (raft->type == RAFT_INSTALL_SNAPSHOT)
+        if (raft->type == RAFT_INSTALL_SNAPSHOT) {
             compact_strand(group, raft->server_id);
+            if (event->type != RAFT_TIMEOUT)
+                continue;
+        }
         if (replica_address_parse(raft->server_address, strlen(raft->server_address), &number,
                                   &node) == STATUS_OK &&
             translate(group, raft, &message))
@@ -222,7 +235,7 @@ static bool changes_configuration(const struct group *group, const struct raft_u
 /* Processes libraft's update in durability order: term and vote, then entries, then messages, which
  * wait for both. */
 static void absorb(struct group *group, const struct group_turn *turn,
-                   const struct raft_update *update)
+                   const struct raft_event *event, const struct raft_update *update)
 {
     group->role = role_of(&group->raft);
     if (update->flags & ((RAFT_UPDATE_CURRENT_TERM) | (RAFT_UPDATE_VOTED_FOR))) {
@@ -246,7 +259,7 @@ static void absorb(struct group *group, const struct group_turn *turn,
         followers_elected(group);
     }
     if (update->flags & (RAFT_UPDATE_MESSAGES))
-        absorb_messages(group, update);
+        absorb_messages(group, event, update);
     const uint64_t commit = raft_commit_index(&group->raft);
     CHECK(commit >= group->commit);
     CHECK(commit <= group->terms.last_index);
@@ -262,7 +275,7 @@ static int step(struct group *group, const struct group_turn *turn, struct raft_
     event->capacity = UINT16_MAX; /* the store manages disk space */
     const int code = raft_step(&group->raft, event, &update);
     if (code == 0)
-        absorb(group, turn, &update);
+        absorb(group, turn, event, &update);
     else if (code != RAFT_NOTLEADER && code != RAFT_NOSPACE && code != RAFT_CANTCHANGE)
         group_break(group, turn, raft_strerror(code));
     return code;

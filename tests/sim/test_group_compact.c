@@ -181,6 +181,36 @@ static void all_replicas_that_need_a_snapshot_are_reported(void **state)
     group_world_fini(&world);
 }
 
+/* A new term would restart the transfer, so a long one would never finish. */
+static void a_quorum_that_awaits_a_snapshot_survives_lost_heartbeats(void **state)
+{
+    (void)state;
+    found(3);
+    group_world_isolate(&world, 3, true);
+    for (uint32_t i = 0; i < 2; i++) {
+        submit(1, 20);
+        group_world_run(&world, 200);
+        group_world_compact(&world, 1);
+    }
+    group_world_isolate(&world, 3, false);
+    group_world_run(&world, 500);
+    group_world_crash(&world, 2);
+    const uint64_t term = group_world_view(&world, 1).term;
+    const uint64_t packets = world.packet_order, began_ms = world.now_ms;
+    for (uint64_t lost = 1; lost <= 3; lost++) {
+        group_world_cut(&world, 1, 3, true);
+        group_world_run(&world, lost * GROUP_HEARTBEAT_MS);
+        group_world_cut(&world, 1, 3, false);
+        group_world_run(&world, 2000);
+        assert_true(group_stranded(world.nodes[1].group, 3));
+        assert_int_equal(group_world_view(&world, 1).term, term);
+    }
+    /* Two heartbeats and a rejection per interval: a rejection triggers no further heartbeat. */
+    const uint64_t intervals = (world.now_ms - began_ms) / GROUP_HEARTBEAT_MS;
+    assert_in_range(world.packet_order - packets, intervals, 4 * intervals);
+    group_world_fini(&world);
+}
+
 static void a_newcomer_that_needs_a_snapshot_is_reported_and_blocks_no_commit(void **state)
 {
     (void)state;
@@ -307,6 +337,7 @@ int main(void)
         cmocka_unit_test(compaction_waits_for_a_replica_for_one_snapshot_at_most),
         cmocka_unit_test(a_newcomer_is_not_sent_a_long_log),
         cmocka_unit_test(all_replicas_that_need_a_snapshot_are_reported),
+        cmocka_unit_test(a_quorum_that_awaits_a_snapshot_survives_lost_heartbeats),
         cmocka_unit_test(a_newcomer_that_needs_a_snapshot_is_reported_and_blocks_no_commit),
         cmocka_unit_test(a_restarted_log_continues_after_its_base),
         cmocka_unit_test(a_log_that_does_not_meet_its_base_is_refused),
