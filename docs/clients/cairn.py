@@ -273,7 +273,7 @@ class Device:
                 return None
             try:
                 if result["outcome"] in ("stale", "conflict"):
-                    self.queue["last_seq"] = int(result["last_seq"])
+                    self.queue["last_seq"] = self._last_seq(result)
                 elif result["outcome"] == "rate_limited" and self._await_rate(limited):
                     limited += 1
                 else:
@@ -291,6 +291,13 @@ class Device:
             if problem.status in (400, 422) and problem.code:
                 self._remove()
             raise
+
+    def _last_seq(self, result: Result) -> int:
+        """Falls back to the player's page, which may lag, if the result lacks `last_seq`."""
+        if "last_seq" in result:
+            return int(result["last_seq"])
+        page = self._cairn.player(self._hunt, self._player)
+        return max(self.queue["last_seq"], int(page.get("last_seq", 0)))
 
     def _remove(self) -> None:
         del self.queue["waiting"][0]

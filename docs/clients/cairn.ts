@@ -116,6 +116,11 @@ export class Problem extends Error {
 /** No node has answered. */
 class Silence extends Error {}
 
+function ignoreSilence(error: unknown): undefined {
+  if (!(error instanceof Silence)) throw error;
+  return undefined;
+}
+
 function parseProblem(answer: Response, text: string): Problem {
   try {
     const problem = JSON.parse(text);
@@ -216,7 +221,7 @@ export class Cairn {
         cursor = page.next_cursor;
         if (page.events.length > 0) yield page;
       } catch (error) {
-        if (!(error instanceof Silence)) throw error;
+        ignoreSilence(error);
       }
     }
   }
@@ -298,7 +303,9 @@ export class Device {
       const result = await this.send({ ...claim, player: this.player, seq: claim.seq });
       if (result.outcome === "unavailable" || result.why === "paused") return undefined;
       if (result.outcome === "stale" || result.outcome === "conflict") {
-        queue.last_seq = Number(result.last_seq);
+        const last = await this.lastSeq(result);
+        if (last === undefined) return undefined;
+        queue.last_seq = last;
       } else {
         const again = result.outcome === "rate_limited" && (await this.awaitRate(limited++));
         if (again === undefined) return undefined;
@@ -318,6 +325,13 @@ export class Device {
     }
   }
 
+  /** Falls back to the player's page, which may lag, if the result lacks `last_seq`. Undefined if no node responds. */
+  private async lastSeq(result: Result): Promise<number | undefined> {
+    if (result.last_seq !== undefined) return Number(result.last_seq);
+    const page = await this.cairn.player(this.hunt, this.player).catch(ignoreSilence);
+    return page && Math.max(this.queue.last_seq, Number(page.last_seq ?? 0));
+  }
+
   private async remove(): Promise<void> {
     this.queue.waiting.shift();
     await this.save(this.queue);
@@ -325,9 +339,7 @@ export class Device {
 
   /** Resolves to whether a retry can succeed, or to undefined if no node responds. */
   private async awaitRate(retries: number): Promise<boolean | undefined> {
-    const info = await this.cairn.info(this.hunt).catch((error) => {
-      if (!(error instanceof Silence)) throw error;
-    });
+    const info = await this.cairn.info(this.hunt).catch(ignoreSilence);
     if (!info) return undefined;
     const { rate, timing, closes_at_ms = Infinity } = info;
     const tokenMs = rate ? Math.ceil(rate.per_ms / rate.claims) : 0;

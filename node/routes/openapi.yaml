@@ -3167,9 +3167,10 @@ components:
           $ref: "#/components/schemas/Quoted"
           description: |
             With `stale` and `conflict`: use this plus 1 for the next action. It is the player's highest `seq` so far,
-            or 0 if there is none. Absent if a node of an earlier version judged the action. From level 2 on, a player
-            cannot run out of numbers: within 65536 of the maximum, this falls back to 4293918719 (the maximum minus
-            2^20), and the numbers above it are reused. One that still has a receipt returns `conflict`.
+            or 0 if there is none. It can be absent during an upgrade, under overload or after a lost message between
+            nodes; read it from the player's page then. From level 2 on, a player cannot run out of numbers: within
+            65536 of the maximum, this falls back to 4293918719 (the maximum minus 2^20), and the numbers above it are
+            reused. One that still has a receipt returns `conflict`.
         first: { $ref: "#/components/schemas/Stored", description: "With `conflict`: the earlier action that used this `seq`." }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
       allOf:

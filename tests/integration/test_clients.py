@@ -41,6 +41,7 @@ class Relay(http.server.ThreadingHTTPServer):
         self.faults = ["lost", None, None, None, "lost", "503", "unknown"]
         self.faults += [None, None, None, "cut", "dated"]  # of the page of events with a foreign cursor
         self.bodies = []  # that came
+        self.hints_removed = 0
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def url(self):
@@ -82,6 +83,12 @@ class Passing(http.server.BaseHTTPRequestHandler):
             told = json.loads(answer.body)
             told["results"][1] = dict(told["results"][1], outcome="unavailable")
             answer.body = json.dumps(told).encode()
+        # In one hunt, results lack the optional `last_seq`.
+        if self.path == "/hunt" and json.loads(body)["hunt"] == "player" and b'"last_seq"' in answer.body:
+            told = json.loads(answer.body)
+            del told["results"][0]["last_seq"]
+            answer.body = json.dumps(told).encode()
+            self.server.hints_removed += 1
         assert fault != "cut" or answer.status == 410, answer.body
         self.reply(answer.status, answer.body, cut=fault == "cut")
 
@@ -182,6 +189,7 @@ def play_team(node, command):
     # Made just before the end: the bucket has two tokens, and gets one more.
     late = [["found", "found", "found", "rate_limited"]]
     assert json.loads(done.stdout) == team + team + late, done.stdout
+    assert relay.hints_removed == 1, relay.hints_removed
     assert not relay.faults
 
 

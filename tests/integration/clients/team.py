@@ -40,6 +40,9 @@ def play(admin: Cairn, nodes: List[str], hunt: str) -> List[Any]:
     said.append(drain(online))
     online.add({"treasure": "gate", "answer": "42", "x": 0, "y": 0, "time_ms": now_ms})
     said.append(drain(online))
+    # These fill the player's window, so the offline device's next number is stale.
+    Cairn(nodes, token=team["token"]).claim(
+        hunt, [{"player": player, "seq": 10**9 + at, "time_ms": now_ms, "x": 99, "y": 99} for at in range(16)])
 
     for token in (team["token"], admin.player_token(hunt, player, renew=True)):
         restarted = Device(Cairn(nodes, token=token), hunt, player, json.loads(stored[-1]))

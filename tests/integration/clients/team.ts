@@ -37,6 +37,9 @@ async function play(admin: Cairn, nodes: string[], hunt: string): Promise<unknow
   said.push(await drain(online));
   await online.add({ treasure: "gate", answer: "42", x: 0, y: 0, time_ms });
   said.push(await drain(online));
+  // These fill the player's window, so the offline device's next number is stale.
+  const misses = Array.from({ length: 16 }, (_, at) => ({ player, seq: 10 ** 9 + at, time_ms, x: 99, y: 99 }));
+  await new Cairn(nodes, 30_000, token).claim(hunt, misses);
 
   for (const next of [token, await admin.playerToken(hunt, player, { renew: true })])
     said.push(await drain(new Device(new Cairn(nodes, 30_000, next), hunt, player, JSON.parse(stored))));
