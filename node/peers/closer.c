@@ -46,6 +46,8 @@ static void *run_closer(void *argument)
             (void)pthread_mutex_lock(&closer->mutex);
             if (closer->generation == self.generation)
                 closer->busy = false;
+            else
+                closer->stuck--;
         } else if (closer->ended) {
             break;
         } else {

@@ -9,6 +9,7 @@
 #include <semaphore.h>
 #include <stdatomic.h>
 
+#include "node/base/clock.h"
 #include "node/peers/closer.h"
 
 #define THINGS 100
@@ -61,11 +62,32 @@ static void a_closing_that_blocks_is_left_to_its_thread(void **state)
     assert_int_equal(1, atomic_load(&closed));
 }
 
+/* Otherwise slow closes would add up over a node's life, and end it. */
+static void a_slow_close_is_not_stuck_once_it_returns(void **state)
+{
+    (void)state;
+    static sem_t released;
+    static atomic_uint closed;
+    static struct thing slow = {.until = &released, .closed = &closed};
+    assert_int_equal(0, sem_init(&released, 0, 0));
+    struct closer *closer = closer_new(close_thing);
+    assert_non_null(closer);
+    closer_enqueue(closer, &slow);
+    while (closer_stuck(closer) == 0) {
+    }
+    assert_int_equal(0, sem_post(&released));
+    const uint64_t until_ms = clock_monotonic_ms() + 10000;
+    while (closer_stuck(closer) > 0)
+        assert_true(clock_monotonic_ms() < until_ms);
+    assert_true(closer_free(closer));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(all_that_was_given_up_is_closed_before_the_end),
         cmocka_unit_test(a_closing_that_blocks_is_left_to_its_thread),
+        cmocka_unit_test(a_slow_close_is_not_stuck_once_it_returns),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
