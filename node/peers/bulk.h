@@ -3,21 +3,15 @@
  * loop little and never delay a heartbeat. Each nng message wakes several threads, which is too
  * expensive for claims; those use peer_conn.h.
  *
- * nng is used in the only way in which its links survive killed peers: one dialling PUSH socket per
- * connection, plain TCP, one message in flight until its callback, and no timeouts, cancellation or
- * synchronous calls. (In nng 1.5, expiring timeouts and non-blocking sends left links dead, or
- * crashed the process, when peers were killed under load.)
+ * A connection is one of nng's byte streams, framed by sp.h, with one message in flight and no
+ * timeouts. nng's PUSH sockets are unsafe when connections end under load. In nng 1.5, a close
+ * between two parts of a message never finishes, and blocks every later close in the process. A
+ * connection that ends just as a send completes is used after it is freed (nng issue 1653).
  *
- * Each connection needs its own socket because PUSH keeps a list of ready connections. One that
- * ends just as a send completes is put back on that list and then freed, and the next message or
- * connection on the socket writes to freed memory (nng issue 1653; also in 1.12). nng reports the
- * end of a connection before freeing it; from then on the socket is not used, and its owner dials a
- * new one.
+ * Messages arrive in order; those in flight are lost when the connection ends, and its owner dials
+ * a new one. Closing waits for nng's threads, so it runs on a separate thread.
  *
- * PUSH preserves order, and loses messages in flight when a connection breaks. Sockets are closed
- * on a separate thread, because closing may block for ever.
- *
- * nng's threads only set flags and call `wake`. Everything else belongs to one thread. */
+ * `wake` is called on other threads. The functions below belong to one thread. */
 #ifndef CAIRN_NODE_PEERS_BULK_H
 #define CAIRN_NODE_PEERS_BULK_H
 
@@ -47,8 +41,8 @@ void bulk_hang_up(struct bulk_conn *conn);
 
 enum bulk_state {
     BULK_IDLE, /* bulk_send may be called */
-    BULK_BUSY, /* a message waits for a connection or buffer space; `wake` follows */
-    BULK_OVER, /* its connection has ended */
+    BULK_BUSY, /* connecting or sending; `wake` follows */
+    BULK_OVER, /* the connection has failed or ended */
 };
 enum bulk_state bulk_state(struct bulk_conn *conn);
 

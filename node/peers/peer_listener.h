@@ -1,6 +1,6 @@
 /* node/peers/peer_listener.h -- The peer port: accepts connections from other nodes and reads their
  * messages on the event loop. It uses nng's wire format (sp.h), and so serves main connections
- * (peer_conn.h), nng's PUSH sockets (bulk.h) and nodes of release 0.1.0 alike.
+ * (peer_conn.h), bulk connections (bulk.h) and nodes of release 0.1.0 alike.
  *
  * After the greeting it sends two notices, which PUSH sockets discard. The first identifies this
  * node. The second says that bulk may use a separate connection with its own sequence numbers

@@ -125,7 +125,7 @@ static bool is_bulk_conn_idle(struct peers *peers, struct link *link, uint64_t n
         return false;
     link->bulk_conn_ms = now_ms;
     link->apart = bulk_dial(peers->bulk, link->dialled);
-    return link->apart != NULL;
+    return link->apart != NULL && bulk_state(link->apart) == BULK_IDLE;
 }
 
 static void send_bulk(struct peers *peers, struct link *link, uint64_t now_ms)

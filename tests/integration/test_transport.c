@@ -1,9 +1,5 @@
 /* Peer connections: senders survive peers that disconnect at any point, and receivers survive
- * strangers.
- *
- * If a connection ends just after a message was sent, nng's PUSH socket keeps freed memory in a
- * list, and the next send on it writes there. This test overwrites freed memory, so that such a bug
- * crashes. */
+ * strangers. Freed memory is overwritten, so that a use after free inside nng crashes too. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -15,6 +11,7 @@
 #include <errno.h>
 #include <malloc.h>
 #include <pthread.h>
+#include <sched.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -34,22 +31,40 @@
 #define ENDS 300
 
 #define MESSAGE_BYTES 200
+/* More than the kernel accepts in one write. */
+#define LARGE_BYTES ((size_t)4 << 20)
 
-/* A peer that accepts connections, greets like nng's PULL, and closes each in mid-message. The
- * unread data makes the kernel reset the connection, as for a killed process. */
+/* A peer that accepts ENDS connections, one at a time. */
 struct peer {
+    void (*serve)(int fd);
     int listener;
     uint16_t port;
     pthread_t thread;
-    atomic_uint ended;
+    atomic_uint accepted, ended;
 };
 
+/* Closes in mid-message. The unread data makes the kernel reset the connection, as for a killed
+ * process. */
 static void end_one(int fd)
 {
     static const uint8_t greeting[8] = {0, 'S', 'P', 0, 0, 0x51, 0, 0};
     uint8_t bytes[8 + 3 * MESSAGE_BYTES];
     if (send(fd, greeting, sizeof greeting, MSG_NOSIGNAL) == (ssize_t)sizeof greeting)
         (void)recv(fd, bytes, sizeof bytes, MSG_WAITALL);
+    (void)close(fd);
+}
+
+/* Sends notices, as a node does, and reads until the sender closes. */
+static void read_to_the_end(int fd)
+{
+    static uint8_t bytes[64 << 10];
+    size_t used = SP_GREETING_BYTES;
+    sp_write_greeting(bytes, SP_PULL);
+    for (uint32_t i = 0; i < 2; i++, used += SP_LENGTH_BYTES + PEER_LISTENER_NOTICE_BYTES)
+        sp_write_length(bytes + used, PEER_LISTENER_NOTICE_BYTES);
+    (void)send(fd, bytes, used, MSG_NOSIGNAL);
+    while (recv(fd, bytes, sizeof bytes, 0) > 0) {
+    }
     (void)close(fd);
 }
 
@@ -60,17 +75,19 @@ static void *end_all(void *argument)
         const int fd = accept(peer->listener, NULL, NULL);
         if (fd < 0)
             return NULL;
-        end_one(fd);
+        (void)atomic_fetch_add(&peer->accepted, 1);
+        peer->serve(fd);
         (void)atomic_fetch_add(&peer->ended, 1);
     }
     return NULL;
 }
 
-static void start_peer(struct peer *peer)
+static void start_peer(struct peer *peer, void (*serve)(int fd))
 {
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t bytes = sizeof address;
-    *peer = (struct peer){.listener = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)};
+    *peer =
+        (struct peer){.serve = serve, .listener = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)};
     assert_true(peer->listener >= 0);
     assert_int_equal(0, bind(peer->listener, (struct sockaddr *)&address, bytes));
     assert_int_equal(0, listen(peer->listener, 8));
@@ -95,10 +112,10 @@ static void ignore_wake(void *context)
     (void)context;
 }
 
-static void send_bulk(struct bulk_conn *conn)
+static void send_bulk(struct bulk_conn *conn, size_t bytes)
 {
     struct bulk_message message;
-    assert_int_equal(STATUS_OK, bulk_message_new(&message, MESSAGE_BYTES));
+    assert_int_equal(STATUS_OK, bulk_message_new(&message, bytes));
     memset(message.data, 1, message.bytes);
     bulk_send(conn, &message, message.bytes);
 }
@@ -109,14 +126,14 @@ static void connections_for_bulk_may_end_while_messages_leave(void **state)
     struct peer peer;
     struct bulk *bulk;
     char address[64];
-    start_peer(&peer);
+    start_peer(&peer, end_one);
     write_address(address, peer.port);
     assert_int_equal(STATUS_OK, bulk_open(&bulk, ignore_wake, NULL));
     struct bulk_conn *conn = NULL;
     while (atomic_load(&peer.ended) < ENDS) {
         const enum bulk_state now = conn != NULL ? bulk_state(conn) : BULK_OVER;
         if (now == BULK_IDLE) {
-            send_bulk(conn);
+            send_bulk(conn, MESSAGE_BYTES);
         } else if (now == BULK_OVER) {
             bulk_hang_up(conn);
             conn = bulk_dial(bulk, address);
@@ -126,6 +143,34 @@ static void connections_for_bulk_may_end_while_messages_leave(void **state)
     assert_int_equal(0, bulk_stuck(bulk));
     bulk_hang_up(conn);
     assert_true(bulk_close(bulk));
+}
+
+/* Closes during the greeting, the peer's notices, or a large message. */
+static void a_bulk_connection_can_be_closed_at_any_point(void **state)
+{
+    (void)state;
+    static struct peer peer; /* its thread outlives a failure */
+    struct bulk *bulk;
+    char address[64];
+    start_peer(&peer, read_to_the_end);
+    write_address(address, peer.port);
+    assert_int_equal(STATUS_OK, bulk_open(&bulk, ignore_wake, NULL));
+    for (uint32_t i = 0; i < ENDS; i++) {
+        struct bulk_conn *conn = bulk_dial(bulk, address);
+        assert_non_null(conn);
+        const bool sends = i % 4 == 0;
+        while (atomic_load(&peer.accepted) == i || (sends && bulk_state(conn) == BULK_BUSY)) {
+            assert_int_equal(0, bulk_stuck(bulk));
+            (void)sched_yield();
+        }
+        if (sends)
+            send_bulk(conn, LARGE_BYTES);
+        for (const uint64_t until_us = clock_monotonic_us() + i; clock_monotonic_us() < until_us;)
+            (void)sched_yield();
+        bulk_hang_up(conn);
+    }
+    assert_true(bulk_close(bulk));
+    stop_peer(&peer);
 }
 
 /* --- Outbound connections --------------------------------------------------------------------- */
@@ -172,7 +217,7 @@ static void connections_may_end_while_messages_leave(void **state)
     (void)state;
     struct peer peer;
     struct caller caller = {.base = loop_new(), .peer = &peer};
-    start_peer(&peer);
+    start_peer(&peer, end_one);
     write_address(caller.address, peer.port);
     caller.timer = loop_timer_new(caller.base, LOOP_REQUESTS, on_timer, &caller);
     caller.conn = peer_conn_dial(caller.base, caller.address, go_on, &caller);
@@ -516,6 +561,7 @@ int main(void)
     (void)mallopt(M_PERTURB, 0xa5);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(connections_for_bulk_may_end_while_messages_leave),
+        cmocka_unit_test(a_bulk_connection_can_be_closed_at_any_point),
         cmocka_unit_test(connections_may_end_while_messages_leave),
         HOST_TEST(another_protocol_is_disconnected),
         HOST_TEST(stalled_connections_are_closed_and_idle_ones_are_not),
