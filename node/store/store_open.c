@@ -30,7 +30,7 @@
 #define LEVEL1_MEMTABLES 16
 #define INFO_LOG_BYTES   (UINT32_C(1) << 20)
 #define INFO_LOGS_MAX    2
-#define INFO_LOG_WARN    2 /* rocksdb::InfoLogLevel::WARN_LEVEL */
+#define INFO_LOG_HEADER  5 /* rocksdb::InfoLogLevel::HEADER_LEVEL */
 #define MANIFEST_BYTES   (UINT32_C(4) << 20)
 /* RocksDB 9.10 (Debian 13) writes version 6 by default, which 7.8 (Debian 12) cannot read. */
 #define TABLE_FORMAT  5
@@ -147,7 +147,9 @@ static void set_options(struct store *store, size_t memtable_bytes)
 
     set_table_options(options, memtable_bytes);
 
-    rocksdb_options_set_info_log_level(options, INFO_LOG_WARN);
+    /* Debian's RocksDB 7.8 aborts if it logs a line after one that failed, as on a full disk. So it
+     * logs only its options, when it opens. Errors reach us through the calls that fail. */
+    rocksdb_options_set_info_log_level(options, INFO_LOG_HEADER);
     rocksdb_options_set_max_log_file_size(options, INFO_LOG_BYTES);
     rocksdb_options_set_keep_log_file_num(options, INFO_LOGS_MAX);
     rocksdb_options_set_max_manifest_file_size(options, MANIFEST_BYTES);

@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -900,6 +901,36 @@ static void a_database_without_its_manifest_is_not_recreated(void **state)
     assert_int_equal(fixture_open(fixture), STATUS_CORRUPT);
 }
 
+static off_t info_log_bytes(const struct fixture *fixture)
+{
+    char path[PATH_MAX];
+    struct stat about;
+    (void)snprintf(path, sizeof path, "%s/LOG", fixture->path);
+    assert_int_equal(stat(path, &about), 0);
+    return about.st_size;
+}
+
+/* On a full disk, RocksDB 7.8 would abort while logging the failure. */
+static void a_failed_flush_is_reported_without_writing_to_the_info_log(void **state)
+{
+    struct fixture *fixture = *state;
+    struct rlimit before;
+    store_hard_state(fixture->store, 1, 1, 1, 11);
+    append_zeros(fixture->store, 1, 30000);
+    append_zeros(fixture->store, 2, 30000);
+    submit_and_wait(fixture, 1);
+    const off_t bytes = info_log_bytes(fixture);
+    (void)signal(SIGXFSZ, SIG_IGN);
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &before), 0);
+    const struct rlimit small = {.rlim_cur = 50000, .rlim_max = before.rlim_max};
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &small), 0);
+    const enum status status = store_purge(fixture->store);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
+    assert_int_equal(status, STATUS_IO);
+    fixture_close(fixture);
+    assert_int_equal(info_log_bytes(fixture), bytes);
+}
+
 /* The file system refuses to let a file grow, as a full disk does. */
 static void a_failed_write_kills_the_store_and_loses_nothing_acknowledged(void **state)
 {
@@ -1015,6 +1046,7 @@ int main(void)
         STORE_TEST(a_damaged_entry_is_named),
         STORE_TEST(a_damaged_hard_state_is_corruption),
         STORE_TEST(a_database_without_its_manifest_is_not_recreated),
+        STORE_TEST(a_failed_flush_is_reported_without_writing_to_the_info_log),
         STORE_TEST(a_failed_write_kills_the_store_and_loses_nothing_acknowledged),
         STORE_TEST(a_path_that_cannot_be_made_is_an_io_error),
         STORE_TEST(tables_have_the_format_that_rocksdb_7_reads),
