@@ -82,17 +82,22 @@ static void *end_all(void *argument)
     return NULL;
 }
 
-static void start_peer(struct peer *peer, void (*serve)(int fd))
+static void open_peer(struct peer *peer)
 {
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t bytes = sizeof address;
-    *peer =
-        (struct peer){.serve = serve, .listener = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)};
+    *peer = (struct peer){.listener = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)};
     assert_true(peer->listener >= 0);
     assert_int_equal(0, bind(peer->listener, (struct sockaddr *)&address, bytes));
     assert_int_equal(0, listen(peer->listener, 8));
     assert_int_equal(0, getsockname(peer->listener, (struct sockaddr *)&address, &bytes));
     peer->port = ntohs(address.sin_port);
+}
+
+static void start_peer(struct peer *peer, void (*serve)(int fd))
+{
+    open_peer(peer);
+    peer->serve = serve;
     assert_int_equal(0, pthread_create(&peer->thread, NULL, end_all, peer));
 }
 
@@ -112,11 +117,13 @@ static void ignore_wake(void *context)
     (void)context;
 }
 
+static uint8_t content[LARGE_BYTES];
+
 static void send_bulk(struct bulk_conn *conn, size_t bytes)
 {
     struct bulk_message message;
     assert_int_equal(STATUS_OK, bulk_message_new(&message, bytes));
-    memset(message.data, 1, message.bytes);
+    memcpy(message.data, content, bytes);
     bulk_send(conn, &message, message.bytes);
 }
 
@@ -171,6 +178,65 @@ static void a_bulk_connection_can_be_closed_at_any_point(void **state)
     }
     assert_true(bulk_close(bulk));
     stop_peer(&peer);
+}
+
+static enum bulk_state await_bulk(struct bulk_conn *conn)
+{
+    while (bulk_state(conn) == BULK_BUSY)
+        (void)sched_yield();
+    return bulk_state(conn);
+}
+
+static void expect_bytes(int fd, const uint8_t *expected, size_t bytes)
+{
+    static uint8_t received[LARGE_BYTES];
+    assert_int_equal(bytes, recv(fd, received, bytes, MSG_WAITALL));
+    assert_int_equal(0, memcmp(expected, received, bytes));
+}
+
+static int accept_as(const struct peer *peer, uint8_t socket_type)
+{
+    uint8_t greeting[SP_GREETING_BYTES];
+    const int fd = accept(peer->listener, NULL, NULL);
+    assert_true(fd >= 0);
+    sp_write_greeting(greeting, SP_PUSH);
+    expect_bytes(fd, greeting, sizeof greeting);
+    sp_write_greeting(greeting, socket_type);
+    assert_int_equal(sizeof greeting, send(fd, greeting, sizeof greeting, MSG_NOSIGNAL));
+    return fd;
+}
+
+static void bulk_messages_arrive_intact_and_only_after_a_valid_greeting(void **state)
+{
+    (void)state;
+    struct peer peer;
+    struct bulk *bulk;
+    char address[64];
+    for (uint32_t i = 0; i < LARGE_BYTES; i++)
+        content[i] = (uint8_t)(i ^ i >> 8 ^ i >> 16);
+    open_peer(&peer);
+    write_address(address, peer.port);
+    assert_int_equal(STATUS_OK, bulk_open(&bulk, ignore_wake, NULL));
+    struct bulk_conn *conn = bulk_dial(bulk, address);
+    int fd = accept_as(&peer, SP_PUSH);
+    assert_int_equal(BULK_OVER, await_bulk(conn));
+    bulk_hang_up(conn);
+    (void)close(fd);
+
+    conn = bulk_dial(bulk, address);
+    fd = accept_as(&peer, SP_PULL);
+    for (size_t bytes = LARGE_BYTES; bytes > 0; bytes /= 64) {
+        uint8_t length[SP_LENGTH_BYTES];
+        assert_int_equal(BULK_IDLE, await_bulk(conn));
+        send_bulk(conn, bytes);
+        sp_write_length(length, bytes);
+        expect_bytes(fd, length, sizeof length);
+        expect_bytes(fd, content, bytes);
+    }
+    bulk_hang_up(conn);
+    assert_true(bulk_close(bulk));
+    (void)close(fd);
+    (void)close(peer.listener);
 }
 
 /* --- Outbound connections --------------------------------------------------------------------- */
@@ -562,6 +628,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(connections_for_bulk_may_end_while_messages_leave),
         cmocka_unit_test(a_bulk_connection_can_be_closed_at_any_point),
+        cmocka_unit_test(bulk_messages_arrive_intact_and_only_after_a_valid_greeting),
         cmocka_unit_test(connections_may_end_while_messages_leave),
         HOST_TEST(another_protocol_is_disconnected),
         HOST_TEST(stalled_connections_are_closed_and_idle_ones_are_not),
