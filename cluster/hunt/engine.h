@@ -319,6 +319,16 @@ MUST_USE enum status engine_renew_token(struct engine *engine, uint16_t hunt,
 uint16_t engine_generation(const struct engine *engine, uint16_t hunt,
                            const struct player_id *player);
 
+enum token_state {
+    TOKEN_VALID,
+    TOKEN_REVOKED,
+    TOKEN_UNKNOWN, /* invalid, unless this replica has missed its issue */
+};
+
+/* Generation 0 stands for a request without a token, and is valid. */
+enum token_state engine_token_state(const struct engine *engine, uint16_t hunt,
+                                    const struct player_id *id, uint16_t generation);
+
 /* This range's use of a hunt's `join.max`. All three counts only grow, and `taken` - `released` is
  * the number of players who have a token and are neither banned nor erased. */
 struct engine_join_counts {

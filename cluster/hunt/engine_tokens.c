@@ -67,6 +67,18 @@ uint16_t engine_generation(const struct engine *engine, uint16_t hunt, const str
     return player != NULL ? player->generation : 0;
 }
 
+enum token_state engine_token_state(const struct engine *engine, uint16_t hunt,
+                                    const struct player_id *id, uint16_t generation)
+{
+    const uint16_t current = generation != 0 ? engine_generation(engine, hunt, id) : 0;
+    if (generation == current)
+        return TOKEN_VALID;
+    /* An erased player's id can get a token again, but never the first one. */
+    const bool revoked =
+        generation < current || (generation == 1 && engine_was_erased(engine, hunt, id));
+    return revoked ? TOKEN_REVOKED : TOKEN_UNKNOWN;
+}
+
 struct engine_join_counts engine_join_counts(const struct engine *engine, uint16_t hunt)
 {
     const struct hunt_state *known = engine_hunt(engine, hunt);

@@ -180,6 +180,117 @@ static void a_token_replacement_survives_the_death_of_its_leader(void **state)
     play_fini(&play);
 }
 
+/* Has the other nodes replace the leader of range 1 before it notices. Returns the old leader. */
+static uint32_t depose(void)
+{
+    const uint32_t old = rig_leader(&play.rig, 1);
+    play.rig.nodes[old].off = true; /* without rig_off it keeps its memory, like a paused process */
+    rig_run(&play.rig, 2000);
+    assert_int_not_equal(rig_leader(&play.rig, 1), old);
+    return old;
+}
+
+/* Returns a node that still believes it leads, and has missed the issue of this generation. */
+static uint32_t begin_with_deposed_leader(uint16_t generation)
+{
+    begin(0);
+    if (generation > 1)
+        assert_int_equal(enter(0, 1, 0, "").generation, 1);
+    const uint32_t old = depose(), other = (old + 1) % NODES;
+    assert_int_equal(generation > 1 ? renew(other, 1, 0) : enter(other, 1, 0, "").generation,
+                     generation);
+    play.rig.nodes[old].off = false;
+    assert_true(cluster_serves(play.rig.nodes[old].core, 1));
+    return old;
+}
+
+static enum status read_page(uint32_t node, uint16_t generation)
+{
+    rig_ask(&play.rig, node,
+            &(struct query){.kind = QUERY_PLAYER,
+                            .token = ++play.token,
+                            .hunt = PLAY_HUNT,
+                            .player = play.players[1][0],
+                            .generation = generation});
+    return answered(HELD_MS)->status;
+}
+
+static enum status rename_self(uint32_t node, uint16_t generation)
+{
+    struct player_command command = play_naming(&play.players[1][0], "Bo");
+    command.generation = generation;
+    play_ask_player_command(&play, node, &command);
+    assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
+    return play.rig.answer.done.status;
+}
+
+static void a_deposed_leader_does_not_reject_a_claim_with_a_new_token(void **state)
+{
+    (void)state;
+    for (uint16_t generation = 1; generation <= 2; generation++) {
+        const enum outcome outcome =
+            claim(begin_with_deposed_leader(generation), 1, 0, generation).outcome;
+        assert_true(outcome == OUTCOME_FOUND || outcome == OUTCOME_UNAVAILABLE);
+        play_fini(&play);
+    }
+}
+
+static void a_deposed_leader_does_not_reject_a_read_with_a_new_token(void **state)
+{
+    (void)state;
+    for (uint16_t generation = 1; generation <= 2; generation++) {
+        assert_int_equal(read_page(begin_with_deposed_leader(generation), generation),
+                         STATUS_NOT_LEADER);
+        play_fini(&play);
+    }
+}
+
+static void a_deposed_leader_does_not_reject_a_rename_with_a_new_token(void **state)
+{
+    (void)state;
+    for (uint16_t generation = 1; generation <= 2; generation++) {
+        assert_int_equal(rename_self(begin_with_deposed_leader(generation), generation), STATUS_OK);
+        play_fini(&play);
+    }
+}
+
+static uint32_t rejections;
+
+static void count_rejection(const struct reply *reply)
+{
+    assert_refused(&reply->result);
+    rejections++;
+}
+
+static void unknown_tokens_are_rejected_in_batches_and_change_nothing(void **state)
+{
+    (void)state;
+    enum { REQUESTS = ENTRY_ACTIONS_MAX / ACTIONS_PER_REQUEST_MAX + 1 };
+    static struct action actions[ACTIONS_PER_REQUEST_MAX];
+    struct cluster_event events[REQUESTS];
+    begin(0);
+    const uint32_t leader = rig_leader(&play.rig, 1);
+    assert_int_equal(read_page(leader, 1), STATUS_CONFLICT);
+    assert_int_equal(rename_self(another(1), 1), STATUS_CONFLICT);
+
+    struct action action = play_next_claim(&play, 1, 0, PLAY_OWN)->action;
+    action.generation = 1;
+    for (uint32_t i = 0; i < ACTIONS_PER_REQUEST_MAX; i++)
+        actions[i] = action;
+    for (uint32_t i = 0; i < REQUESTS; i++)
+        events[i] = (struct cluster_event){
+            .kind = EVENT_ACTIONS,
+            .actions = {.token = ++play.token, .list = actions, .count = ACTIONS_PER_REQUEST_MAX}};
+    const uint64_t before = cluster_applied(play.rig.nodes[leader].core, 1);
+    play.rig.replied = count_rejection;
+    rig_turn(&play.rig, leader, events, REQUESTS);
+    rig_run(&play.rig, SOON_MS);
+    assert_int_equal(rejections, REQUESTS * ACTIONS_PER_REQUEST_MAX);
+    assert_in_range(cluster_applied(play.rig.nodes[leader].core, 1) - before, 2, 4);
+    assert_int_equal(engine_players(play_leading(&play, 1)), 0);
+    play_fini(&play);
+}
+
 static enum rig_fate answers_come_twice(const struct message *message)
 {
     return message->kind == MESSAGE_PLAYER_COMMAND ? RIG_TWICE : RIG_ARRIVES;
@@ -289,6 +400,10 @@ int main(void)
         cmocka_unit_test(claims_need_the_present_token),
         cmocka_unit_test(replacing_a_token_revokes_the_key_and_always_gives_a_new_token),
         cmocka_unit_test(a_token_replacement_survives_the_death_of_its_leader),
+        cmocka_unit_test(a_deposed_leader_does_not_reject_a_claim_with_a_new_token),
+        cmocka_unit_test(a_deposed_leader_does_not_reject_a_read_with_a_new_token),
+        cmocka_unit_test(a_deposed_leader_does_not_reject_a_rename_with_a_new_token),
+        cmocka_unit_test(unknown_tokens_are_rejected_in_batches_and_change_nothing),
         cmocka_unit_test(a_token_that_was_given_is_not_replaced_by_its_own_request),
         cmocka_unit_test(players_can_join_up_to_the_limit),
         cmocka_unit_test(concurrent_joins_do_not_exceed_the_limit),

@@ -6,7 +6,7 @@ static bool has_stale_request(const struct range_replica *local)
 {
     const bool leads = group_role(local->replica.group) == GROUP_LEADER;
     const uint64_t term = group_term(local->replica.group);
-    bool stale = !leads && local->actions.batch.count > 0;
+    bool stale = !leads && actions_batched(&local->actions) > 0;
     for (const struct flight *flight = local->actions.flights; flight; flight = flight->next)
         stale |= !leads || flight->term != term;
     for (const struct waiter *waiter = local->waiters; waiter; waiter = waiter->next)
@@ -24,7 +24,7 @@ static const char *check_range(const struct cluster *cluster, const struct range
     if (!view.broken && group_started(group) && view.durable_index < view.last_index &&
         !range_set_has(&lists->unsynced, range))
         return "a range would not learn that its write is durable";
-    if ((local->actions.batch.count > 0) != range_set_has(&lists->batched, range))
+    if ((actions_batched(&local->actions) > 0) != range_set_has(&lists->batched, range))
         return "the list of ranges with a batch is wrong";
     if ((!actions_finished(&local->actions) || local->waiters != NULL) !=
         range_set_has(&lists->serving, range))

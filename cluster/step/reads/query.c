@@ -210,27 +210,26 @@ static void answer_done(struct cluster *cluster, const struct range_replica *loc
     query_answer(cluster, query->token, reply);
 }
 
-/* A stale replica cannot prove that a token was never issued. */
-static void reject_token(struct cluster *cluster, const struct range_replica *local,
-                         const struct query *query, uint16_t generation)
+static enum token_state token_of(const struct range_replica *local, const struct query *query)
 {
-    if (generation < query->generation &&
-        cluster_behind_since_ms(cluster, local->replica.number) != 0) {
-        query_reject(cluster, query->token, STATUS_NOT_LEADER);
-        return;
-    }
+    return engine_token_state(range_state_engine(local->state), query->hunt, &query->player,
+                              query->generation);
+}
+
+static void reject_token(struct cluster *cluster, const struct range_replica *local,
+                         const struct query *query)
+{
     struct query_reply *reply = query_new_reply(cluster, STATUS_CONFLICT);
-    reply->has_other_token = generation != 0;
+    reply->has_other_token =
+        engine_generation(range_state_engine(local->state), query->hunt, &query->player) != 0;
     query_answer(cluster, query->token, reply);
 }
 
 static void answer_now(struct cluster *cluster, const struct range_replica *local,
                        const struct query *query)
 {
-    const struct engine *engine = range_state_engine(local->state);
-    const uint16_t generation = engine_generation(engine, query->hunt, &query->player);
-    if (query->generation != 0 && query->generation != generation)
-        reject_token(cluster, local, query, generation);
+    if (token_of(local, query) != TOKEN_VALID)
+        reject_token(cluster, local, query);
     else if (query->before != 0)
         query_answer_before(cluster, local, query);
     else if (query->kind == QUERY_PLAYER)
@@ -273,7 +272,7 @@ static void answer_ranges(struct cluster *cluster, const struct query *query)
 }
 
 /* Applying a barrier proves that this node still leads and has applied everything committed before
- * the query. */
+ * the query. Without one, it cannot tell that a token was never issued. */
 static void wait_for_barrier(struct cluster *cluster, struct range_replica *local,
                              const struct query *query)
 {
@@ -307,7 +306,7 @@ void query_take(struct cluster *cluster, const struct query *query)
     struct range_replica *local = replica_to_read(cluster, &query->player);
     if (local == NULL)
         query_reject(cluster, query->token, STATUS_NOT_LEADER);
-    else if (query->consistent)
+    else if (query->consistent || token_of(local, query) == TOKEN_UNKNOWN)
         wait_for_barrier(cluster, local, query);
     else
         answer_now(cluster, local, query);

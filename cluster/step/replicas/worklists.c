@@ -52,7 +52,7 @@ static void update(struct worklists *lists, uint32_t range, const struct range_r
 {
     const struct group *group = local != NULL ? local->replica.group : NULL;
     put(&lists->unsynced, range, group != NULL && group_awaits_disk(group));
-    put(&lists->batched, range, group != NULL && local->actions.batch.count > 0);
+    put(&lists->batched, range, group != NULL && actions_batched(&local->actions) > 0);
     put(&lists->serving, range, group != NULL && is_serving(local));
     put(&lists->ready, range,
         group != NULL && (group_has_committed(group) || has_lost_requests(local)));

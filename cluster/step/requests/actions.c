@@ -108,17 +108,11 @@ static struct moment applied_moment(const struct cluster *cluster,
     };
 }
 
-/* Checks that a player token is current. This is safe before proposing, because the leader has
- * applied every acknowledged write. */
-static bool has_old_token(const struct engine *engine, const struct action *action,
-                          struct result *ret_refusal)
+static struct result token_rejection(const struct action *action)
 {
-    if (action->generation == 0 ||
-        action->generation == engine_generation(engine, action->hunt, &action->player))
-        return false;
-    *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_INVALID);
-    ret_refusal->why = WHY_TOKEN;
-    return true;
+    struct result result = result_refused(&action->player, action->seq, OUTCOME_INVALID);
+    result.why = WHY_TOKEN;
+    return result;
 }
 
 /* Runs the checks that precede proposing. Returns true if the action is rejected. */
@@ -127,8 +121,6 @@ static bool refuse(struct cluster *cluster, const struct range_replica *local,
 {
     const struct engine *engine = range_state_engine(local->state);
     const struct moment moment = applied_moment(cluster, local);
-    if (has_old_token(engine, action, ret_refusal))
-        return true;
     if (engine_guards_seq(engine, action, &moment, ret_refusal)) {
         /* Until the earlier epochs are closed, the engine may not have the moment's version. */
         if (range_state_open_epoch(local->state) < moment.epoch)
@@ -162,16 +154,24 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
     if (local == NULL || local->state == NULL || !group_leads(local->replica.group) ||
         cluster->stopping)
         return TAKEN_ELSEWHERE;
-    if (refuse(cluster, local, action, ret_refusal))
+    const enum token_state token = engine_token_state(
+        range_state_engine(local->state), action->hunt, &action->player, action->generation);
+    if (token == TOKEN_REVOKED) {
+        *ret_refusal = token_rejection(action);
+        return TAKEN_REFUSED;
+    }
+    if (token == TOKEN_VALID && refuse(cluster, local, action, ret_refusal))
         return TAKEN_REFUSED;
 
-    struct batch *batch = &local->actions.batch;
+    struct range_actions *actions = &local->actions;
+    struct batch *batch = token == TOKEN_VALID ? &actions->batch : &actions->unknown_tokens;
     const struct caps *caps = &cluster->config.caps;
     const uint32_t entry_max = caps_or(caps->entry_actions, ENTRY_ACTIONS_MAX);
     if (batch->count == entry_max)
         actions_flush(cluster, local);
     if (batch->count == entry_max ||
-        local->actions.in_flight + batch->count >= caps_or(caps->waiting_actions, WAITING_MAX) ||
+        actions->in_flight + actions_batched(actions) >=
+            caps_or(caps->waiting_actions, WAITING_MAX) ||
         !batch_grow(batch)) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return TAKEN_REFUSED;
@@ -230,36 +230,45 @@ static struct flight *make_flight(const struct batch *batch)
     return flight;
 }
 
-void actions_flush(struct cluster *cluster, struct range_replica *local)
+static void propose_batch(struct cluster *cluster, struct range_replica *local, struct batch *batch,
+                          const struct record *record)
 {
-    struct batch *batch = &local->actions.batch;
-    if (batch->count == 0 || local->state == NULL || !group_leads(local->replica.group))
-        return;
-    const uint64_t stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
-    if (proposal_must_hold(cluster, local, stamp, batch->count))
-        return;
     struct flight *flight = make_flight(batch);
     if (flight == NULL)
         return;
-    const struct record record = {
-        .kind = RECORD_ACTIONS,
-        .stamp = stamp,
-        .count = batch->count,
-        .body = batch->bytes,
-        .body_bytes = batch->used,
-    };
-    if (replicas_propose(cluster, local->replica.group, &record, &flight->index) != STATUS_OK) {
+    if (replicas_propose(cluster, local->replica.group, record, &flight->index) != STATUS_OK) {
         /* Raft is full or transferring leadership; the next flush retries. */
         free(flight);
         return;
     }
     flight->term = group_term(local->replica.group);
+    flight->unknown_tokens = batch == &local->actions.unknown_tokens;
     *local->actions.flights_end = flight;
     local->actions.flights_end = &flight->next;
     local->actions.in_flight += flight->count;
     cluster->worklists.in_flight += flight->count;
     batch->count = 0;
     batch->used = 0;
+}
+
+void actions_flush(struct cluster *cluster, struct range_replica *local)
+{
+    struct batch *batch = &local->actions.batch, *unknown = &local->actions.unknown_tokens;
+    if (local->state == NULL || !group_leads(local->replica.group))
+        return;
+    if (batch->count > 0) {
+        const struct record record = {
+            .kind = RECORD_ACTIONS,
+            .stamp = hlc_now(&cluster->hlc, cluster->now.physical_us),
+            .count = batch->count,
+            .body = batch->bytes,
+            .body_bytes = batch->used,
+        };
+        if (!proposal_must_hold(cluster, local, record.stamp, batch->count))
+            propose_batch(cluster, local, batch, &record);
+    }
+    if (unknown->count > 0 && cluster_has_capacity(cluster))
+        propose_batch(cluster, local, unknown, &(struct record){.kind = RECORD_BARRIER});
 }
 
 static void reply_to_requests(struct cluster *cluster, const struct flight *flight,
@@ -280,6 +289,27 @@ static void reply_to_requests(struct cluster *cluster, const struct flight *flig
     effect->reply.count = count;
 }
 
+static struct action next_action(struct reader *reader)
+{
+    struct action action;
+    const bool decoded = action_decode(&action, reader);
+    CHECK(decoded); /* batch_add encoded it */
+    return action;
+}
+
+/* Returns the results in the turn's arena. */
+static const struct result *reject_tokens(struct cluster *cluster, const struct flight *flight)
+{
+    struct result *results = arena_take(&cluster->arena, flight->count * sizeof *results);
+    struct reader reader;
+    reader_init(&reader, flight->bytes, flight->used);
+    for (uint32_t i = 0; i < flight->count; i++) {
+        const struct action action = next_action(&reader);
+        results[i] = token_rejection(&action);
+    }
+    return results;
+}
+
 /* Ends a flight that has no results. */
 static void abandon(struct cluster *cluster, const struct range_replica *local,
                     const struct flight *flight)
@@ -291,9 +321,7 @@ static void abandon(struct cluster *cluster, const struct range_replica *local,
     struct reader reader;
     reader_init(&reader, flight->bytes, flight->used);
     for (uint32_t i = 0; i < flight->count; i++) {
-        struct action action;
-        const bool decoded = action_decode(&action, &reader);
-        CHECK(decoded); /* batch_add encoded it */
+        struct action action = next_action(&reader);
         action.generation = flight->origins[i].generation;
         refusals[i] = result_refused(&action.player, action.seq, OUTCOME_UNAVAILABLE);
         retried[i] = superseded && flight->origins[i].node == 0 && may_forward(cluster) &&
@@ -323,12 +351,14 @@ void actions_applied(struct cluster *cluster, struct range_replica *local, uint6
 {
     while (local->actions.flights != NULL && local->actions.flights->index <= index) {
         struct flight *flight = pop_flight(cluster, local);
-        const bool ours =
-            flight->index == index && flight->term == term && applied->count == flight->count;
+        const bool ours = flight->index == index && flight->term == term &&
+                          (flight->unknown_tokens || applied->count == flight->count);
         membership_count_actions(cluster, flight->count);
         if (ours) {
-            reply_to_requests(cluster, flight, applied->results, NULL);
-            forward_answer(cluster, flight, applied->results);
+            const struct result *results =
+                flight->unknown_tokens ? reject_tokens(cluster, flight) : applied->results;
+            reply_to_requests(cluster, flight, results, NULL);
+            forward_answer(cluster, flight, results);
         } else {
             abandon(cluster, local, flight);
         }
@@ -339,10 +369,10 @@ void actions_applied(struct cluster *cluster, struct range_replica *local, uint6
 }
 
 /* Abandons the actions that were batched but never proposed. */
-static void drop_batch(struct cluster *cluster, struct range_replica *local)
+static void drop_batch(struct cluster *cluster, const struct range_replica *local,
+                       struct batch *batch)
 {
-    struct batch *batch = &local->actions.batch;
-    if (batch->count == 0)
+    if (batch->count == 0 || !cluster_has_capacity(cluster))
         return;
     const struct flight flight = {
         .term = batch->term,
@@ -368,8 +398,10 @@ void actions_check_term(struct cluster *cluster, struct range_replica *local)
         abandon(cluster, local, flight);
         free(flight);
     }
-    if (!leads && cluster_has_capacity(cluster))
-        drop_batch(cluster, local);
+    if (!leads) {
+        drop_batch(cluster, local, &local->actions.batch);
+        drop_batch(cluster, local, &local->actions.unknown_tokens);
+    }
 }
 
 void actions_init(struct range_actions *actions)
@@ -377,9 +409,14 @@ void actions_init(struct range_actions *actions)
     *actions = (struct range_actions){.flights_end = &actions->flights};
 }
 
+uint32_t actions_batched(const struct range_actions *actions)
+{
+    return actions->batch.count + actions->unknown_tokens.count;
+}
+
 bool actions_finished(const struct range_actions *actions)
 {
-    return actions->flights == NULL && actions->batch.count == 0;
+    return actions->flights == NULL && actions_batched(actions) == 0;
 }
 
 void actions_free(struct range_actions *actions)
@@ -391,4 +428,6 @@ void actions_free(struct range_actions *actions)
     }
     free(actions->batch.bytes);
     free(actions->batch.origins);
+    free(actions->unknown_tokens.bytes);
+    free(actions->unknown_tokens.origins);
 }

@@ -2,7 +2,11 @@
  * in a batch, and EVENT_FLUSH proposes each batch as one entry. If the entry is applied in the same
  * term, its results are the replies. If a later term begins first, as in a leadership transfer, the
  * node that has the client retries each action at the new leader; that is idempotent. A leader that
- * steps down for lack of a quorum replies `unavailable`, and the client retries. */
+ * steps down for lack of a quorum replies `unavailable`, and the client retries.
+ *
+ * A leader may have been deposed without knowing it, so a token that is newer than any it knows may
+ * be valid. Actions with such tokens form a batch of their own, for which only a barrier is
+ * proposed. They are rejected once it is applied, and are otherwise retried like any others. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_ACTIONS_H
 
@@ -43,17 +47,21 @@ struct flight {
     struct origin *origins;
     const uint8_t *bytes; /* the encoded actions, for a retry */
     size_t used;
+    bool unknown_tokens; /* the entry is a barrier */
 };
 
 /* One range's pending actions. */
 struct range_actions {
-    struct batch batch;
+    struct batch batch, unknown_tokens;
     struct flight *flights, **flights_end;
     uint32_t in_flight; /* actions in flights */
 };
 
 void actions_init(struct range_actions *actions);
 void actions_free(struct range_actions *actions);
+
+/* Returns the number of actions that await a flush. */
+uint32_t actions_batched(const struct range_actions *actions);
 
 /* Returns true if no action is batched or in flight. */
 bool actions_finished(const struct range_actions *actions);

@@ -136,8 +136,13 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
     if (command->kind == RECORD_ENTER)
         quota =
             join_quota_check(cluster, local, command, cluster_now_ms(cluster) - waiting->since_ms);
-    if (command->generation != 0 &&
-        command->generation != engine_generation(engine, command->hunt, &command->player))
+    const enum token_state token =
+        engine_token_state(engine, command->hunt, &command->player, command->generation);
+    /* A deposed leader may have missed the token's issue, so the rejection waits for a barrier. */
+    if (token == TOKEN_UNKNOWN)
+        (void)proposal_submit(cluster, local, &(struct record){.kind = RECORD_BARRIER},
+                              &waiting->proposal);
+    else if (token == TOKEN_REVOKED)
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_CONFLICT});
     else if (rejections[quota] != STATUS_OK)
         finish(cluster, waiting, &(struct player_command_result){.status = rejections[quota]});
@@ -181,8 +186,11 @@ void player_commands_applied(struct cluster *cluster, const struct range_replica
             const bool ours =
                 proposal_matches(&waiting->proposal, index, term) && !applied->ignored;
             waiting->proposal.index = 0;
+            if (ours && applied->kind == RECORD_BARRIER)
+                finish(cluster, waiting,
+                       &(struct player_command_result){.status = STATUS_CONFLICT});
             /* TOO_LARGE: others used up the quota, so retry in case more is granted. */
-            if (ours && applied->done.status != STATUS_TOO_LARGE)
+            else if (ours && applied->done.status != STATUS_TOO_LARGE)
                 finish(cluster, waiting, &applied->done);
         }
         waiting = next;
