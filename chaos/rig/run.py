@@ -75,7 +75,8 @@ class Run:
             "scenario": self.scenario.name, "title": self.scenario.title, "seed": self.options.seed,
             "again": self.options.again, **game.rules.settings, "hunt": game.hunt, "begun_us": game.begun_us,
             "level": game.level, "healed_us": game.healed_us, "ended_us": now_us(), "late": game.late,
-            "stuck": game.stuck, "rallies": game.rallies, "clock_moved_ms": moved_ms(), **self.layout, **more},
+            "stuck": game.stuck, "orders_unknown": game.orders_unknown, "rallies": game.rallies,
+            "clock_moved_ms": moved_ms(), **self.layout, **more},
             indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
 
     def _age(self, cluster: Cluster) -> None:

@@ -219,6 +219,14 @@ class Judge(unittest.TestCase):
         verdict = judge(GOOD)
         self.assertEqual((verdict["verdict"], verdict["findings"]), ("held", []))
 
+    def test_a_cluster_that_never_healed_fails_without_false_findings(self) -> None:
+        run = {**GOOD.run, "stuck": ["n1 is not ready after 60 s"], "orders_unknown": True}
+        pages = [page for page in GOOD.pages if page["page"] not in ("erasure", "corrections", "hunts", "version")]
+        verdict = judge(Evidence(run, GOOD.history, pages))
+        self.assertEqual((verdict["verdict"], verdict["sentence"]), ("broken", "Service did not recover."))
+        self.assertIn({"promise": "An acknowledged claim is never lost", "broken": 0, "checked": False},
+                      verdict["promises"])
+
     def test_each_broken_rule_is_found(self) -> None:
         for promise, function in BREAKS:
             with self.subTest(function.__name__):

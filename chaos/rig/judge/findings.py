@@ -43,11 +43,15 @@ BROKEN = {
 
 
 class Findings:
-    def __init__(self) -> None:
+    def __init__(self, unchecked: tuple[str, ...] = ()) -> None:
+        """unchecked: promises for which the evidence is missing."""
+        self.unchecked = unchecked
         self.counts = {promise: 0 for promise in PROMISES}
         self.examples: list[dict[str, Any]] = []
 
     def add(self, promise: str, sentence: str, **shown: Any) -> None:
+        if promise in self.unchecked:
+            return
         self.counts[promise] += 1
         if self.counts[promise] <= EXAMPLES:
             self.examples.append({"promise": promise, "sentence": sentence, "shown": shown})

@@ -21,6 +21,9 @@ LATE_MS = 200.0
 # From here on the machine's own clock is said to have been set during a run.
 MOVED_MS = 100
 
+# Without the list of erasures, corrections and hunt versions, their effects would look like violations of these.
+NEED_ORDERS = ("kept", "once", "supply", "final", "same", "exact", "order")
+
 
 def answered_share(evidence: Evidence) -> float:
     """Of the actions that were sent outside of full outages: answered without being sent again
@@ -102,7 +105,7 @@ def was_forgotten(action: Action) -> bool:
 
 
 def judge(evidence: Evidence) -> dict[str, Any]:
-    findings = Findings()
+    findings = Findings(NEED_ORDERS if evidence.run.get("orders_unknown") else ())
     evidence = erasures.split(evidence, findings)
     actions = gather(evidence.history)
     boards = views.check(evidence, findings)
@@ -130,13 +133,13 @@ def judge(evidence: Evidence) -> dict[str, Any]:
         spoiled = f"this machine's clock was stepped by {moved_ms / 1000:.1f} s during the run"
         little += [one["sentence"] for one in findings.examples]
         little = [spoiled, *little] if little else []
-        findings = Findings()
+        findings = Findings(findings.unchecked)
     forgotten = [action for action in actions.values() if was_forgotten(action)]
     word = "broken" if findings.total else "proves little" if little else "held"
     return {
         "verdict": word,
         "sentence": sentence_of(findings, little, len(actions), evidence.run["faults"]),
-        "promises": [{"promise": text, "broken": findings.counts[one]}
+        "promises": [{"promise": text, "broken": findings.counts[one], "checked": one not in findings.unchecked}
                      for one, text in PROMISES.items()],
         "findings": findings.examples,
         "proves_little": little,

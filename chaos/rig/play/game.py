@@ -48,6 +48,7 @@ class Game:
         self.hunt: Json = {}
         self.level = 0  # of the cluster, when the hunt was published
         self.by_hand = rules.settings.get("organiser", 0) > 0  # somebody corrects what happens
+        self.orders_unknown = False  # the effects of the organiser's operations could not be read back
         self.begun_us = self.healed_us = 0
 
     def _put(self, hunt: Json, head: dict[str, str]) -> Any:
@@ -135,8 +136,8 @@ class Game:
                 healed = healed and self.attempt(organiser.finish)
                 healed = healed and self.ask_again(set(organiser.erased), watch.orders)
                 watch.stop()
-                if self.by_hand and healed:
-                    self.attempt(partial(organiser.collect, self.history))
+                if self.by_hand:
+                    self.orders_unknown = not (healed and self.attempt(partial(organiser.collect, self.history)))
                 players = {line["player"] for line in self.history} | set(organiser.aliases.values())
                 watch.collect(sorted(players) if healed else [], now_us() // 1000 // self.epoch_ms - 1)
                 self.late = watch.late.seen

@@ -79,7 +79,8 @@ def promises(verdict: Json) -> str:
     rows = "".join(
         f"<tr><td>{escape(one['promise'])}<td class=n>"
         + (f"<span class=no>failed {times(one['broken'])}</span>" if one["broken"]
-           else "<span class=yes>passed</span>") for one in verdict["promises"])
+           else "<span class=yes>passed</span>" if one["checked"] else "<span class=soft>not checked</span>")
+        for one in verdict["promises"])
     return f"<h2>Checks</h2><table class=narrow><tbody>{rows}</table>"
 
 
