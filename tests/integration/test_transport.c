@@ -127,6 +127,44 @@ static void send_bulk(struct bulk_conn *conn, size_t bytes)
     bulk_send(conn, &message, message.bytes);
 }
 
+/* Hangs up on more pending dials than may wait to be closed. The newest goes first, and its grace
+ * period holds up the others. Returns true if another dial was rejected meanwhile. */
+static bool overflow_closer(struct bulk *bulk, const char *address)
+{
+    enum { DIALS = 100 };
+    struct bulk_conn *conns[DIALS];
+    for (uint32_t i = 0; i < DIALS; i++)
+        conns[i] = bulk_dial(bulk, address);
+    for (uint32_t i = DIALS; i-- > 0;)
+        bulk_hang_up(conns[i]);
+    struct bulk_conn *extra = bulk_dial(bulk, address);
+    const bool rejected = extra == NULL;
+    bulk_hang_up(extra);
+    return rejected;
+}
+
+static void dials_are_rejected_until_unanswered_ones_are_closed(void **state)
+{
+    (void)state;
+    struct peer peer;
+    struct bulk *bulk;
+    char address[64];
+    open_peer(&peer); /* it accepts nothing, so dials beyond its backlog stay pending */
+    write_address(address, peer.port);
+    assert_int_equal(STATUS_OK, bulk_open(&bulk, ignore_wake, NULL));
+    for (uint32_t round = 0; !overflow_closer(bulk, address); round++)
+        assert_true(round < 5);
+    const uint64_t until_ms = clock_monotonic_ms() + 30000;
+    struct bulk_conn *conn;
+    while ((conn = bulk_dial(bulk, address)) == NULL) {
+        assert_true(clock_monotonic_ms() < until_ms);
+        (void)sched_yield();
+    }
+    bulk_hang_up(conn);
+    assert_true(bulk_close(bulk));
+    (void)close(peer.listener);
+}
+
 static void connections_for_bulk_may_end_while_messages_leave(void **state)
 {
     (void)state;
@@ -627,6 +665,7 @@ int main(void)
     (void)mallopt(M_PERTURB, 0xa5);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(connections_for_bulk_may_end_while_messages_leave),
+        cmocka_unit_test(dials_are_rejected_until_unanswered_ones_are_closed),
         cmocka_unit_test(a_bulk_connection_can_be_closed_at_any_point),
         cmocka_unit_test(bulk_messages_arrive_intact_and_only_after_a_valid_greeting),
         cmocka_unit_test(connections_may_end_while_messages_leave),
