@@ -399,6 +399,11 @@ const struct merge *cluster_merge(const struct cluster *cluster);
 /* Returns false while the local system replica may be behind, making system state lookups stale. */
 bool cluster_system_caught_up(const struct cluster *cluster);
 
+/* Returns true if this node leads the system group but may have been deposed, because no quorum has
+ * replied since the first call with this `mark`, which must start as 0. Unlike a barrier, it writes
+ * nothing to the log, but a reply that was long in transit can mislead it. */
+bool cluster_system_unconfirmed(const struct cluster *cluster, uint64_t *mark);
+
 /* Returns true if every local replica has a leader and has caught up (group_in_sync). Otherwise
  * sets *ret_reason. */
 bool cluster_ready(const struct cluster *cluster, const char **ret_reason);

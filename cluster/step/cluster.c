@@ -488,6 +488,15 @@ bool cluster_system_caught_up(const struct cluster *cluster)
     return is_led(group) && group_in_sync(group) && view.applied_index == view.commit_index;
 }
 
+bool cluster_system_unconfirmed(const struct cluster *cluster, uint64_t *mark)
+{
+    const struct group *group = replicas_group(cluster, GROUP_SYSTEM);
+    if (*mark == 0)
+        *mark = cluster_raft_ms(cluster);
+    return group != NULL && group_role(group) == GROUP_LEADER &&
+           !(group_ready_to_lead(group) && group_heard_quorum(group, *mark));
+}
+
 /* Returns why the local replicas are not ready, or NULL. */
 static const char *replicas_reason(const struct cluster *cluster, bool tolerant)
 {

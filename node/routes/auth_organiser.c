@@ -72,19 +72,13 @@ void routes_challenge_organiser(struct http_request *request)
 void routes_refuse_organiser(const struct call *call)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
-    const uint64_t node = routes_system_node(call);
     if (routes_settings(call) == NULL)
         return;
     /* A leader of an older release would ignore the token, and trust the forwarded request. */
-    if (cluster_level(cluster) >= LEVEL_ORGANISERS && routes_may_be_organiser(call) &&
-        routes_forward(call, node))
-        return;
-    const bool certain = cluster_system_caught_up(cluster) &&
-                         (node == 0 || cluster_level(cluster) < LEVEL_ORGANISERS);
-    if (certain || !routes_may_be_organiser(call))
+    const bool may_forward = cluster_level(cluster) >= LEVEL_ORGANISERS;
+    if (!routes_may_be_organiser(call) ||
+        (may_forward ? routes_require_system_leader(call) : routes_confirm_system(call)))
         routes_challenge_organiser(call->request);
-    else
-        routes_refuse_leaderless(call->request);
 }
 
 bool routes_organiser_lapsed(const struct call *call)

@@ -20,6 +20,12 @@ bool routes_forward(const struct call *call, uint64_t node);
 bool routes_forward_to_owner(const struct call *call);
 /* Returns the system group's leader, or 0 if it is unknown or this node. */
 uint64_t routes_system_node(const struct call *call);
+/* Returns true if the system state is recent enough for a final answer that is not logged, such as
+ * the rejection of a token. A leader first waits to hear from a quorum, as it may have been
+ * deposed. If false, the call has been answered with 503, or will be dispatched again. */
+bool routes_confirm_system(const struct call *call);
+/* Likewise, but forwards the call if another node leads the system group. */
+bool routes_require_system_leader(const struct call *call);
 /* Handles a hunt that this node does not know. It may just have been created through another node,
  * so the request goes to the system group's leader, which replies 404 if there is none. */
 void routes_refuse_unknown_hunt(const struct call *call);

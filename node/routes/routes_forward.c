@@ -57,6 +57,12 @@
  * take at most a quarter of the RPC memory. */
 #define SHARE_UNIT_BYTES (RPC_HELD_BYTES_MAX / 4 / SHARE_FORWARDS_MAX)
 
+/* A request's wait for the system group's quorum. All zero before it begins. */
+struct confirmation {
+    uint64_t mark; /* for cluster_system_unconfirmed() */
+    uint64_t until_ms;
+};
+
 /* A request that has been forwarded, or waits for a retry. */
 struct forwarded_request {
     TAILQ_ENTRY(forwarded_request)
@@ -69,6 +75,7 @@ struct forwarded_request {
     uint64_t number; /* of the RPC; 0 while it waits for a retry */
     uint64_t retry_at_ms, retry_until_ms;
     uint64_t lost_by; /* the node that lost an earlier attempt, or 0 */
+    struct confirmation confirmation;
 };
 TAILQ_HEAD(in_flight, forwarded_request);
 
@@ -82,6 +89,7 @@ struct forwarder {
     const struct http_request *again; /* the request being retried */
     uint64_t lost_by;                 /* the node that the retry should avoid */
     uint64_t retry_until_ms;          /* of the request being retried */
+    struct confirmation confirmation; /* likewise */
 };
 
 /* --- Choosing the node */
@@ -162,14 +170,19 @@ static void on_released(void *state)
     free_forwarded(forwarded);
 }
 
+static bool is_read(const struct http_request *request)
+{
+    const enum http_verb verb = http_request_verb(request);
+    return verb == HTTP_VERB_GET || verb == HTTP_VERB_HEAD;
+}
+
 uint64_t routes_retry_deadline_ms(const struct call *call)
 {
     const struct forwarder *forwarder = call->routes->forwarder;
-    const enum http_verb verb = http_request_verb(call->request);
     if (forwarder->again == call->request)
         return forwarder->retry_until_ms;
     const uint32_t write_ms = call->method != NULL ? call->method->retry_ms : 0;
-    const uint32_t retry_ms = verb == HTTP_VERB_GET || verb == HTTP_VERB_HEAD ? RETRY_MS : write_ms;
+    const uint32_t retry_ms = is_read(call->request) ? RETRY_MS : write_ms;
     if (retry_ms == 0 || http_request_is_inside(call->request) ||
         proxy_was_forwarded(call->request))
         return 0;
@@ -185,6 +198,24 @@ static void queue_retry(struct forwarded_request *forwarded, uint32_t backoff_ms
     loop_timer_now(forwarder->work);
 }
 
+static void retry_later(const struct call *call, uint64_t retry_until_ms,
+                        struct confirmation confirmation)
+{
+    if (!routes_admit_share(call, &(struct share_need){.kind = SHARE_FORWARDS}))
+        return;
+    struct forwarded_request *forwarded = malloc(sizeof *forwarded);
+    if (forwarded == NULL) {
+        routes_refuse_memory(call->request);
+        return;
+    }
+    *forwarded = (struct forwarded_request){.forwarder = call->routes->forwarder,
+                                            .request = call->request,
+                                            .retry_until_ms = retry_until_ms,
+                                            .confirmation = confirmation};
+    http_request_hold(call->request, forwarded, on_released);
+    queue_retry(forwarded, BACKOFF_MS);
+}
+
 void routes_retry_leaderless(const struct waiting *waiting)
 {
     const struct call call = {.routes = waiting->routes, .request = waiting->request};
@@ -193,18 +224,25 @@ void routes_retry_leaderless(const struct waiting *waiting)
         return;
     }
     http_request_detach(call.request);
-    if (!routes_admit_share(&call, &(struct share_need){.kind = SHARE_FORWARDS}))
-        return;
-    struct forwarded_request *forwarded = malloc(sizeof *forwarded);
-    if (forwarded == NULL) {
-        routes_refuse_memory(call.request);
-        return;
-    }
-    *forwarded = (struct forwarded_request){.forwarder = call.routes->forwarder,
-                                            .request = call.request,
-                                            .retry_until_ms = waiting->retry_until_ms};
-    http_request_hold(call.request, forwarded, on_released);
-    queue_retry(forwarded, BACKOFF_MS);
+    retry_later(&call, waiting->retry_until_ms, (struct confirmation){0});
+}
+
+bool routes_confirm_system(const struct call *call)
+{
+    const struct forwarder *forwarder = call->routes->forwarder;
+    const struct cluster *cluster = core_of(call);
+    struct confirmation confirmation = {.until_ms = now_ms(call->routes) +
+                                                    cluster_timeouts(cluster)->request_ms};
+    if (forwarder->again == call->request && forwarder->confirmation.until_ms != 0)
+        confirmation = forwarder->confirmation;
+    const bool unconfirmed = cluster_system_unconfirmed(cluster, &confirmation.mark);
+    if (!unconfirmed && cluster_system_caught_up(cluster))
+        return true;
+    if (unconfirmed && now_ms(call->routes) < confirmation.until_ms)
+        retry_later(call, routes_retry_deadline_ms(call), confirmation);
+    else
+        routes_refuse_leaderless(call->request);
+    return false;
 }
 
 /* Dispatches a request from the start, as the leader may have changed, even to this node. Returns
@@ -218,6 +256,7 @@ static bool retry_next(struct forwarder *forwarder)
     forwarder->again = request;
     forwarder->lost_by = forwarded->lost_by;
     forwarder->retry_until_ms = forwarded->retry_until_ms;
+    forwarder->confirmation = forwarded->confirmation;
     TAILQ_REMOVE(&forwarder->retries, forwarded, entry);
     http_request_detach(request);
     free_forwarded(forwarded);
@@ -395,13 +434,23 @@ bool routes_forward_to_owner(const struct call *call)
     UNREACHABLE();
 }
 
-void routes_refuse_unknown_hunt(const struct call *call)
+bool routes_require_system_leader(const struct call *call)
 {
     const uint64_t node = routes_system_node(call);
-    if (node == 0 && cluster_system_caught_up(node_cluster(call->routes->node)))
-        routes_refuse(call->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
-    else if (node == 0 || !routes_forward(call, node))
+    if (node == 0)
+        return routes_confirm_system(call);
+    if (!routes_forward(call, node))
         routes_refuse_leaderless(call->request);
+    return false;
+}
+
+void routes_refuse_unknown_hunt(const struct call *call)
+{
+    /* Reads may be stale, and need not wait for a quorum. */
+    const bool at_once = is_read(call->request) && routes_system_node(call) == 0 &&
+                         cluster_system_caught_up(core_of(call));
+    if (at_once || routes_require_system_leader(call))
+        routes_refuse(call->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
 }
 
 /* --- Serving forwarded requests */

@@ -208,12 +208,10 @@ void routes_resume_hunt(const struct call *call)
     if (hunt == NULL)
         return;
     const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
-    if (!paused && !cluster_system_caught_up(node_cluster(call->routes->node)))
-        routes_refuse_leaderless(call->request);
-    else if (!paused)
-        reply_resumed(call, hunt);
-    else
+    if (paused)
         command(call, hunt, &given, resumed);
+    else if (routes_confirm_system(call))
+        reply_resumed(call, hunt);
 }
 
 /* --- Messages --------------------------------------------------------------------------------- */

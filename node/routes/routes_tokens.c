@@ -56,13 +56,10 @@ void routes_refuse_generation(struct http_request *request, const struct query_r
  * yet. The system group's leader can tell which. */
 static void refuse_other_number(const struct call *call)
 {
-    const uint64_t node = routes_system_node(call);
-    if (node == 0 && cluster_system_caught_up(node_cluster(call->routes->node)))
+    if (routes_require_system_leader(call))
         routes_challenge_why(call->request,
                              "the player token is for an earlier hunt with this id; join again",
                              "other_hunt");
-    else if (!routes_forward(call, node))
-        routes_refuse_leaderless(call->request);
 }
 
 static bool verify(const struct http_request *request, const struct player_keys *keys,

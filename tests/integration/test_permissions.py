@@ -17,6 +17,7 @@ import sys
 import tempfile
 import time
 import uuid
+from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
 sys.dont_write_bytecode = True
@@ -150,7 +151,8 @@ def assert_same_view(node, operation, request, token, other):
 
 
 def assert_opens_nothing(cluster, token, name):
-    for node in cluster.nodes:
+    """Each rejection waits for a heartbeat, so the nodes are asked concurrently."""
+    def check(node):
         for operation in cluster.operations:
             request = cluster.request(operation, name)
             if schemes(operation) and operation[2]["operationId"] != "getPlayer":
@@ -158,6 +160,8 @@ def assert_opens_nothing(cluster, token, name):
             else:
                 assert_same_view(node, operation, request, token, None)
         assert ask_once(node, token, "GET", "/v1/hunts/%s/events" % name, headers=[STREAM]).status == 401
+    with ThreadPoolExecutor(len(cluster.nodes)) as pool:
+        list(pool.map(check, cluster.nodes))
 
 
 def the_hunts_have_secrets(cluster):

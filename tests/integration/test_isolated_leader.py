@@ -1,0 +1,102 @@
+#!/usr/bin/python3
+"""A system group leader that is cut off gives no final answers from its own state: the others may have replaced it,
+and issued the token, created the hunt or paused it."""
+
+import contextlib
+import json
+import os
+import select
+import signal
+import sys
+import uuid
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
+sys.dont_write_bytecode = True
+
+from node import Node, head_of, receive, send, wait_until  # noqa: E402
+
+ADMIN = "sesame"
+PARK = "/v1/hunts/park"
+HUNT = {"hunt": "park", "plane": "flat", "join": {"code": "HAFEN", "max": 8},
+        "treasures": [{"id": "gate", "code": "GATE", "points": 1}]}
+# Lengthens the time until the leader notices that it is cut off.
+SLOW = ", round_trip_ms: 300"
+UNANSWERED_S = 0.3
+
+
+def start(node, token, method, target, body=None):
+    data = b"" if body is None else json.dumps(body).encode()
+    headers = [("Authorization", "Bearer " + token), ("Content-Type", "application/json"),
+               ("Content-Length", len(data))]
+    connection = node.connect()
+    connection.sendall(head_of(method, target, headers) + data)
+    return connection
+
+
+def finish(connection):
+    with connection:
+        return receive(connection, "POST")
+
+
+def ask(node, status, *request):
+    def decided():
+        answer = finish(start(node, *request))
+        return answer.status not in (409, 503) and answer
+    answer = wait_until(request[2], decided)
+    assert answer.status == status, (request, answer.status, answer.body)
+    return json.loads(answer.body)
+
+
+def create(node):
+    ask(node, 200, ADMIN, "PUT", PARK, HUNT)
+    wait_until("the hunt", lambda: send(node, "GET", PARK + "/info").status == 200)
+
+
+def leads(node):
+    groups = ask(node, 200, ADMIN, "GET", "/v1/backup")["groups"]
+    return any(group["group"] == "system" and group["leads"] for group in groups)
+
+
+def isolate_leader(nodes):
+    """Stops the other nodes. Returns None if the leader does not depend on them yet."""
+    leader = next(filter(leads, nodes), None)
+    if leader is None:
+        return None
+    others = [node.process for node in nodes if node is not leader]
+    for process in others:
+        process.send_signal(signal.SIGSTOP)
+        os.waitid(os.P_PID, process.pid, os.WSTOPPED)
+    with start(leader, ADMIN, "PUT", PARK + "/message", {"text": str(uuid.uuid4())}) as write:
+        if not select.select([write], [], [], UNANSWERED_S)[0]:
+            return leader
+    for process in others:
+        process.send_signal(signal.SIGCONT)
+    return None
+
+
+def main():
+    with contextlib.ExitStack() as stack:
+        first = stack.enter_context(Node(token=ADMIN, cluster=SLOW))
+        nodes = [first] + [stack.enter_context(Node(name=name, token=ADMIN, join=first.peer)) for name in ("n2", "n3")]
+        create(first)
+        link = ask(first, 200, ADMIN, "PUT", PARK + "/organiser", {"players_max": 8})["token"]
+        joined = ask(first, 200, ADMIN, "POST", PARK + "/join", {"key": 22 * "k"})
+        ask(first, 200, ADMIN, "DELETE", PARK)
+        create(first)
+        claims = {"claims": [{"player": joined["player"], "seq": 1, "code": "GATE", "time_ms": 1}]}
+        requests = ((401, link, "PUT", PARK + "/message", {"text": "Lunch"}),
+                    (401, joined["token"], "POST", PARK + "/claims", claims),
+                    (404, ADMIN, "POST", "/v1/hunts/zoo/claims", claims),
+                    (200, ADMIN, "DELETE", PARK + "/pause"))
+        for node in nodes:
+            for request in requests:
+                ask(node, *request)
+
+        leader = wait_until("an isolated leader", lambda: isolate_leader(nodes))
+        connections = [start(leader, *request[1:]) for request in requests]
+        statuses = [finish(connection).status for connection in connections]
+        assert set(statuses) <= {503, 504}, statuses  # 504: it stepped down, and forwarded the request
+
+
+if __name__ == "__main__":
+    main()
