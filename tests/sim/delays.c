@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/step/replicas/replicas.h"
 #include "tests/sim/world_internal.h"
 
 /* Simulated time between two checks. */
@@ -46,6 +47,7 @@ struct delays {
     uint64_t linked_us[WORLD_NODES_MAX][WORLD_NODES_MAX];
     uint64_t led_us[WORLD_RANGES_MAX]; /* when the range last had a leader */
     bool grown[WORLD_RANGES_MAX];
+    uint64_t adopted;                         /* snapshots installed, at the last check */
     struct timed_query *queries[QUERY_LISTS]; /* by token */
 };
 
@@ -176,14 +178,40 @@ static bool is_led(struct world *world, uint32_t range)
     return false;
 }
 
+/* Returns true if the range has an elected leader, of which a voter needs a snapshot. */
+static bool awaits_snapshot(const struct world *world, uint32_t range)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const struct cluster *core = world->nodes[i].core;
+        const struct group *group = core != NULL ? replicas_group(core, range) : NULL;
+        if (group == NULL)
+            continue;
+        struct group_view view;
+        group_view(group, &view);
+        for (uint32_t at = 0; at < view.replica_count; at++) {
+            if (view.replicas[at].role == REPLICA_VOTER &&
+                group_stranded(group, view.replicas[at].number))
+                return true;
+        }
+    }
+    return false;
+}
+
 static void look_at_leaders(struct world *world)
 {
     struct delays *delays = world->delays;
     if (world->moves.happen)
         return; /* a majority of the nodes is not a quorum of each range */
     const uint64_t since_us = majority_since(world, 0);
+    /* A node receives one snapshot at a time, so the bound applies to each transfer. */
+    uint64_t adopted = 0;
+    for (uint32_t i = 0; i < world->options.nodes; i++)
+        adopted += world->nodes[i].disk.adopted;
+    const bool installed = adopted > delays->adopted;
+    delays->adopted = adopted;
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
-        if (is_led(world, range) || !delays->grown[range])
+        if (is_led(world, range) || !delays->grown[range] ||
+            (installed && awaits_snapshot(world, range)))
             delays->led_us[range] = world->now_us;
         const uint64_t us = passed(world, later(since_us, delays->led_us[range]));
         world->report->leaderless_us = later(world->report->leaderless_us, us);
