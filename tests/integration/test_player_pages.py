@@ -169,7 +169,7 @@ def only_cluster_wide_tokens_list_an_unlisted_hunt():
         return instance_of(node, "party-k7qx")
 
 
-def without_a_quorum(nodes, token, one):
+def without_a_quorum(nodes, first_token, later_token, one):
     """Names are still served. What only a current node can know is withheld."""
     left = nodes[2]
     for node in nodes[:2]:
@@ -178,7 +178,10 @@ def without_a_quorum(nodes, token, one):
     contract.wait_until("stale reads", lambda: "behind_since_ms" in around(left, "party-k7qx", 3))
     assert names_around(left, "party-k7qx", 3).items() >= names_of(range(1, 6)).items()
     contract.wait_until("no instance", lambda: "instance" not in park.succeed(left, "GET", "/v1/hunts/party-k7qx/info"))
-    assert ask(left, "/v1/hunts/party-k7qx/players/%s as %s" % (one, token)) == [503, "no_leader"]
+    # An erasure revokes the first token for good, but a later one may have been issued since.
+    page = "/v1/hunts/party-k7qx/players/%s as " % one
+    assert ask(left, page + first_token) == [401, "unauthorized"]
+    assert ask(left, page + later_token) == [503, "no_leader"]
 
 
 def the_instance_survives_restore_and_recovery(stack, elsewhere):
@@ -190,6 +193,7 @@ def the_instance_survives_restore_and_recovery(stack, elsewhere):
     instance = instance_of(left, "party-k7qx")
     assert {instance_of(node, "party-k7qx") for node in nodes} == {instance} != {elsewhere}
     erased = park.succeed(left, "POST", "/v1/hunts/party-k7qx/join", key="a" * 22, code="HAFEN")
+    renewed = park.succeed(left, "PUT", "/v1/hunts/party-k7qx/players/%s/token" % erased["player"])
     park.succeed(left, "DELETE", "/v1/hunts/party-k7qx/players/" + erased["player"])
     score(left, "party-k7qx", range(1, 6))
     for number in range(1, 6):
@@ -197,7 +201,7 @@ def the_instance_survives_restore_and_recovery(stack, elsewhere):
     code, _, complaint = run("cairnctl", "--node", "127.0.0.1:%d" % left.port, "backup", "--now", folder + "/backup")
     assert code == 0, complaint
 
-    without_a_quorum(nodes, erased["token"], erased["player"])
+    without_a_quorum(nodes, erased["token"], renewed["token"], erased["player"])
     left.process.kill()
     left.process.wait()
     left.process.stdout.close()
