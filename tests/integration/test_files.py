@@ -15,7 +15,6 @@ import http.client
 import json
 import os
 import random
-import re
 import signal
 import socket
 import struct
@@ -31,6 +30,7 @@ from test_public_hunt import Node  # noqa: E402
 from test_replay import replay  # noqa: E402
 from test_upgrade_boards import upgrade  # noqa: E402
 from make import order, put  # noqa: E402
+from node import metric  # noqa: E402
 import park  # noqa: E402
 
 FILE_BYTES = 512 << 10
@@ -51,11 +51,6 @@ def picture(number, size=FILE_BYTES):
 
 def target_of(hunt, content):
     return "/v1/hunts/%s/files/%s" % (hunt, sha(content))
-
-
-def metric(node, name):
-    page = contract.send(node, "GET", "/metrics").body.decode()
-    return float(re.search("(?m)^%s (.*)$" % re.escape(name), page)[1])
 
 
 def insist(node, method, target, body=None):

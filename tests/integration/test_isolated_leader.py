@@ -13,7 +13,7 @@ import uuid
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "contract"))
 sys.dont_write_bytecode = True
 
-from node import Node, head_of, receive, send, wait_until  # noqa: E402
+from node import Node, head_of, metric, receive, send, stopped, wait_until  # noqa: E402
 
 ADMIN = "sesame"
 PARK = "/v1/hunts/park"
@@ -22,6 +22,8 @@ HUNT = {"hunt": "park", "plane": "flat", "join": {"code": "HAFEN", "max": 8},
 # Lengthens the time until the leader notices that it is cut off.
 SLOW = ", round_trip_ms: 300"
 UNANSWERED_S = 0.3
+FLOOD = 600  # above SHARE_FORWARDS_MAX
+THROTTLED = 'cairn_http_throttled_total{reason="forward"}'
 
 
 def start(node, token, method, target, body=None):
@@ -74,6 +76,22 @@ def isolate_leader(nodes):
     return None
 
 
+def flood(node, *request):
+    """The node finds all requests at once. Returns their statuses, and whether some had to wait for their share."""
+    before = metric(node, THROTTLED)
+    with stopped(node):
+        connections = [start(node, *request) for _ in range(FLOOD)]
+    return {finish(connection).status for connection in connections}, metric(node, THROTTLED) > before
+
+
+def rejects_flood(nodes, status, *request):
+    """Returns False if the flood met an election, or was answered too quickly to fill the client's share."""
+    leader = wait_until("a leader", lambda: next(filter(leads, nodes), None))
+    statuses, throttled = flood(leader, *request)
+    assert statuses <= {status, 503, 504}, statuses
+    return statuses == {status} and throttled and leads(leader)
+
+
 def main():
     with contextlib.ExitStack() as stack:
         first = stack.enter_context(Node(token=ADMIN, cluster=SLOW))
@@ -91,11 +109,13 @@ def main():
         for node in nodes:
             for request in requests:
                 ask(node, *request)
+        wait_until("a throttled flood", lambda: rejects_flood(nodes, *requests[0]))
 
         leader = wait_until("an isolated leader", lambda: isolate_leader(nodes))
         connections = [start(leader, *request[1:]) for request in requests]
-        statuses = [finish(connection).status for connection in connections]
-        assert set(statuses) <= {503, 504}, statuses  # 504: it stepped down, and forwarded the request
+        statuses, _ = flood(leader, *requests[0][1:])
+        statuses |= {finish(connection).status for connection in connections}
+        assert statuses <= {503, 504}, statuses  # 504: it stepped down, and forwarded the request
 
 
 if __name__ == "__main__":

@@ -11,7 +11,6 @@ import http.client
 import json
 import os
 import re
-import signal
 import subprocess
 import sys
 import tempfile
@@ -28,7 +27,7 @@ except ImportError as error:
     print("skipped: %s (./dev install brings it)" % error)
     sys.exit(77)
 
-from node import Node, head_of, receive, send, wait_until  # noqa: E402
+from node import Node, head_of, metric, receive, send, stopped, wait_until  # noqa: E402
 
 CAIRNCTL = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnctl")
 ADMIN, BACKEND = "sesame", "poppy"
@@ -243,22 +242,11 @@ def start(stack, node, token, method, target, headers=(), body=b""):
     return connection
 
 
-@contextlib.contextmanager
-def stopped(node):
-    node.process.send_signal(signal.SIGSTOP)
-    yield
-    node.process.send_signal(signal.SIGCONT)
-
-
 def follow(stack, node, token, name):
     response = http.client.HTTPResponse(start(stack, node, token, "GET", "/v1/hunts/%s/events" % name, [STREAM]))
     stack.callback(response.close)
     response.begin()
     return response
-
-
-def metric(node, name):
-    return float(re.search(r"^%s (\S+)$" % re.escape(name), send(node, "GET", "/metrics").body.decode(), re.M)[1])
 
 
 def organisers_keep_to_the_limits_per_client(cluster):

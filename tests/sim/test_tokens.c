@@ -6,6 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "cluster/raft/group_internal.h"
 #include "tests/sim/asking.h"
 
 #define NODES    3
@@ -204,7 +205,7 @@ static uint32_t begin_with_deposed_leader(uint16_t generation)
     return old;
 }
 
-static enum status read_page(uint32_t node, uint16_t generation)
+static void send_read(uint32_t node, uint16_t generation)
 {
     rig_ask(&play.rig, node,
             &(struct query){.kind = QUERY_PLAYER,
@@ -212,6 +213,11 @@ static enum status read_page(uint32_t node, uint16_t generation)
                             .hunt = PLAY_HUNT,
                             .player = play.players[1][0],
                             .generation = generation});
+}
+
+static enum status read_page(uint32_t node, uint16_t generation)
+{
+    send_read(node, generation);
     return answered(HELD_MS)->status;
 }
 
@@ -288,6 +294,36 @@ static void unknown_tokens_are_rejected_in_batches_and_change_nothing(void **sta
     assert_int_equal(rejections, REQUESTS * ACTIONS_PER_REQUEST_MAX);
     assert_in_range(cluster_applied(play.rig.nodes[leader].core, 1) - before, 2, 4);
     assert_int_equal(engine_players(play_leading(&play, 1)), 0);
+    play_fini(&play);
+}
+
+static void count_rejected_read(const struct query_reply *reply)
+{
+    assert_true(reply->status == STATUS_CONFLICT || reply->status == STATUS_NOT_LEADER);
+    rejections += reply->status == STATUS_CONFLICT;
+}
+
+/* Sends more reads than the log takes at once. Returns for how many the token was rejected. */
+static uint32_t flood_with_reads(uint32_t node)
+{
+    enum { READS = GROUP_PENDING_ENTRIES_MAX + 100 };
+    rejections = play.rig.answer_count = 0;
+    play.rig.answered = count_rejected_read;
+    for (uint32_t i = 0; i < READS; i++)
+        send_read(node, 1);
+    rig_run(&play.rig, HELD_MS);
+    assert_int_equal(play.rig.answer_count, READS);
+    return rejections;
+}
+
+static void every_read_of_a_flood_with_an_unknown_token_is_answered(void **state)
+{
+    (void)state;
+    begin(0);
+    assert_int_equal(flood_with_reads(rig_leader(&play.rig, 1)), GROUP_PENDING_ENTRIES_MAX);
+    play_fini(&play);
+
+    assert_int_equal(flood_with_reads(begin_with_deposed_leader(1)), 0);
     play_fini(&play);
 }
 
@@ -404,6 +440,7 @@ int main(void)
         cmocka_unit_test(a_deposed_leader_does_not_reject_a_read_with_a_new_token),
         cmocka_unit_test(a_deposed_leader_does_not_reject_a_rename_with_a_new_token),
         cmocka_unit_test(unknown_tokens_are_rejected_in_batches_and_change_nothing),
+        cmocka_unit_test(every_read_of_a_flood_with_an_unknown_token_is_answered),
         cmocka_unit_test(a_token_that_was_given_is_not_replaced_by_its_own_request),
         cmocka_unit_test(players_can_join_up_to_the_limit),
         cmocka_unit_test(concurrent_joins_do_not_exceed_the_limit),

@@ -3,6 +3,7 @@
 import contextlib
 import http.client
 import os
+import re
 import shutil
 import signal
 import socket
@@ -130,6 +131,17 @@ def send(node, method, target, headers=(), body=None, connection=None):
             headers.append(("Connection", "close"))
         connection.sendall(head_of(method, target, headers) + (body or b""))
         return receive(connection, method)
+
+
+def metric(node, name):
+    return float(re.search(r"^%s (\S+)$" % re.escape(name), send(node, "GET", "/metrics").body.decode(), re.M)[1])
+
+
+@contextlib.contextmanager
+def stopped(node):
+    node.process.send_signal(signal.SIGSTOP)
+    yield
+    node.process.send_signal(signal.SIGCONT)
 
 
 def wait_until(what, condition, seconds=WAIT_S):
