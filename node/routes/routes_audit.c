@@ -98,7 +98,8 @@ void routes_get_corrections(const struct call *call)
         !routes_flag_parameter(call, "consistent", &query.consistent))
         return;
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !routes_admit_level(call) || routes_forward_to_owner(call))
+    if (hunt == NULL || !routes_admit_level(call) || !routes_admit_read(call, &query) ||
+        routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

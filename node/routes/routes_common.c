@@ -207,6 +207,12 @@ bool routes_admit_share(const struct call *call, const struct share_need *need)
            shares_take(call->routes->shares, call->request, need);
 }
 
+bool routes_admit_read(const struct call *call, const struct query *query)
+{
+    return !query->consistent ||
+           routes_admit_share(call, &(struct share_need){.kind = SHARE_BARRIERS});
+}
+
 /* Minimum time for the node to notice and trust newly freed disk space. */
 #define DISK_FULL_RETRY_S 5
 

@@ -107,6 +107,8 @@ bool routes_admit_load(const struct call *call);
 /* Takes the client's share of a resource, unless the caller is routes_sees_all() or another node.
  * On false the request may also be waiting for it, as shares_take() describes. */
 bool routes_admit_share(const struct call *call, const struct share_need *need);
+/* Likewise for a read, if it is consistent. Call it before forwarding, which hides the client. */
+bool routes_admit_read(const struct call *call, const struct query *query);
 /* 503 while the disk is too full for requests that grow the log. */
 bool routes_admit_growth(const struct call *call);
 /* 503 if this node is cut off and the hunt's number may be stale (cluster_may_hold_write()). */

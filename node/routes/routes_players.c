@@ -125,7 +125,7 @@ static void get_page(const struct call *call, struct query query)
 {
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || !routes_verify_player_token(call, hunt, &query.player, &query.generation) ||
-        routes_forward_to_owner(call))
+        !routes_admit_read(call, &query) || routes_forward_to_owner(call))
         return;
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)

@@ -30,6 +30,7 @@ static const struct share_rule rules[SHARE_KINDS] = {
     [SHARE_ACTIONS] = {"actions", 0, 0, 0},
     [SHARE_FILES] = {"file", SHARE_FILES_MAX, 0, SHARE_FILES_NODE_MAX},
     [SHARE_CHANGES] = {"change", SHARE_CHANGES_MAX, 0, 0},
+    [SHARE_BARRIERS] = {"consistent", SHARE_BARRIERS_MAX, 0, 0},
 };
 
 enum use_state { USE_NONE, USE_WAITING, USE_RECENT, USE_RUNNING };

@@ -31,6 +31,7 @@ enum share_kind {
     SHARE_ACTIONS,    /* actions; a slot gets a quarter of limits.waiting_actions */
     SHARE_FILES,      /* files being fetched from other nodes, SHARE_FILES_NODE_MAX at a time */
     SHARE_CHANGES,    /* an organiser's proposals to the system group, which queues 32 uploads */
+    SHARE_BARRIERS,   /* consistent reads, each one of a range's 4096 uncommitted log entries */
     SHARE_KINDS,
 };
 
@@ -42,6 +43,7 @@ enum share_kind {
 #define SHARE_SIGNATURES_MAX 64
 #define SHARE_FILES_MAX      4
 #define SHARE_CHANGES_MAX    8
+#define SHARE_BARRIERS_MAX   128
 
 /* The fetches of all slots together, which take turns. Their responses can then fill only an eighth
  * of the RPC memory, and a crowd that wants one file mostly finds it in the cache. */

@@ -264,6 +264,7 @@ def organisers_keep_to_the_limits_per_client(cluster):
 
     for burst in (("change", 24, "PUT", "/v1/hunts/zoo/message", b'{"text":"Lunch"}'),
                   ("command", 12, "POST", "/v1/hunts/zoo/bans?dry_run=true", b'{"joined_from_ms":1,"joined_to_ms":2}'),
+                  ("consistent", 400, "GET", "/v1/hunts/zoo/players/%s/corrections?consistent=true" % uuid.uuid4()),
                   ("query", 100, "GET", "/v1/hunts/zoo/players")):
         assert not throttles(ADMIN, *burst), burst
         wait_until("the limit on " + burst[0], lambda: throttles(token, *burst))

@@ -532,6 +532,17 @@ static void receipts_share_the_signer(void **state)
                  SHARE_SIGNATURES_MAX);
 }
 
+static void consistent_reads_share_the_log_and_delay_no_other_read(void **state)
+{
+    struct stage *stage = *state;
+    const struct asking consistent = {.method = "GET",
+                                      .path = PATH "/players/" PLAYER "?consistent=true"};
+    assert_share(stage, &consistent, SHARE_BARRIERS_MAX);
+    (void)begin(stage, X, &(struct asking){.method = "GET", .path = PATH "/players/" PLAYER});
+    assert_int_equal(pending(stage), SHARE_BARRIERS_MAX + 2);
+    assert_metric(stage, "cairn_http_throttled_total{reason=\"consistent\"}", 1);
+}
+
 static void a_player_gets_a_quarter_of_the_waiting_actions(void **state)
 {
     struct stage *stage = *state;
@@ -820,6 +831,7 @@ int main(void)
         TEST(joins_share_the_player_commands),
         TEST(renames_share_the_player_commands),
         TEST(receipts_share_the_signer),
+        TEST(consistent_reads_share_the_log_and_delay_no_other_read),
         TEST(a_player_gets_a_quarter_of_the_waiting_actions),
         TEST(large_bodies_share_the_parser_and_wait_within_a_limit),
         TEST(the_largest_client_gives_up_its_oldest_streams),
