@@ -22,7 +22,8 @@ step() { # title command...
 finish() {
     local code=$? pid
     for pid in "${BACKGROUND_PIDS[@]}"; do kill -- "-$pid" 2>/dev/null || true; done
-    if ((code != 0)); then FAILURES+=("${STEP:-./dev}"); fi
+    # After a signal, the code is that of the last command that completed.
+    if [[ $code != 0 || -n $STEP ]]; then FAILURES+=("${STEP:-./dev}"); fi
     say
     printf '%s\n' "${STEP_TIMES[@]}" "$(printf '%5d s  in all' "$SECONDS")"
     tally_summary
