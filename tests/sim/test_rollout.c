@@ -269,6 +269,70 @@ static void overlapping_rollouts_starve_neither_claims_nor_each_other(void **sta
     claim_during_endless_rollouts(5);
 }
 
+static enum rig_fate lose_promises(const struct message *message)
+{
+    return message->kind == MESSAGE_LEARNED ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* Runs until a range is led by a node with, or without, a replica of the system group, other than
+ * that group's leader. Returns the range. */
+static uint32_t await_range_leader(bool has_system_replica)
+{
+    for (uint32_t ms = 0;; ms += 1000) {
+        assert_true(ms < PLAY_GROWN_MS);
+        rig_run(rig, 1000);
+        for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+            const uint32_t node = rig_leader(rig, range);
+            if (node != RIG_NO_NODE && node != rig_leader(rig, GROUP_SYSTEM) &&
+                (core(node)->system_replica != NULL) == has_system_replica)
+                return range;
+        }
+    }
+}
+
+/* Stops a range's leader while an undecided version holds up a claim there. Asserts that it hands
+ * over and finishes within two seconds, and returns the claim's outcome. */
+static enum outcome stop_during_rollout(bool has_system_replica, bool gets_decided)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(rig, 5, 3, PLAY_RANGES_MAX, EPOCH_MS);
+    play_begin(&play, play_hunt(1));
+    play_grow(&play, 5);
+    rig_run(rig, 10000);
+    const uint32_t range = await_range_leader(has_system_replica), node = rig_leader(rig, range);
+    rig->fate = lose_promises;
+    start_rollout(1, 1);
+    rig_run(rig, 5 * EPOCH_MS / 2);
+    const struct play_sent *sent = play_claim(&play, range, 0, PLAY_OWN);
+    rig_run(rig, 100);
+    assert_null(rig_result(rig, sent->token, 0));
+
+    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_STOP});
+    if (gets_decided)
+        rig->fate = NULL;
+    rig_run(rig, 2000);
+    assert_false(cluster_busy(core(node)));
+    assert_int_not_equal(node, rig_leader(rig, range));
+    assert_int_not_equal(RIG_NO_NODE, rig_leader(rig, range));
+    const enum outcome outcome = play_answer(&play, sent)->outcome;
+    play_fini(&play);
+    return outcome;
+}
+
+static void a_stopping_leader_answers_held_claims_once_the_version_is_decided(void **state)
+{
+    (void)state;
+    assert_int_equal(OUTCOME_FOUND, stop_during_rollout(true, true));
+    assert_int_equal(OUTCOME_FOUND, stop_during_rollout(false, true));
+}
+
+static void a_stopping_leader_hands_over_although_the_version_stays_undecided(void **state)
+{
+    (void)state;
+    assert_int_equal(OUTCOME_UNAVAILABLE, stop_during_rollout(true, false));
+    assert_int_equal(OUTCOME_UNAVAILABLE, stop_during_rollout(false, false));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -280,6 +344,8 @@ int main(void)
         cmocka_unit_test(the_most_hunts_can_be_published_at_once_to_the_most_ranges),
         cmocka_unit_test(consecutive_rollouts_do_not_starve_claims),
         cmocka_unit_test(overlapping_rollouts_starve_neither_claims_nor_each_other),
+        cmocka_unit_test(a_stopping_leader_answers_held_claims_once_the_version_is_decided),
+        cmocka_unit_test(a_stopping_leader_hands_over_although_the_version_stays_undecided),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

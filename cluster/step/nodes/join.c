@@ -239,9 +239,13 @@ void join_tick(struct cluster *cluster)
         inquiry_list_changed(cluster);
     }
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms < cluster->joining.ask_ms || cluster->stopping)
+    if (now_ms < cluster->joining.ask_ms)
         return;
     cluster->joining.ask_ms = now_ms + JOIN_ASK_MS;
+    if (cluster->stopping) {
+        pull(cluster); /* accepted actions may be waiting for a rollout's decision */
+        return;
+    }
     announce(cluster);
     pull(cluster);
     /* Below this level pull() does not help a system replica that missed its leader's JOIN. */

@@ -101,8 +101,7 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
     corrections_tick_range(cluster, local);
     join_quota_tick_range(cluster, local);
     grow_tick_group(cluster, &local->replica);
-    /* A stopping node finishes accepted actions before it transfers leadership. */
-    if (clocks_skewed(cluster) || (cluster->stopping && actions_finished(&local->actions)))
+    if (clocks_skewed(cluster) || grow_hand_over_due(cluster, local))
         grow_transfer_leadership(cluster, local->replica.group);
 }
 

@@ -359,10 +359,23 @@ static bool leads_with_successor(const struct cluster *cluster, const struct gro
     return view.transferring || successor(cluster, group, &view) != NULL;
 }
 
+static uint32_t hand_over_ms(const struct cluster *cluster)
+{
+    return timeouts_extend(&cluster->timeouts, HAND_OVER_MS, 4);
+}
+
+bool grow_hand_over_due(const struct cluster *cluster, const struct range_replica *local)
+{
+    if (!cluster->stopping || local->actions.in_flight > 0)
+        return false;
+    return actions_batched(&local->actions) == 0 ||
+           cluster_now_ms(cluster) - cluster->stopping_ms >= hand_over_ms(cluster) / 2;
+}
+
 bool grow_handing_over(const struct cluster *cluster)
 {
-    if (!cluster->stopping || cluster_now_ms(cluster) - cluster->stopping_ms >=
-                                  timeouts_extend(&cluster->timeouts, HAND_OVER_MS, 4))
+    if (!cluster->stopping ||
+        cluster_now_ms(cluster) - cluster->stopping_ms >= hand_over_ms(cluster))
         return false;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
         const struct local_replica *replica = replicas_at(cluster, i);

@@ -37,6 +37,9 @@ void grow_lead(struct cluster *cluster, struct range_replica *local);
 
 /* If this node leads the group, transfers the leadership to a successor, if there is one. */
 void grow_transfer_leadership(struct cluster *cluster, struct group *group);
+/* Returns true once a stopping node should transfer the range's leadership. It finishes accepted
+ * actions first, but waits only briefly for those that it cannot propose, as during a rollout. */
+bool grow_hand_over_due(const struct cluster *cluster, const struct range_replica *local);
 /* Returns true while a stopping node leads a group that has a possible successor. */
 bool grow_handing_over(const struct cluster *cluster);
 
