@@ -14,6 +14,7 @@
 #include "node/arguments.h"
 #include "node/backup/restore.h"
 #include "node/base/certificate.h"
+#include "node/base/clock.h"
 #include "node/base/cpus.h"
 #include "node/base/exit_code.h"
 #include "node/base/log.h"
@@ -52,7 +53,7 @@ struct program {
     struct reload *reload;
     struct node *node;
     struct loop_event *terminate, *interrupt, *hangup, *delay_timer, *stop_timer;
-    uint32_t stop_waited_ms;
+    uint64_t stop_deadline_us;
     bool delaying; /* the stop is announced, and waits for http.shutdown_delay_ms */
     bool stopping, node_stopping, node_stopped;
     bool rejoin;             /* restart with an empty data directory */
@@ -158,8 +159,7 @@ static void on_stop_check(void *context)
         loop_stop(program->base);
         return;
     }
-    program->stop_waited_ms += STOP_CHECK_MS;
-    if (program->stop_waited_ms >= STOP_MS) {
+    if (clock_monotonic_us() >= program->stop_deadline_us) {
         log_write(LOG_LEVEL_WARNING, "stopping with requests still unanswered",
                   LOG_FIELDS(log_number("connections", busy)));
         loop_stop(program->base);
@@ -171,6 +171,7 @@ static void on_stop_check(void *context)
 static void begin_to_stop(struct program *program)
 {
     program->stopping = true;
+    program->stop_deadline_us = clock_monotonic_us() + UINT64_C(1000) * STOP_MS;
     http_server_stop(program->http);
     routes_stop(program->routes);
     stop_node_when_read(program);
@@ -426,7 +427,6 @@ static bool rejoin_cluster(struct program *program)
               "the data directory is obsolete and was moved aside; rejoining as a new member",
               LOG_FIELDS(log_text("moved_to", aside)));
     program->rejoin = program->stopping = program->node_stopping = program->node_stopped = false;
-    program->stop_waited_ms = 0;
     return true;
 }
 

@@ -29,7 +29,8 @@
 #include "tests/lib/process_players.h"
 
 #define STOPS          6
-#define STOP_WITHIN_MS 8000 /* below the node's own shutdown timeout */
+#define SHUTDOWN_S     10   /* the node's own shutdown timeout */
+#define STOP_WITHIN_MS 8000 /* below that */
 #define AT_ONCE_MS     5000 /* likewise, with slack for a busy machine */
 #define LARGE_LINKS    24
 #define LARGE_BYTES    (1000 << 10)
@@ -301,6 +302,31 @@ static void a_second_sigterm_under_load_stops_at_once(void **state)
     start_and_compare(test);
 }
 
+static void the_shutdown_timeout_includes_time_without_cpu(void **state)
+{
+    struct test *test = *state;
+    static const char text[] = "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n"
+                               "POST /hunt HTTP/1.1\r\n";
+    struct link half, idle;
+    link_init(&half);
+    link_init(&idle);
+    process_launch(&test->process, (const char *[]){"--set", "limits.request_ms=600000", NULL});
+    process_wait_ready(&test->process);
+    assert_true(link_open(&half, test->process.port));
+    assert_true(link_send(&half, text, sizeof text - 1));
+    assert_int_equal(link_await(&half, "the first request").status, 200);
+    assert_int_equal(http_ask(&idle, test->process.port, "GET", "/healthz", "").status, 200);
+    process_signal(&test->process, SIGTERM);
+    wait_readable(&idle); /* closed, so the stop has begun */
+    process_signal(&test->process, SIGSTOP);
+    assert_int_equal(sleep(SHUTDOWN_S), 0); /* the injected stall */
+    process_signal(&test->process, SIGCONT);
+    assert_int_equal(process_wait(&test->process, AT_ONCE_MS), 0);
+    assert_says(process_said(&test->process), "stopping with requests still unanswered");
+    link_fini(&half);
+    link_fini(&idle);
+}
+
 /* --- The disk --------------------------------------------------------------------------------- */
 
 static void assert_ends_with_74(struct process *process)
@@ -417,6 +443,7 @@ int main(void)
         STOP_TEST(a_request_half_sent_at_sigterm_is_answered_with_503),
         STOP_TEST(large_bodies_that_wait_at_sigterm_are_read_and_judged),
         STOP_TEST(a_second_sigterm_under_load_stops_at_once),
+        STOP_TEST(the_shutdown_timeout_includes_time_without_cpu),
         STOP_TEST(a_full_disk_ends_it_with_74_and_loses_no_acknowledged_claim),
         STOP_TEST(a_second_node_on_the_same_data_is_refused_and_disturbs_nothing),
         STOP_TEST(check_names_the_line_and_the_field),
