@@ -1,12 +1,13 @@
 """The end of a shortage of descriptors or disk space, with a process that is slow to exit because of it."""
 
 import itertools
+import resource
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 from types import SimpleNamespace
-from unittest.mock import Mock, patch
+from unittest.mock import Mock, PropertyMock, patch
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
 
@@ -44,6 +45,21 @@ class Shortage(unittest.TestCase):
                 first = node.process
                 self.assertIn(f"exited with code {code}", self.end(kind, node).effect)
                 self.assertIsNot(node.process, first)
+
+    def test_a_node_may_exit_just_before_its_limit_is_restored(self):
+        node = self.start(0, 75)
+        self.assertTrue(node.ends_within(30))
+        with patch.object(Node, "runs", PropertyMock(return_value=True)), patch.object(node, "start") as start:
+            self.assertIn("exited with code 75", self.end("descriptors", node).effect)
+        start.assert_called_once()
+
+    def test_the_limit_of_a_surviving_node_is_restored(self):
+        node = self.start(60, 0)
+        _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+        resource.prlimit(node.process.pid, resource.RLIMIT_NOFILE, (50, hard))
+        with patch("faults.fault.SURVIVED_S", 0):
+            self.end("descriptors", node)
+        self.assertEqual(resource.prlimit(node.process.pid, resource.RLIMIT_NOFILE), (hard, hard))
 
     def test_another_exit_is_left_for_the_judge(self):
         for kind in ("descriptors", "disk-full"):

@@ -194,8 +194,7 @@ class Frozen(Fault):
             if node.process is None or not node.runs:
                 continue
             for thread in Path(f"/proc/{node.process.pid}/task").iterdir():
-                state = (thread / "stat").read_text(encoding="utf-8").rpartition(")")[2].split()[0]
-                waits += state == "D"
+                waits += "State:\tD" in node.read_proc(f"task/{thread.name}/status")
         thawed = [disk_of(node).thaw() for node in self.nodes]
         if waits and all(thawed):
             self.effect = f"{waits} threads blocked on the disk"

@@ -50,15 +50,10 @@ class Pause(Fault):
             node.signal(signal.SIGSTOP)
         until = time.monotonic() + STILL_S
         while time.monotonic() < until:
-            if all(self._stands(node.process.pid) for node in self.nodes if node.process):
+            if all("State:\tT" in node.read_proc("status") for node in self.nodes if node.process):
                 self.effect = "was suspended"
                 return
             time.sleep(0.01)
-
-    @staticmethod
-    def _stands(pid: int) -> bool:
-        with open(f"/proc/{pid}/stat", encoding="utf-8") as file:
-            return file.read().rpartition(")")[2].split()[0] == "T"
 
     def end(self) -> None:
         for node in self.nodes:

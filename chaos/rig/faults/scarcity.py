@@ -160,9 +160,8 @@ class Descriptors(Fault):
         refused = 0
         for node in self.nodes:
             refused += node.runs and self.answers(node.place.host) < self.HELD
-            if node.runs and node.process is not None:
-                with open(f"/proc/{node.process.pid}/limits", encoding="utf-8") as file:
-                    most = next(line.split()[4] for line in file if line.startswith("Max open files"))
+            if node.runs and node.process is not None and (limits := node.read_proc("limits")):
+                most = next(line.split()[4] for line in limits.splitlines() if line.startswith("Max open files"))
                 subprocess.run(["prlimit", "--pid", str(node.process.pid), f"--nofile={most}:"],
                                check=False, capture_output=True)
         if refused:

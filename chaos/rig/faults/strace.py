@@ -41,15 +41,13 @@ class Strace(Fault):
 
     @staticmethod
     def _wait_attached(node: Node, tracer: subprocess.Popen[bytes]) -> None:
-        assert node.process is not None
         until = time.monotonic() + ATTACHED_S
         while time.monotonic() < until:
             if node.fell is not None:
                 return  # what failed has ended it already, and its tracer with it
-            status = Path(f"/proc/{node.process.pid}/status")
             if tracer.poll() is not None and tracer.stderr is not None:
                 raise Cannot("strace: " + tracer.stderr.read().decode(errors="replace").strip())
-            if status.exists() and "TracerPid:\t0\n" not in status.read_text(encoding="utf-8"):
+            if re.search(r"TracerPid:\t[1-9]", node.read_proc("status")):
                 return
             time.sleep(0.01)
         raise Cannot("strace cannot attach")

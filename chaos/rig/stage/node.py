@@ -76,6 +76,14 @@ class Node(Server):
                 [*self.place.prefix, *self.command()], stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 env={**os.environ, **self.environment})
 
+    def read_proc(self, name: str) -> str:
+        """A file in the process's /proc directory. Empty if the process or thread has exited meanwhile."""
+        assert self.process is not None
+        try:
+            return Path(f"/proc/{self.process.pid}/{name}").read_text(encoding="utf-8")
+        except (FileNotFoundError, ProcessLookupError):
+            return ""
+
     def signal(self, number: int) -> None:
         if self.process is not None and self.runs:
             self.process.send_signal(number)
