@@ -9,7 +9,7 @@
 
 /* The level at which every log starts, and the highest that this program supports. */
 #define RULES_FIRST  1
-#define RULES_NEWEST 11
+#define RULES_NEWEST 12
 
 /* Level 2. */
 #define LEVEL_UPGRADES       2 /* RECORD_LEVEL; members that an upgrade left out */
@@ -73,5 +73,12 @@
 
 /* Level 11. */
 #define LEVEL_ORGANISERS 11 /* organiser tokens and their quotas */
+
+/* Level 12. */
+#define LEVEL_VERSIONS       12 /* hunt versions are decided first, and ranges follow (rollout.h) */
+#define LEVEL_READ_INDEX     12 /* the system group's leader confirms its leadership in rounds */
+#define LEVEL_EXTEND_PHASE   12 /* `resume --extend` goes by the phase in which the pause began */
+#define LEVEL_TOKEN_INSTANCE 12 /* a player token is valid for one creation of a hunt */
+#define LEVEL_HASHED_STARTS  12 /* `route.starts` holds no player ids */
 
 #endif
