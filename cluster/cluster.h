@@ -435,6 +435,10 @@ uint64_t cluster_behind_since_ms(const struct cluster *cluster, uint32_t range);
 /* The earliest such time over all ranges, or 0. */
 uint64_t cluster_all_behind_since_ms(const struct cluster *cluster);
 
+/* Returns true if the range has no live quorum, and has had no leader for longer than a failover
+ * takes. Requests for it then fail at once. */
+bool cluster_range_lost(const struct cluster *cluster, uint32_t range);
+
 /* The number of forwarded actions that are in flight or waiting for a leader. */
 uint32_t cluster_forwards(const struct cluster *cluster);
 

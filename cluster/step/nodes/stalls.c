@@ -60,23 +60,13 @@ static void look_at_replica(const struct cluster *cluster, const struct local_re
     }
 }
 
-static bool has_quorum(const struct cluster *cluster, const uint64_t *voters, uint32_t count)
-{
-    uint32_t alive = 0;
-    for (uint32_t i = 0; i < count; i++)
-        alive += !membership_gone(cluster, voters[i]);
-    return 2 * alive > count;
-}
-
 static void look_at_leaders(const struct cluster *cluster, struct stall *stall)
 {
     for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++) {
-        if (cluster_behind_since_ms(cluster, range) == 0)
+        if (cluster_behind_since_ms(cluster, range) == 0 || !health_has_quorum(cluster, range))
             continue;
         uint64_t voters[REPLICA_SET_MAX];
         const uint32_t count = health_voters(cluster, range, voters);
-        if (!has_quorum(cluster, voters, count))
-            continue;
         for (uint32_t i = 0; i < count; i++) {
             if (!membership_gone(cluster, voters[i]))
                 add(stall, range, voters[i]);
@@ -86,10 +76,10 @@ static void look_at_leaders(const struct cluster *cluster, struct stall *stall)
 
 static void look_at_system(const struct cluster *cluster, struct stall *stall)
 {
+    if (health_has_quorum(cluster, GROUP_SYSTEM))
+        return;
     uint64_t voters[REPLICA_SET_MAX];
     const uint32_t count = health_voters(cluster, cluster_settings(cluster)->ranges, voters);
-    if (has_quorum(cluster, voters, count))
-        return;
     for (uint32_t i = 0; i < count; i++) {
         if (membership_gone(cluster, voters[i]))
             add(stall, GROUP_SYSTEM, voters[i]);
