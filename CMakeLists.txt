@@ -1,5 +1,8 @@
 cmake_minimum_required(VERSION 3.25)
-project(cairn VERSION 0.3.0 LANGUAGES C CXX)
+project(cairn LANGUAGES C CXX)
+
+# The suffix -dev marks the builds between two releases. project(VERSION) accepts no suffix.
+set(CAIRN_VERSION 0.4.0-dev CACHE INTERNAL "")
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)
@@ -136,7 +139,7 @@ if(CAIRN_SANITIZE)
 endif()
 
 # The core and the codecs are plain C17; whatever touches the machine gets its interfaces.
-set(CAIRN_SYSTEM_DEFINITIONS _GNU_SOURCE "CAIRN_VERSION=\"${PROJECT_VERSION}\"")
+set(CAIRN_SYSTEM_DEFINITIONS _GNU_SOURCE "CAIRN_VERSION=\"${CAIRN_VERSION}\"")
 
 # cairn_listed(FILES...): records source files, relative to the current folder, as accounted for.
 function(cairn_listed)

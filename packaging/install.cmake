@@ -26,7 +26,7 @@ function(cairn_manual program section purpose)
     add_custom_command(OUTPUT "${page}.gz"
         COMMAND "${CMAKE_COMMAND}" -E env ARGP_HELP_FMT=rmargin=200 # whole lines, for man to fill
                 "${CAIRN_HELP2MAN}" --no-info --section ${section} --name "${purpose}"
-                --manual Cairn --source "Cairn ${PROJECT_VERSION}" --include "${more}"
+                --manual Cairn --source "Cairn ${CAIRN_VERSION}" --include "${more}"
                 --output "${page}" ${ARGN} "./$<TARGET_FILE_NAME:${program}>"
         COMMAND gzip -9nf "${page}"
         DEPENDS ${program} "${more}"

@@ -14,7 +14,7 @@ ENDS = ("Exit code: 0 if every check passed, 1 if one failed or the run was inco
 
 def version() -> str:
     project = Path(__file__).resolve().parents[2] / "CMakeLists.txt"
-    found = re.search(r"project\(cairn VERSION (\S+)", project.read_text(encoding="utf-8"))
+    found = re.search(r"set\(CAIRN_VERSION (\S+)", project.read_text(encoding="utf-8"))
     return found[1] if found else "(unknown version)"
 
 

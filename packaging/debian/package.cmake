@@ -1,7 +1,7 @@
 # The Debian package. `./dev package` runs cpack and passes the version.
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME cairn)
-set(CPACK_PACKAGE_VERSION "${PROJECT_VERSION}")
+string(REPLACE "-" "~" CPACK_PACKAGE_VERSION "${CAIRN_VERSION}")
 set(CPACK_PACKAGE_CONTACT "Cairn <cairn@cairn.example>")
 set(CPACK_STRIP_FILES ON)
 set(CPACK_INSTALL_CMAKE_PROJECTS

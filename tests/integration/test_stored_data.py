@@ -123,9 +123,10 @@ def open_release(release):
 
 
 def every_level_has_a_sample(samples):
-    """Backups are stored from level 3 on, and archives from level 4."""
+    """Backups are stored from level 3 on, and archives from level 4. A development level can still change."""
     version = subprocess.run([PROGRAM, "--version"], stdout=subprocess.PIPE, text=True, check=True).stdout
-    for level in range(3, int(re.search(r"level (\d+)", version)[1]) + 1):
+    released = int(re.search(r"level (\d+)", version)[1]) - ("-dev " in version)
+    for level in range(3, released + 1):
         assert level in samples, "level %d has no sample: run tests/stored/make.py and make_archive.py" % level
         for name in ["backup.cairn"] + ["archive.tar.xz"] * (level >= 4):
             assert os.path.exists(os.path.join(STORED, samples[level], name)), (samples[level], name)

@@ -19,7 +19,7 @@ CONFIG = """
 node: { name: %(name)s, data: %(folder)s/data, zone: '%(zone)s' }
 http: { listen: '127.0.0.1:0', admin_token_file: '%(token)s', backend_token_file: '%(backend)s', cors: ['https://play.example'] }
 peer: { listen: 'tcp://127.0.0.1:0' }
-cluster: { %(origin)s, ranges: %(ranges)d, replicas: %(replicas)d, epoch_ms: %(epoch_ms)d, players_max: %(players_max)d, level: %(level)d%(cluster)s }
+cluster: { %(origin)s, ranges: %(ranges)d, replicas: %(replicas)d, epoch_ms: %(epoch_ms)d, players_max: %(players_max)d%(cluster)s }
 limits: { request_ms: %(request_ms)d, connections: %(connections)d, body_bytes: %(body_bytes)d, readers: %(readers)d }
 """
 
@@ -30,11 +30,12 @@ class Node:
     `cluster`: further keys of that section."""
 
     def __init__(self, ranges=4, epoch_ms=100, players_max=1000, request_ms=10000, connections=1000,
-                 body_bytes=1 << 20, token=None, backend=None, name="n1", replicas=3, join=None, level=11,
+                 body_bytes=1 << 20, token=None, backend=None, name="n1", replicas=3, join=None, level=None,
                  readers=100, more="", zone="", cluster="", threads=HTTP_THREADS):
         self.threads = threads
         self.folder = tempfile.mkdtemp(prefix="cairn-test-contract-")
         origin = "join: ['%s']" % join if join else "found: true"
+        cluster += ", level: %d" % level if level else ""
         settings = dict(locals(), folder=self.folder, token="", backend="")
         for key, secret in (("token", token), ("backend", backend)):
             if secret is not None:
