@@ -5,13 +5,14 @@
  * Requests travel as RPCs over the peer connections (rpc.h). Nodes of release 0.1.0 do not support
  * RPCs, so while the cluster's level admits them, they are reached over HTTP (proxy.h).
  *
- * An idempotent request (a read, a claim, a correction) is retried once if the RPC or its response
- * is lost. Any other write may have taken effect, so its client learns that the outcome is
- * unknown, and should check before retrying.
+ * A read is retried once if the RPC or its response is lost. A write is not, even if it is
+ * idempotent: it may have taken effect, and a second copy could undo a later write. Its client gets
+ * 503 if repeating it is safe, and otherwise 504, after which they should check before retrying.
  *
  * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
  * The node that has the client's connection retries it with a backoff until RETRY_MS after the
- * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. */
+ * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. A request for a
+ * lost range (cluster_range_lost()) is not retried, and only a read of it is forwarded. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -109,16 +110,37 @@ static uint64_t unless_own(const struct call *call, uint64_t node)
     return node != node_id(call->routes->node) ? node : 0;
 }
 
-static uint64_t player_node(const struct call *call)
+static bool is_read(const struct http_request *request)
+{
+    const enum http_verb verb = http_request_verb(request);
+    return verb == HTTP_VERB_GET || verb == HTTP_VERB_HEAD;
+}
+
+/* Gets the range of the path's player. Returns false if the id is malformed, or the number of
+ * ranges is not known yet. */
+static bool player_range(const struct call *call, uint32_t *ret_range)
 {
     const char *text = call->path->segments[4];
+    const struct settings *settings = cluster_settings(core_of(call));
     struct player_id player;
-    const enum status status = player_id_parse(&player, text, strlen(text));
-    CHECK(status == STATUS_OK); /* the handler has validated it */
-    const struct settings *settings = system_state_settings(cluster_system(core_of(call)));
-    if (settings == NULL)
+    if (settings == NULL || player_id_parse(&player, text, strlen(text)) != STATUS_OK)
+        return false;
+    *ret_range = hash_range(hash_player(&player), settings->ranges);
+    return true;
+}
+
+static bool is_for_lost_range(const struct call *call)
+{
+    uint32_t range;
+    return call->method != NULL && call->method->owner == OWNER_PLAYER &&
+           player_range(call, &range) && cluster_range_lost(core_of(call), range);
+}
+
+static uint64_t player_node(const struct call *call)
+{
+    uint32_t range;
+    if (!player_range(call, &range) || (!is_read(call->request) && is_for_lost_range(call)))
         return 0;
-    const uint32_t range = hash_range(hash_player(&player), settings->ranges);
     return unless_own(call, cluster_range_holder(core_of(call), range));
 }
 
@@ -140,9 +162,9 @@ static uint64_t whole_node(const struct call *call)
 
 /* --- Retries */
 
-/* Returns true if the request is safe to retry. Writes to a whole hunt are not, because they can
- * occupy the system group for the entire timeout. Forwarded POSTs are idempotent: claims are
- * deduplicated by seq. Removing a node again only reports it as unknown. */
+/* Returns true if the client can safely repeat the request. Writes to a whole hunt are excluded,
+ * because they can occupy the system group for the entire timeout. Forwarded POSTs are idempotent:
+ * claims are deduplicated by seq. Removing a node again only reports it as unknown. */
 static bool is_idempotent(const struct http_request *request)
 {
     static const char hunts[] = "/v1/hunts/";
@@ -170,12 +192,6 @@ static void on_released(void *state)
     free_forwarded(forwarded);
 }
 
-static bool is_read(const struct http_request *request)
-{
-    const enum http_verb verb = http_request_verb(request);
-    return verb == HTTP_VERB_GET || verb == HTTP_VERB_HEAD;
-}
-
 uint64_t routes_retry_deadline_ms(const struct call *call)
 {
     const struct forwarder *forwarder = call->routes->forwarder;
@@ -184,7 +200,7 @@ uint64_t routes_retry_deadline_ms(const struct call *call)
     const uint32_t write_ms = call->method != NULL ? call->method->retry_ms : 0;
     const uint32_t retry_ms = is_read(call->request) ? RETRY_MS : write_ms;
     if (retry_ms == 0 || http_request_is_inside(call->request) ||
-        proxy_was_forwarded(call->request))
+        proxy_was_forwarded(call->request) || is_for_lost_range(call))
         return 0;
     return now_ms(call->routes) +
            timeouts_extend(cluster_timeouts(core_of(call)), retry_ms, TIMEOUTS_FAILOVER_TRIPS);
@@ -308,7 +324,7 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
     struct forwarder *forwarder = forwarded->forwarder;
     struct http_request *request = forwarded->request;
     forwarded->number = 0;
-    if (end == RPC_LOST && is_idempotent(request) && forwarded->lost_by == 0) {
+    if (end == RPC_LOST && is_read(request) && forwarded->lost_by == 0) {
         forwarded->lost_by = forwarded->node;
         queue_retry(forwarded, 0);
         return;

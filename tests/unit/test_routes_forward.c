@@ -522,6 +522,16 @@ static void a_lost_write_has_an_unknown_outcome(void **state)
     assert_int_equal(frame_count, 1);
 }
 
+/* A second ban could undo an unban that was acknowledged in between. */
+static void a_lost_correction_is_not_resent(void **state)
+{
+    struct stage *stage = *state;
+    end(stage,
+        begin(stage, &(struct asking){.method = "PUT", .path = "/v1/hunts/a/players/b/ban"}));
+    assert_problem(503, "no_leader", "");
+    assert_int_equal(frame_count, 1);
+}
+
 static void an_answer_that_cannot_be_read_is_none(void **state)
 {
     static const char *const bad[] = {"x",
@@ -815,6 +825,7 @@ int main(void)
         TEST(other_rejections_and_writes_are_not_retried),
         TEST(a_rejected_rpc_is_not_retried),
         TEST(a_lost_write_has_an_unknown_outcome),
+        TEST(a_lost_correction_is_not_resent),
         TEST(an_answer_that_cannot_be_read_is_none),
         TEST(one_client_gets_half_of_the_rpcs),
         TEST(pending_rpcs_per_node_are_bounded),
