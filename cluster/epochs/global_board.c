@@ -45,6 +45,7 @@ static void list_ranges(const struct global_input *input, struct global_board *b
         struct summary *summary = input->summaries[range];
         if (summary == NULL) {
             board->missing[missing++] = range;
+            board->settled_next = 0;
             continue;
         }
         CHECK(summary->range == range);

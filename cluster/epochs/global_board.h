@@ -40,7 +40,7 @@ struct global_board {
     struct summary **summaries; /* indexed by range, and held; NULL: missing */
     uint32_t hunt_count;
     struct global_hunt **hunts;  /* sorted by number */
-    uint64_t settled_next;       /* it counts the awards of all earlier epochs' claims */
+    uint64_t settled_next;       /* it counts all earlier epochs' awards; 0 if it is partial */
     struct global_board *frozen; /* NULL: none */
     uint64_t digest;             /* covers the missing ranges and hunt digests, not the epoch */
 };

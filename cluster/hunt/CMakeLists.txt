@@ -36,6 +36,7 @@ cairn_sources(cairn_cluster
     itinerary.c
     names.c
     nearest.c
+    phase.c
     places.c
     players.c
     rank_index.c

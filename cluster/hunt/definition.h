@@ -174,9 +174,16 @@ bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, u
 /* Returns a deep copy, or NULL if out of memory. */
 struct definition *definition_copy(const struct definition *definition);
 
-/* Returns a copy for activation at `start_ms`, with any pending shift by the pause applied. All
- * times shift equally, except as `keeps_freeze` says, and none beyond MOMENT_MS_MAX. Returns NULL
- * if out of memory. */
+/* Gives back the time of a pause from `paused_at_ms` to `resumed_ms`, by the phase in which it
+ * began (phase.h). Scheduled or open: all times shift equally, and none beyond MOMENT_MS_MAX. Late:
+ * only `late_ms` grows, up to LATE_MS_MAX. Ended: nothing changes. Below LEVEL_EXTEND_PHASE the
+ * times always shift. From LEVEL_FROZEN_FIXED on, a `frozen_at` that had passed stays. */
+void definition_extend(struct definition *definition, int64_t paused_at_ms, uint64_t resumed_ms,
+                       uint32_t rules);
+
+/* Returns a copy for activation at `start_ms`, extended as its `paused_at_ms` and `keeps_freeze`
+ * say, or NULL if out of memory. Groups may apply this at different levels, so it never goes by
+ * phase. */
 struct definition *definition_resumed(const struct definition *definition, uint64_t start_ms);
 
 /* Returns a zeroed definition with `treasures` zeroed treasures, or NULL if out of memory. */

@@ -4,6 +4,8 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition.h"
+#include "cluster/hunt/phase.h"
+#include "cluster/values/levels.h"
 
 /* The last epoch that closes by `frozen_at`. If there is none, 0, which no cluster has. */
 bool definition_frozen(const struct definition *definition, uint32_t epoch_ms, uint64_t *ret_last)
@@ -42,6 +44,11 @@ static int64_t later(int64_t a, int64_t b)
     return a > b ? a : b;
 }
 
+static int64_t earlier(int64_t a, int64_t b)
+{
+    return a < b ? a : b;
+}
+
 static int64_t latest_time(const struct definition *definition)
 {
     int64_t latest = definition->has_opens_at ? definition->opens_at_ms : 0;
@@ -55,18 +62,11 @@ static int64_t latest_time(const struct definition *definition)
     return latest;
 }
 
-/* Moving a freeze that had begun would reveal as much hidden play as the pause was long. */
-static bool freeze_moves(const struct definition *definition)
-{
-    return definition->has_frozen_at &&
-           (!definition->keeps_freeze || definition->frozen_at_ms > definition->paused_at_ms);
-}
-
-static void move_times(struct definition *definition, int64_t by_ms)
+static void move_times(struct definition *definition, int64_t by_ms, bool moves_freeze)
 {
     definition->opens_at_ms += definition->has_opens_at ? by_ms : 0;
     definition->closes_at_ms += definition->has_closes_at ? by_ms : 0;
-    definition->frozen_at_ms += freeze_moves(definition) ? by_ms : 0;
+    definition->frozen_at_ms += moves_freeze ? by_ms : 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];
         treasure->window_from_ms += treasure->has_window ? by_ms : 0;
@@ -75,15 +75,32 @@ static void move_times(struct definition *definition, int64_t by_ms)
     }
 }
 
+void definition_extend(struct definition *definition, int64_t paused_at_ms, uint64_t resumed_ms,
+                       uint32_t rules)
+{
+    const int64_t until_ms = resumed_ms < MOMENT_MS_MAX ? (int64_t)resumed_ms : MOMENT_MS_MAX;
+    const int64_t pause_ms = later(until_ms - paused_at_ms, 0);
+    const enum hunt_phase phase =
+        rules >= LEVEL_EXTEND_PHASE ? hunt_phase(definition, NOT_PAUSED, paused_at_ms) : PHASE_OPEN;
+    /* Moving a `closes_at` that had passed would count finds that were made after it. */
+    if (phase == PHASE_LATE)
+        definition->late_ms = (uint32_t)earlier(definition->late_ms + pause_ms, LATE_MS_MAX);
+    if (phase == PHASE_LATE || phase == PHASE_ENDED)
+        return;
+    /* Moving a freeze that had begun would reveal as much hidden play as the pause was long. */
+    const bool keeps_freeze =
+        rules >= LEVEL_FROZEN_FIXED && definition->frozen_at_ms <= paused_at_ms;
+    move_times(definition, earlier(pause_ms, MOMENT_MS_MAX - latest_time(definition)),
+               definition->has_frozen_at && !keeps_freeze);
+}
+
 struct definition *definition_resumed(const struct definition *definition, uint64_t start_ms)
 {
     struct definition *resumed = definition_copy(definition);
     if (resumed == NULL || resumed->paused_at_ms == 0)
         return resumed;
-    const int64_t margin_ms = MOMENT_MS_MAX - latest_time(resumed);
-    const int64_t start = start_ms < MOMENT_MS_MAX ? (int64_t)start_ms : MOMENT_MS_MAX;
-    const int64_t pause_ms = later(start - resumed->paused_at_ms, 0);
-    move_times(resumed, pause_ms < margin_ms ? pause_ms : margin_ms);
+    definition_extend(resumed, resumed->paused_at_ms, start_ms,
+                      resumed->keeps_freeze ? LEVEL_FROZEN_FIXED : LEVEL_HUNT_COMMANDS);
     resumed->paused_at_ms = 0;
     resumed->keeps_freeze = false;
     return resumed;

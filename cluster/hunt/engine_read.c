@@ -6,6 +6,7 @@
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/itinerary.h"
 #include "cluster/hunt/nearest.h"
+#include "cluster/hunt/phase.h"
 #include "cluster/hunt/rules.h"
 
 static const struct player newcomer;
@@ -100,7 +101,9 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
         .holdings = &holdings,
     };
     const uint64_t t_us = hlc_us(moment->hlc);
-    const bool playing = rules_hunt_open(played->definition, t_us) && !moment_pauses(moment, hunt);
+    const bool playing =
+        hunt_phase(played->definition, NOT_PAUSED, (int64_t)(t_us / 1000)) == PHASE_OPEN &&
+        !moment_pauses(moment, hunt);
     list_remaining(played, &itinerary, t_us, playing, ret_page);
 }
 

@@ -5,6 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/itinerary.h"
+#include "cluster/hunt/phase.h"
 
 /* Client times and the times in a hunt file can overflow when converted to microseconds, so the
  * arithmetic saturates. */
@@ -152,25 +153,23 @@ bool rules_window_ended(const struct treasure *treasure, uint64_t t_us)
     return treasure->has_window && !is_before(t_us, treasure->window_to_ms);
 }
 
-static bool has_closed(const struct definition *definition, uint64_t t_us)
+/* Pauses are judged before these rules. */
+static enum hunt_phase phase_of(const struct trial *trial)
 {
-    return definition->has_closes_at && !is_before(t_us, definition->closes_at_ms);
+    return hunt_phase(trial->hunt->definition, NOT_PAUSED, (int64_t)(trial->t_us / US_PER_MS));
 }
 
-/* Rule 2, once the hunt has closed: a claim that was made before then may arrive `late_ms` late. */
-static bool is_within_grace(const struct trial *trial)
+/* Rule 2: a claim that was made before `closes_at` may arrive in the late phase. Returns
+ * OUTCOME_NONE if the hunt takes the action. */
+static enum outcome judge_phase(const struct trial *trial)
 {
-    const struct definition *definition = trial->hunt->definition;
-    return trial->action->kind == ACTION_CLAIM &&
-           trial->action->time_ms < definition->closes_at_ms &&
-           is_before(trial->t_us, definition->closes_at_ms + definition->late_ms);
-}
-
-bool rules_hunt_open(const struct definition *definition, uint64_t t_us)
-{
-    if (definition->has_opens_at && is_before(t_us, definition->opens_at_ms))
-        return false;
-    return !has_closed(definition, t_us);
+    const enum hunt_phase phase = phase_of(trial);
+    if (phase == PHASE_SCHEDULED)
+        return OUTCOME_NOT_OPEN;
+    const bool made_in_time = trial->action->kind == ACTION_CLAIM &&
+                              trial->action->time_ms < trial->hunt->definition->closes_at_ms;
+    return phase == PHASE_OPEN || (phase == PHASE_LATE && made_in_time) ? OUTCOME_NONE
+                                                                        : OUTCOME_ENDED;
 }
 
 /* Rule 7: the state of a treasure that is open to the player. The lowest class wins. */
@@ -192,7 +191,7 @@ static enum candidate_class classify(const struct trial *trial, const struct tre
     if (treasure->supply == 0)
         return CLASS_FREE;
     /* Late claims win no prizes, so that awards and proofs settle on time. */
-    if (has_closed(trial->hunt->definition, trial->t_us))
+    if (phase_of(trial) == PHASE_LATE)
         return CLASS_CLOSED;
     return hunt_state_left(trial->hunt, treasure->number) == 0 ? CLASS_SOLD_OUT : CLASS_FREE;
 }
@@ -364,16 +363,9 @@ void rules_judge(const struct trial *trial, struct verdict *ret_verdict)
     const struct action *action = trial->action;
     CHECK(definition != NULL);
     CHECK(trial->t_us <= HLC_US_MAX);
-    *ret_verdict = (struct verdict){.outcome = OUTCOME_NONE, .pace_us = pace_us(trial)};
-
-    if (definition->has_opens_at && is_before(trial->t_us, definition->opens_at_ms)) {
-        ret_verdict->outcome = OUTCOME_NOT_OPEN;
+    *ret_verdict = (struct verdict){.outcome = judge_phase(trial), .pace_us = pace_us(trial)};
+    if (ret_verdict->outcome != OUTCOME_NONE)
         return;
-    }
-    if (has_closed(definition, trial->t_us) && !is_within_grace(trial)) {
-        ret_verdict->outcome = OUTCOME_ENDED;
-        return;
-    }
     if (definition->rate_claims > 0) {
         ret_verdict->took_token = take_token(trial, ret_verdict->pace_us, &ret_verdict->bucket);
         if (!ret_verdict->took_token) {

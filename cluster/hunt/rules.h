@@ -51,9 +51,6 @@ bool rules_in_window(const struct treasure *treasure, uint64_t t_us);
 /* Returns true if the treasure has a window that has ended by `t_us`. */
 bool rules_window_ended(const struct treasure *treasure, uint64_t t_us);
 
-/* Returns true if the hunt has opened and not closed at `t_us`. */
-bool rules_hunt_open(const struct definition *definition, uint64_t t_us);
-
 /* Returns the points of a treasure of the active version at `t_us`. */
 uint32_t rules_points(const struct hunt_state *hunt, const struct treasure *treasure,
                       uint32_t epoch_ms, uint64_t t_us);

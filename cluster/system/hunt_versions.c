@@ -1,5 +1,6 @@
 #include "cluster/system/hunt_versions.h"
 
+#include "cluster/hunt/phase.h"
 #include "cluster/values/levels.h"
 
 /* A version is scheduled at most two epochs ahead (step/hunts/rollout.h). One more allows for a
@@ -61,8 +62,9 @@ bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch)
     return hunt->version_count > 0;
 }
 
-/* The end may lie before its version took effect. Until then the previous version decided. */
-uint64_t hunt_versions_closed_from(const struct hunt *hunt, uint32_t epoch_ms)
+/* Returns the first epoch from which no version accepts claims, even late ones, or UINT64_MAX. The
+ * end may lie before its version took effect. Until then the previous version decided. */
+static uint64_t closed_from(const struct hunt *hunt, uint32_t epoch_ms)
 {
     uint64_t closed = UINT64_MAX;
     for (uint32_t i = hunt->version_count; i-- > 0;) {
@@ -71,13 +73,23 @@ uint64_t hunt_versions_closed_from(const struct hunt *hunt, uint32_t epoch_ms)
             continue;
         if (version->definition == NULL || !version->definition->has_closes_at)
             break;
-        const int64_t end_ms = version->definition->closes_at_ms + version->definition->late_ms;
-        const uint64_t own = (uint64_t)end_ms / epoch_ms + 1;
+        const uint64_t own = (uint64_t)hunt_end_ms(version->definition) / epoch_ms + 1;
         if (own > version->active_from_epoch)
             return own < closed ? own : closed;
         closed = version->active_from_epoch;
     }
     return closed;
+}
+
+bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_next)
+{
+    const struct hunt_version *newest = hunt_newest_active(hunt);
+    if (newest == NULL || newest->definition == NULL || settled_next < closed_from(hunt, epoch_ms))
+        return false;
+    const int64_t paused_at_ms =
+        hunt_paused(hunt, settled_next) ? (int64_t)(hunt->pause.since_us / 1000) : NOT_PAUSED;
+    return hunt_phase(newest->definition, paused_at_ms, (int64_t)(settled_next * epoch_ms)) ==
+           PHASE_ENDED;
 }
 
 /* Cancelled versions go first, so that failed uploads never displace active ones. Then the oldest

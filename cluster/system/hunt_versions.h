@@ -21,8 +21,10 @@ bool hunt_versions_opened(const struct hunt *hunt, uint64_t epoch, int64_t now_m
  * `listed: false`. False once a deleted hunt's versions are discarded. */
 bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch);
 
-/* Returns the first epoch from which no version accepts claims, even late ones, or UINT64_MAX. */
-uint64_t hunt_versions_closed_from(const struct hunt *hunt, uint32_t epoch_ms);
+/* Returns true if results that count the claims of all epochs before `settled_next` are the hunt's
+ * final ones: it had ended by then (hunt/phase.h), under every version. Every `final` of a board or
+ * a list comes from here. */
+bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_next);
 
 /* Returns the index of the version to evict from a full list under these rules. */
 uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules);

@@ -255,7 +255,7 @@ bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
                            uint64_t settled_next)
 {
     const struct settings *settings = cluster_settings(node_cluster(routes->node));
-    return settled_next >= hunt_versions_closed_from(hunt, settings->epoch_ms);
+    return hunt_is_final(hunt, settings->epoch_ms, settled_next);
 }
 
 /* A response that is pinned to an earlier epoch is immutable, so it says nothing about the present.
@@ -269,8 +269,7 @@ static void describe_board(const struct call *call, const struct board_request *
         immutable ? ROUTES_NOT_FROZEN : routes_frozen_epoch(call->routes, wanted->hunt);
     if (wanted->pinned || (wanted->hidden && shown->epoch >= wanted->last))
         return;
-    shown->final = shown->board->complete &&
-                   routes_board_is_final(call->routes, wanted->hunt, shown->board->settled_next);
+    shown->final = routes_board_is_final(call->routes, wanted->hunt, shown->board->settled_next);
     shown->behind_since_ms = wanted->hidden ? 0 : cluster_all_behind_since_ms(cluster);
 }
 

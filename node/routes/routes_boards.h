@@ -8,7 +8,7 @@
 /* 503: there is no board to show yet. */
 void routes_refuse_boardless(struct http_request *request);
 
-/* Returns true if a complete board that is settled this far has the hunt's result. */
+/* Returns true if a board that is settled this far has the hunt's result. */
 bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
                            uint64_t settled_next);
 

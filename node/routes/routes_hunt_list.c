@@ -33,15 +33,15 @@ const char *routes_hunt_list_cache(const struct call *call)
 }
 
 /* The part of a hunt's description that depends on the cluster and the time. */
-struct hunt_phase {
+struct hunt_status {
     bool paused;
     uint64_t frozen_epoch;
 };
 
-static struct hunt_phase phase_of(const struct call *call, const struct hunt *hunt)
+static struct hunt_status status_of(const struct call *call, const struct hunt *hunt)
 {
-    return (struct hunt_phase){.paused = routes_hunt_paused(call, hunt),
-                               .frozen_epoch = routes_frozen_epoch(call->routes, hunt)};
+    return (struct hunt_status){.paused = routes_hunt_paused(call, hunt),
+                                .frozen_epoch = routes_frozen_epoch(call->routes, hunt)};
 }
 
 /* Writes `play`, and `paused_since_ms` if the hunt is paused. */
@@ -72,21 +72,21 @@ static void write_frame(struct json_text *text, const struct definition *definit
         json_text_add_signed(text, "frozen_at_ms", definition->frozen_at_ms);
 }
 
-static void write_entry(struct json_text *text, const struct hunt *hunt, struct hunt_phase phase)
+static void write_entry(struct json_text *text, const struct hunt *hunt, struct hunt_status status)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
     json_text_add_string(text, "hunt", hunt->name.text);
     if (version->definition->title != NULL)
         json_text_add_string(text, "title", version->definition->title);
     write_frame(text, version->definition);
-    routes_write_frozen(text, phase.frozen_epoch);
+    routes_write_frozen(text, status.frozen_epoch);
     json_text_add_number(text, "version", version->version);
     json_text_add_quoted(text, "active_from_epoch", version->active_from_epoch);
     json_text_add_number(text, "treasures", version->definition->treasure_count);
     routes_write_flag(text, "join", hunt_entrance(hunt) != NULL);
     routes_write_flag(text, "join_closed",
                       hunt_entrance(hunt) != NULL && hunt_entrance(hunt)->closed);
-    write_play(text, hunt, phase.paused);
+    write_play(text, hunt, status.paused);
     routes_write_message(text, hunt);
     if (version->definition->unlisted)
         json_text_add_bool(text, "listed", false);
@@ -105,7 +105,7 @@ void routes_get_hunts(const struct call *call)
             !routes_lists_hunt(call, hunt))
             continue;
         json_text_object(&text);
-        write_entry(&text, hunt, phase_of(call, hunt));
+        write_entry(&text, hunt, status_of(call, hunt));
         json_text_object_end(&text);
     }
     json_text_array_end(&text);
@@ -187,10 +187,10 @@ bool routes_has_info(const struct hunt *hunt)
 }
 
 static void write_description(struct json_text *text, const struct config *config,
-                              const struct hunt *hunt, struct hunt_phase phase)
+                              const struct hunt *hunt, struct hunt_status status)
 {
     const struct definition *definition = hunt_newest_active(hunt)->definition;
-    write_entry(text, hunt, phase);
+    write_entry(text, hunt, status);
     write_rules(text, definition);
     display_write(text, definition->display);
     write_tiles(text, config, definition->display);
@@ -200,7 +200,7 @@ void routes_write_draft_info(struct json_text *text, const struct config *config
                              const struct hunt *hunt)
 {
     json_text_object(text);
-    write_description(text, config, hunt, (struct hunt_phase){.frozen_epoch = ROUTES_NOT_FROZEN});
+    write_description(text, config, hunt, (struct hunt_status){.frozen_epoch = ROUTES_NOT_FROZEN});
     json_text_object_end(text);
 }
 
@@ -208,7 +208,7 @@ void routes_write_info(struct json_text *text, const struct call *call, const st
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
     json_text_object(text);
-    write_description(text, node_config(call->routes->node), hunt, phase_of(call, hunt));
+    write_description(text, node_config(call->routes->node), hunt, status_of(call, hunt));
     /* A node that is behind may describe an earlier hunt with this id. A client that already knows
      * the later one would take that for a change, and discard its data. */
     if (version->definition->instance != 0 &&

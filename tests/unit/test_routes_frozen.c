@@ -540,6 +540,40 @@ static void a_late_closing_time_makes_no_earlier_board_final(void **state)
     await_final(stage, "\"rank\":1,\"player\":\"" OTHER);
 }
 
+static void assert_not_final(struct stage *stage)
+{
+    get(stage, PATH "/leaderboard");
+    assert_hides("\"final\":true");
+    get(stage, PATH "/leaderboard/around/" PLAYER);
+    assert_hides("\"final\":true");
+    get(stage, PATH "/players");
+    assert_hides("\"final\":true");
+}
+
+static void nothing_is_final_in_a_pause_that_began_before_the_end(void **state)
+{
+    struct stage *stage = *state;
+    play_harbour(stage, CLOSES HARBOUR);
+    claim_at(stage, PLAYER, 1, 100, 0);
+    change(stage, "PUT", PATH "/pause");
+    pass_epochs(stage, 20);
+    assert_not_final(stage);
+    change(stage, "DELETE", PATH "/pause");
+    assert_not_final(stage);
+    await_final(stage, "\"rank\":1,\"player\":\"" PLAYER);
+}
+
+static void a_pause_after_the_end_leaves_the_board_final(void **state)
+{
+    struct stage *stage = *state;
+    play_harbour(stage, CLOSES HARBOUR);
+    pass_epochs(stage, 10);
+    change(stage, "PUT", PATH "/pause");
+    pass_epochs(stage, 3);
+    get(stage, PATH "/leaderboard");
+    assert_tells("\"final\":true");
+}
+
 static void the_frozen_board_is_never_final(void **state)
 {
     struct stage *stage = *state;
@@ -643,6 +677,8 @@ int main(void)
         AFTER(open_plain, a_board_is_final_only_with_the_last_award),
         AFTER(open_plain, a_hunt_without_players_becomes_final),
         AFTER(open_plain, a_late_closing_time_makes_no_earlier_board_final),
+        AFTER(open_plain, nothing_is_final_in_a_pause_that_began_before_the_end),
+        AFTER(open_plain, a_pause_after_the_end_leaves_the_board_final),
         TEST(the_frozen_board_is_never_final),
         AFTER(open_podium, a_rival_sees_the_supply_as_it_was),
         AFTER(open_frozen_at_level_6, below_level_7_a_rival_sees_no_supply),

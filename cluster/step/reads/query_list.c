@@ -230,13 +230,14 @@ static bool is_over(const struct cluster *cluster, const struct query_message *a
                     const struct range_set *ranges)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, ask->hunt);
-    const uint64_t closed_from =
-        hunt != NULL ? hunt_versions_closed_from(hunt, cluster_settings(cluster)->epoch_ms)
-                     : UINT64_MAX;
+    if (hunt == NULL)
+        return false;
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(ranges, range))
             continue;
-        if (range_state_settle_next(cluster->range_replicas[range]->state) < closed_from ||
+        const uint64_t settled_next =
+            range_state_settle_next(cluster->range_replicas[range]->state);
+        if (!hunt_is_final(hunt, cluster_settings(cluster)->epoch_ms, settled_next) ||
             !engine_is_over(engine_of(cluster, range), ask->hunt, ask->before))
             return false;
     }
