@@ -28,6 +28,8 @@ struct caps {
     uint32_t system_changes;       /* system log entries in one response */
     uint32_t system_changes_kept;  /* for such responses */
     uint32_t snapshot_send_window; /* unacknowledged chunks of a snapshot transfer */
+    uint32_t snapshot_epochs;      /* between a range's snapshots */
+    uint32_t snapshot_hold_bytes;  /* the floor of the limit on a held log */
     uint32_t plan_steps;           /* placement records proposed in one round */
     uint32_t moves;                /* replicas reported gone, or deleted, at a time */
 };

@@ -365,6 +365,70 @@ static void a_damaged_chunk_is_refused(void **state)
     play_fini(&play);
 }
 
+/* Runs a backup on the other nodes until range 0's log is `percent` of the size that makes a
+ * snapshot due on its leader. */
+static void hold_log_until(uint32_t away, uint64_t percent)
+{
+    for (uint32_t ms = 0;; ms += 100) {
+        struct cluster_snapshot last;
+        assert_true(cluster_snapshot(core(rig_leader(&play.rig, 0)), 0, &last));
+        assert_true(last.bytes >= SNAPSHOT_BYTES && ms < 4 * AWAY_MS);
+        if (100 * last.log_bytes >= percent * last.bytes)
+            return;
+        for (uint32_t i = 1; i < 3; i++)
+            rig_event(&play.rig, (away + i) % 3, &(struct cluster_event){.kind = EVENT_BACKUP});
+        rig_run(&play.rig, 100);
+    }
+}
+
+static void a_transfer_succeeds_while_a_backup_holds_a_long_log(void **state)
+{
+    (void)state;
+    const uint32_t away = leave_one_behind();
+    hold_log_until(away, 500);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint64_t held = stored(leader, 0)->snapshot_index;
+    rig_restart(&play.rig, away);
+    catch_up(away);
+    assert_true(adopted(away) >= 1);
+    assert_int_equal(stored(leader, 0)->snapshot_index, held);
+    assert_nothing_lost(away);
+    play_fini(&play);
+}
+
+/* Only the first chunk of range 0 arrives. */
+static enum rig_fate stalling(const struct message *message)
+{
+    const bool lost =
+        is_chunk(message) && message->snapshot.group == 0 && message->snapshot.chunk > 0;
+    return lost ? RIG_LOST : RIG_ARRIVES;
+}
+
+static void a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup(void **state)
+{
+    (void)state;
+    const uint32_t away = leave_one_behind();
+    play.rig.caps.snapshot_hold_bytes = 1;
+    for (uint32_t i = 1; i < 3; i++)
+        rig_restart(&play.rig, (away + i) % 3);
+    rig_settle(&play.rig);
+    hold_log_until(away, 370);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint64_t held = stored(leader, 0)->snapshot_index;
+    play.rig.fate = stalling;
+    rig_restart(&play.rig, away);
+    for (uint32_t ms = 0; strstr(play.rig.warning, "the log has grown too much") == NULL; ms++) {
+        assert_true(ms < CAUGHT_UP_MS);
+        assert_int_equal(stored(leader, 0)->snapshot_index, held);
+        rig_run(&play.rig, 1);
+    }
+    rig_run(&play.rig, 500);
+    assert_true(stored(leader, 0)->snapshot_index > held);
+    play.rig.fate = NULL;
+    catch_up(away);
+    play_fini(&play);
+}
+
 /* Lagging nodes are served one after another, without waiting for a timeout. */
 static void two_lagging_nodes_catch_up_together(void **state)
 {
@@ -507,6 +571,8 @@ int main(void)
         cmocka_unit_test(a_full_disk_at_either_end_only_delays_a_transfer),
         cmocka_unit_test(chunks_may_be_lost_repeated_and_reordered),
         cmocka_unit_test(a_damaged_chunk_is_refused),
+        cmocka_unit_test(a_transfer_succeeds_while_a_backup_holds_a_long_log),
+        cmocka_unit_test(a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup),
         cmocka_unit_test(two_lagging_nodes_catch_up_together),
         cmocka_unit_test(a_node_without_the_settings_is_sent_them_first),
         cmocka_unit_test(a_node_that_joins_a_compacted_cluster_becomes_a_voter),

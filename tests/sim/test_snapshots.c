@@ -350,6 +350,35 @@ static void an_old_snapshot_is_replaced_however_short_the_log_is(void **state)
     rig_fini(&rig);
 }
 
+/* With the default limits, and restarts that must not reset the count. */
+static void idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little(void **state)
+{
+    (void)state;
+    enum { RANGES = 4, EPOCH_MS = 100 };
+    rig_init_taking(&rig, 1, RANGES, EPOCH_MS, SNAPSHOT_LOG_BYTES);
+    rig_settle(&rig);
+    uint64_t index[RANGES] = {0};
+    uint32_t taken[RANGES] = {0};
+    for (uint32_t epoch = 100; epoch <= 4200; epoch += 100) {
+        rig_run(&rig, 100 * EPOCH_MS);
+        uint32_t together = 0;
+        for (uint32_t range = 0; range < RANGES; range++) {
+            const bool is_new = stored(0, range)->snapshot_index != index[range];
+            index[range] = stored(0, range)->snapshot_index;
+            taken[range] += is_new;
+            together += is_new;
+        }
+        assert_true(together <= 1);
+        if (epoch % 1500 == 0)
+            rig_restart(&rig, 0);
+    }
+    for (uint32_t range = 0; range < RANGES; range++) {
+        assert_int_equal(taken[range], 1);
+        assert_true(stored(0, range)->compacted > stored(0, range)->count / 2);
+    }
+    rig_fini(&rig);
+}
+
 /* The log of a node that is catching up also lags behind its clock. */
 static void a_fast_clock_makes_no_snapshot_due(void **state)
 {
@@ -389,6 +418,7 @@ int main(void)
         cmocka_unit_test(the_log_stays_for_a_replica_that_is_away),
         cmocka_unit_test(a_range_that_is_always_due_waits_for_the_others),
         cmocka_unit_test(an_old_snapshot_is_replaced_however_short_the_log_is),
+        cmocka_unit_test(idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little),
         cmocka_unit_test(a_fast_clock_makes_no_snapshot_due),
         cmocka_unit_test(no_snapshot_is_taken_when_disabled),
     };

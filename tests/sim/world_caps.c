@@ -42,13 +42,14 @@ static void trace(const struct world *world)
         "caps: effects %u, turn %u, entry %u, waiting %u, forwards %u, message %u, commands %u, "
         "queries %u, looks %u, pulls %u, fills %u, chunks %u, window %u, steps %u, "
         "moves %u, ledgers %u, backlog %u, read %u, addresses %u, changes %u of %u, epoch work %u, "
-        "learn %u",
+        "learn %u, snapshot epochs %u, hold %u",
         core->step_effects, core->turn_bytes, core->entry_actions, core->waiting_actions,
         core->forwards, core->message_actions, core->player_commands, core->queries,
         core->query_looks, core->summary_pulls, core->ledger_fills, core->system_copy_chunks,
         core->snapshot_send_window, core->plan_steps, core->moves, core->ledgers_bytes,
         core->backlog_bytes, caps->read_bytes_max, caps->remembered_max, core->system_changes,
-        core->system_changes_kept, core->epoch_work, core->learn_bytes);
+        core->system_changes_kept, core->epoch_work, core->learn_bytes, core->snapshot_epochs,
+        core->snapshot_hold_bytes);
 }
 
 void caps_draw(struct world *world)
@@ -70,5 +71,7 @@ void caps_draw(struct world *world)
     caps->core.system_changes_kept = draw(&rng, 1, 8);
     caps->core.epoch_work = draw(&rng, 100, 1000);
     caps->core.learn_bytes = draw(&rng, 1, 2000);
+    caps->core.snapshot_epochs = draw(&rng, 8, 64);
+    caps->core.snapshot_hold_bytes = draw(&rng, 1, 4000);
     trace(world);
 }

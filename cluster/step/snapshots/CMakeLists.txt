@@ -2,6 +2,7 @@ cairn_sources(cairn_cluster
     backup.c
     purge.c
     snapshot_file.c
+    snapshot_policy.c
     snapshot_recv.c
     snapshot_send.c
     snapshots.c

@@ -6,10 +6,6 @@
 #include "cluster/step/snapshots/snapshots.h"
 #include "cluster/step/state.h"
 
-/* The hold ends when the log reaches this multiple of the snapshot threshold, or of the default
- * threshold if that is larger. */
-#define LOG_FACTOR 4
-
 void backup_hold(struct cluster *cluster, uint64_t purge_epoch)
 {
     cluster->backup.until_us = cluster->now.monotonic_us + UINT64_C(1000) * CLUSTER_BACKUP_MS;
@@ -48,12 +44,6 @@ void backup_taken(struct cluster *cluster, const struct cluster_event *event)
     else
         rollout_propose(cluster, token,
                         &(struct record){.kind = RECORD_BACKUP, .epoch = event->backed_up.epoch});
-}
-
-bool backup_defers_snapshot(const struct cluster *cluster, uint64_t bytes, uint64_t least)
-{
-    const uint64_t due = least > SNAPSHOT_LOG_BYTES ? least : SNAPSHOT_LOG_BYTES;
-    return backup_holds(cluster) && bytes / LOG_FACTOR < due;
 }
 
 bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoch,

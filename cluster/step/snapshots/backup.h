@@ -1,6 +1,6 @@
 /* cluster/step/snapshots/backup.h -- The backup hold, which defers snapshots so that stored data
  * stays unchanged while a backup reads it. It is limited by a timeout, which each backup request
- * renews, and by log growth. */
+ * renews, and by log growth (snapshot_policy.h). */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_BACKUP_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_BACKUP_H
 
@@ -27,9 +27,5 @@ bool backup_awaits_purge(const struct cluster *cluster, uint64_t first, uint64_t
 /* Handles EVENT_BACKED_UP. The backup is recorded in the system log, so that every node reports it
  * even if the nodes that served it are gone. */
 void backup_taken(struct cluster *cluster, const struct cluster_event *event);
-
-/* Returns true if a due snapshot must wait. `bytes` is the log since the last one, and `least` the
- * size that makes one due. */
-bool backup_defers_snapshot(const struct cluster *cluster, uint64_t bytes, uint64_t least);
 
 #endif

@@ -4,7 +4,6 @@
 #include "cluster/ranges/range_purge.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/snapshots/backup.h"
-#include "cluster/step/snapshots/snapshot_send.h"
 #include "cluster/step/snapshots/state_reader.h"
 #include "cluster/step/state.h"
 
@@ -149,37 +148,30 @@ static void check_state(const struct cluster *cluster, struct local_replica *rep
         purge->first_stale = NOTHING_STALE;
 }
 
-/* Returns false if a transfer of the group goes first. */
-static bool make_way(struct cluster *cluster, struct local_replica *replica, bool overdue)
-{
-    const bool sending = snapshot_send_is_active(cluster, replica->number);
-    if (sending && (!overdue || replica->purge.interrupted))
-        return false;
-    if (sending)
-        snapshot_send_abort(cluster, "erased data must be purged first");
-    replica->purge.interrupted = sending;
-    return true;
-}
-
-bool purge_needs_snapshot(struct cluster *cluster, struct local_replica *replica)
+enum purge_need purge_need(const struct cluster *cluster, struct local_replica *replica)
 {
     struct replica_purge *purge = &replica->purge;
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (purge->oldest == 0)
-        return false;
+        return PURGE_NOT_DUE;
     check_state(cluster, replica);
     if (purge->first_stale <= purge->oldest)
-        return purge->shrink_index != 0 && purge->trim_index == 0 && !backup_holds(cluster) &&
-               !snapshot_send_is_active(cluster, replica->number);
+        return purge->shrink_index != 0 && purge->trim_index == 0 ? PURGE_DUE : PURGE_NOT_DUE;
     /* Another snapshot would trim the log early, under a replica that is catching up. */
     const bool resting = now_ms < purge->next_ms || purge->trim_index != 0;
     const bool awaited = backup_awaits_purge(cluster, purge->oldest, purge->first_stale);
     if (resting && !awaited)
-        return false;
+        return PURGE_NOT_DUE;
     if (purge->overdue_ms == 0)
         purge->overdue_ms = now_ms + PURGE_PATIENCE_MS;
-    const bool overdue = now_ms >= purge->overdue_ms;
-    return (awaited || overdue || !backup_holds(cluster)) && make_way(cluster, replica, overdue);
+    if (now_ms < purge->overdue_ms)
+        return awaited ? PURGE_OVERRIDES_BACKUP : PURGE_DUE;
+    return purge->interrupted ? PURGE_OVERRIDES_BACKUP : PURGE_OVERRIDES_TRANSFER;
+}
+
+void purge_snapshot_begins(struct local_replica *replica, bool aborted_transfer)
+{
+    replica->purge.interrupted = aborted_transfer;
 }
 
 /* `first_stale` describes the snapshot: since it began, only new removals have lowered it. */

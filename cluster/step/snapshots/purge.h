@@ -22,6 +22,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "cluster/step/snapshots/snapshot_policy.h"
+
 struct cluster;
 struct local_replica;
 struct range_replica;
@@ -84,9 +86,12 @@ void purge_adopting(struct cluster *cluster, struct local_replica *replica,
 /* Call when a replica is deleted. Its log may name players who are erased later, elsewhere. */
 void purge_dropped(struct cluster *cluster);
 
-/* Returns true if the replica must take a snapshot now, after aborting a transfer that is in the
- * way. Call before every local snapshot begins, and never while one is in progress. */
-bool purge_needs_snapshot(struct cluster *cluster, struct local_replica *replica);
+/* Returns the replica's need for a snapshot. Call before every local snapshot begins, and never
+ * while one is in progress. */
+enum purge_need purge_need(const struct cluster *cluster, struct local_replica *replica);
+
+/* Call when a local snapshot begins, for whatever reason. */
+void purge_snapshot_begins(struct local_replica *replica, bool aborted_transfer);
 
 /* Call when a local snapshot at `index` has been stored, for whatever reason it was taken. */
 void purge_stored(struct cluster *cluster, struct local_replica *replica, uint64_t index);

@@ -21,8 +21,6 @@
 #define PAUSE_MS 2000
 /* A transfer begins only if the replica has responded this recently. */
 #define HEARD_MS 1000
-/* A transfer is aborted when the log reaches this multiple of the snapshot threshold. */
-#define LOG_FACTOR 4
 
 static void forget_chunks(struct snapshot_send *send, uint32_t through)
 {
@@ -67,17 +65,6 @@ bool snapshot_send_is_active(const struct cluster *cluster, uint32_t group)
 bool snapshot_send_is_reading(const struct cluster *cluster, uint32_t group)
 {
     return cluster->snapshot_send.writer != NULL && cluster->snapshot_send.group == group;
-}
-
-bool snapshot_send_defers_snapshot(struct cluster *cluster, uint32_t group, uint64_t bytes,
-                                   uint64_t least)
-{
-    if (!snapshot_send_is_active(cluster, group))
-        return false;
-    if (bytes / LOG_FACTOR < least)
-        return true;
-    snapshot_send_abort(cluster, "the log has grown too much during the transfer");
-    return false;
 }
 
 void snapshot_send_end_group(struct cluster *cluster, uint32_t group)

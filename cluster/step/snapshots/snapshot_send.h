@@ -10,7 +10,7 @@
  *   aborted    the leadership or term ends, the receiver loses its progress, or it times out
  *
  * Meanwhile the group takes no local snapshot, so that the receiver can continue from the log. That
- * is bounded by the timeout, by LOG_FACTOR and by a purge (purge.h). */
+ * is bounded by the timeout, by log growth and by a purge (snapshot_policy.h). */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 
@@ -63,10 +63,6 @@ bool snapshot_send_is_active(const struct cluster *cluster, uint32_t group);
 void snapshot_send_abort(struct cluster *cluster, const char *why);
 /* Returns true if a transfer is reading the group's state, which allows only one reader. */
 bool snapshot_send_is_reading(const struct cluster *cluster, uint32_t group);
-/* Returns true if compaction must wait for a transfer. `bytes` is the log since the last snapshot,
- * and `least` the size that makes one due. Aborts the transfer if the log has grown too much. */
-bool snapshot_send_defers_snapshot(struct cluster *cluster, uint32_t group, uint64_t bytes,
-                                   uint64_t least);
 void snapshot_send_end_group(struct cluster *cluster, uint32_t group);
 void snapshot_send_turn_end(struct cluster *cluster);
 void snapshot_send_free(struct cluster *cluster);

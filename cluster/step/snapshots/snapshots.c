@@ -4,6 +4,7 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/snapshots/purge.h"
 #include "cluster/step/snapshots/snapshot_file.h"
+#include "cluster/step/snapshots/snapshot_policy.h"
 #include "cluster/step/state.h"
 #include "cluster/step/snapshots/state_writer.h"
 #include "cluster/step/snapshots/snapshot_send.h"
@@ -16,46 +17,47 @@ static uint64_t bytes_behind(const struct local_replica *replica)
     return group_applied_bytes(replica->group) - replica->snapshot.log_mark;
 }
 
-/* Returns the age of the last snapshot, or of the log. A range measures it in epochs, which
- * survives restarts; by the clock, every entry of a lagging log would make a snapshot due. The
- * system group is small, and simply takes an extra snapshot after a restart. */
-static uint64_t age_us(const struct cluster *cluster, const struct local_replica *replica)
+/* A range measures the age of its last snapshot, or of its log, in epochs, which survives restarts;
+ * by the clock, every entry of a lagging log would make a snapshot due. The system group is small,
+ * and simply takes an extra snapshot after a restart. */
+static void measure_age(const struct cluster *cluster, const struct local_replica *replica,
+                        struct snapshot_facts *facts)
 {
-    const struct settings *settings = cluster_settings(cluster);
+    const struct snapshot_mark *last = &replica->snapshot;
     const struct range_state *range = cluster_range_state(cluster, replica->number);
-    uint64_t since_us = replica->snapshot.stored_us;
-    uint64_t now_us = cluster->now.physical_us;
-    if (range != NULL && settings != NULL) {
-        const uint64_t epoch = replica->snapshot.epoch;
-        since_us =
-            hlc_us(epoch_start(epoch != 0 ? epoch : settings->first_epoch, settings->epoch_ms));
-        now_us = hlc_us(epoch_start(range_state_open_epoch(range), settings->epoch_ms));
+    if (range == NULL) {
+        const uint64_t now_us = cluster->now.physical_us;
+        facts->age_us = now_us > last->stored_us ? now_us - last->stored_us : 0;
+        return;
     }
-    return now_us > since_us ? now_us - since_us : 0;
+    const struct settings *settings = cluster_settings(cluster);
+    const uint64_t since = last->epoch != 0 ? last->epoch : settings->first_epoch;
+    const uint64_t open = range_state_open_epoch(range);
+    facts->epochs = open > since ? open - since : 0;
+    facts->age_us = facts->epochs * settings->epoch_ms * 1000;
+    facts->range = replica->number;
+    facts->ranges = settings->ranges;
 }
 
-/* A replica that was sent a snapshot lacks the log before it. This node archives that log at its
- * next snapshot, so take one soon: a replay that starts from that replica's state needs it. */
-static bool is_old(const struct cluster *cluster, const struct local_replica *replica)
+static struct snapshot_facts facts_of(const struct cluster *cluster, struct local_replica *replica)
 {
-    return cluster->config.snapshot_us != 0 &&
-           (replica->snapshot.sent || age_us(cluster, replica) >= cluster->config.snapshot_us);
-}
-
-static bool is_due(struct cluster *cluster, struct local_replica *replica)
-{
-    const struct group *group = replica->group;
-    if (group_applied(group) <= group_base_index(group) || group_broken(group))
-        return false;
-    if (purge_needs_snapshot(cluster, replica))
-        return true;
-    const uint64_t least = replica->snapshot.bytes > cluster->config.snapshot_bytes
-                               ? replica->snapshot.bytes
-                               : cluster->config.snapshot_bytes;
-    const uint64_t bytes = bytes_behind(replica);
-    return (bytes >= least || is_old(cluster, replica)) &&
-           !snapshot_send_defers_snapshot(cluster, replica->number, bytes, least) &&
-           !backup_defers_snapshot(cluster, bytes, least);
+    const struct cluster_config *config = &cluster->config;
+    const bool applied = group_applied(replica->group) > group_base_index(replica->group);
+    struct snapshot_facts facts = {
+        .applied = applied,
+        .sent = replica->snapshot.sent,
+        .log_bytes = bytes_behind(replica),
+        .last_bytes = replica->snapshot.bytes,
+        .purge = applied ? purge_need(cluster, replica) : PURGE_NOT_DUE,
+        .backup = backup_holds(cluster),
+        .transfer = snapshot_send_is_active(cluster, replica->number),
+        .limits = {.log_bytes = config->snapshot_bytes,
+                   .age_us = config->snapshot_us,
+                   .epochs = caps_or(config->caps.snapshot_epochs, SNAPSHOT_EPOCHS_MAX),
+                   .hold_bytes = caps_or(config->caps.snapshot_hold_bytes, SNAPSHOT_LOG_BYTES)},
+    };
+    measure_age(cluster, replica, &facts);
+    return facts;
 }
 
 /* --- Taking a snapshot ------------------------------------------------------------------------ */
@@ -89,8 +91,17 @@ void snapshots_tick(struct cluster *cluster)
         const uint32_t place = (snapshots->place + i) % (cluster->range_end + 1);
         struct local_replica *replica = replicas_at(cluster, place);
         if (replica == NULL || !state_writer_possible(cluster, replica) ||
-            !is_due(cluster, replica))
+            group_broken(replica->group))
             continue;
+        const struct snapshot_facts facts = facts_of(cluster, replica);
+        const enum snapshot_decision decision = snapshot_policy(&facts);
+        if (decision == SNAPSHOT_WAIT)
+            continue;
+        if (decision == SNAPSHOT_ABORT_AND_TAKE)
+            snapshot_send_abort(cluster, facts.purge == PURGE_OVERRIDES_TRANSFER
+                                             ? "erased data must be purged first"
+                                             : "the log has grown too much during the transfer");
+        purge_snapshot_begins(replica, decision == SNAPSHOT_ABORT_AND_TAKE);
         snapshots->place = place + 1;
         begin(cluster, replica);
         return;

@@ -1,9 +1,6 @@
-/* cluster/step/snapshots/snapshots.h -- Scheduling of local snapshots, and log compaction. A group
- * takes a snapshot when its log has grown by the configured size or by the size of its last
- * snapshot, whichever is larger, so that snapshots write no more than the log does. It may also
- * take one by age, or for a purge (purge.h). Groups take turns, one at a time. The state is read
- * through a copy-on-write view (base/cut.h), at most one chunk per step, which bounds the added
- * latency. */
+/* cluster/step/snapshots/snapshots.h -- Local snapshots, and log compaction. snapshot_policy.h
+ * decides when a group takes one. Groups take turns, one at a time. The state is read through a
+ * copy-on-write view (base/cut.h), at most one chunk per step, which bounds the added latency. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOTS_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOTS_H
 
