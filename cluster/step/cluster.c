@@ -12,12 +12,12 @@
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/hunts/summary_parts.h"
-#include "cluster/step/nodes/clocks.h"
 #include "cluster/step/nodes/inquiry.h"
 #include "cluster/step/nodes/join.h"
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/member_states.h"
 #include "cluster/step/nodes/membership.h"
+#include "cluster/step/nodes/readiness.h"
 #include "cluster/step/nodes/settings_commands.h"
 #include "cluster/step/nodes/starting.h"
 #include "cluster/step/nodes/system_copy.h"
@@ -246,12 +246,6 @@ static void take_request(struct cluster *cluster, const struct cluster_event *ev
     }
 }
 
-static void note_readiness(struct cluster *cluster)
-{
-    const char *reason;
-    cluster->was_ready = cluster->was_ready || cluster_ready(cluster, &reason);
-}
-
 static void persisted(struct cluster *cluster, const struct cluster_event *event)
 {
     if (event->ticket > cluster->persisted_ticket)
@@ -272,7 +266,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
 {
     switch (event->kind) {
     case EVENT_TICK:
-        note_readiness(cluster);
+        readiness_tick(cluster);
         membership_tick(cluster);
         dispatch_sweep(cluster, SWEEP_TICK);
         return starts_tick(cluster);
@@ -465,29 +459,6 @@ uint64_t cluster_applied(const struct cluster *cluster, uint32_t range)
     return found != NULL ? group_applied(found) : 0;
 }
 
-/* Returns true if the replica has a leader and can serve or follow. */
-static bool is_led(const struct group *group)
-{
-    struct group_view view;
-    group_view(group, &view);
-    /* A new leader serves nothing until it has applied the entries of earlier terms. */
-    const bool takes = view.role != GROUP_LEADER || group_ready_to_lead(group);
-    /* The founding entries are applied before they are durable. A cluster that a power cut could
-     * still undo is not ready. */
-    const bool founded = view.durable_index > 0;
-    return view.leader != 0 && takes && founded;
-}
-
-bool cluster_system_caught_up(const struct cluster *cluster)
-{
-    if (cluster->system_replica == NULL)
-        return true;
-    const struct group *group = cluster->system_replica->group;
-    struct group_view view;
-    group_view(group, &view);
-    return is_led(group) && group_in_sync(group) && view.applied_index == view.commit_index;
-}
-
 bool cluster_system_unconfirmed(const struct cluster *cluster, uint64_t *mark)
 {
     const struct group *group = replicas_group(cluster, GROUP_SYSTEM);
@@ -495,67 +466,4 @@ bool cluster_system_unconfirmed(const struct cluster *cluster, uint64_t *mark)
         *mark = cluster_raft_ms(cluster);
     return group != NULL && group_role(group) == GROUP_LEADER &&
            !(group_ready_to_lead(group) && group_heard_quorum(group, *mark));
-}
-
-/* Returns why the local replicas are not ready, or NULL. */
-static const char *replicas_reason(const struct cluster *cluster, bool tolerant)
-{
-    const char *reason = NULL;
-    for (uint32_t i = cluster->range_end + 1; i-- > 0;) {
-        const struct local_replica *replica = replicas_at(cluster, i);
-        if (replica == NULL || (tolerant && group_keeps_up(replica->group)))
-            continue;
-        if (!is_led(replica->group))
-            return replica->number == GROUP_SYSTEM
-                       ? "reading the system group's log, or it has no leader"
-                       : "reading the log, or a range has no leader";
-        if (!group_in_sync(replica->group))
-            reason = "catching up: replicas on this node are behind their leaders";
-    }
-    return reason;
-}
-
-static bool is_ready(const struct cluster *cluster, bool tolerant, const char **ret_reason)
-{
-    *ret_reason =
-        cluster->starting.reason[0] != '\0' ? cluster->starting.reason : "not in a cluster yet";
-    if (!cluster->started || cluster->starting.reason[0] != '\0')
-        return false;
-    *ret_reason = "this node was removed, or the cluster's level rose without it: it can only join "
-                  "as a new member, with an empty data directory";
-    if (cluster->levels.left_out)
-        return false;
-    *ret_reason = cluster->clocks.skew_reason;
-    if (clocks_skewed(cluster))
-        return false;
-    *ret_reason = "the cluster's settings are not known yet";
-    if (cluster_settings(cluster) == NULL)
-        return false;
-    const char *apart = cluster->clocks.apart_reason;
-    const char *replicas = replicas_reason(cluster, tolerant);
-    if (replicas != NULL) {
-        *ret_reason = apart[0] != '\0' ? apart : replicas;
-        return false;
-    }
-    *ret_reason = "the cluster has not recorded this node's zone yet";
-    if (!cluster->was_ready && join_lacks_zone(cluster))
-        return false;
-    *ret_reason = "stopping";
-    if (cluster->stopping)
-        return false;
-    *ret_reason = "";
-    return true;
-}
-
-bool cluster_ready(const struct cluster *cluster, const char **ret_reason)
-{
-    return is_ready(cluster, false, ret_reason);
-}
-
-bool cluster_stays_ready(const struct cluster *cluster, const char **ret_reason)
-{
-    struct cluster_health health;
-    cluster_health(cluster, &health);
-    /* Without a quorum, no leader is about to follow. */
-    return is_ready(cluster, cluster->was_ready && health.ranges_stalled == 0, ret_reason);
 }

@@ -31,6 +31,7 @@
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/links.h"
 #include "cluster/step/nodes/membership.h"
+#include "cluster/step/nodes/readiness.h"
 #include "cluster/step/replicas/moves.h"
 #include "cluster/step/hunts/pausing.h"
 #include "cluster/step/reads/scatter.h"
@@ -73,7 +74,6 @@ struct cluster {
     struct raft_clock raft_clock;
     uint64_t skewed_messages; /* dropped for stamps too far ahead */
     bool started, stopping;
-    bool was_ready;       /* cluster_ready has been true at a tick */
     uint64_t stopping_ms; /* when stopping began */
 
     struct system_state *system;          /* the newest known system state */
@@ -117,6 +117,7 @@ struct cluster {
     struct system_copy system_copy;
     struct system_changes system_changes;
     struct membership membership;
+    struct readiness readiness;
     struct round_trip round_trip;
     struct time_jump time_jump;
     struct clocks clocks;

@@ -2584,6 +2584,8 @@ paths:
       operationId: getReady
       tags: [node]
       summary: Check that the node has joined its cluster, has caught up, and has leaders for its ranges
+      parameters:
+        - { name: scope, in: query, description: "`traffic` is the check for load balancers: it overlooks groups without a quorum, if the node has been ready since it started and reaches a majority of the members. Other values are ignored.", schema: { enum: [traffic] } }
       responses:
         "200":
           description: The node is ready.

@@ -193,7 +193,7 @@ static const struct http_route table[] = {
      .get = {routes_get_health, .access = ACCESS_PUBLIC},
      .any_query = true, .essential = true},
     {"/readyz",
-     .get = {routes_get_ready, .access = ACCESS_PUBLIC},
+     .get = {routes_get_ready, .access = ACCESS_PUBLIC, .parameters = {"scope"}},
      .any_query = true, .essential = true},
     {"/metrics",
      .get = {routes_get_metrics, .access = ACCESS_PUBLIC},

@@ -1,5 +1,6 @@
 /* This node's view of the cluster, and its health and readiness checks. */
 #include <stdlib.h>
+#include <string.h>
 
 #include <jansson.h>
 
@@ -331,14 +332,25 @@ static void refuse_not_ready(struct http_request *request, const struct alarms *
     json_decref(members);
 }
 
+/* The query is not validated. Any other gets the stricter check, as it does from older releases. */
+static bool asks_for_traffic(const struct http_request *request)
+{
+    static const char traffic[] = "traffic";
+    char scope[sizeof traffic];
+    return http_query_get(scope, sizeof scope, http_request_query(request), "scope") == STATUS_OK &&
+           strcmp(scope, traffic) == 0;
+}
+
 void routes_get_ready(const struct call *call)
 {
+    const struct cluster *cluster = node_cluster(call->routes->node);
     const char *reason = NULL;
     struct alarms alarms;
     node_alarms(call->routes->node, &alarms);
     if (http_server_is_draining(http_request_server(call->request)))
         refuse_not_ready(call->request, &alarms, "this node is shutting down");
-    else if (cluster_stays_ready(node_cluster(call->routes->node), &reason))
+    else if (asks_for_traffic(call->request) ? cluster_takes_traffic(cluster, &reason)
+                                             : cluster_stays_ready(cluster, &reason))
         reply_ready(call->request, &alarms);
     else
         refuse_not_ready(call->request, &alarms, reason);

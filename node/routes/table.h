@@ -77,7 +77,7 @@ struct route_method {
 struct http_route {
     const char *pattern; /* a segment in braces matches any non-empty text */
     struct route_method get, post, put, patch, remove;
-    bool any_query; /* ignore the query, since monitors often append cache busters */
+    bool any_query; /* do not validate the query, since monitors often append cache busters */
     bool essential; /* served even when the node is out of connections */
 };
 

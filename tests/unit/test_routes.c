@@ -77,7 +77,12 @@ static void head_answers_like_get_without_the_body(void **state)
 
 static void monitoring_routes_ignore_the_query(void **state)
 {
-    static const char *const paths[] = {"/healthz?x=1", "/readyz?t=1&t=2", "/metrics?%zz"};
+    static const char *const paths[] = {"/healthz?x=1",
+                                        "/readyz?t=1&t=2",
+                                        "/readyz?%zz",
+                                        "/readyz?scope=traffic&scope=",
+                                        "/readyz?scope=something-longer",
+                                        "/metrics?%zz"};
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
         get(*state, paths[i]);
 }
@@ -116,6 +121,7 @@ static void a_node_that_stops_is_healthy_but_not_ready(void **state)
     struct stage *stage = *state;
     stage_step(&stage->node, &(struct cluster_event){.kind = EVENT_STOP});
     get(stage, "/healthz");
+    assert_get_refused(stage, "/readyz?scope=traffic", 503, "not_ready", "");
     assert_get_refused(stage, "/readyz", 503, "not_ready", "");
     assert_non_null(strstr(reply.head, "Retry-After: 1"));
     (void)snprintf(stage->node.alarms.text[ALARM_DISK], ALARM_BYTES, "%s", "it is full");

@@ -1,0 +1,166 @@
+#include "cluster/step/nodes/readiness.h"
+
+#include "cluster/step/nodes/clocks.h"
+#include "cluster/step/nodes/health.h"
+#include "cluster/step/nodes/join.h"
+#include "cluster/step/nodes/membership.h"
+#include "cluster/step/replicas/replicas.h"
+#include "cluster/step/state.h"
+
+/* The replicas that a check overlooks. Each value includes the previous one. */
+enum tolerance {
+    TOLERATE_NOTHING,
+    TOLERATE_FAILOVERS, /* those that keep up */
+    TOLERATE_OUTAGES,   /* those whose group has no quorum */
+};
+
+/* Returns true if the replica has a leader and can serve or follow. */
+static bool is_led(const struct group *group)
+{
+    struct group_view view;
+    group_view(group, &view);
+    /* A new leader serves nothing until it has applied the entries of earlier terms. */
+    const bool takes = view.role != GROUP_LEADER || group_ready_to_lead(group);
+    /* The founding entries are applied before they are durable. A cluster that a power cut could
+     * still undo is not ready. */
+    const bool founded = view.durable_index > 0;
+    return view.leader != 0 && takes && founded;
+}
+
+bool cluster_system_caught_up(const struct cluster *cluster)
+{
+    if (cluster->system_replica == NULL)
+        return true;
+    const struct group *group = cluster->system_replica->group;
+    struct group_view view;
+    group_view(group, &view);
+    return is_led(group) && group_in_sync(group) && view.applied_index == view.commit_index;
+}
+
+/* --- Outages ---------------------------------------------------------------------------------- */
+
+static bool sees_majority(const struct cluster *cluster)
+{
+    const uint32_t count = system_state_members(cluster->system);
+    uint32_t live = 0;
+    for (uint32_t i = 0; i < count; i++)
+        live += !membership_gone(cluster, system_state_member(cluster->system, i)->id);
+    return 2 * live > count;
+}
+
+/* An outage outlasts the return of the quorum by the time for an election. Otherwise its end would
+ * take all surviving nodes out of service at once. */
+static void watch_outages(struct cluster *cluster)
+{
+    const uint64_t until_ms =
+        cluster_now_ms(cluster) +
+        timeouts_extend(&cluster->timeouts, GROUP_LAGGING_MS, TIMEOUTS_FAILOVER_TRIPS);
+    for (uint32_t i = 0; i <= cluster->range_end; i++) {
+        const struct local_replica *replica = replicas_at(cluster, i);
+        if (replica == NULL || group_in_sync(replica->group) ||
+            health_has_quorum(cluster, replica->number))
+            continue;
+        cluster->readiness.outage_until_ms[replicas_placement_index(cluster, replica->number)] =
+            until_ms;
+    }
+}
+
+void readiness_tick(struct cluster *cluster)
+{
+    const char *reason;
+    if (!cluster->readiness.was_ready)
+        cluster->readiness.was_ready = cluster_ready(cluster, &reason);
+    else if (cluster->dispatch.full_tick && sees_majority(cluster))
+        watch_outages(cluster);
+}
+
+/* --- Checks ----------------------------------------------------------------------------------- */
+
+static bool is_tolerated(const struct cluster *cluster, const struct local_replica *replica,
+                         enum tolerance tolerance)
+{
+    if (tolerance >= TOLERATE_FAILOVERS && group_keeps_up(replica->group))
+        return true;
+    const uint32_t place = replicas_placement_index(cluster, replica->number);
+    return tolerance >= TOLERATE_OUTAGES && !group_broken(replica->group) &&
+           cluster_now_ms(cluster) < cluster->readiness.outage_until_ms[place];
+}
+
+/* Returns why the local replicas are not ready, or NULL. */
+static const char *replicas_reason(const struct cluster *cluster, enum tolerance tolerance)
+{
+    const char *reason = NULL;
+    for (uint32_t i = cluster->range_end + 1; i-- > 0;) {
+        const struct local_replica *replica = replicas_at(cluster, i);
+        if (replica == NULL || is_tolerated(cluster, replica, tolerance))
+            continue;
+        if (!is_led(replica->group))
+            return replica->number == GROUP_SYSTEM
+                       ? "reading the system group's log, or it has no leader"
+                       : "reading the log, or a range has no leader";
+        if (!group_in_sync(replica->group))
+            reason = "catching up: replicas on this node are behind their leaders";
+    }
+    return reason;
+}
+
+static bool is_ready(const struct cluster *cluster, enum tolerance tolerance,
+                     const char **ret_reason)
+{
+    *ret_reason =
+        cluster->starting.reason[0] != '\0' ? cluster->starting.reason : "not in a cluster yet";
+    if (!cluster->started || cluster->starting.reason[0] != '\0')
+        return false;
+    *ret_reason = "this node was removed, or the cluster's level rose without it: it can only join "
+                  "as a new member, with an empty data directory";
+    if (cluster->levels.left_out)
+        return false;
+    *ret_reason = cluster->clocks.skew_reason;
+    if (clocks_skewed(cluster))
+        return false;
+    *ret_reason = "the cluster's settings are not known yet";
+    if (cluster_settings(cluster) == NULL)
+        return false;
+    const char *apart = cluster->clocks.apart_reason;
+    const char *replicas = replicas_reason(cluster, tolerance);
+    if (replicas != NULL) {
+        *ret_reason = apart[0] != '\0' ? apart : replicas;
+        return false;
+    }
+    *ret_reason = "the cluster has not recorded this node's zone yet";
+    if (!cluster->readiness.was_ready && join_lacks_zone(cluster))
+        return false;
+    *ret_reason = "stopping";
+    if (cluster->stopping)
+        return false;
+    *ret_reason = "";
+    return true;
+}
+
+bool cluster_ready(const struct cluster *cluster, const char **ret_reason)
+{
+    return is_ready(cluster, TOLERATE_NOTHING, ret_reason);
+}
+
+bool cluster_stays_ready(const struct cluster *cluster, const char **ret_reason)
+{
+    struct cluster_health health;
+    cluster_health(cluster, &health);
+    /* Without a quorum, no leader is about to follow. */
+    const bool tolerant = cluster->readiness.was_ready && health.ranges_stalled == 0;
+    return is_ready(cluster, tolerant ? TOLERATE_FAILOVERS : TOLERATE_NOTHING, ret_reason);
+}
+
+bool cluster_takes_traffic(const struct cluster *cluster, const char **ret_reason)
+{
+    if (!cluster->readiness.was_ready)
+        return cluster_ready(cluster, ret_reason);
+    if (sees_majority(cluster))
+        return is_ready(cluster, TOLERATE_OUTAGES, ret_reason);
+    /* A node without replicas passes the other checks even when it is cut off. */
+    struct cluster_health health;
+    cluster_health(cluster, &health);
+    *ret_reason = "this node reaches neither a majority of the members nor a quorum of any range";
+    return health.ranges_stalled < cluster_settings(cluster)->ranges &&
+           cluster_stays_ready(cluster, ret_reason);
+}
