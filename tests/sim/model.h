@@ -80,7 +80,9 @@ void model_version(struct model *model, const struct model_version *version,
  * epoch. */
 bool model_pause(struct model *model, const struct model_version *pause);
 
-/* Shifts the times of a version that resumes a hunt, if they are to move with the pause. */
+/* Extends a hunt by a pause, according to the phase in which that began (LEVEL_EXTEND_PHASE). */
+void model_extend(struct definition *definition, int64_t paused_at_ms, int64_t resumed_ms);
+/* Below that level: shifts the times of a version that resumes a hunt, if it says so. */
 void model_resume(struct definition *definition, uint64_t active_from_epoch, uint32_t epoch_ms);
 
 /* Returns true if a deleted hunt has been purged from a range. Call model_forget after a settlement

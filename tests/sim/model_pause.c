@@ -43,17 +43,13 @@ bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint
     return begun(model, range, hunt) > ended(model, &at);
 }
 
-void model_resume(struct definition *definition, uint64_t active_from_epoch, uint32_t epoch_ms)
+static void shift_times(struct definition *definition, int64_t paused_at_ms, int64_t by_ms)
 {
-    if (definition->paused_at_ms == 0)
-        return;
-    const int64_t lasted_ms = (int64_t)(active_from_epoch * epoch_ms) - definition->paused_at_ms;
-    const int64_t by_ms = lasted_ms > 0 ? lasted_ms : 0;
     if (definition->has_opens_at)
         definition->opens_at_ms += by_ms;
     if (definition->has_closes_at)
         definition->closes_at_ms += by_ms;
-    if (definition->has_frozen_at && definition->frozen_at_ms > definition->paused_at_ms)
+    if (definition->has_frozen_at && definition->frozen_at_ms > paused_at_ms)
         definition->frozen_at_ms += by_ms;
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];
@@ -64,4 +60,21 @@ void model_resume(struct definition *definition, uint64_t active_from_epoch, uin
             treasure->decay_delay_ms += by_ms;
         }
     }
+}
+
+void model_extend(struct definition *definition, int64_t paused_at_ms, int64_t resumed_ms)
+{
+    const int64_t by_ms = resumed_ms > paused_at_ms ? resumed_ms - paused_at_ms : 0;
+    const int64_t late_ms = definition->late_ms + by_ms;
+    if (!definition->has_closes_at || paused_at_ms < definition->closes_at_ms)
+        shift_times(definition, paused_at_ms, by_ms);
+    else if (paused_at_ms - definition->closes_at_ms < definition->late_ms)
+        definition->late_ms = late_ms > LATE_MS_MAX ? LATE_MS_MAX : (uint32_t)late_ms;
+}
+
+void model_resume(struct definition *definition, uint64_t active_from_epoch, uint32_t epoch_ms)
+{
+    const int64_t lasted_ms = (int64_t)(active_from_epoch * epoch_ms) - definition->paused_at_ms;
+    if (definition->paused_at_ms != 0 && lasted_ms > 0)
+        shift_times(definition, definition->paused_at_ms, lasted_ms);
 }
