@@ -34,6 +34,8 @@ cairn_library(cairn_sim SYSTEM
         rig.c
         worklists_check.c
         world.c
+        world_backups.c
+        world_calls.c
         world_caps.c
         world_check.c
         world_clients.c
@@ -54,8 +56,10 @@ cairn_library(cairn_sim SYSTEM
         world_outages.c
         world_play.c
         world_player_commands.c
+        world_quotas.c
         world_regions.c
         world_snapshot.c
+        world_stops.c
         world_thief.c
         world_what_if.c)
 

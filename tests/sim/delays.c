@@ -42,12 +42,13 @@ struct timed_query {
 
 struct delays {
     uint64_t looked_us;
-    uint64_t unsettled_us;             /* when clocks were last far apart */
-    uint64_t well_us[WORLD_NODES_MAX]; /* healthy since; NEVER: unhealthy */
+    uint64_t unsettled_us;               /* when clocks were last far apart */
+    uint64_t well_us[WORLD_NODES_MAX];   /* healthy since; NEVER: unhealthy */
+    uint64_t voting_us[WORLD_NODES_MAX]; /* likewise, and taking part in its groups */
     uint64_t linked_us[WORLD_NODES_MAX][WORLD_NODES_MAX];
     uint64_t led_us[WORLD_RANGES_MAX]; /* when the range last had a leader */
     bool grown[WORLD_RANGES_MAX];
-    uint64_t adopted;                         /* snapshots installed, at the last check */
+    uint32_t adopted[WORLD_NODES_MAX];        /* snapshots installed, at the last check */
     struct timed_query *queries[QUERY_LISTS]; /* by token */
 };
 
@@ -56,7 +57,7 @@ struct delays *delays_new(const struct world *world)
     struct delays *delays = calloc(1, sizeof *delays);
     CHECK(delays != NULL);
     for (uint32_t i = 0; i < WORLD_NODES_MAX; i++)
-        delays->well_us[i] = NEVER;
+        delays->well_us[i] = delays->voting_us[i] = NEVER;
     for (uint32_t i = 0; i < WORLD_RANGES_MAX; i++)
         delays->grown[i] = !world->rough.grows && !world->moves.happen;
     return delays;
@@ -88,6 +89,27 @@ static bool is_well(const struct world *world, const struct node *node)
            !directories_old(world, node);
 }
 
+/* Without a replica of the system group, a node starts only once it has a copy of the state. */
+static bool takes_part(const struct world *world, const struct node *node)
+{
+    const bool may_wait = world->moves.happen || world->rough.grows;
+    return is_well(world, node) && node->stopping_us == 0 &&
+           (!may_wait || (cluster_settings(node->core) != NULL && cluster_may_use_id(node->core)));
+}
+
+uint64_t delays_well_since(const struct world *world, const struct node *node)
+{
+    return world->delays->well_us[node->number];
+}
+
+static void note_since(const struct world *world, bool holds, uint64_t *since_us)
+{
+    if (!holds)
+        *since_us = NEVER;
+    else if (*since_us == NEVER)
+        *since_us = world->now_us;
+}
+
 static void look_at_clocks(struct world *world)
 {
     int64_t lowest = INT64_MAX, highest = INT64_MIN;
@@ -104,10 +126,8 @@ static void look_at_nodes(struct world *world)
 {
     struct delays *delays = world->delays;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
-        if (!is_well(world, &world->nodes[i]))
-            delays->well_us[i] = NEVER;
-        else if (delays->well_us[i] == NEVER)
-            delays->well_us[i] = world->now_us;
+        note_since(world, is_well(world, &world->nodes[i]), &delays->well_us[i]);
+        note_since(world, takes_part(world, &world->nodes[i]), &delays->voting_us[i]);
         for (uint32_t other = 0; other < world->options.nodes; other++) {
             if (faults_cut(world, i, other) || faults_cut(world, other, i))
                 delays->linked_us[i][other] = world->now_us;
@@ -128,7 +148,7 @@ static uint64_t set_since(const struct world *world, uint32_t set)
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         if ((set >> i & 1) == 0)
             continue;
-        since = later(since, delays->well_us[i]);
+        since = later(since, delays->voting_us[i]);
         for (uint32_t other = 0; other < i; other++) {
             if ((set >> other & 1) != 0)
                 since = later(since, delays->linked_us[i][other]);
@@ -145,12 +165,14 @@ static uint32_t set_size(uint32_t set)
     return size;
 }
 
-/* Returns since when there has been a healthy majority that includes the nodes in `with`. */
-static uint64_t majority_since(const struct world *world, uint32_t with)
+/* Returns since when there has been a healthy majority of `voters`, of which the nodes in `among`
+ * exist, that includes the nodes in `with`. */
+static uint64_t majority_since(const struct world *world, uint32_t among, uint32_t voters,
+                               uint32_t with)
 {
     uint64_t since = NEVER;
-    for (uint32_t set = 0; set < UINT32_C(1) << world->options.nodes; set++) {
-        if ((set & with) != with || set_size(set) != world->options.nodes / 2 + 1)
+    for (uint32_t set = among; set != 0; set = (set - 1) & among) {
+        if ((set & with) != with || set_size(set) != voters / 2 + 1)
             continue;
         const uint64_t set_us = set_since(world, set);
         since = set_us < since ? set_us : since;
@@ -178,42 +200,68 @@ static bool is_led(struct world *world, uint32_t range)
     return false;
 }
 
-/* Returns true if the range has an elected leader, of which a voter needs a snapshot. */
-static bool awaits_snapshot(const struct world *world, uint32_t range)
+static uint32_t machine_bit(const struct world *world, uint64_t id)
 {
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if (world->nodes[i].id == id)
+            return UINT32_C(1) << i;
+    }
+    return 0;
+}
+
+/* A range's voters, as its running replicas know them. */
+struct electorate {
+    uint64_t since_us; /* when the last configuration got a healthy majority */
+    uint32_t stranded; /* the nodes of voters that need a snapshot from an elected leader */
+};
+
+static struct electorate electorate_of(const struct world *world, uint32_t range)
+{
+    struct electorate electorate = {0};
+    bool any = false;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct cluster *core = world->nodes[i].core;
         const struct group *group = core != NULL ? replicas_group(core, range) : NULL;
-        if (group == NULL)
-            continue;
-        struct group_view view;
-        group_view(group, &view);
+        struct group_view view = {0};
+        if (group != NULL)
+            group_view(group, &view);
+        uint32_t among = 0, voters = 0;
         for (uint32_t at = 0; at < view.replica_count; at++) {
-            if (view.replicas[at].role == REPLICA_VOTER &&
-                group_stranded(group, view.replicas[at].number))
-                return true;
+            const struct replica *replica = &view.replicas[at];
+            if (replica->role != REPLICA_VOTER)
+                continue;
+            voters++;
+            among |= machine_bit(world, replica->node);
+            if (group_stranded(group, replica->number))
+                electorate.stranded |= machine_bit(world, replica->node);
         }
+        if (voters > 0)
+            electorate.since_us =
+                later(electorate.since_us, majority_since(world, among, voters, 0));
+        any = any || voters > 0;
     }
-    return false;
+    electorate.since_us = any ? electorate.since_us : NEVER;
+    return electorate;
 }
 
 static void look_at_leaders(struct world *world)
 {
     struct delays *delays = world->delays;
-    if (world->moves.happen)
-        return; /* a majority of the nodes is not a quorum of each range */
-    const uint64_t since_us = majority_since(world, 0);
-    /* A node receives one snapshot at a time, so the bound applies to each transfer. */
-    uint64_t adopted = 0;
-    for (uint32_t i = 0; i < world->options.nodes; i++)
-        adopted += world->nodes[i].disk.adopted;
-    const bool installed = adopted > delays->adopted;
-    delays->adopted = adopted;
+    uint32_t installed = 0;
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        installed |= (uint32_t)(world->nodes[i].disk.adopted > delays->adopted[i]) << i;
+        delays->adopted[i] = world->nodes[i].disk.adopted;
+    }
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
-        if (is_led(world, range) || !delays->grown[range] ||
-            (installed && awaits_snapshot(world, range)))
+        if (is_led(world, range)) {
             delays->led_us[range] = world->now_us;
-        const uint64_t us = passed(world, later(since_us, delays->led_us[range]));
+            continue;
+        }
+        const struct electorate electorate = electorate_of(world, range);
+        /* A node receives one snapshot at a time, so the bound applies to each transfer to it. */
+        if (electorate.since_us == NEVER || (installed & electorate.stranded) != 0)
+            delays->led_us[range] = world->now_us;
+        const uint64_t us = passed(world, later(electorate.since_us, delays->led_us[range]));
         world->report->leaderless_us = later(world->report->leaderless_us, us);
         if (us > regions_extend_us(world, LEADERLESS_US_MAX, BOUND_TRIPS))
             world_fail(world,
@@ -237,7 +285,9 @@ static void note_wait(struct world *world, const struct timed_query *timed)
 {
     if (!all_grown(world))
         return;
-    const uint64_t since_us = majority_since(world, UINT32_C(1) << timed->node);
+    const uint32_t nodes = world->options.nodes;
+    const uint64_t since_us =
+        majority_since(world, (UINT32_C(1) << nodes) - 1, nodes, UINT32_C(1) << timed->node);
     const uint64_t us = passed(world, later(since_us, timed->asked_us));
     world->report->waited_us = later(world->report->waited_us, us);
     if (us > regions_extend_us(world, WAIT_US_MAX, BOUND_TRIPS))
@@ -268,6 +318,18 @@ void delays_answered(struct world *world, const struct node *node, const struct 
         note_wait(world, each);
         each->left--;
         return;
+    }
+}
+
+void delays_stopped(struct world *world, const struct node *node)
+{
+    for (uint32_t i = 0; i < QUERY_LISTS; i++) {
+        for (const struct timed_query *each = world->delays->queries[i]; each != NULL;
+             each = each->next) {
+            if (each->node == node->number && each->boot == node->boot && each->left > 0)
+                world_fail(world, "n%u has stopped gracefully without answering an action",
+                           node->number + 1);
+        }
     }
 }
 

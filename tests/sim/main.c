@@ -160,6 +160,10 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->acknowledged += report->acknowledged;
     total->entries += report->entries;
     total->crashes += report->crashes;
+    total->stops += report->stops;
+    total->backups += report->backups;
+    total->admitted += report->admitted;
+    total->organisers += report->organisers;
     total->joins += report->joins;
     total->disks_lost += report->disks_lost;
     total->retired += report->retired;
@@ -309,6 +313,10 @@ static void print_outcomes(const struct world_report *total)
                  (unsigned long long)total->full_restarts, (unsigned long long)total->outages,
                  (unsigned long long)total->retired, (unsigned long long)total->left_out,
                  (unsigned long long)total->undialled);
+    (void)printf(
+        "  graceful stops %llu, backups %llu, limited joins %llu, organisers changed %llu\n",
+        (unsigned long long)total->stops, (unsigned long long)total->backups,
+        (unsigned long long)total->admitted, (unsigned long long)total->organisers);
     (void)printf(
         "  longest wait with a healthy quorum: for a leader %llu ms, for a reply %llu ms\n",
         (unsigned long long)(total->leaderless_us / 1000),

@@ -43,6 +43,37 @@ void world_fold(struct world *world, uint64_t value)
     world->report->digest = hash_chain(world->report->digest, &value, sizeof value);
 }
 
+uint64_t world_epoch(const struct world *world)
+{
+    return epoch_of(hlc_from_us(WORLD_START_US + world->now_us), world->settings.epoch_ms);
+}
+
+static struct node *newest_leader(struct world *world, uint32_t group)
+{
+    struct node *leader = NULL;
+    uint64_t newest = 0, term = 0;
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        struct node *node = &world->nodes[i];
+        if (node_responds(world, node) && cluster_leads(node->core, group, &term) &&
+            term > newest) {
+            newest = term;
+            leader = node;
+        }
+    }
+    return leader;
+}
+
+struct node *world_system_leader(struct world *world)
+{
+    return newest_leader(world, GROUP_SYSTEM);
+}
+
+struct node *world_range_leader(struct world *world, uint32_t range)
+{
+    struct node *leader = newest_leader(world, range);
+    return leader != NULL && cluster_serves(leader->core, range) ? leader : NULL;
+}
+
 static uint32_t draw(struct rng *rng, uint32_t low, uint32_t high)
 {
     return (uint32_t)rng_between(rng, low, high);
@@ -116,6 +147,8 @@ static void start(struct world *world)
     hunts_draw(world);
     files_draw(world);
     frozen_draw(world);
+    stops_draw(world);
+    backups_draw(world);
     world->delays = delays_new(world);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct node *node = &world->nodes[i];
@@ -128,6 +161,7 @@ static void start(struct world *world)
             node_boot(world, node);
     }
     clients_start(world);
+    quotas_draw(world);
 }
 
 static void maybe_crash(struct world *world)
@@ -154,6 +188,7 @@ static uint64_t next_moment(const struct world *world)
     uint64_t next = earliest(net_next_us(world), clients_next_us(world));
     next = earliest(next, earliest(organiser_next_us(world), follower_next_us(world)));
     next = earliest(next, frozen_next_us(world));
+    next = earliest(next, earliest(world->backups.next_us, world->quotas.next_us));
     if (!world->quiet) {
         next = earliest(next, directories_next_us(world));
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
@@ -162,7 +197,7 @@ static uint64_t next_moment(const struct world *world)
     }
     if (!world->quiet && !directories_hold(world)) {
         next = earliest(next, earliest(world->next_crash_us, faults_next_us(world)));
-        next = earliest(next, outages_next_us(world));
+        next = earliest(next, earliest(outages_next_us(world), world->stops.next_us));
     }
     next = earliest(next, earliest(links_next_us(world), moves_next_us(world)));
     for (uint32_t i = 0; i < world->options.nodes; i++)
@@ -190,11 +225,14 @@ static void advance(struct world *world)
         maybe_crash(world);
         faults_wake(world);
         outages_wake(world);
+        stops_wake(world);
     }
     links_wake(world);
     net_deliver(world);
     clients_wake(world);
     organiser_wake(world);
+    quotas_wake(world);
+    backups_wake(world);
     follower_wake(world);
     frozen_wake(world);
     if (!world->quiet && !world->report->failed)
@@ -203,6 +241,24 @@ static void advance(struct world *world)
         node_wake(world, &world->nodes[i]);
     if (!world->report->failed)
         delays_look(world);
+}
+
+bool world_await(struct world *world, bool (*condition)(struct world *), uint64_t limit_us)
+{
+    const uint64_t until_us = world->now_us + limit_us;
+    while (!world->report->failed && world->now_us <= until_us) {
+        if (condition(world))
+            return true;
+        advance(world);
+    }
+    return false;
+}
+
+void world_wait(struct world *world, uint64_t us)
+{
+    const uint64_t until_us = world->now_us + us;
+    while (!world->report->failed && world->now_us < until_us)
+        advance(world);
 }
 
 static bool boards_complete(struct world *world, uint64_t epoch)
@@ -224,11 +280,6 @@ static bool boards_complete(struct world *world, uint64_t epoch)
         }
     }
     return true;
-}
-
-static uint64_t present_epoch(const struct world *world)
-{
-    return epoch_of(hlc_from_us(WORLD_START_US + world->now_us), world->settings.epoch_ms);
 }
 
 /* Returns true if every range has a leader that serves requests. A new leader does not until it has
@@ -289,7 +340,7 @@ static void fail_to_converge(struct world *world, uint64_t epoch)
  * node. */
 static void quiet_down(struct world *world)
 {
-    world->quiet = true;
+    world->quiet = world->draining = true;
     world->quiet_us = world->now_us;
     faults_end(world);
     levels_end(world);
@@ -306,7 +357,8 @@ static void quiet_down(struct world *world)
         }
         advance(world);
     }
-    const uint64_t epoch = present_epoch(world);
+    quotas_fill(world);
+    const uint64_t epoch = world_epoch(world);
     const uint64_t more = world->now_us + QUIET_US_MAX * regions_snapshot_slowdown(world);
     while (!world->report->failed && !converged(world, epoch)) {
         if (world->now_us > more) {
@@ -352,8 +404,7 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
 
     start(world);
     const uint64_t end = UINT64_C(1000000) * options->seconds + world->outages.length_us;
-    while (!ret_report->failed && world->now_us < end)
-        advance(world);
+    world_wait(world, end);
     if (!ret_report->failed)
         quiet_down(world);
     if (!ret_report->failed)

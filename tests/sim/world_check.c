@@ -484,6 +484,10 @@ void check_end(struct world *world)
     if (!world->report->failed)
         files_check(world);
     if (!world->report->failed)
+        quotas_check(world);
+    if (!world->report->failed)
+        backups_check(world);
+    if (!world->report->failed)
         frozen_check(world, verdict.model);
     if (!world->report->failed)
         check_awards(&verdict);

@@ -55,14 +55,50 @@ static void want_version(struct world *world, struct played_hunt *hunt)
     frozen_choose(world, hunt);
 }
 
-void clients_create(struct world *world, const char *name)
+static struct played_hunt *add_hunt(struct world *world, const char *name)
 {
     CHECK(world->hunt_count < WORLD_HUNTS_MAX);
     struct played_hunt *hunt = &world->hunts[world->hunt_count++];
     (void)snprintf(hunt->name, sizeof hunt->name, "%.15s", name);
+    world->report->hunts++;
+    return hunt;
+}
+
+void clients_create(struct world *world, const char *name)
+{
+    struct played_hunt *hunt = add_hunt(world, name);
     want_version(world, hunt);
     hunt->put_us = world->now_us + rng_below(&world->rng, 1000000);
-    world->report->hunts++;
+}
+
+struct definition *clients_plain_hunt(const char *name, uint16_t treasures)
+{
+    struct definition *definition = definition_new(treasures);
+    CHECK(definition != NULL && name_set(&definition->hunt, name, strlen(name)) == STATUS_OK);
+    definition->treasure_count = treasures;
+    for (uint16_t i = 0; i < treasures; i++) {
+        struct treasure *treasure = &definition->treasures[i];
+        char id[16];
+        const int length = snprintf(id, sizeof id, "t%u", (unsigned)i);
+        *treasure = (struct treasure){.x = PLAIN_SPACING * i, .radius = 10, .points = 100};
+        CHECK(name_set(&treasure->id, id, (size_t)length) == STATUS_OK);
+    }
+    return definition;
+}
+
+void clients_upload(struct world *world, struct played_hunt *hunt, struct definition *definition)
+{
+    CHECK(hunt->wanted == NULL);
+    hunt->wanted = definition;
+    hunt->put_us = world->now_us;
+}
+
+struct played_hunt *clients_create_scripted(struct world *world, struct definition *definition)
+{
+    struct played_hunt *hunt = add_hunt(world, definition->hunt.text);
+    hunt->scripted = true;
+    clients_upload(world, hunt, definition);
+    return hunt;
 }
 
 void clients_start(struct world *world)
@@ -396,7 +432,7 @@ static void wake_hunts(struct world *world)
         return;
     world->next_redefine_us += UINT64_C(1000) * world->climate.redefine_every_ms;
     struct played_hunt *hunt = &world->hunts[rng_below(&world->rng, world->hunt_count)];
-    if (hunt->wanted == NULL && !hunt->ending) {
+    if (hunt->wanted == NULL && !hunt->ending && !hunt->scripted) {
         want_version(world, hunt);
         hunt->put_us = world->now_us;
     }

@@ -41,7 +41,7 @@ static void exchange(struct disk *disk, const struct disk *from)
 
 static bool acts(const struct world *world, const struct node *node)
 {
-    return node->core != NULL && !faults_paused(world, node) && cluster_may_use_id(node->core);
+    return node_responds(world, node) && node->stopping_us == 0 && cluster_may_use_id(node->core);
 }
 
 /* An irreplaceable disk is used even if it was rolled back, and its missing writes are lost. */

@@ -1,6 +1,6 @@
 /* Fault injection beyond crashes, message loss and slow disks: one-way and two-way partitions,
- * isolated and paused nodes, clock drift and jumps, stalled and full disks, and nodes that join
- * meanwhile.
+ * isolated and paused nodes, clock drift and jumps, stalled and full disks, nodes that hear
+ * nothing of the system state while their ranges carry on, and nodes that join meanwhile.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "cluster/base/check.h"
@@ -72,6 +72,26 @@ bool faults_cut(const struct world *world, uint32_t from, uint32_t to)
     return !world->quiet && world->rough.cut_until_us[from][to] > world->now_us;
 }
 
+static bool is_about_system(const struct message *message)
+{
+    switch (message->kind) {
+    case MESSAGE_GROUP:
+        return message->group.group == GROUP_SYSTEM;
+    case MESSAGE_SNAPSHOT:
+        return message->snapshot.group == GROUP_SYSTEM;
+    default:
+        return message->kind == MESSAGE_SYSTEM_PULL || message->kind == MESSAGE_SYSTEM_CHANGES;
+    }
+}
+
+bool faults_system_cut(const struct world *world, uint32_t from, uint32_t to,
+                       const struct message *message)
+{
+    return (world->nodes[from].system_cut_until_us > world->now_us ||
+            world->nodes[to].system_cut_until_us > world->now_us) &&
+           is_about_system(message);
+}
+
 bool faults_paused(const struct world *world, const struct node *node)
 {
     return !world->quiet && node->paused_until_us > world->now_us;
@@ -137,11 +157,19 @@ static void fill(struct world *world)
     node->full_until_us = world->now_us + rng_between(&world->rough.rng, 500000, 10000000);
 }
 
+static void cut_system(struct world *world)
+{
+    struct node *node = any_node(world);
+    node->system_cut_until_us = world->now_us + rng_between(&world->rough.rng, 200000, 6000000);
+    world_trace(world, "n%u: cut off from the system state until %u ms", node->number + 1,
+                (unsigned)(node->system_cut_until_us / 1000));
+}
+
 void faults_wake(struct world *world)
 {
     static void (*const happen[FAULTS])(struct world *) = {
         [FAULT_CUT] = cut_links, [FAULT_PAUSE] = pause, [FAULT_JUMP] = jump,
-        [FAULT_STALL] = stall,   [FAULT_FULL] = fill,
+        [FAULT_STALL] = stall,   [FAULT_FULL] = fill,   [FAULT_SYSTEM_CUT] = cut_system,
     };
     for (int fault = 0; fault < FAULTS; fault++) {
         if (world->now_us < world->rough.next_us[fault])
@@ -166,6 +194,7 @@ void faults_end(struct world *world)
 {
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct node *node = &world->nodes[i];
+        node->system_cut_until_us = 0;
         if (node->core == NULL && node->restart_us > world->now_us + 1000000)
             node->restart_us = world->now_us + 1000000;
     }

@@ -2,6 +2,8 @@
  * support it, and while versions are being activated. A hunt may still be paused at the end.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
+#include <string.h>
+
 #include "tests/sim/world_internal.h"
 
 static void schedule(struct world *world)
@@ -33,6 +35,15 @@ static struct node *asked_node(struct world *world)
     return &world->nodes[rng_below(&world->hunt_commands.rng, world->options.nodes)];
 }
 
+static bool is_scripted(const struct world *world, const struct hunt *hunt)
+{
+    for (uint32_t i = 0; i < world->hunt_count; i++) {
+        if (strcmp(world->hunts[i].name, hunt->name.text) == 0)
+            return world->hunts[i].scripted;
+    }
+    return false;
+}
+
 static void command(struct world *world, struct node *node)
 {
     struct rng *rng = &world->hunt_commands.rng;
@@ -41,7 +52,7 @@ static void command(struct world *world, struct node *node)
     const struct hunt *hunt =
         hunts > 0 ? system_state_hunt(system, (uint32_t)rng_below(rng, hunts)) : NULL;
     const bool extends = rng_chance(rng, 1, 2), twice = rng_chance(rng, 1, 8);
-    if (hunt == NULL || hunt->ended_from != 0)
+    if (hunt == NULL || hunt->ended_from != 0 || is_scripted(world, hunt))
         return;
     const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
     const struct cluster_event event = {

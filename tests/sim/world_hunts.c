@@ -57,18 +57,6 @@ static void check_message(struct world *world, uint32_t at)
 
 /* --- Commands --------------------------------------------------------------------------------- */
 
-static struct node *find_leader(struct world *world)
-{
-    uint64_t term;
-    for (uint32_t i = 0; i < world->options.nodes; i++) {
-        struct node *node = &world->nodes[i];
-        if (node->core != NULL && !faults_paused(world, node) &&
-            cluster_leads(node->core, GROUP_SYSTEM, &term))
-            return node;
-    }
-    return NULL;
-}
-
 /* A hunt is not deleted while an upload is in flight, which would create a new hunt with its
  * name. */
 static bool is_to_end(const struct world *world, const struct played_hunt *hunt)
@@ -80,7 +68,8 @@ static bool is_to_end(const struct world *world, const struct played_hunt *hunt)
 /* Called once the leader knows that the hunt is deleted. */
 static void create_again(struct world *world, struct played_hunt *hunt)
 {
-    if (world->hunt_count == WORLD_HUNTS_MAX || !rng_chance(&world->whole.rng, 1, 2))
+    if (world->hunt_count >= WORLD_HUNTS_MAX - WORLD_SCRIPTED_MAX ||
+        !rng_chance(&world->whole.rng, 1, 2))
         return;
     char name[sizeof hunt->name];
     memcpy(name, hunt->name, sizeof name);
@@ -105,9 +94,9 @@ void hunts_wake(struct world *world)
     hunts->next_us = world->now_us + rng_between(&hunts->rng, 1, 2 * EVERY_US);
     const uint32_t at = (uint32_t)rng_below(&hunts->rng, world->hunt_count);
     struct played_hunt *hunt = &world->hunts[at];
-    struct node *leader = find_leader(world);
+    struct node *leader = world_system_leader(world);
     char text[16];
-    if (!hunt->known || hunt->succeeded || leader == NULL)
+    if (!hunt->known || hunt->succeeded || hunt->scripted || leader == NULL)
         return;
     if (is_deleted(leader, hunt)) {
         create_again(world, hunt);

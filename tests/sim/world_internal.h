@@ -6,6 +6,8 @@
  *   world_links.c            links and contacts: which peers a node can reach
  *   world_caps.c             small internal caps and batch sizes
  *   world_outages.c          restarts of all nodes, and long outages
+ *   world_stops.c            graceful stops
+ *   world_backups.c          backups
  *   world_regions.c          distant nodes, and changes of the round trip setting
  *   world_faults.c           partitions, pauses, clock and disk faults, late joins
  *   world_levels.c           rolling upgrades
@@ -17,6 +19,8 @@
  *   world_files.c            uploading and deleting files
  *   world_frozen.c           freezes, bursts of versions, and a spectator
  *   world_player_commands.c  names, erasures, joins and token replacement
+ *   world_quotas.c           `join.max` and organisers
+ *   world_calls.c            blocking requests, for scripted parts
  *   world_thief.c            claims with revoked tokens
  *   world_corrections.c      bans, adjustments and voids
  *   world_events.c           an event feed consumer
@@ -39,7 +43,8 @@
 #include "tests/sim/world.h"
 
 #define WORLD_RANGES_MAX    32
-#define WORLD_HUNTS_MAX     12 /* deleted ones included */
+#define WORLD_HUNTS_MAX     16 /* deleted and scripted ones included */
+#define WORLD_SCRIPTED_MAX  4
 #define REQUEST_ACTIONS_MAX 8
 
 /* The world's size, load and fault rates, drawn once from the seed. */
@@ -112,12 +117,14 @@ struct node {
     int64_t clock_offset_us;
     uint64_t ticked_us;
     struct node_links links;
-    bool joins;     /* world_moves.c: its disk was lost, so it must join */
-    uint32_t knows; /* world_levels.c: highest supported level; 0: the newest */
+    uint64_t stopping_us; /* world_stops.c: since when; 0: it is not stopping */
+    bool joins;           /* world_moves.c: its disk was lost, so it must join */
+    uint32_t knows;       /* world_levels.c: highest supported level; 0: the newest */
 
     /* world_faults.c */
     uint64_t paused_until_us, full_until_us;
-    bool pause_loses; /* messages are dropped during the pause, not queued */
+    uint64_t system_cut_until_us; /* it exchanges no messages about the system state */
+    bool pause_loses;             /* messages are dropped during the pause, not queued */
     int32_t drift_ppm;
     int64_t jump_us;
     bool ran_off;         /* its clock has jumped at least once */
@@ -162,6 +169,7 @@ struct acknowledgement {
 
 struct played_hunt {
     char name[16];
+    bool scripted;   /* only the part of the world that created it changes it or sends commands */
     bool known;      /* a version has been active */
     bool ending;     /* it is being deleted, or was */
     bool succeeded;  /* a later hunt has its name */
@@ -183,6 +191,7 @@ enum world_fault {
     FAULT_JUMP,
     FAULT_STALL,
     FAULT_FULL,
+    FAULT_SYSTEM_CUT,
     FAULTS,
 };
 
@@ -347,6 +356,46 @@ struct world_frozen {
     uint32_t count, capacity;
 };
 
+struct world_stops {
+    struct rng rng;
+    uint64_t every_us, next_us;
+};
+
+struct world_backups {
+    struct rng rng;
+    bool endless; /* they continue after the faults */
+    uint64_t next_us;
+    uint64_t epoch, until_us; /* of the backup in progress; 0: none */
+    uint64_t token, asked;    /* the last request to record one, and its epoch */
+    uint64_t recorded;        /* the last acknowledged epoch */
+};
+
+/* The token of every join that world_quotas.c sends at random. */
+#define QUOTAS_TOKEN (UINT64_C(1) << 39)
+
+struct world_quotas {
+    struct rng rng;
+    uint64_t next_us;
+    struct played_hunt *hunt;   /* NULL: this world has none */
+    uint32_t max;               /* the highest that was uploaded */
+    struct organiser organiser; /* of the last command */
+    uint64_t token;
+    bool in_doubt; /* it has not been acknowledged */
+};
+
+/* The reply to a blocking request (world_calls.h). Pointers in it are not valid. */
+struct call_answer {
+    uint64_t token;     /* 0 once it has arrived */
+    enum status status; /* NOT_LEADER also for an action that is `unavailable` */
+    uint64_t took_us;
+    struct result result;     /* of an action */
+    struct query_reply reply; /* of a query, a correction or a player command */
+    /* Of a change of a hunt. */
+    uint32_t version;
+    uint64_t active_from_epoch;
+    uint32_t missing; /* one bit per range */
+};
+
 struct world {
     struct world_options options;
     struct world_climate climate;
@@ -364,6 +413,11 @@ struct world {
     struct world_hunts whole;
     struct world_files files;
     struct world_frozen frozen;
+    struct world_stops stops;
+    struct world_backups backups;
+    struct world_quotas quotas;
+    struct call_answer call;
+    uint64_t players_made;
     struct world_report *report;
     struct delays *delays;
     struct world_regions regions;
@@ -371,6 +425,7 @@ struct world {
     uint64_t now_us;   /* true time, since the start */
     bool quiet;        /* faults are over */
     uint64_t quiet_us; /* when they ended */
+    bool draining;     /* so is the load: clients only finish their requests */
     struct settings settings;
     struct member members[WORLD_NODES_MAX];
     struct node nodes[WORLD_NODES_MAX];
@@ -422,9 +477,25 @@ PRINTF_LIKE(2, 3) void world_trace(const struct world *world, const char *format
 /* Folds a number into the run's digest. */
 void world_fold(struct world *world, uint64_t value);
 
+/* The present epoch, by true time. */
+uint64_t world_epoch(const struct world *world);
+/* Return a responding node that leads the group, in the newest term if there are two, or NULL. A
+ * range's leader must also serve requests. */
+struct node *world_system_leader(struct world *world);
+struct node *world_range_leader(struct world *world, uint32_t range);
+
+/* Advance the world until the condition holds, or for a time. world_await returns false after
+ * `limit_us`, or if the world has failed. A part that the scheduler wakes must not call them. */
+bool world_await(struct world *world, bool (*condition)(struct world *), uint64_t limit_us);
+void world_wait(struct world *world, uint64_t us);
+
 /* world_node.c */
 void node_boot(struct world *world, struct node *node);
 void node_crash(struct world *world, struct node *node);
+/* Ends the process, whose disk has no writes pending. It restarts later. */
+void node_exit(struct world *world, struct node *node);
+/* Returns true if the node is up and not paused. */
+bool node_responds(const struct world *world, const struct node *node);
 void node_event(struct world *world, struct node *node, const struct cluster_event *event);
 /* Like node_event, for a query that must leave the random stream unchanged. */
 void node_look(struct world *world, struct node *node, const struct cluster_event *event);
@@ -464,6 +535,22 @@ void outages_draw(struct world *world);
 void outages_wake(struct world *world);
 uint64_t outages_next_us(const struct world *world);
 
+/* world_stops.c */
+void stops_draw(struct world *world);
+void stops_wake(struct world *world);
+/* Ends a stopping node's process once it has finished. */
+void stops_follow(struct world *world, struct node *node);
+
+/* world_backups.c */
+void backups_draw(struct world *world);
+void backups_wake(struct world *world);
+/* Asks every responding node to defer compaction. */
+void backups_hold(struct world *world);
+/* Returns true if every group can be read from some node, up to the end of the epoch. */
+bool backups_read(struct world *world, uint64_t epoch);
+void backups_defined(struct world *world, const struct effect *effect);
+void backups_check(struct world *world);
+
 /* world_regions.c */
 void regions_draw(struct world *world);
 void regions_wake(struct world *world);
@@ -481,6 +568,9 @@ void faults_end(struct world *world);
 /* Returns the offset of the node's clock from true time. */
 int64_t faults_clock_us(const struct world *world, const struct node *node);
 bool faults_cut(const struct world *world, uint32_t from, uint32_t to);
+/* Returns true if the message is about the system state, and either node is cut off from that. */
+bool faults_system_cut(const struct world *world, uint32_t from, uint32_t to,
+                       const struct message *message);
 bool faults_paused(const struct world *world, const struct node *node);
 
 /* world_levels.c */
@@ -531,6 +621,30 @@ void clients_defined(struct world *world, const struct effect *effect);
 bool clients_quiet(const struct world *world);
 /* Schedules the creation of a hunt with this name. */
 void clients_create(struct world *world, const char *name);
+/* Returns a hunt without rules, whose treasure i is at (PLAIN_SPACING * i, 0). */
+#define PLAIN_SPACING 100
+struct definition *clients_plain_hunt(const char *name, uint16_t treasures);
+/* Both take over the definition, and upload it until it is accepted or is rejected as invalid. The
+ * hunt must have no other upload pending. */
+struct played_hunt *clients_create_scripted(struct world *world, struct definition *definition);
+void clients_upload(struct world *world, struct played_hunt *hunt, struct definition *definition);
+
+/* world_quotas.c */
+void quotas_draw(struct world *world);
+/* Creates the hunt, unless this world has it already. */
+void quotas_begin(struct world *world);
+void quotas_wake(struct world *world);
+/* Returns false if the reply is to another request. */
+bool quotas_answered(struct world *world, const struct effect *effect);
+void quotas_defined(struct world *world, const struct effect *effect);
+/* Lets players join until the hunt is full. Advances the world. */
+void quotas_fill(struct world *world);
+void quotas_check(struct world *world);
+
+/* world_calls.c. The first two return false if the reply is to another request. */
+bool call_replied(struct world *world, const struct reply *reply);
+bool call_queried(struct world *world, const struct effect *effect);
+void call_defined(struct world *world, const struct effect *effect);
 
 /* world_player_commands.c */
 struct model;

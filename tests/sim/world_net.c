@@ -47,12 +47,8 @@ static void post(struct world *world, const struct envelope *addressed,
     put_in_order(world, envelope);
 }
 
-static void count_sent(struct world *world, enum message_kind kind)
+static void count_sent(struct world *world)
 {
-    /* With a small cap, one batch of held claims is split into thousands of messages. */
-    if (world->caps.core.message_actions != 0 &&
-        (kind == MESSAGE_FORWARD || kind == MESSAGE_RESULTS))
-        return;
     if (world->sent_window != world->now_us / WINDOW_US) {
         world->sent_window = world->now_us / WINDOW_US;
         world->sent = 0;
@@ -97,9 +93,10 @@ void net_send(struct world *world, const struct node *from, const struct effect 
         world->report->undialled++;
         return;
     }
-    if (envelope.to == WORLD_NO_NODE || faults_cut(world, from->number, envelope.to))
+    if (envelope.to == WORLD_NO_NODE || faults_cut(world, from->number, envelope.to) ||
+        faults_system_cut(world, from->number, envelope.to, effect->send.message))
         return;
-    count_sent(world, effect->send.message->kind);
+    count_sent(world);
     const bool faults = !world->quiet;
     if (faults && rng_chance(&world->rng, world->climate.loss_percent, 100))
         return;

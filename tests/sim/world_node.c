@@ -105,16 +105,22 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         note_read(reads, effect);
         break;
     case EFFECT_REPLY:
-        for (uint32_t i = 0; i < effect->reply.count; i++)
-            clients_replied(world, node, &effect->reply.replies[i]);
+        for (uint32_t i = 0; i < effect->reply.count; i++) {
+            if (!call_replied(world, &effect->reply.replies[i]))
+                clients_replied(world, node, &effect->reply.replies[i]);
+        }
         break;
     case EFFECT_DEFINED:
         clients_defined(world, effect);
         hunts_defined(world, effect);
         files_defined(world, node, effect);
+        backups_defined(world, effect);
+        quotas_defined(world, effect);
+        call_defined(world, effect);
         break;
     case EFFECT_QUERIED:
-        if (frozen_answered(world, effect))
+        if (frozen_answered(world, effect) || quotas_answered(world, effect) ||
+            call_queried(world, effect))
             break;
         if (organiser_answered(world, node, effect->queried.token, effect->queried.reply))
             break;
@@ -234,6 +240,9 @@ void node_event(struct world *world, struct node *node, const struct cluster_eve
 
 void node_look(struct world *world, struct node *node, const struct cluster_event *event)
 {
+    /* The HTTP server of a stopping node takes no requests, and these would keep its core busy. */
+    if (node->stopping_us != 0 && event->query.kind >= QUERY_AWARDS)
+        return;
     const struct rng rng = world->rng;
     struct reads reads = {0};
     step_through(world, node, event, &reads);
@@ -365,13 +374,25 @@ void node_crash(struct world *world, struct node *node)
             group->count > group->snapshot_index && world_mutate(world, WORLD_FORGET_SYNC))
             disk_forget(group);
     }
+    node_exit(world, node);
+}
+
+void node_exit(struct world *world, struct node *node)
+{
+    disk_lose(&node->disk);
     cluster_free(node->core);
     node->core = NULL;
+    node->stopping_us = 0;
     links_reset(world, node);
     node->disk_free_us = 0;
     node->paused_until_us = 0;
     node->restart_us =
         world->now_us + rng_between(&world->rng, 1000, UINT64_C(1000) * world->climate.away_ms_max);
+}
+
+bool node_responds(const struct world *world, const struct node *node)
+{
+    return node->core != NULL && !faults_paused(world, node);
 }
 
 uint64_t node_next_us(const struct world *world, const struct node *node)
@@ -415,6 +436,8 @@ void node_wake(struct world *world, struct node *node)
         const struct cluster_event event = {.kind = EVENT_TICK};
         node_event(world, node, &event);
     }
+    if (!world->report->failed)
+        stops_follow(world, node);
 }
 
 const struct query_reply *node_ask(struct world *world, struct node *node, struct query query)

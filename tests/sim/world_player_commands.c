@@ -106,7 +106,7 @@ static bool begin(struct world *world)
     struct world_player_commands *commands = &world->player_commands;
     const struct played_hunt *hunt = &world->hunts[rng_below(&commands->rng, world->hunt_count)];
     commands->next_us = world->now_us + rng_between(&commands->rng, 1, 2 * commands->every_us);
-    if (!hunt->known || hunt->ending)
+    if (!hunt->known || hunt->ending || hunt->scripted)
         return false;
     const uint32_t at = (uint32_t)rng_below(&commands->rng, generate_players_count(hunt->players));
     commands->command = (struct player_command){.hunt = hunt->number,

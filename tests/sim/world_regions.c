@@ -28,9 +28,7 @@ void regions_draw(struct world *world)
     for (uint32_t i = 0; i < WORLD_REGIONS; i++)
         regions->trips_ms[i] = (uint32_t)rng_between(&regions->rng, 10, regions->longest_ms);
     regions->trips_ms[rng_below(&regions->rng, WORLD_REGIONS)] = regions->longest_ms;
-    /* At one chunk per round trip, a copy of the system state would outlast the run. */
-    world->caps.core.system_copy_chunks = 0;
-    world_trace(world, "regions: round trips of %u, %u and %u ms; chunks 0", regions->trips_ms[0],
+    world_trace(world, "regions: round trips of %u, %u and %u ms", regions->trips_ms[0],
                 regions->trips_ms[1], regions->trips_ms[2]);
 }
 
