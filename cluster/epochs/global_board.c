@@ -7,15 +7,21 @@
 
 #define HUNT_NUMBERS (UINT16_MAX + 1)
 
+_Static_assert(HUNTS_MAX <= 64, "the frozen hunts fit into one word");
+
 struct global_build {
     struct global_board *board, *base;
-    /* The board that hunts are added to, first `board` and then its frozen one, and the hunts that
+    /* The board that hunts are added to, first `board` and then its frozen ones, and the hunts that
      * it still lacks. */
     struct global_board *target;
     uint64_t lacking[HUNT_NUMBERS / 64];
     uint32_t word; /* the words of `lacking` before this one are zero */
     struct global_hunt_merge merge;
-    const struct summary_section **sections; /* of the hunt being merged, by range */
+    /* Bitmaps of frozen hunts: those that no target has had yet, and by range, those of which it
+     * has the section. */
+    uint64_t frozen_left, frozen_in[RANGES_MAX];
+    const struct summary_freeze *freezes[HUNTS_MAX]; /* of each hunt's highest version */
+    const struct summary_section **sections;         /* of the hunt being merged, by range */
     uint32_t changed_count;
     uint32_t changed[]; /* the ranges whose boards differ from those in the base */
 };
@@ -125,6 +131,17 @@ const struct global_hunt *global_board_hunt(const struct global_board *board, ui
     return find_hunt(board, hunt);
 }
 
+struct global_board *global_board_frozen(const struct global_board *board, uint16_t hunt,
+                                         uint64_t last)
+{
+    for (; board != NULL; board = board->frozen) {
+        const struct global_hunt *found = find_hunt(board->frozen, hunt);
+        if (found != NULL)
+            return found->frozen_last == last ? board->frozen : NULL;
+    }
+    return NULL;
+}
+
 size_t global_board_memory(const struct global_board *board, const struct global_board *other)
 {
     size_t bytes = 0;
@@ -185,6 +202,34 @@ static uint32_t note_live_hunts(struct global_build *build, const struct global_
     return count;
 }
 
+static void find_freezes(struct global_build *build, const struct global_input *input)
+{
+    for (uint32_t range = 0; range < input->ranges; range++) {
+        const struct summary *summary = input->summaries[range];
+        for (uint32_t i = 0; summary != NULL && i < summary->boards->freeze_count; i++) {
+            const struct summary_freeze *freeze = &summary->boards->freezes[i];
+            const struct summary_freeze **highest = &build->freezes[freeze->hunt];
+            if (*highest == NULL || freeze->version > (*highest)->version)
+                *highest = freeze;
+        }
+    }
+}
+
+/* A summary that spans further than the board may have a freeze that begins after the board. */
+static void find_frozen_sections(struct global_build *build, const struct global_input *input)
+{
+    for (uint32_t range = 0; range < input->ranges; range++) {
+        const struct summary *summary = input->summaries[range];
+        for (uint32_t i = 0; summary != NULL && i < summary->boards->freeze_count; i++) {
+            const struct summary_freeze *freeze = &summary->boards->freezes[i];
+            if (freeze->board != NULL && freeze->last <= input->through &&
+                freeze->last == build->freezes[freeze->hunt]->last)
+                build->frozen_in[range] |= UINT64_C(1) << freeze->hunt;
+        }
+        build->frozen_left |= build->frozen_in[range];
+    }
+}
+
 struct global_build *global_build_new(const struct global_input *input)
 {
     CHECK(input->ranges > 0);
@@ -196,6 +241,8 @@ struct global_build *global_build_new(const struct global_input *input)
         return NULL;
     build->base = input->base != NULL ? global_board_hold(input->base) : NULL;
     find_changed(build, input);
+    find_freezes(build, input);
+    find_frozen_sections(build, input);
     build->board = build->target = board_begin(input, note_live_hunts(build, input));
     build->sections = calloc(input->ranges, sizeof(struct summary_section *));
     if (build->board != NULL && build->sections != NULL)
@@ -215,38 +262,33 @@ void global_build_free(struct global_build *build)
     free(build);
 }
 
-/* Ranges reach LEVEL_FROZEN_FIXED at different times, so only some may have a frozen board. */
-static bool all_have_frozen(const struct global_board *board, const struct summary_freeze *wanted)
+/* Appends the frozen board of the lowest hunt that is left, and of all that lack the same ranges,
+ * and makes it the target. */
+static enum status begin_frozen(struct global_build *build, size_t *work)
 {
+    const struct global_board *board = build->board;
+    const int lowest = __builtin_ctzll(build->frozen_left);
+    uint64_t hunts = build->frozen_left;
+    struct summary *summaries[RANGES_MAX];
     for (uint32_t range = 0; range < board->ranges; range++) {
-        const struct summary_freeze *freeze = summary_freeze(board->summaries[range], wanted->hunt);
-        if (freeze == NULL || freeze->board == NULL || freeze->last != wanted->last)
-            return false;
+        const bool included = (build->frozen_in[range] >> lowest & 1) != 0;
+        hunts &= included ? build->frozen_in[range] : ~build->frozen_in[range];
+        summaries[range] = included ? board->summaries[range] : NULL;
     }
-    return true;
-}
-
-/* Makes the frozen board the target, unless there is none. Returns false if out of memory. */
-static bool begin_frozen(struct global_build *build)
-{
-    struct global_board *board = build->board;
-    if (!board->complete)
-        return true;
-    const struct summary_boards *first = board->summaries[0]->boards;
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < first->freeze_count; i++) {
-        if (all_have_frozen(board, &first->freezes[i]))
-            count += note_lacking(build, first->freezes[i].hunt);
-    }
-    if (count == 0)
-        return true;
+    *work += board->ranges;
     const struct global_input input = {.from = board->from,
                                        .through = board->through,
                                        .ranges = board->ranges,
-                                       .summaries = board->summaries};
+                                       .summaries = summaries};
+    struct global_board *frozen = board_begin(&input, (uint32_t)__builtin_popcountll(hunts));
+    if (frozen == NULL)
+        return STATUS_NO_MEMORY;
+    build->target->frozen = frozen;
+    build->target = frozen;
+    build->frozen_left &= ~hunts;
+    build->lacking[0] = hunts;
     build->word = 0;
-    build->target = board->frozen = board_begin(&input, count);
-    return board->frozen != NULL;
+    return STATUS_OK;
 }
 
 /* Takes the lowest of the target's lacking hunts. Returns false if there is none. */
@@ -273,16 +315,15 @@ static const struct summary_section *section_of(const struct summary *summary, u
 static struct global_hunt *find_unchanged(const struct global_build *build, uint16_t number,
                                           const struct global_hunt_input *input)
 {
-    const struct global_board *base = build->base;
-    if (base == NULL)
-        return NULL;
-    struct global_hunt *hunt = find_hunt(input->frozen ? base->frozen : base, number);
-    if (hunt == NULL || hunt->frozen_last != input->frozen_last)
+    const struct global_board *base =
+        input->frozen ? global_board_frozen(build->base, number, input->frozen_last) : build->base;
+    struct global_hunt *hunt = find_hunt(base, number);
+    if (hunt == NULL)
         return NULL;
     for (uint32_t i = 0; i < build->changed_count; i++) {
         const uint32_t range = build->changed[i];
         if (!summary_section_equal(
-                section_of(build->board->summaries[range], number, input->frozen),
+                section_of(build->target->summaries[range], number, input->frozen),
                 section_of(base->summaries[range], number, input->frozen)))
             return NULL;
     }
@@ -298,7 +339,7 @@ static enum status begin_hunt(struct global_build *build, uint16_t number, size_
         .sections = build->sections,
         .ranges = target->ranges,
         .frozen = frozen,
-        .frozen_last = frozen ? summary_freeze(target->summaries[0], number)->last : 0,
+        .frozen_last = frozen ? build->freezes[number]->last : 0,
     };
     *work += build->changed_count;
     struct global_hunt *unchanged = find_unchanged(build, number, &input);
@@ -325,18 +366,14 @@ static enum status continue_hunt(struct global_build *build, size_t *work)
     return status;
 }
 
-/* Takes the next hunt of the live board, or else of the frozen one. STATUS_NOT_FOUND: none is left.
+/* Takes the next hunt of the live board, or else of a frozen one. STATUS_NOT_FOUND: none is left.
  */
 static enum status begin_next(struct global_build *build, size_t *work)
 {
     uint16_t number;
     if (next_lacking(build, &number))
         return begin_hunt(build, number, work);
-    if (build->target != build->board)
-        return STATUS_NOT_FOUND;
-    if (!begin_frozen(build))
-        return STATUS_NO_MEMORY;
-    return build->target != build->board ? STATUS_OK : STATUS_NOT_FOUND;
+    return build->frozen_left != 0 ? begin_frozen(build, work) : STATUS_NOT_FOUND;
 }
 
 enum status global_build_step(struct global_build *build, size_t *work, size_t work_max,

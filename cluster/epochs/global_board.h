@@ -8,8 +8,10 @@
  * list of a hunt in which the first to reach a score wins ties: there the rank is the position in
  * the list. A listed player has that same rank in every response.
  *
- * From LEVEL_FROZEN_FIXED on, a complete board holds a second one with the frozen boards of the
- * hunts that are frozen by then.
+ * From LEVEL_FROZEN_FIXED on, a board also holds the frozen boards of the hunts that are frozen by
+ * then. A hunt's freeze is that of its highest version in any summary. Its frozen board is partial
+ * while a range is missing or does not have that freeze. Hunts that lack the same ranges share a
+ * frozen board, so there is usually one.
  *
  * Only the hunts whose sections differ from those of a base board are merged; the others are shared
  * with it. The result does not depend on the base.
@@ -41,7 +43,7 @@ struct global_board {
     uint32_t hunt_count;
     struct global_hunt **hunts;  /* sorted by number */
     uint64_t settled_next;       /* it counts all earlier epochs' awards; 0 if it is partial */
-    struct global_board *frozen; /* NULL: none */
+    struct global_board *frozen; /* the first of its frozen boards, or the next; NULL: none */
     uint64_t digest;             /* covers the missing ranges and hunt digests, not the epoch */
 };
 
@@ -53,8 +55,7 @@ struct global_input {
     struct global_board *base; /* of the same cluster, not a frozen one; NULL: none */
 };
 
-/* Builds a board with one reference, owned by the caller. Returns
- * STATUS_CORRUPT if two ranges disagree on a hunt's tie rule, or STATUS_NO_MEMORY. */
+/* Builds a board with one reference, owned by the caller. Can return STATUS_NO_MEMORY. */
 MUST_USE enum status global_board_new(const struct global_input *input,
                                       struct global_board **ret_board);
 
@@ -75,6 +76,11 @@ void global_board_release(struct global_board *board);
 
 /* Returns NULL if nobody has played the hunt. */
 const struct global_hunt *global_board_hunt(const struct global_board *board, uint16_t hunt);
+
+/* Returns the frozen board that has the hunt as of epoch `last`, or NULL. `board` may be NULL. No
+ * reference is taken. */
+struct global_board *global_board_frozen(const struct global_board *board, uint16_t hunt,
+                                         uint64_t last);
 
 /* Returns the memory that the board does not share with `other` (optional), without summaries. */
 size_t global_board_memory(const struct global_board *board, const struct global_board *other);

@@ -260,11 +260,10 @@ enum status global_hunt_merge_init(struct global_hunt_merge *merge,
         const struct summary_section *section = input->sections[range];
         if (section == NULL)
             continue;
-        if (any && section->ties != hunt->ties)
-            return STATUS_CORRUPT;
         any = true;
         hunt->hunt = section->hunt;
-        hunt->ties = section->ties;
+        if (section->ties == TIES_SHARED)
+            hunt->ties = TIES_SHARED;
         merge->buckets += section->buckets;
         merge->entries += section->entries;
         if (input->frozen)

@@ -63,8 +63,8 @@ struct global_hunt_input {
     uint64_t frozen_last;
 };
 
-/* Returns STATUS_CORRUPT if two ranges disagree on the tie rule, or STATUS_NO_MEMORY. Call
- * global_hunt_merge_fini() in any case. */
+/* Ties are shared if any section says so: a range may be late for the version that changed the
+ * rule. Can return STATUS_NO_MEMORY. Call global_hunt_merge_fini() in any case. */
 MUST_USE enum status global_hunt_merge_init(struct global_hunt_merge *merge,
                                             const struct global_hunt_input *input);
 /* Leaves the struct zeroed, which it may already be. */

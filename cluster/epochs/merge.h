@@ -64,8 +64,6 @@ struct summary *merge_summary(const struct merge *merge, uint64_t epoch, uint32_
  * the same object for as long as it is cached. Errors:
  * - STATUS_NOT_FOUND: the epoch's summaries have not arrived or were evicted, or the epoch is older
  *   than the newest BOARDS_KEPT complete ones.
- * - STATUS_CORRUPT: ranges disagree on a hunt's tie rule. Versions become active in the same epoch
- *   everywhere, so a range has diverged, though it is not known which: raise an alarm.
  * - STATUS_NO_MEMORY. */
 MUST_USE enum status merge_board(struct merge *merge, uint64_t epoch,
                                  struct global_board **ret_board);

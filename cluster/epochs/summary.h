@@ -8,8 +8,9 @@
  * values.
  *
  * The summary carries each hunt's tie rule, because the merging node may learn of a version only
- * after epochs were closed under it. A version becomes active in the same epoch everywhere and no
- * run crosses that epoch, so all ranges agree on each epoch's rule wherever their runs end.
+ * after epochs were closed under it. No run crosses the epoch in which a version becomes active in
+ * its range, so an epoch's board does not depend on where the runs end. The ranges of one epoch may
+ * have different versions of a hunt, or lack it.
  *
  * Canonical layout (little-endian; varints are shortest-form LEB128):
  *

@@ -153,10 +153,12 @@ static int board_order(const void *left, const void *right)
 
 static bool first_is_ahead(const struct model *model, uint16_t hunt, uint64_t epoch)
 {
-    /* Every range has the active version, so range 0 will do. Before any version is active, players
-     * can have points only from adjustments. */
-    const struct version *version = model_version_active(model, 0, hunt, epoch);
-    return version == NULL || version->definition.ties == TIES_FIRST;
+    for (uint32_t range = 0; range < model->ranges; range++) {
+        const struct version *version = model_version_active(model, range, hunt, epoch);
+        if (version != NULL && version->definition.ties == TIES_SHARED)
+            return false;
+    }
+    return true;
 }
 
 void model_board(const struct model *model, uint16_t hunt, uint64_t epoch,

@@ -5,9 +5,9 @@
 #include "cluster/base/check.h"
 #include "tests/sim/model_state.h"
 
-uint32_t model_version_in(const struct model *model, uint16_t hunt, uint64_t epoch)
+uint32_t model_version_in(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch)
 {
-    const struct version *version = model_version_active(model, 0, hunt, epoch);
+    const struct version *version = model_version_active(model, range, hunt, epoch);
     return version != NULL ? version->what.version : 0;
 }
 
@@ -17,29 +17,46 @@ static bool hides(const struct version *version, int64_t ms)
            version->definition.frozen_at_ms <= ms;
 }
 
-bool model_hides(const struct model *model, uint16_t hunt, uint64_t from, uint64_t through,
-                 int64_t ms)
+bool model_hides(const struct model *model, uint32_t range, uint16_t hunt, uint64_t from,
+                 uint64_t through, int64_t ms)
 {
+    const struct version *own = model_version_active(model, range, hunt, from);
+    if (!hides(own, ms))
+        return false;
     for (uint32_t i = 0; i < model->version_count; i++) {
         const struct model_version *what = &model->versions[i].what;
-        if (what->range == 0 && what->hunt == hunt && what->active_from_epoch > from &&
+        if (what->hunt == hunt && what->version > own->what.version &&
             what->active_from_epoch <= through &&
-            !hides(model_version_active(model, 0, hunt, what->active_from_epoch), ms))
+            !hides(model_version_active(model, what->range, hunt, what->active_from_epoch), ms))
             return false;
     }
-    return hides(model_version_active(model, 0, hunt, from), ms);
+    return true;
 }
 
-bool model_reveals(const struct model *model, uint16_t hunt, uint32_t number, uint64_t from,
-                   uint64_t through, int64_t ms)
+bool model_replaced(const struct model *model, uint16_t hunt, uint32_t number, uint64_t epoch)
 {
-    for (uint32_t i = 0; i < model->version_count; i++) {
-        const struct model_version *what = &model->versions[i].what;
-        if (what->range == 0 && what->hunt == hunt && what->version == number)
-            return what->active_from_epoch > from && what->active_from_epoch <= through &&
-                   !hides(&model->versions[i], ms);
+    for (uint32_t range = 0; range < model->ranges; range++) {
+        if (model_version_in(model, range, hunt, epoch) <= number)
+            return false;
     }
-    return false;
+    return true;
+}
+
+uint64_t model_frozen_ranges(const struct model *model, uint16_t hunt, uint64_t ranges,
+                             uint64_t last, uint64_t epoch)
+{
+    uint64_t found = 0;
+    uint32_t highest_with = 0, highest_other = 0;
+    for (uint32_t range = 0; range < model->ranges; range++) {
+        const struct version *version = model_version_active(model, range, hunt, epoch);
+        if ((ranges >> range & 1) == 0 || version == NULL || !version->definition.has_frozen_at)
+            continue;
+        const bool same = (uint64_t)version->definition.frozen_at_ms / model->epoch_ms == last + 1;
+        uint32_t *highest = same ? &highest_with : &highest_other;
+        *highest = version->what.version > *highest ? version->what.version : *highest;
+        found |= (uint64_t)same << range;
+    }
+    return highest_with > highest_other ? found : 0;
 }
 
 /* Returns NULL if the player had no record yet. */
@@ -63,8 +80,19 @@ static int best_first(const void *left, const void *right)
     return (a->range > b->range) - (a->range < b->range);
 }
 
-void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t last, uint64_t epoch,
-                        struct model_board *ret_board)
+static bool shares_ties(const struct model *model, uint16_t hunt, uint64_t ranges, uint64_t epoch)
+{
+    for (uint32_t range = 0; range < model->ranges; range++) {
+        const struct version *version = model_version_active(model, range, hunt, epoch);
+        if ((ranges >> range & 1) != 0 && version != NULL &&
+            version->definition.ties == TIES_SHARED)
+            return true;
+    }
+    return false;
+}
+
+void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t ranges, uint64_t last,
+                        uint64_t epoch, struct model_board *ret_board)
 {
     struct model_board_entry *all = calloc((size_t)model->record_count + 1, sizeof *all);
     CHECK(all != NULL);
@@ -72,7 +100,8 @@ void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t last,
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *record = &model->records[i];
         const struct score_state *then = state_at(record, last);
-        if (record->hunt != hunt || then == NULL || state_at(record, epoch)->banned)
+        if (record->hunt != hunt || (ranges >> record->range & 1) == 0 || then == NULL ||
+            state_at(record, epoch)->banned)
             continue;
         all[count++] = (struct model_board_entry){
             .player = epoch < record->erased_in ? record->former : record->player,
@@ -83,8 +112,7 @@ void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t last,
         };
     }
     qsort(all, count, sizeof *all, best_first);
-    const struct version *version = model_version_active(model, 0, hunt, epoch);
-    const bool shared = version != NULL && version->definition.ties == TIES_SHARED;
+    const bool shared = shares_ties(model, hunt, ranges, epoch);
     *ret_board = (struct model_board){.epoch = last, .players = count};
     for (uint32_t i = 0; i < count && i < BOARD_TOP && all[i].score > 0; i++) {
         const bool shares = shared && i > 0 && all[i].score == all[i - 1].score;

@@ -5,23 +5,28 @@
 
 #include "tests/sim/model.h"
 
-/* Returns the number of the version that is in effect in an epoch, or 0. */
-uint32_t model_version_in(const struct model *model, uint16_t hunt, uint64_t epoch);
+/* A set of ranges is a bitmap. Each range has its own versions, as it may be late for one. */
 
-/* Returns true if the play at `ms` is hidden by every version that is in effect in some epoch from
- * `from` through `through`. */
-bool model_hides(const struct model *model, uint16_t hunt, uint64_t from, uint64_t through,
-                 int64_t ms);
+/* Returns the number of the version that is in effect in a range in an epoch, or 0. */
+uint32_t model_version_in(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch);
 
-/* Returns true if version `number` shows the play at `ms`, and was scheduled for an epoch after
- * `from` through `through`, even if a later version replaced it before then. */
-bool model_reveals(const struct model *model, uint16_t hunt, uint32_t number, uint64_t from,
-                   uint64_t through, int64_t ms);
+/* Returns true if the play at `ms` is hidden by the range's version of epoch `from`, and by every
+ * later version that was in effect in any range through epoch `through`. */
+bool model_hides(const struct model *model, uint32_t range, uint16_t hunt, uint64_t from,
+                 uint64_t through, int64_t ms);
 
-/* Gets the board with the scores at the end of epoch `last`, and the bans, names, ids and tie rule
- * at the end of `epoch`. */
-void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t last, uint64_t epoch,
-                        struct model_board *ret_board);
+/* Returns true if in `epoch` every range had a later version than `number`. */
+bool model_replaced(const struct model *model, uint16_t hunt, uint32_t number, uint64_t epoch);
+
+/* Returns those of `ranges` whose version in `epoch` freezes the hunt after epoch `last`. Returns 0
+ * if the highest of their versions with a freeze has another. */
+uint64_t model_frozen_ranges(const struct model *model, uint16_t hunt, uint64_t ranges,
+                             uint64_t last, uint64_t epoch);
+
+/* Gets the board of `ranges` with the scores at the end of epoch `last`, and the bans, names, ids
+ * and tie rule at the end of `epoch`. */
+void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t ranges, uint64_t last,
+                        uint64_t epoch, struct model_board *ret_board);
 
 /* Returns a player's score at the end of an epoch, banned or not. Returns -1 if the id has belonged
  * to an erased player, and so is ambiguous. */

@@ -1,5 +1,5 @@
-/* tests/sim/test_frozen.c -- Frozen boards on nodes that lag or restart, across an upgrade, and
- * with more players than a board lists. */
+/* tests/sim/test_frozen.c -- Frozen boards on nodes that lag or restart, across an upgrade, while
+ * a range is lost, and with more players than a board lists. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -190,6 +190,111 @@ static void an_upgrade_keeps_the_board_and_drops_the_retained_summary(void **sta
     play_fini(&play);
 }
 
+#define LOST 1
+
+static void lose_range(void)
+{
+    play.rig.silent_group = LOST;
+    pass_epochs(2 * BOARDS_KEPT);
+}
+
+static void assert_partial_on(uint32_t node, uint32_t players)
+{
+    struct global_board *board = public_board(node);
+    assert_false(board->complete);
+    assert_int_equal(board->ranges - board->ranges_in, 1);
+    assert_int_equal(board->missing[0], LOST);
+    assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, players);
+    global_board_release(board);
+}
+
+static bool is_listed(uint32_t node, const struct player_id *player)
+{
+    struct global_board *board = public_board(node);
+    const bool listed = global_hunt_entry(global_board_hunt(board, PLAY_HUNT), player) != NULL;
+    global_board_release(board);
+    return listed;
+}
+
+static void bans_and_erasures_reach_the_board_while_a_range_is_lost(void **state)
+{
+    (void)state;
+    begin(3, 0);
+    play_through_freeze();
+    lose_range();
+    const struct correction ban = {.kind = CORRECTION_BAN, .player = play.players[0][0]};
+    const struct player_command erasure =
+        play_erasure(&play.players[2][0], &play.players[2][2 * PLAYERS]);
+    assert_true(is_listed(0, &ban.player) && is_listed(0, &erasure.player));
+    rig_event(&play.rig, rig_leader(&play.rig, 0),
+              &(struct cluster_event){.kind = EVENT_CORRECT,
+                                      .correct = {.token = ++play.token, .correction = &ban}});
+    play_ask_player_command(&play, 0, &erasure);
+    pass_epochs(3);
+    rig_off(&play.rig, 2);
+    rig_restart(&play.rig, 2);
+    rig_run(&play.rig, 4000);
+    for (uint32_t node = 0; node < 3; node++) {
+        assert_partial_on(node, 2 * PLAYERS - 1);
+        assert_false(is_listed(node, &ban.player) || is_listed(node, &erasure.player));
+    }
+    play.rig.silent_group = RIG_NO_GROUP;
+    rig_settle(&play.rig);
+    pass_epochs(5);
+    struct global_board *board = public_board(0);
+    assert_true(board->complete);
+    assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, 3 * PLAYERS - 1);
+    global_board_release(board);
+    play_fini(&play);
+}
+
+static void a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks(void **state)
+{
+    (void)state;
+    begin(3, 0);
+    play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
+    const uint64_t at_ms = publish_freeze();
+    play.rig.silent_group = LOST;
+    for (uint32_t epochs = 6; epochs <= 2 * BOARDS_KEPT; epochs += BOARDS_KEPT) {
+        pass_epochs(epochs);
+        assert_partial_on(0, 2 * PLAYERS);
+        rig_ask(&play.rig, rig_leader(&play.rig, 0),
+                &(struct query){.kind = QUERY_PLAYER,
+                                .token = ++play.token,
+                                .hunt = PLAY_HUNT,
+                                .player = play.players[0][0],
+                                .before = epoch_start(at_ms / EPOCH_MS, EPOCH_MS)});
+        assert_int_equal(play.rig.answer.player.page.score, PLAY_OWN_POINTS);
+        assert_false(play.rig.answer.player.ranked);
+    }
+    assert_int_equal(play_now(&play, 0, PLAYERS, PLAY_OWN).outcome, OUTCOME_FOUND);
+    pass_epochs(3);
+    assert_partial_on(0, 2 * PLAYERS);
+    play_fini(&play);
+}
+
+static void a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal(void **state)
+{
+    (void)state;
+    const uint32_t epoch_ms = 5000;
+    struct definition *frozen = play_hunt(2);
+    frozen->has_frozen_at = true;
+    frozen->frozen_at_ms = (int64_t)(RIG_START_US / 1000);
+    play_init_with(&play, 3, 1, epoch_ms, definition_copy(frozen));
+    const uint32_t node = find_follower();
+    play_define(&play, play_hunt(2));
+    const uint64_t reveals = play.rig.defined.active_from_epoch;
+    rig_run(&play.rig, 100);
+    play.rig.nodes[node].deaf = play.rig.nodes[node].mute = true;
+    play_define(&play, frozen);
+    assert_int_equal(play.rig.defined.active_from_epoch, reveals);
+    assert_int_equal(hunt_on(node)->newest, 2);
+    play_run_to_epoch(&play, reveals + 1);
+    uint64_t last;
+    assert_true(cluster_frozen(core_of(node), hunt_on(node), rig_epoch(&play.rig), &last));
+    play_fini(&play);
+}
+
 static struct player_id numbered(uint32_t number)
 {
     return (struct player_id){.bytes = {9, (uint8_t)number, (uint8_t)(number >> 8)}};
@@ -248,6 +353,9 @@ int main(void)
         cmocka_unit_test(a_slow_clock_does_not_delay_the_freeze),
         cmocka_unit_test(a_restarted_node_knows_that_it_may_have_missed_a_freeze),
         cmocka_unit_test(an_upgrade_keeps_the_board_and_drops_the_retained_summary),
+        cmocka_unit_test(bans_and_erasures_reach_the_board_while_a_range_is_lost),
+        cmocka_unit_test(a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks),
+        cmocka_unit_test(a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal),
         cmocka_unit_test(a_ban_moves_the_next_player_onto_a_full_board),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -30,18 +30,28 @@
 
 enum sight_kind { SIGHT_BOARD, SIGHT_PAGE, SIGHT_AWARDS, SIGHT_EVENTS, SIGHT_KINDS };
 
+/* A version as the node's system state has it. */
+struct known_version {
+    uint32_t number; /* 0: none */
+    uint64_t from;
+    int64_t frozen_at_ms; /* INT64_MAX: none */
+};
+
 struct sight {
     enum sight_kind kind;
     uint32_t node;
     const struct played_hunt *hunt;
     uint64_t asked_us;
-    uint32_t version;   /* the newest that the node knew to be active */
-    uint64_t clock;     /* the epoch by the node's clock */
-    uint64_t latest;    /* the latest epoch that may have begun, by any clock */
-    uint64_t stamp;     /* the answer depends on no later play; 0: on none */
-    uint64_t last;      /* the answer is the frozen one of this epoch; 0: it is not */
-    uint64_t moderated; /* BOARD: it has the bans and names of this epoch */
-    uint64_t digest;    /* BOARD */
+    uint32_t version;               /* the newest that the node knew to be active */
+    struct known_version in_effect; /* by the node's clock */
+    uint64_t clock;                 /* the epoch by the node's clock */
+    uint64_t latest;                /* the latest epoch that may have begun, by any clock */
+    uint64_t stamp;  /* the answer depends on no later play; 0: on none, or there is no answer */
+    uint64_t ranges; /* bitmap of those whose play it shows */
+    uint64_t last;   /* the answer is the frozen one of this epoch; 0: it is not */
+    /* BOARD, if frozen: the epoch of its bans and names, and the node's newest live board. */
+    uint64_t moderated, digest;
+    uint64_t live_epoch, live_ranges;
     struct player_id player;
     int64_t score; /* PAGE */
 };
@@ -134,20 +144,38 @@ static uint64_t digest_shown(const struct global_hunt *shown)
     return digest;
 }
 
+static uint64_t ranges_of(const struct global_board *board)
+{
+    uint64_t ranges = (UINT64_C(1) << board->ranges) - 1;
+    for (uint32_t i = 0; i < board->ranges - board->ranges_in; i++)
+        ranges &= ~(UINT64_C(1) << board->missing[i]);
+    return ranges;
+}
+
+/* Whether a frozen board may be missing is decided at the end, by check_served(). */
 static void read_board(struct world *world, const struct node *node, const struct hunt *hunt,
                        struct sight *sight)
 {
-    uint64_t epoch, last;
+    uint64_t epoch, last, complete;
+    struct global_board *live = cluster_newest_board(node->core);
+    if (cluster_frozen(node->core, hunt, sight->clock, &last) &&
+        (live == NULL || live->through >= last)) {
+        sight->last = last;
+        sight->live_epoch = live != NULL ? live->through : 0;
+        sight->live_ranges = live != NULL ? ranges_of(live) : 0;
+    }
     struct global_board *board = cluster_public_board(node->core, hunt, sight->clock, &epoch);
+    if (live == NULL ? merge_complete(cluster_merge(node->core), &complete)
+                     : board == NULL && sight->last == 0)
+        world_fail(world, "n%u has no public board of %s", node->number + 1, sight->hunt->name);
+    global_board_release(live);
     if (board == NULL)
         return;
     const struct global_hunt *shown = global_board_hunt(board, hunt->number);
     sight->stamp = last_stamp(world, epoch);
-    if (board->complete && cluster_frozen(node->core, hunt, sight->clock, &last) && epoch == last) {
-        sight->last = last;
-        sight->moderated = shown != NULL && shown->awards != NULL ? board->through : last;
-        sight->digest = digest_shown(shown);
-    }
+    sight->ranges = ranges_of(board);
+    sight->moderated = shown != NULL && shown->awards != NULL ? board->through : epoch;
+    sight->digest = digest_shown(shown);
     global_board_release(board);
 }
 
@@ -159,12 +187,13 @@ static bool prepare_page(struct world *world, const struct node *node, struct si
         return false;
     const struct action *action =
         &world->acknowledgements[rng_below(&world->frozen.rng, world->acknowledged)].action;
-    const struct range_state *state = cluster_range_state(
-        node->core, hash_range(hash_player(&action->player), world->settings.ranges));
+    const uint32_t range = hash_range(hash_player(&action->player), world->settings.ranges);
+    const struct range_state *state = cluster_range_state(node->core, range);
     if (state == NULL)
         return false;
     const uint64_t end = last_stamp(world, range_state_open_epoch(state));
     const uint64_t applied = range_state_last_hlc(state) < end ? range_state_last_hlc(state) : end;
+    sight->ranges = UINT64_C(1) << range;
     query->kind = QUERY_PLAYER;
     query->player = sight->player = action->player;
     sight->stamp = query->before != 0 && query->before <= applied ? query->before - 1 : applied;
@@ -217,7 +246,15 @@ static struct sight *add_sight(struct world *world, const struct node *node,
         .version = newest != NULL ? newest->version : 0,
         .clock = epoch_at(world, node_now(world, node).physical_us),
         .latest = latest_epoch(world, node),
+        .ranges = UINT64_MAX,
     };
+    const struct hunt_version *active = hunt_active_in(hunt, sight->clock);
+    if (active != NULL && active->definition != NULL)
+        sight->in_effect = (struct known_version){
+            .number = active->version,
+            .from = active->active_from_epoch,
+            .frozen_at_ms =
+                active->definition->has_frozen_at ? active->definition->frozen_at_ms : INT64_MAX};
     return sight;
 }
 
@@ -266,32 +303,46 @@ bool frozen_answered(struct world *world, const struct effect *effect)
 
 /* --- At the end ------------------------------------------------------------------------------- */
 
-/* A node learns of a freeze with the play that it hides: from a local replica or, if the ranges
- * have always been at LEVEL_FROZEN_FIXED, from their summaries. Other ranges' answers do not tell
- * it. */
+/* Returns true if the summaries have always carried the freezes. */
+static bool is_marked(const struct world *world)
+{
+    return world->levels.founding == 0 || world->levels.founding >= LEVEL_FROZEN_FIXED;
+}
+
+/* A node learns of a freeze with the play that it hides: from a local replica or from the
+ * summaries. Other ranges' answers do not tell it. */
 static bool must_know(const struct world *world, const struct sight *sight, uint32_t version)
 {
-    const bool marked = world->levels.founding == 0 || world->levels.founding >= LEVEL_FROZEN_FIXED;
     return sight->version >= version || sight->kind == SIGHT_PAGE ||
-           (sight->kind == SIGHT_BOARD && marked);
+           (sight->kind == SIGHT_BOARD && is_marked(world));
+}
+
+/* A reveal takes effect although ranges are late for it, unless all of them have its withdrawal. */
+static bool is_revealed(const struct world *world, const struct model *model,
+                        const struct sight *sight, uint32_t hiding, int64_t ms)
+{
+    const struct known_version *known = &sight->in_effect;
+    return known->number > hiding && known->frozen_at_ms > ms &&
+           !(is_marked(world) &&
+             model_replaced(model, sight->hunt->number, known->number, known->from));
 }
 
 /* Play is hidden by the version under which it happened, or by a later one that the node knows to
  * be in effect, until another allows it. Below LEVEL_FROZEN_FIXED, a burst of versions can make a
- * scheduled reveal early. A node that misses the withdrawal of a reveal shows the earlier play. */
-static void check_secrecy(struct world *world, const struct model *model, const struct sight *sight)
+ * scheduled reveal early. */
+static void check_secrecy(struct world *world, const struct model *model, const struct sight *sight,
+                          uint32_t range)
 {
     static const char *const names[SIGHT_KINDS] = {"board", "page", "awards", "events"};
     const uint16_t hunt = sight->hunt->number;
     const uint64_t played = epoch_of(sight->stamp, world->settings.epoch_ms);
-    const bool is_current = sight->version >= model_version_in(model, hunt, sight->clock);
+    const bool is_current = sight->version >= model_version_in(model, range, hunt, sight->clock);
     const uint64_t from = is_current ? later(played, sight->clock) : played;
-    const bool evicts = world->levels.founding != 0 && world->levels.founding < LEVEL_FROZEN_FIXED;
-    const uint64_t through = sight->latest + (evicts ? SCHEDULED_EPOCHS : 0);
+    const uint64_t through = sight->latest + (is_marked(world) ? 0 : SCHEDULED_EPOCHS);
     const int64_t ms = (int64_t)(hlc_us(sight->stamp) / 1000);
-    if (must_know(world, sight, model_version_in(model, hunt, from)) &&
-        model_hides(model, hunt, from, through, ms) &&
-        (is_current || !model_reveals(model, hunt, sight->version, from, through, ms)))
+    const uint32_t version = model_version_in(model, range, hunt, from);
+    if (must_know(world, sight, version) && model_hides(model, range, hunt, from, through, ms) &&
+        !is_revealed(world, model, sight, version, ms))
         world_fail(world,
                    "G13: at %" PRIu64 " ms, the public %s of %s at n%u showed hidden play of "
                    "epoch %" PRIu64,
@@ -299,10 +350,27 @@ static void check_secrecy(struct world *world, const struct model *model, const 
                    played);
 }
 
+/* The frozen board must be as new as the live one, and have each of its ranges with the freeze. */
+static void check_served(struct world *world, const struct model *model, const struct sight *sight)
+{
+    const uint64_t ranges = model_frozen_ranges(model, sight->hunt->number, sight->live_ranges,
+                                                sight->last, sight->live_epoch);
+    if (!is_marked(world) || ranges == 0)
+        return;
+    const char *fault = sight->stamp == 0                       ? "was missing"
+                        : sight->moderated != sight->live_epoch ? "was outdated"
+                        : sight->ranges != ranges               ? "had the wrong ranges"
+                                                                : NULL;
+    if (fault != NULL)
+        world_fail(world, "at %" PRIu64 " ms, the frozen board of %s at n%u %s",
+                   sight->asked_us / 1000, sight->hunt->name, sight->node + 1, fault);
+}
+
 static void check_board(struct world *world, const struct model *model, const struct sight *sight,
                         struct model_board *right)
 {
-    model_frozen_board(model, sight->hunt->number, sight->last, sight->moderated, right);
+    model_frozen_board(model, sight->hunt->number, sight->ranges, sight->last, sight->moderated,
+                       right);
     uint64_t digest = right->players;
     for (uint32_t i = 0; i < right->count; i++)
         digest = digest_entry(digest, &right->entries[i]);
@@ -332,11 +400,16 @@ void frozen_check(struct world *world, const struct model *model)
     CHECK(board != NULL);
     for (uint32_t i = 0; i < world->frozen.count && !world->report->failed; i++) {
         struct sight *sight = &world->frozen.sights[i];
+        if (sight->kind == SIGHT_BOARD && !sight->hunt->ending)
+            check_served(world, model, sight);
         if (sight->stamp == 0)
             continue;
         if (sight->last != 0 && world_mutate(world, WORLD_THAW))
             sight->stamp = last_stamp(world, sight->latest);
-        check_secrecy(world, model, sight);
+        for (uint32_t range = 0; range < world->settings.ranges; range++) {
+            if ((sight->ranges >> range & 1) != 0)
+                check_secrecy(world, model, sight, range);
+        }
         /* The model forgets the players of a deleted hunt. */
         if (sight->last == 0 || sight->hunt->ending)
             continue;

@@ -300,23 +300,88 @@ static void ties_may_change_from_one_run_to_the_next(void **state)
     merge_free(merge);
 }
 
-static void ranges_that_break_ties_differently_have_no_board(void **state)
+static void ties_are_shared_if_any_range_shares_them(void **state)
 {
     (void)state;
     struct merge *merge = new_merge(3, 1);
-    add_ok(merge, plain_with(0, 1, 1, 3, TIES_FIRST));
-    add_ok(merge, plain_with(2, 1, 1, 3, TIES_SHARED));
-    struct global_board *board = NULL;
-    assert_int_equal(merge_board(merge, 1, &board), STATUS_CORRUPT);
-    add_ok(merge, plain_with(1, 1, 1, 3, TIES_SHARED));
-    assert_complete(merge, 1);
-    assert_int_equal(merge_board(merge, 1, &board), STATUS_CORRUPT);
-    assert_null(board);
+    for (uint32_t sharing = 0; sharing < 8; sharing++) {
+        for (uint32_t range = 0; range < 3; range++)
+            add_ok(merge, plain_with(range, 1 + sharing, 1 + sharing, 3,
+                                     (sharing >> range & 1) != 0 ? TIES_SHARED : TIES_FIRST));
+        struct global_board *board = board_of(merge, 1 + sharing);
+        assert_true(board->complete);
+        assert_int_equal(board->hunts[0]->ties, sharing != 0 ? TIES_SHARED : TIES_FIRST);
+        global_board_release(board);
+    }
+    merge_free(merge);
+}
 
-    /* The next epoch is unaffected. */
-    for (uint32_t range = 0; range < 3; range++)
-        add_ok(merge, plain_with(range, 2, 2, 3, TIES_SHARED));
-    global_board_release(board_of(merge, 2));
+/* A range's freeze of one hunt; version 0: none. */
+struct freeze {
+    uint32_t version;
+    uint64_t last;
+};
+
+/* Range n has 1 << n players on each frozen board, of the hunts 0, 1 and HUNTS_MAX - 1. */
+static struct summary *with_freezes(uint32_t range, uint64_t epoch, const struct freeze freezes[3])
+{
+    static const uint32_t awards[TREASURE_NUMBERS_MAX];
+    struct board *board = board_new(range);
+    assert_non_null(board);
+    for (uint32_t i = 0; i < 1U << range; i++)
+        board_join(board);
+    struct summary_freeze_source list[3];
+    struct summary_input input = {.range = range, .from = epoch, .through = epoch, .freezes = list};
+    for (uint16_t i = 0; i < 3; i++) {
+        if (freezes[i].version != 0)
+            list[input.freeze_count++] = (struct summary_freeze_source){
+                .version = freezes[i].version,
+                .last = freezes[i].last,
+                .source = {.hunt = i < 2 ? i : HUNTS_MAX - 1, .board = board, .awards = awards}};
+    }
+    struct summary *summary = summary_build(&input);
+    assert_non_null(summary);
+    board_free(board);
+    return summary;
+}
+
+/* `ranges` is the bitmap of those, among three, that the frozen board must include. */
+static void assert_frozen(struct merge *merge, uint64_t epoch, uint16_t hunt, uint64_t last,
+                          uint32_t ranges)
+{
+    struct global_board *board = board_of(merge, epoch);
+    const struct global_board *frozen = global_board_frozen(board, hunt, last);
+    assert_non_null(frozen);
+    assert_int_equal(global_board_hunt(frozen, hunt)->players, ranges);
+    assert_int_equal(frozen->complete, ranges == 7);
+    for (uint32_t i = 0; i < frozen->ranges - frozen->ranges_in; i++)
+        ranges ^= 1U << frozen->missing[i];
+    assert_int_equal(ranges, 7);
+    assert_null(global_board_frozen(board, hunt, last + 1));
+    global_board_release(board);
+}
+
+static void a_frozen_board_lacks_the_ranges_without_the_newest_freeze(void **state)
+{
+    (void)state;
+    struct merge *merge = new_merge(3, 10);
+    add_ok(merge, with_freezes(0, 10, (struct freeze[]){{1, 5}, {0, 0}, {1, 3}}));
+    add_ok(merge, with_freezes(1, 10, (struct freeze[]){{2, 5}, {4, 6}, {2, 2}}));
+    assert_frozen(merge, 10, 0, 5, 3);
+    assert_frozen(merge, 10, 1, 6, 2);
+    assert_frozen(merge, 10, HUNTS_MAX - 1, 2, 2);
+    add_ok(merge, with_freezes(2, 10, (struct freeze[]){{1, 5}, {4, 6}, {1, 3}}));
+    assert_frozen(merge, 10, 0, 5, 7);
+    assert_frozen(merge, 10, 1, 6, 6);
+    assert_frozen(merge, 10, HUNTS_MAX - 1, 2, 2);
+
+    /* A range that catches up has the same sections as before, but for another freeze. */
+    add_ok(merge, with_freezes(0, 11, (struct freeze[]){{2, 5}, {4, 6}, {2, 2}}));
+    add_ok(merge, with_freezes(1, 11, (struct freeze[]){{2, 5}, {4, 6}, {2, 2}}));
+    add_ok(merge, with_freezes(2, 11, (struct freeze[]){{1, 5}, {4, 6}, {1, 3}}));
+    assert_frozen(merge, 11, 0, 5, 7);
+    assert_frozen(merge, 11, 1, 6, 7);
+    assert_frozen(merge, 11, HUNTS_MAX - 1, 2, 3);
     merge_free(merge);
 }
 
@@ -661,7 +726,8 @@ int main(void)
         cmocka_unit_test(hunts_that_only_some_ranges_know_are_merged),
         cmocka_unit_test(ties_are_part_of_the_digest),
         cmocka_unit_test(ties_may_change_from_one_run_to_the_next),
-        cmocka_unit_test(ranges_that_break_ties_differently_have_no_board),
+        cmocka_unit_test(ties_are_shared_if_any_range_shares_them),
+        cmocka_unit_test(a_frozen_board_lacks_the_ranges_without_the_newest_freeze),
         cmocka_unit_test(a_range_without_the_hunt_has_no_say_in_its_ties),
         cmocka_unit_test(a_partial_board_names_the_missing_ranges),
         cmocka_unit_test(a_silent_range_is_not_taken_for_idle),

@@ -78,10 +78,6 @@ uint64_t epochs_next_us(const struct cluster *cluster)
 static void publish(struct cluster *cluster, uint64_t epoch, enum status status,
                     struct global_board *board)
 {
-    if (status == STATUS_CORRUPT)
-        cluster_note(cluster, NOTE_ERROR,
-                     "a range has diverged: the ranges use different tie-break rules in epoch %llu",
-                     (unsigned long long)epoch);
     if (status != STATUS_OK)
         return;
     drop_partial(&cluster->boards);

@@ -28,74 +28,57 @@ static uint64_t epoch_at(const struct cluster *cluster, uint64_t us)
     return epoch_of(hlc_from_us(us), cluster_settings(cluster)->epoch_ms);
 }
 
-static void note_version(struct cluster *cluster, uint16_t hunt, uint32_t version)
+static void note_freeze(struct frozen *frozen, uint16_t hunt, uint32_t version, uint64_t at_ms)
 {
-    if (version > cluster->frozen.newest_version[hunt])
-        cluster->frozen.newest_version[hunt] = version;
+    if (version < frozen->in_ranges[hunt].version)
+        return;
+    if (version == frozen->in_ranges[hunt].version)
+        at_ms = earlier(at_ms, frozen->in_ranges[hunt].at_ms);
+    frozen->in_ranges[hunt].version = version;
+    frozen->in_ranges[hunt].at_ms = at_ms;
+}
+
+static void note_epoch(struct frozen *frozen, uint64_t epoch)
+{
+    if (epoch > frozen->reached)
+        frozen->reached = epoch;
 }
 
 void frozen_note_replica(struct cluster *cluster, const struct range_replica *local)
 {
+    note_epoch(&cluster->frozen, range_state_open_epoch(local->state));
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
         uint32_t version;
         const struct definition *definition =
             engine_definition(range_state_engine(local->state), hunt, &version);
         if (definition != NULL && definition->has_frozen_at)
-            note_version(cluster, hunt, version);
+            note_freeze(&cluster->frozen, hunt, version, (uint64_t)definition->frozen_at_ms);
     }
 }
 
+/* A summary gives only the start of the epoch of `frozen_at`. */
 void frozen_note_summary(struct cluster *cluster, const struct summary *summary)
 {
-    for (uint32_t i = 0; i < summary->boards->freeze_count; i++)
-        note_version(cluster, summary->boards->freezes[i].hunt,
-                     summary->boards->freezes[i].version);
-}
-
-/* Returns `frozen_at` of a version after `known` that is active in a local replica. */
-static uint64_t frozen_in_replicas(const struct cluster *cluster, uint16_t hunt, uint32_t known)
-{
-    uint64_t at_ms = NOT_FROZEN;
-    for (uint32_t range = 0; range < cluster->range_end; range++) {
-        const struct range_replica *local = cluster->range_replicas[range];
-        if (local == NULL || local->state == NULL)
-            continue;
-        uint32_t version;
-        const struct definition *definition =
-            engine_definition(range_state_engine(local->state), hunt, &version);
-        if (definition != NULL && version > known && definition->has_frozen_at)
-            at_ms = earlier(at_ms, (uint64_t)definition->frozen_at_ms);
+    note_epoch(&cluster->frozen, summary->through);
+    for (uint32_t i = 0; i < summary->boards->freeze_count; i++) {
+        const struct summary_freeze *freeze = &summary->boards->freezes[i];
+        note_freeze(&cluster->frozen, freeze->hunt, freeze->version,
+                    (freeze->last + 1) * cluster_settings(cluster)->epoch_ms);
     }
-    return at_ms;
-}
-
-/* Likewise for the newest summaries, which give the start of its epoch. */
-static uint64_t frozen_in_summaries(const struct cluster *cluster, uint16_t hunt, uint32_t known)
-{
-    const struct settings *settings = cluster_settings(cluster);
-    uint64_t newest;
-    if (cluster->boards.merge == NULL || !merge_newest(cluster->boards.merge, &newest))
-        return NOT_FROZEN;
-    for (uint32_t range = 0; range < settings->ranges; range++) {
-        const struct summary *summary = merge_summary(cluster->boards.merge, newest, range);
-        const struct summary_freeze *freeze =
-            summary != NULL ? summary_freeze(summary, hunt) : NULL;
-        if (freeze != NULL && freeze->version > known)
-            return hlc_us(epoch_start(freeze->last + 1, settings->epoch_ms)) / 1000;
-    }
-    return NOT_FROZEN;
 }
 
 static uint64_t frozen_at_ms(const struct cluster *cluster, const struct hunt *hunt, uint64_t epoch)
 {
+    const struct frozen *frozen = &cluster->frozen;
+    /* Earlier version numbers belong to a deleted hunt that had this hunt's number. */
     const struct hunt_version *newest = hunt_newest_active(hunt);
-    const uint32_t known = newest != NULL ? newest->version : 0;
-    const uint64_t in_ranges = cluster->frozen.newest_version[hunt->number] > known
-                                   ? earlier(frozen_in_replicas(cluster, hunt->number, known),
-                                             frozen_in_summaries(cluster, hunt->number, known))
+    const uint32_t known = newest != NULL ? newest->version : hunt->newest - hunt->version_count;
+    const uint64_t in_ranges = frozen->in_ranges[hunt->number].version > known
+                                   ? frozen->in_ranges[hunt->number].at_ms
                                    : NOT_FROZEN;
+    const uint64_t begun = frozen->reached != 0 ? earlier(epoch, frozen->reached) : epoch;
     int64_t at_ms;
-    return hunt_versions_frozen_at(hunt, epoch, &at_ms) ? earlier((uint64_t)at_ms, in_ranges)
+    return hunt_versions_frozen_at(hunt, begun, &at_ms) ? earlier((uint64_t)at_ms, in_ranges)
                                                         : in_ranges;
 }
 
@@ -139,41 +122,45 @@ uint64_t cluster_frozen_since(const struct cluster *cluster, const struct hunt *
     return epoch_start(last_public(cluster, at_ms) + 1, cluster_settings(cluster)->epoch_ms);
 }
 
-/* Without a current system state, a summary of the last two epochs will do. A node that is cut off
- * from a range has neither, and serves stale reads from its own replicas. */
+/* Without a current system state, a complete epoch among the last two will do: a single range may
+ * be late for the freeze. A node that is cut off from a range has neither, and serves stale reads
+ * from its own replicas. */
 bool cluster_freezes_known(const struct cluster *cluster)
 {
-    uint64_t newest;
+    uint64_t complete;
     return cluster_system_current(cluster) || cluster_all_behind_since_ms(cluster) != 0 ||
-           (cluster->boards.merge != NULL && merge_newest(cluster->boards.merge, &newest) &&
-            newest + 2 >= epoch_at(cluster, cluster->now.physical_us));
+           (cluster->boards.merge != NULL && merge_complete(cluster->boards.merge, &complete) &&
+            complete + 2 >= epoch_at(cluster, cluster->now.physical_us));
 }
 
 /* --- Boards ----------------------------------------------------------------------------------- */
 
-/* Returns a new reference to the frozen boards that the newest complete board holds, or NULL if
- * they do not include this freeze. */
-static struct global_board *carried_board(const struct cluster *cluster, uint16_t hunt,
-                                          uint64_t last)
+/* Releases `board`, which may be NULL. Returns a new reference to the frozen board of this freeze
+ * that it holds, or NULL. */
+static struct global_board *carried_by(struct global_board *board, uint16_t hunt, uint64_t last)
 {
-    uint64_t complete;
-    if (cluster->boards.merge == NULL || !merge_complete(cluster->boards.merge, &complete))
-        return NULL;
-    struct global_board *newest = cluster_board(cluster, complete);
-    const struct global_hunt *found =
-        newest != NULL && newest->frozen != NULL ? global_board_hunt(newest->frozen, hunt) : NULL;
-    struct global_board *board =
-        found != NULL && found->frozen_last == last ? global_board_hold(newest->frozen) : NULL;
-    global_board_release(newest);
-    return board;
+    struct global_board *frozen = global_board_frozen(board, hunt, last);
+    if (frozen != NULL)
+        (void)global_board_hold(frozen);
+    global_board_release(board);
+    return frozen;
 }
 
 static bool is_carried(const struct cluster *cluster, uint16_t hunt, uint64_t last)
 {
-    struct global_board *board = carried_board(cluster, hunt, last);
+    struct global_board *board = carried_by(cluster_newest_board(cluster), hunt, last);
     const bool carried = board != NULL;
     global_board_release(board);
     return carried;
+}
+
+/* Passes on the reference to a complete board. Releases a partial one, and returns NULL. */
+static struct global_board *only_complete(struct global_board *board)
+{
+    if (board == NULL || board->complete)
+        return board;
+    global_board_release(board);
+    return NULL;
 }
 
 static void drop(struct cluster *cluster, uint32_t hunt)
@@ -287,11 +274,7 @@ static void look_at(struct cluster *cluster, const struct hunt *hunt, uint64_t p
         frozen = make(cluster, hunt->number, last);
     if (frozen == NULL)
         return;
-    frozen->board = cluster_board(cluster, last);
-    if (frozen->board != NULL && !frozen->board->complete) {
-        global_board_release(frozen->board);
-        frozen->board = NULL;
-    }
+    frozen->board = only_complete(cluster_board(cluster, last));
     if (frozen->board == NULL && cluster_level(cluster) < LEVEL_FROZEN_FIXED)
         gather(cluster, frozen);
 }
@@ -307,15 +290,29 @@ void frozen_tick(struct cluster *cluster)
         look_at(cluster, system_state_hunt(cluster->system, i), present);
 }
 
-struct global_board *cluster_frozen_board(const struct cluster *cluster, uint16_t hunt,
-                                          uint64_t last)
+/* Returns a new reference to the live board of epoch `last`, for a freeze that no range carries. */
+static struct global_board *last_board(const struct cluster *cluster, uint16_t hunt, uint64_t last)
 {
-    struct global_board *carried = carried_board(cluster, hunt, last);
-    if (carried != NULL)
-        return carried;
     const struct frozen_hunt *frozen = hunt < HUNTS_MAX ? cluster->frozen.hunts[hunt] : NULL;
     const bool there = frozen != NULL && frozen->board != NULL && frozen->last == last;
     return there ? global_board_hold(frozen->board) : cluster_board(cluster, last);
+}
+
+struct global_board *cluster_frozen_board(const struct cluster *cluster, uint16_t hunt,
+                                          uint64_t last)
+{
+    struct global_board *carried = carried_by(cluster_newest_board(cluster), hunt, last);
+    return carried != NULL ? carried : last_board(cluster, hunt, last);
+}
+
+struct global_board *frozen_complete_board(const struct cluster *cluster, uint16_t hunt,
+                                           uint64_t last)
+{
+    uint64_t complete;
+    if (cluster->boards.merge == NULL || !merge_complete(cluster->boards.merge, &complete))
+        return NULL;
+    struct global_board *carried = carried_by(cluster_board(cluster, complete), hunt, last);
+    return only_complete(carried != NULL ? carried : last_board(cluster, hunt, last));
 }
 
 struct global_board *cluster_public_board(const struct cluster *cluster, const struct hunt *hunt,

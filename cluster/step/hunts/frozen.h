@@ -2,14 +2,15 @@
  * hunts. The accessors are in cluster.h.
  *
  * A freeze holds from the moment that its version is decided, and until the epoch in which another
- * version replaces it. This node's system state can lag behind the ranges, so a freeze in a newer
- * version counts too if a local replica or the newest summary has it. A freeze has begun once this
- * node's clock or any range has passed `frozen_at`.
+ * version replaces it. That epoch must have begun both by this node's clock and in a range, because
+ * a later version can still withdraw the reveal. This node's system state can lag behind the
+ * ranges, so a freeze in a newer version counts too once a local replica or any summary has had it.
+ * A freeze has begun once this node's clock or any range has passed `frozen_at`.
  *
  * A freeze can outlast board retention and node restarts. From LEVEL_FROZEN_FIXED on, the newest
- * complete board has the frozen ones. Below it, each node pins the last public board, or rebuilds
- * it from the summaries that the ranges retain (ranges/range_frozen.h), pulling those of remote
- * ranges. */
+ * board, complete or partial, has the frozen ones. Below it, each node pins the last public board,
+ * or rebuilds it from the summaries that the ranges retain (ranges/range_frozen.h), pulling those
+ * of remote ranges. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 #define CAIRN_CLUSTER_STEP_HUNTS_FROZEN_H
 
@@ -32,9 +33,13 @@ struct frozen_hunt {
 struct frozen {
     uint64_t due_ms;
     struct frozen_hunt *hunts[HUNTS_MAX]; /* NULL: not frozen */
-    /* By hunt: the newest version with `frozen_at` that a local replica or a summary has had. The
-     * ranges need to be searched only while the system state is behind it. */
-    uint32_t newest_version[HUNTS_MAX];
+    /* What the local replicas and the summaries have shown: the newest epoch whose versions they
+     * had (0: none), and by hunt, the highest version with `frozen_at`. */
+    uint64_t reached;
+    struct {
+        uint32_t version;
+        uint64_t at_ms;
+    } in_ranges[HUNTS_MAX];
 };
 
 void frozen_free(struct cluster *cluster);
@@ -42,6 +47,10 @@ void frozen_tick(struct cluster *cluster);
 /* Call whenever a version may have become active in a replica, and for each summary to merge. */
 void frozen_note_replica(struct cluster *cluster, const struct range_replica *local);
 void frozen_note_summary(struct cluster *cluster, const struct summary *summary);
+/* Like cluster_frozen_board(), but returns only a complete board, which may be older. Ranks and
+ * supplies need one. */
+struct global_board *frozen_complete_board(const struct cluster *cluster, uint16_t hunt,
+                                           uint64_t last);
 /* Offers a received summary that includes boards. */
 void frozen_received(struct cluster *cluster, struct summary *summary);
 

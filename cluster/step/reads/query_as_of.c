@@ -1,5 +1,6 @@
 /* Player queries in a frozen hunt, served as of the end of the last public epoch. */
 #include "cluster/hunt/engine_frozen.h"
+#include "cluster/step/hunts/frozen.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/state.h"
@@ -29,7 +30,7 @@ static void read_player(const struct cluster *cluster, const struct engine *engi
 {
     engine_player_before(engine, query->hunt, &query->player, query->before, &player->page);
     player->epoch = last_epoch(cluster, query);
-    struct global_board *board = cluster_frozen_board(cluster, query->hunt, player->epoch);
+    struct global_board *board = frozen_complete_board(cluster, query->hunt, player->epoch);
     if (board == NULL)
         return;
     player->rank = frozen_rank(cluster, engine, query, board);
@@ -50,7 +51,7 @@ void query_freeze_supplies(const struct cluster *cluster, const struct open_plac
                            struct open_treasure *list)
 {
     const uint64_t last = epoch_of(places->hidden, cluster_settings(cluster)->epoch_ms) - 1;
-    struct global_board *board = cluster_frozen_board(cluster, places->hunt, last);
+    struct global_board *board = frozen_complete_board(cluster, places->hunt, last);
     const struct global_hunt *hunt = board != NULL ? global_board_hunt(board, places->hunt) : NULL;
     for (uint16_t i = 0; i < places->count; i++) {
         const struct treasure *treasure = &places->definition->treasures[places->list[i]];
