@@ -7,6 +7,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/geo.h"
 #include "cluster/hunt/places.h"
+#include "cluster/hunt/route_starts.h"
 #include "node/hunts/hunt_file_scalar.h"
 #include "proto/answer_code.h"
 #include "proto/typed_code.h"
@@ -100,6 +101,9 @@ static bool take_starts(struct hunt_route *route, json_t *starts)
             !take_name(&start->station, json_object_iter_value(at)))
             return false;
     }
+    route_starts_sort(route);
+    if (route_starts_count_hashed(route) > 0)
+        route_starts_hash(route);
     return true;
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/hunt/itinerary.h"
+#include "cluster/hunt/route_starts.h"
 
 enum status load_itinerary_index(struct stations **ret_stations,
                                  const struct definition *definition)
@@ -53,12 +54,9 @@ static void number_stations(const struct load_itinerary *itinerary, uint64_t *re
     }
     if (route->order == ROUTE_ORDER_SHUFFLE)
         return;
-    for (uint32_t i = 0; i < route->start_count; i++) {
-        if (!player_id_equal(&route->starts[i].player, &itinerary->player))
-            continue;
-        for (uint32_t j = 0; j < route->station_count; j++)
-            first = name_equal(&route->stations[j], &route->starts[i].station) ? j : first;
-    }
+    const struct route_start *start = route_starts_find(route, &itinerary->player);
+    for (uint32_t i = 0; start != NULL && i < route->station_count; i++)
+        first = name_equal(&route->stations[i], &start->station) ? i : first;
     for (uint32_t i = 0; i < route->station_count; i++)
         ret_numbers[i] = (i + route->station_count - first) % route->station_count;
 }

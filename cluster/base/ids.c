@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include <sodium.h>
+
 /* A table, because branches on the digits of a random id are mispredicted. 0: not a digit. */
 #define HEX_VALID 0x10
 static const uint8_t hex_values[256] = {
@@ -43,6 +45,15 @@ void player_id_format(char text[PLAYER_TEXT_LENGTH + 1], const struct player_id 
     }
     text[8] = text[13] = text[18] = text[23] = '-';
     text[PLAYER_TEXT_LENGTH] = '\0';
+}
+
+void player_id_digest(uint8_t digest[PLAYER_DIGEST_BYTES], const struct player_id *player)
+{
+    char text[PLAYER_TEXT_LENGTH + 1];
+    uint8_t hash[crypto_hash_sha256_BYTES];
+    player_id_format(text, player);
+    (void)crypto_hash_sha256(hash, (const uint8_t *)text, PLAYER_TEXT_LENGTH);
+    memcpy(digest, hash, PLAYER_DIGEST_BYTES);
 }
 
 int player_id_compare(const struct player_id *a, const struct player_id *b)

@@ -23,6 +23,10 @@ MUST_USE enum status player_id_parse(struct player_id *player, const char *text,
 /* Writes the lower-case form and a terminating zero. */
 void player_id_format(char text[PLAYER_TEXT_LENGTH + 1], const struct player_id *player);
 
+/* Writes the start of the SHA-256 of that form, which stands for an id that must not be stored. */
+#define PLAYER_DIGEST_BYTES 16
+void player_id_digest(uint8_t digest[PLAYER_DIGEST_BYTES], const struct player_id *player);
+
 /* Compares like memcmp. */
 int player_id_compare(const struct player_id *a, const struct player_id *b);
 bool player_id_equal(const struct player_id *a, const struct player_id *b);

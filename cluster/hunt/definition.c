@@ -150,6 +150,10 @@ static struct game_feature game_feature(const struct definition *definition)
 
 uint32_t definition_rules(const struct definition *definition)
 {
+    if (definition->route.hashed)
+        return LEVEL_HASHED_STARTS;
+    if (definition->binds_tokens)
+        return LEVEL_TOKEN_INSTANCE;
     const uint32_t level = game_feature(definition).level;
     if (level != 0)
         return level;
@@ -180,6 +184,8 @@ uint32_t definition_rules(const struct definition *definition)
 
 struct definition_feature definition_feature(const struct definition *definition)
 {
+    if (definition->route.hashed)
+        return (struct definition_feature){"route.starts", "a hashed id in `route.starts`"};
     const struct game_feature game = game_feature(definition);
     if (game.level != 0)
         return game.feature;

@@ -104,6 +104,7 @@ struct hunt_route {
     struct name last; /* empty: none */
     uint16_t start_count;
     struct route_start *starts; /* in ascending order of player_id_compare */
+    bool hashed;                /* `starts` is not empty, and has hashed ids (route_starts.h) */
 };
 
 /* The settings for self-registration (`join`). */
@@ -147,6 +148,7 @@ struct definition {
      * group sets it, never a file. It is part of every version, so that the ranges have it too and
      * it survives a recovery without the system group. */
     uint64_t instance;
+    bool binds_tokens; /* set likewise, from LEVEL_TOKEN_INSTANCE on: tokens cover `instance` */
 
     /* Set only in versions that a hunt command creates, never by a file. */
     uint32_t resumes;     /* the number of the pause that this version ends; 0: none */

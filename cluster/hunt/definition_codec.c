@@ -7,7 +7,7 @@
  *             4 join.reuse, 8 join.closed, 16 max_speed_misses, 32 keeps_freeze; from level 8:
  *             64 instance, 128 further flags follow
  *   u8 further flags, only with that flag and never 0: 1 unlisted; from level 10: 2 display,
- *             4 route, 8 late_ms, 16 join.fixed_names
+ *             4 route, 8 late_ms, 16 join.fixed_names; from level 12: 32 binds_tokens
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
  *   code join (code_encode)   u32 max   u64 instance      each only with its flag
@@ -60,6 +60,7 @@
 #define FLAG_ROUTE     4u
 #define FLAG_LATE      8u
 #define FLAG_FIXED     16u
+#define FLAG_BINDS     32u
 #define FLAG_SHOWN     1u
 #define FLAG_WINDOW    2u
 #define FLAG_DELAY     4u
@@ -119,7 +120,8 @@ static uint8_t further_flags(const struct definition *definition)
                      (definition->display != NULL ? FLAG_LOOK : 0u) |
                      (definition->route.order != ROUTE_ORDER_NONE ? FLAG_ROUTE : 0u) |
                      (definition->late_ms != 0 ? FLAG_LATE : 0u) |
-                     (definition->join.fixed_names ? FLAG_FIXED : 0u));
+                     (definition->join.fixed_names ? FLAG_FIXED : 0u) |
+                     (definition->binds_tokens ? FLAG_BINDS : 0u));
 }
 
 static uint8_t more_flags(const struct definition *definition)
@@ -492,11 +494,12 @@ static uint8_t take_further_flags(struct reader *reader, struct definition *defi
 {
     if ((more & FLAG_FURTHER) == 0)
         return 0;
-    const uint8_t further =
-        take_flags(reader, FLAG_UNLISTED | FLAG_LOOK | FLAG_ROUTE | FLAG_LATE | FLAG_FIXED);
+    const uint8_t further = take_flags(reader, FLAG_UNLISTED | FLAG_LOOK | FLAG_ROUTE | FLAG_LATE |
+                                                   FLAG_FIXED | FLAG_BINDS);
     reader->failed |= further == 0;
     definition->unlisted = (further & FLAG_UNLISTED) != 0;
     definition->join.fixed_names = (further & FLAG_FIXED) != 0;
+    definition->binds_tokens = (further & FLAG_BINDS) != 0;
     return further;
 }
 

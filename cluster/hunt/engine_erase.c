@@ -6,14 +6,14 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
+_Static_assert(ERASURE_KEY_LENGTH == 2 * PLAYER_DIGEST_BYTES, "a digest in hex");
+
 static struct name erasure_key(const struct player_id *player)
 {
-    char text[PLAYER_TEXT_LENGTH + 1];
-    uint8_t hash[crypto_hash_sha256_BYTES];
+    uint8_t digest[PLAYER_DIGEST_BYTES];
     struct name key = {""};
-    player_id_format(text, player);
-    (void)crypto_hash_sha256(hash, (const uint8_t *)text, PLAYER_TEXT_LENGTH);
-    (void)sodium_bin2hex(key.text, sizeof key.text, hash, ERASURE_KEY_LENGTH / 2);
+    player_id_digest(digest, player);
+    (void)sodium_bin2hex(key.text, sizeof key.text, digest, sizeof digest);
     return key;
 }
 

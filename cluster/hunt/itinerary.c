@@ -1,8 +1,7 @@
 #include "cluster/hunt/itinerary.h"
 
-#include <stdlib.h>
-
 #include "cluster/base/check.h"
+#include "cluster/hunt/route_starts.h"
 
 _Static_assert(STATIONS_MAX <= 64, "a set of stations is one word");
 
@@ -93,18 +92,10 @@ static uint64_t next_shuffled(const struct itinerary *itinerary, uint64_t unheld
     return open;
 }
 
-static int compare_start(const void *player, const void *start)
-{
-    return player_id_compare(player, &((const struct route_start *)start)->player);
-}
-
 static uint16_t first_station(const struct itinerary *itinerary)
 {
     const struct hunt_route *route = &itinerary->definition->route;
-    const struct route_start *start = NULL;
-    if (route->start_count > 0)
-        start = bsearch(itinerary->player, route->starts, route->start_count, sizeof *start,
-                        compare_start);
+    const struct route_start *start = route_starts_find(route, itinerary->player);
     for (uint16_t i = 0; start != NULL && i < route->station_count; i++) {
         if (name_equal(&route->stations[i], &start->station))
             return i;

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/hunt/route_starts.h"
+
 /* An invalid station leaves an empty entry, so that definition_check's indexes match the file. */
 static enum status read_stations(const struct section *section, struct hunt_route *route)
 {
@@ -22,12 +24,6 @@ static enum status read_stations(const struct section *section, struct hunt_rout
         (void)section_parse_name(section, item, key, &route->stations[route->station_count++]);
     }
     return STATUS_OK;
-}
-
-static int compare_starts(const void *left, const void *right)
-{
-    const struct route_start *a = left, *b = right;
-    return player_id_compare(&a->player, &b->player);
 }
 
 static bool read_start(const struct section *section, const struct tree_node *item,
@@ -65,7 +61,7 @@ static enum status read_starts(const struct section *outer, struct hunt_route *r
         if (read_start(&section, item, &start))
             route->starts[route->start_count++] = start;
     }
-    qsort(route->starts, route->start_count, sizeof *route->starts, compare_starts);
+    route_starts_sort(route);
     return STATUS_OK;
 }
 

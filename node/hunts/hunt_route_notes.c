@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/hunt/definition_index.h"
+#include "cluster/hunt/route_starts.h"
 
 /* --- The route -------------------------------------------------------------------------------- */
 
@@ -29,10 +30,14 @@ static bool stations_displace(const struct hunt_route *before, const struct hunt
 
 static bool same_starts(const struct hunt_route *before, const struct hunt_route *after)
 {
+    /* An id can be found among hashed ones, but not the reverse. */
+    const struct hunt_route *listed = before->hashed ? after : before;
+    const struct hunt_route *searched = before->hashed ? before : after;
     bool same = before->start_count == after->start_count;
-    for (uint16_t i = 0; same && i < after->start_count; i++)
-        same = player_id_equal(&before->starts[i].player, &after->starts[i].player) &&
-               name_equal(&before->starts[i].station, &after->starts[i].station);
+    for (uint16_t i = 0; same && i < listed->start_count; i++) {
+        const struct route_start *found = route_starts_find(searched, &listed->starts[i].player);
+        same = found != NULL && name_equal(&found->station, &listed->starts[i].station);
+    }
     return same;
 }
 

@@ -5,7 +5,7 @@ import { Places } from "./admin-joining.js";
 import { SharedLink, playLink } from "./admin-links.js";
 import { Dialog, Trouble, usePolled } from "./admin-parts.js";
 import { useRoster } from "./admin-roster.js";
-import { STARTS_MAX, TEAMS_MAX, checkTeamNames, splitTeamNames, t, withoutStart } from "./admin-team-rules.js";
+import { STARTS_MAX, TEAMS_MAX, checkTeamNames, splitTeamNames, startOf, t, withoutStart } from "./admin-team-rules.js";
 import { addTeams, epochBefore, persist, spreadTeams, useTeamJob } from "./admin-teams.js";
 import { number } from "./admin-words.js";
 import { namesOf, titleOf } from "./names.js";
@@ -149,14 +149,17 @@ const stationName = (file, station) =>
 function List({ hunt, file, teams, usable }) {
   const [all, setAll] = useState(false);
   const [shown, show] = useState(/** @type {Team | undefined} */ (undefined));
-  const starts = file.route?.starts ?? {};
+  const startNote = (/** @type {Team} */ team) => {
+    const station = startOf(file.route?.starts, team.player);
+    return station && html`<small>${t.startsAt(stationName(file, station))}</small>`;
+  };
   return html`<ul class="teams" role="list">
       ${(all ? teams : teams.slice(0, SHOWN)).map(
         (team) =>
           html`<li key=${team.player}>
             <p>
               <a href=${`#/hunt/${hunt.hunt}/${team.player}`}><bdi>${team.name}</bdi></a>
-              ${starts[team.player] && html`<small>${t.startsAt(stationName(file, starts[team.player]))}</small>`}
+              ${startNote(team)}
             </p>
             <button disabled=${!usable} aria-label=${t.cardOf(team.name ?? "")} onClick=${() => show(team)}>
               ${t.card}

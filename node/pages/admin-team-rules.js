@@ -1,4 +1,5 @@
 /** The rules for teams' names and starting stations. No I/O. */
+import { sha256 } from "./picture-hash.js";
 import { wordsOf } from "./words.js";
 
 /** @typedef {import("./admin-teams.js").Team} Team */
@@ -46,6 +47,18 @@ export function checkTeamNames(names) {
 }
 
 /**
+ * The player's entry in `route.starts`. From level 12 on, a published hunt has hashed ids there (docs/game.md).
+ *
+ * @param {Record<string, string> | undefined} starts
+ * @param {string} player
+ */
+export function startOf(starts, player) {
+  if (!starts || player in starts) return starts?.[player];
+  const digest = sha256(new TextEncoder().encode(player));
+  return starts[`a11a5000-0000-${digest.slice(0, 4)}-${digest.slice(4, 8)}-${digest.slice(8, 20)}`];
+}
+
+/**
  * The teams that can be given a start. One that has found something is on its way, and would be sent elsewhere.
  *
  * @param {import("./admin-yaml.js").Tree | undefined} route
@@ -53,10 +66,9 @@ export function checkTeamNames(names) {
  */
 export function withoutStart(route, teams) {
   if (route?.order !== "rotate") return [];
-  const starts = route.starts ?? {};
   return teams
-    .filter((team) => !(team.player in starts) && team.found.length + team.won.length === 0)
-    .slice(0, STARTS_MAX - Object.keys(starts).length);
+    .filter((team) => team.found.length + team.won.length === 0 && !startOf(route.starts, team.player))
+    .slice(0, STARTS_MAX - Object.keys(route.starts ?? {}).length);
 }
 
 /**
@@ -74,8 +86,9 @@ export function spreadStarts(route, teams, all) {
   const starts = { ...route.starts };
   /** @type {string[]} */
   const stations = route.stations;
+  const published = all.map((team) => startOf(route.starts, team.player));
   while (waiting.length > 0) {
-    const taken = all.flatMap((team) => starts[team.player] ?? []);
+    const taken = all.map((team, i) => published[i] ?? starts[team.player]);
     const loads = stations.map((station) => taken.filter((one) => one === station).length);
     const least = Math.min(...loads);
     const free = stations.filter((_, i) => loads[i] === least);

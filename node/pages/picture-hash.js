@@ -1,4 +1,4 @@
-/** SHA-256 (FIPS 180-4) of a picture. Browsers offer it only over HTTPS, and the editor also works without. */
+/** SHA-256 (FIPS 180-4) of a picture or an id. Browsers offer it only over HTTPS, and the editor also works without. */
 
 /** @type {number[]} */
 const PRIMES = [];

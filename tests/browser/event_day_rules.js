@@ -60,6 +60,12 @@ test("a team on its way gets no start, and a banned team's station is free", () 
   assert.equal(spreadStarts(undefined, teams, teams), undefined);
 });
 
+test("a team with a hashed id keeps its start, and occupies that station", () => {
+  const starts = { "a11a5000-0000-3edb-9d74-c74fccb0d79a": "0" };
+  const teams = [{ player: "4be0643f-1d98-573b-97cd-ca98a65347dd", found: [], won: [] }, ...teamsOf(1)];
+  assert.deepEqual(spreadStarts(routeOf(2, starts), teams, teams), { ...starts, team0: "1" });
+});
+
 const MINUTE = 60_000;
 const treasures = [{ id: "a" }, { id: "oak", one_of: "tree" }, { id: "elm", one_of: "tree" }, { id: "cup", supply: 1 }];
 const stampAt = (minute) => String(BigInt(minute * MINUTE * 1000) << 12n);

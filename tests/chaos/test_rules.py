@@ -65,6 +65,10 @@ class Routes(unittest.TestCase):
         self.assertEqual(Route("shuffle", self.STATIONS).of(self.PLAYER), ["pond", "trees", "zoo", "gate"])
         self.assertEqual(by_key(self.PLAYER, ("oak", "elm"))[0], "elm")
 
+    def test_a_start_names_its_player_by_id_or_hashed_id(self) -> None:
+        for name in (self.PLAYER, "a11a5000-0000-3edb-9d74-c74fccb0d79a"):
+            self.assertEqual(Route("rotate", self.STATIONS, starts=((name, "zoo"),)).of(self.PLAYER)[0], "zoo")
+
 
 class LateClaims(unittest.TestCase):
     def test_a_claim_counts_if_made_before_closing_and_received_before_the_grace_period_ends(self) -> None:

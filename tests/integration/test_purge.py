@@ -38,6 +38,8 @@ join: { code: %s }
 %s
 treasures:
   - { id: %s, at: { x: 0, y: 0 }, radius: 10, points: 10, supply: 50 }
+  - { id: oak, at: { x: 100, y: 0 }, radius: 10, points: 1 }
+  - { id: elm, at: { x: 200, y: 0 }, radius: 10, points: 1 }
 """
 
 # --- Searching -----------------------------------------------------------------------------------
@@ -174,9 +176,10 @@ def traces_of(player, name):
     return {name.encode(), uuid.UUID(player).bytes}, {player.encode()}
 
 
-def freeze(node):
+def freeze_and_give_a_start(node, player):
     frozen_at = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=1)
-    publish(node, "park", "HAFEN", "gate", "frozen_at: " + frozen_at.strftime("%Y-%m-%dT%H:%M:%SZ"))
+    route = "\nroute: { order: rotate, stations: [oak, elm], starts: { %s: elm } }" % player
+    publish(node, "park", "HAFEN", "gate", "frozen_at: " + frozen_at.strftime("%Y-%m-%dT%H:%M:%SZ") + route)
     await_epoch(node, int(frozen_at.timestamp() * 1000) // EPOCH_MS + 1)
 
 
@@ -250,7 +253,7 @@ def main():
         others, _ = traces_of(play(nodes[0], "park", "HAFEN", "Bertha Bystander"), "Bertha Bystander")
         deleted, deleted_text = traces_of(play(nodes[0], "vault", "QUARTZ7", "Dolores Deleted"), "Dolores Deleted")
         deleted |= {b"QUARTZ7", b"behind-the-organ", b"Meet at the crypt"}
-        freeze(nodes[0])
+        freeze_and_give_a_start(nodes[0], player)
 
         every_kind_of_file_has_them(nodes, folder, erased | deleted | others)
         an_erased_player_vanishes(nodes, folder, player, erased | erased_text, deleted | others)

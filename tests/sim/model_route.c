@@ -2,6 +2,8 @@
  * each question; nothing is indexed or cached. */
 #include <string.h>
 
+#include <sodium.h>
+
 #include "cluster/base/check.h"
 #include "tests/sim/model_state.h"
 
@@ -78,11 +80,23 @@ static uint32_t key_rank(const struct hunt_route *route, const struct player_id 
     return rank;
 }
 
+static struct player_id hashed_id(const struct player_id *player)
+{
+    char text[PLAYER_TEXT_LENGTH + 1];
+    uint8_t hash[crypto_hash_sha256_BYTES];
+    struct player_id id = {{0xa1, 0x1a, 0x50}};
+    player_id_format(text, player);
+    (void)crypto_hash_sha256(hash, (const uint8_t *)text, strlen(text));
+    memcpy(id.bytes + 6, hash, 10);
+    return id;
+}
+
 const struct route_start *model_route_start(const struct hunt_route *route,
                                             const struct player_id *player)
 {
+    const struct player_id id = route->hashed ? hashed_id(player) : *player;
     for (uint32_t i = 0; i < route->start_count; i++) {
-        if (memcmp(route->starts[i].player.bytes, player->bytes, sizeof player->bytes) == 0)
+        if (memcmp(route->starts[i].player.bytes, id.bytes, sizeof id.bytes) == 0)
             return &route->starts[i];
     }
     return NULL;

@@ -19,6 +19,7 @@
 #include "cluster/epochs/merge.h"
 #include "cluster/hunt/engine.h"
 #include "cluster/hunt/engine_capacity.h"
+#include "cluster/hunt/route_starts.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/hunt/engine_scan.h"
 #include "cluster/values/levels.h"
@@ -75,6 +76,8 @@ static void activate_next(struct game *game, uint64_t epoch)
     if (game->routed)
         generate_routes(&game->rng, &game->spec, game->players, definition);
     const uint32_t version = ++game->version_count;
+    if (version % 2 == 0)
+        route_starts_hash(&definition->route);
     game->versions[version - 1] = definition;
     const enum status status = engine_activate(game->engine, HUNT, version, definition, epoch);
     assert_int_equal(status, STATUS_OK);

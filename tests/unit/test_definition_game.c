@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "cluster/hunt/definition.h"
+#include "cluster/hunt/route_starts.h"
 #include "cluster/values/levels.h"
 
 #define FAULTS 8
@@ -385,6 +386,35 @@ static bool decodes(const uint8_t *data, size_t bytes)
     return true;
 }
 
+static void hashed_starts_and_bound_tokens_need_level_12_and_are_encoded(void **state)
+{
+    (void)state;
+    begin(2);
+    give_route(2, STARTS_MAX);
+    hunt->route.hashed = true;
+    size_t bytes;
+    uint8_t *data = definition_encoded(hunt, &bytes);
+    assert_false(decodes(data, bytes)); /* it still has ids */
+    free(data);
+    route_starts_hash(&hunt->route);
+    struct definition *copy = definition_copy(hunt);
+    assert_int_equal(definition_rules(copy), 12);
+    for (uint16_t i = 0; i < STARTS_MAX; i++) {
+        const struct player_id player = {{0, (uint8_t)i}};
+        assert_string_equal(route_starts_find(&copy->route, &player)->station.text,
+                            treasures[i % 2].id.text);
+    }
+    assert_null(route_starts_find(&copy->route, &(struct player_id){{1}}));
+    definition_free(copy);
+
+    begin(1);
+    hunt->binds_tokens = true;
+    copy = definition_copy(hunt);
+    assert_true(copy->binds_tokens);
+    assert_int_equal(definition_rules(copy), 12);
+    definition_free(copy);
+}
+
 static void a_damaged_encoding_is_rejected_or_canonical(void **state)
 {
     (void)state;
@@ -418,6 +448,7 @@ int main(void)
         cmocka_unit_test(a_group_has_2_to_16_unlimited_members_that_nothing_requires),
         cmocka_unit_test(the_largest_definition_fits_into_a_log_entry),
         cmocka_unit_test(decoding_restores_every_key),
+        cmocka_unit_test(hashed_starts_and_bound_tokens_need_level_12_and_are_encoded),
         cmocka_unit_test(a_damaged_encoding_is_rejected_or_canonical),
     };
     return cmocka_run_group_tests(tests, NULL, end);

@@ -430,6 +430,8 @@ static void a_player_follows_their_route(void **state)
     assert_walk("'order':'shuffle'", "pezgf");
     assert_walk("'order':'shuffle','ahead':2", "pegzf"); /* each pair in the order of the file */
     assert_walk("'order':'rotate','starts':{'" PLAYER "':'zoo'}", "zpegf");
+    assert_walk("'order':'rotate','starts':{'a11a5000-0000-3edb-9d74-c74fccb0d79a':'zoo'}",
+                "zpegf");
 }
 
 static void invalid_answers_and_starts_are_rejected(void **state)

@@ -1,5 +1,6 @@
 """Personal routes and `one_of` groups (docs/hunts.md): which station or member is whose."""
 
+import hashlib
 import uuid
 from dataclasses import dataclass
 from typing import Any, Iterable
@@ -26,6 +27,11 @@ def by_key(player: str, names: Iterable[str]) -> list[str]:
     return sorted(names, key=lambda name: key(player, name))
 
 
+def hashed_id(player: str) -> str:
+    """Returns the id as `route.starts` has it from level 12 on."""
+    return str(uuid.UUID("a11a50000000" + hashlib.sha256(player.encode()).hexdigest()[:20]))
+
+
 @dataclass(frozen=True)
 class Route:
     order: str
@@ -44,7 +50,8 @@ class Route:
         shuffled = by_key(player, self.stations)
         if self.order == "shuffle":
             return shuffled
-        first = self.stations.index(dict(self.starts).get(player, shuffled[0]))
+        starts = dict(self.starts)
+        first = self.stations.index(starts.get(player) or starts.get(hashed_id(player), shuffled[0]))
         return [*self.stations[first:], *self.stations[:first]]
 
     def bars(self, player: str, name: str, held: set[str]) -> str:
