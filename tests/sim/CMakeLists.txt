@@ -44,6 +44,7 @@ cairn_library(cairn_sim SYSTEM
         world_events.c
         world_faults.c
         world_files.c
+        world_final.c
         world_frozen.c
         world_hunt_commands.c
         world_hunts.c

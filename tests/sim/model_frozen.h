@@ -1,5 +1,5 @@
-/* tests/sim/model_frozen.h -- Freezes in the reference model: what the versions of a hunt allow the
- * public to see, and the frozen board. */
+/* tests/sim/model_frozen.h -- Frozen and final boards in the reference model, and what the versions
+ * of a hunt allow the public to see. */
 #ifndef CAIRN_TESTS_SIM_MODEL_FROZEN_H
 #define CAIRN_TESTS_SIM_MODEL_FROZEN_H
 
@@ -32,5 +32,9 @@ void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t range
  * to an erased player, and so is ambiguous. */
 int64_t model_frozen_score(const struct model *model, uint16_t hunt, const struct player_id *player,
                            uint64_t last);
+
+/* Returns true if a claim that was judged by a version up to `version` was found, or settled, after
+ * `epoch`. */
+bool model_counts_after(const struct model *model, uint16_t hunt, uint32_t version, uint64_t epoch);
 
 #endif

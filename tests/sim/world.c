@@ -147,6 +147,7 @@ static void start(struct world *world)
     hunts_draw(world);
     files_draw(world);
     frozen_draw(world);
+    final_draw(world);
     stops_draw(world);
     backups_draw(world);
     world->delays = delays_new(world);
@@ -310,7 +311,7 @@ static bool converged(struct world *world, uint64_t epoch)
 {
     return boards_complete(world, epoch) && play_can_read_all(world) && all_served(world) &&
            all_ready(world) && levels_risen(world) && moves_done(world) &&
-           follower_caught_up(world, epoch);
+           follower_caught_up(world, epoch) && final_reached(world, epoch);
 }
 
 static void fail_if_not_ready(struct world *world)
@@ -333,6 +334,8 @@ static void fail_to_converge(struct world *world, uint64_t epoch)
         what = "the level has not risen";
     else if (!all_served(world) || !moves_done(world))
         what = "replicas or leaders are not balanced";
+    else if (!final_reached(world, epoch))
+        what = "a hunt has ended, but its board is not final";
     world_fail(world, "liveness: %s", what);
 }
 
@@ -380,6 +383,7 @@ static void finish(struct world *world)
     corrections_free(world);
     follower_free(world);
     frozen_end(world);
+    final_free(world);
     clients_free(world);
     organiser_free(world);
     delays_free(world->delays);

@@ -53,6 +53,7 @@ static void want_version(struct world *world, struct played_hunt *hunt)
 {
     hunt->wanted = new_version(world, hunt);
     frozen_choose(world, hunt);
+    final_choose(world, hunt);
 }
 
 static struct played_hunt *add_hunt(struct world *world, const char *name)

@@ -168,6 +168,7 @@ static void read_board(struct world *world, const struct node *node, const struc
     if (live == NULL ? merge_complete(cluster_merge(node->core), &complete)
                      : board == NULL && sight->last == 0)
         world_fail(world, "n%u has no public board of %s", node->number + 1, sight->hunt->name);
+    final_look(world, node, sight->hunt, hunt, live);
     global_board_release(live);
     if (board == NULL)
         return;

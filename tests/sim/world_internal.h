@@ -396,6 +396,13 @@ struct call_answer {
     uint32_t missing; /* one bit per range */
 };
 
+struct world_final {
+    struct rng rng;
+    bool ends_hunts;
+    struct final_board *boards; /* those seen */
+    uint32_t count, capacity;
+};
+
 struct world {
     struct world_options options;
     struct world_climate climate;
@@ -413,6 +420,7 @@ struct world {
     struct world_hunts whole;
     struct world_files files;
     struct world_frozen frozen;
+    struct world_final final;
     struct world_stops stops;
     struct world_backups backups;
     struct world_quotas quotas;
@@ -715,6 +723,18 @@ void frozen_choose(struct world *world, struct played_hunt *hunt);
 /* Returns false if the reply is to another request. */
 bool frozen_answered(struct world *world, const struct effect *effect);
 void frozen_check(struct world *world, const struct model *model);
+
+/* world_final.c */
+void final_draw(struct world *world);
+void final_free(struct world *world);
+/* May make the hunt's next upload end it. */
+void final_choose(struct world *world, struct played_hunt *hunt);
+/* Checks a node's newest board, which may be NULL. */
+void final_look(struct world *world, const struct node *node, const struct played_hunt *played,
+                const struct hunt *hunt, const struct global_board *board);
+/* Returns true if the hunts that had ended by `epoch` are final on every node. */
+bool final_reached(const struct world *world, uint64_t epoch);
+void final_check(struct world *world, const struct model *model);
 
 /* world_check.c */
 void check_step(struct world *world, struct node *node);
