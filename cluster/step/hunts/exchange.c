@@ -6,8 +6,10 @@
 #include "cluster/epochs/summary_codec.h"
 #include "cluster/step/hunts/epochs.h"
 #include "cluster/step/hunts/frozen.h"
+#include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/hunts/settle.h"
+#include "cluster/step/requests/leaders.h"
 #include "cluster/step/state.h"
 #include "cluster/step/hunts/summary_parts.h"
 
@@ -166,11 +168,9 @@ static uint64_t whom_to_ask(const struct cluster *cluster, uint32_t range)
     const uint64_t turn = cluster_now_ms(cluster) / PULL_MS;
     if (leader == cluster->config.node)
         return 0;
-    if (leader != 0 && turn % 2 == 0)
+    if (leader != 0 && turn % 2 == 0 && !membership_gone(cluster, leader))
         return leader;
-    const struct placed *placed = &system_state_placement(cluster->system)->groups[range];
-    const uint64_t node = placed->list[turn / 2 % placed->count].node;
-    return node != cluster->config.node ? node : 0;
+    return leaders_live_holder(cluster, range, turn / 2);
 }
 
 static bool ask(struct cluster *cluster, uint64_t node, uint32_t range, uint64_t epoch)

@@ -30,11 +30,12 @@ static bool is_led(const struct group *group)
 bool cluster_system_caught_up(const struct cluster *cluster)
 {
     if (cluster->system_replica == NULL)
-        return true;
+        return cluster_system_leader(cluster) != 0;
     const struct group *group = cluster->system_replica->group;
     struct group_view view;
     group_view(group, &view);
-    return is_led(group) && group_in_sync(group) && view.applied_index == view.commit_index;
+    return is_led(group) && !membership_gone(cluster, view.leader_node) && group_in_sync(group) &&
+           view.applied_index == view.commit_index;
 }
 
 /* --- Outages ---------------------------------------------------------------------------------- */

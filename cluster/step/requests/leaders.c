@@ -38,26 +38,33 @@ uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range
                                                             : membership_hint(cluster, range);
 }
 
+static uint64_t unless_gone(const struct cluster *cluster, uint64_t node)
+{
+    return node != 0 && !membership_gone(cluster, node) ? node : 0;
+}
+
+uint64_t leaders_live_holder(const struct cluster *cluster, uint32_t group, uint64_t turn)
+{
+    const struct placed *placed =
+        &system_state_placement(cluster->system)->groups[replicas_placement_index(cluster, group)];
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const uint64_t node = placed->list[(turn + i) % placed->count].node;
+        if (node != cluster->config.node && !membership_gone(cluster, node))
+            return node;
+    }
+    return 0;
+}
+
 /* Returns the range's leader, or else rotates through the nodes with a replica. */
 static uint64_t find_holder(const struct cluster *cluster, uint32_t range)
 {
-    const uint64_t leader = cluster_range_leader(cluster, range);
-    if (leader != 0 && !membership_gone(cluster, leader))
+    const uint64_t leader = unless_gone(cluster, cluster_range_leader(cluster, range));
+    if (leader != 0)
         return leader;
-    const uint32_t turn = (uint32_t)(cluster_now_ms(cluster) / LEADERS_TURN_MS);
+    const uint64_t turn = cluster_now_ms(cluster) / LEADERS_TURN_MS;
     /* Gossip may be stale, so alternate between it and the nodes with a replica. */
     const uint64_t hinted = turn % 2 == 0 ? membership_hint(cluster, range) : 0;
-    if (hinted != 0)
-        return hinted;
-    const struct placed *placed = &system_state_placement(cluster->system)->groups[range];
-    if (placed->count == 0)
-        return 0;
-    for (uint32_t i = 0; i < placed->count; i++) {
-        const uint64_t node = placed->list[(turn / 2 + i) % placed->count].node;
-        if (!membership_gone(cluster, node))
-            return node;
-    }
-    return placed->list[turn / 2 % placed->count].node;
+    return hinted != 0 ? hinted : leaders_live_holder(cluster, range, turn / 2);
 }
 
 /* A removed replica receives nothing, and its node may not know yet. Then, as during an election,
@@ -66,7 +73,7 @@ uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range)
 {
     if (cluster_range_replica(cluster, range) == NULL)
         return find_holder(cluster, range);
-    const uint64_t leader = cluster_range_leader(cluster, range);
+    const uint64_t leader = unless_gone(cluster, cluster_range_leader(cluster, range));
     return leader != 0 ? leader : membership_hint(cluster, range);
 }
 
@@ -99,22 +106,9 @@ uint64_t cluster_range_term(const struct cluster *cluster, uint32_t range)
 
 uint64_t cluster_system_leader(const struct cluster *cluster)
 {
-    if (cluster->system_replica != NULL) {
-        struct group_view view;
-        group_view(cluster->system_replica->group, &view);
-        if (view.leader_node != 0)
-            return view.leader_node;
-    }
-    const struct settings *settings = cluster_settings(cluster);
-    if (settings == NULL)
-        return 0;
-    const struct placed *placed =
-        &system_state_placement(cluster->system)->groups[settings->ranges];
-    const uint32_t turn = (uint32_t)(cluster_now_ms(cluster) / JOIN_ASK_MS);
-    for (uint32_t i = 0; i < placed->count; i++) {
-        const uint64_t node = placed->list[(turn + i) % placed->count].node;
-        if (node != cluster->config.node)
-            return node;
-    }
-    return 0;
+    const struct group *group = replicas_group(cluster, GROUP_SYSTEM);
+    const uint64_t leader = group != NULL ? unless_gone(cluster, group_leader_node(group)) : 0;
+    if (leader != 0 || cluster_settings(cluster) == NULL)
+        return leader;
+    return leaders_live_holder(cluster, GROUP_SYSTEM, cluster_now_ms(cluster) / JOIN_ASK_MS);
 }

@@ -1,6 +1,7 @@
 /* cluster/step/requests/leaders.h -- Leader lookup for ranges and the system group; cluster.h
  * declares the public functions. Their sources are the local replica, cached redirects (router.h)
- * and gossip. Any may be stale; a wrong guess costs a redirect. */
+ * and gossip. Any may be stale; a wrong guess costs a redirect. A node that is known to be dead is
+ * never chosen. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_LEADERS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_LEADERS_H
 
@@ -16,6 +17,10 @@ struct cluster;
 /* Returns the node to send a range's request to: its leader or, if this node has no replica and may
  * have missed an election, a node that has one. 0 if there is none. */
 uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range);
+
+/* Returns a live peer with a replica of the group (a range or GROUP_SYSTEM), or 0. Successive
+ * values of `turn` rotate through them. */
+uint64_t leaders_live_holder(const struct cluster *cluster, uint32_t group, uint64_t turn);
 
 /* Fills in the leader hint of a response. */
 void leaders_fill_hint(const struct cluster *cluster, uint32_t range,
