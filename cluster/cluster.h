@@ -396,7 +396,8 @@ bool cluster_settled(const struct cluster *cluster, uint64_t *ret_epoch);
 /* NULL until the settings are known. */
 const struct merge *cluster_merge(const struct cluster *cluster);
 
-/* Returns false while the local system replica may be behind, making system state lookups stale. */
+/* Returns false while system state lookups may be stale: the local replica may be behind, or all
+ * nodes with one are dead. */
 bool cluster_system_caught_up(const struct cluster *cluster);
 
 /* Returns true if this node leads the system group but may have been deposed, because no quorum has
@@ -429,7 +430,8 @@ uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range
 /* The term of cluster_range_leader; 0 if unknown. */
 uint64_t cluster_range_term(const struct cluster *cluster, uint32_t range);
 
-/* The presumed leader of a range, or else a node with a replica. The settings must be known. */
+/* The presumed leader of a range, or else a live node with a replica; 0 if there is none. The
+ * settings must be known. */
 uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range);
 
 /* If a range has been leaderless long enough for stale reads, returns the Unix time in ms after
@@ -438,14 +440,15 @@ uint64_t cluster_behind_since_ms(const struct cluster *cluster, uint32_t range);
 /* The earliest such time over all ranges, or 0. */
 uint64_t cluster_all_behind_since_ms(const struct cluster *cluster);
 
-/* Returns true if the range has no live quorum, and has had no leader for longer than a failover
- * takes. Requests for it then fail at once. */
+/* Returns true if the range has had neither a leader nor a reachable quorum for longer than a
+ * failover takes. Requests for it then fail at once. */
 bool cluster_range_lost(const struct cluster *cluster, uint32_t range);
 
 /* The number of forwarded actions that are in flight or waiting for a leader. */
 uint32_t cluster_forwards(const struct cluster *cluster);
 
-/* The presumed leader of the system group, or else a node with a replica; 0 if unknown. */
+/* The presumed leader of the system group, or else a live peer with a replica; 0 if there is none.
+ */
 uint64_t cluster_system_leader(const struct cluster *cluster);
 
 /* A live node that can serve scatter queries (below level 3, one that holds all ranges). Prefers

@@ -44,6 +44,7 @@
 #include "cluster/step/replicas/worklists.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/requests/hunt_numbers.h"
+#include "cluster/step/requests/lost_ranges.h"
 #include "cluster/step/nodes/round_trip.h"
 #include "cluster/step/requests/router.h"
 #include "cluster/step/hunts/settle.h"
@@ -93,6 +94,7 @@ struct cluster {
     struct router router;
     struct hunt_numbers hunt_numbers;
     struct stale_reads stale_reads;
+    struct lost_ranges lost_ranges;
     struct forwards forwards;
     struct scatters scatters;
     struct player_commands player_commands;

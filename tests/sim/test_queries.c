@@ -402,7 +402,7 @@ static void ranges_without_a_live_replica_are_named(void **state)
     };
     for (uint32_t i = 0; i < sizeof queries / sizeof queries[0]; i++) {
         const uint32_t ms = ask(left, &queries[i]);
-        assert_in_range(ms, 2900, ASKING_MS);
+        assert_in_range(ms, 0, 50);
         assert_int_equal(heard.reply.status, STATUS_NOT_LEADER);
         assert_true(heard.reply.missing.count > 0);
         bool named = false;

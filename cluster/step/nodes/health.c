@@ -40,15 +40,6 @@ bool health_has_quorum(const struct cluster *cluster, uint32_t group)
     return 2 * alive > count;
 }
 
-/* Either sign alone can mislead: an election may be slow, and gossip or the list of voters may be
- * stale. */
-bool cluster_range_lost(const struct cluster *cluster, uint32_t range)
-{
-    return cluster->started && cluster_settings(cluster) != NULL &&
-           stale_reads_cut_off(cluster, range) && !health_has_quorum(cluster, range) &&
-           cluster_range_live_leader(cluster, range) == 0;
-}
-
 static void note_missing(struct cluster_health *health, uint64_t node)
 {
     for (uint32_t i = 0; i < health->missing_count; i++) {

@@ -25,6 +25,9 @@
  * counts as dead after the longest suspicion timeout. */
 #define MISSING_US UINT64_C(10000000)
 
+/* Probe periods by which gossip must be overdue for its sender to count as silent. */
+#define SILENT_PROBES 5
+
 enum status membership_begin(struct cluster *cluster)
 {
     struct membership *membership = &cluster->membership;
@@ -133,15 +136,21 @@ static bool is_gone(const struct members_view *view)
     return view->life.liveness == LIVENESS_FAILED || view->life.liveness == LIVENESS_LEFT;
 }
 
+/* Returns the member's index in `dialled`, or NODES_MAX. */
+static uint32_t find_dialled(const struct membership *membership, uint64_t node)
+{
+    uint32_t i = 0;
+    while (i < NODES_MAX && membership->dialled[i].node != node)
+        i++;
+    return i;
+}
+
 static bool is_missing(const struct membership *membership, const struct members_view *view)
 {
     if (view->life.liveness != LIVENESS_UNHEARD)
         return false;
-    for (uint32_t i = 0; i < NODES_MAX; i++) {
-        if (membership->dialled[i].node == view->id)
-            return membership->dialled[i].missing;
-    }
-    return false;
+    const uint32_t at = find_dialled(membership, view->id);
+    return at < NODES_MAX && membership->dialled[at].missing;
 }
 
 static void count_gone(struct cluster *cluster)
@@ -225,7 +234,8 @@ static void follow_all(struct cluster *cluster)
         const struct member *member = system_state_member(cluster->system, i);
         struct dialled *dialled = &cluster->membership.dialled[i];
         if (dialled->node != member->id)
-            *dialled = (struct dialled){.since_us = cluster->now.monotonic_us};
+            *dialled = (struct dialled){.since_us = cluster->now.monotonic_us,
+                                        .heard_us = cluster->now.monotonic_us};
         follow(cluster, member, dialled);
         miss(cluster, member, dialled);
     }
@@ -363,6 +373,12 @@ void membership_received(struct cluster *cluster, const struct cluster_event *ev
         return;
     const struct members_sender sender = {event->received.node, event->received.boot};
     membership->received++;
+    membership->received_us = cluster->now.monotonic_us;
+    const uint32_t at = find_dialled(membership, sender.id);
+    if (at < NODES_MAX) {
+        membership->dialled[at].heard_us = cluster->now.monotonic_us;
+        membership->dialled[at].disconnected = false;
+    }
     members_receive(membership->members, &cluster->now, sender, event->received.message->gossip,
                     membership->output);
     carry_out(cluster);
@@ -373,6 +389,9 @@ void membership_link(struct cluster *cluster, const struct cluster_event *event)
     struct membership *membership = &cluster->membership;
     if (!cluster->started)
         return;
+    const uint32_t at = find_dialled(membership, event->link.node);
+    if (at < NODES_MAX)
+        membership->dialled[at].disconnected = event->link.what != MEMBERS_LINK_UP;
     members_link(membership->members, &cluster->now, event->link.node, event->link.what,
                  membership->output);
     carry_out(cluster);
@@ -388,6 +407,33 @@ bool membership_gone(const struct cluster *cluster, uint64_t node)
     return cluster->membership.gone > 0 && node != cluster->config.node &&
            members_find(cluster->membership.members, node, &view) &&
            (is_gone(&view) || is_missing(&cluster->membership, &view));
+}
+
+bool membership_suspected(const struct cluster *cluster, uint64_t node)
+{
+    const struct membership *membership = &cluster->membership;
+    if (node == cluster->config.node)
+        return false;
+    const uint32_t at = find_dialled(membership, node);
+    struct members_view view;
+    return (at < NODES_MAX && membership->dialled[at].disconnected) ||
+           membership_gone(cluster, node) ||
+           (members_find(membership->members, node, &view) &&
+            view.life.liveness == LIVENESS_SUSPECT);
+}
+
+/* Every period brings an ack from some member, and each has its turn once per round. */
+bool membership_silent(const struct cluster *cluster, uint64_t node)
+{
+    const struct membership *membership = &cluster->membership;
+    const uint32_t at = find_dialled(membership, node);
+    if (node == cluster->config.node || at == NODES_MAX)
+        return false;
+    const uint64_t now_us = cluster->now.monotonic_us;
+    const uint64_t probe_us = UINT64_C(1000) * cluster->timeouts.probe_ms;
+    const uint32_t peers = members_count(membership->members) - 1;
+    return now_us - membership->received_us > SILENT_PROBES * probe_us ||
+           now_us - membership->dialled[at].heard_us > (peers + SILENT_PROBES) * probe_us;
 }
 
 uint64_t membership_hint(const struct cluster *cluster, uint32_t range)

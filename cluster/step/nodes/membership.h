@@ -22,7 +22,9 @@ struct cluster_event;
 struct dialled {
     uint64_t node, boot, incarnation;
     uint64_t since_us; /* when this boot first saw it listed */
+    uint64_t heard_us; /* its last gossip message, or else since_us */
     bool missing;      /* not heard from for MISSING_US */
+    bool disconnected; /* the link broke, and there has been no sign of life since */
 };
 
 struct membership {
@@ -32,6 +34,7 @@ struct membership {
     struct dialled dialled[NODES_MAX]; /* parallel to the member list */
     uint32_t gone;                     /* members failed or left */
     uint64_t failures, sent, received;
+    uint64_t received_us; /* the last gossip message from anyone */
     bool usurped_logged;
     uint64_t left_us; /* when this node announced leaving; 0: not yet */
 
@@ -58,6 +61,11 @@ void membership_count_actions(struct cluster *cluster, uint32_t count);
 
 /* Returns true if the node has failed, left or been removed, so that no request should go to it. */
 bool membership_gone(const struct cluster *cluster, uint64_t node);
+/* Returns true if the node is gone, suspected or disconnected. */
+bool membership_suspected(const struct cluster *cluster, uint64_t node);
+/* Returns true if gossip from the node is overdue. On the minority side of a partition this is
+ * known long before any suspicion, because the failure detector slows down there. */
+bool membership_silent(const struct cluster *cluster, uint64_t node);
 /* Returns a node that claims in gossip to lead the range, or 0. It may be stale. */
 uint64_t membership_hint(const struct cluster *cluster, uint32_t range);
 /* Returns true while this node's departure is still being announced. */

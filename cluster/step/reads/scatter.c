@@ -461,7 +461,19 @@ static void requeue_overdue(struct cluster *cluster, struct scatter *scatter)
     }
 }
 
-/* Ends the query at its deadline, listing the ranges that did not respond. */
+/* Returns true if all ranges that have yet to respond are lost, and have no live replica. */
+static bool is_hopeless(const struct cluster *cluster, const struct scatter *scatter)
+{
+    struct range_set left = scatter->ask.ranges;
+    for (uint32_t range = 0; range_set_take(&left, &range);) {
+        if (!cluster_range_lost(cluster, range) || cluster_range_state(cluster, range) != NULL ||
+            leaders_live_holder(cluster, range, 0) != 0)
+            return false;
+    }
+    return scatter->asked_count == 0;
+}
+
+/* Ends the query, listing the ranges that did not respond. */
 static void give_up(struct cluster *cluster, struct scatter *scatter)
 {
     if (scatter->query.kind == QUERY_EVENTS && cluster->started) {
@@ -486,7 +498,7 @@ void scatter_tick(struct cluster *cluster)
     while (scatter != NULL && cluster_has_capacity(cluster)) {
         struct scatter *following = scatter->next;
         requeue_overdue(cluster, scatter);
-        if (now_ms >= scatter->deadline_ms || !cluster->started)
+        if (now_ms >= scatter->deadline_ms || !cluster->started || is_hopeless(cluster, scatter))
             give_up(cluster, scatter);
         else if (!range_set_empty(&scatter->ask.ranges) && now_ms >= scatter->not_before_ms)
             advance(cluster, scatter);

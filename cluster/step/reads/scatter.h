@@ -11,7 +11,8 @@
  * the coordinator's newest complete board; leaders report their players' scores on it.
  *
  * A round ends once every range has responded. Ranges are retried as in leader_retry.h, and at the
- * deadline the query fails, listing the missing ranges. Only EVENTS returns a partial result. */
+ * deadline the query fails, listing the missing ranges. It fails sooner if those have no live
+ * replica. Only EVENTS returns a partial result. */
 #ifndef CAIRN_CLUSTER_STEP_READS_SCATTER_H
 #define CAIRN_CLUSTER_STEP_READS_SCATTER_H
 

@@ -6,6 +6,7 @@ cairn_sources(cairn_cluster
     join_quota.c
     leader_retry.c
     leaders.c
+    lost_ranges.c
     player_commands.c
     proposals.c
     router.c)
