@@ -329,7 +329,7 @@ bool group_lags(const struct group *group, uint64_t replica);
 
 uint64_t group_tail_bytes(const struct group *group);
 
-/* Returns an entry's term, or 0 if there is no such entry. For checks. */
+/* Returns an entry's term, or 0 if there is no such entry. */
 uint64_t group_term_of(const struct group *group, uint64_t index);
 
 #endif

@@ -118,7 +118,9 @@ struct forwarded_result {
     union {
         struct result result; /* if `judged`; identifies the treasure by number, not name */
         struct {
-            uint64_t node, term; /* 0: unknown */
+            /* 0: unknown. A term without a node says that the action was proposed in that term,
+             * and may still commit. */
+            uint64_t node, term;
         } leader;
     };
 };

@@ -20,3 +20,17 @@ struct result result_refused(const struct player_id *player, uint32_t seq, enum 
         .final = true,
     };
 }
+
+bool result_consumes_seq(const struct result *result)
+{
+    switch (result->outcome) {
+    case OUTCOME_STALE:
+    case OUTCOME_CONFLICT:
+    case OUTCOME_FULL:
+    case OUTCOME_UNAVAILABLE:
+        return false;
+    default:
+        /* A first result without a version means that the hunt had none. */
+        return result->why == WHY_NONE && (result->replayed || result->definition_version != 0);
+    }
+}

@@ -65,4 +65,7 @@ struct result {
 /* Returns the result of an action that was rejected before any range judged it. */
 struct result result_refused(const struct player_id *player, uint32_t seq, enum outcome outcome);
 
+/* Returns true if the range stores the result, so that it cannot judge a retry anew. */
+bool result_consumes_seq(const struct result *result);
+
 #endif

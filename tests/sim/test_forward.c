@@ -210,8 +210,7 @@ static void without_any_leader_a_claim_is_unavailable_after_a_while(void **state
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    rig_off(&play.rig, 1);
-    rig_off(&play.rig, 2);
+    play.rig.silent_group = 1;
     rig_run(&play.rig, 2000); /* a leader without a quorum has stepped down */
     const struct play_sent *sent = claim_at(0, 1, 0, PLAY_OWN);
     const uint32_t ms = run_until_answered(sent, 2 * HELD_MS);
@@ -219,7 +218,7 @@ static void without_any_leader_a_claim_is_unavailable_after_a_while(void **state
     assert_true(ms >= HELD_MS);
     assert_false(cluster_busy(play.rig.nodes[0].core));
 
-    rig_restart(&play.rig, 1);
+    play.rig.silent_group = RIG_NO_GROUP;
     rig_settle(&play.rig);
     const struct play_sent *again = send_to(0, play_next_claim(&play, 1, 0, PLAY_OWN));
     (void)run_until_answered(again, HELD_MS);

@@ -15,6 +15,7 @@
 
 #define SOON_MS 50   /* a round trip and two disk writes */
 #define HELD_MS 3100 /* how long a command waits for a leader */
+#define LOST_MS 2000 /* and for a quorum */
 
 static struct play play;
 
@@ -168,6 +169,7 @@ static void a_command_waits_while_the_range_has_no_leader(void **state)
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(2);
     rig_off(&play.rig, rig_leader(&play.rig, 2));
+    rig_run(&play.rig, 1); /* the link breaks */
     send_name(node, 2, 0, "Anna");
     (void)answered(HELD_MS);
     assert_int_equal(play.rig.answer.status, STATUS_OK);
@@ -176,12 +178,23 @@ static void a_command_waits_while_the_range_has_no_leader(void **state)
     play_fini(&play);
 }
 
-static void a_command_lost_with_its_leader_is_applied_by_the_next(void **state)
+/* Unlike a plain name, a join may be sent twice. */
+static void send_join(uint32_t node, uint32_t range, const char *name)
+{
+    struct player_command command = {.kind = RECORD_ENTER,
+                                     .hunt = PLAY_HUNT,
+                                     .player = play.players[range][0],
+                                     .bytes = ENTER_NAME_AT + (uint32_t)strlen(name)};
+    memcpy(command.body + ENTER_NAME_AT, name, command.bytes - ENTER_NAME_AT);
+    play_ask_player_command(&play, node, &command);
+}
+
+static void a_join_lost_with_its_leader_is_applied_by_the_next(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t leader = rig_leader(&play.rig, 1), node = another(1);
-    send_name(node, 1, 0, "Anna");
+    send_join(node, 1, "Anna");
     rig_run(&play.rig, 1); /* it is only in the leader's log */
     rig_off(&play.rig, leader);
     (void)answered(HELD_MS);
@@ -200,13 +213,13 @@ static enum rig_fate lose_an_answer(const struct message *message)
     return RIG_LOST;
 }
 
-static void a_command_is_retried_when_its_reply_is_lost(void **state)
+static void a_join_is_retried_when_its_reply_is_lost(void **state)
 {
     (void)state;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     answers_lost = 0;
     play.rig.fate = lose_an_answer;
-    send_name(another(0), 0, 0, "Anna");
+    send_join(another(0), 0, "Anna");
     assert_true(answered(HELD_MS) > SOON_MS);
     assert_int_equal(answers_lost, 1);
     assert_int_equal(play.rig.answer.status, STATUS_OK);
@@ -222,7 +235,7 @@ static void without_a_quorum_the_result_of_a_command_is_unknown(void **state)
     rig_off(&play.rig, 1);
     rig_off(&play.rig, 2);
     send_name(0, 0, 0, "Anna");
-    assert_true(answered(HELD_MS) >= 2900);
+    assert_true(answered(HELD_MS) >= LOST_MS);
     assert_int_equal(play.rig.answer.status, STATUS_NOT_LEADER);
     play_fini(&play);
 }
@@ -349,8 +362,8 @@ int main(void)
         cmocka_unit_test(setting_a_name_creates_the_player),
         cmocka_unit_test(winners_and_receipts_have_names),
         cmocka_unit_test(a_command_waits_while_the_range_has_no_leader),
-        cmocka_unit_test(a_command_lost_with_its_leader_is_applied_by_the_next),
-        cmocka_unit_test(a_command_is_retried_when_its_reply_is_lost),
+        cmocka_unit_test(a_join_lost_with_its_leader_is_applied_by_the_next),
+        cmocka_unit_test(a_join_is_retried_when_its_reply_is_lost),
         cmocka_unit_test(without_a_quorum_the_result_of_a_command_is_unknown),
         cmocka_unit_test(an_erased_players_results_stay_under_the_new_id),
         cmocka_unit_test(a_retried_erasure_spares_a_new_player_with_the_same_id),

@@ -16,11 +16,19 @@
 /* The limit on a range's batched and in-flight actions. */
 #define WAITING_MAX (8 * ENTRY_ACTIONS_MAX)
 
+static struct reply make_reply(struct origin origin, const struct result *result)
+{
+    struct reply reply = {.token = origin.token, .place = origin.place, .result = *result};
+    if (origin.in_doubt && !result_consumes_seq(result))
+        reply.result = result_refused(&result->player, result->seq, OUTCOME_UNAVAILABLE);
+    return reply;
+}
+
 void actions_reply(struct cluster *cluster, struct origin origin, const struct result *result)
 {
     CHECK(origin.node == 0);
     struct reply *reply = arena_take(&cluster->arena, sizeof *reply);
-    *reply = (struct reply){.token = origin.token, .place = origin.place, .result = *result};
+    *reply = make_reply(origin, result);
     struct effect *effect = NULL;
     /* Adjacent replies share an effect, so rejecting a large request adds only one. */
     if (cluster->effects->count > 0) {
@@ -279,8 +287,7 @@ static void reply_to_requests(struct cluster *cluster, const struct flight *flig
     for (uint32_t i = 0; i < flight->count; i++) {
         const struct origin *origin = &flight->origins[i];
         if (origin->node == 0 && (retried == NULL || !retried[i]))
-            replies[count++] = (struct reply){
-                .token = origin->token, .place = origin->place, .result = results[i]};
+            replies[count++] = make_reply(*origin, &results[i]);
     }
     if (count == 0)
         return;
@@ -310,6 +317,11 @@ static const struct result *reject_tokens(struct cluster *cluster, const struct 
     return results;
 }
 
+bool flight_may_commit(const struct flight *flight)
+{
+    return flight->index != 0 && !flight->unknown_tokens;
+}
+
 /* Ends a flight that has no results. */
 static void abandon(struct cluster *cluster, const struct range_replica *local,
                     const struct flight *flight)
@@ -322,10 +334,12 @@ static void abandon(struct cluster *cluster, const struct range_replica *local,
     reader_init(&reader, flight->bytes, flight->used);
     for (uint32_t i = 0; i < flight->count; i++) {
         struct action action = next_action(&reader);
-        action.generation = flight->origins[i].generation;
+        struct origin origin = flight->origins[i];
+        origin.in_doubt |= flight_may_commit(flight);
+        action.generation = origin.generation;
         refusals[i] = result_refused(&action.player, action.seq, OUTCOME_UNAVAILABLE);
-        retried[i] = superseded && flight->origins[i].node == 0 && may_forward(cluster) &&
-                     forward_take(cluster, range, &action, flight->origins[i]);
+        retried[i] = superseded && origin.node == 0 && may_forward(cluster) &&
+                     forward_take(cluster, range, &action, origin);
     }
     reply_to_requests(cluster, flight, refusals, retried);
     if (superseded)

@@ -28,6 +28,7 @@ struct origin {
     uint64_t token;      /* the request's token, or the forwarder's id for the action */
     uint32_t place;      /* the index in the request */
     uint16_t generation; /* in a batch: of the player's token, which the log does not hold */
+    bool in_doubt;       /* local: another copy may have been judged, or may still be (forward.h) */
 };
 
 /* The actions collected for the next entry. */
@@ -49,6 +50,9 @@ struct flight {
     size_t used;
     bool unknown_tokens; /* the entry is a barrier */
 };
+
+/* Returns true if the flight's actions are in the log. */
+bool flight_may_commit(const struct flight *flight);
 
 /* One range's pending actions. */
 struct range_actions {

@@ -7,8 +7,6 @@
 #include "cluster/base/hash.h"
 #include "cluster/step/requests/actions.h"
 #include "cluster/step/requests/leaders.h"
-#include "cluster/step/nodes/membership.h"
-#include "cluster/step/requests/router.h"
 #include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/state.h"
 
@@ -109,7 +107,7 @@ bool forward_take(struct cluster *cluster, uint32_t range, const struct action *
                   struct origin origin)
 {
     CHECK(origin.node == 0);
-    struct forward *forward = place_take(cluster);
+    struct forward *forward = cluster_range_lost(cluster, range) ? NULL : place_take(cluster);
     if (forward == NULL)
         return false;
     forward->range = range;
@@ -211,15 +209,14 @@ static void try_one(struct cluster *cluster, struct outgoings *outgoings, struct
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
     const uint64_t leader = leaders_to_ask(cluster, forward->range);
-    if (now_ms >= forward->deadline_ms) {
+    if (now_ms >= forward->deadline_ms || cluster_range_lost(cluster, forward->range)) {
         const struct result refusal =
             result_refused(&forward->action.player, forward->action.seq, OUTCOME_UNAVAILABLE);
         list_remove(&cluster->forwards.waiting, forward);
         give_up(cluster, forward, &refusal);
     } else if (leader == cluster->config.node) {
         take_here(cluster, forward);
-    } else if (leader != 0 && now_ms >= forward->not_before_ms &&
-               !membership_gone(cluster, leader)) {
+    } else if (leader != 0 && now_ms >= forward->not_before_ms) {
         struct outgoing *outgoing = find_outgoing(outgoings, leader);
         if (outgoing == NULL)
             return;
@@ -248,15 +245,11 @@ static void requeue_overdue(struct cluster *cluster)
     struct forward *forward = cluster->forwards.sent.first;
     while (forward != NULL) {
         struct forward *next = forward->next;
-        const uint64_t leader = cluster_range_leader(cluster, forward->range);
-        const bool silent = leader_retry_overdue(cluster, forward->node, forward->sent_ms);
-        if (silent)
-            router_forget(&cluster->router, forward->range, forward->node);
-        /* A dead leader is no replacement: another replica's node is being tried instead. */
-        const bool replaced =
-            leader != 0 && leader != forward->node && !membership_gone(cluster, leader);
-        if (silent || replaced || now_ms >= forward->deadline_ms)
+        if (leader_retry_due(cluster, forward->range, forward->node, forward->sent_ms) ||
+            now_ms >= forward->deadline_ms) {
+            forward->origin.in_doubt = true;
             wait_again(cluster, forward);
+        }
         forward = next;
     }
 }
@@ -433,7 +426,10 @@ void forward_answer(struct cluster *cluster, const struct flight *flight,
 void forward_redirect(struct cluster *cluster, const struct flight *flight, uint32_t range)
 {
     struct flight_outcome outcome = {.results = NULL};
-    leaders_fill_hint(cluster, range, &outcome.redirect);
+    if (flight_may_commit(flight))
+        outcome.redirect.leader.term = flight->term;
+    else
+        leaders_fill_hint(cluster, range, &outcome.redirect);
     answer_nodes(cluster, flight, &outcome);
 }
 
@@ -488,6 +484,7 @@ void forward_answered(struct cluster *cluster, uint64_t node, const struct resul
             answered(cluster, forward, answer);
             continue;
         }
+        forward->origin.in_doubt |= answer->leader.node == 0 && answer->leader.term != 0;
         leader_retry_redirect(cluster, forward->range, node, answer->leader.node,
                               answer->leader.term);
         /* Back off if the hint is a dead node and the same peer would be tried again. */

@@ -4,11 +4,14 @@
  *   accepted -> [ waiting ] -- leader known --> [ sent ] -- judged --> replied
  *                  |  ^                            |
  *                  |  '--- redirect or timeout ----'
- *                  '-- after request_ms --> unavailable
+ *                  '-- after request_ms, or if the range is lost --> unavailable
  *
  * Retries are safe: the leader recognises the seq and returns the stored result. A client therefore
  * sees a lost message or an election only as latency, up to `request_ms`. Forwarding takes one hop:
- * a node that does not lead the range responds with a leader hint. */
+ * a node that does not lead the range responds with a leader hint.
+ *
+ * That holds only for results that consume the seq. If an action is in doubt (leader_retry.h),
+ * another copy could contradict any other result, which therefore becomes `unavailable`. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 
@@ -52,7 +55,7 @@ struct forwards {
 MUST_USE enum status forward_begin(struct cluster *cluster);
 void forward_free(struct cluster *cluster);
 
-/* Returns false if all slots are in use. */
+/* Returns false if the range is lost, or all slots are in use. */
 MUST_USE bool forward_take(struct cluster *cluster, uint32_t range, const struct action *action,
                            struct origin origin);
 

@@ -1,8 +1,12 @@
 /* cluster/step/requests/leader_retry.h -- The retry policy for requests to a range's leader.
  *
- * Forwarded actions, player commands and scatter queries are idempotent. Each is sent to the
- * presumed leader, retried after a redirect or `attempt_ms`, and fails after `request_ms`
- * (values/timeouts.h). */
+ * A forwarded action, player command or scatter query is sent to the presumed leader, retried after
+ * a redirect or `attempt_ms`, and fails after `request_ms` (values/timeouts.h), or at once if its
+ * range is lost (lost_ranges.h).
+ *
+ * Only a redirect says that a write was not executed. After any other retry the write is in doubt:
+ * an earlier copy may have taken effect, or may still. forward.h and player_commands.h say what
+ * follows from that. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_LEADER_RETRY_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_LEADER_RETRY_H
 
@@ -16,6 +20,10 @@ uint64_t leader_retry_peer(const struct cluster *cluster, uint32_t range);
 
 /* Returns true if the attempt sent to `node` at `sent_ms` has timed out or the node is dead. */
 bool leader_retry_overdue(const struct cluster *cluster, uint64_t node, uint64_t sent_ms);
+
+/* Returns true if the attempt is overdue, in which case the route is forgotten, or if the range
+ * has another live leader. */
+bool leader_retry_due(struct cluster *cluster, uint32_t range, uint64_t node, uint64_t sent_ms);
 
 /* Records that `node` rejected a request and named `leader` (0: none) for `term`. */
 void leader_retry_redirect(struct cluster *cluster, uint32_t range, uint64_t node, uint64_t leader,

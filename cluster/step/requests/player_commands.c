@@ -6,6 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
+#include "cluster/step/nodes/membership.h"
 #include "cluster/step/requests/join_quota.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/leaders.h"
@@ -26,7 +27,13 @@ struct waiting_player_command {
     uint64_t since_ms, not_before_ms;
     uint64_t node, sent_ms, sent_number; /* the current attempt; node 0: none */
     struct proposal proposal;
+    bool in_doubt; /* an earlier attempt may have taken effect, or may still */
 };
+
+static bool may_resend(const struct player_command *command)
+{
+    return command->kind != RECORD_NAME && command->kind != RECORD_BAN_JOINED;
+}
 
 /* --- Replies ---------------------------------------------------------------------------------- */
 
@@ -86,12 +93,27 @@ static bool continue_renewal(struct player_command *command,
     return true;
 }
 
+/* A redirect says that the command was not executed. If that is not certain, the forwarding node
+ * gets no response, and times out. */
+static void give_up(struct cluster *cluster, struct waiting_player_command *waiting)
+{
+    if (waiting->requester == 0)
+        reply(cluster, waiting->number, STATUS_NOT_LEADER, NULL);
+    else if (waiting->proposal.index == 0 && !waiting->in_doubt)
+        redirect(cluster, waiting->requester, waiting->number, waiting->range);
+    forget(cluster, waiting);
+}
+
 static void finish(struct cluster *cluster, struct waiting_player_command *waiting,
                    const struct player_command_result *done)
 {
+    if (waiting->in_doubt && done->status != STATUS_OK) {
+        give_up(cluster, waiting);
+        return;
+    }
     if (waiting->requester == 0 && continue_renewal(&waiting->command, done)) {
         waiting->node = 0;
-        waiting->proposal.index = 0;
+        waiting->in_doubt = false;
         return;
     }
     if (waiting->requester == 0)
@@ -100,15 +122,6 @@ static void finish(struct cluster *cluster, struct waiting_player_command *waiti
         respond(cluster, waiting->requester,
                 &(struct player_command_result_message){
                     .number = waiting->number, .known = true, .done = *done});
-    forget(cluster, waiting);
-}
-
-static void give_up(struct cluster *cluster, struct waiting_player_command *waiting)
-{
-    if (waiting->requester == 0)
-        reply(cluster, waiting->number, STATUS_NOT_LEADER, NULL);
-    else
-        redirect(cluster, waiting->requester, waiting->number, waiting->range);
     forget(cluster, waiting);
 }
 
@@ -179,22 +192,37 @@ void player_commands_applied(struct cluster *cluster, const struct range_replica
                              uint64_t index, uint64_t term, const struct range_applied *applied)
 {
     struct waiting_player_command *waiting = cluster->player_commands.first;
-    while (waiting != NULL) {
-        struct waiting_player_command *next = waiting->next;
-        if (waiting->range == local->replica.number && waiting->proposal.index != 0 &&
-            waiting->proposal.index <= index) {
-            const bool ours =
-                proposal_matches(&waiting->proposal, index, term) && !applied->ignored;
-            waiting->proposal.index = 0;
-            if (ours && applied->kind == RECORD_BARRIER)
-                finish(cluster, waiting,
-                       &(struct player_command_result){.status = STATUS_CONFLICT});
-            /* TOO_LARGE: others used up the quota, so retry in case more is granted. */
-            else if (ours && applied->done.status != STATUS_TOO_LARGE)
-                finish(cluster, waiting, &applied->done);
-        }
-        waiting = next;
-    }
+    while (waiting != NULL && (waiting->range != local->replica.number ||
+                               !proposal_matches(&waiting->proposal, index, term)))
+        waiting = waiting->next;
+    if (waiting == NULL)
+        return;
+    waiting->proposal.index = 0;
+    if (applied->ignored)
+        return;
+    if (applied->kind == RECORD_BARRIER)
+        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_CONFLICT});
+    /* TOO_LARGE: others used up the quota, so retry in case more is granted. */
+    else if (applied->done.status != STATUS_TOO_LARGE)
+        finish(cluster, waiting, &applied->done);
+}
+
+/* Requeues the command if its entry will never be applied here: a later term has overwritten it, or
+ * a snapshot has replaced it. */
+static void check_proposal(const struct cluster *cluster, struct waiting_player_command *waiting)
+{
+    const struct group *group = replicas_group(cluster, waiting->range);
+    struct proposal *proposal = &waiting->proposal;
+    if (group == NULL)
+        return;
+    const uint64_t applied = group_applied(group);
+    const uint64_t term =
+        group_term_of(group, applied < proposal->index ? applied : proposal->index);
+    const bool overwritten = term > proposal->term;
+    if (!overwritten && applied < proposal->index)
+        return;
+    waiting->in_doubt |= !overwritten;
+    proposal->index = 0;
 }
 
 /* --- Forwarding ------------------------------------------------------------------------------- */
@@ -224,19 +252,28 @@ static void advance(struct cluster *cluster, struct waiting_player_command *wait
         return;
     }
     const uint64_t node = leader_retry_peer(cluster, waiting->range);
-    if (node != 0 && cluster_now_ms(cluster) >= waiting->not_before_ms)
+    /* A command that can be sent only once is not spent on a node that has probably died. */
+    if (node != 0 && cluster_now_ms(cluster) >= waiting->not_before_ms &&
+        (may_resend(&waiting->command) || !membership_suspected(cluster, node)))
         send_on(cluster, waiting, node);
 }
 
-/* Requeues the command if its node timed out, died or lost the leadership. */
-static void requeue_if_overdue(struct cluster *cluster, struct waiting_player_command *waiting)
+/* Requeues a command that may be resent if its node timed out, died or lost the leadership. */
+static void requeue_if_due(struct cluster *cluster, struct waiting_player_command *waiting)
 {
-    const uint64_t leader = cluster_range_leader(cluster, waiting->range);
-    const bool silent = leader_retry_overdue(cluster, waiting->node, waiting->sent_ms);
-    if (silent)
-        router_forget(&cluster->router, waiting->range, waiting->node);
-    if (silent || (leader != 0 && leader != waiting->node))
+    if (leader_retry_due(cluster, waiting->range, waiting->node, waiting->sent_ms) &&
+        may_resend(&waiting->command)) {
         waiting->node = 0;
+        waiting->in_doubt = true;
+    }
+}
+
+static bool is_hopeless(const struct cluster *cluster, const struct waiting_player_command *waiting)
+{
+    return cluster_now_ms(cluster) - waiting->since_ms >= cluster->timeouts.request_ms ||
+           cluster_range_lost(cluster, waiting->range) ||
+           (waiting->in_doubt && !may_resend(&waiting->command)) ||
+           (waiting->node != 0 && membership_gone(cluster, waiting->node));
 }
 
 void player_commands_tick(struct cluster *cluster)
@@ -245,8 +282,10 @@ void player_commands_tick(struct cluster *cluster)
     while (waiting != NULL && cluster_has_capacity(cluster)) {
         struct waiting_player_command *next = waiting->next;
         if (waiting->node != 0)
-            requeue_if_overdue(cluster, waiting);
-        if (cluster_now_ms(cluster) - waiting->since_ms >= cluster->timeouts.request_ms)
+            requeue_if_due(cluster, waiting);
+        else if (waiting->proposal.index != 0)
+            check_proposal(cluster, waiting);
+        if (is_hopeless(cluster, waiting))
             give_up(cluster, waiting);
         else if (waiting->node == 0 && waiting->proposal.index == 0)
             advance(cluster, waiting);
@@ -274,6 +313,11 @@ void player_commands_answered(struct cluster *cluster, uint64_t node,
 
 /* --- Receiving -------------------------------------------------------------------------------- */
 
+static uint32_t range_of(const struct cluster *cluster, const struct player_command *command)
+{
+    return hash_range(hash_player(&command->player), cluster_settings(cluster)->ranges);
+}
+
 /* Returns NULL if too many are pending, or if out of memory. */
 static struct waiting_player_command *add(struct cluster *cluster,
                                           const struct player_command *command)
@@ -285,7 +329,7 @@ static struct waiting_player_command *add(struct cluster *cluster,
     if (waiting == NULL)
         return NULL;
     waiting->command = *command;
-    waiting->range = hash_range(hash_player(&command->player), cluster_settings(cluster)->ranges);
+    waiting->range = range_of(cluster, command);
     waiting->since_ms = cluster_now_ms(cluster);
     waiting->next = cluster->player_commands.first;
     cluster->player_commands.first = waiting;
@@ -304,6 +348,10 @@ void player_commands_take(struct cluster *cluster, const struct cluster_event *e
     }
     if (cluster_level(cluster) < player_command_level(event->command.what->kind)) {
         reply(cluster, token, STATUS_UNSUPPORTED, NULL);
+        return;
+    }
+    if (cluster_range_lost(cluster, range_of(cluster, event->command.what))) {
+        reply(cluster, token, STATUS_NOT_LEADER, NULL);
         return;
     }
     struct waiting_player_command *waiting = add(cluster, event->command.what);
@@ -327,19 +375,16 @@ static bool is_known(const struct cluster *cluster, uint64_t node, uint64_t numb
 void player_commands_received(struct cluster *cluster, uint64_t node,
                               const struct player_command_message *message)
 {
-    const struct settings *settings = cluster_settings(cluster);
-    if (node == 0 || settings == NULL ||
-        cluster_level(cluster) < player_command_level(message->command.kind) ||
-        is_known(cluster, node, message->number))
+    if (node == 0 || cluster_settings(cluster) == NULL || is_known(cluster, node, message->number))
         return;
-    const uint32_t range = hash_range(hash_player(&message->command.player), settings->ranges);
-    if (!cluster_serves(cluster, range) || cluster->stopping) {
+    const uint32_t range = range_of(cluster, &message->command);
+    const bool accepts = cluster_serves(cluster, range) && !cluster->stopping &&
+                         cluster_level(cluster) >= player_command_level(message->command.kind);
+    struct waiting_player_command *waiting = accepts ? add(cluster, &message->command) : NULL;
+    if (waiting == NULL) {
         redirect(cluster, node, message->number, range);
         return;
     }
-    struct waiting_player_command *waiting = add(cluster, &message->command);
-    if (waiting == NULL)
-        return;
     waiting->requester = node;
     waiting->number = message->number;
     advance(cluster, waiting);

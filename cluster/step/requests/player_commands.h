@@ -4,9 +4,16 @@
  *   accepted -> [ waiting ] -- this node leads ----> [ proposed ] -- applied --> replied
  *                           -- another node leads -> [ sent ] ----- response --> replied
  *
- * A command returns to waiting if its entry is overwritten or has no effect, or after a redirect or
- * timeout. Commands are idempotent, so they are retried like actions; at the deadline the outcome
- * is unknown. Forwarding takes one hop. Commands are rare, so one list suffices. */
+ * A command returns to waiting if it is known to have had no effect: its entry was overwritten or
+ * ignored, or it was redirected. Otherwise it is in doubt (leader_retry.h):
+ *
+ *   NAME, BAN_JOINED      are never sent again, since a second copy could undo a later write. They
+ *                         wait for the first copy's response
+ *   ENTER, ERASE, RENEW   are sent again, since a copy finds the effect of the other. Only success
+ *                         is passed on, because the other copy may succeed where this one failed
+ *
+ * In the remaining cases, and at the deadline, the outcome is unknown. Forwarding takes one hop.
+ * Commands are rare, so one list suffices. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_PLAYER_COMMANDS_H
 
