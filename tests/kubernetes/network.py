@@ -6,6 +6,7 @@ import socket
 import struct
 import threading
 import time
+from collections.abc import Iterator
 
 from sandbox import run
 
@@ -61,6 +62,16 @@ class Network:
             run("ip", "netns", "delete", name)
             with self.lock:
                 self.free.append((address, owner))
+
+    @contextlib.contextmanager
+    def isolated(self, addresses: list[str]) -> Iterator[None]:
+        """Cuts these hosts off from all others. The gateway, and so probes and clients, still reach them."""
+        rules = [("FORWARD", side, address, "-j", "DROP") for address in addresses for side in ("-s", "-d")]
+        for rule in rules:
+            run("iptables", "-I", *rule)
+        yield
+        for rule in rules:
+            run("iptables", "-D", *rule)
 
     def lookup(self, name):
         until, addresses = self.cache.get(name, (0, []))

@@ -76,6 +76,17 @@ class Release:
     def members(self):
         return {member["name"]: member for member in self.get("cairn-0", "/v1/cluster")[1]["members"]}
 
+    def evict(self, name: str) -> int:
+        return self.api.send("POST", namespaced("pods/%s/eviction" % name), {
+            "apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}})[0]
+
+    def endpoints(self) -> set[str]:
+        """Returns the pods to which the Service sends clients."""
+        slices = self.api.get(namespaced("endpointslices?labelSelector=kubernetes.io/service-name=cairn",
+                                         "/apis/discovery.k8s.io/v1"))
+        return {endpoint["targetRef"]["name"] for one in slices["items"] for endpoint in one["endpoints"] or []
+                if endpoint["conditions"]["ready"]}
+
     def is_settled(self, count):
         names = ["cairn-%d" % number for number in range(count)]
         for name in names:
@@ -148,16 +159,44 @@ def scaling_out_restarts_no_pod(release, manual, players):
 
 
 def only_one_pod_can_be_evicted(release, manual, players):
-    def evict(name):
-        return release.api.send("POST", namespaced("pods/%s/eviction" % name), {
-            "apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}})[0]
-
     evicted = release.kubelet.pod("cairn-3")
     with players.without_failures():
-        wait_until("the eviction", lambda: evict("cairn-3") == 201)
-        assert evict("cairn-0") == 429
+        wait_until("the eviction", lambda: release.evict("cairn-3") == 201)
+        assert release.evict("cairn-0") == 429
         evicted.join()
         release.settle(5)
+
+
+def the_survivors_of_a_lost_quorum_stay_in_the_service(release: Release, manual: Manual, players: Players) -> None:
+    def probes(name: str) -> list[int]:
+        return [release.get(name, path)[0] for path in ("/readyz", "/readyz?scope=traffic")]
+
+    everyone = {pod.name for pod in release.pods(5)}
+    holder, *lost = release.get("cairn-0", "/v1/cluster")[1]["ranges"][0]["voters"]
+    survivors = everyone - set(lost)
+    with release.kubelet.network.isolated([release.kubelet.pod(name).address for name in lost]):
+        wait_until("the strict check to fail", lambda: probes(holder) == [503, 200])
+        wait_until("the isolated pods to leave the Service", lambda: release.endpoints() == survivors)
+        assert all(probes(name) == [503, 503] for name in lost)
+        assert release.evict(holder) == 429
+        goal = len(players.acknowledged) + 100
+
+        def have_found() -> bool:
+            assert release.endpoints() == survivors
+            return len(players.acknowledged) >= goal
+
+        wait_until("finds in the other ranges", have_found)
+
+        # A replaced pod must pass the strict check first.
+        replaced = release.kubelet.pod(holder)
+        manual.shell("kubectl delete pod " + holder)
+        wait_until("the new pod", lambda: release.kubelet.pod(holder) is not replaced and
+                   release.kubelet.pod(holder).address and release.get(holder, "/v1/cluster")[0] == 200)
+        assert probes(holder) == [503, 503] and holder not in release.endpoints()
+        manual.run("publishNotReadyAddresses=true")
+        wait_until("all pods to be in the Service", lambda: release.endpoints() == everyone)
+    release.settle(5)
+    manual.run("publishNotReadyAddresses=false")
 
 
 def scaling_in_drains_and_removes(release, manual, players):
@@ -272,7 +311,8 @@ def operate(release, manual):
     secret = release.secret()
     step(the_optional_parts_are_added, release, manual, shop)
     with Players(release.client, release.token("backend"), "/cairn") as players:
-        for test in (scaling_out_restarts_no_pod, only_one_pod_can_be_evicted, scaling_in_drains_and_removes,
+        for test in (scaling_out_restarts_no_pod, only_one_pod_can_be_evicted,
+                     the_survivors_of_a_lost_quorum_stay_in_the_service, scaling_in_drains_and_removes,
                      a_removed_volume_rejoins_and_a_rollback_scales_in, a_rolling_update_swaps_addresses,
                      all_pods_are_killed_at_once, a_lost_volume_is_replaced, the_cron_job_backs_up):
             step(test, release, manual, players)
@@ -281,7 +321,7 @@ def operate(release, manual):
     wait_until("the relay", lambda: shop.players.issuperset(players.acknowledged))
     step(a_new_installation_resumes_the_cluster, release, manual)
     players.check_counted_once(players.acknowledged)
-    say("%d acknowledged claims count once; %d requests failed while all pods were down" % (
+    say("%d acknowledged claims count once; %d requests failed during the outages" % (
         len(players.acknowledged), len(players.failures)))
     step(a_backup_restores_through_a_pipe, release, manual)
     players.check_counted_once(players.acknowledged)

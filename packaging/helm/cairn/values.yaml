@@ -44,6 +44,8 @@ tls:
 service:
   type: ClusterIP
   port: 7801
+  # Sends clients to all pods, ready or not. Only for an outage: requests fail whenever a pod starts or stops.
+  publishNotReadyAddresses: false
   annotations: {}
 
 # How long a terminating pod keeps serving, until proxies and load balancers have stopped using it.

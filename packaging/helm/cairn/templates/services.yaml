@@ -9,6 +9,9 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
+  {{- if .Values.service.publishNotReadyAddresses }}
+  publishNotReadyAddresses: true
+  {{- end }}
   {{- if ne .Values.service.type "ClusterIP" }}
   # Keeps the clients' addresses, by which a node shares its resources.
   externalTrafficPolicy: Local

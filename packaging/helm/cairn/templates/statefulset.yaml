@@ -148,8 +148,10 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # A group without a quorum does not take the surviving pods out of the Service. A new pod must first pass the
+          # strict check, which is all that releases up to 0.3.0 have.
           readinessProbe:
-            httpGet: { path: /readyz, port: http, scheme: {{ $scheme }} }
+            httpGet: { path: "/readyz?scope=traffic", port: http, scheme: {{ $scheme }} }
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3
