@@ -1,5 +1,5 @@
 /* cluster/values/player_command.h -- Player commands: writes to one player other than actions and
- * corrections. Each is idempotent, and is proposed as a record (record.h) in the player's range.
+ * corrections. Each is proposed as a record (record.h) in the player's range.
  *
  * The kinds, with their little-endian bodies and the hunt/engine.h function that lists the errors:
  *    NAME        sets the display name, which is the body (engine_name_player). With a player's
