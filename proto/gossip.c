@@ -63,6 +63,7 @@ static Cairn__Peer__V1__MemberHints *write_hints(struct arena *arena,
     message->clock_error_us = hints->clock_error_us;
     message->skewed = hints->skewed;
     message->shortages = (uint32_t)hints->shortages.full << 8 | hints->shortages.low;
+    message->leads_system = hints->leads_system;
     write_leads(message, hints);
     return message;
 }
@@ -158,6 +159,7 @@ static const struct member_hints *read_hints(struct arena *arena,
         .clock_error_us = message->clock_error_us,
         .shortages = {(uint8_t)message->shortages, (uint8_t)(message->shortages >> 8)},
         .skewed = message->skewed != 0,
+        .leads_system = message->leads_system != 0,
     };
     const size_t bytes = message->leads.len;
     if (message->leads_from > sizeof hints->leads ||

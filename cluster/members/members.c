@@ -257,7 +257,8 @@ static bool hints_equal(const struct member_hints *a, const struct member_hints 
     return a->actions_per_s == b->actions_per_s && a->players == b->players &&
            a->clock_offset_us == b->clock_offset_us && a->clock_error_us == b->clock_error_us &&
            a->shortages.low == b->shortages.low && a->shortages.full == b->shortages.full &&
-           a->skewed == b->skewed && memcmp(a->leads, b->leads, sizeof a->leads) == 0;
+           a->skewed == b->skewed && a->leads_system == b->leads_system &&
+           memcmp(a->leads, b->leads, sizeof a->leads) == 0;
 }
 
 void members_set_hints(struct members *members, const struct member_hints *hints)

@@ -57,6 +57,7 @@ struct member_hints {
     uint32_t clock_error_us;
     struct shortages shortages;    /* of its replicas */
     bool skewed;                   /* its own clock is the one that is off */
+    bool leads_system;             /* releases up to 0.3.0 neither set nor relay it */
     uint8_t leads[RANGES_MAX / 8]; /* bit (range % 8) of byte (range / 8): it leads the range */
 };
 

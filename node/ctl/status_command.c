@@ -49,6 +49,7 @@ static void add_cluster(json_t *status, const json_t *cluster)
     copy(status, "epoch_ms", cluster);
     copy(status, "map_version", cluster);
     copy(status, "level", cluster);
+    copy(status, "system", cluster);
     copy(status, "last_backup_ms", cluster);
     copy(status, "certificate_end_ms", cluster);
     set(status, "member_list", json_incref(json_object_get(cluster, "members")));
@@ -317,6 +318,23 @@ static void show_backup(const json_t *status)
         (void)puts("backup   none was taken");
 }
 
+/* "system   led by n1; voters n1, n2, n3". Releases up to 0.3.0 do not report it. */
+static void show_system(const json_t *status)
+{
+    const json_t *system = json_object_get(status, "system");
+    const json_t *voters = json_object_get(system, "voters");
+    const char *leader = print_text(system, "leader");
+    if (system == NULL)
+        return;
+    show_line("system", leader[0] != '\0' ? "led by " : "no leader known", leader);
+    for (size_t i = 0; i < json_array_size(voters); i++) {
+        const char *name = json_string_value(json_array_get(voters, i));
+        (void)fputs(i == 0 ? "; voters " : ", ", stdout);
+        print_clean(stdout, name != NULL ? name : "");
+    }
+    (void)fputc('\n', stdout);
+}
+
 static void show_warnings(const json_t *status)
 {
     size_t i;
@@ -343,6 +361,7 @@ void ctl_show_status(const json_t *status)
         (void)printf(", each %lld ms\n", print_integer(status, "epoch_ms"));
         (void)printf("members  %lld, %lld alive\n", print_integer(status, "members"),
                      print_integer(status, "members_alive"));
+        show_system(status);
         (void)printf("ranges   %lld, %lld with a leader, %lld led here\n",
                      print_integer(status, "ranges"), print_integer(status, "ranges_with_leader"),
                      print_integer(status, "ranges_led"));

@@ -82,6 +82,9 @@ static void write_members(const struct metrics_page *page)
                         "or gone (failed or left).");
     metrics_text_number(page->text, &live, membership.live);
     metrics_text_number(page->text, &gone, membership.gone);
+    uint64_t term;
+    gauge(page, "cairn_system_leader", cluster_leads(node_cluster(page->node), GROUP_SYSTEM, &term),
+          "1 while this node leads the system group.");
     counter(page, "cairn_member_failures_total", membership.failures,
             "Times that a member was declared failed.");
     counter(page, "cairn_gossip_messages_sent_total", membership.sent,

@@ -4264,7 +4264,7 @@ components:
     Cluster:
       type: object
       additionalProperties: false
-      required: [cluster_id, node, epoch, epoch_ms, map_version, ranges_moving, level, members, ranges]
+      required: [cluster_id, node, epoch, epoch_ms, map_version, ranges_moving, level, members, system, ranges]
       properties:
         cluster_id: { $ref: "#/components/schemas/Digest" }
         node: { $ref: "#/components/schemas/Id" }
@@ -4279,6 +4279,7 @@ components:
         last_backup_ms: { $ref: "#/components/schemas/LastBackup" }
         certificate_end_ms: { type: integer, minimum: 1, description: When the responding node's certificate expires. Absent without HTTPS. }
         members: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Member" } }
+        system: { $ref: "#/components/schemas/SystemGroup" }
         ranges: { type: array, minItems: 1, maxItems: 1024, items: { $ref: "#/components/schemas/Range" } }
     Settings:
       description: The cluster's settings, named as in the `cluster` section of the configuration.
@@ -4413,6 +4414,20 @@ components:
       properties:
         node: { $ref: "#/components/schemas/Id" }
         removed: { const: true }
+    SystemGroup:
+      description: The Raft group that stores the members, settings and hunts.
+      type: object
+      additionalProperties: false
+      required: [voters, learners]
+      properties:
+        leader: { $ref: "#/components/schemas/Id", description: Absent while unknown. A node without a replica learns it by gossip. }
+        voters:
+          type: array
+          items: { $ref: "#/components/schemas/Id" }
+          description: A node without a replica of the group reports the planned voters.
+        learners: { type: array, items: { $ref: "#/components/schemas/Id" } }
+        term: { $ref: "#/components/schemas/Count", description: Absent while unknown. }
+        applied: { $ref: "#/components/schemas/Count", description: The applied index of the responding node's replica. Absent if it has none. }
     Range:
       type: object
       additionalProperties: false

@@ -30,7 +30,8 @@ struct cluster_report {
     const struct system_state *system;
     const struct settings *settings;
     struct range_report *ranges; /* settings->ranges entries */
-    uint32_t moving;             /* number of ranges being moved */
+    struct range_report system_group;
+    uint32_t moving; /* number of ranges being moved */
 };
 
 /* Reports the intended configuration of a group that has no replica here. Its leader keeps the
@@ -83,6 +84,22 @@ static void report_ranges(struct cluster_report *report, const struct query_repl
         cluster_range_move(cluster, i, &range->move);
         report->moving += range->move.joining_count + range->move.leaving_count > 0;
     }
+}
+
+static void report_system(struct cluster_report *report, const struct query_reply *reply)
+{
+    struct range_report *group = &report->system_group;
+    const struct range_answer *last =
+        reply->ranges.count > 0 ? &reply->ranges.list[reply->ranges.count - 1] : NULL;
+    group->leader = cluster_range_live_leader(node_cluster(report->routes->node), GROUP_SYSTEM);
+    if (last == NULL || last->range != GROUP_SYSTEM || last->group.replica_count == 0) {
+        report_planned(group,
+                       &system_state_placement(report->system)->groups[report->settings->ranges]);
+        return;
+    }
+    report_held(group, &last->group);
+    if (group->leader == 0 || group->leader == last->group.leader_node)
+        group->term = last->group.term;
 }
 
 static bool holds_replica(const struct range_report *range, uint64_t node)
@@ -190,26 +207,32 @@ static uint32_t first_hash(uint32_t range, uint32_t ranges)
     return (range * UINT32_C(65536) + ranges - 1) / ranges;
 }
 
+/* Writes the members that ranges and the system group have in common. */
+static void write_group(struct json_text *text, const struct system_state *system,
+                        const struct range_report *group)
+{
+    const char *leader = member_name(system, group->leader);
+    if (leader != NULL)
+        json_text_add_string(text, "leader", leader);
+    write_replicas(text, system, group, REPLICA_VOTER);
+    write_replicas(text, system, group, REPLICA_LEARNER);
+    write_nodes(text, system, "joining", group->move.joining, group->move.joining_count);
+    write_nodes(text, system, "leaving", group->move.leaving, group->move.leaving_count);
+    if (group->term != 0)
+        json_text_add_number(text, "term", group->term);
+    if (group->held)
+        json_text_add_number(text, "applied", group->applied);
+}
+
 static void write_range(struct json_text *text, const struct cluster_report *report,
                         const struct range_report *range)
 {
     const uint32_t ranges = report->settings->ranges;
-    const char *leader = member_name(report->system, range->leader);
     json_text_object(text);
     json_text_add_number(text, "range", range->range);
     json_text_add_number(text, "from", first_hash(range->range, ranges));
     json_text_add_number(text, "to", first_hash(range->range + 1, ranges) - 1);
-    if (leader != NULL)
-        json_text_add_string(text, "leader", leader);
-    write_replicas(text, report->system, range, REPLICA_VOTER);
-    write_replicas(text, report->system, range, REPLICA_LEARNER);
-    const struct cluster_move *move = &range->move;
-    write_nodes(text, report->system, "joining", move->joining, move->joining_count);
-    write_nodes(text, report->system, "leaving", move->leaving, move->leaving_count);
-    if (range->term != 0)
-        json_text_add_number(text, "term", range->term);
-    if (range->held)
-        json_text_add_number(text, "applied", range->applied);
+    write_group(text, report->system, range);
     json_text_object_end(text);
 }
 
@@ -242,6 +265,10 @@ static void write_cluster(struct json_text *text, const struct cluster_report *r
     json_text_object(text);
     write_head(text, report);
     write_members(text, report);
+    json_text_key(text, "system");
+    json_text_object(text);
+    write_group(text, report->system, &report->system_group);
+    json_text_object_end(text);
     json_text_add_array(text, "ranges");
     for (uint32_t i = 0; i < report->settings->ranges; i++)
         write_range(text, report, &report->ranges[i]);
@@ -265,6 +292,7 @@ static void reply_cluster(struct http_request *request, const struct routes *rou
     }
     struct json_text text = {0};
     report_ranges(&report, reply);
+    report_system(&report, reply);
     write_cluster(&text, &report);
     free(report.ranges);
     routes_reply(request, &text);

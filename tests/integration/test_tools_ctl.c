@@ -59,6 +59,7 @@ static void the_status_says_why_a_node_is_not_ready(void **state)
     status_says(fake, "n1 at http://127.0.0.1:");
     status_says(fake, "not ready: 2 ranges have no leader");
     status_says(fake, "members  2, 1 alive\n");
+    status_says(fake, "system   led by n1; voters n1, n2\n");
     status_says(fake, "ranges   5, 2 with a leader, 1 led here\n");
     status_says(fake, "board    epoch 177, complete (1 epoch behind); settled through "
                       "176 (2 epochs behind)\n");

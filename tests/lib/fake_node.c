@@ -67,6 +67,7 @@ static const char cluster_page[] =
     "{\"id\":\"2\",\"name\":\"n2\",\"state\":\"failed\",\"draining\":true,\"drained\":true,"
     "\"leads\":0,"
     "\"replicas\":2}],"
+    "\"system\":{\"leader\":\"n1\",\"voters\":[\"n1\",\"n2\"],\"learners\":[]},"
     "\"ranges\":[{\"range\":0,\"from\":0,\"to\":32767,\"leader\":\"n1\","
     "\"voters\":[\"n1\",\"n2\"],\"learners\":[],\"term\":4,\"applied\":1234},"
     "{\"range\":1,\"from\":32768,\"to\":65535,\"voters\":[\"n1\",\"n2\"],\"learners\":[],"

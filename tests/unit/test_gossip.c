@@ -38,7 +38,7 @@ static struct gossip full(uint32_t rumour_count)
     details.name.text[NAME_LENGTH_MAX] = details.zone.text[NAME_LENGTH_MAX] = '\0';
     details.peer[ADDRESS_LENGTH_MAX] = details.http[ADDRESS_LENGTH_MAX] = '\0';
     memset(&hints, 0xff, sizeof hints);
-    hints.skewed = true;
+    hints.skewed = hints.leads_system = true;
     for (uint32_t i = 0; i < rumour_count; i++) {
         rumours[i] = (struct rumour){
             .id = UINT64_MAX - i,
@@ -91,6 +91,7 @@ static void assert_rumour(const struct rumour *a, const struct rumour *b)
         assert_int_equal(a->hints->shortages.low, b->hints->shortages.low);
         assert_int_equal(a->hints->shortages.full, b->hints->shortages.full);
         assert_int_equal(a->hints->skewed, b->hints->skewed);
+        assert_int_equal(a->hints->leads_system, b->hints->leads_system);
         assert_memory_equal(a->hints->leads, b->hints->leads, sizeof a->hints->leads);
     }
 }

@@ -50,6 +50,7 @@ static void the_page_says_who_and_since_when(void **state)
     const char *page = scrape(stage);
     page_assert(page, "cairn_build_info{version=\"" CAIRN_VERSION "\"}", 1);
     page_assert(page, "cairn_ready", 1);
+    page_assert(page, "cairn_system_leader", 1);
     assert_true(page_value(page, "cairn_uptime_seconds") >= 2);
     assert_true(page_value(page, "cairn_start_time_seconds") >= STAGE_START_US / 1e6);
 }

@@ -7,6 +7,7 @@
 #include "cluster/step/nodes/clocks.h"
 #include "cluster/step/nodes/last_addresses.h"
 #include "cluster/step/nodes/links.h"
+#include "cluster/step/nodes/system.h"
 #include "cluster/step/replicas/capacity.h"
 #include "cluster/step/replicas/dispatch.h"
 #include "cluster/step/replicas/replicas.h"
@@ -308,6 +309,7 @@ static void publish_hints(struct cluster *cluster)
         .actions_per_s = membership->actions_per_s,
         .players = membership->players,
         .shortages = membership->shortages,
+        .leads_system = system_leads(cluster),
     };
     clocks_hint(cluster, &hints);
     for (uint32_t i = 0; i < cluster->range_end; i++) {
@@ -436,12 +438,14 @@ bool membership_silent(const struct cluster *cluster, uint64_t node)
            now_us - membership->dialled[at].heard_us > (peers + SILENT_PROBES) * probe_us;
 }
 
-uint64_t membership_hint(const struct cluster *cluster, uint32_t range)
+uint64_t membership_hint(const struct cluster *cluster, uint32_t group)
 {
     const struct members *members = cluster->membership.members;
     for (uint32_t i = 1; i < members_count(members); i++) {
         const struct members_view view = members_at(members, i);
-        if (view.routable && view.listed && member_hints_lead(view.hints, range))
+        if (view.routable && view.listed &&
+            (group == GROUP_SYSTEM ? view.hints->leads_system
+                                   : member_hints_lead(view.hints, group)))
             return view.id;
     }
     return 0;

@@ -66,8 +66,8 @@ bool membership_suspected(const struct cluster *cluster, uint64_t node);
 /* Returns true if gossip from the node is overdue. On the minority side of a partition this is
  * known long before any suspicion, because the failure detector slows down there. */
 bool membership_silent(const struct cluster *cluster, uint64_t node);
-/* Returns a node that claims in gossip to lead the range, or 0. It may be stale. */
-uint64_t membership_hint(const struct cluster *cluster, uint32_t range);
+/* Returns a node that claims in gossip to lead the group, or 0. It may be stale. */
+uint64_t membership_hint(const struct cluster *cluster, uint32_t group);
 /* Returns true while this node's departure is still being announced. */
 bool membership_leaving(const struct cluster *cluster);
 

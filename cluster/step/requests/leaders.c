@@ -32,8 +32,8 @@ uint64_t cluster_range_leader(const struct cluster *cluster, uint32_t range)
 
 uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range)
 {
-    const struct range_replica *local = cluster_range_replica(cluster, range);
-    const uint64_t leader = local != NULL ? group_leader_node(local->replica.group) : 0;
+    const struct group *local = replicas_group(cluster, range);
+    const uint64_t leader = local != NULL ? group_leader_node(local) : 0;
     return leader != 0 && !membership_gone(cluster, leader) ? leader
                                                             : membership_hint(cluster, range);
 }
