@@ -3155,7 +3155,7 @@ components:
             (with `ended`): the player is banned.
         treasure: { $ref: "#/components/schemas/Id" }
         points: { type: integer, minimum: 0, maximum: 1000000, description: "The points earned; with `pending`, those that a win would earn." }
-        score: { $ref: "#/components/schemas/Score", description: The player's score after this action. }
+        score: { $ref: "#/components/schemas/Score", description: "The player's score after this action. In a retry or a receipt, their current score." }
         state: { enum: [final, pending], description: "`pending` until a claim on a limited treasure is settled, or a reaction is delivered." }
         epoch: { $ref: "#/components/schemas/Quoted" }
         hlc: { $ref: "#/components/schemas/Quoted", description: The action's hybrid logical clock timestamp. }
@@ -4556,13 +4556,13 @@ x-protobuf: |
     Outcome outcome = 3;
     string treasure = 4;            // the treasure's id in the hunt file, if one was hit
     uint32 points = 5;              // PENDING: the points that a win would earn
-    int64 score = 6;                // the player's score after this action
+    int64 score = 6;                // after this action; if replayed, the player's current score
     bool final = 7;                 // false while PENDING, and for REACTED until delivered
     uint64 epoch = 8;
     fixed64 hlc = 9;
     uint32 range = 10;
-    uint64 log_index = 11;
-    uint32 definition_version = 12;
+    uint64 log_index = 11;          // if replayed, kept only for accepted claims
+    uint32 definition_version = 12; // likewise
     bool replayed = 13;
     uint64 final_epoch = 14;        // WON, LOST: the epoch that settled it
     Why why = 15;                   // NOT_OPEN, ENDED: set unless the hunt's times are the cause
