@@ -21,6 +21,7 @@ void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRE
 {
     (void)crypto_kdf_derive_from_key(ret_keys->ids, sizeof ret_keys->ids, 1, CONTEXT, secret);
     (void)crypto_kdf_derive_from_key(ret_keys->tokens, sizeof ret_keys->tokens, 2, CONTEXT, secret);
+    (void)crypto_kdf_derive_from_key(ret_keys->masks, sizeof ret_keys->masks, 3, CONTEXT, secret);
 }
 
 /* Computes the MAC of the hunt's name, a newline (which no name contains) and the data. */
@@ -55,14 +56,41 @@ struct player_id player_of_key(const struct player_keys *keys, const struct name
     return player;
 }
 
-static void write_head(uint8_t head[HEAD_BYTES], const struct player_token *token)
+static void write_head(struct writer *writer, const struct player_token *token)
+{
+    put_bytes(writer, token->player.bytes, sizeof token->player.bytes);
+    put_u16(writer, token->hunt);
+    put_u16(writer, token->generation);
+}
+
+/* Returns 8 bytes of the MAC of the token's head and a number. */
+static uint64_t short_mac(const uint8_t key[32], const struct name *hunt,
+                          const struct player_token *token, uint64_t number)
+{
+    uint8_t data[HEAD_BYTES + 8], mac[16];
+    struct writer writer;
+    writer_init(&writer, data, sizeof data);
+    write_head(&writer, token);
+    put_u64(&writer, number);
+    make_mac(mac, key, hunt, data, sizeof data);
+    struct reader reader;
+    reader_init(&reader, mac, sizeof mac);
+    return take_u64(&reader);
+}
+
+static void encode(uint8_t bytes[HEAD_BYTES + 16], const struct player_keys *keys,
+                   const struct name *hunt, const struct player_token *token)
 {
     struct writer writer;
-    writer_init(&writer, head, HEAD_BYTES);
-    put_bytes(&writer, token->player.bytes, sizeof token->player.bytes);
-    put_u16(&writer, token->hunt);
-    put_u16(&writer, token->generation);
-    CHECK(writer_ok(&writer));
+    writer_init(&writer, bytes, HEAD_BYTES + 16);
+    write_head(&writer, token);
+    if (token->instance == 0) {
+        make_mac(bytes + HEAD_BYTES, keys->tokens, hunt, bytes, HEAD_BYTES);
+        return;
+    }
+    const uint64_t tag = short_mac(keys->tokens, hunt, token, token->instance);
+    put_u64(&writer, tag);
+    put_u64(&writer, token->instance ^ short_mac(keys->masks, hunt, token, tag));
 }
 
 void player_token_write(char text[PLAYER_TOKEN_BYTES], const struct player_keys *keys,
@@ -70,8 +98,7 @@ void player_token_write(char text[PLAYER_TOKEN_BYTES], const struct player_keys 
 {
     uint8_t bytes[HEAD_BYTES + 16];
     const size_t prefix = sizeof PLAYER_TOKEN_PREFIX - 1;
-    write_head(bytes, token);
-    make_mac(bytes + HEAD_BYTES, keys->tokens, hunt, bytes, HEAD_BYTES);
+    encode(bytes, keys, hunt, token);
     memcpy(text, PLAYER_TOKEN_PREFIX, prefix);
     (void)sodium_bin2base64(text + prefix, PLAYER_TOKEN_BYTES - prefix, bytes, sizeof bytes,
                             sodium_base64_VARIANT_URLSAFE_NO_PADDING);
@@ -87,7 +114,7 @@ enum status player_token_read(struct player_token *ret_token, const char *text)
                      sodium_base64_VARIANT_URLSAFE_NO_PADDING, &used) ||
         used != sizeof bytes)
         return STATUS_INVALID;
-    struct player_token token;
+    struct player_token token = {0};
     struct reader reader;
     reader_init(&reader, bytes, sizeof bytes);
     memcpy(token.player.bytes, take_bytes(&reader, 16), 16);
@@ -101,10 +128,16 @@ enum status player_token_read(struct player_token *ret_token, const char *text)
 }
 
 bool player_token_verify(const struct player_keys *keys, const struct name *hunt,
-                         const struct player_token *token)
+                         struct player_token *token)
 {
-    uint8_t head[HEAD_BYTES], mac[16];
-    write_head(head, token);
-    make_mac(mac, keys->tokens, hunt, head, sizeof head);
-    return sodium_memcmp(mac, token->mac, sizeof mac) == 0;
+    struct reader reader;
+    reader_init(&reader, token->mac, sizeof token->mac);
+    const uint64_t tag = take_u64(&reader);
+    token->instance = take_u64(&reader) ^ short_mac(keys->masks, hunt, token, tag);
+    if (short_mac(keys->tokens, hunt, token, token->instance) == tag)
+        return true;
+    uint8_t unbound[HEAD_BYTES + 16];
+    token->instance = 0;
+    encode(unbound, keys, hunt, token);
+    return sodium_memcmp(unbound + HEAD_BYTES, token->mac, sizeof token->mac) == 0;
 }

@@ -9,7 +9,14 @@
  * Any node can verify the MAC; only the range's leader knows whether the generation is current.
  * Hunt numbers are reused, so the MAC also covers the hunt's name.
  *
- * Keys are derived from the cluster secret (crypto_kdf, "CairnPly": 1 for ids, 2 for tokens). */
+ * A name can meet the same number again, so a token can be bound to the hunt's instance too. Its
+ * length is public, and HTTP workers verify it without knowing the hunt, so the 16 bytes carry the
+ * instance, as in SIV (RFC 5297): 8 bytes of a MAC that also covers it, then the instance, masked
+ * with another MAC of all that precedes it. To forge a token for a given instance, one must still
+ * guess all 16.
+ *
+ * Keys are derived from the cluster secret (crypto_kdf, "CairnPly": 1 for ids, 2 for tokens, 3 for
+ * masks). */
 #ifndef CAIRN_PROTO_PLAYER_TOKEN_H
 #define CAIRN_PROTO_PLAYER_TOKEN_H
 
@@ -28,7 +35,7 @@
 #define PLAYER_KEY_MAX 64
 
 struct player_keys {
-    uint8_t ids[32], tokens[32];
+    uint8_t ids[32], tokens[32], masks[32];
 };
 void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRET_BYTES]);
 
@@ -42,6 +49,7 @@ struct player_token {
     struct player_id player;
     uint16_t hunt;       /* its number */
     uint16_t generation; /* from 1; raised to revoke earlier tokens */
+    uint64_t instance;   /* of the hunt; 0: the token is not bound to one */
     uint8_t mac[16];
 };
 
@@ -50,8 +58,10 @@ void player_token_write(char text[PLAYER_TOKEN_BYTES], const struct player_keys 
 
 /* Parses untrusted text, without verifying it. STATUS_INVALID: malformed. */
 MUST_USE enum status player_token_read(struct player_token *ret_token, const char *text);
-/* Returns true if this cluster issued the token. `hunt` names its hunt number. Constant time. */
+/* Returns true if this cluster issued the token. `hunt` names its hunt number. Sets
+ * token->instance, which the caller must compare with the hunt's. The time that it takes reveals
+ * nothing about a token that is rejected. */
 MUST_USE bool player_token_verify(const struct player_keys *keys, const struct name *hunt,
-                                  const struct player_token *token);
+                                  struct player_token *token);
 
 #endif

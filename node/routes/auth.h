@@ -89,6 +89,8 @@ void routes_challenge_organiser(struct http_request *request);
 
 /* Returns NULL until the cluster has a secret. */
 const struct player_keys *routes_player_keys(const struct call *call);
+/* Returns the instance to which the hunt's tokens are bound, or 0. */
+uint64_t routes_token_instance(const struct hunt *hunt);
 /* Returns true if the bearer token has a player token's prefix. Does not verify it. */
 bool routes_is_player(const struct call *call);
 /* For an HTTP worker thread: returns true if the request has a player token that this cluster

@@ -120,11 +120,13 @@ static bool write_token(struct json_text *text, const struct waiting *waiting, u
     const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
     const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
     const struct player_keys *keys = routes_player_keys(&call);
-    const struct player_token token = {
-        .player = waiting->player, .hunt = waiting->hunt, .generation = generation};
     char written[PLAYER_TOKEN_BYTES];
     if (hunt == NULL || keys == NULL)
         return false;
+    const struct player_token token = {.player = waiting->player,
+                                       .hunt = waiting->hunt,
+                                       .generation = generation,
+                                       .instance = routes_token_instance(hunt)};
     player_token_write(written, keys, &hunt->name, &token);
     json_text_add_player(text, "player", &waiting->player);
     json_text_add_string(text, "token", written);

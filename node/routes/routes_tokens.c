@@ -22,6 +22,13 @@ const struct player_keys *routes_player_keys(const struct call *call)
     return &keys->keys;
 }
 
+uint64_t routes_token_instance(const struct hunt *hunt)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    const struct definition *definition = version != NULL ? version->definition : NULL;
+    return definition != NULL && definition->binds_tokens ? definition->instance : 0;
+}
+
 /* Returns the request's player token, or NULL. */
 static const char *token_of(const struct http_request *request)
 {
@@ -54,7 +61,7 @@ void routes_refuse_generation(struct http_request *request, const struct query_r
 
 /* The token is for an earlier hunt with this id, or for a later one that this node does not know
  * yet. The system group's leader can tell which. */
-static void refuse_other_number(const struct call *call)
+static void refuse_other_hunt(const struct call *call)
 {
     if (routes_require_system_leader(call))
         routes_challenge_why(call->request,
@@ -93,12 +100,13 @@ static bool take_token(const struct call *call, const struct hunt *hunt,
                        struct player_token *ret_token)
 {
     const bool issued = was_issued(call, hunt, ret_token);
-    if (issued && ret_token->hunt == hunt->number)
+    if (issued && ret_token->hunt == hunt->number &&
+        ret_token->instance == routes_token_instance(hunt))
         return true;
     if (!routes_is_player(call))
         routes_challenge(call->request, "this hunt requires a player token");
     else if (issued)
-        refuse_other_number(call);
+        refuse_other_hunt(call);
     else
         routes_refuse_token(call->request);
     return false;

@@ -21,7 +21,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         (void)player_of_key(&keys, &hunt, text);
     if (player_token_read(&token, text) != STATUS_OK)
         return 0;
+    const bool issued = player_token_verify(&keys, &hunt, &token);
     player_token_write(again, &keys, &hunt, &token);
-    CHECK(player_token_verify(&keys, &hunt, &token) == (strcmp(text, again) == 0));
+    CHECK(issued == (strcmp(text, again) == 0));
     return 0;
 }

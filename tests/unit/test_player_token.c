@@ -77,13 +77,32 @@ static void a_token_stays_as_it_is(void **state)
     assert_int_equal(read.hunt, 7);
     assert_int_equal(read.generation, 2);
     assert_true(player_token_verify(&keys, &PARK, &read));
+    assert_int_equal(read.instance, 0);
 }
 
-static void a_token_is_of_its_hunt_its_cluster_and_no_other_text(void **state)
+static void a_bound_token_stays_as_it_is(void **state)
 {
     (void)state;
+    const struct player_keys keys = keys_of(0);
+    struct player_token token = {
+        .player = player_of(0, &PARK, KEY), .hunt = 7, .generation = 2, .instance = 0xfeed};
+    char text[PLAYER_TOKEN_BYTES];
+    player_token_write(text, &keys, &PARK, &token);
+    assert_string_equal(text, "p1.gRbrA1Xhgw67RvA8NyZzkAcAAgBMpi-rJz_7NcouZHc8snY3");
+    assert_int_equal(player_token_read(&token, text), STATUS_OK);
+    assert_true(player_token_verify(&keys, &PARK, &token));
+    assert_int_equal(token.instance, 0xfeed);
+
+    /* Instances are public, so the holder knows which bits would have to change. */
+    token.mac[8] ^= 0xed ^ 0xee;
+    assert_false(player_token_verify(&keys, &PARK, &token));
+}
+
+static void assert_no_other_text_verifies(uint64_t instance)
+{
     const struct player_keys keys = keys_of(0), others = keys_of(1);
-    const struct player_token token = {.player = {{1, 2, 3}}, .hunt = 1, .generation = 1};
+    const struct player_token token = {
+        .player = {{1, 2, 3}}, .hunt = 1, .generation = 1, .instance = instance};
     char text[PLAYER_TOKEN_BYTES];
     player_token_write(text, &keys, &PARK, &token);
     struct player_token read;
@@ -106,12 +125,20 @@ static void a_token_is_of_its_hunt_its_cluster_and_no_other_text(void **state)
     assert_int_equal(player_token_read(&read, longer), STATUS_INVALID);
 }
 
+static void a_token_is_of_its_hunt_its_cluster_and_no_other_text(void **state)
+{
+    (void)state;
+    assert_no_other_text_verifies(0);
+    assert_no_other_text_verifies(UINT64_MAX);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_key_is_one_player_of_one_hunt_and_cluster),
         cmocka_unit_test(a_key_is_long_enough_and_of_base64url),
         cmocka_unit_test(a_token_stays_as_it_is),
+        cmocka_unit_test(a_bound_token_stays_as_it_is),
         cmocka_unit_test(a_token_is_of_its_hunt_its_cluster_and_no_other_text),
     };
     return sodium_init() < 0 ? 1 : cmocka_run_group_tests(tests, NULL, NULL);
