@@ -24,7 +24,7 @@ info:
     client receives the 413. A node that cannot allocate even the response headers returns 500 without a body.
 
     **Outcomes are not errors.** A judged action returns 200 with an `outcome`, whatever that outcome is. Actions are
-    idempotent: retrying with the same `seq` is always safe and returns the stored result.
+    idempotent: retrying with the same `seq` is always safe and returns the stored result, with the current `score`.
 
     **HEAD** is supported wherever GET is. **OPTIONS** returns 204 and `Allow` on every path, plus the CORS preflight
     headers if the node's `http.cors` allows the origin (by exact match or `*`). Allowed origins can read every
@@ -2783,7 +2783,7 @@ components:
     Unavailable:
       description: |
         Temporarily unavailable: `overloaded` (also when too many requests from one address have been in progress for a
-        second), `too_many_connections`, `unavailable` (the actions may or may not have been judged), `no_leader`,
+        second), `too_many_connections`, `unavailable` (the write may or may not have taken effect), `no_leader`,
         `no_board` (no leaderboard is published yet), `not_settled` (the winners of the requested epoch are not decided
         in all ranges yet), `not_ready`, `no_memory`, `disk_full` (writes are rejected until space is freed),
         `too_many_readers` (events only).
@@ -2799,7 +2799,7 @@ components:
         application/problem+json: { schema: { $ref: "#/components/schemas/NotReadyProblem" } }
     RangesSilent:
       description: |
-        Some ranges did not respond: those in `missing_ranges` have had no reachable leader for three seconds
+        Some ranges did not respond: those in `missing_ranges` have no reachable leader or replica
         (`no_leader`). The codes of `Unavailable` can also occur.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
@@ -3160,8 +3160,8 @@ components:
         epoch: { $ref: "#/components/schemas/Quoted" }
         hlc: { $ref: "#/components/schemas/Quoted", description: The action's hybrid logical clock timestamp. }
         range: { $ref: "#/components/schemas/Count", description: The player's range. }
-        log_index: { $ref: "#/components/schemas/Quoted", description: The index of its entry in the range's Raft log. }
-        definition_version: { type: integer, minimum: 1, description: The version of the hunt that judged the action. }
+        log_index: { $ref: "#/components/schemas/Quoted", description: "The index of its entry in the range's Raft log. In a retry or a receipt, present only for accepted claims." }
+        definition_version: { type: integer, minimum: 1, description: "The version of the hunt that judged the action. In a retry or a receipt, present only for accepted claims." }
         replayed: { type: boolean, description: "The request was a retry, and this is the stored result." }
         voided: { const: true, description: "With `found` and `won`: an organiser has voided the claim, so it earns no points." }
         final_epoch: { $ref: "#/components/schemas/Quoted", description: "With `won` and `lost`: the first epoch whose leaderboard includes the result." }
