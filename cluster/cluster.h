@@ -99,6 +99,8 @@ enum event_kind {
     EVENT_SETTINGS,       /* change the live settings */
     EVENT_PLAYER_COMMAND, /* a write to one player */
     EVENT_HUNT,           /* a command for a hunt, such as a pause */
+    EVENT_PULL_SYSTEM,    /* update a copy of the system state now, not at the next poll */
+    EVENT_READ_INDEX,     /* a read waits for a round (cluster_system_read) */
     EVENT_FOUND,          /* found a cluster with this node as a member */
     EVENT_JOIN, /* join through these contacts, replacing earlier ones; also after a start, while
                    cluster_needs_contacts. On an empty directory it may lead to EFFECT_FOUND or
@@ -215,6 +217,8 @@ struct cluster_event {
         struct member_command member_state;
         struct settings_command settings_command;
         struct hunt_command hunt_command;
+        uint64_t pull_from;   /* PULL_SYSTEM: a node with a newer state */
+        uint64_t round;       /* READ_INDEX */
         uint64_t purge_epoch; /* BACKUP: it is waiting for the removals through this epoch to be
                                  purged; 0: it is not */
         struct {
@@ -325,6 +329,8 @@ uint32_t cluster_in_flight(const struct cluster *cluster);
 /* The system group's state. The settings are NULL until they are known. */
 const struct system_state *cluster_system(const struct cluster *cluster);
 const struct settings *cluster_settings(const struct cluster *cluster);
+/* The last entry of the system group's log that this state reflects, or 0. */
+uint64_t cluster_system_index(const struct cluster *cluster);
 /* The settings that can change. Never NULL; all values are zero until they are known. */
 const struct live_settings *cluster_live_settings(const struct cluster *cluster);
 /* Returns the round trip that timeouts allow for: the cluster's setting, or this node's configured
@@ -405,6 +411,23 @@ bool cluster_system_caught_up(const struct cluster *cluster);
  * nothing to the log, but a reply that was long in transit can mislead it. */
 bool cluster_system_unconfirmed(const struct cluster *cluster, uint64_t *mark);
 
+/* A read of the system state that must reflect every write acknowledged before it began. */
+struct system_read {
+    uint64_t since_ms;
+    uint64_t round, index; /* that it waits for; 0 below LEVEL_READ_INDEX */
+};
+
+enum system_read_state {
+    SYSTEM_READ_CONFIRMED, /* read cluster_system() now */
+    SYSTEM_READ_PENDING,   /* step EVENT_READ_INDEX with its round, and poll again */
+    SYSTEM_READ_NO_LEADER, /* this node cannot confirm it */
+};
+
+/* Polls a read, which begins with the first call and must be zeroed before it. Only the leader
+ * confirms one, and it logs nothing (step/nodes/read_index.h). Below LEVEL_READ_INDEX a reply that
+ * was long in transit can mislead the leader, and any node that has caught up confirms too. */
+enum system_read_state cluster_system_read(const struct cluster *cluster, struct system_read *read);
+
 /* Returns true if every local replica has a leader and has caught up (group_in_sync). Otherwise
  * sets *ret_reason. */
 bool cluster_ready(const struct cluster *cluster, const char **ret_reason);
@@ -423,8 +446,8 @@ bool cluster_leads(const struct cluster *cluster, uint32_t group, uint64_t *ret_
 /* The presumed leader of a range; 0 if unknown. */
 uint64_t cluster_range_leader(const struct cluster *cluster, uint32_t range);
 
-/* The current leader of a range, for reports: from the local replica, or else from gossip. Unlike
- * cluster_range_leader it ignores cached routes. 0 if there is none. */
+/* The current leader of a range or of GROUP_SYSTEM, for reports: from the local replica, or else
+ * from gossip. Unlike cluster_range_leader it ignores cached routes. 0 if there is none. */
 uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range);
 
 /* The term of cluster_range_leader; 0 if unknown. */

@@ -81,6 +81,21 @@ static bool read_sizes(struct range_sizes_message *sizes, struct arena *arena,
     return true;
 }
 
+static void write_round(const struct read_index_message *round, struct writer *writer)
+{
+    put_u64(writer, round->replica);
+    put_u64(writer, round->term);
+    put_u64(writer, round->round);
+}
+
+static bool read_round(struct read_index_message *round, struct reader *reader)
+{
+    round->replica = take_u64(reader);
+    round->term = take_u64(reader);
+    round->round = take_u64(reader);
+    return round->round != 0;
+}
+
 size_t peer_system_list_bytes(const struct message *message)
 {
     if (message->kind == MESSAGE_RANGE_SIZES)
@@ -104,6 +119,10 @@ void peer_system_write(const struct message *message, struct writer *writer)
     case MESSAGE_RANGE_SIZES:
         write_sizes(&message->range_sizes, writer);
         return;
+    case MESSAGE_READ_INDEX:
+    case MESSAGE_READ_INDEX_ECHO:
+        write_round(&message->read_index, writer);
+        return;
     default:
         UNREACHABLE();
     }
@@ -118,6 +137,9 @@ bool peer_system_read(struct message *message, struct arena *arena, struct reade
         return read_changes(&message->system_changes, arena, reader);
     case MESSAGE_RANGE_SIZES:
         return read_sizes(&message->range_sizes, arena, reader);
+    case MESSAGE_READ_INDEX:
+    case MESSAGE_READ_INDEX_ECHO:
+        return read_round(&message->read_index, reader);
     default:
         UNREACHABLE();
     }

@@ -3,7 +3,8 @@
  *
  *    SYSTEM_PULL     u64 have, u64 index, u32 chunk; then u8 1 if the sender accepts changes
  *    SYSTEM_CHANGES  u64 cluster, u64 after, u8 more, u32 count, each: u32 size, the record
- *    RANGE_SIZES     u32 count, each: u32 range, u32 bytes */
+ *    RANGE_SIZES     u32 count, each: u32 range, u32 bytes
+ *    READ_INDEX      u64 replica, u64 term, u64 round (above 0); likewise READ_INDEX_ECHO */
 #ifndef CAIRN_PROTO_PEER_SYSTEM_H
 #define CAIRN_PROTO_PEER_SYSTEM_H
 
@@ -14,7 +15,7 @@
 #include "cluster/base/bytes.h"
 #include "cluster/values/message.h"
 
-/* Returns the size of the message's lists. Here and below, its kind must be one of the three. */
+/* Returns the size of the message's lists. Here and below, its kind must be one of these. */
 size_t peer_system_list_bytes(const struct message *message);
 
 void peer_system_write(const struct message *message, struct writer *writer);

@@ -17,6 +17,7 @@
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/member_states.h"
 #include "cluster/step/nodes/membership.h"
+#include "cluster/step/nodes/read_index.h"
 #include "cluster/step/nodes/readiness.h"
 #include "cluster/step/nodes/settings_commands.h"
 #include "cluster/step/nodes/starting.h"
@@ -129,6 +130,12 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
         break;
     case MESSAGE_RANGE_SIZES:
         range_sizes_received(cluster, from, &message->range_sizes);
+        break;
+    case MESSAGE_READ_INDEX:
+        read_index_received(cluster, from, &message->read_index);
+        break;
+    case MESSAGE_READ_INDEX_ECHO:
+        read_index_echoed(cluster, from, &message->read_index);
         break;
     case MESSAGE_SNAPSHOT:
         if (message->snapshot.to == 0)
@@ -301,6 +308,12 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
     case EVENT_PLAYER_COMMAND:
     case EVENT_HUNT:
         take_request(cluster, event);
+        return STATUS_OK;
+    case EVENT_PULL_SYSTEM:
+        system_copy_pull(cluster, event->pull_from);
+        return STATUS_OK;
+    case EVENT_READ_INDEX:
+        read_index_take(cluster, event->round);
         return STATUS_OK;
     case EVENT_JOIN:
         return join_begin(cluster, event);

@@ -31,6 +31,7 @@
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/links.h"
 #include "cluster/step/nodes/membership.h"
+#include "cluster/step/nodes/read_index.h"
 #include "cluster/step/nodes/readiness.h"
 #include "cluster/step/replicas/moves.h"
 #include "cluster/step/hunts/pausing.h"
@@ -118,6 +119,7 @@ struct cluster {
     struct joining joining;
     struct system_copy system_copy;
     struct system_changes system_changes;
+    struct read_index read_index;
     struct membership membership;
     struct readiness readiness;
     struct round_trip round_trip;

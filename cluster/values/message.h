@@ -213,6 +213,13 @@ struct system_changes_message {
     uint32_t count; /* 1 to SYSTEM_CHANGES_MAX */
 };
 
+/* A round in which the system group's leader confirms its leadership, from LEVEL_READ_INDEX on. A
+ * voter returns it unchanged, as MESSAGE_READ_INDEX_ECHO, if `term` is its current term. */
+struct read_index_message {
+    uint64_t replica; /* the voter's number */
+    uint64_t term, round;
+};
+
 struct range_size {
     uint32_t range; /* below RANGES_MAX */
     uint32_t bytes;
@@ -322,6 +329,8 @@ enum message_kind {
     MESSAGE_SUMMARY_PART_PULL = 25,
     MESSAGE_SYSTEM_CHANGES = 30,
     MESSAGE_RANGE_SIZES = 31,
+    MESSAGE_READ_INDEX = 32,
+    MESSAGE_READ_INDEX_ECHO = 33,
 };
 
 /* Kinds accepted from a sender that does not know our boot number (count of starts) yet. */
@@ -352,6 +361,7 @@ struct message {
         struct system_pull_message system_pull;
         struct system_changes_message system_changes;
         struct range_sizes_message range_sizes;
+        struct read_index_message read_index;
         struct snapshot_message snapshot;
         struct snapshot_taken_message snapshot_taken;
         struct watermark_message watermark;

@@ -33,6 +33,8 @@ static void check_limits(const struct message *message)
     for (uint32_t i = 0; message->kind == MESSAGE_RANGE_SIZES && i < message->range_sizes.count;
          i++)
         CHECK(i < RANGES_MAX && message->range_sizes.list[i].range < RANGES_MAX);
+    if (message->kind == MESSAGE_READ_INDEX || message->kind == MESSAGE_READ_INDEX_ECHO)
+        CHECK(message->read_index.round >= 1);
     if (message->kind == MESSAGE_QUERY)
         CHECK(message->query->limit >= 1 && message->query->limit <= ASK_LIMIT_MAX);
     if (message->kind == MESSAGE_QUERY_REPLY)

@@ -490,6 +490,9 @@ static void write_peer_rest(void)
         {.kind = MESSAGE_SYSTEM_CHANGES,
          .system_changes =
              {.cluster_id = 1, .after = 2, .more = true, .entries = changes, .count = 2}},
+        {.kind = MESSAGE_READ_INDEX, .read_index = {.replica = 1, .term = 2, .round = 3}},
+        {.kind = MESSAGE_READ_INDEX_ECHO,
+         .read_index = {.replica = 4, .term = 5, .round = UINT64_MAX}},
         {.kind = MESSAGE_RANGE_SIZES},
         {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
         {.kind = MESSAGE_SNAPSHOT, .snapshot = {.group = 1, .data = some, .bytes = 10}},

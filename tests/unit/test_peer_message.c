@@ -287,6 +287,8 @@ static const struct message samples[] = {
     {.kind = MESSAGE_SYSTEM_PULL, .system_pull = {.have = 1, .index = 2, .chunk = 3}},
     {.kind = MESSAGE_SYSTEM_CHANGES,
      .system_changes = {.cluster_id = 1, .after = 2, .more = true, .entries = changes, .count = 2}},
+    {.kind = MESSAGE_READ_INDEX, .read_index = {.replica = 1, .term = 2, .round = 3}},
+    {.kind = MESSAGE_READ_INDEX_ECHO, .read_index = {.replica = 4, .term = 5, .round = UINT64_MAX}},
     {.kind = MESSAGE_RANGE_SIZES},
     {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
     {.kind = MESSAGE_SNAPSHOT,
@@ -898,7 +900,7 @@ static void the_longest_gossip_fits(void **state)
     fill(details.http, sizeof details.http);
     struct member_hints hints = {UINT32_MAX, UINT32_MAX, UINT32_MAX,
                                  INT32_MIN,  UINT32_MAX, {UINT8_MAX, UINT8_MAX},
-                                 true,       {0}};
+                                 true,       true,       {0}};
     memset(hints.leads, 0xff, sizeof hints.leads);
     static struct rumour rumours[GOSSIP_RUMOURS_MAX];
     for (uint32_t i = 0; i < GOSSIP_RUMOURS_MAX; i++) {

@@ -171,6 +171,12 @@ void system_copy_ask(struct cluster *cluster, uint64_t node)
     cluster_send(cluster, node, &message);
 }
 
+void system_copy_pull(struct cluster *cluster, uint64_t node)
+{
+    if (cluster->started && !system_is_ours(cluster) && !system_copy_coming(cluster))
+        system_copy_ask(cluster, node);
+}
+
 bool system_copy_ask_giver(struct cluster *cluster)
 {
     const struct system_copy *copy = &cluster->system_copy;

@@ -51,6 +51,8 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
 
 /* Requests a newer state from the node, resuming any transfer in progress. */
 void system_copy_ask(struct cluster *cluster, uint64_t node);
+/* Likewise, unless the node has its own replica or a transfer is in progress. */
+void system_copy_pull(struct cluster *cluster, uint64_t node);
 /* Continues a transfer with its sender. If that is not on the local member list and so has no link,
  * dials the address given in the first chunks. Returns false if there is no transfer. */
 bool system_copy_ask_giver(struct cluster *cluster);

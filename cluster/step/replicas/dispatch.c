@@ -16,6 +16,7 @@
 #include "cluster/step/nodes/join.h"
 #include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/links.h"
+#include "cluster/step/nodes/read_index.h"
 #include "cluster/step/replicas/moves.h"
 #include "cluster/step/hunts/learning.h"
 #include "cluster/step/hunts/pausing.h"
@@ -140,6 +141,7 @@ static void tick_node(struct cluster *cluster)
     if (cluster->system_replica != NULL) {
         tick_group(cluster, cluster->system_replica->group);
         system_enter_term(cluster);
+        read_index_tick(cluster);
         planning_tick(cluster);
         rollout_tick(cluster);
         secret_tick(cluster);
