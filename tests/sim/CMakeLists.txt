@@ -54,6 +54,7 @@ cairn_library(cairn_sim SYSTEM
         world_moves.c
         world_net.c
         world_node.c
+        world_once.c
         world_outages.c
         world_play.c
         world_player_commands.c

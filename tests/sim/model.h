@@ -204,6 +204,9 @@ void model_erase(struct model *model, const struct model_player_command *command
 const char *model_called(const struct model *model, uint16_t hunt, const struct player_id *player);
 bool model_was_called(const struct model *model, uint16_t hunt, const struct player_id *player,
                       const char *name);
+/* Returns the names that the player was given, in order from index 0; NULL after the last. */
+const char *model_name_at(const struct model *model, uint16_t hunt, const struct player_id *player,
+                          uint32_t index);
 
 /* ---- Corrections. */
 

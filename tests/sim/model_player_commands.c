@@ -184,3 +184,10 @@ bool model_was_called(const struct model *model, uint16_t hunt, const struct pla
     }
     return was;
 }
+
+const char *model_name_at(const struct model *model, uint16_t hunt, const struct player_id *player,
+                          uint32_t index)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    return record != NULL && index < record->called_count ? record->called[index].name : NULL;
+}

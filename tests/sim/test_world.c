@@ -117,6 +117,21 @@ static void corrections_apply_once_and_are_durable(void **state)
     assert_in_range(forgotten, 1, UINT64_MAX);
 }
 
+static void requests_in_doubt_take_effect_once(void **state)
+{
+    (void)state;
+    uint64_t done = 0, refused = 0, in_doubt = 0;
+    for (uint64_t seed = 1; done < 100 || refused < 20 || in_doubt < 5; seed++) {
+        assert_true(seed <= 40);
+        const struct world_report report = run(seed, 3, WORLD_TRUE);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        done += report.once_done;
+        refused += report.once_refused;
+        in_doubt += report.once_in_doubt;
+    }
+}
+
 /* Some of these clusters start at an older level, which does not support codes. */
 static void codes_are_judged_alike_everywhere(void **state)
 {
@@ -240,6 +255,13 @@ static void a_receipt_with_another_ones_index_is_noticed(void **state)
     assert_noticed(1, WORLD_SWAP_INDICES);
 }
 
+static void a_request_that_contradicts_its_answer_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(1, WORLD_REPEAT_NAME);
+    assert_noticed(1, WORLD_REFUSE_JUDGED);
+}
+
 static void a_wrong_score_is_noticed(void **state)
 {
     (void)state;
@@ -324,6 +346,7 @@ int main(void)
         cmocka_unit_test(a_player_who_reaches_the_last_seq_can_continue),
         cmocka_unit_test(a_guarded_seq_does_not_get_not_open_from_an_open_hunt),
         cmocka_unit_test(corrections_apply_once_and_are_durable),
+        cmocka_unit_test(requests_in_doubt_take_effect_once),
         cmocka_unit_test(codes_are_judged_alike_everywhere),
         cmocka_unit_test(worlds_age_their_clusters),
         cmocka_unit_test(a_seed_is_reproducible),
@@ -331,6 +354,7 @@ int main(void)
         cmocka_unit_test(a_lost_acknowledged_claim_is_noticed),
         cmocka_unit_test(a_claim_that_counts_twice_is_noticed),
         cmocka_unit_test(a_receipt_with_another_ones_index_is_noticed),
+        cmocka_unit_test(a_request_that_contradicts_its_answer_is_noticed),
         cmocka_unit_test(a_wrong_score_is_noticed),
         cmocka_unit_test(one_winner_too_many_is_noticed),
         cmocka_unit_test(a_clock_that_goes_back_or_runs_ahead_is_noticed),

@@ -9,6 +9,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/sim/world_internal.h"
+#include "tests/sim/world_once.h"
 #include "tests/sim/world_play.h"
 
 /* After the faults, every request must be answered within this time, and another epoch must be
@@ -143,6 +144,7 @@ static void start(struct world *world)
     directories_draw(world);
     organiser_draw(world);
     corrections_draw(world);
+    once_draw(world);
     follower_draw(world);
     hunts_draw(world);
     files_draw(world);
@@ -188,7 +190,7 @@ static uint64_t next_moment(const struct world *world)
 {
     uint64_t next = earliest(net_next_us(world), clients_next_us(world));
     next = earliest(next, earliest(organiser_next_us(world), follower_next_us(world)));
-    next = earliest(next, frozen_next_us(world));
+    next = earliest(next, earliest(frozen_next_us(world), once_next_us(world)));
     next = earliest(next, earliest(world->backups.next_us, world->quotas.next_us));
     if (!world->quiet) {
         next = earliest(next, directories_next_us(world));
@@ -232,6 +234,7 @@ static void advance(struct world *world)
     net_deliver(world);
     clients_wake(world);
     organiser_wake(world);
+    once_wake(world);
     quotas_wake(world);
     backups_wake(world);
     follower_wake(world);
@@ -381,6 +384,7 @@ static void finish(struct world *world)
     }
     directories_free(world);
     corrections_free(world);
+    once_free(world);
     follower_free(world);
     frozen_end(world);
     final_free(world);

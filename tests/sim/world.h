@@ -41,6 +41,8 @@ enum world_mutation {
     WORLD_ALTER_PLAYER,      /* an event is first delivered with the wrong player */
     WORLD_ALTER_FROZEN,      /* a frozen board differs */
     WORLD_THAW,              /* a frozen answer depends on the present */
+    WORLD_REPEAT_NAME,       /* a name takes effect twice */
+    WORLD_REFUSE_JUDGED,     /* a claim that was judged is refused */
     WORLD_MUTATIONS,
 };
 
@@ -97,6 +99,8 @@ struct world_report {
     uint64_t settled_won, settled_lost; /* by the model, at the end */
     uint64_t commands;                  /* completed player commands */
     uint64_t thefts;                    /* claims with revoked tokens */
+    uint64_t once_done, once_refused;   /* answers to requests that were sent once */
+    uint64_t once_in_doubt;             /* those without one that took effect */
     uint64_t pauses;                    /* of hunts, in all ranges */
     uint64_t seqs_wrapped;              /* players whose seqs wrapped around */
     uint64_t corrected;                 /* successful corrections */

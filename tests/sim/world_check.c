@@ -18,6 +18,7 @@
 #include "cluster/ranges/range_state.h"
 #include "tests/sim/model.h"
 #include "tests/sim/world_internal.h"
+#include "tests/sim/world_once.h"
 #include "tests/sim/world_play.h"
 
 /* ---- After each step. */
@@ -477,6 +478,8 @@ void check_end(struct world *world)
     }
     if (!world->report->failed)
         organiser_check(world, verdict.model);
+    if (!world->report->failed)
+        once_check(world, verdict.play);
     if (!world->report->failed)
         check_boards(&verdict);
     if (!world->report->failed)

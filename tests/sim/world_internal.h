@@ -22,6 +22,7 @@
  *   world_quotas.c           `join.max` and organisers
  *   world_calls.c            blocking requests, for scripted parts
  *   world_thief.c            claims with revoked tokens
+ *   world_once.c             requests that are sent once, over slow links
  *   world_corrections.c      bans, adjustments and voids
  *   world_events.c           an event feed consumer
  *   world_check.c            the invariants
@@ -428,6 +429,7 @@ struct world {
     uint64_t players_made;
     struct world_report *report;
     struct delays *delays;
+    struct world_once *once;
     struct world_regions regions;
     struct rng rng;
     uint64_t now_us;   /* true time, since the start */

@@ -4,6 +4,7 @@
 
 #include "cluster/base/check.h"
 #include "tests/sim/world_internal.h"
+#include "tests/sim/world_once.h"
 
 /* A node that is not active yet uses a temporary id. */
 #define STRANGER_IDS (UINT64_C(1) << 40)
@@ -28,6 +29,15 @@ static void put_in_order(struct world *world, struct envelope *envelope)
     *link = envelope;
 }
 
+/* Forwarded writes and their replies rely on the envelope (proto/envelope.h) to drop duplicates.
+ * All other messages must tolerate them. */
+static bool is_write_or_reply(const struct message *message)
+{
+    return message->kind == MESSAGE_FORWARD || message->kind == MESSAGE_FORWARD_TOKENS ||
+           message->kind == MESSAGE_RESULTS || message->kind == MESSAGE_PLAYER_COMMAND ||
+           message->kind == MESSAGE_PLAYER_COMMAND_RESULT;
+}
+
 static void post(struct world *world, const struct envelope *addressed,
                  const struct message *message)
 {
@@ -43,6 +53,8 @@ static void post(struct world *world, const struct envelope *addressed,
     if (world->quiet && envelope->at_us < *last_us)
         envelope->at_us = *last_us;
     *last_us = envelope->at_us;
+    if (is_write_or_reply(message))
+        envelope->at_us += once_delay_us(world, envelope->sender, envelope->to);
     mail_init(&envelope->mail, message);
     put_in_order(world, envelope);
 }
@@ -101,7 +113,8 @@ void net_send(struct world *world, const struct node *from, const struct effect 
     if (faults && rng_chance(&world->rng, world->climate.loss_percent, 100))
         return;
     post(world, &envelope, effect->send.message);
-    if (faults && rng_chance(&world->rng, world->climate.duplicate_percent, 100))
+    if (faults && rng_chance(&world->rng, world->climate.duplicate_percent, 100) &&
+        !is_write_or_reply(effect->send.message))
         post(world, &envelope, effect->send.message);
 }
 

@@ -6,6 +6,7 @@
 #include "tests/sim/disk_snapshot.h"
 #include "tests/sim/worklists_check.h"
 #include "tests/sim/world_internal.h"
+#include "tests/sim/world_once.h"
 
 /* Entries per RESTORE event. */
 #define RESTORE_CHUNK 50
@@ -106,8 +107,9 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         break;
     case EFFECT_REPLY:
         for (uint32_t i = 0; i < effect->reply.count; i++) {
-            if (!call_replied(world, &effect->reply.replies[i]))
-                clients_replied(world, node, &effect->reply.replies[i]);
+            const struct reply *reply = &effect->reply.replies[i];
+            if (!call_replied(world, reply) && !once_replied(world, reply))
+                clients_replied(world, node, reply);
         }
         break;
     case EFFECT_DEFINED:
@@ -120,7 +122,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         break;
     case EFFECT_QUERIED:
         if (frozen_answered(world, effect) || quotas_answered(world, effect) ||
-            call_queried(world, effect))
+            call_queried(world, effect) || once_answered(world, effect))
             break;
         if (organiser_answered(world, node, effect->queried.token, effect->queried.reply))
             break;
