@@ -10,11 +10,13 @@
 #include "cluster/base/hash.h"
 #include "tests/sim/world_play.h"
 
-/* Often enough that a result leaves the player's 16 highest before its claim is resent. */
-#define EVERY_US 30000
+/* A busy player's result leaves their 16 highest before its claim is resent. At other times, a late
+ * copy of a claim can still be judged. */
+#define EVERY_US       30000
+#define IDLE_CLAIMS_IN 5
 
-#define ATTEMPT_US    UINT64_C(1000000) /* after which a node resends */
-#define SLOW_EVERY_US UINT64_C(1500000)
+#define ATTEMPT_US  UINT64_C(1000000) /* after which a node resends */
+#define SLOW_US_MAX UINT64_C(4000000)
 
 /* The base of this module's request tokens. */
 #define TOKENS (UINT64_C(1) << 42)
@@ -35,6 +37,7 @@ struct world_once {
     uint64_t next_us;
     const struct played_hunt *hunt; /* NULL: none is known yet */
     struct player_id player;
+    bool busy;
     bool banned; /* by the last correction that was sent */
     struct once_request *history;
     uint32_t count, capacity;
@@ -133,7 +136,7 @@ static void slow_down(struct world *world, const struct node *leader)
         .to = replies ? other : leader->number,
         .delay_us =
             rng_between(&once->rng, ATTEMPT_US, 2 * regions_extend_us(world, ATTEMPT_US, 2)),
-        .until_us = world->now_us + rng_between(&once->rng, 1, 2 * SLOW_EVERY_US),
+        .until_us = world->now_us + rng_between(&once->rng, ATTEMPT_US, SLOW_US_MAX),
     };
 }
 
@@ -164,13 +167,16 @@ void once_wake(struct world *world)
     struct node *node = any_node(world);
     struct node *leader =
         world_range_leader(world, hash_range(hash_player(&once->player), world->settings.ranges));
-    if (leader != NULL && world->now_us >= once->slow.until_us)
+    if (leader != NULL && world->now_us >= once->slow.until_us) {
         slow_down(world, leader);
-    if (leader != NULL && rng_chance(&once->rng, 1, once->banned ? 20 : 40))
+        once->busy = rng_chance(&once->rng, 1, 3);
+    }
+    if (leader != NULL && rng_chance(&once->rng, 1, 25))
         toggle_ban(world, leader);
     else if (node_responds(world, node) && rng_chance(&once->rng, 1, 6))
         send_name(world, node);
-    else if (node_responds(world, node))
+    else if (node_responds(world, node) &&
+             (once->busy || rng_chance(&once->rng, 1, IDLE_CLAIMS_IN)))
         send_claim(world, node);
 }
 
