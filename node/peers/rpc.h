@@ -147,6 +147,9 @@ void rpc_cancel(struct rpc *rpc, uint64_t number);
  * at once or later. Until then the payload is valid; it is followed by an uncounted zero. */
 struct rpc_request *rpc_next_request(struct rpc *rpc, const char **ret_text, size_t *ret_bytes);
 
+/* Returns the `context` of the settings. */
+void *rpc_request_context(const struct rpc_request *request);
+
 /* Sends a copy of the response, of 1 to RPC_BYTES_MAX bytes. */
 void rpc_respond(struct rpc_request *request, const struct rpc_payload *answer);
 /* Rejects a request that was not executed. */

@@ -1,5 +1,6 @@
 #include "node/peers/rpc_http.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,7 +22,7 @@ static const char *const passed_on[] = {"Accept",   "Accept-Encoding", "Content-
 
 #define PASSED_ON_COUNT (sizeof passed_on / sizeof passed_on[0])
 
-/* Method, version, Host, Content-Length and separators. */
+/* Method, version, Host, the internal headers, Content-Length and separators. */
 #define HEAD_BYTES_FIXED 200
 
 static bool starts_with(const char *text, const char *prefix)
@@ -72,11 +73,11 @@ static void put_request_line(struct writer *writer, const struct http_request *r
 }
 
 char *rpc_write_head(const struct http_request *request, const struct http_amendment *amendment,
-                     bool sees_all, size_t *ret_bytes)
+                     struct rpc_marks marks, size_t *ret_bytes)
 {
     char length[48];
     const char *query = http_amendment_query(amendment, request);
-    const char *token = forwarded_token(request, sees_all);
+    const char *token = forwarded_token(request, marks.sees_all);
     const size_t buffer = head_capacity(request, query, token);
     char *text = malloc(buffer);
     if (text == NULL)
@@ -96,8 +97,10 @@ char *rpc_write_head(const struct http_request *request, const struct http_amend
     put_text(&writer, token != NULL ? "Authorization: " : "");
     put_text(&writer, token != NULL ? token : "");
     put_text(&writer, token != NULL ? "\r\n" : "");
-    if (sees_all)
+    if (marks.sees_all)
         put_text(&writer, RPC_SEES_ALL ": 1\r\n");
+    if (marks.wants_index)
+        put_text(&writer, RPC_SYSTEM_INDEX ": 1\r\n");
     if (http_request_is_inside(request))
         put_text(&writer, RPC_SECOND_HOP ": 1\r\n");
     (void)snprintf(length, sizeof length, "Content-Length: %zu\r\n\r\n",
@@ -106,6 +109,44 @@ char *rpc_write_head(const struct http_request *request, const struct http_amend
     CHECK(writer_ok(&writer));
     *ret_bytes = writer.used;
     return text;
+}
+
+/* --- The system index ------------------------------------------------------------------------- */
+
+/* Returns the header's value in a request or a response, or NULL. It ends with the line. */
+static const char *find_index(const char *message, size_t bytes)
+{
+    static const char name[] = "\r\n" RPC_SYSTEM_INDEX ": ";
+    struct http_scan scan = {0};
+    size_t head_bytes = 0;
+    if (http_head_scan(&scan, message, bytes, &head_bytes) != STATUS_OK)
+        return NULL;
+    const char *line = memmem(message, head_bytes, name, sizeof name - 1);
+    return line != NULL ? line + sizeof name - 1 : NULL;
+}
+
+bool rpc_wants_index(const char *request, size_t bytes)
+{
+    return find_index(request, bytes) != NULL;
+}
+
+char *rpc_head_with_index(const char *head, size_t bytes, uint64_t index, size_t *ret_bytes)
+{
+    const size_t kept = bytes - strlen("\r\n");
+    const size_t space = sizeof RPC_SYSTEM_INDEX ": 18446744073709551615\r\n\r\n";
+    char *text = malloc(kept + space);
+    if (text == NULL)
+        return NULL;
+    memcpy(text, head, kept);
+    *ret_bytes = kept + (size_t)snprintf(text + kept, space,
+                                         RPC_SYSTEM_INDEX ": %" PRIu64 "\r\n\r\n", index);
+    return text;
+}
+
+uint64_t rpc_response_index(const char *response, size_t bytes)
+{
+    const char *value = find_index(response, bytes);
+    return value != NULL && *value >= '0' && *value <= '9' ? strtoull(value, NULL, 10) : 0;
 }
 
 /* --- Responses -------------------------------------------------------------------------------- */
@@ -143,7 +184,7 @@ static bool read_header(struct answer_head *head, char *line)
         head->type = value;
         return true;
     }
-    if (is_of_connection(line))
+    if (is_of_connection(line) || strcmp(line, RPC_SYSTEM_INDEX) == 0)
         return true;
     if (head->count == ANSWER_HEADERS_MAX)
         return false;

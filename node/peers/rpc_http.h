@@ -9,17 +9,35 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct http_amendment;
 struct http_request;
 
-/* Returns the head of the forwarded request, which the caller frees, or NULL if out of memory. The
- * body follows unchanged. `sees_all` marks a trusted client (routes/auth.h); its header is never
- * copied from a client's request. */
+/* Internal headers. None is copied from a client's request, or passed on to a client. */
 #define RPC_SEES_ALL   "Cairn-Sees-All"
 #define RPC_SECOND_HOP "Cairn-Second-Hop" /* marks a request that is forwarded again */
+/* In a response: the system log index that the responding node had applied. It is sent only if the
+ * request has this header too, because releases up to 0.3.0 would pass it on. */
+#define RPC_SYSTEM_INDEX "Cairn-System-Index"
+
+struct rpc_marks {
+    bool sees_all;    /* the client is trusted (routes/auth.h) */
+    bool wants_index; /* ask for RPC_SYSTEM_INDEX */
+};
+
+/* Returns the head of the forwarded request, which the caller frees, or NULL if out of memory. The
+ * body follows unchanged. */
 char *rpc_write_head(const struct http_request *request, const struct http_amendment *amendment,
-                     bool sees_all, size_t *ret_bytes);
+                     struct rpc_marks marks, size_t *ret_bytes);
+
+/* Returns true if a forwarded request asks for RPC_SYSTEM_INDEX. */
+bool rpc_wants_index(const char *request, size_t bytes);
+/* Returns a copy of a response's head with that header, which the caller frees, or NULL if out of
+ * memory. */
+char *rpc_head_with_index(const char *head, size_t bytes, uint64_t index, size_t *ret_bytes);
+/* Returns the header's value in a response, or 0. */
+uint64_t rpc_response_index(const char *response, size_t bytes);
 
 /* Replies with another node's response. Returns false if that is malformed; the caller then still
  * owns the request. */

@@ -163,6 +163,11 @@ static bool keep_answer(struct rpc_request *request, const struct rpc_payload *a
     return true;
 }
 
+void *rpc_request_context(const struct rpc_request *request)
+{
+    return request->rpc->settings.context;
+}
+
 void rpc_respond(struct rpc_request *request, const struct rpc_payload *answer)
 {
     CHECK(request->state == RPC_REQUEST_HANDLING);

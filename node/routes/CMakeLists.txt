@@ -3,6 +3,7 @@ cairn_sources(cairn_node
     auth_organiser.c
     body_reader.c
     file_cache.c
+    held_responses.c
     join_budget.c
     json_actions.c
     json_correction.c

@@ -9,6 +9,9 @@
  * idempotent: it may have taken effect, and a second copy could undo a later write. Its client gets
  * 503 if repeating it is safe, and otherwise 504, after which they should check before retrying.
  *
+ * The response to a write to the system group waits until this node has applied the write too
+ * (held_responses.h).
+ *
  * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
  * The node that has the client's connection retries it with a backoff until RETRY_MS after the
  * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. A request for a
@@ -30,6 +33,7 @@
 #include "node/routes/routes.h"
 #include "node/routes/auth.h"
 #include "node/routes/forward.h"
+#include "node/routes/held_responses.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
 #include "node/turn/metrics.h"
@@ -84,6 +88,7 @@ struct forwarder {
     struct routes *routes;
     struct http_server *server; /* handles forwarded requests; NULL until set */
     struct rpc *rpc;
+    struct held_responses *held;
     struct loop_event *tick, *work;
     uint32_t ticks;
     struct in_flight retries;
@@ -335,9 +340,18 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
         return;
     }
     http_request_detach(request);
-    if (end != RPC_ANSWERED || !rpc_reply(request, &forwarded->amendment, answer, bytes))
+    const bool relayed =
+        end == RPC_ANSWERED &&
+        (held_responses_add(forwarder->held, request, forwarded->node, answer, bytes) ||
+         rpc_reply(request, &forwarded->amendment, answer, bytes));
+    if (!relayed)
         refuse_failed(request, end);
     free_forwarded(forwarded);
+}
+
+static bool is_system_write(const struct call *call)
+{
+    return call->method != NULL && call->method->owner == OWNER_SYSTEM && !is_read(call->request);
 }
 
 static void start_rpc(const struct call *call, uint64_t node)
@@ -348,8 +362,9 @@ static void start_rpc(const struct call *call, uint64_t node)
     struct forwarded_request *forwarded = calloc(1, sizeof *forwarded);
     outgoing.text.body = http_request_body(request);
     outgoing.text.body_bytes = http_request_body_bytes(request);
-    char *head =
-        rpc_write_head(request, &call->amendment, routes_sees_all(call), &outgoing.text.head_bytes);
+    const struct rpc_marks marks = {.sees_all = routes_sees_all(call),
+                                    .wants_index = is_system_write(call)};
+    char *head = rpc_write_head(request, &call->amendment, marks, &outgoing.text.head_bytes);
     if (forwarded == NULL || head == NULL) {
         free(forwarded);
         free(head);
@@ -480,6 +495,16 @@ static void answered_inside(void *context, const void *head, size_t head_bytes, 
                                                .body_bytes = body_bytes});
 }
 
+static void answered_with_index(void *context, const void *head, size_t head_bytes,
+                                const void *body, size_t body_bytes)
+{
+    const struct forwarder *forwarder = rpc_request_context(context);
+    const uint64_t index = cluster_system_index(node_cluster(forwarder->routes->node));
+    char *longer = rpc_head_with_index(head, head_bytes, index, &head_bytes);
+    answered_inside(context, longer != NULL ? longer : head, head_bytes, body, body_bytes);
+    free(longer);
+}
+
 /* Serves only one request, so as not to starve the event loop. Returns false if none is queued. */
 static bool answer_next(struct forwarder *forwarder)
 {
@@ -488,8 +513,8 @@ static bool answer_next(struct forwarder *forwarder)
     struct rpc_request *asked = rpc_next_request(forwarder->rpc, &text, &bytes);
     if (asked == NULL)
         return false;
-    if (http_server_take_inside(forwarder->server, text, bytes, answered_inside, asked) !=
-        STATUS_OK)
+    http_inside_fn *answered = rpc_wants_index(text, bytes) ? answered_with_index : answered_inside;
+    if (http_server_take_inside(forwarder->server, text, bytes, answered, asked) != STATUS_OK)
         rpc_reject(asked);
     return true;
 }
@@ -568,9 +593,11 @@ struct forwarder *routes_forwarder_new(struct routes *routes)
     forwarder->routes = routes;
     TAILQ_INIT(&forwarder->retries);
     forwarder->rpc = rpc_new(&settings);
+    forwarder->held = held_responses_new(routes->node);
     forwarder->tick = loop_timer_new(base, LOOP_REQUESTS, on_tick, forwarder);
     forwarder->work = loop_timer_new(base, LOOP_REQUESTS, on_work, forwarder);
-    if (forwarder->rpc != NULL && forwarder->tick != NULL && forwarder->work != NULL)
+    if (forwarder->rpc != NULL && forwarder->held != NULL && forwarder->tick != NULL &&
+        forwarder->work != NULL)
         return forwarder;
     routes_forwarder_free(forwarder);
     return NULL;
@@ -583,6 +610,7 @@ void routes_forwarder_free(struct forwarder *forwarder)
     CHECK(TAILQ_EMPTY(&forwarder->retries)); /* closing the server released them */
     loop_event_free(forwarder->tick);
     loop_event_free(forwarder->work);
+    held_responses_free(forwarder->held);
     rpc_free(forwarder->rpc);
     free(forwarder);
 }

@@ -397,13 +397,24 @@ void node_hunt_command(struct node *node, const struct hunt_command *command, no
     turn_schedule(node);
 }
 
-bool node_level_command(struct node *node, const struct level_command *command)
+/* Steps an event that has no reply. Returns false if the node is busy. */
+static bool try_step(struct node *node, const struct cluster_event *event)
 {
     if (!turn_ready(node))
         return false;
-    turn_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = command});
+    turn_step(node, event);
     turn_schedule(node);
     return true;
+}
+
+bool node_level_command(struct node *node, const struct level_command *command)
+{
+    return try_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = command});
+}
+
+bool node_pull_system(struct node *node, uint64_t from)
+{
+    return try_step(node, &(struct cluster_event){.kind = EVENT_PULL_SYSTEM, .pull_from = from});
 }
 
 bool node_hold_backup(struct node *node)
@@ -413,11 +424,7 @@ bool node_hold_backup(struct node *node)
 
 bool node_await_purge(struct node *node, uint64_t epoch)
 {
-    if (!turn_ready(node))
-        return false;
-    turn_step(node, &(struct cluster_event){.kind = EVENT_BACKUP, .purge_epoch = epoch});
-    turn_schedule(node);
-    return true;
+    return try_step(node, &(struct cluster_event){.kind = EVENT_BACKUP, .purge_epoch = epoch});
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */

@@ -97,6 +97,10 @@ void node_hunt_command(struct node *node, const struct hunt_command *command, no
 /* Submits an operator's command for the cluster's next level. Returns false if the node is busy. */
 MUST_USE bool node_level_command(struct node *node, const struct level_command *command);
 
+/* Asks another node for a newer system state, if this one keeps a copy. Returns false if it is
+ * busy. */
+MUST_USE bool node_pull_system(struct node *node, uint64_t from);
+
 /* A peer frame that is not for the core, such as an RPC's: its kind is PEER_FRAME_NODE or higher
  * (proto/peer_message.h). Nodes skip kinds that they do not know. */
 struct node_frame {

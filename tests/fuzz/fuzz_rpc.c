@@ -100,6 +100,7 @@ static void note_end(void *context, enum rpc_outcome end, const char *answer, si
     if (end != RPC_ANSWERED)
         return;
     const uint32_t before = play.answered;
+    (void)rpc_response_index(answer, bytes);
     play.answer = answer;
     play.answer_bytes = bytes;
     CHECK(http_server_take_inside(server, reading, sizeof reading - 1, count_answer, NULL) ==
@@ -130,6 +131,7 @@ static void answer_all(void)
     struct rpc_request *asked = rpc_next_request(play.rpc, &text, &bytes);
     while (asked != NULL) {
         CHECK(text[bytes] == '\0');
+        (void)rpc_wants_index(text, bytes);
         if (http_server_take_inside(server, text, bytes, answer_peer, asked) != STATUS_OK)
             rpc_reject(asked);
         asked = rpc_next_request(play.rpc, &text, &bytes);

@@ -63,6 +63,7 @@ struct node {
     struct query kept;            /* the last query withheld */
     bool frozen;                  /* the clock advances, but the core gets no ticks */
     const struct effect *defined; /* overrides the core's result for a definition */
+    uint64_t pulled_from;         /* by the last node_pull_system() */
     struct metrics metrics;
     struct asked asked[ASKED_MAX];
     node_frame_fn *takes; /* the routes' handler for incoming frames */
@@ -288,6 +289,13 @@ const struct cluster *node_cluster(const struct node *node)
 bool node_level_command(struct node *node, const struct level_command *command)
 {
     stage_step(node, &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = command});
+    return true;
+}
+
+bool node_pull_system(struct node *node, uint64_t from)
+{
+    node->pulled_from = from;
+    stage_step(node, &(struct cluster_event){.kind = EVENT_PULL_SYSTEM, .pull_from = from});
     return true;
 }
 

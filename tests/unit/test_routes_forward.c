@@ -16,6 +16,7 @@
 #include "node/peers/rpc.h"
 #include "node/routes/forward.h"
 #include "node/routes/reply.h"
+#include "node/routes/table.h"
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
@@ -24,6 +25,8 @@
 #define FRAMES_MAX (RPC_WAITING_MAX + 100)
 #define TEXT_BYTES 2048
 #define WAIT_S     20
+
+#define SYSTEM_PATH "/v1/hunts/a/message"
 
 /* A frame sent to the other node. */
 struct frame {
@@ -107,7 +110,10 @@ static void take_http(struct http_request *request, void *context)
 static void forward_all(struct http_request *request, void *context)
 {
     waits_since_us = http_request_received_us(request);
-    const struct call call = {.routes = context, .request = request};
+    static const struct route_method of_system = {.owner = OWNER_SYSTEM};
+    const bool to_system = strcmp(http_request_path(request), SYSTEM_PATH) == 0;
+    const struct call call = {
+        .routes = context, .request = request, .method = to_system ? &of_system : NULL};
     if (!routes_forward(&call, OTHER_NODE))
         routes_refuse_leaderless(request);
 }
@@ -697,6 +703,96 @@ static void an_rpc_is_not_forwarded_again(void **state)
     assert_int_equal(other_asked, 0);
 }
 
+/* --- Read-your-write */
+
+static uint64_t system_index(const struct stage *stage)
+{
+    return cluster_system_index(stage->node.cluster);
+}
+
+/* Forwards a write to the system group, whose leader responds at this index. */
+static int begin_system_write(struct stage *stage, uint64_t index)
+{
+    char text[128];
+    const int fd = begin(stage, &(struct asking){.method = "DELETE", .path = SYSTEM_PATH});
+    wait_for_frames(stage, frame_count + 1);
+    assert_true(says(frames[frame_count - 1].text, "\r\nCairn-System-Index: 1\r\n"));
+    (void)snprintf(text, sizeof text, "HTTP/1.1 200 OK\r\nCairn-System-Index: %llu\r\n\r\ndone",
+                   (unsigned long long)index);
+    say_text(stage, RPC_FRAME_RESPONSE, frames[frame_count - 1].number, text);
+    return fd;
+}
+
+/* Runs the event loop for `ms` of real time, without advancing the node's clock. */
+static bool responds_within(struct stage *stage, int fd, uint32_t ms)
+{
+    const time_t since = time(NULL);
+    for (uint32_t i = 0; i < ms; i++) {
+        spin(stage, since);
+        if (poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 1) > 0)
+            return true;
+    }
+    return false;
+}
+
+static void assert_relayed(struct stage *stage, int fd)
+{
+    assert_true(responds_within(stage, fd, 10000));
+    end(stage, fd);
+    assert_status(200);
+    assert_string_equal(reply.body, "done");
+    assert_false(says(reply.head, "Cairn-System-Index"));
+}
+
+static void ignore_result(void *context, const struct effect *defined)
+{
+    (void)context;
+    (void)defined;
+}
+
+static void a_system_write_is_answered_once_this_node_has_applied_it(void **state)
+{
+    struct stage *stage = *state;
+    assert_relayed(stage, begin_system_write(stage, system_index(stage)));
+    assert_int_equal(stage->node.pulled_from, 0);
+    const int fd = begin_system_write(stage, system_index(stage) + 1);
+    assert_false(responds_within(stage, fd, 20));
+    assert_int_equal(stage->node.pulled_from, OTHER_NODE);
+    node_change_settings(&stage->node, &(struct settings_change){0}, ignore_result, NULL);
+    assert_relayed(stage, fd);
+}
+
+static void a_system_write_is_answered_after_a_second_in_any_case(void **state)
+{
+    struct stage *stage = *state;
+    const int fd = begin_system_write(stage, UINT64_MAX);
+    stage_pass(&stage->node, 990 * UINT64_C(1000));
+    assert_false(responds_within(stage, fd, 20));
+    stage_pass(&stage->node, 10 * UINT64_C(1000));
+    assert_relayed(stage, fd);
+}
+
+static void closing_the_server_releases_a_held_response(void **state)
+{
+    const int fd = begin_system_write(*state, UINT64_MAX);
+    http_server_close(forwarder);
+    forwarder = NULL;
+    (void)close(fd);
+}
+
+/* An older node would pass the header on to its client. */
+static void a_response_has_the_system_index_only_on_request(void **state)
+{
+    struct stage *stage = *state;
+    char line[64];
+    ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\n\r\n");
+    assert_false(says(frames[0].text, "Cairn-System-Index"));
+    ask_here(stage, 2, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\nCairn-System-Index: 1\r\n\r\n");
+    (void)snprintf(line, sizeof line, "\r\nCairn-System-Index: %llu\r\n\r\n{",
+                   (unsigned long long)system_index(stage));
+    assert_true(says(frames[1].text, line));
+}
+
 /* --- Reads that this node's core rejects */
 
 #define PAGE "/v1/hunts/harbour/players/" PLAYER
@@ -835,6 +931,10 @@ int main(void)
         TEST(forwarded_event_requests_are_authorised_here),
         TEST(a_forwarded_stream_request_tells_whether_the_hunt_exists),
         TEST(an_rpc_is_not_forwarded_again),
+        TEST(a_system_write_is_answered_once_this_node_has_applied_it),
+        TEST(a_system_write_is_answered_after_a_second_in_any_case),
+        TEST(closing_the_server_releases_a_held_response),
+        TEST(a_response_has_the_system_index_only_on_request),
         TEST(a_players_reads_are_retried_locally),
         TEST(local_retries_end_after_a_second),
         TEST(local_retries_count_against_the_clients_share),
