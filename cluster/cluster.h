@@ -406,11 +406,6 @@ const struct merge *cluster_merge(const struct cluster *cluster);
  * nodes with one are dead. */
 bool cluster_system_caught_up(const struct cluster *cluster);
 
-/* Returns true if this node leads the system group but may have been deposed, because no quorum has
- * replied since the first call with this `mark`, which must start as 0. Unlike a barrier, it writes
- * nothing to the log, but a reply that was long in transit can mislead it. */
-bool cluster_system_unconfirmed(const struct cluster *cluster, uint64_t *mark);
-
 /* A read of the system state that must reflect every write acknowledged before it began. */
 struct system_read {
     uint64_t since_ms;

@@ -471,12 +471,3 @@ uint64_t cluster_applied(const struct cluster *cluster, uint32_t range)
     const struct group *found = replicas_group(cluster, range);
     return found != NULL ? group_applied(found) : 0;
 }
-
-bool cluster_system_unconfirmed(const struct cluster *cluster, uint64_t *mark)
-{
-    const struct group *group = replicas_group(cluster, GROUP_SYSTEM);
-    if (*mark == 0)
-        *mark = cluster_raft_ms(cluster);
-    return group != NULL && group_role(group) == GROUP_LEADER &&
-           !(group_ready_to_lead(group) && group_heard_quorum(group, *mark));
-}

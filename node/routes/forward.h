@@ -21,8 +21,9 @@ bool routes_forward_to_owner(const struct call *call);
 /* Returns the system group's leader, or 0 if it is unknown or this node. */
 uint64_t routes_system_node(const struct call *call);
 /* Returns true if the system state is recent enough for a final answer that is not logged, such as
- * the rejection of a token. A leader first waits to hear from a quorum, as it may have been
- * deposed. If false, the call has been answered with 503, or will be dispatched again. */
+ * the rejection of a token. A leader first confirms that it has not been deposed
+ * (cluster_system_read()). If false, the call has been answered with 503, or will be dispatched
+ * again. */
 bool routes_confirm_system(const struct call *call);
 /* Likewise, but forwards the call if another node leads the system group. */
 bool routes_require_system_leader(const struct call *call);

@@ -182,10 +182,10 @@ static void fetch(const struct call *call, const struct hunt *hunt, const struct
     const bool known = hunt_files_find(&hunt->files, hash) != NULL;
     if ((known && fetch_from_replica(call)) || routes_forward(call, leader))
         call->routes->file_downloads->fetches++;
-    else if (!known && leader == 0 && cluster_system_caught_up(node_cluster(call->routes->node)))
-        refuse_unknown(call->request);
-    else
+    else if (known || leader != 0)
         routes_refuse_leaderless(call->request);
+    else if (routes_confirm_system(call))
+        refuse_unknown(call->request);
 }
 
 void routes_get_file(const struct call *call)

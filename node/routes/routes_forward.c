@@ -64,7 +64,7 @@
 
 /* A request's wait for the system group's quorum. All zero before it begins. */
 struct confirmation {
-    uint64_t mark; /* for cluster_system_unconfirmed() */
+    struct system_read read;
     uint64_t until_ms;
 };
 
@@ -91,6 +91,7 @@ struct forwarder {
     struct held_responses *held;
     struct loop_event *tick, *work;
     uint32_t ticks;
+    uint64_t round; /* the highest that a confirmation has yet to request from the core, or 0 */
     struct in_flight retries;
     const struct http_request *again; /* the request being retried */
     uint64_t lost_by;                 /* the node that the retry should avoid */
@@ -250,19 +251,23 @@ void routes_retry_leaderless(const struct waiting *waiting)
 
 bool routes_confirm_system(const struct call *call)
 {
-    const struct forwarder *forwarder = call->routes->forwarder;
+    struct forwarder *forwarder = call->routes->forwarder;
     const struct cluster *cluster = core_of(call);
     struct confirmation confirmation = {.until_ms = now_ms(call->routes) +
                                                     cluster_timeouts(cluster)->request_ms};
     if (forwarder->again == call->request && forwarder->confirmation.until_ms != 0)
         confirmation = forwarder->confirmation;
-    const bool unconfirmed = cluster_system_unconfirmed(cluster, &confirmation.mark);
-    if (!unconfirmed && cluster_system_caught_up(cluster))
+    const enum system_read_state state = cluster_system_read(cluster, &confirmation.read);
+    if (state == SYSTEM_READ_CONFIRMED)
         return true;
-    if (unconfirmed && now_ms(call->routes) < confirmation.until_ms)
-        retry_later(call, routes_retry_deadline_ms(call), confirmation);
-    else
+    if (state == SYSTEM_READ_NO_LEADER || now_ms(call->routes) >= confirmation.until_ms) {
         routes_refuse_leaderless(call->request);
+        return false;
+    }
+    /* Stepping the core here could free the state that the handler points into. */
+    if (confirmation.read.round > forwarder->round)
+        forwarder->round = confirmation.read.round;
+    retry_later(call, routes_retry_deadline_ms(call), confirmation);
     return false;
 }
 
@@ -524,6 +529,8 @@ static bool answer_next(struct forwarder *forwarder)
 static void on_work(void *context)
 {
     struct forwarder *forwarder = context;
+    if (forwarder->round != 0 && node_read_index(forwarder->routes->node, forwarder->round))
+        forwarder->round = 0;
     const bool answered = answer_next(forwarder);
     if (retry_next(forwarder) || answered)
         loop_timer_now(forwarder->work);

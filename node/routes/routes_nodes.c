@@ -158,14 +158,15 @@ static void command(const struct call *call, enum member_state member_state, boo
         return;
     const struct member *member = routes_find_member(call->routes, &name);
     if (member == NULL && routes_system_node(call) == 0) {
-        refuse_unknown(call->request);
+        if (routes_confirm_system(call))
+            refuse_unknown(call->request);
         return;
     }
     if (!routes_admit_level_brief(call, "name") || refuse_only(call, member_state) ||
         routes_forward_to_owner(call))
         return;
     if (member == NULL) {
-        refuse_unknown(call->request);
+        routes_refuse_leaderless(call->request); /* the leader could not be asked */
         return;
     }
     const struct member_command given = {

@@ -18,7 +18,7 @@
 void routes_get_organiser(const struct call *call)
 {
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || routes_forward_to_owner(call))
+    if (hunt == NULL || !routes_require_system_leader(call))
         return;
     if (hunt->organiser.players_max == 0) {
         routes_refuse(call->request, 404, "no_organiser", NULL, "the hunt has no organiser token");

@@ -417,6 +417,11 @@ bool node_pull_system(struct node *node, uint64_t from)
     return try_step(node, &(struct cluster_event){.kind = EVENT_PULL_SYSTEM, .pull_from = from});
 }
 
+bool node_read_index(struct node *node, uint64_t round)
+{
+    return try_step(node, &(struct cluster_event){.kind = EVENT_READ_INDEX, .round = round});
+}
+
 bool node_hold_backup(struct node *node)
 {
     return node_await_purge(node, 0);

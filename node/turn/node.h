@@ -101,6 +101,10 @@ MUST_USE bool node_level_command(struct node *node, const struct level_command *
  * busy. */
 MUST_USE bool node_pull_system(struct node *node, uint64_t from);
 
+/* Requests the round that a pending cluster_system_read() waits for. Returns false if it is busy.
+ */
+MUST_USE bool node_read_index(struct node *node, uint64_t round);
+
 /* A peer frame that is not for the core, such as an RPC's: its kind is PEER_FRAME_NODE or higher
  * (proto/peer_message.h). Nodes skip kinds that they do not know. */
 struct node_frame {

@@ -299,6 +299,12 @@ bool node_pull_system(struct node *node, uint64_t from)
     return true;
 }
 
+bool node_read_index(struct node *node, uint64_t round)
+{
+    stage_step(node, &(struct cluster_event){.kind = EVENT_READ_INDEX, .round = round});
+    return true;
+}
+
 void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, void *context)
 {
     struct asked *asked = stage_ask(node, context);
