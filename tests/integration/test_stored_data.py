@@ -6,6 +6,7 @@ about it (tests/stored/make.py made both). This build must give the same: member
 added, none may be gone or say something else. Then people play on in it.
 """
 
+import contextlib
 import json
 import os
 import re
@@ -26,6 +27,8 @@ import school
 from directory import Node, everything, player, send, wait_for_boards, wait_until
 
 PROGRAM = os.path.join(os.environ.get("CAIRN_BIN", "build/dev/bin"), "cairnd")
+
+LATEST = "third_release"
 
 # It is a long time since the newest entry in the log.
 LATE = ["--allow-clock-jump"]
@@ -100,13 +103,19 @@ def stop(node):
     assert node.process.wait(60) == 0
 
 
-def open_release(release):
-    """Returns the sample's level."""
+@contextlib.contextmanager
+def unpacked(release):
     with open(os.path.join(STORED, release, "answers.json"), encoding="utf-8") as file:
         answers = json.load(file)
     with tempfile.TemporaryDirectory(prefix="cairn-stored-") as folder:
         with tarfile.open(os.path.join(STORED, release, "data.tar.xz")) as archive:
             archive.extractall(folder)
+        yield folder, answers
+
+
+def open_release(release):
+    """Returns the sample's level."""
+    with unpacked(release) as (folder, answers):
         with Node(PROGRAM, folder, LATE) as node:
             compare(node, answers, "opened,")
             level = node.get("/v1/cluster/level")[1]["level"]
@@ -120,6 +129,19 @@ def open_release(release):
             play_on(node, answers)
             a_freeze_survives_a_higher_level(node, answers)
     return level
+
+
+def the_latest_release_rises_to_the_newest_level():
+    """Its tokens, starts and pause are then used under the new rules."""
+    with unpacked(LATEST) as (folder, answers):
+        with Node(PROGRAM, folder, LATE) as node:
+            known = node.get("/v1/cluster/level")[1]["known"]
+            wait_until("the newest level", lambda: send(node, "POST", "/v1/cluster/level/raise", body=b"")
+                       and node.get("/v1/cluster/level")[1]["level"] == known)
+            compare(node, answers, "raised,")
+        with Node(PROGRAM, folder, LATE) as node:
+            compare(node, answers, "raised and opened again,")
+            play_on(node, answers)
 
 
 def every_level_has_a_sample(samples):
@@ -148,6 +170,7 @@ def main():
         samples[open_release(release)] = release
         print("ok " + release, flush=True)
     every_level_has_a_sample(samples)
+    the_latest_release_rises_to_the_newest_level()
 
 
 if __name__ == "__main__":
