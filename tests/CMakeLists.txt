@@ -23,8 +23,8 @@ else()
     set(gate ".")
     set(not_gate "^(kubernetes|package)_|_long$|^lint_analyzer$|^integration_(bench.*|cluster_large|journey_.*|shedding_tls|soak|store_flip|store_space)$")
     string(APPEND not_gate "|^integration_(bad_clients|cluster_rpc|contract|overload|proof|public_hunt|shedding.*|stop)_threads$")
-    # These need a build of the first release. The gate upgrades from the latest one, and opens stored data of both.
-    string(APPEND not_gate "|^integration_(first_release|mixed|poll_upgrade|upgrade)$")
+    # These need a build of an older release. The gate upgrades from the latest one, and opens stored data of all.
+    string(APPEND not_gate "|^integration_(first_release|level_5_.*|mixed|poll_upgrade|relay_upgrade|upgrade)$")
 endif()
 add_custom_target(gate)
 

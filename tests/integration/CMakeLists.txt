@@ -188,7 +188,9 @@ else()
     endfunction()
     cairn_earlier_release(first_release f6ad2cb)
     cairn_earlier_release(level_5_release bb513f9)
+    cairn_earlier_release(latest_release 065bc301)
     set(level_5 "${earlier}/bb513f9")
+    set(latest "${earlier}/065bc301")
 
     # cairn_level_5_program(NAME PROGRAM AFTER): one build at a time, after the fixture AFTER.
     function(cairn_level_5_program name program after)
@@ -215,13 +217,15 @@ else()
     set_tests_properties(integration_upgrade_page_long PROPERTIES FIXTURES_REQUIRED level_5_release)
 
     cairn_python_test(integration_upgrade_boards integration 240 integration/test_upgrade_boards.py
+        "${latest}/bin/cairnd" NEEDS cairnd)
+    cairn_python_test(integration_upgrade_boards_long integration 240 integration/test_upgrade_boards.py
         "${level_5}/bin/cairnd" NEEDS cairnd)
-    set_tests_properties(integration_upgrade_boards PROPERTIES FIXTURES_REQUIRED level_5_release)
     cairn_python_test(integration_files_upgrade integration 240 integration/test_files.py
-        "${level_5}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
+        "${latest}/bin/cairnd" NEEDS cairnd cairnctl cairn-replay)
     cairn_python_test(integration_files_upgrade_long integration 900 integration/test_files.py
         "${level_5}/bin/cairnd" --long NEEDS cairnd cairnctl cairn-replay)
-    set_tests_properties(integration_files_upgrade integration_files_upgrade_long PROPERTIES
+    set_tests_properties(integration_upgrade_boards integration_files_upgrade PROPERTIES FIXTURES_REQUIRED latest_release)
+    set_tests_properties(integration_upgrade_boards_long integration_files_upgrade_long PROPERTIES
         FIXTURES_REQUIRED level_5_release)
     cairn_python_test(integration_poll_upgrade integration 240 integration/test_poll.py
         "${earlier}/f6ad2cb/bin/cairnd" "${level_5}/bin/cairnd" NEEDS cairnd)
@@ -230,16 +234,18 @@ else()
     cairn_integration_test(upgrade cairn_process)
     cairn_integration_test(upgrade_five cairn_process)
     set_tests_properties(integration_upgrade PROPERTIES FIXTURES_REQUIRED first_release)
-    set_tests_properties(integration_upgrade_five PROPERTIES FIXTURES_REQUIRED level_5_release)
-    cairn_test(integration_upgrade_five_long integration 600
+    set_tests_properties(integration_upgrade_five PROPERTIES FIXTURES_REQUIRED latest_release)
+    cairn_test(integration_upgrade_five_long integration 900
         COMMAND integration_upgrade_five --long NEEDS integration_upgrade_five)
-    set_tests_properties(integration_upgrade_five_long PROPERTIES FIXTURES_REQUIRED "first_release;level_5_release")
+    set_tests_properties(integration_upgrade_five_long PROPERTIES
+        FIXTURES_REQUIRED "first_release;level_5_release;latest_release")
     set_property(TEST integration_upgrade integration_upgrade_five integration_upgrade_five_long APPEND PROPERTY ENVIRONMENT
-        "CAIRN_FIRST_RELEASE=${earlier}/f6ad2cb/bin/cairnd" "CAIRN_LEVEL_5_RELEASE=${level_5}/bin/cairnd")
+        "CAIRN_FIRST_RELEASE=${earlier}/f6ad2cb/bin/cairnd" "CAIRN_LEVEL_5_RELEASE=${level_5}/bin/cairnd"
+        "CAIRN_LATEST_RELEASE=${latest}/bin/cairnd")
 endif()
 
 cairn_slow_tests(
-    integration_level_5_release 400 integration_first_release 300 integration_store_flip 200
+    integration_latest_release 400 integration_level_5_release 400 integration_first_release 300 integration_store_flip 200
     integration_upgrade_five 190 integration_contract 40 integration_upgrade 130 integration_cluster_aged 120
     integration_cluster_kill 100 integration_relay 80 integration_tools_load 50 integration_cluster_behind 60
     integration_cluster_pause 55 integration_power 45 integration_backup 45 integration_cluster_peers 45

@@ -2,7 +2,7 @@
 """Pictures on real nodes.
 
     test_files.py                    cairnctl, and the limits on fetching from another node
-    test_files.py CAIRND [--long]    five nodes, upgraded under load from CAIRND, the release of level 5
+    test_files.py CAIRND [--long]    five nodes, upgraded under load from CAIRND, an earlier release
 
 The five nodes store 3 MiB of pictures, or all 64 MiB with --long. Every node must serve all of them, also after the
 system group has moved, after a restore and without a quorum, while following the system group stays cheap.
@@ -28,7 +28,7 @@ sys.dont_write_bytecode = True
 from test_backup import BIN, RUSH, Crowd, back_up, contract, is_whole, run  # noqa: E402
 from test_public_hunt import Node  # noqa: E402
 from test_replay import replay  # noqa: E402
-from test_upgrade_boards import upgrade  # noqa: E402
+from test_upgrade_boards import has_risen, upgrade  # noqa: E402
 from make import order, put  # noqa: E402
 from node import metric  # noqa: E402
 import park  # noqa: E402
@@ -229,12 +229,14 @@ def add_nodes(stack, first, **settings):
 
 
 def upgrade_all(nodes):
+    has_pictures = nodes[0].get("/v1/cluster/level")[1]["level"] >= 10
     for node in reversed(nodes):
         upgrade(node)
-        answer = insist(node, "PUT", target_of("rush", PNG), PNG)
-        assert answer.status == 501, answer.body
+        for method in ("PUT", "DELETE") if has_pictures else ("PUT",):
+            answer = insist(node, method, target_of("rush", PNG), PNG if method == "PUT" else None)
+            assert answer.status == (200 if has_pictures else 501), answer.body
     contract.wait_until("the level", lambda: contract.send(nodes[0], "POST", "/v1/cluster/level/raise", body=b"")
-                        and all(node.get("/v1/cluster/level")[1].get("level", 0) >= 10 for node in nodes))
+                        and all(map(has_risen, nodes)))
 
 
 def store(nodes, hunts, each):
@@ -321,7 +323,7 @@ def five_nodes(earlier, full):
         with contextlib.ExitStack() as stack:
             with mock.patch.dict(os.environ, CAIRN_BIN=os.path.dirname(earlier)):
                 archive = "archive: { directory: '%s' }\n" % folder
-                settings = {"level": 5, "more": archive}
+                settings = {"more": archive}
                 nodes = add_nodes(stack, stack.enter_context(Node(epoch_ms=400, players_max=100000, **settings)),
                                   **settings)
             put(nodes[0], "rush", RUSH.decode())

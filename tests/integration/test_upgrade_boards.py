@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Boards during a rolling upgrade from the release of level 5, whose cairnd is the argument.
+"""Boards during a rolling upgrade from the release whose cairnd is the argument.
 
 Four nodes hold three replicas of each range, so each also depends on the others' summaries. Of several hunts only some
 change. In every mix of releases, and while the level rises, all nodes must report the same boards and summaries for
@@ -91,11 +91,16 @@ def upgrade(node):
     node.__enter__()
 
 
+def has_risen(node):
+    page = node.get("/v1/cluster/level")[1]
+    return "level" in page and page["level"] == page["known"]
+
+
 def main():
     with contextlib.ExitStack() as stack:
         with mock.patch.dict(os.environ, CAIRN_BIN=os.path.dirname(sys.argv[1])):
-            nodes = [stack.enter_context(Node(level=5, epoch_ms=400))]
-            nodes += [stack.enter_context(Node(level=5, name=name, join=nodes[0].peer)) for name in ("n2", "n3", "n4")]
+            nodes = [stack.enter_context(Node(epoch_ms=400))]
+            nodes += [stack.enter_context(Node(name=name, join=nodes[0].peer)) for name in ("n2", "n3", "n4")]
         contract.wait_until("the replicas", lambda: is_placed(nodes[0]))
         for hunt in (*BUSY, *IDLE, EMPTY):
             put(nodes[0], hunt, HUNT % hunt)
@@ -109,8 +114,7 @@ def main():
             upgrade(node)
             play_and_compare(nodes)
         park.succeed(nodes[0], "POST", "/v1/cluster/level/raise")
-        contract.wait_until("the level", lambda: play_and_compare(nodes) and all(
-            node.get("/v1/cluster/level")[1]["level"] >= 9 for node in nodes))
+        contract.wait_until("the level", lambda: play_and_compare(nodes) and all(map(has_risen, nodes)))
         after = play_and_compare(nodes)
         assert after[len(BUSY):] == before[len(BUSY):], (before, after)
         for node in nodes:

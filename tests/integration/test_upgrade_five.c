@@ -1,9 +1,9 @@
 /* The aged cluster of an earlier release is upgraded node by node, under load. Two nodes have no
  * replica of the system group, and each node must be ready before the next is stopped. With --long,
- * both earlier releases are upgraded while all their nodes run, and the new features are used.
+ * every release is upgraded, and the features that came later are used.
  *
- * CAIRN_FIRST_RELEASE and CAIRN_LEVEL_5_RELEASE: their cairnd, which tests/earlier/build makes;
- * without it a test is skipped. */
+ * CAIRN_FIRST_RELEASE, CAIRN_LEVEL_5_RELEASE and CAIRN_LATEST_RELEASE: their cairnd, which
+ * tests/earlier/build makes; without it a test is skipped. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -88,8 +88,6 @@ static void level_5_is_upgraded_while_two_nodes_are_stuck(void **state)
     finish_upgrade(fleet);
 }
 
-/* --- With the new features -------------------------------------------------------------------- */
-
 /* Runs a step of upgrade_features.py on the nodes of this build. */
 static void run_features(struct fleet *fleet, const char *step)
 {
@@ -109,18 +107,35 @@ static void run_features(struct fleet *fleet, const char *step)
         fail_msg("upgrade_features.py %s failed", step);
 }
 
-static void upgrade_and_use_the_new_features(struct fleet *fleet)
+static void hunts_change_during_and_after_an_upgrade_from_the_latest_release(void **state)
+{
+    struct fleet *fleet = *state;
+    use_release(fleet, "CAIRN_LATEST_RELEASE");
+    aged_build(fleet, AGED_REPLACED_NODE);
+    const uint32_t holder = aged_find_node(fleet, true);
+    restart_under_load(fleet, aged_find_node(fleet, false), NULL);
+    restart_under_load(fleet, holder, NULL);
+    run_features(fleet, "change");
+    restart_under_load(fleet, holder, fleet->program);
+    finish_upgrade(fleet);
+    run_features(fleet, "change");
+}
+
+/* --- With the new features -------------------------------------------------------------------- */
+
+/* `mixed` is the step to run while nodes of both releases are members. */
+static void upgrade_and_use_the_new_features(struct fleet *fleet, const char *mixed)
 {
     const char *const release = fleet->program;
     const uint32_t holder = aged_find_node(fleet, true);
     restart_under_load(fleet, aged_find_node(fleet, false), NULL);
     restart_under_load(fleet, holder, NULL);
-    run_features(fleet, "rejected");
+    run_features(fleet, mixed);
     restart_under_load(fleet, holder, release);
     aged_check(fleet, holder);
 
     upgrade_down_to(fleet, 1);
-    run_features(fleet, "rejected");
+    run_features(fleet, mixed);
     finish_upgrade(fleet);
     fleet_await(fleet, "balance", fleet_is_balanced);
     run_features(fleet, "use");
@@ -143,7 +158,7 @@ static void the_first_release_is_upgraded_and_gets_the_new_features(void **state
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_FIRST_RELEASE");
     aged_build(fleet, AGED_FIXED_REPLICAS);
-    upgrade_and_use_the_new_features(fleet);
+    upgrade_and_use_the_new_features(fleet, "rejected");
 }
 
 static void level_5_is_upgraded_and_gets_the_new_features(void **state)
@@ -151,20 +166,29 @@ static void level_5_is_upgraded_and_gets_the_new_features(void **state)
     struct fleet *fleet = *state;
     use_release(fleet, "CAIRN_LEVEL_5_RELEASE");
     aged_build(fleet, AGED_REPLACED_NODE);
-    upgrade_and_use_the_new_features(fleet);
+    upgrade_and_use_the_new_features(fleet, "rejected");
 }
+
+static void the_latest_release_is_upgraded_and_keeps_its_features(void **state)
+{
+    struct fleet *fleet = *state;
+    use_release(fleet, "CAIRN_LATEST_RELEASE");
+    aged_build(fleet, AGED_REPLACED_NODE);
+    upgrade_and_use_the_new_features(fleet, "change");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, fleet_setup, fleet_teardown)
 
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(level_5_is_upgraded_while_two_nodes_are_stuck, fleet_setup,
-                                        fleet_teardown),
+        TEST(hunts_change_during_and_after_an_upgrade_from_the_latest_release),
     };
     const struct CMUnitTest long_tests[] = {
-        cmocka_unit_test_setup_teardown(the_first_release_is_upgraded_and_gets_the_new_features,
-                                        fleet_setup, fleet_teardown),
-        cmocka_unit_test_setup_teardown(level_5_is_upgraded_and_gets_the_new_features, fleet_setup,
-                                        fleet_teardown),
+        TEST(the_first_release_is_upgraded_and_gets_the_new_features),
+        TEST(level_5_is_upgraded_while_two_nodes_are_stuck),
+        TEST(level_5_is_upgraded_and_gets_the_new_features),
+        TEST(the_latest_release_is_upgraded_and_keeps_its_features),
     };
     if (argc > 1 && strcmp(argv[1], "--long") == 0)
         return cmocka_run_group_tests(long_tests, NULL, NULL);

@@ -1,9 +1,10 @@
 #!/usr/bin/python3
-"""The features of levels 7 to 11 on an aged cluster during and after its upgrade, for test_upgrade_five.c.
+"""The features of levels 7 to 12 on an aged cluster during and after its upgrade, for test_upgrade_five.c.
 
-    upgrade_features.py rejected|use|check PORT:FOLDER...
+    upgrade_features.py rejected|change|use|check PORT:FOLDER...
 
 rejected  an older node is still a member, and each given node rejects requests for the features
+change    from level 11 on, with or without older members: a hunt is published, paused and resumed, and one is deleted
 use       after the level has risen: uses the features through the last node, until all groups have a newer snapshot
 check     every node gives the answers that `use` noted, and the features still work
 
@@ -24,7 +25,7 @@ sys.path[:0] = [str(ROOT / "tests/stored"), str(ROOT / "chaos/rig")]
 # The rig comes first: `directory` adds a path with another module named `asking`.
 from play.ageing import large_hunt, page_of, player_ids, small_hunt  # noqa: E402
 from directory import ask, everything, send, wait_for_boards, wait_until  # noqa: E402
-from make import put  # noqa: E402
+from make import order, put  # noqa: E402
 from test_stored_data import differences  # noqa: E402
 import club  # noqa: E402
 import island  # noqa: E402
@@ -86,6 +87,33 @@ def rejected(nodes):
             assert answer.status in (422, 501) and named, (target, answer.body)
         # An older leader would ignore the token of a forwarded request.
         assert park.request(node, "PUT", BASE, "o1." + "A" * 43, **small_hunt(AGED, title="Mine"))[0] == 401
+
+
+def change(nodes):
+    """Each call gives the hunt `drill` one more team."""
+    node, join = nodes[-1], {"code": "HAFEN"}
+    put(node, "drill", json.dumps(small_hunt("drill", join=join)))
+    wait_for_boards(node)
+    known = node.get("/v1/hunts/drill/players")[1]["players"]
+    team = teams.create(node, "drill", "Team%d" % len(known))
+    route = {"order": "rotate", "stations": ["t1", "t2", "t3"], "starts": {team[0]: "t2"}}
+    put(node, "drill", json.dumps(small_hunt("drill", join=join, route=route)))
+    seqs = itertools.count(1)
+
+    def await_outcome(station, outcome):
+        for one in nodes:
+            wait_until(outcome, lambda one=one: teams.claim(one, "drill", team, next(seqs), **station) == outcome)
+
+    assert [teams.claim(node, "drill", team, next(seqs), **place_of(at)) for at in (1, 3, 2)] == [
+        "nothing", "nothing", "found"]
+    order(node, "PUT", "drill/pause")
+    await_outcome(place_of(1), "not_open")
+    order(node, "DELETE", "drill/pause")
+    await_outcome(place_of(1), "nothing")
+    put(node, "spare-drill", json.dumps(small_hunt("spare-drill")))
+    order(node, "DELETE", "spare-drill")
+    for one in nodes:
+        wait_until("the deletion", lambda one=one: one.get("/v1/hunts/spare-drill")[0] == 404)
 
 
 def an_aged_hunt_gets_an_organiser(node, facts_file):
@@ -162,4 +190,4 @@ def check(nodes):
 
 
 if __name__ == "__main__":
-    {"rejected": rejected, "use": use, "check": check}[sys.argv[1]]([Node(one) for one in sys.argv[2:]])
+    {"rejected": rejected, "change": change, "use": use, "check": check}[sys.argv[1]]([Node(one) for one in sys.argv[2:]])
