@@ -190,4 +190,5 @@ def check(nodes):
 
 
 if __name__ == "__main__":
-    {"rejected": rejected, "change": change, "use": use, "check": check}[sys.argv[1]]([Node(one) for one in sys.argv[2:]])
+    STEPS = {"rejected": rejected, "change": change, "use": use, "check": check}
+    STEPS[sys.argv[1]]([Node(one) for one in sys.argv[2:]])
