@@ -10,6 +10,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import time
 
 sys.dont_write_bytecode = True
 
@@ -169,6 +170,14 @@ def only_cluster_wide_tokens_list_an_unlisted_hunt():
         return instance_of(node, "party-k7qx")
 
 
+def fails_at_once(node: Node, method: str, target: str, body: bytes) -> bool:
+    """Waiting for a leader would take at least a second."""
+    began = time.monotonic()
+    answer = contract.send(node, method, target, [("Content-Type", "application/json")], body)
+    assert answer.status == 503, (target, answer.status, answer.body)
+    return time.monotonic() - began < 0.5
+
+
 def without_a_quorum(nodes, first_token, later_token, one):
     """Names are still served. What only a current node can know is withheld."""
     left = nodes[2]
@@ -182,6 +191,10 @@ def without_a_quorum(nodes, first_token, later_token, one):
     page = "/v1/hunts/party-k7qx/players/%s as " % one
     assert ask(left, page + first_token) == [401, "unauthorized"]
     assert ask(left, page + later_token) == [503, "no_leader"]
+    target = "/v1/hunts/party-k7qx/players/" + player(3)
+    for request in (("GET", target + "?consistent=true", b""), ("PUT", target + "/name", b'{"name":"Anna"}'),
+                    ("PUT", target + "/ban", b""), ("DELETE", target, b"")):
+        contract.wait_until("fast failure", lambda: fails_at_once(left, *request))
 
 
 def the_instance_survives_restore_and_recovery(stack, elsewhere):
