@@ -32,7 +32,8 @@ struct load_request {
     uint64_t due_us;
     uint64_t invoked_us; /* 0: not sent yet */
     uint32_t tries;
-    const char *node; /* target of the last attempt */
+    const char *node;   /* target of the last attempt */
+    uint64_t failed_at; /* bit i: an attempt at target i brought no result */
     bool in_use;
     struct event *pause;       /* backoff timer before a retry */
     struct load_request *next; /* in the ready list or the unused list */

@@ -48,6 +48,8 @@ static void claim_end(struct load_request *request, uint32_t at, uint64_t now,
     struct load *load = request->load;
     const struct load_wire_record record = {
         .node = request->node,
+        .targets = load->options->targets,
+        .failed_at = request->failed_at,
         .invoked_us = request->invoked_us + load->wall_offset_us,
         .returned_us = now + load->wall_offset_us,
         .result = result,
@@ -90,8 +92,12 @@ static void on_pause_over(evutil_socket_t fd, short what, void *context)
     load_pump(request->load);
 }
 
-static void request_retry(struct load_request *request)
+_Static_assert(LOAD_TARGETS_MAX <= 64, "failed_at has one bit per target");
+
+/* `lane` made the attempt that failed. */
+static void request_retry(struct load_request *request, const struct load_lane *lane)
 {
+    request->failed_at |= UINT64_C(1) << (lane->url - request->load->options->targets);
     request->load->report->retries += request->left;
     load_arm(request->pause, backoff_us(request->tries++));
 }
@@ -166,6 +172,7 @@ static struct load_request *begin_request(struct load *load, uint64_t now)
     request->left = load->options->batch;
     request->invoked_us = 0;
     request->tries = 0;
+    request->failed_at = 0;
     for (uint32_t i = 0; i < load->options->batch; i++)
         request->answered[i] = false;
     return request;
@@ -196,7 +203,8 @@ static void take_result(struct load_request *request, uint32_t at, uint64_t now,
 }
 
 /* Results are in the order of the claims sent. If their number differs, all are discarded. */
-static void take_results(struct load_request *request, const struct http_response *response)
+static void take_results(struct load_request *request, const struct load_lane *lane,
+                         const struct http_response *response)
 {
     const uint64_t now = clock_monotonic_us();
     struct load_wire *wire = &request->load->wire;
@@ -217,7 +225,7 @@ static void take_results(struct load_request *request, const struct http_respons
     if (request->left == 0)
         request_release(request);
     else
-        request_retry(request);
+        request_retry(request, lane);
 }
 
 /* Returns true if a retry could get a different response. */
@@ -245,18 +253,18 @@ static void on_answer(void *context, const struct http_response *response)
     if (response->failure != HTTP_FAILURE_NONE) {
         load_problem_answer(load->report, lane->url->text, "/hunt", response);
         load_lane_begin_backoff(lane, backoff_us(lane->failures++));
-        request_retry(request);
+        request_retry(request, lane);
         load_pump(load);
         return;
     }
     lane->failures = 0;
     load_lane_idle(lane);
     if (response->status == 200) {
-        take_results(request, response);
+        take_results(request, lane, response);
     } else {
         load_problem_answer(load->report, lane->url->text, "/hunt", response);
         if (is_retryable(response->status))
-            request_retry(request);
+            request_retry(request, lane);
         else
             request_end_refused(request);
     }

@@ -334,6 +334,14 @@ void load_wire_record(FILE *file, struct json_text *text, const struct load_play
     json_text_object(text);
     write_claim(text, players, claim);
     json_text_add_string(text, "node", record->node);
+    if (record->failed_at != 0) {
+        json_text_add_array(text, "failed_at");
+        for (uint32_t i = 0; i < LOAD_TARGETS_MAX; i++) {
+            if ((record->failed_at >> i & 1) != 0)
+                json_text_string(text, record->targets[i].authority);
+        }
+        json_text_array_end(text);
+    }
     json_text_add_number(text, "invoked_us", record->invoked_us);
     if (record->result != NULL) {
         json_text_add_number(text, "returned_us", record->returned_us);

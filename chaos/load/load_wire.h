@@ -68,7 +68,9 @@ MUST_USE enum status load_wire_read(enum outcome *ret_outcome, int32_t *ret_trea
 
 /* One line of the record file. */
 struct load_wire_record {
-    const char *node;                      /* target of the last attempt */
+    const char *node; /* target of the last attempt */
+    const struct http_url *targets;
+    uint64_t failed_at;                    /* bit i: an attempt at targets[i] brought no result */
     uint64_t invoked_us, returned_us;      /* Unix time, monotonic within a run */
     const struct load_wire_result *result; /* NULL: unknown, no result arrived */
 };

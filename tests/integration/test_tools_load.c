@@ -261,11 +261,12 @@ static void the_record_has_a_line_for_each_claim(void **state)
     const int fd = mkstemp(path);
     assert_true(fd >= 0);
     (void)close(fd);
+    fake->mood.unavailable = 1;
     json_decref(load(fake, WORDS("--rate", "50", "--record", path)));
 
     FILE *file = fopen(path, "re");
     char line[4096];
-    uint32_t lines = 0;
+    uint32_t lines = 0, retried = 0;
     assert_non_null(file);
     for (; fgets(line, sizeof line, file) != NULL; lines++) {
         json_t *action = json_loads(line, 0, NULL);
@@ -274,6 +275,12 @@ static void the_record_has_a_line_for_each_claim(void **state)
                             json_string_value(json_object_get(result, "player")));
         assert_true(number(action, "invoked_us") <= number(action, "returned_us"));
         tool_assert_contains(fake->url, json_string_value(json_object_get(action, "node")));
+        const json_t *failed_at = json_object_get(action, "failed_at");
+        if (failed_at != NULL) {
+            assert_int_equal(json_array_size(failed_at), 1);
+            assert_true(json_equal(json_array_get(failed_at, 0), json_object_get(action, "node")));
+            retried++;
+        }
         (void)number(action, "seq");
         (void)number(action, "x");
         (void)number(action, "y");
@@ -283,6 +290,7 @@ static void the_record_has_a_line_for_each_claim(void **state)
     (void)fclose(file);
     (void)unlink(path);
     assert_int_equal(lines, 50);
+    assert_int_equal(retried, 1);
 }
 
 static void a_target_that_is_down_is_left_out(void **state)
