@@ -171,12 +171,22 @@ static uint32_t first_missing(const struct backup_download *backup)
     return range;
 }
 
+/* Returns true if every range has closed the backup's epoch. */
+static bool epoch_is_complete(struct backup_download *backup)
+{
+    const struct ctl_answer answer = ctl_get(backup->ctl, "/v1/epochs/latest");
+    const bool complete = answer.ok && number_of(answer.json, "epoch", 10) >= backup->head.epoch;
+    json_decref(answer.json);
+    return complete;
+}
+
 /* Fails because no node has the group as of the end of the epoch. */
 static bool fail_missing(struct backup_download *backup, uint32_t range)
 {
     if (backup->sources[RANGES_MAX].node == NULL)
         return give_up(backup, "no reachable node holds the system group");
-    backup->overtaken = backup->saw_purge;
+    /* A lost range also keeps purges pending, but starting over would only repeat the wait. */
+    backup->overtaken = backup->saw_purge && epoch_is_complete(backup);
     (void)snprintf(backup->why, sizeof backup->why,
                    "no replica of range %u has closed epoch %" PRIu64
                    ": the range has no leader, or its nodes are unreachable",
