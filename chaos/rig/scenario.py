@@ -8,11 +8,12 @@
 The cluster has five nodes (`nodes 3`: three) and is aged before the first fault (`aged 0`: it is
 new). `joiners 3`: so many more nodes are there, and come in by the fault `join`.
 `organiser 1`: somebody bans, corrects, names and pauses meanwhile.
+`editor 1`: instead, somebody publishes new versions and pauses (play/editor.py).
 `routes 1`: the hunt has routes, groups, typed answers and late claims.
 `zones 1`: the nodes are in three distant zones (stage/zones.py), each a target such as `zone-a`.
 `threads 3`: each node has so many HTTP worker threads.
 `teams 1`: short team hunts are created, played and deleted meanwhile (play/rally.py).
-`release 2`: upgrades begin with release 0.2.0 instead of 0.1.0.
+`release 2`, `release 3`: upgrades begin with release 0.2.0 or 0.3.0 instead of 0.1.0.
 `after NAME`: the scenario NAME of the same folder is played first, as a prelude on the same cluster.
 
 A fault is its kind, whom it hits (any, busiest, all, two, others, n2), and then, in seconds: `from`
@@ -29,7 +30,8 @@ from stage.zones import ZONES
 
 SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (20, 900), "rate": (10, 5000),
             "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64),
-            "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1), "teams": (0, 1), "release": (1, 2)}
+            "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1), "teams": (0, 1), "release": (1, 3),
+            "editor": (0, 1)}
 WHOM = ("any", "busiest", "all", "two", "others", *(f"zone-{zone}" for zone in ZONES))
 RANDOM = "random"
 NODES_MAX = 9
@@ -62,7 +64,8 @@ class Scenario:
     title: str = ""
     settings: dict[str, int] = field(default_factory=lambda: {
         "nodes": 5, "joiners": 0, "seconds": 30, "players": 150, "rate": 200, "reactions": 15, "epoch_ms": 1000,
-        "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0, "routes": 0, "teams": 0, "release": 1})
+        "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0, "routes": 0, "teams": 0, "release": 1,
+        "editor": 0})
     lines: list[Line] = field(default_factory=list)
     after: str = ""
     prelude: "Scenario | None" = None
@@ -149,6 +152,8 @@ def read(path: Path, kinds: list[str], is_prelude: bool = False) -> Scenario:
     nodes = scenario.settings["nodes"] + scenario.settings["joiners"]
     if nodes > NODES_MAX:
         raise Failure(f"{path}: there are at most {NODES_MAX} nodes, joiners included")
+    if scenario.settings["editor"] and (scenario.settings["organiser"] or scenario.settings["routes"]):
+        raise Failure(f"{path}: 'editor 1' cannot be combined with 'organiser 1' or 'routes 1'")
     for one in scenario.lines:
         if one.whom[1:].isdigit() and int(one.whom[1:]) > nodes:
             raise Failure(f"{path}:{one.number}: there is no node {one.whom}")

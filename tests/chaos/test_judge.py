@@ -139,6 +139,11 @@ def a_retry_has_another_answer(made: Copy) -> None:
     first["state"] = "pending"
 
 
+@breaks("final")
+def a_node_names_another_frozen_epoch(made: Copy) -> None:
+    made.board()["frozen_epoch"] = "1"
+
+
 @breaks("supply")
 def a_later_claim_wins(made: Copy) -> None:
     loser = made.answered("lost", phase="again")["result"]
@@ -332,11 +337,6 @@ class Judge(unittest.TestCase):
                 made.evidence.pages.append({"at_us": 2, "asked_us": 1, "node": node, "page": "epoch",
                                             "body": {**last, "hunts": hunts}})
             self.assertEqual(judge(made.evidence)["verdict"], verdict)
-
-    def test_a_freeze_that_moves_changes_no_board(self) -> None:
-        made = Copy()
-        made.board()["frozen_epoch"] = "1"
-        self.assertEqual(judge(made.evidence)["verdict"], "held")
 
     def test_a_new_cluster_of_what_was_left_is_no_second_one(self) -> None:
         made = Copy()

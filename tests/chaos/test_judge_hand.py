@@ -277,13 +277,14 @@ class Judge(unittest.TestCase):
         self.assertFalse(is_late(unban, "anna", unban["asked_us"] - 20000))
 
     @staticmethod
-    def frozen_findings(level: int, banned_epochs_ago: int | None, shown: slice, *faults: Json) -> list[str]:
+    def frozen_findings(level: int, banned_epochs_ago: int | None, shown: slice, *faults: Json,
+                        missing: tuple[int, ...] = ()) -> list[str]:
         """A visitor sees part of the frozen board, whose first player may have been banned since."""
         hand, findings = Hand(Evidence(GOOD.run, [], []), Findings()), Findings()
         last = frozen.last_public_epoch(hand, 1 << 61, 1 << 61)
         assert last is not None
         entries = [{"player": player, "hlc": "1", "rank": rank} for rank, player in enumerate(("anna", "bo", "cleo"), 1)]
-        whole = {"epoch": str(last), "state": "complete", "entries": entries}
+        whole = {"epoch": str(last), "state": "complete", "missing_ranges": [], "entries": entries}
         at_us = (last + 9) * EPOCH_MS * 1000
         if banned_epochs_ago is not None:
             hlc = at_us - banned_epochs_ago * EPOCH_MS * 1000 << 12
@@ -291,7 +292,8 @@ class Judge(unittest.TestCase):
         public = [{**entry, "rank": rank} for rank, entry in enumerate(entries[shown], 1)]
         run = {"level": level, "faults": faults}
         frozen.check(hand, run, [{"node": "n1", "asked_us": at_us, "at_us": at_us, "body": {
-            "status": 200, "known": last + 8, "answer": {**whole, "entries": public}}}], {last: whole}, findings)
+            "status": 200, "known": last + 8, "answer": {**whole, "entries": public, "missing_ranges": missing}}}],
+            {last: whole}, {"anna": 0, "bo": 1, "cleo": 1}, findings)
         return [one["promise"] for one in findings.examples]
 
     def test_a_banned_player_leaves_the_frozen_board(self) -> None:
@@ -310,6 +312,11 @@ class Judge(unittest.TestCase):
     def test_nobody_else_leaves_the_frozen_board(self) -> None:
         self.assertEqual(self.frozen_findings(7, None, slice(1, 3)), ["same"])
         self.assertEqual(self.frozen_findings(7, 5, slice(2, 3)), ["same"])
+
+    def test_a_partial_frozen_board_lacks_only_the_players_of_its_missing_ranges(self) -> None:
+        self.assertEqual(self.frozen_findings(12, None, slice(1, 3), missing=(0,)), [])
+        self.assertEqual(self.frozen_findings(12, None, slice(1, 3), missing=(2,)), ["same"])
+        self.assertEqual(self.frozen_findings(12, 5, slice(3), missing=(2,)), ["exact"])
 
     def test_a_run_that_corrects_no_erased_player_proves_little(self) -> None:
         hand = Hand(GOOD, Findings())

@@ -7,10 +7,10 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
 
-from judge.hand import moved  # noqa: E402
 from judge.routes import Route, by_key, key  # noqa: E402
 from judge.rules import Hunt, Player, Treasure, View, judge, write_down  # noqa: E402
 from judge.typed import answer_code  # noqa: E402
+from judge.versions import extended  # noqa: E402
 
 HUNT = Hunt((Treasure("gate", 0, 0, 5, 10), Treasure("cellar", 0, 0, 0, 10, code="K7")), frozenset(), 0, 0,
             max_speed=10)
@@ -82,7 +82,7 @@ class LateClaims(unittest.TestCase):
 class Pauses(unittest.TestCase):
     def test_a_freeze_moves_only_if_it_had_not_begun(self) -> None:
         hunt = replace(HUNT, frozen_us=1000)
-        self.assertEqual([moved(hunt, since_us, 50, 0).frozen_us for since_us in (999, 1000)], [1050, 1000])
+        self.assertEqual([extended(hunt, since_us, 50, 12).frozen_us for since_us in (999, 1000)], [1050, 1000])
 
 
 if __name__ == "__main__":

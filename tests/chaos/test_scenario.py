@@ -60,6 +60,7 @@ class Scenarios(unittest.TestCase):
                 ("after nothing", "nothing"),
                 ("after made", "a prelude cannot have a prelude of its own"),
                 (f"nodes 3\nafter {SCENARIOS}/upgrade", "after takes the name of a scenario in the same folder"),
+                ("editor 1\norganiser 1", "'editor 1' cannot be combined"),
                 ("nodes 6\njoiners 4", "there are at most 9 nodes")):
             with self.subTest(text), self.assertRaises(Failure) as raised:
                 parse(text)
@@ -76,7 +77,8 @@ class Scenarios(unittest.TestCase):
         made = read(SCENARIOS / "everything", sorted(KINDS))
         made.set("seconds", "300")
         kinds = {step.kind for seed in range(10) for part in (made.prelude, made) for step in part.plan(seed, MIX)}
-        self.assertEqual(set(KINDS) - kinds, {"region-down"})
+        self.assertEqual(set(KINDS) - kinds, {
+            "region-down", "cut-off-node", "cut-off-range", "lost-both", "lost-range", "lost-system"})
 
     def test_all_scenarios_can_be_read_and_do_something(self) -> None:
         for path in SCENARIOS.iterdir():

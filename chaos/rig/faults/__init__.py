@@ -11,6 +11,7 @@ from faults.links import (Deaf, Delay, HalfOpen, HalfPartition, Jitter, Loss, Mu
 from faults.points import CrashPoint
 from faults.processes import Crash, Kill, Pause, Stop
 from faults.programs import Downgrade, RaiseLevel, Upgrade
+from faults.quorums import CutOffNode, CutOffRange, LostBoth, LostRange, LostSystem
 from faults.regions import RegionDown
 from faults.scarcity import (Descriptors, Flood, Garbage, Memory, PeerGarbage, SlowClients,
                              Starved)
@@ -59,6 +60,12 @@ KINDS: dict[str, type[Fault]] = {
     "downgrade": Downgrade,
     "raise-level": RaiseLevel,
     "upgrade": Upgrade,
+    # quorums
+    "cut-off-node": CutOffNode,
+    "cut-off-range": CutOffRange,
+    "lost-both": LostBoth,
+    "lost-range": LostRange,
+    "lost-system": LostSystem,
     # regions
     "region-down": RegionDown,
     # scarcity

@@ -43,6 +43,11 @@ def check_held(action: Action, findings: Findings) -> None:
         if action.answers and int(line["invoked_us"]) > int(action.answers[0]["returned_us"]):
             findings.add("once", f"an action returned {action.first['outcome']}, then {line['result']['why']}",
                          first=action.answers[0], again=line)
+        elif action.answers and line.get("single_attempt") and "hlc" in action.first and (
+                int(action.first["hlc"]) >> 12 < int(action.answers[0]["invoked_us"]) - OFF_MAX_US
+                and all(other is line for other in action.held)):
+            findings.add("once", f"an action was rejected as {line['result']['why']}, but counted without a retry",
+                         first=line, again=action.answers[0])
 
 
 def check_stamps(actions: list[Action], findings: Findings) -> None:

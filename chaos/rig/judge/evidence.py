@@ -1,7 +1,8 @@
 """What a run has left behind, as the judge reads it: plain values, no connection to any node.
 
 history.jsonl   a line for each action that was sent and answered, or not: as cairn-load --record
-                writes them (player, seq, what, invoked_us, returned_us, node, result)
+                writes them (player, seq, what, invoked_us, returned_us, node, failed_at, result);
+                `single_attempt`: it was sent once, to nodes that pass on no rejection that is in doubt
 pages.jsonl     what nodes showed: {at_us, node, page, body}
 run.json        the scenario, its seed, the hunt, the cluster's settings, and the faults"""
 
@@ -57,9 +58,11 @@ def is_lifted_meanwhile(line: Json, order: Json) -> bool:
 
 def may_be_judged_late(line: Json, orders: Sequence[Json]) -> bool:
     """A ban or a pause rejected it, which uses no seq, and another try may have arrived after that
-    ended. A node retries without delay when it learns of another leader."""
-    return "why" in line.get("result", {}) and (int(line["returned_us"]) - int(line["invoked_us"]) > RETRIED_US
-                                                or any(is_lifted_meanwhile(line, order) for order in orders))
+    ended. A node of an earlier release retries by itself, without delay when it learns of another leader."""
+    if "why" not in line.get("result", {}) or line.get("single_attempt"):
+        return False
+    return (int(line["returned_us"]) - int(line["invoked_us"]) > RETRIED_US
+            or any(is_lifted_meanwhile(line, order) for order in orders))
 
 
 def read_lines(path: Path) -> list[Json]:

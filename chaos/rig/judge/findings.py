@@ -16,6 +16,7 @@ PROMISES = {
     "back": "Service recovers after the faults",
     "erased": "What is erased, deleted or revoked stays so",
     "served": "One client cannot deny service to others",
+    "contained": "An outage affects only what the availability table says",
     "zone": "Leaders are in the preferred zone while it is healthy",
     "alive": "No node exits unexpectedly",
 }
@@ -37,6 +38,7 @@ BROKEN = {
     "back": "service did not recover",
     "erased": "something erased, deleted or revoked came back",
     "served": "a greedy client denied service to others",
+    "contained": "a node did not serve what it should during an outage",
     "zone": "leaders stayed outside the preferred zone",
     "alive": "a node exited unexpectedly",
 }

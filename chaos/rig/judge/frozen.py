@@ -1,5 +1,6 @@
 """The public board of a hunt with `frozen_at`. It shows no later epoch, and has the scores of the administrator's
-board of its epoch. While it is frozen, it follows bans, names and erasures."""
+board of its epoch. While it is frozen, it follows bans, names and erasures. A partial one may lack the players of
+its `missing_ranges`, and no others."""
 
 import math
 
@@ -14,9 +15,9 @@ RISE_US = 5000000  # for the ranges to follow the system group to a new level
 
 def last_public_epoch(hand: Hand, from_us: int, until_us: int) -> int | None:
     """By any version that may have counted in that time. None: there is no limit."""
-    lasts = []
-    for at, hunt in enumerate(hand.versions):
-        ends = hand.versions[at + 1].active_us if at + 1 < len(hand.versions) else None
+    lasts, hunts = [], hand.versions.hunts
+    for at, hunt in enumerate(hunts):
+        ends = hunts[at + 1].active_us if at + 1 < len(hunts) else None
         if hunt.active_us <= until_us + OFF_US and (ends is None or ends >= from_us - OFF_US):
             lasts.append(hunt.frozen_us)
     known = [one for one in lasts if one is not None]
@@ -72,7 +73,9 @@ def following_since(run: Json) -> tuple[float, float]:
                  if fault["kind"] == "raise-level" and fault["effect"]), (math.inf, math.inf))
 
 
-def check(hand: Hand, run: Json, visits: list[Json], boards: dict[int, Json], findings: Findings) -> None:
+def check(hand: Hand, run: Json, visits: list[Json], boards: dict[int, Json], ranges: dict[str, int],
+          findings: Findings) -> None:
+    """boards: the complete ones. ranges: by player."""
     may_follow_us, must_follow_us = following_since(run)
     for visit in visits:
         last = last_public_epoch(hand, visit["asked_us"], visit["at_us"])
@@ -83,12 +86,11 @@ def check(hand: Hand, run: Json, visits: list[Json], boards: dict[int, Json], fi
         if epoch > last:
             findings.add("exact", f"epoch {epoch} is public, but the boards are frozen after {last}",
                          node=visit["node"])
-        if board["state"] != "complete":
-            continue
         follows = visit["at_us"] >= may_follow_us and epoch == last
         if follows and (visit["body"].get("known") or 0) * hand.epoch_ms * 1000 > must_follow_us:
             check_departures(hand, visit, findings)
         if epoch in boards:
             ended_us = (epoch + 1) * hand.epoch_ms * 1000
             changed = changed_between(hand, ended_us, visit["at_us"]) if follows else set()
-            check_scores(visit, boards[epoch], changed, findings)
+            missing = {player for player, number in ranges.items() if number in board["missing_ranges"]}
+            check_scores(visit, boards[epoch], changed | missing, findings)

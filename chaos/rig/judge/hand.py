@@ -1,16 +1,16 @@
 """What an organiser did by hand: each order that was answered holds, once; nothing was done to anybody
-that nobody ordered; and versions that resume a hunt have its times where they should be.
+that nobody ordered. versions.py checks the versions that publishing and resuming create.
 What follows for answers and boards is judged by replay.py, which
 knows from the lists of corrections where each of them stands in its range's log."""
 
-from dataclasses import dataclass, replace
-from typing import Any, Iterable
+from dataclasses import dataclass
+from typing import Iterable
 
 from judge import erasures
 from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json
 from judge.findings import Findings
-from judge.rules import Hunt
+from judge.versions import Versions
 
 # A try that had no answer may lie somewhere on its way, and be carried out behind another one that had.
 LATE_US = 30000000
@@ -84,9 +84,8 @@ class Order:
 class Pause:
     asked_us: int
     told_us: int
-    since_ms: int
     until_us: int
-    extends: bool
+    version: int  # that ends it
     missing: frozenset[int]  # ranges that had not taken it when it was answered
 
 
@@ -104,8 +103,7 @@ class Hand:
         self.pauses = self._pauses()
         self.erased = {one.alias: one for one in erasures.read(evidence)}
         self.names = {one.body["player"]: one for one in self.orders if one.what == "name" and one.done}
-        self.versions = [Hunt.read(evidence.run["hunt"], self.epoch_ms)]
-        self._check_versions([page["body"] for page in evidence.shown("version")])
+        self.versions = Versions(evidence, findings)
         self.ended_us = max((order.told_us for order in self.orders), default=0)
 
     def counts(self) -> dict[str, int]:
@@ -154,7 +152,7 @@ class Hand:
         made = [order for order in self.orders if order.made(one)]
         return min(made, key=off_us) if made else None
 
-    # --- Pauses, and the versions that end them ---------------------------------------------------
+    # --- Pauses -----------------------------------------------------------------------------------
 
     def _pauses(self) -> list[Pause]:
         made = []
@@ -163,32 +161,17 @@ class Hand:
             if order.what == "pause":
                 begun = order
             elif begun is not None:
-                made.append(Pause(begun.asked_us, begun.told_us, begun.answer["since_ms"],
+                made.append(Pause(begun.asked_us, begun.told_us,
                                   int(order.answer["active_from_epoch"]) * self.epoch_ms * 1000,
-                                  order.body["extends"], frozenset(begun.answer["missing_ranges"])))
+                                  order.answer["version"], frozenset(begun.answer["missing_ranges"])))
                 begun = None
         return made
 
-    def _check_versions(self, pages: list[Json]) -> None:
-        """The first is known already; each later one resumes the hunt."""
-        for pause, page in zip(self.pauses, sorted(pages, key=lambda one: int(one["version"]))[1:]):
-            by_us = pause.until_us - 1000 * pause.since_ms if pause.extends else 0
-            right = moved(self.versions[-1], 1000 * pause.since_ms, by_us, pause.until_us)
-            told = Hunt.read(page, self.epoch_ms, right.begun_us)
-            if told != right:
-                self.findings.add("exact", f"version {page['version']} has the wrong times",
-                                  told=str(told), right=str(right))
-            self.versions.append(told)
-        if pages and len(pages) != 1 + len(self.pauses):
-            self.findings.add("exact", f"there are {len(pages)} versions after {len(self.pauses)} pauses")
-
-    def hunt_at(self, t_us: int) -> Hunt:
-        return next((hunt for hunt in reversed(self.versions) if hunt.active_us <= t_us), self.versions[0])
-
     def check_pause(self, line: Json) -> None:
         """An answer that says that the hunt is paused."""
-        t_us = int(line["result"]["hlc"]) >> 12
-        if not any(pause.asked_us - OFF_US <= t_us < pause.until_us for pause in self.pauses):
+        t_us, number = int(line["result"]["hlc"]) >> 12, line["result"]["range"]
+        if not any(pause.asked_us - OFF_US <= t_us and (
+                t_us < pause.until_us or self.versions.may_lack(number, pause.version, t_us)) for pause in self.pauses):
             self.findings.add("exact", "an action was rejected as paused while the hunt was running", answer=line)
 
     def check_pauses(self, actions: Iterable[Action]) -> None:
@@ -263,24 +246,12 @@ class Hand:
                                   told=hunt, right=told[-1])
 
 
-def moved(hunt: Hunt, since_us: int, by_us: int, active_us: int) -> Hunt:
-    """As it is after a pause that began at `since_us`. A freeze that had begun by then stays."""
-    def later(time_us: Any) -> Any:
-        return None if time_us is None else time_us + by_us
-
-    frozen = hunt.frozen_us is not None and hunt.frozen_us <= since_us
-    return replace(
-        hunt, active_us=active_us, begun_us=hunt.begun_us + by_us, opens_us=later(hunt.opens_us),
-        closes_us=later(hunt.closes_us), frozen_us=hunt.frozen_us if frozen else later(hunt.frozen_us),
-        treasures=tuple(replace(one, window_us=one.window_us and (
-            one.window_us[0] + by_us, one.window_us[1] + by_us)) for one in hunt.treasures))
-
-
 def check(evidence: Evidence, actions: dict[tuple[str, int], Action], findings: Findings) -> Hand:
     hand = Hand(evidence, findings)
     if hand.corrections:
         hand.check_orders()
         hand.check_receipts(actions)
+    hand.versions.check_receipts(actions.values())
     hand.check_pauses(list(actions.values()))
     hand.check_message(evidence.shown("hunts"))
     return hand

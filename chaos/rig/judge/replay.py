@@ -27,7 +27,7 @@ class Replay:
         self.findings, self.hand = findings, hand
         self.orders = evidence.shown("hand")
         self.epoch_ms: int = evidence.run["epoch_ms"]
-        self.hunt = hand.versions[0]  # what no pause moves
+        self.hunt = hand.versions.hunts[0]  # for what no later version changes
         self.players: dict[str, Player] = {}
         self.members: dict[int, list[Player]] = {}  # by range
         self.reacted: list[tuple[int, str, str, bool]] = []  # epoch, to, emoji, for certain: not settled yet
@@ -75,19 +75,19 @@ class Replay:
     def rulings(self, player: Player, action: Action, settled: int) -> list[Ruling]:
         awarded = self.awarded.get(settled, {})
         t_us = int(action.first["hlc"]) >> 12
-        hunt = self.hand.hunt_at(t_us)
         # A miss leaves no receipt, so a late try may or may not have moved the player.
         positions = [(place, since_us) for place, sent_us in self.late_places.get(player.id, ())
                      for since_us in (min(sent_us, t_us), t_us)
-                     if hunt.max_speed_misses and t_us < self.late_until[player.id]]
+                     if self.hunt.max_speed_misses and t_us < self.late_until[player.id]]
         return [judge(hunt, moved, action.sent, t_us,
                       View(settled, lambda one: awarded.get(one, 0) - self.back(one, settled + 1), received))
+                for hunt in self.hand.versions.judging(action.first)
                 for moved in (player, *(replace(player, position=position) for position in positions))
                 for received in self.received(player, settled)]
 
     def may_lack_token(self, player: Player, t_us: int) -> bool:
         """A late try may have taken one of `rate`. A player who keeps to the limit never regains it."""
-        hunt, late = self.hand.hunt_at(t_us), self.late_tries[player.id]
+        hunt, late = self.hunt, self.late_tries[player.id]
         return hunt.rate is not None and bucket_units(hunt, player, t_us) < (1 + late) * hunt.rate[1] * 1000
 
     def back(self, treasure: str, before: int) -> int:
@@ -230,12 +230,15 @@ class Replay:
     # --- The end of an epoch ----------------------------------------------------------------------
 
     def settle(self, epoch: int) -> None:
-        """The earliest claims win, in the order of (hlc, range)."""
+        """The earliest claims win, in the order of (hlc, range). Ranges may have judged a treasure's claims by
+        different versions; the lowest of their supplies then counts for all of the epoch."""
         awarded = dict(self.awarded.get(epoch - 1, {}))
         pending = sorted(((claim.hlc, player.range, player, claim)
                           for player in self.players.values() for claim in player.claims
                           if claim.limited and claim.epoch == epoch), key=lambda one: one[:2])
-        supply = {one.id: one.supply for one in self.hunt.treasures}
+        supply: dict[str, int] = {}
+        for *_, claim in pending:
+            supply[claim.treasure] = min(claim.supply, supply.get(claim.treasure, claim.supply))
         for hlc, number, player, claim in pending:
             if awarded.get(claim.treasure, 0) >= supply[claim.treasure] + self.back(claim.treasure, epoch):
                 continue
@@ -293,6 +296,8 @@ class Replay:
             if player.id not in self.wrong:
                 shown[player.range][player.id] = (int(entry["score"]), int(entry["hlc"]))
         for number, low in self.settled.items():
+            if number in board["missing_ranges"]:
+                continue
             for settled in range(low, max(epoch, low + 1)):
                 if self.standings(number, settled) == shown[number]:
                     self.settled[number] = settled
@@ -305,7 +310,7 @@ class Replay:
         self.ranks(epoch, board)
 
     def ranks(self, epoch: int, board: Json) -> None:
-        if not self.all_known:
+        if not self.all_known or board["missing_ranges"]:
             return
         count = sum(not player.banned for player in self.players.values())
         if board["players"] != count:

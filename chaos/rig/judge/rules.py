@@ -89,6 +89,7 @@ class Hunt:
     max_speed_misses: bool = False
     route: Route | None = None
     late_us: int = 0
+    version: int = field(default=1, compare=False)
 
     @staticmethod
     def read(page: dict[str, Any], epoch_ms: int, begun_us: int | None = None) -> "Hunt":
@@ -111,7 +112,8 @@ class Hunt:
             frozen_us=time_us(page["frozen_at"]) if "frozen_at" in page else None,
             max_speed_misses=page.get("max_speed_misses", False),
             route=Route.read(page["route"]) if "route" in page else None,
-            late_us=page.get("late_ms", 0) * 1000)
+            late_us=page.get("late_ms", 0) * 1000,
+            version=int(page.get("version", 1)))
 
     def has_closed(self, t_us: int) -> bool:
         return self.closes_us is not None and t_us >= self.closes_us
@@ -129,6 +131,7 @@ class Claim:
     limited: bool
     won: bool = False  # of a limited one, once its epoch is settled
     voided: bool = False  # by hand: it is not his, and brings nothing
+    supply: int = 0  # in the version that judged it
 
 
 @dataclass
@@ -365,4 +368,5 @@ def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epo
         player.clicks.setdefault(treasure.id, []).append(hlc)
     if ruling.outcome in ACCEPTED:
         player.clicks.pop(treasure.id, None)
-        player.claims.append(Claim(action["seq"], treasure.id, epoch, hlc, ruling.points, treasure.supply > 0))
+        player.claims.append(Claim(action["seq"], treasure.id, epoch, hlc, ruling.points, treasure.supply > 0,
+                                   supply=treasure.supply))

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from judge import answers, erasures, fairness, frozen, hand as by_hand, rallies, views, zones
+from judge import answers, availability, erasures, fairness, frozen, hand as by_hand, rallies, views, zones
 from judge.evidence import Action, Evidence, Json, gather
 from judge.findings import BROKEN, PROMISES, Findings
 from judge.replay import Replay
@@ -108,23 +108,29 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     findings = Findings(NEED_ORDERS if evidence.run.get("orders_unknown") else ())
     evidence = erasures.split(evidence, findings)
     actions = gather(evidence.history)
-    boards = views.check(evidence, findings)
+    ranges = {line["player"]: line["result"]["range"] for line in evidence.history if "range" in line.get("result", {})}
+    hand = by_hand.check(evidence, actions, findings)
+    boards = views.check(evidence, hand.versions, findings)
     fairness.check(evidence.run, findings)
     rallies.check(evidence.run, findings)
     # These checks have deadlines, which an overloaded machine explains.
     overdue = Findings()
-    zones.check(evidence.run, evidence.shown("cluster"), overdue if late_worst_ms(evidence) >= LATE_MS else findings)
+    timed = overdue if late_worst_ms(evidence) >= LATE_MS else findings
+    zones.check(evidence.run, evidence.shown("cluster"), timed)
+    outages = availability.check(evidence, ranges, findings, timed)
+    hand.versions.check_deadlines(actions.values(), timed)
     moved_ms = abs(evidence.run["clock_moved_ms"])
     answers.check(actions, moved_ms < MOVED_MS, findings)
     answers.check_reads(actions, evidence.shown("read"), findings)
-    hand = by_hand.check(evidence, actions, findings)
-    frozen.check(hand, evidence.run, evidence.shown("visit"), boards, findings)
+    frozen.check(hand, evidence.run, evidence.shown("visit"), boards, ranges, findings)
     replay = Replay(evidence, actions, hand, findings)
-    replay.run(boards, bodies(evidence.shown("awards")), bodies(evidence.shown("player")))
+    replay.run(views.partial_boards(evidence.shown("board")) | boards, bodies(evidence.shown("awards")),
+               bodies(evidence.shown("player")))
     for page in evidence.shown("awards") if replay.all_known else []:
         if page["asked_us"] > hand.ended_us:
             replay.marks(page["body"])
     little = proves_little(evidence, replay) + [one["sentence"] for one in overdue.examples]
+    little += [sentence for outage in outages for sentence in outage["unexercised"]]
     late_ms = late_worst_ms(evidence)
     if little and late_ms >= LATE_MS:
         little.append(f"this machine was overloaded: the rig itself lagged by {late_ms:.0f} ms")
@@ -156,6 +162,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
             "paths": dict(sorted(replay.paths.items())),
             "by_hand": hand.counts(),
             "rallies": len(evidence.run.get("rallies", [])),
+            "outages": outages,
             "late_worst_ms": late_worst_ms(evidence),
         },
     }

@@ -1,7 +1,10 @@
 """What nodes show beside answers: it is the same on all of them, and stays as it is."""
 
+from collections.abc import Collection
+
 from judge.evidence import Evidence, Json
 from judge.findings import Findings
+from judge.versions import Versions
 
 WINNER = ("place", "player", "hlc", "range", "epoch")
 
@@ -42,12 +45,12 @@ def check_epochs(pages: list[Json], findings: Findings) -> None:
                              nodes=(first[1]["node"], page["node"]))
 
 
-def complete_boards(pages: list[Json], findings: Findings) -> dict[int, Json]:
-    """One for each epoch; another node, or a later time, shows the same. `frozen_epoch` is no part of the
-    board: a pause that begins just before the freeze moves it."""
+def complete_boards(pages: list[Json], findings: Findings, moved: Collection[int] = ()) -> dict[int, Json]:
+    """One for each epoch; another node, or a later time, shows the same. moved: the values that `frozen_epoch` had
+    while a freeze that had begun was postponed. A board may then name any of them, or none."""
     boards: dict[int, Json] = {}
     for page in pages:
-        body = {key: value for key, value in page["body"].items() if key != "frozen_epoch"}
+        body = {key: value for key, value in page["body"].items() if key != "frozen_epoch" or int(value) not in moved}
         if body["state"] != "complete":
             continue
         first = boards.setdefault(int(body["epoch"]), body)
@@ -58,8 +61,16 @@ def complete_boards(pages: list[Json], findings: Findings) -> dict[int, Json]:
     return boards
 
 
-def check_awards(pages: list[Json], findings: Findings) -> None:
-    """Who won stays: each list begins with the one before it."""
+def partial_boards(pages: list[Json]) -> dict[int, Json]:
+    """For each epoch, the one with the most ranges."""
+    boards = sorted((page["body"] for page in pages if page["body"]["state"] == "partial"),
+                    key=lambda body: -len(body["missing_ranges"]))
+    return {int(body["epoch"]): body for body in boards}
+
+
+def check_awards(pages: list[Json], supplies: dict[str, int], findings: Findings) -> None:
+    """Who won stays: each list begins with the one before it. supplies: the highest in any version, because
+    lowering one takes nothing back."""
     longest: dict[str, list[Json]] = {}
     for page in pages:
         for treasure in page["body"]["awards"]:
@@ -71,9 +82,9 @@ def check_awards(pages: list[Json], findings: Findings) -> None:
             if longer[:len(shorter)] != shorter:
                 findings.add("final", f"the winners of {name} have changed", one=before,
                              other=winners)
-            if "supply" in treasure and len(standing) > treasure["supply"]:
+            if len(standing) > supplies[name]:
                 findings.add("supply", f"{name} was awarded {len(standing)} times, but its supply is "
-                             f"{treasure['supply']}", winners=winners)
+                             f"{supplies[name]}", winners=winners)
             longest[name] = longer
 
 
@@ -108,12 +119,12 @@ def check_replayed(replayed: Json, findings: Findings) -> None:
         findings.add("same", f"the archives of group {one['group']} do not reproduce its state: {one['why']}")
 
 
-def check(evidence: Evidence, findings: Findings) -> dict[int, Json]:
+def check(evidence: Evidence, versions: Versions, findings: Findings) -> dict[int, Json]:
     check_ends(evidence.run, findings)
     check_replayed(evidence.run.get("replayed", {}), findings)
     recovered = sum(fault.get("recovers", False) for fault in evidence.run["faults"])
     check_clusters(evidence.shown("cluster"), recovered, findings)
     check_epochs(evidence.shown("epoch"), findings)
-    check_awards(evidence.shown("awards"), findings)
+    check_awards(evidence.shown("awards"), versions.highest_supplies(), findings)
     check_proofs(evidence.shown("proof"), findings)
-    return complete_boards(evidence.shown("board"), findings)
+    return complete_boards(evidence.shown("board"), findings, versions.moved_freezes())

@@ -11,8 +11,10 @@ from typing import Any, Callable
 from asking import ask
 from clock import follow_wall, now_us
 from failure import Failure
+from judge.versions import VERSIONS_LEVEL
 from play.after import After
 from play.ageing import Facts, level_of
+from play.editor import Editor
 from play.hunt import ROUTES_LEVEL, make, with_routes
 from play.load import Load
 from play.organiser import Organiser
@@ -47,7 +49,8 @@ class Game:
         self.late: list[tuple[int, float]] = []
         self.hunt: Json = {}
         self.level = 0  # of the cluster, when the hunt was published
-        self.by_hand = rules.settings.get("organiser", 0) > 0  # somebody corrects what happens
+        self.organiser = Editor if rules.settings["editor"] else Organiser
+        self.by_hand = rules.settings["organiser"] + rules.settings["editor"] > 0  # somebody corrects what happens
         self.orders_unknown = False  # the effects of the organiser's operations could not be read back
         self.begun_us = self.healed_us = 0
 
@@ -69,6 +72,8 @@ class Game:
             hunt = with_routes(hunt, begins_ms, seconds, chance)
         if self.rules.settings["teams"] and self.level < RALLY_LEVEL:
             raise Failure(f"'teams 1' needs level {RALLY_LEVEL}, but the cluster is at level {self.level}")
+        if self.rules.settings["editor"] and self.level < VERSIONS_LEVEL:
+            raise Failure(f"'editor 1' needs level {VERSIONS_LEVEL}, but the cluster is at level {self.level}")
         self.hunt = self.publish(hunt, new)
 
     def delete_hunt(self) -> None:
@@ -123,12 +128,14 @@ class Game:
         beside = ThreadPoolExecutor(1)
         rallying = beside.submit(rallies.run) if rules.settings["teams"] else None
         try:
-            with Watch(self.servers, rules.hunt, rules.folder, self.by_hand) as watch, Organiser(
+            with Watch(self.servers, rules.hunt, rules.folder, self.by_hand) as watch, self.organiser(
                     self._running, rules.hunt, rules.seed, rules.settings["seconds"], watch) as organiser:
                 if self.by_hand:
                     organiser.start(self.level)
                 self.attempt(meanwhile)
                 self.history = load.end()
+                if self.level >= VERSIONS_LEVEL:  # so no node runs an earlier release
+                    self.history = [{**line, "single_attempt": "failed_at" not in line} for line in self.history]
                 rules.say("healing the cluster and retrying unanswered actions")
                 healed = self.attempt(mend)
                 self.healed_us = now_us()

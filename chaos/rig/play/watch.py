@@ -15,6 +15,7 @@ from stage.server import Server
 EACH_S = 0.4
 METRICS_S = 2.0
 WAIT_S = 1.0
+STALLED_S = 3.0
 KEPT = 16  # epochs that nodes keep
 
 
@@ -95,7 +96,7 @@ class Watch:
             self.late.tick()
 
     def _follow(self, node: Server) -> None:
-        seen = 0
+        seen, looked = 0, time.monotonic()
         metrics = Metrics(node, self.folder / f"{node.name}.metrics")
         while not self.over.wait(EACH_S):
             if node.runs:
@@ -104,13 +105,26 @@ class Watch:
                 continue
             latest = node.page("/v1/epochs/latest", WAIT_S)
             if latest is None or int(latest["epoch"]) <= seen:
+                if time.monotonic() > looked + STALLED_S:
+                    self._look_partial(node)
+                    looked = time.monotonic()
                 continue
+            looked = time.monotonic()
             self.look(node, "awards", f"/v1/hunts/{self.hunt}/awards?limit=1000")
             self.prove(node)
             seen = self.epochs(node, max(seen + 1, int(latest["epoch"]) - 1), int(latest["epoch"]))
             self._read_somebody(node)
             if self.visits:
                 self.visit(node, int(latest["epoch"]), latest["state"] == "complete")
+
+    def _look_partial(self, node: Server) -> None:
+        """No epoch completes while a range is lost, but boards go on."""
+        asked = now_us()
+        board = node.page(f"/v1/hunts/{self.hunt}/leaderboard?limit=1000", WAIT_S)
+        if board is not None and board["state"] == "partial":
+            self.note(node, "board", board, asked)
+            if self.visits:
+                self.visit(node, int(board["epoch"]), complete=False)
 
     def visit(self, node: Server, latest: int, complete: bool) -> None:
         """As anybody does, who may not see everything: the board, and that of an epoch."""

@@ -66,12 +66,12 @@ class Cluster:
 
         self.outside = {node.name for node in self.nodes[nodes:]}  # not yet members, or no more
 
-    def back_up(self, file: Path) -> None:
-        """By any node: they are all well."""
-        node = self.members_now[0]
+    def back_up(self, file: Path, node: Node | None = None, options: tuple[str, ...] = ()) -> None:
+        """node: by default any, when they are all well."""
+        node = node or self.members_now[0]
         done = subprocess.run(
             [str(self.programs.load.with_name("cairnctl")), "--node", node.url, "--token-file",
-             str(node.token_file), "backup", str(file)],
+             str(node.token_file), "backup", str(file), *options],
             stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=BACKUP_S, check=False)
         if done.returncode != 0:
             raise Failure(f"the backup failed: {done.stderr.strip()}")

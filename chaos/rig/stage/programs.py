@@ -13,7 +13,10 @@ class Release:
     keys: tuple[str, ...]  # the rig's settings that it has too
 
 
-RELEASES = {1: Release("f6ad2cb", ()), 2: Release("bb513f9", ("archive.directory",))}  # 0.1.0 and 0.2.0
+RELEASES = {  # 0.1.0, 0.2.0 and 0.3.0
+    1: Release("f6ad2cb", ()), 2: Release("bb513f9", ("archive.directory",)),
+    3: Release("065bc301", ("archive.directory", "http.threads", "limits.connections", "limits.readers", "node.zone",
+                            "cluster.round_trip_ms", "cluster.preferred_zone"))}
 
 
 def if_there(path: Path) -> Path | None:

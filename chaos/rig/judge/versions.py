@@ -1,0 +1,182 @@
+"""The versions of the hunt: each is what a request asked for, and each claim is judged by one that may be in force.
+
+No range uses a version before its first epoch, and none returns to an older one. Below level 12, every range uses it
+from that epoch on. From level 12, a range that the response named in `missing_ranges` may keep an older version
+until it hears of the new one."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+
+from judge.evidence import Action, Evidence, Json
+from judge.fairness import RECOVERY_US, undone_us
+from judge.findings import Findings
+from judge.rules import Hunt
+
+VERSIONS_LEVEL = 12
+LATE_MAX_US = 86400 * 1000000  # the limit of `late_ms`
+
+
+@dataclass(frozen=True)
+class Rollout:
+    """The response to the request that created a version."""
+
+    returned_us: int
+    missing: frozenset[int]
+
+
+def extended(hunt: Hunt, since_us: int, by_us: int, level: int) -> Hunt:
+    """The hunt after `resume --extend`, for a pause that began at `since_us`. A freeze that had begun by then stays."""
+    if level >= VERSIONS_LEVEL and hunt.closes_us is not None and since_us >= hunt.closes_us:
+        is_late = since_us < hunt.closes_us + hunt.late_us
+        return replace(hunt, late_us=min(hunt.late_us + by_us, LATE_MAX_US)) if is_late else hunt
+
+    def later(time_us: int | None) -> int | None:
+        return None if time_us is None else time_us + by_us
+
+    frozen = hunt.frozen_us is not None and hunt.frozen_us <= since_us
+    return replace(
+        hunt, begun_us=hunt.begun_us + by_us, opens_us=later(hunt.opens_us), closes_us=later(hunt.closes_us),
+        frozen_us=hunt.frozen_us if frozen else later(hunt.frozen_us),
+        treasures=tuple(replace(one, window_us=one.window_us and (one.window_us[0] + by_us, one.window_us[1] + by_us))
+                        for one in hunt.treasures))
+
+
+def stamp_us(result: Json) -> int:
+    return int(result["hlc"]) >> 12
+
+
+def versioned(actions: Iterable[Action]) -> list[Action]:
+    """Those whose result names its version, in the order of their stamps."""
+    return sorted((one for one in actions if one.answers and {"hlc", "definition_version"} <= one.first.keys()),
+                  key=lambda one: int(one.first["hlc"]))
+
+
+class Versions:
+    def __init__(self, evidence: Evidence, findings: Findings) -> None:
+        self.run, self.findings = evidence.run, findings
+        self.level: int = self.run.get("level", 0)
+        self.epoch_us: int = 1000 * self.run["epoch_ms"]
+        self.hunts = [Hunt.read(self.run["hunt"], self.run["epoch_ms"])]
+        self.rollouts: dict[int, Rollout] = {}
+        self.orders = [one for one in evidence.shown("hand") if one["body"]["status"] == 200
+                       and one["body"]["what"] in ("publish", "pause", "resume")]
+        if pages := sorted((one["body"] for one in evidence.shown("version")), key=lambda one: int(one["version"])):
+            self._read(pages[1:])
+
+    # --- What each version must be ------------------------------------------------------------------
+
+    def _read(self, pages: list[Json]) -> None:
+        creators: dict[int, tuple[Json, int]] = {}  # the request, and the start of the last pause before it
+        since_us = 0
+        for order in self.orders:
+            answer = order["body"]["answer"]
+            if order["body"]["what"] == "pause":
+                since_us = 1000 * answer["since_ms"]
+            else:
+                creators.setdefault(answer["version"], (order, since_us))
+        for page in pages:
+            creator = creators.pop(page["version"], None)
+            expected = [self._created_by(*creator)] if creator else self._published_late(page)
+            actual = Hunt.read(page, self.run["epoch_ms"], (expected or self.hunts)[-1].begun_us)
+            if actual not in expected:
+                self.findings.add("exact", f"version {page['version']} is not what the organiser asked for",
+                                  actual=str(actual), expected=str(expected))
+            self.hunts.append(actual)
+            self.rollouts[actual.version] = self._rollout(creator[0] if creator else None, actual)
+        for version in creators.keys() - {self.hunts[0].version}:
+            self.findings.add("kept", f"version {version} was acknowledged but does not exist")
+
+    def _published(self, order: Json, epoch: str) -> Hunt:
+        page = {**order["body"]["body"], "active_from_epoch": epoch}
+        return Hunt.read(page, self.run["epoch_ms"], self.hunts[-1].begun_us)
+
+    def _created_by(self, order: Json, since_us: int) -> Hunt:
+        epoch = order["body"]["answer"]["active_from_epoch"]
+        if order["body"]["what"] == "publish":
+            return self._published(order, epoch)
+        hunt = replace(self.hunts[-1], active_us=int(epoch) * self.epoch_us)
+        return extended(hunt, since_us, hunt.active_us - since_us, self.level) if order["body"]["extends"] else hunt
+
+    def _published_late(self, page: Json) -> list[Hunt]:
+        """An attempt that the organiser gave up on may still have created a version."""
+        return [self._published(order, page["active_from_epoch"]) for order in self.orders
+                if order["body"]["what"] == "publish" and order["body"]["tries"] > 1]
+
+    def _rollout(self, order: Json | None, hunt: Hunt) -> Rollout:
+        """If the response to the attempt that created the version was lost, any range may have been missing."""
+        if self.level < VERSIONS_LEVEL:
+            # The level may have risen during the run, and the response then has the list.
+            missing = order["body"]["answer"].get("missing_ranges") if order else None
+            if missing is None:
+                return Rollout(0, frozenset())
+        if order is None or order["body"]["tries"] > 1:
+            return Rollout(order["at_us"] if order else hunt.active_us, frozenset(range(self.run["ranges"])))
+        return Rollout(order["at_us"], frozenset(order["body"]["answer"]["missing_ranges"]))
+
+    # --- Which version may judge --------------------------------------------------------------------
+
+    def _is_missing(self, number: int, version: int) -> bool:
+        return version in self.rollouts and number in self.rollouts[version].missing
+
+    def may_lack(self, number: int, version: int, t_us: int) -> bool:
+        """Whether the range may not have heard of the version by then. One that was down catches up before it judges;
+        one that was cut off needs some time."""
+        if not self._is_missing(number, version):
+            return False
+        returned_us = self.rollouts[version].returned_us
+        faults = [one for one in self.run["faults"] if not one["skipped"] and one["begun_us"] <= t_us]
+        if any(one.get("killed") and number in one["lost"]["ranges"] and returned_us <= one["ended_us"] <= t_us
+               for one in faults):
+            return False
+        return t_us <= max([returned_us, *map(undone_us, faults)]) + RECOVERY_US
+
+    def _newer(self, version: int, t_us: int) -> list[int]:
+        return [hunt.version for hunt in self.hunts if hunt.version > version and hunt.active_us <= t_us]
+
+    def judging(self, result: Json) -> list[Hunt]:
+        """The version that the result names. The stored result of a miss names none: then all that may have judged it,
+        the newest first."""
+        if named := [hunt for hunt in self.hunts if hunt.version == result.get("definition_version")]:
+            return named
+        t_us = stamp_us(result)
+        return [hunt for hunt in reversed(self.hunts) if hunt.active_us <= t_us and all(
+            self._is_missing(result["range"], newer) for newer in self._newer(hunt.version, t_us))] or self.hunts[:1]
+
+    def check_receipts(self, actions: Iterable[Action]) -> None:
+        active_us = {hunt.version: hunt.active_us for hunt in self.hunts}
+        reached: dict[int, int] = {}
+        for action in versioned(actions):
+            number, version, t_us = action.first["range"], action.first["definition_version"], stamp_us(action.first)
+            if t_us < active_us.get(version, t_us + 1):
+                problem = "which was not active yet"
+            elif version < reached.get(number, 0):
+                problem = f"after it had used version {reached[number]}"
+            elif not all(self._is_missing(number, newer) for newer in self._newer(version, t_us)):
+                problem = "although it had acknowledged a newer one"
+            else:
+                reached[number] = version
+                continue
+            self.findings.add("exact", f"range {number} judged a claim by version {version}, {problem}",
+                              answer=action.answers[0])
+
+    def check_deadlines(self, actions: Iterable[Action], findings: Findings) -> None:
+        for action in versioned(actions):
+            number, version, t_us = action.first["range"], action.first["definition_version"], stamp_us(action.first)
+            if any(self._is_missing(number, newer) and not self.may_lack(number, newer, t_us)
+                   for newer in self._newer(version, t_us)):
+                findings.add("exact", f"range {number} still judged by version {version} after it had returned",
+                             answer=action.answers[0])
+
+    # --- What the versions allow on other pages -----------------------------------------------------
+
+    def highest_supplies(self) -> dict[str, int]:
+        supplies: dict[str, int] = {}
+        for treasure in (one for hunt in self.hunts for one in hunt.treasures):
+            supplies[treasure.id] = max(treasure.supply, supplies.get(treasure.id, 0))
+        return supplies
+
+    def moved_freezes(self) -> set[int]:
+        """The last public epochs before and after a version that postponed a freeze which some node had seen begin."""
+        return {frozen_us // self.epoch_us - 1 for old, new in zip(self.hunts, self.hunts[1:])
+                if old.frozen_us and new.frozen_us and old.frozen_us != new.frozen_us
+                and old.frozen_us <= new.active_us + self.epoch_us for frozen_us in (old.frozen_us, new.frozen_us)}

@@ -1,0 +1,201 @@
+"""The judge's model of hunt versions: which version may judge a claim, which supply counts, and what a resume moves."""
+
+import sys
+import unittest
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
+
+from judge import answers, hand, views  # noqa: E402
+from judge.evidence import Evidence, gather  # noqa: E402
+from judge.findings import Findings  # noqa: E402
+from judge.replay import Replay  # noqa: E402
+from judge.rules import Hunt  # noqa: E402
+from judge.versions import LATE_MAX_US, Versions, extended  # noqa: E402
+
+Json = dict[str, Any]
+SECOND = 1000000  # also the length of an epoch
+LATE = 1  # the range that misses version 2
+
+
+def version(number: int, epoch: int, points: int = 10, supply: int = 3, **more: Any) -> Json:
+    return {"hunt": "park", "version": number, "active_from_epoch": str(epoch), "plane": "flat", "reactions": [],
+            "ties": "first", "claim_ttl_ms": 0, "clock_tolerance_ms": 0, "max_speed": 0, **more, "treasures": [
+                {"id": "cup", "at": {"x": 0, "y": 0}, "radius": 1, "points": points, "supply": supply}]}
+
+
+FIRST, SECOND_VERSION = version(1, 1), version(2, 100, points=20, supply=1)
+PARTITION = {"kind": "partition", "skipped": "", "begun_us": 90 * SECOND, "ended_us": 150 * SECOND}
+
+
+def order(what: str, at_s: float, answer: Json, **more: Any) -> Json:
+    return {"page": "hand", "asked_us": int(at_s * SECOND), "at_us": int(at_s * SECOND) + 1,
+            "body": {"what": what, "status": 200, "tries": 1, "answer": answer, **more}}
+
+
+def created(page: Json, missing: list[int] | None) -> Json:
+    return {"version": page["version"], "active_from_epoch": page["active_from_epoch"],
+            **({} if missing is None else {"missing_ranges": missing})}
+
+
+def claim(player: str, number: int, at_s: float, judged_by: Json, **result: Any) -> Json:
+    at_us = int(at_s * SECOND)
+    return {"player": player, "seq": 1, "x": 0, "y": 0, "time_ms": at_us // 1000, "node": "n1", "invoked_us": at_us,
+            "returned_us": at_us + 1, "result": {
+                "outcome": "pending", "treasure": "cup", "points": judged_by["treasures"][0]["points"], "score": "0",
+                "state": "pending", "replayed": False, "hlc": str(at_us << 12), "epoch": str(int(at_s)),
+                "range": number, "definition_version": judged_by["version"], **result}}
+
+
+def evidence(history: list[Json], orders: list[Json], pages: list[Json], **run: Any) -> Evidence:
+    return Evidence({"hunt": pages[0], "epoch_ms": 1000, "ranges": 2, "level": 12, "faults": [PARTITION], **run},
+                    history, orders + [{"page": "version", "body": page} for page in pages])
+
+
+def published(*history: Json, missing: list[int] | None = [LATE], tries: int = 1, **run: Any) -> Evidence:
+    publish = order("publish", 98, created(SECOND_VERSION, missing), body=SECOND_VERSION, tries=tries)
+    return evidence(list(history), [publish], [FIRST, SECOND_VERSION], **run)
+
+
+def replayed(made: Evidence) -> tuple[Replay, list[str]]:
+    findings, actions = Findings(), gather(made.history)
+    checked = hand.check(made, actions, findings)
+    checked.versions.check_deadlines(actions.values(), findings)
+    replay = Replay(made, actions, checked, findings)
+    replay.run({}, [], [])
+    return replay, [one["sentence"] for one in findings.examples]
+
+
+class Case(unittest.TestCase):
+    def assert_passes(self, made: Evidence) -> None:
+        self.assertEqual(replayed(made)[1], [])
+
+    def assert_finds(self, words: str, made: Evidence) -> None:
+        self.assertIn(words, "; ".join(replayed(made)[1]))
+
+
+class Receipts(Case):
+    def test_a_missing_range_may_judge_by_the_old_version(self) -> None:
+        self.assert_passes(published(claim("anna", LATE, 120, FIRST), claim("bo", 0, 120.5, SECOND_VERSION)))
+
+    def test_a_result_must_follow_the_version_that_it_names(self) -> None:
+        self.assert_finds("expected 10 points", published(claim("anna", LATE, 120, FIRST, points=20)))
+
+    def test_a_range_that_acknowledged_the_version_must_use_it(self) -> None:
+        self.assert_finds("had acknowledged a newer one", published(claim("anna", 0, 100, FIRST)))
+
+    def test_below_level_12_every_range_must_use_it(self) -> None:
+        self.assert_finds("had acknowledged a newer one",
+                          published(claim("anna", LATE, 100, FIRST), missing=None, tries=2, level=11))
+
+    def test_after_a_lost_response_any_range_may_have_been_missing(self) -> None:
+        self.assert_passes(published(claim("anna", 0, 100, FIRST), missing=[], tries=2))
+
+    def test_no_range_uses_a_version_before_its_epoch(self) -> None:
+        self.assert_finds("not active yet", published(claim("anna", LATE, 99.9, SECOND_VERSION)))
+
+    def test_no_range_returns_to_an_older_version(self) -> None:
+        self.assert_finds("after it had used version 2",
+                          published(claim("anna", LATE, 120, SECOND_VERSION), claim("bo", LATE, 120.5, FIRST)))
+
+    def test_a_range_that_was_cut_off_catches_up_soon(self) -> None:
+        self.assert_passes(published(claim("anna", LATE, 151, FIRST)))
+        self.assert_finds("after it had returned", published(claim("anna", LATE, 161, FIRST)))
+
+    def test_a_range_that_was_down_catches_up_before_it_judges(self) -> None:
+        down = {**PARTITION, "killed": True, "lost": {"ranges": [LATE]}}
+        self.assert_finds("after it had returned", published(claim("anna", LATE, 151, FIRST), faults=[down]))
+
+    def test_a_result_without_a_version_may_follow_any_that_its_range_may_have(self) -> None:
+        versions = Versions(published(), Findings())
+        for number, expected in ((0, [2]), (LATE, [2, 1])):
+            result = {"range": number, "hlc": str(120 * SECOND << 12)}
+            self.assertEqual([hunt.version for hunt in versions.judging(result)], expected)
+
+
+class Supplies(Case):
+    def winners(self, *history: Json) -> list[str]:
+        replay, findings = replayed(published(*history))
+        self.assertEqual(findings, [])
+        return [one["player"] for one in replay.winners["cup"]]
+
+    def test_the_lowest_supply_counts_for_all_claims_of_an_epoch(self) -> None:
+        late = [claim("anna", LATE, 120.1, FIRST), claim("bo", LATE, 120.2, FIRST)]
+        self.assertEqual(self.winners(*late, claim("cleo", 0, 120.3, SECOND_VERSION)), ["anna"])
+
+    def test_a_range_without_claims_in_the_epoch_does_not_lower_it(self) -> None:
+        late = [claim("anna", LATE, 120.1, FIRST), claim("bo", LATE, 120.2, FIRST)]
+        self.assertEqual(self.winners(*late, claim("cleo", 0, 121, SECOND_VERSION)), ["anna", "bo"])
+
+
+class Definitions(Case):
+    def test_a_version_must_be_what_was_published(self) -> None:
+        made = published()
+        made.pages[-1]["body"] = version(2, 100, points=21, supply=1)
+        self.assert_finds("not what the organiser asked for", made)
+
+    def test_an_acknowledged_version_must_exist(self) -> None:
+        made = published()
+        made.pages.pop()
+        self.assert_finds("acknowledged but does not exist", made)
+
+    def test_only_a_retried_publication_may_create_another_version(self) -> None:
+        for tries in (1, 2):
+            made = published(tries=tries)
+            made.pages.append({"page": "version", "body": version(3, 110, points=20, supply=1)})
+            self.assertEqual(len(replayed(made)[1]), 2 - tries)
+
+
+def resumed(history: list[Json], pages: list[Json], since_s: int = 95) -> Evidence:
+    return evidence(history, [order("pause", since_s, {"since_ms": 1000 * since_s, "missing_ranges": []}),
+                              order("resume", 98, created(pages[1], [LATE]), extends=True)], pages)
+
+
+class Pauses(Case):
+    def test_only_a_missing_range_stays_paused(self) -> None:
+        for number, findings in ((LATE, 0), (0, 1)):
+            held = claim("anna", number, 120, FIRST, outcome="not_open", why="paused")
+            self.assertEqual(len(replayed(resumed([held], [FIRST, version(2, 100)]))[1]), findings)
+
+    def test_an_extension_goes_by_the_phase_in_which_the_pause_began(self) -> None:
+        hunt = replace(Hunt.read(FIRST, 1000), closes_us=100, late_us=50)
+        for level, since_us, by_us, expected in ((12, 99, 7, (107, 50)), (12, 100, 7, (100, 57)),
+                                                 (12, 149, LATE_MAX_US, (100, LATE_MAX_US)), (12, 150, 7, (100, 50)),
+                                                 (11, 150, 7, (107, 50))):
+            after = extended(hunt, since_us, by_us, level)
+            self.assertEqual((after.closes_us, after.late_us), expected)
+
+    def test_frozen_epoch_may_differ_only_while_a_freeze_that_had_begun_is_postponed(self) -> None:
+        for frozen, moved, named, findings in (("01:37", "01:42", "96", 0), ("01:37", "01:42", "95", 1),
+                                               ("03:00", "03:05", "179", 1)):
+            pages = [version(1, 1, frozen_at=f"1970-01-01T00:{frozen}Z"),
+                     version(2, 100, frozen_at=f"1970-01-01T00:{moved}Z")]
+            found, board = Findings(), {"epoch": "97", "state": "complete", "entries": []}
+            views.complete_boards([{"node": "n1", "body": body} for body in (board, {**board, "frozen_epoch": named})],
+                                  found, Versions(resumed([], pages), found).moved_freezes())
+            self.assertEqual(found.total, findings, found.examples)
+
+    def test_a_rejection_of_a_single_attempt_is_final(self) -> None:
+        held = claim("anna", 0, 97, FIRST, outcome="not_open", why="paused")
+        retry = {**claim("anna", 0, 100, FIRST, replayed=True), "invoked_us": 200 * SECOND, "returned_us": 201 * SECOND}
+        for single, expected in ((True, 1), (False, 0)):
+            findings = Findings()
+            answers.check_held(gather([{**held, "single_attempt": single}, retry])["anna", 1], findings)
+            self.assertEqual(findings.total, expected)
+
+
+class PartialBoards(Case):
+    def test_a_partial_board_has_the_players_of_the_ranges_that_are_not_missing(self) -> None:
+        first = {**FIRST, "treasures": [{"id": "cup", "at": {"x": 0, "y": 0}, "radius": 1, "points": 10}]}
+        made = evidence([claim("anna", LATE, 5, first, outcome="found", score="10")], [], [first])
+        for missing, expected in (([LATE], 0), ([0], 1)):
+            findings = Findings()
+            replay = Replay(made, gather(made.history), hand.Hand(made, findings), findings)
+            replay.run({5: {"entries": [], "missing_ranges": missing}}, [], [])
+            self.assertEqual(findings.total, expected, findings.examples)
+
+
+if __name__ == "__main__":
+    unittest.main()
