@@ -162,6 +162,8 @@ enum hunt_command_kind {
      * with INVALID if it has no active version. */
     HUNT_SET_ORGANISER,
     HUNT_REVOKE_ORGANISER, /* succeeds also if there is none */
+    HUNT_AWAIT_RANGES, /* changes nothing; `missing` lists the ranges that lack the newest version
+                        */
 };
 
 struct hunt_command {
@@ -211,6 +213,7 @@ struct cluster_event {
         struct {
             uint64_t token;
             const struct definition *definition; /* borrowed; numbers not yet assigned */
+            bool allow_missing; /* go ahead although ranges are lost, if the level permits */
         } define;
         const struct level_command
             *level_command; /* without its stamp; valid only during the step */

@@ -76,6 +76,8 @@ static void write_learned(const struct learned_message *learned, struct writer *
     put_u16(writer, learned->hunt);
     put_u32(writer, learned->version);
     put_u64(writer, learned->promise);
+    if (learned->purged)
+        put_u8(writer, 1);
 }
 
 static void read_learned(struct learned_message *learned, struct reader *reader)
@@ -84,6 +86,9 @@ static void read_learned(struct learned_message *learned, struct reader *reader)
     learned->hunt = take_u16(reader);
     learned->version = take_u32(reader);
     learned->promise = take_u64(reader);
+    learned->purged = reader_left(reader) > 0;
+    if (learned->purged && take_u8(reader) != 1)
+        reader->failed = true;
 }
 
 /* u32 count, each: u64 number, u16 token generation (FORWARD_TOKENS only), the action

@@ -87,27 +87,6 @@ static int compare_tally_items(const void *left, const void *right)
     return compare_tallies(left, right);
 }
 
-/* The ledgers of one epoch must agree on the version of each hunt. */
-static bool versions_agree(const struct settle_input *input)
-{
-    uint64_t known_epoch_next[HUNTS_MAX] = {0}; /* the version's epoch + 1 */
-    uint32_t versions[HUNTS_MAX] = {0};
-    for (uint32_t i = 0; i < input->ledger_count; i++) {
-        const struct settle_ledger *from = &input->ledgers[i];
-        for (uint32_t j = 0; j < from->ledger->hunt_count; j++) {
-            const struct ledger_hunt *hunt = &from->ledger->hunts[j];
-            if (hunt->hunt >= HUNTS_MAX)
-                return false;
-            if (known_epoch_next[hunt->hunt] == from->epoch + 1 &&
-                versions[hunt->hunt] != hunt->version)
-                return false;
-            known_epoch_next[hunt->hunt] = from->epoch + 1;
-            versions[hunt->hunt] = hunt->version;
-        }
-    }
-    return true;
-}
-
 static const struct settle_ledger *returning(const struct settle_input *input, uint32_t *ret_count)
 {
     const bool named = input->returning != NULL;
@@ -250,23 +229,61 @@ static uint32_t returned_before(const struct scratch *scratch, uint32_t key, uin
     return returned;
 }
 
-/* Reduces the candidates to the winners, sorted by (hunt, treasure, place). Returns false if
- * supplies disagree. */
-static bool pick_winners(struct scratch *scratch, const struct settle_input *input)
+/* Returns the first of the sorted candidates of this treasure and epoch, or NULL. */
+static struct settle_candidate *first_candidate(const struct scratch *scratch, uint32_t key,
+                                                uint64_t epoch)
+{
+    uint32_t low = 0, high = scratch->candidate_count;
+    while (low < high) {
+        const uint32_t middle = low + (high - low) / 2;
+        const struct settle_candidate *at = &scratch->candidates[middle];
+        if (treasure_key(at) < key || (treasure_key(at) == key && at->epoch < epoch))
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    struct settle_candidate *found = &scratch->candidates[low];
+    return low < scratch->candidate_count && treasure_key(found) == key && found->epoch == epoch
+               ? found
+               : NULL;
+}
+
+/* Gives the first candidate of each treasure and epoch the lowest supply in that epoch. */
+static void lower_supplies(struct scratch *scratch, const struct settle_input *input)
+{
+    uint32_t count;
+    const struct settle_ledger *ledgers = returning(input, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        for (uint32_t j = 0; j < ledgers[i].ledger->hunt_count; j++) {
+            const struct ledger_hunt *hunt = &ledgers[i].ledger->hunts[j];
+            for (uint32_t k = 0; k < hunt->treasure_count; k++) {
+                const struct ledger_treasure *treasure = &hunt->treasures[k];
+                struct settle_candidate *first = first_candidate(
+                    scratch, (uint32_t)hunt->hunt << 16 | treasure->number, ledgers[i].epoch);
+                if (first != NULL && treasure->supply < first->supply)
+                    first->supply = treasure->supply;
+            }
+        }
+    }
+}
+
+/* Reduces the candidates to the winners, sorted by (hunt, treasure, place). */
+static void pick_winners(struct scratch *scratch, const struct settle_input *input)
 {
     struct settle_candidate *list = scratch->candidates;
     if (scratch->candidate_count > 0)
         qsort(list, scratch->candidate_count, sizeof *list, compare_candidates);
+    lower_supplies(scratch, input);
     struct settle_candidate last = {.claim = NULL};
     struct engine_awarded given = {0};
     uint32_t won = 0, before_at = 0, return_at = 0;
     for (uint32_t i = 0; i < scratch->candidate_count; i++) {
-        const struct settle_candidate next = list[i];
+        struct settle_candidate next = list[i];
         const bool same_treasure = last.claim != NULL && treasure_key(&last) == treasure_key(&next);
         if (!same_treasure)
             given = awarded_before(input, treasure_key(&next), &before_at);
-        else if (last.epoch == next.epoch && last.supply != next.supply)
-            return false;
+        else if (last.epoch == next.epoch)
+            next.supply = last.supply;
         given.returned += returned_before(scratch, treasure_key(&next), next.epoch, &return_at);
         if (given.awarded < (uint64_t)next.supply + given.returned) {
             list[won] = next;
@@ -275,7 +292,6 @@ static bool pick_winners(struct scratch *scratch, const struct settle_input *inp
         last = next;
     }
     scratch->candidate_count = won;
-    return true;
 }
 
 /* Computes the new totals of each treasure with awards or returns. The winners must be sorted by
@@ -449,8 +465,6 @@ static void check_input(const struct settle_input *input)
 enum status settle_compute(const struct settle_input *input, struct settlement **ret_settlement)
 {
     check_input(input);
-    if (!versions_agree(input))
-        return STATUS_CORRUPT;
     struct scratch scratch;
     struct settlement *settlement = NULL;
     enum status status = scratch_init(&scratch, input);
@@ -459,9 +473,7 @@ enum status settle_compute(const struct settle_input *input, struct settlement *
     gather(&scratch, input);
     gather_returns(&scratch, input);
     add_up(&scratch);
-    status = pick_winners(&scratch, input) ? STATUS_OK : STATUS_CORRUPT;
-    if (status != STATUS_OK)
-        goto out;
+    pick_winners(&scratch, input);
     list_totals(&scratch, input);
     settlement = settlement_new(&scratch);
     if (settlement == NULL) {

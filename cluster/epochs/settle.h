@@ -7,6 +7,10 @@
  * others lose. `returned` counts the awards voided in earlier epochs. Both counts only grow, so no
  * place is assigned twice. The computation is pure and touches no range's state.
  *
+ * A range that has not heard of a version reports the earlier supply. The lowest among an epoch's
+ * ledgers then counts for all its candidates: with each range's own, a later claim could pass an
+ * earlier one. A ledger omits only claims behind `supply` others of its range, which cannot win.
+ *
  * settled_digest is a hash chain over all the cluster's awards, ordered by (epoch, hunt, treasure,
  * place). It reveals ranges that settled differently, and does not depend on how the epochs were
  * split into runs. */
@@ -59,7 +63,8 @@ struct settle_input {
     const struct engine_awarded *awarded;
     uint32_t awarded_count;
     uint64_t settled_digest; /* before `from`; 0 if nothing was settled */
-    /* The ledgers whose voided awards count, sorted like `ledgers`. NULL: use `ledgers`. */
+    /* The ledgers whose voided awards and supplies count, sorted like `ledgers`. NULL: use
+     * `ledgers`. */
     const struct settle_ledger *returning;
     uint32_t returning_count;
 };
@@ -79,8 +84,7 @@ struct settlement {
     uint32_t *reaction_ranges;         /* each recipient's range */
 };
 
-/* Returns STATUS_CORRUPT if ledgers of one epoch disagree on a supply or a version, which cannot
- * happen within one cluster, or STATUS_NO_MEMORY. */
+/* Can return STATUS_NO_MEMORY. */
 MUST_USE enum status settle_compute(const struct settle_input *input,
                                     struct settlement **ret_settlement);
 void settlement_free(struct settlement *settlement);

@@ -1,4 +1,5 @@
 cairn_sources(cairn_cluster
+    amendment.c
     awards.c
     board.c
     claims.c

@@ -4,19 +4,31 @@
 
 #include "cluster/base/check.h"
 
-/* The value that is derived from an interned encoding. */
+/* The value that is derived from an interned encoding. It remembers the last definition that was
+ * made from it, so that only the first of a node's ranges does that work. These links hold no
+ * reference: they would form cycles, and keep every later version alive. */
 struct decoded_definition {
     struct definition *definition;
-    struct definition *resumed; /* a reference to its last resumed form; NULL: none */
-    uint64_t resumed_ms;
+    struct decoded_definition *successor, *predecessor; /* NULL: none */
+    struct amendment amendment; /* that made the successor; all zeros: definition_resumed() */
+    uint64_t start_ms;
 };
+
+static void unlink_successor(struct decoded_definition *decoded)
+{
+    if (decoded == NULL || decoded->successor == NULL)
+        return;
+    decoded->successor->predecessor = NULL;
+    decoded->successor = NULL;
+}
 
 static void free_decoded(void *derived)
 {
     struct decoded_definition *decoded = derived;
+    unlink_successor(decoded->predecessor);
+    unlink_successor(decoded);
     decoded->definition->interned = NULL;
     definition_free(decoded->definition);
-    definition_free(decoded->resumed);
     free(decoded);
 }
 
@@ -71,19 +83,62 @@ static struct definition *share(struct intern_pool *pool, struct definition *def
     return shared;
 }
 
+/* Returns a new reference to the base's successor if it was made in this way, or else NULL. */
+static struct definition *find_successor(const struct definition *base,
+                                         const struct amendment *amendment, uint64_t start_ms)
+{
+    const struct decoded_definition *decoded = *intern_derived(base->interned);
+    if (decoded->successor == NULL || decoded->start_ms != start_ms ||
+        !amendment_equal(&decoded->amendment, amendment))
+        return NULL;
+    intern_hold(decoded->successor->definition->interned);
+    return decoded->successor->definition;
+}
+
+/* Like share(), for a definition that was made from the base. */
+static struct definition *share_successor(struct intern_pool *pool, const struct definition *base,
+                                          const struct amendment *amendment, uint64_t start_ms,
+                                          struct definition *made)
+{
+    struct definition *shared = share(pool, made);
+    if (shared == NULL)
+        return NULL;
+    struct decoded_definition *from = *intern_derived(base->interned);
+    struct decoded_definition *to = *intern_derived(shared->interned);
+    unlink_successor(from);
+    unlink_successor(to->predecessor);
+    from->successor = to;
+    to->predecessor = from;
+    from->amendment = *amendment;
+    from->start_ms = start_ms;
+    return shared;
+}
+
 struct definition *definition_resumed_shared(struct intern_pool *pool,
                                              const struct definition *definition, uint64_t start_ms)
 {
-    /* Without a shift the result would be the definition, which must not refer to itself. */
-    if (pool == NULL || definition->paused_at_ms == 0)
+    static const struct amendment none;
+    if (pool == NULL)
         return definition_resumed(definition, start_ms);
-    struct decoded_definition *decoded = *intern_derived(definition->interned);
-    if (decoded->resumed == NULL || decoded->resumed_ms != start_ms) {
-        definition_free(decoded->resumed);
-        decoded->resumed = share(pool, definition_resumed(definition, start_ms));
-        decoded->resumed_ms = start_ms;
-    }
-    if (decoded->resumed != NULL)
-        intern_hold(decoded->resumed->interned);
-    return decoded->resumed;
+    struct definition *known = find_successor(definition, &none, start_ms);
+    return known != NULL ? known
+                         : share_successor(pool, definition, &none, start_ms,
+                                           definition_resumed(definition, start_ms));
+}
+
+enum status definition_amend_shared(struct intern_pool *pool, const struct definition *base,
+                                    const struct amendment *amendment, uint64_t start_ms,
+                                    struct definition **ret_definition)
+{
+    if (pool == NULL)
+        return definition_amend(base, amendment, start_ms, ret_definition);
+    *ret_definition = find_successor(base, amendment, start_ms);
+    if (*ret_definition != NULL)
+        return STATUS_OK;
+    struct definition *amended;
+    const enum status status = definition_amend(base, amendment, start_ms, &amended);
+    if (status != STATUS_OK)
+        return status;
+    *ret_definition = share_successor(pool, base, amendment, start_ms, amended);
+    return *ret_definition != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }

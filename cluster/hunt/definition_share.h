@@ -7,6 +7,7 @@
 #define CAIRN_CLUSTER_HUNT_DEFINITION_SHARE_H
 
 #include "cluster/base/intern.h"
+#include "cluster/hunt/amendment.h"
 #include "cluster/hunt/definition.h"
 
 /* Like definition_decode(). */
@@ -18,5 +19,11 @@ MUST_USE enum status definition_decode_shared(struct intern_pool *pool,
 struct definition *definition_resumed_shared(struct intern_pool *pool,
                                              const struct definition *definition,
                                              uint64_t start_ms);
+
+/* Like definition_amend(), on the same terms. */
+MUST_USE enum status definition_amend_shared(struct intern_pool *pool,
+                                             const struct definition *base,
+                                             const struct amendment *amendment, uint64_t start_ms,
+                                             struct definition **ret_definition);
 
 #endif

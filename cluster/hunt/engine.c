@@ -105,6 +105,20 @@ enum status engine_activate(struct engine *engine, uint16_t hunt, uint32_t versi
     return hunt_state_activate(engine->hunts[hunt], version, definition, epoch);
 }
 
+enum status engine_date_treasures(struct engine *engine, uint16_t hunt,
+                                  const struct definition *definition, const uint64_t *first_epochs)
+{
+    CHECK(engine_hunt(engine, hunt) != NULL);
+    return hunt_state_date(engine->hunts[hunt], definition, first_epochs);
+}
+
+bool engine_changes_supply(const struct engine *engine, uint16_t hunt,
+                           const struct definition *definition)
+{
+    const struct hunt_state *known = engine_hunt(engine, hunt);
+    return known != NULL && hunt_state_changes_supply(known, definition);
+}
+
 static void fill_treasure(const struct hunt_state *hunt, uint16_t treasure, struct result *result)
 {
     result->treasure = treasure;

@@ -52,6 +52,16 @@ MUST_USE enum status engine_learn(struct engine *engine, uint16_t hunt,
 MUST_USE enum status engine_activate(struct engine *engine, uint16_t hunt, uint32_t version,
                                      const struct definition *definition, uint64_t epoch);
 
+/* Takes the first epoch of each of a learned definition's treasures, in its order, unless an
+ * earlier one is known. They must be below UINT64_MAX. Can return STATUS_NO_MEMORY. */
+MUST_USE enum status engine_date_treasures(struct engine *engine, uint16_t hunt,
+                                           const struct definition *definition,
+                                           const uint64_t *first_epochs);
+
+/* Returns true if activating the definition would change or remove a supply. */
+bool engine_changes_supply(const struct engine *engine, uint16_t hunt,
+                           const struct definition *definition);
+
 /* Ends the hunt permanently: it has no active version from here on. */
 void engine_end(struct engine *engine, uint16_t hunt);
 
@@ -261,6 +271,8 @@ void engine_limit_returned(struct engine *engine, uint16_t hunt, uint16_t treasu
 uint64_t engine_first_epoch(const struct engine *engine, uint16_t hunt);
 
 uint32_t engine_pending(const struct engine *engine);
+/* Returns true if the hunt has a pending claim that was made in this epoch. */
+bool engine_has_pending(const struct engine *engine, uint16_t hunt, uint64_t epoch);
 
 /* Settlement counters since this process created the engine. For metrics; not replicated. */
 struct engine_tally {

@@ -300,7 +300,10 @@ void engine_correct(struct engine *engine, const struct correction *correction,
         .player = players_find(&engine->players, correction->hunt, &correction->player),
     };
     *ret_corrected = (struct engine_corrected){.status = STATUS_NOT_FOUND};
-    if (work.player == NULL)
+    /* A void in a deleted hunt would put it into the settlements of ranges that have purged it. */
+    if (work.player == NULL ||
+        (engine->rules >= LEVEL_VERSIONS && correction->kind == CORRECTION_VOID &&
+         engine_hunt(engine, correction->hunt)->definition == NULL))
         return;
     ret_corrected->known = true;
     ret_corrected->status = apply_correction(&work);

@@ -158,11 +158,30 @@ void engine_close_epoch(struct engine *engine)
     given_clear(&engine->given);
 }
 
-static void take_awarded(struct engine *engine, const struct engine_awarded *awarded)
+/* Returns the hunt in which to store a treasure's totals, or NULL to ignore them. From
+ * LEVEL_VERSIONS on, a range may settle awards of a version that it has not logged. It must count
+ * them, or it would later assign other places than the other ranges do. */
+static struct hunt_state *hunt_of_totals(struct engine *engine,
+                                         const struct engine_awarded *awarded)
 {
     struct hunt_state *hunt = engine_hunt(engine, awarded->hunt);
-    const bool known = hunt != NULL && hunt_state_treasure_id(hunt, awarded->treasure) != NULL;
-    if (!known || awarded->awarded < hunt_state_awards(hunt, awarded->treasure)->awarded) {
+    if (engine->rules < LEVEL_VERSIONS)
+        return hunt != NULL && hunt_state_treasure_id(hunt, awarded->treasure) != NULL ? hunt
+                                                                                       : NULL;
+    if (awarded->hunt >= HUNTS_MAX || awarded->treasure >= TREASURE_NUMBERS_MAX)
+        return NULL;
+    if (hunt == NULL)
+        hunt = engine->hunts[awarded->hunt] = hunt_state_new(engine->config.range, engine->pool);
+    /* A replica that cannot apply the log must stop. It retries after a restart. */
+    CHECK(hunt != NULL);
+    hunt_state_reserve(hunt, awarded->treasure);
+    return hunt;
+}
+
+static void take_awarded(struct engine *engine, const struct engine_awarded *awarded)
+{
+    struct hunt_state *hunt = hunt_of_totals(engine, awarded);
+    if (hunt == NULL || awarded->awarded < hunt_state_awards(hunt, awarded->treasure)->awarded) {
         engine->tally.ignored++;
         return;
     }
@@ -409,6 +428,16 @@ uint64_t engine_first_epoch(const struct engine *engine, uint16_t hunt)
 uint32_t engine_pending(const struct engine *engine)
 {
     return claims_count(&engine->claims);
+}
+
+bool engine_has_pending(const struct engine *engine, uint16_t hunt, uint64_t epoch)
+{
+    const struct engine_settle_stretch stretch = pending_in(engine, epoch);
+    for (uint32_t n = stretch.first; n < stretch.end; n++) {
+        if (view_pending(engine, n).player->hunt == hunt)
+            return true;
+    }
+    return false;
 }
 
 const struct engine_tally *engine_tally(const struct engine *engine)

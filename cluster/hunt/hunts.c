@@ -196,6 +196,49 @@ static enum status enter_treasures(struct hunt_state *hunt, const struct definit
     return status;
 }
 
+enum status hunt_state_date(struct hunt_state *hunt, const struct definition *definition,
+                            const uint64_t *first_epochs)
+{
+    struct treasure_facts *facts = copy_facts(hunt, hunt->names_count);
+    if (facts == NULL)
+        return STATUS_NO_MEMORY;
+    for (uint32_t i = 0; i < definition->treasure_count; i++) {
+        CHECK(!is_new(hunt, &definition->treasures[i]));
+        uint64_t *known = &facts[definition->treasures[i].number].first_epoch_plus_1;
+        if (*known == 0 || first_epochs[i] < *known)
+            *known = first_epochs[i] + 1;
+    }
+    const enum status status = replace_facts(hunt, facts, hunt->names_count);
+    free(facts);
+    return status;
+}
+
+void hunt_state_reserve(struct hunt_state *hunt, uint16_t number)
+{
+    CHECK(number < TREASURE_NUMBERS_MAX);
+    if (number < hunt->names_count)
+        return;
+    const uint16_t count = (uint16_t)(number + 1);
+    struct treasure_facts *facts = copy_facts(hunt, count);
+    CHECK(facts != NULL);
+    const enum status status = replace_facts(hunt, facts, count);
+    CHECK(status == STATUS_OK);
+    free(facts);
+}
+
+bool hunt_state_changes_supply(const struct hunt_state *hunt, const struct definition *definition)
+{
+    uint32_t limited = 0, kept = 0;
+    for (uint16_t number = 0; number < hunt->names_count; number++)
+        limited += hunt_state_supply(hunt, number) != 0;
+    for (uint32_t i = 0; i < definition->treasure_count; i++) {
+        const struct treasure *treasure = &definition->treasures[i];
+        kept += treasure->supply != 0 && treasure->number < hunt->names_count &&
+                treasure->supply == hunt_state_supply(hunt, treasure->number);
+    }
+    return kept != limited;
+}
+
 enum status hunt_state_activate(struct hunt_state *hunt, uint32_t version,
                                 const struct definition *definition, uint64_t epoch)
 {
@@ -302,8 +345,8 @@ static enum status take_treasures(struct hunt_state *hunt, struct reader *reader
         take_awards(hunt, number, reader, rules);
         into->facts[number].first_epoch_plus_1 = take_u64(reader);
     }
-    /* The last number must have a name. */
-    if (into->names[into->count - 1].text[0] == '\0')
+    /* Only hunt_state_reserve() leaves the last number without a name. */
+    if (rules < LEVEL_VERSIONS && into->names[into->count - 1].text[0] == '\0')
         return STATUS_CORRUPT;
     const struct name *names = add_name_block(hunt, into->names, into->count);
     if (names == NULL)

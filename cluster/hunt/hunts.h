@@ -84,6 +84,18 @@ MUST_USE enum status hunt_state_learn(struct hunt_state *hunt, const struct defi
 MUST_USE enum status hunt_state_activate(struct hunt_state *hunt, uint32_t version,
                                          const struct definition *definition, uint64_t epoch);
 
+/* Takes the first epoch of each of a learned definition's treasures, in its order, unless an
+ * earlier one is known. Returns STATUS_NO_MEMORY, changing nothing. */
+MUST_USE enum status hunt_state_date(struct hunt_state *hunt, const struct definition *definition,
+                                     const uint64_t *first_epochs);
+
+/* Adds the number, without a name, if no learned version has reached it. Aborts if out of memory.
+ */
+void hunt_state_reserve(struct hunt_state *hunt, uint16_t number);
+
+/* Returns true if the definition changes the supply of a limited treasure, or removes one. */
+bool hunt_state_changes_supply(const struct hunt_state *hunt, const struct definition *definition);
+
 void hunt_state_end(struct hunt_state *hunt);
 
 /* Returns true if the definition's treasures all are registered with the same names and numbers. */

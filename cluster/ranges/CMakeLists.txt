@@ -7,6 +7,7 @@ cairn_sources(cairn_cluster
     range_ledger.c
     range_pauses.c
     range_player_commands.c
+    range_promises.c
     range_purge.c
     range_recover.c
     range_restore.c
@@ -14,4 +15,5 @@ cairn_sources(cairn_cluster
     range_state.c
     range_summary.c
     range_versions.c
-    settling.c)
+    settling.c
+    version_record.c)

@@ -1,9 +1,11 @@
 /* cluster/ranges/range_ended.h -- Deleted hunts, from their final version until their data is
  * purged.
  *
- * From the epoch of its final version on, no range judges the hunt's actions. Earlier claims are
- * settled as usual, because all ranges must compute the same winners. Once the range has settled
- * all earlier epochs, it purges the hunt's players, finds and boards. */
+ * A range stops judging the hunt when its final version, the tombstone, activates there. Earlier
+ * claims are settled as usual, because all ranges must compute the same winners, and so a range
+ * must keep the hunt's totals while any other may still take claims. DROP gives the epoch from
+ * which none does; below LEVEL_VERSIONS that is the tombstone's. Once the range has settled all
+ * earlier epochs, it purges the hunt's players, finds and boards. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_ENDED_H
 #define CAIRN_CLUSTER_RANGES_RANGE_ENDED_H
 
@@ -25,8 +27,10 @@ struct retired {
 /* A retired engine is freed after this many epoch closes. No result is held that long. */
 #define RANGE_ENDED_CLOSES_MAX 16
 
+#define ENDED_AWAITS_DROP UINT64_MAX
+
 struct range_ended {
-    uint64_t from[HUNTS_MAX]; /* epoch of the deletion; 0: not deleted */
+    uint64_t from[HUNTS_MAX]; /* epoch of the deletion, or ENDED_AWAITS_DROP; 0: not deleted */
     struct retired *retired;
 };
 

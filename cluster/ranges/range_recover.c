@@ -6,30 +6,6 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state_internal.h"
 
-bool range_recover_version(const struct range_state *state, uint16_t hunt,
-                           struct range_version *ret_version)
-{
-    CHECK(hunt < HUNTS_MAX);
-    /* Pending versions are in the order in which they were learned. */
-    for (uint32_t i = state->coming_count; i-- > 0;) {
-        const struct coming *coming = &state->coming[i];
-        if (coming->hunt != hunt || coming->promise != PROMISE_NONE)
-            continue;
-        *ret_version = (struct range_version){
-            .version = coming->version,
-            .active_from = coming->active_from,
-            .definition = coming->definition,
-        };
-        return true;
-    }
-    struct range_version judging = {.active_from = state->open_epoch};
-    judging.definition = engine_definition(state->engine, hunt, &judging.version);
-    if (judging.definition == NULL)
-        return false;
-    *ret_version = judging;
-    return true;
-}
-
 uint64_t range_recover_began(const struct range_state *state, uint16_t hunt)
 {
     uint64_t began = engine_first_epoch(state->engine, hunt);
@@ -107,7 +83,7 @@ struct range_pause range_recover_pause(const struct range_state *state, uint16_t
         const struct coming *coming = &state->coming[i];
         if (coming->hunt != hunt || coming->promise != PROMISE_NONE)
             continue;
-        const uint32_t resumes = coming->definition->resumes;
+        const uint32_t resumes = coming->resumed;
         if (resumes > pause.number)
             pause = (struct range_pause){resumes, pause.since_us, RECORD_NO_EPOCH};
         const bool ends_it = coming->definition->ends || resumes == pause.number;

@@ -12,17 +12,6 @@
 #include "cluster/hunt/engine.h"
 #include "cluster/ranges/range_state.h"
 
-/* A hunt's newest active or scheduled version in this range. */
-struct range_version {
-    uint32_t version;
-    uint64_t active_from;                /* the open epoch if it is already active */
-    const struct definition *definition; /* owned by the state */
-};
-
-/* Returns false if there is none. */
-bool range_recover_version(const struct range_state *state, uint16_t hunt,
-                           struct range_version *ret_version);
-
 /* Returns the hunt's first active epoch in this range, or UINT64_MAX if no version is active or
  * scheduled. */
 uint64_t range_recover_began(const struct range_state *state, uint16_t hunt);

@@ -63,8 +63,10 @@ static void take_state(struct range_state *state, struct reader *reader)
     state->settle_next = take_u64(reader);
     state->kept.all_settled_next = take_u64(reader);
     state->settling.term = take_u64(reader);
-    for (uint32_t i = 0; i < HUNTS_MAX; i++)
+    for (uint32_t i = 0; i < HUNTS_MAX; i++) {
         state->learned[i] = take_u32(reader);
+        state->judged_epoch[i] = state->outdated_epoch[i] = state->open_epoch;
+    }
 }
 
 /* Checks that no epoch precedes the first, settled epochs are closed, and another can open. */
@@ -143,10 +145,10 @@ static enum status restore_coming(struct range_restore *restore, const struct co
 {
     struct range_state *state = restore->state;
     const bool resolved = version->promise == PROMISE_NONE;
-    const bool ok =
-        state->coming_count < restore->coming &&
-        version->version <= state->learned[version->hunt] && version->version > 0 &&
-        (resolved ? version->active_from > state->open_epoch : version->active_from == 0);
+    const bool waits = version->active_from > state->open_epoch || state->rules >= LEVEL_VERSIONS;
+    const bool ok = state->coming_count < restore->coming &&
+                    version->version <= state->learned[version->hunt] && version->version > 0 &&
+                    (resolved ? waits : version->active_from == 0);
     if (!ok)
         return STATUS_CORRUPT;
     const enum status status =
@@ -167,6 +169,8 @@ static enum status restore_definition(struct range_restore *restore,
     version.version = take_u32(&reader);
     version.promise = take_u64(&reader);
     version.active_from = take_u64(&reader);
+    const bool has_resumed = item->rules >= LEVEL_VERSIONS && role == DEFINITION_PENDING;
+    version.resumed = has_resumed ? take_u32(&reader) : 0;
     if (!reader_ok(&reader) || version.hunt >= HUNTS_MAX ||
         (role != DEFINITION_ACTIVE && role != DEFINITION_PENDING))
         return STATUS_CORRUPT;
@@ -174,6 +178,8 @@ static enum status restore_definition(struct range_restore *restore,
                                                   item->data + reader.at, item->size - reader.at);
     if (status != STATUS_OK)
         return status == STATUS_NO_MEMORY ? status : STATUS_CORRUPT;
+    if (!has_resumed)
+        version.resumed = version.definition->resumes;
     status = role == DEFINITION_ACTIVE ? restore_judging(restore, &version)
                                        : restore_coming(restore, &version);
     if (status != STATUS_OK)

@@ -83,8 +83,8 @@ static enum status add_hunts(const struct range_state *state, struct snapshot_wr
     return status;
 }
 
-static enum status add_definition(struct snapshot_writer *snapshot, enum definition_role role,
-                                  const struct coming *version)
+static enum status add_definition(struct snapshot_writer *snapshot, uint32_t rules,
+                                  enum definition_role role, const struct coming *version)
 {
     uint8_t *bytes = malloc(DEFINITION_PREFIX_BYTES);
     if (bytes == NULL)
@@ -96,6 +96,8 @@ static enum status add_definition(struct snapshot_writer *snapshot, enum definit
     put_u32(&writer, version->version);
     put_u64(&writer, version->promise);
     put_u64(&writer, version->active_from);
+    if (rules >= LEVEL_VERSIONS && role == DEFINITION_PENDING)
+        put_u32(&writer, version->resumed);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_DEFINITION, bytes, writer.used, version->definition);
 }
@@ -110,10 +112,10 @@ static enum status add_definitions(const struct range_state *state,
         if (judging.definition == NULL)
             continue;
         (void)engine_definition(state->engine, hunt, &judging.version);
-        status = add_definition(snapshot, DEFINITION_ACTIVE, &judging);
+        status = add_definition(snapshot, state->rules, DEFINITION_ACTIVE, &judging);
     }
     for (uint32_t i = 0; i < state->coming_count && status == STATUS_OK; i++)
-        status = add_definition(snapshot, DEFINITION_PENDING, &state->coming[i]);
+        status = add_definition(snapshot, state->rules, DEFINITION_PENDING, &state->coming[i]);
     return status;
 }
 

@@ -9,8 +9,9 @@
  *                       (range_frozen.h) and deleted (range_ended.h) hunts
  *   SECTION_HUNT        engine_snapshot.h; sorted by number
  *   SECTION_DEFINITION  u8 1: active, 2: pending; u16 hunt, u32 version, u64 promise, u64 active
- *                       from (both 0 if active), the definition's canonical form; active ones
- *                       sorted by hunt, then pending ones in the order learned
+ *                       from (both 0 if active), from level 12 and if pending u32 the pause that it
+ *                       ends, the definition's canonical form; active ones sorted by hunt, then
+ *                       pending ones in the order learned
  *   SECTION_PART        settle.h; in order
  *   SECTION_SUMMARY     summary.h; sorted by epoch, then those of frozen hunts, sorted by hunt;
  *                       from LEVEL_SUMMARY_DIGESTS on, each but the first is a delta against the

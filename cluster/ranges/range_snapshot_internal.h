@@ -9,7 +9,7 @@ enum definition_role {
     DEFINITION_PENDING = 2,
 };
 
-/* u8 role, u16 hunt, u32 version, u64 promise (range_state.h), u64 first active epoch. */
-#define DEFINITION_PREFIX_BYTES (1 + 2 + 4 + 8 + 8)
+/* u8 role, u16 hunt, u32 version, u64 promise, u64 first active epoch, u32 resumed. */
+#define DEFINITION_PREFIX_BYTES (1 + 2 + 4 + 8 + 8 + 4)
 
 #endif

@@ -11,6 +11,7 @@
 #include "cluster/hunt/definition_share.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_player_commands.h"
+#include "cluster/ranges/range_promises.h"
 #include "cluster/ranges/range_state_internal.h"
 #include "cluster/ranges/range_summary.h"
 #include "cluster/ranges/range_versions.h"
@@ -120,7 +121,7 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
     const uint64_t digest =
         state->rules >= LEVEL_SUMMARY_DIGESTS ? summary->digest : summary_canonical_digest(summary);
     state->digest = hash_chain(state->digest, &digest, sizeof digest);
-    return range_versions_activate(state);
+    return range_versions_activate(state, ALL_HUNTS);
 }
 
 static enum status close_through(struct range_state *state, uint64_t epoch, struct arena *arena,
@@ -182,8 +183,11 @@ static void judge_all(struct range_state *state, struct moment moment, const str
     const uint32_t n = applied->count;
     moment.paused = state->pauses.paused; /* read after closing the earlier epochs */
     engine_judge_all(state->engine, actions, n, &moment, applied->results);
-    for (uint32_t i = 0; i < n; i++)
+    for (uint32_t i = 0; i < n; i++) {
         fold_result(state, &applied->results[i]);
+        if (applied->results[i].definition_version != 0 && !applied->results[i].replayed)
+            state->judged_epoch[actions[i].hunt] = moment.epoch;
+    }
     state->last_hlc = moment.hlc + n - 1;
 }
 
@@ -289,6 +293,8 @@ static enum status apply_correction(struct range_state *state,
     struct engine_corrected *corrected = arena_take(position->arena, sizeof *corrected);
     engine_correct(state->engine, &correction, &moment, corrected);
     applied->corrected = corrected;
+    if (corrected->known)
+        state->judged_epoch[record->hunt] = moment.epoch;
     state->last_hlc = moment.hlc;
     const uint64_t folded[3] = {moment.hlc, (uint64_t)corrected->status,
                                 (uint64_t)corrected->score};
@@ -346,8 +352,13 @@ static enum status settle_whole(struct range_state *state, const struct moment *
     if (!range_ended_settled(&state->ended, state->settle_next, &state->engine,
                              state->graveyard.open, &gone))
         return STATUS_NO_MEMORY;
-    if (gone != 0)
-        range_frozen_drop_views(&state->frozen);
+    if (gone == 0)
+        return STATUS_OK;
+    range_frozen_drop_views(&state->frozen);
+    for (uint32_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        if ((gone >> hunt & 1) != 0)
+            state->outdated_epoch[hunt] = state->open_epoch;
+    }
     return STATUS_OK;
 }
 
@@ -417,9 +428,14 @@ static enum status apply_record(struct range_state *state, const struct range_po
     case RECORD_CLOSE:
         return apply_close(state, position, record, applied);
     case RECORD_LEARN:
-        return range_versions_learn(state, record, applied);
+        return range_promises_learn(state, record, applied);
     case RECORD_RESOLVE:
-        return range_versions_resolve(state, record, applied);
+        return range_promises_resolve(state, record, applied);
+    case RECORD_VERSION:
+        return range_versions_apply(state, record, applied);
+    case RECORD_DROP:
+        applied->ignored = !range_versions_drop(state, record);
+        return STATUS_OK;
     case RECORD_SETTLE:
         return apply_settle(state, position, record, applied);
     case RECORD_PAUSED:
@@ -450,7 +466,8 @@ static enum status apply_record(struct range_state *state, const struct range_po
 static bool moves_clock_here(enum record_kind kind)
 {
     return kind == RECORD_LEARN || kind == RECORD_RESOLVE || kind == RECORD_BARRIER ||
-           kind == RECORD_PAUSED || kind == RECORD_CAPACITY;
+           kind == RECORD_PAUSED || kind == RECORD_CAPACITY || kind == RECORD_VERSION ||
+           kind == RECORD_DROP;
 }
 
 enum status range_state_apply(struct range_state *state, uint64_t index,

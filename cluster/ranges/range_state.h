@@ -13,9 +13,7 @@
  *   between ranges, but each epoch's tie rule does not.
  * - Which rules apply: the highest of any record in this log so far (values/record.h).
  * - How many players and receipts it can hold (range_capacity.h).
- * - Which version of a hunt is active. All ranges must switch in the same epoch, so this takes two
- *   phases. LEARN stores a version, and promises that no epoch after `promise` opens (a record that
- *   would open one is ignored) until RESOLVE gives its first epoch or cancels it.
+ * - Which version of a hunt is active (range_versions.h, range_promises.h).
  *
  * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_STATE_H
@@ -87,6 +85,35 @@ bool range_state_unresolved(const struct range_state *state, uint32_t at,
 
 /* Returns the hunt's newest learned version, or 0. */
 uint32_t range_state_learned(const struct range_state *state, uint16_t hunt);
+
+/* A hunt's newest active or scheduled version in this range. */
+struct range_version {
+    uint32_t version;
+    uint64_t active_from;                /* the open epoch if it is already active */
+    const struct definition *definition; /* owned by the state */
+};
+
+/* Returns false if there is none. */
+bool range_state_newest_version(const struct range_state *state, uint16_t hunt,
+                                struct range_version *ret_version);
+
+/* Returns false if VERSION for this epoch would be ignored, because a version of the hunt is
+ * unresolved or too many are waiting. */
+bool range_state_takes_version(const struct range_state *state, uint16_t hunt, uint64_t epoch);
+/* Returns true if the definition might be deferred (range_versions.h), should it arrive late. */
+bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
+                           const struct definition *definition);
+/* Returns true if a version whose epoch has opened is waiting for the next one. */
+bool range_state_defers_version(const struct range_state *state, uint16_t hunt);
+
+/* Returns an epoch that is not before the last in which the range, having missed its newest version
+ * of the hunt, judged by an older one. For a purged hunt, likewise the epoch of the purge. It is no
+ * part of the replicated state: a replica that was restored from a snapshot may return more. */
+uint64_t range_state_outdated_epoch(const struct range_state *state, uint16_t hunt);
+
+/* The two stages after a tombstone (range_ended.h). */
+bool range_state_awaits_drop(const struct range_state *state, uint16_t hunt);
+bool range_state_hunt_purged(const struct range_state *state, uint16_t hunt);
 
 /* Returns this hunt number's id, or NULL if there is none or its deletion is resolved. */
 const struct name *range_state_hunt_id(const struct range_state *state, uint16_t hunt);

@@ -1,7 +1,8 @@
 /* cluster/ranges/range_state_internal.h -- Private definition of a range's state.
  *
  *   range_state.c     applies records
- *   range_versions.c  learns and activates versions of hunts
+ *   range_versions.c  schedules and activates versions of hunts
+ *   range_promises.c  schedules them in two phases
  *   range_capacity.c  raises the capacity
  *   range_snapshot.c  writes snapshots
  *   range_restore.c   reads snapshots
@@ -18,15 +19,16 @@
 #include "cluster/ranges/range_state.h"
 #include "cluster/ranges/settling.h"
 
-/* Limit of pending versions. A hunt can have one unresolved and another waiting for its epoch. */
-#define COMING_MAX (2 * HUNTS_MAX)
+/* Limit of pending versions. */
+#define COMING_MAX (HUNT_VERSIONS_SCHEDULED_MAX * HUNTS_MAX)
 
-/* A pending hunt version: awaiting RESOLVE (range_state.h), or waiting for its epoch to open. */
+/* A pending hunt version: awaiting RESOLVE (range_promises.h), or waiting for its epoch to open. */
 struct coming {
     uint16_t hunt;
     uint32_t version;
     uint64_t promise;     /* last epoch that may open while unresolved; then PROMISE_NONE */
-    uint64_t active_from; /* once resolved */
+    uint64_t active_from; /* once resolved; if that has opened, the version is deferred */
+    uint32_t resumed;     /* the pause that is over from then on; 0: none */
     struct definition *definition;
 };
 
@@ -51,6 +53,9 @@ struct range_state {
     struct definition *judging[HUNTS_MAX]; /* the active version; NULL: none */
     struct graveyard graveyard;            /* defers freeing definitions during a snapshot */
     struct intern_pool *pool;              /* NULL: the definitions are not shared */
+    /* Not replicated: for range_state_outdated_epoch(). */
+    uint64_t judged_epoch[HUNTS_MAX]; /* the last with a judged action or a correction */
+    uint64_t outdated_epoch[HUNTS_MAX];
 };
 
 /* Returns the stamp of the first of n actions in a record stamped `stamp`. */

@@ -6,17 +6,8 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/definition_share.h"
 #include "cluster/ranges/range_state_internal.h"
+#include "cluster/ranges/version_record.h"
 #include "cluster/values/levels.h"
-
-uint64_t range_state_promise(const struct range_state *state)
-{
-    uint64_t promise = PROMISE_NONE;
-    for (uint32_t i = 0; i < state->coming_count; i++) {
-        if (state->coming[i].promise < promise)
-            promise = state->coming[i].promise;
-    }
-    return promise;
-}
 
 static void drop_coming(struct range_state *state, uint32_t at)
 {
@@ -24,6 +15,29 @@ static void drop_coming(struct range_state *state, uint32_t at)
     memmove(&state->coming[at], &state->coming[at + 1],
             (state->coming_count - at) * sizeof state->coming[0]);
 }
+
+void range_versions_discard(struct range_state *state, uint32_t at)
+{
+    graveyard_take(&state->graveyard, state->coming[at].definition);
+    drop_coming(state, at);
+}
+
+enum status range_versions_admit(struct range_state *state, const struct record *record,
+                                 struct definition *definition)
+{
+    const enum status status = definition_rules(definition) > state->rules
+                                   ? STATUS_INVALID
+                                   : engine_learn(state->engine, record->hunt, definition);
+    if (status != STATUS_OK) {
+        definition_free(definition);
+        return status;
+    }
+    state->learned[record->hunt] = record->version;
+    state->ended.from[record->hunt] = 0; /* a recovery can bring the hunt back */
+    return STATUS_OK;
+}
+
+/* --- Activation ------------------------------------------------------------------------------- */
 
 /* A deleted hunt's final version is a tombstone, and judges nothing. */
 static void end_hunt(struct range_state *state, const struct coming *last)
@@ -34,15 +48,21 @@ static void end_hunt(struct range_state *state, const struct coming *last)
     graveyard_take(&state->graveyard, state->judging[last->hunt]);
     graveyard_take(&state->graveyard, last->definition);
     state->judging[last->hunt] = NULL;
-    state->ended.from[last->hunt] = last->active_from;
+    state->ended.from[last->hunt] =
+        state->rules >= LEVEL_VERSIONS ? ENDED_AWAITS_DROP : last->active_from;
 }
 
-enum status range_versions_activate(struct range_state *state)
+static bool is_due(const struct range_state *state, const struct coming *coming)
+{
+    return coming->promise == PROMISE_NONE && coming->active_from <= state->open_epoch;
+}
+
+enum status range_versions_activate(struct range_state *state, uint16_t hunt)
 {
     uint32_t at = 0;
     while (at < state->coming_count) {
         const struct coming due = state->coming[at];
-        if (due.promise != PROMISE_NONE || due.active_from > state->open_epoch) {
+        if (!is_due(state, &due) || (hunt != ALL_HUNTS && due.hunt != hunt)) {
             at++;
             continue;
         }
@@ -55,7 +75,7 @@ enum status range_versions_activate(struct range_state *state)
             drop_coming(state, at);
             continue;
         }
-        range_pauses_end(&state->pauses, due.hunt, due.definition->resumes);
+        range_pauses_end(&state->pauses, due.hunt, due.resumed);
         graveyard_take(&state->graveyard, state->judging[due.hunt]);
         state->judging[due.hunt] = due.definition;
         drop_coming(state, at);
@@ -78,113 +98,182 @@ uint64_t range_versions_run_end(const struct range_state *state, uint64_t epoch)
         const struct coming *coming = &state->coming[i];
         if (coming->promise != PROMISE_NONE)
             continue;
-        CHECK(coming->active_from > state->open_epoch);
-        if (coming->active_from - 1 < end)
-            end = coming->active_from - 1;
+        const uint64_t last = is_due(state, coming) ? state->open_epoch : coming->active_from - 1;
+        if (last < end)
+            end = last;
     }
     return end;
 }
 
-/* Returns the last epoch that may open before the version is resolved: the current one, or the next
- * if less than a quarter of the current one remains, to leave time for RESOLVE. */
-static uint64_t promise_at(const struct range_state *state, uint64_t stamp)
+/* --- VERSION and DROP ------------------------------------------------------------------------- */
+
+/* Returns true if a version from `epoch` on leaves the waiting one no epoch of its own. */
+static bool replaces(const struct range_state *state, uint64_t epoch, const struct coming *waiting)
 {
-    const uint64_t latest = stamp > state->last_hlc ? stamp : state->last_hlc;
-    const uint64_t stamped = epoch_of(latest, state->epoch_ms);
-    const uint64_t epoch = stamped > state->open_epoch ? stamped : state->open_epoch;
-    const uint64_t end = epoch_start(hlc_add(epoch, 1), state->epoch_ms);
-    const uint64_t quarter = hlc_from_us(UINT64_C(250) * state->epoch_ms);
-    return end > latest && end - latest < quarter ? epoch + 1 : epoch;
+    return epoch <= waiting->active_from || epoch <= state->open_epoch;
 }
 
-enum status range_versions_learn(struct range_state *state, const struct record *record,
+bool range_state_takes_version(const struct range_state *state, uint16_t hunt, uint64_t epoch)
+{
+    uint32_t kept = 0, replaced = 0;
+    for (uint32_t i = 0; i < state->coming_count; i++) {
+        const struct coming *coming = &state->coming[i];
+        if (coming->hunt != hunt)
+            continue;
+        if (coming->promise != PROMISE_NONE)
+            return false;
+        replaced += replaces(state, epoch, coming);
+        kept += !replaces(state, epoch, coming);
+    }
+    return kept < HUNT_VERSIONS_SCHEDULED_MAX && state->coming_count - replaced < COMING_MAX;
+}
+
+bool range_state_defers_version(const struct range_state *state, uint16_t hunt)
+{
+    for (uint32_t i = 0; i < state->coming_count; i++) {
+        if (state->coming[i].hunt == hunt && is_due(state, &state->coming[i]))
+            return true;
+    }
+    return false;
+}
+
+bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
+                           const struct definition *definition)
+{
+    return definition->ends || engine_changes_supply(state->engine, hunt, definition);
+}
+
+/* The open epoch's ledger is written when it closes, with the supplies of that moment. */
+static bool must_defer(const struct range_state *state, uint16_t hunt,
+                       const struct definition *definition)
+{
+    return range_state_may_defer(state, hunt, definition) &&
+           (definition->ends || engine_has_pending(state->engine, hunt, state->open_epoch));
+}
+
+static enum status make_definition(struct range_state *state, const struct record *record,
+                                   const struct version_body *body,
+                                   struct definition **ret_definition)
+{
+    if (body->amendment.base != 0) {
+        struct range_version base;
+        if (!range_state_newest_version(state, record->hunt, &base) ||
+            base.version != body->amendment.base)
+            return STATUS_INVALID;
+        const uint64_t start_ms = hlc_us(epoch_start(record->epoch, state->epoch_ms)) / 1000;
+        return definition_amend_shared(state->pool, base.definition, &body->amendment, start_ms,
+                                       ret_definition);
+    }
+    const enum status status = definition_decode_shared(state->pool, ret_definition,
+                                                        body->definition, body->definition_bytes);
+    if (status != STATUS_OK || ((*ret_definition)->treasure_count == body->treasure_count &&
+                                (*ret_definition)->paused_at_ms == 0))
+        return status;
+    definition_free(*ret_definition);
+    return STATUS_INVALID;
+}
+
+static void schedule(struct range_state *state, const struct coming *version)
+{
+    for (uint32_t at = state->coming_count; at-- > 0;) {
+        if (state->coming[at].hunt == version->hunt &&
+            replaces(state, version->active_from, &state->coming[at]))
+            range_versions_discard(state, at);
+    }
+    state->coming[state->coming_count++] = *version;
+}
+
+/* Returns STATUS_NO_MEMORY, or any other error if the record has no effect. */
+static enum status take_version(struct range_state *state, const struct record *record)
+{
+    const uint16_t hunt = record->hunt;
+    struct version_body body;
+    if (hunt >= HUNTS_MAX || record->version <= state->learned[hunt] ||
+        record->epoch == RECORD_NO_EPOCH ||
+        !range_state_takes_version(state, hunt, record->epoch) ||
+        !version_body_decode(&body, record))
+        return STATUS_INVALID;
+    struct definition *definition;
+    enum status status = make_definition(state, record, &body, &definition);
+    if (status == STATUS_OK)
+        status = range_versions_admit(state, record, definition);
+    if (status != STATUS_OK)
+        return status;
+    schedule(state, &(struct coming){.hunt = hunt,
+                                     .version = record->version,
+                                     .promise = PROMISE_NONE,
+                                     .active_from = record->epoch,
+                                     .resumed = body.resumed,
+                                     .definition = definition});
+    if (body.amendment.base == 0)
+        status = engine_date_treasures(state->engine, hunt, definition, body.first_epochs);
+    if (status == STATUS_OK && record->epoch <= state->open_epoch &&
+        !must_defer(state, hunt, definition))
+        status = range_versions_activate(state, hunt);
+    state->outdated_epoch[hunt] =
+        range_state_defers_version(state, hunt) ? state->open_epoch : state->judged_epoch[hunt];
+    return status;
+}
+
+enum status range_versions_apply(struct range_state *state, const struct record *record,
                                  struct range_applied *applied)
 {
-    if (record->hunt >= HUNTS_MAX || record->version <= state->learned[record->hunt] ||
-        state->coming_count == COMING_MAX) {
-        applied->ignored = true;
-        return STATUS_OK;
-    }
-    struct definition *definition;
-    enum status status =
-        definition_decode_shared(state->pool, &definition, record->body, record->body_bytes);
-    if (status == STATUS_NO_MEMORY)
-        return status;
-    if (status != STATUS_OK) {
-        applied->ignored = true;
-        return STATUS_OK;
-    }
-    status = definition_rules(definition) > state->rules
-                 ? STATUS_INVALID
-                 : engine_learn(state->engine, record->hunt, definition);
-    if (status != STATUS_OK) {
-        definition_free(definition);
-        applied->ignored = true;
-        return status == STATUS_NO_MEMORY ? status : STATUS_OK;
-    }
-    state->learned[record->hunt] = record->version;
-    state->ended.from[record->hunt] = 0; /* a recovery can bring the hunt back */
-    state->coming[state->coming_count++] = (struct coming){
-        .hunt = record->hunt,
-        .version = record->version,
-        .promise = promise_at(state, record->stamp),
-        .definition = definition,
-    };
-    return STATUS_OK;
+    const enum status status = take_version(state, record);
+    applied->ignored = status != STATUS_OK;
+    return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
 
-/* Shifts the times of a version that ends a pause. Returns false if out of memory. */
-static bool move_times(struct range_state *state, struct coming *coming)
+bool range_versions_drop(struct range_state *state, const struct record *record)
 {
-    const uint64_t start = epoch_start(coming->active_from, state->epoch_ms);
-    struct definition *moved =
-        definition_resumed_shared(state->pool, coming->definition, hlc_us(start) / 1000);
-    if (moved == NULL)
+    if (!range_state_awaits_drop(state, record->hunt) ||
+        record->version != state->learned[record->hunt] || record->epoch == 0)
         return false;
-    graveyard_take(&state->graveyard, coming->definition);
-    coming->definition = moved;
+    state->ended.from[record->hunt] = record->epoch;
     return true;
 }
 
-enum status range_versions_resolve(struct range_state *state, const struct record *record,
-                                   struct range_applied *applied)
-{
-    for (uint32_t at = 0; at < state->coming_count; at++) {
-        struct coming *coming = &state->coming[at];
-        if (coming->hunt != record->hunt || coming->version != record->version ||
-            coming->promise == PROMISE_NONE)
-            continue;
-        if (record->epoch == RECORD_NO_EPOCH) {
-            graveyard_take(&state->graveyard, coming->definition);
-            drop_coming(state, at);
-            return STATUS_OK;
-        }
-        coming->promise = PROMISE_NONE;
-        coming->active_from = record->epoch;
-        if (coming->definition->paused_at_ms != 0 && !move_times(state, coming))
-            return STATUS_NO_MEMORY;
-        return range_versions_activate(state);
-    }
-    applied->ignored = true;
-    return STATUS_OK;
-}
+/* --- Queries ---------------------------------------------------------------------------------- */
 
-bool range_state_unresolved(const struct range_state *state, uint32_t at,
-                            struct range_learned *ret_learned)
+bool range_state_newest_version(const struct range_state *state, uint16_t hunt,
+                                struct range_version *ret_version)
 {
-    for (uint32_t i = 0; i < state->coming_count; i++) {
+    CHECK(hunt < HUNTS_MAX);
+    /* Pending versions are in the order in which they were learned. */
+    for (uint32_t i = state->coming_count; i-- > 0;) {
         const struct coming *coming = &state->coming[i];
-        if (coming->promise == PROMISE_NONE)
+        if (coming->hunt != hunt || coming->promise != PROMISE_NONE)
             continue;
-        if (at > 0) {
-            at--;
-            continue;
-        }
-        *ret_learned = (struct range_learned){
-            .hunt = coming->hunt, .version = coming->version, .promise = coming->promise};
+        *ret_version = (struct range_version){
+            .version = coming->version,
+            .active_from = coming->active_from,
+            .definition = coming->definition,
+        };
         return true;
     }
-    return false;
+    struct range_version judging = {.active_from = state->open_epoch};
+    judging.definition = engine_definition(state->engine, hunt, &judging.version);
+    if (judging.definition == NULL)
+        return false;
+    *ret_version = judging;
+    return true;
+}
+
+uint64_t range_state_outdated_epoch(const struct range_state *state, uint16_t hunt)
+{
+    CHECK(hunt < HUNTS_MAX);
+    return state->outdated_epoch[hunt];
+}
+
+bool range_state_awaits_drop(const struct range_state *state, uint16_t hunt)
+{
+    return hunt < HUNTS_MAX && state->ended.from[hunt] == ENDED_AWAITS_DROP;
+}
+
+bool range_state_hunt_purged(const struct range_state *state, uint16_t hunt)
+{
+    struct range_version version;
+    return range_state_hunt_ended(state, hunt) && state->ended.from[hunt] == 0 &&
+           !range_state_newest_version(state, hunt, &version);
 }
 
 uint32_t range_state_learned(const struct range_state *state, uint16_t hunt)

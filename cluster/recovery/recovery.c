@@ -423,11 +423,6 @@ uint32_t recovery_invalid_group(const struct recovery *recovery)
     return recovery->unreadable;
 }
 
-bool recovery_ledgers_disagreed(const struct recovery *recovery)
-{
-    return recovery->contradicts;
-}
-
 uint32_t recovery_level(const struct recovery *recovery)
 {
     uint32_t level = system_state_level(recovery->system);

@@ -148,8 +148,6 @@ struct recovery_conflict {
 const struct recovery_conflict *recovery_conflicts(const struct recovery *recovery,
                                                    uint32_t *ret_count);
 
-/* After recovery_finish(): true if ledgers disagreed (settle_compute), so no pending claim won. */
-bool recovery_ledgers_disagreed(const struct recovery *recovery);
 /* Returns the level to record in the data directory. */
 uint32_t recovery_level(const struct recovery *recovery);
 

@@ -2,8 +2,8 @@
  *
  * A deletion known to any group holds in the new cluster. The log with the DELETE record may be
  * lost, so deletion is inferred for each hunt number from two facts:
- * - A version becomes active only after every range has learned it. A group that has passed the
- *   newest active version and has no active version left has therefore deleted the hunt.
+ * - Only a tombstone leaves a group without an active version. A group that has passed the newest
+ *   active version and has none left has therefore deleted the hunt.
  * - A freed number is reused, and its version numbers continue. A group whose newest version
  *   predates the newest hunt has an earlier hunt under that number, possibly with the same id. */
 #include "cluster/ranges/range_recover.h"
@@ -23,7 +23,7 @@ static struct hunt_view range_view(const struct range_state *state, uint16_t hun
         .began = range_recover_began(state, hunt),
         .decided = range_state_learned(state, hunt),
     };
-    (void)range_recover_version(state, hunt, &view.active);
+    (void)range_state_newest_version(state, hunt, &view.active);
     struct range_learned learned;
     for (uint32_t at = 0; range_state_unresolved(state, at, &learned); at++) {
         if (learned.hunt == hunt && learned.version <= view.decided)

@@ -20,7 +20,7 @@ static void find_version(const struct recovery *recovery, struct system_known *k
 {
     for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
         struct range_version version;
-        if (!range_recover_version(recovery->ranges[range], known->number, &version) ||
+        if (!range_state_newest_version(recovery->ranges[range], known->number, &version) ||
             version.version <= known->version)
             continue;
         known->version = version.version;

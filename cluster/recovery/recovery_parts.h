@@ -36,7 +36,6 @@ struct recovery {
     struct state_reader reader;
     struct arena arena;
     uint64_t first_epoch;         /* of the new cluster */
-    bool contradicts;             /* two ledgers of one epoch disagreed on a supply or a version */
     uint64_t dropped[RANGES_MAX]; /* bitmap of deleted hunts to ignore in the range's ledgers */
     struct recovery_conflict *conflicts;
     uint32_t conflict_count;

@@ -134,7 +134,6 @@ enum which {
     UNDELIVERED, /* from a given epoch on: for reactions not yet delivered to a range */
 };
 
-/* Sets *ret_settlement to NULL if the ledgers contradict each other. */
 static enum status settle_some(struct deciding *deciding, enum which which, uint64_t from,
                                struct settlement **ret_settlement)
 {
@@ -150,7 +149,7 @@ static enum status settle_some(struct deciding *deciding, enum which which, uint
         .awarded = deciding->supplies.given,
         .awarded_count = deciding->supplies.given_count,
         .settled_digest = deciding->recovery->config.cluster,
-        /* Returns count from all ledgers, settled or not. */
+        /* Returns and supplies count from all ledgers, settled or not. */
         .returning = deciding->supplies.returning,
         .returning_count = deciding->supplies.returning_count,
     };
@@ -162,10 +161,7 @@ static enum status settle_some(struct deciding *deciding, enum which which, uint
     }
     const enum status status = settle_compute(&input, ret_settlement);
     free(some);
-    if (status != STATUS_CORRUPT)
-        return status;
-    deciding->recovery->contradicts = true;
-    return STATUS_OK;
+    return status;
 }
 
 /* --- Applying the settlement ------------------------------------------------------------------ */
@@ -214,15 +210,12 @@ static enum status settle_range(struct deciding *deciding, uint32_t range,
         .final_epoch = recovery->first_epoch,
         .awarded = deciding->supplies.given,
         .awarded_count = deciding->supplies.given_count,
-        .settled_digest = decided != NULL ? decided->settled_digest : recovery->config.cluster,
+        .settled_digest = decided->settled_digest,
         .log_index = recovery->logs[range].index,
     };
-    if (decided != NULL)
-        settlement.winners =
-            list_winners(&recovery->arena, decided, range, &settlement.winner_count);
-    if (delivered != NULL)
-        settlement.reactions =
-            list_reactions(&recovery->arena, delivered, range, &settlement.reaction_count);
+    settlement.winners = list_winners(&recovery->arena, decided, range, &settlement.winner_count);
+    settlement.reactions =
+        list_reactions(&recovery->arena, delivered, range, &settlement.reaction_count);
     uint32_t newest[HUNTS_MAX] = {0};
     for (uint32_t i = 0; i < system_state_hunts(recovery->system); i++)
         newest[i] = system_state_hunt(recovery->system, i)->newest;
@@ -263,7 +256,7 @@ static enum status decide(struct deciding *deciding)
     const uint64_t from = supplies->settled_by_all;
     struct settlement *decided;
     status = settle_some(deciding, UNDECIDED, from, &decided);
-    if (status == STATUS_OK && decided != NULL)
+    if (status == STATUS_OK)
         status = supplies_assign_places(supplies, decided);
     if (status == STATUS_OK)
         status = supplies_list(supplies, true);

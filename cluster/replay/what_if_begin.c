@@ -10,7 +10,7 @@
 static bool is_ours(const struct what_if *what_if, const struct what_if_lane *lane,
                     struct range_version *ret_version)
 {
-    return range_recover_version(lane->played, what_if->hunt, ret_version) &&
+    return range_state_newest_version(lane->played, what_if->hunt, ret_version) &&
            text_is_ours(what_if, ret_version->version, ret_version->definition);
 }
 

@@ -50,6 +50,7 @@ struct what_if_lane {
     uint64_t begun_settled;  /* first unsettled epoch at the start; 0 if the range did not know the
                               * hunt then */
     struct definition *text; /* with its times shifted by a pause; NULL: unshifted */
+    uint32_t text_version;   /* the version that shifted them last */
     uint32_t last_version;   /* the version that deletes the hunt; 0: none */
     uint64_t over_from;      /* the epoch of the deletion; 0: none */
     bool over;               /* the deletion has taken effect */
@@ -112,6 +113,8 @@ bool text_learn_changed(struct what_if *what_if, struct what_if_lane *lane,
                         const struct definition *version);
 bool text_learn(struct what_if *what_if, struct what_if_lane *lane);
 bool text_resolve(struct what_if *what_if, struct what_if_lane *lane);
+bool text_version(struct what_if *what_if, struct what_if_lane *lane);
+bool text_drop(struct what_if *what_if, struct what_if_lane *lane);
 /* Ends the hunt if its deletion takes effect with this entry. */
 bool text_end(struct what_if *what_if, struct what_if_lane *lane);
 

@@ -80,6 +80,10 @@ static bool apply(struct what_if *what_if, struct what_if_lane *lane)
         return text_learn(what_if, lane);
     case RECORD_RESOLVE:
         return text_resolve(what_if, lane);
+    case RECORD_VERSION:
+        return text_version(what_if, lane);
+    case RECORD_DROP:
+        return text_drop(what_if, lane);
     case RECORD_ERASE:
         return lane_apply_erase(what_if, lane);
     case RECORD_VOID:

@@ -1,8 +1,12 @@
 /* Substitutes the new definition for each version of the hunt as it is learned. */
+#include <stdlib.h>
+
 #include "cluster/base/check.h"
+#include "cluster/base/hlc.h"
 #include "cluster/ranges/range_backup.h"
 #include "cluster/ranges/range_pauses.h"
 #include "cluster/ranges/range_recover.h"
+#include "cluster/ranges/version_record.h"
 #include "cluster/replay/what_if_internal.h"
 
 bool text_is_ours(const struct what_if *what_if, uint32_t version,
@@ -66,17 +70,22 @@ bool text_learn_changed(struct what_if *what_if, struct what_if_lane *lane,
            (!applied.ignored || what_if_fail(what_if, WHAT_IF_CORRUPT));
 }
 
-static bool take_version(struct what_if *what_if, struct what_if_lane *lane,
-                         const struct definition *logged)
+static bool may_replace(struct what_if *what_if, const struct what_if_lane *lane,
+                        const struct definition *logged)
 {
     if (logged->plane != what_if->text->plane)
         return what_if_fail(what_if, WHAT_IF_PLANE);
     if (definition_rules(what_if->text) > rules_of(lane))
         return what_if_fail(what_if, WHAT_IF_TOO_NEW);
-    if (!what_if->found && !give_numbers(what_if, logged))
-        return false;
+    return what_if->found || give_numbers(what_if, logged);
+}
+
+static bool take_version(struct what_if *what_if, struct what_if_lane *lane,
+                         const struct definition *logged)
+{
     struct range_applied applied;
-    if (!lane_apply_record(what_if, lane, false, &lane->record, &applied))
+    if (!may_replace(what_if, lane, logged) ||
+        !lane_apply_record(what_if, lane, false, &lane->record, &applied))
         return false;
     if (applied.ignored)
         return true;
@@ -124,22 +133,31 @@ bool text_learn(struct what_if *what_if, struct what_if_lane *lane)
     return done;
 }
 
+/* Takes ownership of the definition, which is NULL if there was no memory for it. */
+static bool set_text(struct what_if *what_if, struct what_if_lane *lane, struct definition *text,
+                     uint32_t version)
+{
+    if (text == NULL)
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
+    definition_free(lane->text);
+    lane->text = text;
+    lane->text_version = version;
+    return true;
+}
+
 /* Adopts this version's shifted times, since later versions are derived from it. */
 static bool keep_times(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_version version;
-    if (!range_recover_version(lane->changed, what_if->hunt, &version))
+    if (!range_state_newest_version(lane->changed, what_if->hunt, &version))
         return true;
     if (version.version != lane->record.version + lane->version_offset ||
         version.definition->resumes == 0)
         return true;
     struct definition *text = definition_copy(version.definition);
-    if (text == NULL)
-        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
-    text->resumes = 0;
-    definition_free(lane->text);
-    lane->text = text;
-    return true;
+    if (text != NULL)
+        text->resumes = 0;
+    return set_text(what_if, lane, text, lane->record.version);
 }
 
 bool text_resolve(struct what_if *what_if, struct what_if_lane *lane)
@@ -156,6 +174,91 @@ bool text_resolve(struct what_if *what_if, struct what_if_lane *lane)
     struct range_applied applied;
     return lane_apply_record(what_if, lane, false, record, &applied) &&
            lane_apply_record(what_if, lane, true, &changed, &applied) && keep_times(what_if, lane);
+}
+
+/* Shifts the lane's text as the record's version requires. A whole definition does not say how it
+ * was shifted, so a range that skipped a resume takes the text of one that did not. */
+static bool shift_text(struct what_if *what_if, struct what_if_lane *lane,
+                       const struct amendment *amendment)
+{
+    const struct what_if_lane *newest = lane;
+    for (uint32_t i = 0; i < what_if->settings.ranges && amendment->base == 0; i++) {
+        const struct what_if_lane *other = &what_if->lanes[i];
+        if (other->text_version > newest->text_version &&
+            other->text_version <= lane->record.version)
+            newest = other;
+    }
+    if (newest != lane)
+        return set_text(what_if, lane, definition_copy(newest->text), newest->text_version);
+    if (amendment->paused_at_ms == 0)
+        return true;
+    struct definition *text = definition_copy(lane->text != NULL ? lane->text : what_if->text);
+    const uint64_t start = epoch_start(lane->record.epoch, what_if->settings.epoch_ms);
+    if (text != NULL)
+        definition_extend(text, amendment->paused_at_ms, hlc_us(start) / 1000, LEVEL_EXTEND_PHASE);
+    return set_text(what_if, lane, text, lane->record.version);
+}
+
+/* The new definition's treasures are all there from the hunt's first epoch on. */
+static bool schedule_text(struct what_if *what_if, struct what_if_lane *lane, uint32_t resumed)
+{
+    const size_t bytes = TREASURE_NUMBERS_MAX * sizeof(uint64_t);
+    uint64_t *first_epochs = arena_take(&what_if->arena, bytes);
+    const uint64_t began = engine_first_epoch(range_state_engine(lane->played), what_if->hunt);
+    for (uint32_t number = 0; number < TREASURE_NUMBERS_MAX; number++)
+        first_epochs[number] = began;
+    struct record record = lane->record;
+    record.version += lane->version_offset;
+    uint8_t *body = version_body_encode_whole(
+        &record, resumed, lane->text != NULL ? lane->text : what_if->text, first_epochs);
+    if (body == NULL)
+        return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
+    struct range_applied applied;
+    const bool done = lane_apply_record(what_if, lane, true, &record, &applied);
+    free(body);
+    return done && (!applied.ignored || what_if_fail(what_if, WHAT_IF_CORRUPT));
+}
+
+/* `logged` is the record's definition, or NULL if it has an amendment. */
+static bool replace_version(struct what_if *what_if, struct what_if_lane *lane,
+                            const struct version_body *body, const struct definition *logged)
+{
+    const struct record *record = &lane->record;
+    if (logged != NULL ? logged->ends : body->amendment.ends) {
+        const uint64_t next = range_state_open_epoch(lane->played) + 1;
+        if (lane->over_from == 0)
+            lane->over_from = record->epoch > next ? record->epoch : next;
+        return skip_both(what_if, lane);
+    }
+    struct range_applied applied;
+    if ((logged != NULL && !may_replace(what_if, lane, logged)) ||
+        !lane_apply_record(what_if, lane, false, record, &applied))
+        return false;
+    return applied.ignored || (shift_text(what_if, lane, &body->amendment) &&
+                               schedule_text(what_if, lane, body->resumed));
+}
+
+bool text_version(struct what_if *what_if, struct what_if_lane *lane)
+{
+    struct version_body body;
+    struct definition *logged = NULL;
+    enum status status = version_body_decode(&body, &lane->record) ? STATUS_OK : STATUS_INVALID;
+    if (status == STATUS_OK && body.amendment.base == 0)
+        status = definition_decode(&logged, body.definition, body.definition_bytes);
+    if (status != STATUS_OK)
+        return what_if_fail(what_if,
+                            status == STATUS_NO_MEMORY ? WHAT_IF_NO_MEMORY : WHAT_IF_CORRUPT);
+    lane->ours =
+        lane->ours || (logged != NULL && text_is_ours(what_if, lane->record.version, logged));
+    const bool done =
+        lane->ours ? replace_version(what_if, lane, &body, logged) : apply_unchanged(what_if, lane);
+    definition_free(logged);
+    return done;
+}
+
+bool text_drop(struct what_if *what_if, struct what_if_lane *lane)
+{
+    return lane->ours ? skip_both(what_if, lane) : apply_unchanged(what_if, lane);
 }
 
 /* Deletion acts as a permanent pause: judging stops, but pending claims are still settled. */

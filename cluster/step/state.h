@@ -43,6 +43,7 @@
 #include "cluster/step/replicas/rank_upkeep.h"
 #include "cluster/step/replicas/restore.h"
 #include "cluster/step/replicas/worklists.h"
+#include "cluster/step/hunts/deciding.h"
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/requests/hunt_numbers.h"
 #include "cluster/step/requests/lost_ranges.h"
@@ -108,6 +109,9 @@ struct cluster {
     struct frozen frozen;
     struct settle_progress settling;
     struct rollout rollout;
+    struct version_decisions deciding;
+    struct promises promises;
+    struct learning learning;
     struct pausing pausing;
 
     /* Nodes. */

@@ -82,7 +82,7 @@ static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
     definition->resumes = hunt->pause.number;
     definition->paused_at_ms = extends == 1 && since_ms <= MOMENT_MS_MAX ? since_ms : 0;
     definition->keeps_freeze = definition->paused_at_ms != 0 && state->rules >= LEVEL_FROZEN_FIXED;
-    system_state_enter_version(state, hunt, definition);
+    system_state_enter_version(state, record, hunt, definition, active->version);
     return STATUS_OK;
 }
 
@@ -99,7 +99,8 @@ static enum status set_message(struct hunt *hunt, const struct record *record)
 }
 
 /* Adds a copy of the newest version as the tombstone. */
-static enum status end_hunt(struct system_state *state, struct hunt *hunt)
+static enum status end_hunt(struct system_state *state, struct hunt *hunt,
+                            const struct record *record)
 {
     const struct hunt_version *active = hunt_newest_active(hunt);
     if (active == NULL || active->definition == NULL)
@@ -110,7 +111,7 @@ static enum status end_hunt(struct system_state *state, struct hunt *hunt)
     CHECK(definition != NULL);
     definition->resumes = 0;
     definition->ends = true;
-    system_state_enter_version(state, hunt, definition);
+    system_state_enter_version(state, record, hunt, definition, active->version);
     return STATUS_OK;
 }
 
@@ -122,6 +123,7 @@ static enum status free_hunt(struct system_state *state, struct hunt *hunt)
     while (hunt->version_count > 0)
         graveyard_take(&state->graveyard, hunt->versions[--hunt->version_count].definition);
     memset(&hunt->names, 0, sizeof hunt->names);
+    memset(hunt->first_epochs, 0, sizeof hunt->first_epochs);
     memset(hunt->message, 0, sizeof hunt->message);
     hunt->freed = true;
     return STATUS_OK;
@@ -142,7 +144,8 @@ static enum status apply_command(struct system_state *state, struct hunt *hunt,
         return pause_hunt(state, hunt, record);
     if (record->kind == RECORD_RESUME)
         return resume_hunt(state, hunt, record);
-    return record->kind == RECORD_MESSAGE ? set_message(hunt, record) : end_hunt(state, hunt);
+    return record->kind == RECORD_MESSAGE ? set_message(hunt, record)
+                                          : end_hunt(state, hunt, record);
 }
 
 enum status hunt_command_apply(struct system_state *state, const struct record *record,
@@ -172,7 +175,12 @@ void hunt_command_activated(struct system_state *state, struct hunt *hunt,
     if (resumes == hunt->pause.number)
         hunt->pause.until_epoch = version->active_from_epoch;
     const uint64_t start_ms = start_us(state, version->active_from_epoch) / 1000;
-    struct definition *definition = definition_resumed(version->definition, start_ms);
+    struct definition *definition = NULL;
+    if (version->amendment.base == 0)
+        definition = definition_resumed(version->definition, start_ms);
+    else if (definition_amend(version->definition, &version->amendment, start_ms, &definition) ==
+             STATUS_INVALID)
+        return; /* only a forged snapshot has such an amendment */
     CHECK(definition != NULL);
     graveyard_take(&state->graveyard, version->definition);
     version->definition = definition;

@@ -3,9 +3,19 @@
 #include "cluster/hunt/phase.h"
 #include "cluster/values/levels.h"
 
-/* A version is scheduled at most two epochs ahead (step/hunts/rollout.h). One more allows for a
- * node whose clock is still in the previous epoch. */
+/* Below LEVEL_VERSIONS, a version is scheduled at most two epochs ahead (step/hunts/promises.h).
+ * One more allows for a node whose clock is still in the previous epoch. */
 #define SCHEDULED_EPOCHS_MAX 3
+
+static uint64_t earlier(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+static uint64_t later(uint64_t a, uint64_t b)
+{
+    return a > b ? a : b;
+}
 
 /* Returns the first epoch of the next active version, or UINT64_MAX if there is none. */
 static uint64_t replaced_from(const struct hunt *hunt, uint32_t at)
@@ -62,21 +72,30 @@ bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch)
     return hunt->version_count > 0;
 }
 
-/* Returns the first epoch from which no version accepts claims, even late ones, or UINT64_MAX. The
- * end may lie before its version took effect. Until then the previous version decided. */
+/* Returns the first epoch from which the version accepts no claims, even late ones: 0 if it never
+ * does, or UINT64_MAX. */
+static uint64_t own_end(const struct hunt_version *version, uint32_t epoch_ms)
+{
+    if (version->definition == NULL || !version->definition->has_closes_at)
+        return UINT64_MAX;
+    const uint64_t end = (uint64_t)hunt_end_ms(version->definition) / epoch_ms + 1;
+    return end > version->active_from_epoch ? end : 0;
+}
+
+/* Returns the first epoch from which no range accepts claims, or UINT64_MAX. A version may judge
+ * until its own end, or until a later one has taken over in every range. Evicted ones are assumed
+ * to have no end. */
 static uint64_t closed_from(const struct hunt *hunt, uint32_t epoch_ms)
 {
-    uint64_t closed = UINT64_MAX;
+    uint64_t closed = 0, replaced = UINT64_MAX;
     for (uint32_t i = hunt->version_count; i-- > 0;) {
         const struct hunt_version *version = &hunt->versions[i];
-        if (version->state != VERSION_ACTIVE)
-            continue;
-        if (version->definition == NULL || !version->definition->has_closes_at)
-            break;
-        const uint64_t own = (uint64_t)hunt_end_ms(version->definition) / epoch_ms + 1;
-        if (own > version->active_from_epoch)
-            return own < closed ? own : closed;
-        closed = version->active_from_epoch;
+        if (version->state == VERSION_ACTIVE) {
+            closed = later(closed, earlier(own_end(version, epoch_ms), replaced));
+            replaced = earlier(replaced, hunt_version_takeover(version));
+        }
+        if (i == 0 || version[-1].version + 1 != version->version)
+            closed = later(closed, replaced);
     }
     return closed;
 }
@@ -95,7 +114,7 @@ bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_
 /* Cancelled versions go first, so that failed uploads never displace active ones. Then the oldest
  * goes that cannot be in effect now or later. In a burst, that is one which its successor replaces
  * in the same epoch. */
-uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules)
+uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules, uint64_t epoch)
 {
     for (uint32_t i = 0; i < hunt->version_count; i++) {
         if (hunt->versions[i].state == VERSION_CANCELLED)
@@ -106,8 +125,10 @@ uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules)
         return 0;
     for (uint32_t i = 0; &hunt->versions[i] != newest; i++) {
         const uint64_t replaced = replaced_from(hunt, i);
-        if (replaced <= hunt->versions[i].active_from_epoch ||
-            replaced + SCHEDULED_EPOCHS_MAX <= newest->active_from_epoch)
+        const bool past = rules >= LEVEL_VERSIONS
+                              ? replaced < epoch
+                              : replaced + SCHEDULED_EPOCHS_MAX <= newest->active_from_epoch;
+        if (past || replaced <= hunt->versions[i].active_from_epoch)
             return i;
     }
     return 0;

@@ -22,11 +22,12 @@ bool hunt_versions_opened(const struct hunt *hunt, uint64_t epoch, int64_t now_m
 bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch);
 
 /* Returns true if results that count the claims of all epochs before `settled_next` are the hunt's
- * final ones: it had ended by then (hunt/phase.h), under every version. Every `final` of a board or
+ * final ones: it had ended by then (hunt/phase.h), under every version that a range may
+ * still have used. Every `final` of a board or
  * a list comes from here. */
 bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_next);
 
-/* Returns the index of the version to evict from a full list under these rules. */
-uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules);
+/* Returns the index of the version to evict from a full list in this epoch, under these rules. */
+uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules, uint64_t epoch);
 
 #endif

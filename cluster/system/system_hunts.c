@@ -1,9 +1,11 @@
-/* The system group's hunts and their versions: lookups, and DEFINE, ACTIVATE and CANCEL. */
+/* The system group's hunts and their versions: lookups, and the records that add, decide and
+ * confirm a version. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/base/hlc.h"
 #include "cluster/system/hunt_versions.h"
 #include "cluster/system/system_state_internal.h"
 #include "cluster/values/levels.h"
@@ -78,6 +80,17 @@ const struct hunt_version *hunt_version(const struct hunt *hunt, uint32_t versio
     return NULL;
 }
 
+uint64_t hunt_version_takeover(const struct hunt_version *version)
+{
+    return version->confirmed_from > version->active_from_epoch ? version->confirmed_from
+                                                                : version->active_from_epoch;
+}
+
+bool hunt_version_confirmed(const struct hunt_version *version)
+{
+    return version->confirmed_from != RECORD_NO_EPOCH;
+}
+
 static const struct entrance *entrance_of(const struct hunt_version *version)
 {
     const struct definition *definition = version != NULL ? version->definition : NULL;
@@ -149,9 +162,10 @@ static enum status define_allowed(const struct system_state *state,
     return faults.count == 0 ? STATUS_OK : STATUS_INVALID;
 }
 
-static void forget_version(struct system_state *state, struct hunt *hunt)
+static void forget_version(struct system_state *state, struct hunt *hunt, uint64_t stamp)
 {
-    const uint32_t at = hunt_versions_evictable(hunt, state->rules);
+    const uint32_t at =
+        hunt_versions_evictable(hunt, state->rules, epoch_of(stamp, state->settings.epoch_ms));
     graveyard_take(&state->graveyard, hunt->versions[at].definition);
     hunt->version_count--;
     memmove(&hunt->versions[at], &hunt->versions[at + 1],
@@ -178,14 +192,17 @@ static struct hunt *enter_hunt(struct system_state *state, const struct definiti
     return hunt;
 }
 
-void system_state_enter_version(struct system_state *state, struct hunt *hunt,
-                                struct definition *definition)
+void system_state_enter_version(struct system_state *state, const struct record *record,
+                                struct hunt *hunt, struct definition *definition, uint32_t base)
 {
     if (hunt->version_count == HUNT_VERSIONS_KEPT)
-        forget_version(state, hunt);
+        forget_version(state, hunt, record->stamp);
     hunt->newest++;
-    hunt->versions[hunt->version_count++] = (struct hunt_version){
+    struct hunt_version *version = &hunt->versions[hunt->version_count++];
+    *version = (struct hunt_version){
         .version = hunt->newest, .state = VERSION_DEFINED, .definition = definition};
+    if (base != 0 && state->rules >= LEVEL_VERSIONS)
+        version->amendment = amendment_of(definition, base);
 }
 
 /* Returns the instance for the hunt's next version. An older hunt never gets one: after a restore
@@ -208,8 +225,8 @@ static uint64_t next_instance(const struct system_state *state, const struct hun
 }
 
 /* Takes ownership of the definition on success. */
-static enum status enter_version(struct system_state *state, struct definition *definition,
-                                 struct system_change *change)
+static enum status enter_version(struct system_state *state, const struct record *record,
+                                 struct definition *definition, struct system_change *change)
 {
     const enum status allowed = define_allowed(state, definition);
     if (allowed != STATUS_OK)
@@ -229,8 +246,11 @@ static enum status enter_version(struct system_state *state, struct definition *
     struct hunt *hunt = known != NULL ? state->hunts[known->number] : enter_hunt(state, definition);
     hunt->names = *names;
     free(names);
+    const struct hunt_version *active = hunt_newest_active(hunt);
     definition->instance = next_instance(state, hunt);
-    system_state_enter_version(state, hunt, definition);
+    definition->binds_tokens =
+        active != NULL ? active->definition->binds_tokens : state->rules >= LEVEL_TOKEN_INSTANCE;
+    system_state_enter_version(state, record, hunt, definition, 0);
     change->hunt = hunt->number;
     change->version = hunt->newest;
     return STATUS_OK;
@@ -245,11 +265,41 @@ enum status system_hunts_define(struct system_state *state, const struct record 
     if (decoded != STATUS_OK)
         return STATUS_INVALID;
     /* Only RESUME and DELETE may resume or end a hunt, and only this state assigns instances. */
-    const bool reserved = definition->resumes != 0 || definition->ends || definition->instance != 0;
-    const enum status status = reserved ? STATUS_INVALID : enter_version(state, definition, change);
+    const bool reserved = definition->resumes != 0 || definition->ends ||
+                          definition->instance != 0 || definition->binds_tokens;
+    const enum status status =
+        reserved ? STATUS_INVALID : enter_version(state, record, definition, change);
     if (status != STATUS_OK)
         definition_free(definition);
     return status;
+}
+
+enum status system_hunts_amend(struct system_state *state, const struct record *record,
+                               struct system_change *change)
+{
+    struct reader reader;
+    struct amendment amendment;
+    reader_init(&reader, record->body, record->body_bytes);
+    if (record->hunt >= state->hunt_count || !amendment_decode(&amendment, &reader) ||
+        !reader_done(&reader) || amendment.resumes != 0 || amendment.ends)
+        return STATUS_INVALID;
+    struct hunt *hunt = state->hunts[record->hunt];
+    const struct hunt_version *base = hunt_newest_active(hunt);
+    if (base == NULL || base->version != amendment.base || hunt->ended_from != 0)
+        return STATUS_CONFLICT;
+    struct definition *definition = NULL;
+    enum status status = definition_amend(base->definition, &amendment, 0, &definition);
+    CHECK(status != STATUS_NO_MEMORY);
+    if (status == STATUS_OK)
+        status = define_allowed(state, definition);
+    if (status != STATUS_OK) {
+        definition_free(definition);
+        return status;
+    }
+    system_state_enter_version(state, record, hunt, definition, amendment.base);
+    change->hunt = hunt->number;
+    change->version = hunt->newest;
+    return STATUS_OK;
 }
 
 void hunts_note_began(struct system_state *state)
@@ -260,6 +310,21 @@ void hunts_note_began(struct system_state *state)
             if (hunt->versions[j].state == VERSION_ACTIVE)
                 hunt->began_plus_1 = hunt->versions[j].active_from_epoch + 1;
         }
+    }
+}
+
+/* The ranges have yet to hear of the version, and may skip earlier ones. So it records what they
+ * would have learned from those. */
+static void await_ranges(struct hunt *hunt, struct hunt_version *version)
+{
+    const struct hunt_pause *pause = &hunt->pause;
+    version->confirmed_from = RECORD_NO_EPOCH;
+    version->resumed =
+        pause->number - (pause->number != 0 && pause->until_epoch == RECORD_NO_EPOCH);
+    for (uint16_t i = 0; i < version->definition->treasure_count; i++) {
+        uint64_t *first = &hunt->first_epochs[version->definition->treasures[i].number];
+        if (*first == 0)
+            *first = version->active_from_epoch;
     }
 }
 
@@ -282,8 +347,35 @@ enum status system_hunts_decide(struct system_state *state, const struct record 
         version->active_from_epoch = record->epoch;
         hunt_command_activated(state, hunt, version);
         hunt_quota_begin(state, hunt);
+        if (state->rules >= LEVEL_VERSIONS)
+            await_ranges(hunt, version);
     } else {
         version->state = VERSION_CANCELLED;
     }
     return STATUS_OK;
+}
+
+enum status system_hunts_confirm(struct system_state *state, const struct record *record,
+                                 struct system_change *change)
+{
+    change->hunt = record->hunt;
+    change->version = record->version;
+    struct hunt *hunt = record->hunt < state->hunt_count ? state->hunts[record->hunt] : NULL;
+    for (uint32_t i = 0; hunt != NULL && i < hunt->version_count; i++) {
+        struct hunt_version *version = &hunt->versions[i];
+        if (version->version == record->version && !hunt_version_confirmed(version)) {
+            version->confirmed_from = record->epoch;
+            return STATUS_OK;
+        }
+    }
+    return STATUS_INVALID;
+}
+
+void system_hunts_cancel_undecided(struct system_state *state)
+{
+    for (uint32_t i = 0; i < state->hunt_count; i++) {
+        struct hunt *hunt = state->hunts[i];
+        if (hunt_undecided(hunt) != NULL)
+            hunt->versions[hunt->version_count - 1].state = VERSION_CANCELLED;
+    }
 }

@@ -106,7 +106,7 @@ static enum status enter_version(struct hunt *hunt, const struct system_known *k
     if (hunt_undecided(hunt) != NULL)
         hunt->versions[hunt->version_count - 1].state = VERSION_CANCELLED;
     if (hunt->version_count == HUNT_VERSIONS_KEPT)
-        drop_version(hunt, hunt_versions_evictable(hunt, RULES_NEWEST));
+        drop_version(hunt, hunt_versions_evictable(hunt, RULES_NEWEST, known->active_from));
     const struct hunt_version *before = hunt_newest_active(hunt);
     if (before != NULL)
         definition_retire(before->definition, definition, &hunt->names);

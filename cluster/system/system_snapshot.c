@@ -18,7 +18,8 @@
 #define HUNT_BYTES_MAX                                                                             \
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
-     2 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES + ORGANISER_BYTES)
+     2 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES + ORGANISER_BYTES +                 \
+     HUNT_VERSIONS_KEPT * (AMENDMENT_BYTES + 4 + 8) + TREASURE_NUMBERS_MAX * 8)
 
 /* Member fields added by level 3. */
 static void put_member_states(const struct system_state *state, struct writer *writer)
@@ -152,6 +153,31 @@ static bool take_files(const struct system_state *state, struct reader *reader, 
            system_files_bytes(state) + files->bytes <= CLUSTER_FILES_BYTES_MAX;
 }
 
+/* Hunt fields added by level 12. */
+static void put_rollouts(struct writer *writer, const struct hunt *hunt)
+{
+    for (uint32_t i = 0; i < hunt->version_count; i++) {
+        amendment_encode(&hunt->versions[i].amendment, writer);
+        put_u32(writer, hunt->versions[i].resumed);
+        put_u64(writer, hunt->versions[i].confirmed_from);
+    }
+    for (uint16_t i = 0; i < hunt->names.count; i++)
+        put_u64(writer, hunt->first_epochs[i]);
+}
+
+static bool take_rollouts(struct reader *reader, struct hunt *hunt)
+{
+    for (uint32_t i = 0; i < hunt->version_count; i++) {
+        if (!amendment_decode(&hunt->versions[i].amendment, reader))
+            return false;
+        hunt->versions[i].resumed = take_u32(reader);
+        hunt->versions[i].confirmed_from = take_u64(reader);
+    }
+    for (uint16_t i = 0; i < hunt->names.count; i++)
+        hunt->first_epochs[i] = take_u64(reader);
+    return reader_ok(reader);
+}
+
 /* The field added by level 11, which only a hunt with an organiser has. */
 static bool take_organiser(struct reader *reader, struct hunt *hunt)
 {
@@ -192,6 +218,8 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
         put_quotas(state, &writer, hunt);
     if (state->rules >= LEVEL_FILES)
         put_files(&writer, &hunt->files);
+    if (state->rules >= LEVEL_VERSIONS)
+        put_rollouts(&writer, hunt);
     if (hunt->organiser.players_max != 0)
         organiser_encode(&hunt->organiser, &writer);
     CHECK(writer_ok(&writer));
@@ -469,6 +497,7 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
         (state->rules < LEVEL_HUNT_COMMANDS || take_hunt_commands(&reader, hunt)) &&
         (state->rules < LEVEL_TOKENS || take_quotas(state, &reader, hunt)) &&
         (state->rules < LEVEL_FILES || take_files(state, &reader, hunt)) &&
+        (state->rules < LEVEL_VERSIONS || take_rollouts(&reader, hunt)) &&
         (state->rules < LEVEL_ORGANISERS || take_organiser(&reader, hunt)) &&
         reader_done(&reader) &&
         (hunt->ended_from != 0 || system_state_find_hunt(state, hunt->name.text) == NULL) &&

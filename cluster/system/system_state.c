@@ -356,6 +356,10 @@ static enum status apply_record(struct system_state *state, const struct record 
         return status_of(apply_level(state, record, rules_before));
     case RECORD_DEFINE:
         return system_hunts_define(state, record, change);
+    case RECORD_AMEND:
+        return system_hunts_amend(state, record, change);
+    case RECORD_CONFIRM:
+        return system_hunts_confirm(state, record, change);
     case RECORD_PAUSE:
     case RECORD_RESUME:
     case RECORD_MESSAGE:
@@ -385,6 +389,9 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     const uint32_t rules_before = state->rules;
     if (record.rules > state->rules)
         state->rules = record.rules;
+    /* Some ranges may have promised, and a version cannot change protocols halfway. */
+    if (rules_before < LEVEL_VERSIONS && state->rules >= LEVEL_VERSIONS)
+        system_hunts_cancel_undecided(state);
     const enum status status = apply_record(state, &record, rules_before, ret_change);
     if (status == STATUS_UNSUPPORTED)
         return;

@@ -3,9 +3,9 @@
  *
  * Its log founds the cluster (settings, first members, placement), admits members, places replicas,
  * and carries every version of every hunt. DEFINE adds and numbers a version, ACTIVATE sets its
- * first epoch, and CANCEL drops it. A hunt has at most one undecided version. LEVEL raises the
- * format version of later records in every group. An invalid record is ignored, identically on
- * every replica. Not thread-safe. */
+ * first epoch, CANCEL drops it, and CONFIRM records that every range has it. A hunt has at most one
+ * undecided version. LEVEL raises the format version of later records in every group. An invalid
+ * record is ignored, identically on every replica. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_SYSTEM_SYSTEM_STATE_H
 #define CAIRN_CLUSTER_SYSTEM_SYSTEM_STATE_H
 
@@ -15,6 +15,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
+#include "cluster/hunt/amendment.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/system/hunt_files.h"
 #include "cluster/system/hunt_organiser.h"
@@ -25,8 +26,11 @@
 
 #define HUNT_VERSIONS_KEPT 16
 
+/* The limit on the future epochs in which versions of one hunt are to become active. */
+#define HUNT_VERSIONS_SCHEDULED_MAX 2
+
 enum version_state {
-    VERSION_DEFINED, /* the ranges are learning it */
+    VERSION_DEFINED, /* undecided */
     VERSION_ACTIVE,  /* in effect from `active_from_epoch` */
     VERSION_CANCELLED,
 };
@@ -36,6 +40,10 @@ struct hunt_version {
     enum version_state state;
     uint64_t active_from_epoch;
     struct definition *definition; /* with treasure numbers; NULL once discarded */
+    /* The rest is zero unless the version was added or activated from LEVEL_VERSIONS on. */
+    struct amendment amendment; /* that makes it from an earlier version; base 0: none */
+    uint32_t resumed;           /* the newest pause that it or an earlier version has ended */
+    uint64_t confirmed_from;    /* see hunt_version_takeover() */
 };
 
 /* The newest pause of a hunt. */
@@ -64,6 +72,8 @@ struct hunt {
     uint32_t version_count;
     struct hunt_version versions[HUNT_VERSIONS_KEPT]; /* oldest first */
     struct definition_names names;
+    /* By treasure number: its first epoch in a version activated from LEVEL_VERSIONS on, or 0. */
+    uint64_t first_epochs[TREASURE_NUMBERS_MAX];
     struct hunt_files files;
     struct organiser organiser; /* all zeros: none */
 };
@@ -77,9 +87,9 @@ void system_state_free(struct system_state *state);
 /* The result of applying a record. */
 struct system_change {
     enum record_kind kind;
-    enum status status; /* DEFINE: OK, CONFLICT, INVALID, FULL; JOIN: OK, CONFLICT, FULL; FILE: OK,
-                           INVALID, FULL; ORGANISER: OK, INVALID, CONFLICT; others: OK or INVALID
-                           (ignored) */
+    enum status status; /* DEFINE, AMEND: OK, CONFLICT, INVALID, FULL; JOIN: OK, CONFLICT, FULL;
+                           FILE: OK, INVALID, FULL; ORGANISER: OK, INVALID, CONFLICT; others: OK or
+                           INVALID (ignored) */
     uint16_t hunt;      /* if the record concerns a hunt */
     uint32_t version;   /* PAUSE: the pause's number */
 };
@@ -142,6 +152,11 @@ const struct hunt_version *hunt_active_in(const struct hunt *hunt, uint64_t epoc
 const struct hunt_version *hunt_newest_active(const struct hunt *hunt);
 /* Returns NULL if the version never existed or was discarded. */
 const struct hunt_version *hunt_version(const struct hunt *hunt, uint32_t version);
+
+/* Returns the epoch from which no range judges by a version before this active one, or
+ * RECORD_NO_EPOCH until CONFIRM has said so. */
+uint64_t hunt_version_takeover(const struct hunt_version *version);
+bool hunt_version_confirmed(const struct hunt_version *version);
 
 /* Lists every fault for which DEFINE would be ignored, so a PUT can fail before proposing it. */
 void system_state_check(const struct system_state *state, const struct definition *definition,

@@ -37,14 +37,21 @@ struct system_state {
 /* Applies DEFINE (system_hunts.c). */
 enum status system_hunts_define(struct system_state *state, const struct record *record,
                                 struct system_change *change);
+enum status system_hunts_amend(struct system_state *state, const struct record *record,
+                               struct system_change *change);
 /* Applies ACTIVATE or CANCEL, which concern only the undecided version. */
 enum status system_hunts_decide(struct system_state *state, const struct record *record,
                                 struct system_change *change);
 
-/* Adds the hunt's next version as undecided. Takes ownership of the definition, whose treasures
- * must be numbered. */
-void system_state_enter_version(struct system_state *state, struct hunt *hunt,
-                                struct definition *definition);
+enum status system_hunts_confirm(struct system_state *state, const struct record *record,
+                                 struct system_change *change);
+/* Cancels every undecided version. */
+void system_hunts_cancel_undecided(struct system_state *state);
+
+/* Adds the record's definition as the hunt's next version, undecided. Takes ownership of the
+ * definition, whose treasures must be numbered. `base`: the version that it amends, or 0. */
+void system_state_enter_version(struct system_state *state, const struct record *record,
+                                struct hunt *hunt, struct definition *definition, uint32_t base);
 
 /* Applies a command on a whole hunt, such as PAUSE or RESUME (hunt_command.c). */
 enum status hunt_command_apply(struct system_state *state, const struct record *record,

@@ -103,14 +103,15 @@ struct effect {
         } reply;
         struct {
             uint64_t token;
-            enum status
-                status; /* OK; CONFLICT: another change is in progress; NOT_LEADER; FULL: too many
-                         * hunts or treasure numbers; INVALID: a forbidden change; NOT_FOUND:
-                         * cancelled, because not all ranges acknowledged it in time */
+            /* OK; CONFLICT: another change is in progress; NOT_LEADER; FULL: too many hunts or
+             * treasure numbers; INVALID: a forbidden change; NOT_FOUND: nothing has changed,
+             * because not all ranges took part. */
+            enum status status;
             uint32_t version;
             uint64_t active_from_epoch;
-            const uint32_t
-                *missing; /* ranges that did not acknowledge: NOT_FOUND, or a pause's OK */
+            /* NOT_FOUND: those ranges. OK: those that may not have had the version or the pause in
+             * time. */
+            const uint32_t *missing;
             uint32_t missing_count;
         } defined;
         struct {

@@ -51,13 +51,15 @@ struct group_message {
     };
 };
 
-/* From a range's leader to the system group's: the range has logged this version of the hunt, and
- * will not open an epoch after `promise` until it knows when the version becomes active. */
+/* From a range's leader to the system group's: the range has logged this version of the hunt. */
 struct learned_message {
     uint32_t range;
     uint16_t hunt;
     uint32_t version;
+    /* Below LEVEL_VERSIONS: it opens no later epoch until it knows when the version becomes active.
+     * From then on: range_state_outdated_epoch(). */
     uint64_t promise;
+    bool purged; /* the version is a tombstone, and the hunt's data is gone */
 };
 
 /* From a range's leader to the system group's: this pause of the hunt is in effect in the range. */

@@ -61,6 +61,10 @@ static const struct {
     [RECORD_FILE] = {LEVEL_FILES, HAS_HUNT | HAS_BODY},
     [RECORD_FILE_DELETE] = {LEVEL_FILES, HAS_HUNT | HAS_BODY},
     [RECORD_ORGANISER] = {LEVEL_ORGANISERS, HAS_HUNT | HAS_BODY},
+    [RECORD_VERSION] = {LEVEL_VERSIONS, HAS_HUNT | HAS_EPOCH | HAS_BODY},
+    [RECORD_DROP] = {LEVEL_VERSIONS, HAS_HUNT | HAS_EPOCH},
+    [RECORD_AMEND] = {LEVEL_VERSIONS, HAS_HUNT | HAS_BODY},
+    [RECORD_CONFIRM] = {LEVEL_VERSIONS, HAS_HUNT | HAS_EPOCH},
 };
 
 /* Returns the fields in the body of a kind, or 0 if the kind does not exist in this version. */

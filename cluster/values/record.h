@@ -56,6 +56,9 @@ enum record_kind {
     RECORD_OWN_NAME = 36,   /* LEVEL_FAIR_PLAY; a NAME that the player requested */
     RECORD_BAN_JOINED = 37, /* LEVEL_JOIN_CONTROL; body: values/player_command.h */
     RECORD_CAPACITY = 40,   /* LEVEL_CAPACITY; body: u32 the cluster's players_max */
+    /* Following the system group's decisions (LEVEL_VERSIONS), in place of LEARN and RESOLVE. */
+    RECORD_VERSION = 44, /* hunt, version, its first epoch; body: ranges/version_record.h */
+    RECORD_DROP = 45,    /* hunt, its tombstone's version; no range judges it from `epoch` on */
     /* In the system group's log. */
     RECORD_FOUND = 16,    /* body: the settings and first members (values/settings.h) */
     RECORD_DEFINE = 17,   /* body: a definition */
@@ -86,6 +89,8 @@ enum record_kind {
     RECORD_FILE = 41,        /* hunt; body: a description (values/file.h) and the content */
     RECORD_FILE_DELETE = 42, /* hunt; body: the hash */
     RECORD_ORGANISER = 43,   /* LEVEL_ORGANISERS; hunt; body: values/organiser.h; empty: none */
+    RECORD_AMEND = 46,       /* LEVEL_VERSIONS; hunt; body: hunt/amendment.h. Adds a version */
+    RECORD_CONFIRM = 47, /* LEVEL_VERSIONS; hunt, version; no older one judges from `epoch` on */
 };
 
 struct record {
@@ -93,10 +98,10 @@ struct record {
     uint32_t rules; /* its version; when encoding, 0 means RULES_FIRST */
     uint64_t stamp;
     uint32_t uncertainty_us;
-    uint32_t count;   /* ACTIONS */
-    uint64_t epoch;   /* CLOSE, RESOLVE, ACTIVATE, BACKUP */
-    uint16_t hunt;    /* records that refer to a hunt */
-    uint32_t version; /* LEARN, RESOLVE, DEFINE, ACTIVATE, CANCEL; PAUSED: the pause's number */
+    uint32_t count;          /* ACTIONS */
+    uint64_t epoch;          /* the kinds that name one above */
+    uint16_t hunt;           /* records that refer to a hunt */
+    uint32_t version;        /* of the hunt; PAUSED: the pause's number */
     struct player_id player; /* player commands and corrections */
     const uint8_t *body; /* ACTIONS: the actions; other kinds: the bytes after the fields above */
     size_t body_bytes;

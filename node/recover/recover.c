@@ -266,11 +266,6 @@ static int build(struct recover_work *work)
     }
     if (status != STATUS_OK)
         return fail("cannot build a new cluster from the surviving data", status);
-    if (recovery_ledgers_disagreed(work->recovery))
-        log_write(
-            LOG_LEVEL_WARNING,
-            "the ranges disagree about limited treasures: claims that were pending have not won",
-            NULL);
     uint32_t count;
     const struct recovery_conflict *conflicts = recovery_conflicts(work->recovery, &count);
     for (uint32_t i = 0; i < count; i++)

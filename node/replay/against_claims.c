@@ -204,7 +204,7 @@ static enum status apply_next(struct against_claims *claims, struct against_clai
         return STATUS_OK;
     }
     reader_init(&lane->actions, record.body, record.body_bytes);
-    if (record.kind == RECORD_LEARN)
+    if (record.kind == RECORD_LEARN || record.kind == RECORD_VERSION)
         take_learned(lane, record.hunt);
     return range_state_settle_next(lane->state) != settled ? take_settled(claims, lane) : STATUS_OK;
 }

@@ -18,6 +18,18 @@ static enum status add(struct against_deleted *deleted, const struct hunt *hunt)
     return STATUS_OK;
 }
 
+/* A range that heard of the deletion late has judged claims until then. */
+static void extend(struct against_deleted *deleted, const struct hunt *hunt)
+{
+    for (uint32_t i = deleted->count; i-- > 0;) {
+        if (deleted->list[i].number != hunt->number)
+            continue;
+        if (hunt_version_confirmed(hunt_newest_active(hunt)))
+            deleted->list[i].until = hunt_version_takeover(hunt_newest_active(hunt));
+        return;
+    }
+}
+
 static bool is_followed(const struct against_deleted *deleted, const struct system_state *state,
                         const struct against_deleted_hunt *hunt)
 {
@@ -47,11 +59,14 @@ enum status against_deleted_read(struct against_deleted *deleted, struct system_
             continue;
         system_state_apply(state, entry.data, entry.bytes, &change);
         /* A hunt is deleted when its last version is activated. */
-        if (change.kind != RECORD_ACTIVATE || change.status != STATUS_OK)
+        if ((change.kind != RECORD_ACTIVATE && change.kind != RECORD_CONFIRM) ||
+            change.status != STATUS_OK)
             continue;
         const struct hunt *hunt = system_state_hunt(state, change.hunt);
-        if (hunt->ended_from != 0)
+        if (hunt->ended_from != 0 && change.kind == RECORD_ACTIVATE)
             status = add(deleted, hunt);
+        else if (hunt->ended_from != 0)
+            extend(deleted, hunt);
     }
     for (uint32_t i = 0; i < deleted->count; i++)
         deleted->list[i].followed = is_followed(deleted, state, &deleted->list[i]);

@@ -1369,16 +1369,22 @@ paths:
       tags: [hunts]
       summary: Create a hunt, or publish a new version of it
       description: |
-        The version becomes active on all nodes at once, in the epoch that the response names, at most two epochs later.
-        It may change anything except `plane` and whether a treasure is limited. If some ranges cannot accept it, it
-        is cancelled, and a 503 `ranges_unavailable` names them. A definition identical to the latest version creates no
-        new one and returns that version. To avoid overwriting a concurrent change, send the `ETag` of a GET in
-        `If-Match`.
+        The version becomes active in the epoch that the response names, normally the next or the one after. It may
+        change anything except `plane` and whether a treasure is limited. Without `allow_missing`, a 200 means that it
+        applies to all players from that epoch, and a 503 `ranges_unavailable` names the ranges that have no quorum. A
+        definition identical to the latest version creates no new one, and returns that version once all ranges have it.
+        To avoid overwriting a concurrent change, send the `ETag` of a GET in `If-Match`.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { name: dry_run, in: query, description: "Only validate the hunt, and return a summary of what was parsed.", schema: { type: boolean, default: false } }
         - { name: understood, in: query, description: "In a dry run, also return the whole parsed hunt, as a GET would.", schema: { type: boolean, default: false } }
+        - name: allow_missing
+          in: query
+          description: |
+            Publish although some ranges have no quorum or do not respond. The response lists them in `missing_ranges`,
+            and they follow when they can. It has no effect below level 12.
+          schema: { type: boolean, default: false }
         - { name: If-Match, in: header, description: "The `ETag` of the version to replace, or `*` for any version.", schema: { type: string } }
         - { name: If-None-Match, in: header, description: "`*`: succeed only if the hunt does not exist yet.", schema: { type: string } }
       requestBody:
@@ -1443,21 +1449,22 @@ paths:
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504":
           description: |
-            The system group's leader did not respond to the forwarded request, or is still rolling out a large hunt,
-            so the new version may or may not exist (`unknown`). Check before you retry.
+            The outcome is not known (`unknown`). With `version`, that version is published, but the ranges in
+            `missing_ranges` did not confirm it in time. Without, the system group's leader did not respond, and the
+            version may or may not exist. Repeat the request until it succeeds.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+            application/problem+json: { schema: { $ref: "#/components/schemas/UnconfirmedProblem" } }
     delete:
       operationId: deleteHunt
       tags: [hunts]
       summary: Delete a hunt and everything found in it
       description: |
-        Useful after a rehearsal. The hunt ends in the same epoch on all nodes, at most two epochs later. Its ID can be
-        reused immediately, and the new hunt returns no data of the old one. Once all claims are settled, each range
-        drops the hunt's players, finds and leaderboards. The hunt counts towards the limit of 64 hunts for 18 more
-        epochs.
+        Useful after a rehearsal. The hunt ends at the start of an epoch, like a new version with `allow_missing`. Its ID
+        can be reused immediately, and the new hunt returns no data of the old one. Once every range has ended it and all
+        claims are settled, each range drops the hunt's players, finds and leaderboards. The hunt counts towards the limit
+        of 64 hunts for 16 epochs after that.
       security: [{ admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1874,8 +1881,8 @@ paths:
       tags: [hunts]
       summary: Resume a hunt
       description: |
-        Creates a new version of the hunt, which becomes active like any other: in the same epoch on all nodes, at most
-        two epochs later. Without `extend`, no times change. A hunt that is not paused is left unchanged.
+        Creates a new version of the hunt, which becomes active like one that is published with `allow_missing`. Without
+        `extend`, no times change. A hunt that is not paused is left unchanged.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -2806,8 +2813,9 @@ components:
         application/problem+json: { schema: { $ref: "#/components/schemas/RangesProblem" } }
     RangesUnavailable:
       description: |
-        The ranges in `missing_ranges` could not accept the new version, so it was cancelled (`ranges_unavailable`). The
-        codes of `Unavailable` can also occur.
+        The change needs the ranges in `missing_ranges`, which are unavailable, so nothing has changed
+        (`ranges_unavailable`). From level 12 on, only publishing without `allow_missing` needs them. The codes of
+        `Unavailable` can also occur.
       headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/RangesProblem" } }
@@ -2967,6 +2975,12 @@ components:
       required: [retryable]
       properties:
         missing_ranges: { $ref: "#/components/schemas/MissingRanges" }
+      unevaluatedProperties: false
+    UnconfirmedProblem:
+      allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
+      properties:
+        version: { type: integer, minimum: 1 }
+        missing_ranges: { $ref: "#/components/schemas/LateRanges" }
       unevaluatedProperties: false
     NameProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -4027,6 +4041,7 @@ components:
         hunt: { $ref: "#/components/schemas/Id" }
         deleted: { const: true }
         ends_ms: { type: integer, description: When the hunt ends. Claims before this time were judged., minimum: 0 }
+        missing_ranges: { $ref: "#/components/schemas/LateRanges" }
     Why:
       description: The reason for pausing a hunt, and who pauses it.
       type: object
@@ -4053,6 +4068,13 @@ components:
         resumes_ms: { type: integer, description: Absent if the hunt was never paused., minimum: 0 }
         active_from_epoch: { $ref: "#/components/schemas/Quoted" }
         version: { type: integer, minimum: 1 }
+        missing_ranges: { $ref: "#/components/schemas/LateRanges" }
+    LateRanges:
+      description: |
+        The ranges that have not confirmed the change, or that judged claims by an earlier version after its epoch had
+        begun. If there are none, it applies to all players from that epoch. Releases before 0.4.0 omit the list.
+      type: array
+      items: { $ref: "#/components/schemas/Count" }
     Defined:
       description: The result of publishing a version of a hunt.
       type: object
@@ -4064,6 +4086,7 @@ components:
         active_from_epoch: { $ref: "#/components/schemas/Quoted" }
         active_from_ms: { type: integer, description: The start of `active_from_epoch`. Earlier claims are judged by the previous version., minimum: 0 }
         active_in_s: { type: integer, description: "Seconds until the version is active, rounded up. 0 if it already is.", minimum: 0 }
+        missing_ranges: { $ref: "#/components/schemas/LateRanges" }
         added: { $ref: "#/components/schemas/TreasureIds" }
         changed: { $ref: "#/components/schemas/TreasureIds" }
         removed: { $ref: "#/components/schemas/TreasureIds" }

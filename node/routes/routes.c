@@ -123,7 +123,7 @@ static const struct http_route table[] = {
     {"/v1/hunts/{hunt}",
      .get = {routes_get_hunt, .access = ACCESS_ORGANISER, .parameters = {"version"}},
      .put = {routes_put_hunt, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
-             .parameters = {"dry_run", "understood"}, .body_bytes_max = ROUTE_BODY_LARGE,
+             .parameters = {"dry_run", "understood", "allow_missing"}, .body_bytes_max = ROUTE_BODY_LARGE,
              .share = SHARE_CHANGES},
      .remove = {routes_delete_hunt, .access = ACCESS_ADMIN, .owner = OWNER_SYSTEM,
                 .level = NEEDS_HUNT_COMMANDS, .needs_cluster = true}},

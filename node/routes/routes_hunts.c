@@ -38,7 +38,7 @@ static void explain_no_capacity(const struct system_state *system, struct defini
 {
     definition_fault(faults, "hunt",
                      "the cluster already has the maximum of %d hunts; deleting one frees its "
-                     "place after %d epochs",
+                     "place after about %d epochs",
                      HUNTS_MAX, BOARDS_KEPT + 2);
     for (uint32_t i = 0; i < system_state_hunts(system); i++) {
         const struct hunt *hunt = system_state_hunt(system, i);
@@ -70,7 +70,10 @@ static void refuse_missing(struct http_request *request, const struct effect *de
     const struct http_problem problem = {
         .status = 503,
         .code = "ranges_unavailable",
-        .detail = "the new version was cancelled because some ranges did not accept it in time",
+        .detail =
+            defined->defined.version != 0
+                ? "the new version was cancelled because some ranges did not accept it in time"
+                : "nothing was changed, because some ranges have no quorum",
     };
     routes_refuse_ranges(request, &problem, defined->defined.missing,
                          defined->defined.missing_count);
@@ -159,6 +162,8 @@ struct outcome_of_put {
     const char *hunt;
     uint32_t version;
     uint64_t active_from_epoch;
+    const uint32_t *missing;
+    uint32_t missing_count;
     const struct definition *before, *after; /* `after` is NULL if it was discarded */
 };
 
@@ -181,6 +186,7 @@ static void reply_defined(struct http_request *request, const struct node *node,
     json_text_add_string(&text, "hunt", put->hunt);
     json_text_add_number(&text, "version", put->version);
     write_start(&text, node, put->active_from_epoch);
+    routes_write_numbers(&text, "missing_ranges", put->missing, put->missing_count);
     if (put->after != NULL)
         write_change(&text, put);
     json_text_object_end(&text);
@@ -198,6 +204,8 @@ static void reply_new_version(const struct waiting *waiting, const struct effect
         .hunt = waiting->name.text,
         .version = number,
         .active_from_epoch = defined->defined.active_from_epoch,
+        .missing = defined->defined.missing,
+        .missing_count = defined->defined.missing_count,
         .before = version != NULL ? definition_before(hunt, number) : NULL,
         .after = version != NULL ? version->definition : NULL,
     };
@@ -217,13 +225,50 @@ static void decided(void *context, const struct effect *defined)
     free(waiting);
 }
 
-static void define(const struct call *call, const struct definition *definition)
+static void refuse_unconfirmed(struct http_request *request, const struct effect *defined)
+{
+    json_t *members = json_pack("{s:I}", "version", (json_int_t)defined->defined.version);
+    const struct http_problem problem = {
+        .status = 504,
+        .code = "unknown",
+        .detail =
+            "the version is published, but some ranges have not confirmed it in time, and may "
+            "judge claims by the previous one; repeat the request until it succeeds",
+        .members = members,
+    };
+    routes_refuse_ranges(request, &problem, defined->defined.missing,
+                         defined->defined.missing_count);
+    json_decref(members);
+}
+
+/* Without `allow_missing`, success promises that all players get the version in the same epoch. */
+static void decided_everywhere(void *context, const struct effect *defined)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL && defined->defined.status == STATUS_OK &&
+        defined->defined.missing_count > 0) {
+        refuse_unconfirmed(waiting->request, defined);
+        free(waiting);
+    } else {
+        decided(waiting, defined);
+    }
+}
+
+/* Publishes the definition. If it is that of `same`, only waits until the ranges have it. */
+static void define(const struct call *call, const struct definition *definition,
+                   const struct hunt *same, bool allow_missing)
 {
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
         return;
     waiting->name = definition->hunt;
-    node_define(call->routes->node, definition, decided, waiting);
+    node_defined_fn *fn = allow_missing ? decided : decided_everywhere;
+    if (same != NULL)
+        node_hunt_command(call->routes->node,
+                          &(struct hunt_command){.kind = HUNT_AWAIT_RANGES, .hunt = same->number},
+                          fn, waiting);
+    else
+        node_define(call->routes->node, definition, allow_missing, fn, waiting);
 }
 
 /* Returns the body of a GET for this version, or NULL if out of memory. */
@@ -289,7 +334,7 @@ static bool admit_change(const struct call *call, const struct hunt *hunt)
 /* Makes PUT idempotent: if the definition equals the current version, replies and returns true.
  * Clients retry after a timeout, and deployment tools upload the same file daily. */
 static bool answer_same(const struct call *call, const struct hunt *hunt,
-                        const struct definition *definition)
+                        const struct definition *definition, bool allow_missing)
 {
     const struct hunt_version *version = present_version(hunt);
     if (version == NULL || hunt_undecided(hunt) != NULL)
@@ -299,7 +344,9 @@ static bool answer_same(const struct call *call, const struct hunt *hunt,
     const bool same = present != NULL && wanted != NULL && json_equal(present, wanted) != 0;
     json_decref(present);
     json_decref(wanted);
-    if (same)
+    if (same && !hunt_version_confirmed(version))
+        define(call, definition, hunt, allow_missing);
+    else if (same)
         reply_defined(call->request, call->routes->node,
                       &(struct outcome_of_put){.hunt = hunt->name.text,
                                                .version = version->version,
@@ -312,7 +359,7 @@ static bool answer_same(const struct call *call, const struct hunt *hunt,
 /* An upload and the result of parsing it. */
 struct hunt_reading {
     struct reading reading; /* must be first */
-    bool dry_run;
+    bool dry_run, allow_missing;
     bool wants_all; /* include `understood` in a dry run's response */
     struct name name;
     struct hunt_file file;
@@ -387,8 +434,9 @@ static void take_definition(const struct call *call, struct hunt_reading *readin
         return;
     if (reading->dry_run)
         reply_checked(call, reading);
-    else if (!answer_same(call, hunt, reading->definition) && routes_admit_growth(call))
-        define(call, reading->definition);
+    else if (!answer_same(call, hunt, reading->definition, reading->allow_missing) &&
+             routes_admit_growth(call))
+        define(call, reading->definition, NULL, reading->allow_missing);
 }
 
 /* Rejects a valid file that needs a higher cluster level. */
@@ -475,14 +523,25 @@ static bool take_format(const struct call *call, enum hunt_file_format *ret_form
     return false;
 }
 
+/* An unchanged file and a failed precondition are answered without a log entry, from a state that
+ * must therefore be current. */
+static bool may_publish_here(const struct call *call, const struct name *name)
+{
+    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    const bool unlogged = system_state_find_hunt(system, name->text) != NULL ||
+                          http_request_header(call->request, "If-Match") != NULL;
+    return !routes_forward_to_owner(call) && (!unlogged || routes_confirm_system(call));
+}
+
 void routes_put_hunt(const struct call *call)
 {
     struct hunt_reading how = {.file = {.text = http_request_body(call->request),
                                         .size = http_request_body_bytes(call->request)}};
     if (routes_hunt_name(call, &how.name) && routes_flag_parameter(call, "dry_run", &how.dry_run) &&
         routes_flag_parameter(call, "understood", &how.wants_all) &&
+        routes_flag_parameter(call, "allow_missing", &how.allow_missing) &&
         take_format(call, &how.file.format) && routes_body_is_plain(call) &&
-        routes_settings(call) != NULL && (how.dry_run || !routes_forward_to_owner(call)))
+        routes_settings(call) != NULL && (how.dry_run || may_publish_here(call, &how.name)))
         open_file(call, &how);
 }
 

@@ -85,7 +85,8 @@ static void begin_reply(struct json_text *text, const struct hunt *hunt, bool pa
 }
 
 /* Replies with the newest version, which resumes the hunt or has already done so. */
-static void reply_resumed(const struct call *call, const struct hunt *hunt)
+static void reply_resumed(const struct call *call, const struct hunt *hunt, const uint32_t *missing,
+                          uint32_t missing_count)
 {
     const struct settings *settings =
         system_state_settings(cluster_system(node_cluster(call->routes->node)));
@@ -99,6 +100,7 @@ static void reply_resumed(const struct call *call, const struct hunt *hunt)
                              hlc_us(epoch_start(until, settings->epoch_ms)) / 1000);
     json_text_add_quoted(&text, "active_from_epoch", version->active_from_epoch);
     json_text_add_number(&text, "version", version->version);
+    routes_write_numbers(&text, "missing_ranges", missing, missing_count);
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }
@@ -134,7 +136,8 @@ static void resumed(void *context, const struct effect *defined)
     const bool runs = status == STATUS_OK ||
                       (status == STATUS_INVALID && routes_waiting_hunt(waiting)->ended_from == 0);
     if (waiting->request != NULL && runs)
-        reply_resumed(&call, routes_waiting_hunt(waiting));
+        reply_resumed(&call, routes_waiting_hunt(waiting), defined->defined.missing,
+                      defined->defined.missing_count);
     else if (waiting->request != NULL && status == STATUS_UNSUPPORTED)
         routes_refuse(waiting->request, 501, "not_supported", "extend",
                       "below cluster level 7, extending a frozen hunt would reveal its board; "
@@ -208,10 +211,14 @@ void routes_resume_hunt(const struct call *call)
     if (hunt == NULL)
         return;
     const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
-    if (paused)
+    if (!paused && !routes_confirm_system(call))
+        return;
+    if (!paused)
+        given.kind = HUNT_AWAIT_RANGES;
+    if (paused || !hunt_version_confirmed(hunt_newest_active(hunt)))
         command(call, hunt, &given, resumed);
-    else if (routes_confirm_system(call))
-        reply_resumed(call, hunt);
+    else
+        reply_resumed(call, hunt, NULL, 0);
 }
 
 /* --- Messages --------------------------------------------------------------------------------- */
@@ -294,6 +301,8 @@ static void deleted(void *context, const struct effect *defined)
         json_text_add_bool(&text, "deleted", true);
         json_text_add_number(&text, "ends_ms",
                              hlc_us(epoch_start(from, settings->epoch_ms)) / 1000);
+        routes_write_numbers(&text, "missing_ranges", defined->defined.missing,
+                             defined->defined.missing_count);
         json_text_object_end(&text);
         routes_reply(waiting->request, &text);
     } else if (waiting->request != NULL && defined->defined.status == STATUS_INVALID) {

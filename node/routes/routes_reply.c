@@ -217,6 +217,8 @@ void routes_refuse_ranges(struct http_request *request, const struct http_proble
     for (uint32_t i = 0; i < count; i++)
         (void)json_array_append_new(ranges, json_integer(missing[i]));
     json_t *members = ranges != NULL ? json_pack("{s:o}", "missing_ranges", ranges) : NULL;
+    if (members != NULL && problem->members != NULL)
+        (void)json_object_update(members, problem->members);
     named.members = members;
     http_reply_problem(request, &named);
     json_decref(members);

@@ -337,12 +337,14 @@ static uint64_t expect_defined(struct node *node, node_defined_fn *fn, void *con
     return token;
 }
 
-void node_define(struct node *node, const struct definition *definition, node_defined_fn *fn,
-                 void *context)
+void node_define(struct node *node, const struct definition *definition, bool allow_missing,
+                 node_defined_fn *fn, void *context)
 {
     const struct cluster_event event = {
         .kind = EVENT_DEFINE,
-        .define = {.token = expect_defined(node, fn, context), .definition = definition},
+        .define = {.token = expect_defined(node, fn, context),
+                   .definition = definition,
+                   .allow_missing = allow_missing},
     };
     if (event.define.token == 0)
         return;

@@ -76,8 +76,8 @@ void node_correct(struct node *node, const struct correction *correction, node_a
 /* Proposes a hunt version that has passed system_state_check(). Does not retain `definition`. The
  * callback gets the result as an EFFECT_DEFINED, as do those of the next three calls. */
 typedef void node_defined_fn(void *context, const struct effect *defined);
-void node_define(struct node *node, const struct definition *definition, node_defined_fn *fn,
-                 void *context);
+void node_define(struct node *node, const struct definition *definition, bool allow_missing,
+                 node_defined_fn *fn, void *context);
 
 /* Proposes a change of a member's state, such as draining (cluster.h). */
 void node_member_command(struct node *node, const struct member_command *command,

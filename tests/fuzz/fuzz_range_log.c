@@ -6,6 +6,7 @@
 #include "cluster/epochs/settle.h"
 #include "cluster/ranges/range_capacity.h"
 #include "cluster/ranges/range_state.h"
+#include "cluster/ranges/version_record.h"
 #include "tests/fuzz/fuzz_range.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/summary_bytes.h"
@@ -356,6 +357,39 @@ static void step_capacity(struct lab *lab, struct fuzz_input *input)
     free(raw);
 }
 
+/* The records of level 12: VERSION with a definition, an amendment or a raw body, and DROP. They
+ * are early, on time or late. */
+static void step_version(struct lab *lab, struct fuzz_input *input, uint8_t form)
+{
+    static const uint64_t first_epochs[TREASURE_NUMBERS_MAX];
+    const uint8_t how = fuzz_u8(input), resumed = fuzz_u8(input) % 4;
+    const uint16_t hunt = how % FUZZ_HUNTS;
+    struct record record = {.kind = form == 3 ? RECORD_DROP : RECORD_VERSION,
+                            .rules = LEVEL_VERSIONS,
+                            .stamp = stamp_after(lab, 1),
+                            .hunt = hunt,
+                            .version = lab->versions[hunt] += form != 3,
+                            .epoch = range_state_open_epoch(lab->states[0]) + how / 32 - 2};
+    uint8_t amended[VERSION_AMENDED_BYTES], *body = NULL;
+    if (form == 0) {
+        struct definition *definition = fuzz_definition(input);
+        body = version_body_encode_whole(&record, resumed, definition, first_epochs);
+        definition_free(definition);
+    } else if (form == 1) {
+        const struct amendment amendment = {.base = record.version - 1,
+                                            .ends = (how & 4) != 0,
+                                            .resumes = resumed,
+                                            .paused_at_ms = (how & 8) != 0};
+        version_body_encode_amended(resumed, &amendment, amended);
+        record.body = amended;
+        record.body_bytes = sizeof amended;
+    } else if (form == 2) {
+        record.body = body = fuzz_bytes(input, fuzz_u16(input) % 2048, &record.body_bytes);
+    }
+    apply_record(lab, &record);
+    free(body);
+}
+
 static void take_step(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t step = fuzz_u8(input);
@@ -371,6 +405,10 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
     }
     if (step >= 0xe8) {
         step_capacity(lab, input);
+        return;
+    }
+    if (step >= 0xe4) {
+        step_version(lab, input, step % 4);
         return;
     }
     switch (step % 8) {

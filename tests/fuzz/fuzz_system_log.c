@@ -146,8 +146,13 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
         record.kind = RECORD_SETTINGS;
         record.rules = LEVEL_SETTINGS;
     }
+    if (how == 0x76 || how == 0x77) {
+        record.kind = how == 0x76 ? RECORD_AMEND : RECORD_CONFIRM;
+        record.rules = LEVEL_VERSIONS;
+    }
     if (record.kind == RECORD_FOUND || record.kind == RECORD_DEFINE ||
-        record.kind == RECORD_MEMBER || record.kind == RECORD_SETTINGS)
+        record.kind == RECORD_AMEND || record.kind == RECORD_MEMBER ||
+        record.kind == RECORD_SETTINGS)
         body = fuzz_bytes(input, fuzz_u16(input) % 4096, &record.body_bytes);
     record.body = body;
     const size_t bytes = record_bytes(&record);

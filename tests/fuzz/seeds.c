@@ -219,6 +219,9 @@ static void write_range_script(uint8_t rules)
     put_bytes(&out, (const uint8_t[]){0xec, 3, 1, 0, 0, 2, 'B', 'o'}, 8);
     /* Level 9: a raise of the capacity, and one to the limit with a raw body. */
     put_bytes(&out, (const uint8_t[]){0xe8, 14, 0xe8, 132, 0x00, 0xe1, 0xf5, 0x05}, 8);
+    /* Level 12: a late definition, a resume, a late tombstone, its DROP, and the purge. */
+    put_bytes(&out, (const uint8_t[]){0xe4, 0, 0, 1, rules, rules, 0xe5, 0x48, 1, 0xe5, 4, 0}, 12);
+    put_bytes(&out, (const uint8_t[]){2, 0, 0xe7, 0x48, 0, 2, 0, 5}, 8);
     (void)snprintf(name, sizeof name, "rules_%02x", rules);
     end("range_log", name);
 }
@@ -698,6 +701,10 @@ static void write_routes_system(void)
     put_bytes(&out, (const uint8_t[]){1, 0x79, 0, 0, 0}, 5);
     put_part(text, writer.used);
     put_bytes(&out, (const uint8_t[]){1, 2, 0, 1, 0}, 5);
+    /* Level 12: an amendment of version 1, which is activated and confirmed. */
+    put_bytes(&out, (const uint8_t[]){1, 0x76, 0, 0, 0}, 5);
+    put_part((const uint8_t[AMENDMENT_BYTES]){1}, AMENDMENT_BYTES);
+    put_bytes(&out, (const uint8_t[]){1, 2, 0, 2, 1, 1, 0x77, 0, 2, 2}, 10);
     end("system_log", "routes");
 }
 

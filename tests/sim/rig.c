@@ -496,12 +496,18 @@ void rig_init_taking(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t 
     rig_found(rig, nodes);
 }
 
-void rig_init_old(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
+void rig_init_at(struct rig *rig, uint32_t level, uint32_t nodes, uint32_t ranges,
+                 uint32_t epoch_ms)
 {
     lay_out(rig, nodes, ranges, epoch_ms, 0);
     for (uint32_t i = 0; i < nodes; i++)
-        rig->nodes[i].knows = 1;
+        rig->nodes[i].knows = level;
     rig_found(rig, nodes);
+}
+
+void rig_init_old(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
+{
+    rig_init_at(rig, 1, nodes, ranges, epoch_ms);
 }
 
 static void found_alone(struct rig *rig, uint32_t replicas)

@@ -58,6 +58,9 @@ struct rig_node {
     bool forgot[RIG_NODES_MAX]; /* it forgets that node's address on restart */
 };
 
+/* The last level at which a rollout is a two-phase commit (cluster/step/hunts/promises.h). */
+#define RIG_TWO_PHASE (LEVEL_VERSIONS - 1)
+
 /* The result of a DEFINE. */
 struct rig_defined {
     uint64_t token;
@@ -124,7 +127,10 @@ void rig_init(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_m
 /* Like rig_init, but groups take a snapshot after every `snapshot_bytes` of log. */
 void rig_init_taking(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms,
                      uint32_t snapshot_bytes);
-/* Like rig_init, with nodes that support only level 1. */
+/* Like rig_init, with nodes that support only up to this level; 0: the newest. */
+void rig_init_at(struct rig *rig, uint32_t level, uint32_t nodes, uint32_t ranges,
+                 uint32_t epoch_ms);
+/* The same for level 1. */
 void rig_init_old(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms);
 /* Founds a cluster on the first node alone. The others are off until rig_join. */
 void rig_init_alone(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,

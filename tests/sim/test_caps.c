@@ -78,7 +78,8 @@ static void a_correction_beyond_the_cap_is_rejected_and_can_be_retried(void **st
 static void a_version_beyond_the_cap_of_one_epoch_is_cancelled(void **state)
 {
     (void)state;
-    play_init(&play, 1, 1, 20000, 2);
+    rig_init_at(&play.rig, RIG_TWO_PHASE, 1, 1, 20000);
+    play_begin(&play, play_hunt(2));
     for (uint32_t i = 0; i < COMING_MAX; i++)
         play_define(&play, play_hunt(3 + i));
     const uint64_t next = play.rig.defined.active_from_epoch;

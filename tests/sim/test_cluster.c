@@ -82,9 +82,9 @@ static void define(uint64_t token, uint32_t points)
 }
 
 /* Starts a cluster with version 1 of the hunt active. */
-static void play(uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
+static void play_at(uint32_t level, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
 {
-    rig_init(&rig, nodes, ranges, epoch_ms);
+    rig_init_at(&rig, level, nodes, ranges, epoch_ms);
     rig_settle(&rig);
     define(1, 10);
     for (uint32_t ms = 0; rig.defined_count == 0; ms++) {
@@ -95,6 +95,11 @@ static void play(uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
     while (rig_epoch(&rig) < rig.defined.active_from_epoch)
         rig_run(&rig, 10);
     rig_run(&rig, 20);
+}
+
+static void play(uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
+{
+    play_at(0, nodes, ranges, epoch_ms);
 }
 
 static void send_to_leader(uint64_t token, const struct action *action)
@@ -502,7 +507,7 @@ static void a_range_without_quorum_cancels_a_change_and_is_named(void **state)
 {
     (void)state;
     enum { RANGES = 4, SILENT = 2 };
-    play(3, RANGES, 1000);
+    play_at(RIG_TWO_PHASE, 3, RANGES, 1000);
     rig.silent_group = SILENT;
     rig_run(&rig, 1500);
     assert_int_equal(rig_leader(&rig, SILENT), RIG_NO_NODE);
@@ -558,7 +563,7 @@ static void a_range_that_missed_many_cancelled_changes_goes_on(void **state)
 {
     (void)state;
     enum { RANGES = 2, SILENT = 1 };
-    play(3, RANGES, 1000);
+    play_at(RIG_TWO_PHASE, 3, RANGES, 1000);
     const uint32_t old = rig_leader(&rig, SILENT);
     define(2, 20);
     for (uint32_t ms = 0;

@@ -175,7 +175,8 @@ static struct definition *hunt_named(const char *id)
 static void a_hunt_whose_first_upload_was_cancelled_can_be_deleted(void **state)
 {
     (void)state;
-    play_init(&play, 3, RANGES, 200, 2);
+    rig_init_at(&play.rig, RIG_TWO_PHASE, 3, RANGES, 200);
+    play_begin(&play, play_hunt(2));
     const uint16_t number = PLAY_HUNT + 1;
     struct definition *definition = hunt_named("park");
     play.rig.silent_group = 1;

@@ -128,7 +128,9 @@ static void compact(uint32_t node)
     const uint64_t index = play_log_end(&play, node, GROUP_SYSTEM);
     for (int time = 0; disk_find(&rig->nodes[node].disk, GROUP_SYSTEM)->compacted < index; time++) {
         assert_true(time < 50);
-        play_define(&play, hunt_for(QUOTA));
+        struct definition *changed = hunt_for(QUOTA);
+        changed->treasures[PLAY_OWN].points += (uint32_t)time;
+        play_define(&play, changed);
         rig_run(rig, 200);
     }
 }

@@ -239,7 +239,8 @@ static void a_pause_during_a_pending_resume_starts_at_the_resume(void **state)
 static void a_retried_resume_waits_for_the_same_version(void **state)
 {
     (void)state;
-    play_init(&play, 3, RANGES, EPOCH_MS, 1);
+    rig_init_at(&play.rig, RIG_TWO_PHASE, 3, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(1));
     pause_hunt();
     const struct cluster_event event = {
         .kind = EVENT_HUNT,

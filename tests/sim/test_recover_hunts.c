@@ -59,9 +59,10 @@ static void recover(void)
     rig_settle(&play.rig);
 }
 
-static void begin(void)
+static void begin_at(uint32_t level)
 {
-    play_init(&play, 3, RANGES, EPOCH_MS, 2);
+    rig_init_at(&play.rig, level, 3, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(2));
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
     rig_run(&play.rig, 50);
     play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
@@ -79,7 +80,7 @@ static uint32_t players_left(void)
 static void a_pending_deletion_completes(void **state)
 {
     (void)state;
-    begin();
+    begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     (void)delete_hunt();
     rig_run(&play.rig, 50);
@@ -115,7 +116,7 @@ static uint64_t resolve_index(uint32_t range, uint64_t epoch)
 static void an_undecided_deletion_is_cancelled(void **state)
 {
     (void)state;
-    begin();
+    begin_at(RIG_TWO_PHASE);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     const uint64_t from = delete_hunt();
     play_run_to_epoch(&play, from);
@@ -138,7 +139,7 @@ static void an_undecided_deletion_is_cancelled(void **state)
 static void a_purged_hunt_does_not_reappear(void **state)
 {
     (void)state;
-    begin();
+    begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, 1);
     (void)delete_hunt();
     for (uint32_t ms = 0; !system_state_hunt(system_left(), PLAY_HUNT)->freed; ms++) {
@@ -173,7 +174,7 @@ static bool all_have_ended(void)
 static void a_hunt_deleted_only_in_the_ranges_stays_deleted(void **state)
 {
     (void)state;
-    begin();
+    begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     play_run_to_epoch(&play, delete_hunt());
     for (uint32_t ms = 0; !all_have_ended(); ms++) {

@@ -336,7 +336,6 @@ static void survive_disaster(struct history *history)
     else
         play_until_loss(&disaster, last_step);
     struct recovery *recovery = recover(&disaster);
-    HISTORY_EXPECT(history, !recovery_ledgers_disagreed(recovery));
     start(&disaster, recovery);
     check_hunts(&disaster);
     check_claims(&disaster);

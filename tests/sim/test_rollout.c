@@ -1,5 +1,5 @@
 /* tests/sim/test_rollout.c -- Large hunts and many ranges: the pace of a rollout, its deadlines,
- * and the memory that it leaves in use. */
+ * and the memory that it leaves in use. The tests of the two-phase commit run at its level. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -15,6 +15,21 @@
 
 static struct play play;
 static struct rig *const rig = &play.rig;
+
+static uint32_t level; /* that the nodes support; 0: the newest */
+
+static int two_phase(void **state)
+{
+    (void)state;
+    level = RIG_TWO_PHASE;
+    return 0;
+}
+
+static void set_level(void)
+{
+    for (uint32_t node = 0; node < rig->count; node++)
+        rig->nodes[node].knows = level;
+}
 
 static const struct cluster *core(uint32_t node)
 {
@@ -53,6 +68,7 @@ static void begin(uint32_t nodes, uint32_t ranges, uint32_t learn_bytes)
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, nodes, ranges, EPOCH_MS);
     rig->caps.learn_bytes = learn_bytes;
+    set_level();
     rig_found(rig, nodes);
     rig_settle(rig);
 }
@@ -97,7 +113,9 @@ static void a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders(void
         rig_restart_taking(rig, other, 100);
         rig_restart_taking(rig, 3 - away - other, 100);
         rig_settle(rig);
-        play_define(&play, hunt_new(0, 100));
+        struct definition *changed = hunt_new(0, 100);
+        changed->treasures[0].points += round + 1;
+        play_define(&play, changed);
         rig_run(rig, 2 * EPOCH_MS);
     }
     assert_true(disk_find(&rig->nodes[other].disk, 0)->snapshot_index > 0);
@@ -115,7 +133,7 @@ static uint32_t count_learning(void)
 {
     uint32_t count = 0;
     for (uint32_t range = 0; range < rig->settings.ranges; range++)
-        count += cluster_range_replica(core(0), range)->logged.rollout.learn_index != 0;
+        count += cluster_range_replica(core(0), range)->logged.learning.index != 0;
     return count;
 }
 
@@ -151,7 +169,7 @@ static uint32_t roll_out_slowly(uint32_t write_ms, uint32_t claim_ms)
         claim.player.bytes[0]++;
     uint32_t ms = 1;
     for (; rig->defined_count == 1; ms++) {
-        assert_true(ms < 2 * ROLLOUT_MS_MAX);
+        assert_true(ms < 2 * PROMISES_MS_MAX);
         rig->nodes[0].stuck = ms % write_ms != 0;
         if (ms == claim_ms)
             rig_send(rig, 0, 1000, &claim, 1);
@@ -164,7 +182,7 @@ static uint32_t roll_out_slowly(uint32_t write_ms, uint32_t claim_ms)
 static void a_slow_rollout_gets_more_time_while_it_makes_progress(void **state)
 {
     (void)state;
-    assert_true(roll_out_slowly(500, 0) > ROLLOUT_PATIENCE_MS + 2000);
+    assert_true(roll_out_slowly(500, 0) > PROMISES_PATIENCE_MS + 2000);
     assert_int_equal(STATUS_OK, rig->defined.status);
     play_fini(&play);
 }
@@ -185,7 +203,7 @@ static void a_slow_rollout_is_cancelled_when_it_holds_up_a_claim(void **state)
 static void a_slow_rollout_is_cancelled_after_a_minute(void **state)
 {
     (void)state;
-    assert_in_range(roll_out_slowly(4500, 0), ROLLOUT_MS_MAX, ROLLOUT_MS_MAX + 4600);
+    assert_in_range(roll_out_slowly(4500, 0), PROMISES_MS_MAX, PROMISES_MS_MAX + 4600);
     assert_int_equal(STATUS_NOT_FOUND, rig->defined.status);
     assert_non_null(strstr(rig->warning, "it takes too long"));
     play_fini(&play);
@@ -229,6 +247,7 @@ static void claim_during_endless_rollouts(uint32_t hunts)
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 3, RANGES, TRIP_MS / 2);
     rig->round_trip_ms = TRIP_MS;
+    set_level();
     rig_found(rig, 3);
     play_begin(&play, play_hunt(1));
     for (uint32_t i = 1; i <= hunts; i++)
@@ -295,7 +314,11 @@ static uint32_t await_range_leader(bool has_system_replica)
 static enum outcome stop_during_rollout(bool has_system_replica, bool gets_decided)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, 5, 3, PLAY_RANGES_MAX, EPOCH_MS);
+    rig_init_empty(rig, 5, PLAY_RANGES_MAX, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig->spread_after_ms = SPREAD_AFTER_MS;
+    set_level();
+    rig_found(rig, 1);
     play_begin(&play, play_hunt(1));
     play_grow(&play, 5);
     rig_run(rig, 10000);
@@ -335,17 +358,21 @@ static void a_stopping_leader_hands_over_although_the_version_stays_undecided(vo
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
+    const struct CMUnitTest any_level[] = {
         cmocka_unit_test(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders),
         cmocka_unit_test(a_rollout_waits_for_the_disk_with_one_window_in_flight),
-        cmocka_unit_test(a_slow_rollout_gets_more_time_while_it_makes_progress),
-        cmocka_unit_test(a_slow_rollout_is_cancelled_when_it_holds_up_a_claim),
-        cmocka_unit_test(a_slow_rollout_is_cancelled_after_a_minute),
         cmocka_unit_test(the_most_hunts_can_be_published_at_once_to_the_most_ranges),
         cmocka_unit_test(consecutive_rollouts_do_not_starve_claims),
         cmocka_unit_test(overlapping_rollouts_starve_neither_claims_nor_each_other),
+    };
+    const struct CMUnitTest promises[] = {
+        cmocka_unit_test(a_slow_rollout_gets_more_time_while_it_makes_progress),
+        cmocka_unit_test(a_slow_rollout_is_cancelled_when_it_holds_up_a_claim),
+        cmocka_unit_test(a_slow_rollout_is_cancelled_after_a_minute),
         cmocka_unit_test(a_stopping_leader_answers_held_claims_once_the_version_is_decided),
         cmocka_unit_test(a_stopping_leader_hands_over_although_the_version_stays_undecided),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    int failed = cmocka_run_group_tests(any_level, NULL, NULL);
+    failed += cmocka_run_group_tests(any_level, two_phase, NULL);
+    return failed + cmocka_run_group_tests(promises, two_phase, NULL);
 }

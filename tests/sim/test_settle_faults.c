@@ -547,55 +547,6 @@ static void ranges_that_settled_differently_stop_settling_with_an_alarm(void **s
     play_fini(&play);
 }
 
-/* Range 2 judges by a version that no other has. */
-static void forge_version(void)
-{
-    const struct range_state *range_state = cluster_range_state(play.rig.nodes[0].core, 2);
-    const uint64_t stamp = hlc_from_us(RIG_START_US + play.rig.now_us);
-    struct definition *definition = play_hunt(50);
-    for (uint16_t i = 0; i < definition->treasure_count; i++)
-        definition->treasures[i].number = i;
-    const size_t bytes = definition_bytes(definition);
-    uint8_t *body = malloc(bytes);
-    assert_non_null(body);
-    struct writer writer;
-    writer_init(&writer, body, bytes);
-    definition_encode(definition, &writer);
-    const struct record learn = {.kind = RECORD_LEARN,
-                                 .stamp = stamp,
-                                 .hunt = PLAY_HUNT,
-                                 .version = 2,
-                                 .body = body,
-                                 .body_bytes = bytes};
-    play_forge_record(&play, 0, 2, &learn);
-    const struct record resolve = {.kind = RECORD_RESOLVE,
-                                   .stamp = stamp,
-                                   .hunt = PLAY_HUNT,
-                                   .version = 2,
-                                   .epoch = range_state_open_epoch(range_state)};
-    play_forge_record(&play, 0, 2, &resolve);
-    free(body);
-    definition_free(definition);
-}
-
-static void a_range_that_judged_by_another_version_lets_nothing_be_awarded(void **state)
-{
-    (void)state;
-    play_init(&play, 1, RANGES, 1000, 3);
-    play_power_off(&play);
-    forge_version();
-    play_power_on(&play);
-    const uint64_t epoch = rig_epoch(&play.rig);
-    play_claim_everywhere(&play, 0, 2, PLAY_RARE);
-    play_run_to_epoch(&play, epoch + 3);
-    assert_int_equal(play.rig.error_count, 1);
-    assert_non_null(strstr(play.rig.error, "range "));
-    for (uint32_t i = 0; i < play.sent_count; i++)
-        assert_int_equal(play_receipt(&play, &play.sent[i]).outcome, OUTCOME_PENDING);
-    play_assert_points(&play, 0);
-    play_fini(&play);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -610,7 +561,6 @@ int main(void)
         cmocka_unit_test(points_are_the_same_everywhere_whenever_the_power_went),
         cmocka_unit_test(a_settlement_that_reached_no_disk_is_made_again),
         cmocka_unit_test(ranges_that_settled_differently_stop_settling_with_an_alarm),
-        cmocka_unit_test(a_range_that_judged_by_another_version_lets_nothing_be_awarded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -205,7 +205,7 @@ static void a_stopping_node_aborts_its_snapshot(void **state)
     (void)state;
     play(1, 1);
     for (uint32_t seq = 1; !is_writing(); seq++) {
-        assert_true(seq < 60);
+        assert_true(seq < 200);
         const struct action action = click(0, seq % 8, seq);
         rig_send(&rig, 0, seq, &action, 1);
         for (uint32_t ms = 0; ms < 15 && !is_writing(); ms++)

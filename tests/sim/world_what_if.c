@@ -136,7 +136,7 @@ static bool is_known(const struct range_state *state, uint16_t hunt)
 {
     struct range_version version;
     struct range_learned learned;
-    return range_recover_version(state, hunt, &version) &&
+    return range_state_newest_version(state, hunt, &version) &&
            version.active_from <= range_state_open_epoch(state) &&
            !range_state_unresolved(state, 0, &learned);
 }

@@ -12,7 +12,9 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
+#include "cluster/ranges/range_pauses.h"
 #include "cluster/ranges/range_snapshot.h"
+#include "cluster/ranges/version_record.h"
 #include "tests/lib/engine_checks.h"
 
 #define EPOCH_MS    10000
@@ -185,6 +187,68 @@ static void a_version_that_a_pause_shifts_is_shared_unless_its_start_differs(voi
     definition_free(hunt);
 }
 
+static bool amend(struct range_state *range, uint32_t version, uint64_t epoch, uint32_t resumed,
+                  const struct amendment *amendment)
+{
+    uint8_t body[VERSION_AMENDED_BYTES];
+    version_body_encode_amended(resumed, amendment, body);
+    return apply(range, (struct record){.kind = RECORD_VERSION,
+                                        .version = version,
+                                        .epoch = epoch,
+                                        .body = body,
+                                        .body_bytes = sizeof body});
+}
+
+/* The hunt alternates between two definitions, and then never repeats one. */
+static void amended_versions_are_shared_and_a_range_that_stays_behind_retains_none(void **state)
+{
+    (void)state;
+    struct definition *hunt = hunt_new(100);
+    struct range_state *ranges[3] = {range_new(&pool), range_new(&pool), range_new(&pool)};
+    for (uint32_t i = 0; i < 3; i++)
+        publish(ranges[i], 1, hunt, FIRST_EPOCH + 1);
+    const size_t bytes = pool.bytes;
+    for (uint32_t version = 2; version < 20; version++) {
+        const bool frozen = version % 2 == 0 || version > 10;
+        const struct amendment amendment = {.base = version - 1,
+                                            .has_frozen_at = frozen,
+                                            .frozen_at_ms = version > 10 ? version : frozen};
+        assert_true(amend(ranges[0], version, FIRST_EPOCH, 0, &amendment));
+        assert_true(amend(ranges[1], version, FIRST_EPOCH, 0, &amendment));
+        assert_same_memory(ranges[0], ranges[1]);
+        assert_int_equal(frozen, state_of(ranges[0])->definition->has_frozen_at);
+        assert_in_range(pool.bytes, bytes, 2 * bytes);
+    }
+    assert_false(amend(ranges[2], 20, FIRST_EPOCH, 0, &(struct amendment){.base = 19}));
+    for (uint32_t i = 0; i < 3; i++)
+        range_state_free(ranges[i]);
+    definition_free(hunt);
+}
+
+static void scheduled_versions_are_limited_and_survive_a_snapshot(void **state)
+{
+    (void)state;
+    struct definition *hunt = hunt_new(3);
+    struct range_state *range = range_new(&pool);
+    publish(range, 1, hunt, FIRST_EPOCH + 1);
+    uint8_t since[sizeof(uint64_t)];
+    assert_true(apply(range, range_pause_record(HUNT, 1, 0, since)));
+    assert_true(amend(range, 2, FIRST_EPOCH + 2, 0, &(struct amendment){.base = 1}));
+    assert_true(amend(range, 3, FIRST_EPOCH + 3, 1, &(struct amendment){.base = 2}));
+    assert_false(amend(range, 4, FIRST_EPOCH + 4, 1, &(struct amendment){.base = 3}));
+    assert_true(amend(range, 4, FIRST_EPOCH + 3, 1, &(struct amendment){.base = 3}));
+    struct range_state *copy = restored(range);
+    assert_true(apply(copy, (struct record){.kind = RECORD_CLOSE, .epoch = FIRST_EPOCH + 1}));
+    assert_int_equal(2, state_of(copy)->version);
+    assert_int_not_equal(0, range_state_paused(copy));
+    assert_true(apply(copy, (struct record){.kind = RECORD_CLOSE, .epoch = FIRST_EPOCH + 2}));
+    assert_int_equal(4, state_of(copy)->version);
+    assert_int_equal(0, range_state_paused(copy));
+    range_state_free(copy);
+    range_state_free(range);
+    definition_free(hunt);
+}
+
 static void a_range_that_moves_on_changes_neither_another_range_nor_its_own_names(void **state)
 {
     (void)state;
@@ -275,6 +339,8 @@ int main(void)
         POOL_TEST(a_second_range_adds_nothing_whether_from_the_log_or_a_snapshot),
         POOL_TEST(a_version_that_a_pause_shifts_is_shared_unless_its_start_differs),
         POOL_TEST(a_range_that_moves_on_changes_neither_another_range_nor_its_own_names),
+        POOL_TEST(amended_versions_are_shared_and_a_range_that_stays_behind_retains_none),
+        POOL_TEST(scheduled_versions_are_limited_and_survive_a_snapshot),
         POOL_TEST(an_index_is_shared_only_if_positions_radii_codes_and_plane_are_equal),
         POOL_TEST(an_invalid_definition_is_ignored_by_every_range),
         POOL_TEST(a_pool_holds_more_copies_than_it_has_buckets),

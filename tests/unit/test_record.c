@@ -67,6 +67,16 @@ static const struct record samples[] = {
     {.kind = RECORD_JOIN_COUNTS, .rules = 7, .hunt = 6, .body = body, .body_bytes = 11},
     {.kind = RECORD_CAPACITY, .rules = 9, .body = body, .body_bytes = 4},
     {.kind = RECORD_ORGANISER, .rules = 11, .hunt = 6, .body = body, .body_bytes = 5},
+    {.kind = RECORD_VERSION,
+     .rules = 12,
+     .hunt = 6,
+     .version = 7,
+     .epoch = 8,
+     .body = body,
+     .body_bytes = 5},
+    {.kind = RECORD_DROP, .rules = 12, .hunt = 6, .version = 7, .epoch = 8},
+    {.kind = RECORD_AMEND, .rules = 12, .hunt = 6, .body = body, .body_bytes = 5},
+    {.kind = RECORD_CONFIRM, .rules = 12, .hunt = 6, .version = 7, .epoch = 8},
 };
 
 #define SAMPLES (sizeof samples / sizeof samples[0])

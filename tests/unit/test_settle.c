@@ -521,32 +521,35 @@ static void a_voided_award_lets_one_more_win_from_the_next_epoch_on(void **state
     settlement_free(settlement);
 }
 
-static void ranges_that_disagree_on_a_supply_or_a_version_are_not_settled(void **state)
+/* With each range's own supply, the claim at 3 would win and the one at 2 would not. */
+static void the_lowest_supply_of_an_epoch_counts_for_all_its_ranges(void **state)
 {
     (void)state;
-    struct claim_set one, other;
-    make_claim_set(&one, 3, 1, (const uint64_t[]){1});
-    make_claim_set(&other, 4, 1, (const uint64_t[]){2});
-    const struct settle_ledger list[] = {as_input(1, 0, &one), as_input(1, 1, &other)};
-    const struct settle_ledger later[] = {as_input(1, 0, &one), as_input(2, 1, &other)};
-    struct settle_input input = {
-        .from = 1, .through = 2, .ranges = 2, .ledgers = list, .ledger_count = 2};
-    struct settlement *settlement = NULL;
-    assert_int_equal(settle_compute(&input, &settlement), STATUS_CORRUPT);
-    input.ledgers = later;
-    assert_int_equal(settle_compute(&input, &settlement), STATUS_OK);
+    struct claim_set reduced, late;
+    make_claim_set(&reduced, 1, 1, (const uint64_t[]){2});
+    make_claim_set(&late, 4, 2, (const uint64_t[]){1, 3});
+    reduced.hunt.version = 2;
+    const struct settle_ledger list[] = {as_input(1, 0, &reduced), as_input(1, 1, &late)};
+    struct settlement *settlement = settle_list(list, 2);
+    assert_int_equal(settlement->winner_count, 1);
+    assert_int_equal(settlement->winners[0].claim.hlc, 1);
     settlement_free(settlement);
-    settlement = NULL;
-    other.treasure.supply = 3;
-    other.hunt.version = 2;
-    assert_int_equal(settle_compute(&input, &settlement), STATUS_OK);
+
+    const struct settle_ledger apart[] = {as_input(1, 0, &reduced), as_input(2, 1, &late)};
+    settlement = settle_list(apart, 2);
+    assert_int_equal(settlement->winner_count, 3);
     settlement_free(settlement);
-    settlement = NULL;
-    input.ledgers = list;
-    assert_int_equal(settle_compute(&input, &settlement), STATUS_CORRUPT);
-    assert_null(settlement);
-    other.hunt.version = 1;
-    assert_int_equal(settle_compute(&input, &settlement), STATUS_OK);
+
+    /* A recovery settles only some ledgers again, and must come to the same winners. */
+    const struct settle_input again = {.from = 1,
+                                       .through = 1,
+                                       .ranges = 2,
+                                       .ledgers = &list[1],
+                                       .ledger_count = 1,
+                                       .returning = list,
+                                       .returning_count = 2};
+    assert_int_equal(settle_compute(&again, &settlement), STATUS_OK);
+    assert_int_equal(settlement->winner_count, 1);
     settlement_free(settlement);
 }
 
@@ -1070,7 +1073,7 @@ int main(void)
         cmocka_unit_test(a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised),
         cmocka_unit_test(what_was_given_before_counts),
         cmocka_unit_test(a_voided_award_lets_one_more_win_from_the_next_epoch_on),
-        cmocka_unit_test(ranges_that_disagree_on_a_supply_or_a_version_are_not_settled),
+        cmocka_unit_test(the_lowest_supply_of_an_epoch_counts_for_all_its_ranges),
         cmocka_unit_test(the_inputs_digest_covers_all_inputs),
         cmocka_unit_test(the_digest_covers_every_award),
         cmocka_unit_test(hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win),

@@ -1,10 +1,13 @@
 cairn_sources(cairn_cluster
+    deciding.c
     epochs.c
     exchange.c
+    following.c
     frozen.c
     hunt_commands.c
     learning.c
     pausing.c
+    promises.c
     rollout.c
     settle.c
     summary_parts.c)

@@ -4,7 +4,7 @@
 #include "cluster/step/hunts/frozen.h"
 #include "cluster/step/replicas/quiesce.h"
 #include "cluster/step/replicas/replicas.h"
-#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/hunts/promises.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/state.h"
 
@@ -48,7 +48,7 @@ void epochs_tick_range(struct cluster *cluster, struct range_replica *local)
     if (now <= open)
         return;
     uint64_t through = now - 1;
-    const uint64_t promise = rollout_promise(local);
+    const uint64_t promise = promises_limit(local);
     if (promise != PROMISE_NONE && through >= promise) {
         if (promise <= open)
             return;
@@ -154,7 +154,8 @@ static void count_closing(struct cluster *cluster, const struct summary *summary
 enum status epochs_applied(struct cluster *cluster, const struct range_replica *local,
                            const struct range_applied *applied)
 {
-    if (applied->summary_count > 0 || applied->kind == RECORD_RESOLVE)
+    if (applied->summary_count > 0 || applied->kind == RECORD_RESOLVE ||
+        applied->kind == RECORD_VERSION)
         frozen_note_replica(cluster, local);
     if (applied->summary_count == 0)
         return STATUS_OK;

@@ -112,6 +112,9 @@ static void propose_command(struct cluster *cluster, const struct hunt_command *
     case HUNT_REVOKE_ORGANISER:
         record.kind = RECORD_ORGANISER;
         break;
+    case HUNT_AWAIT_RANGES:
+        rollout_await(cluster, command->token, system_state_hunt(cluster->system, command->hunt));
+        return;
     }
     rollout_propose(cluster, command->token, &record);
 }
@@ -124,6 +127,9 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
         rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
         return;
     }
+    if ((command->kind == HUNT_RESUME || command->kind == HUNT_DELETE) &&
+        !rollout_admit_version(cluster, command->token, true))
+        return;
     if (command->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {
         delete_cancelled(cluster, command->token, hunt);
         return;
@@ -131,8 +137,17 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
     propose_command(cluster, command);
 }
 
-/* A number can be reused once all ranges have settled past the deletion and dropped the hunt, and
- * no retained board includes it. */
+/* A number can be reused once all ranges have purged the hunt, and no retained board includes it.
+ * Below LEVEL_VERSIONS a range purges it when it has settled past the deletion. */
+static bool may_free(const struct cluster *cluster, const struct hunt *hunt, uint64_t settled)
+{
+    uint64_t purged;
+    if (hunt->ended_from == 0 || hunt->freed || settled < hunt->ended_from + BOARDS_KEPT)
+        return false;
+    return cluster_level(cluster) < LEVEL_VERSIONS ||
+           (deciding_purged(cluster, hunt, &purged) && settled - BOARDS_KEPT >= purged);
+}
+
 void hunt_commands_tick(struct cluster *cluster)
 {
     uint64_t settled;
@@ -141,7 +156,7 @@ void hunt_commands_tick(struct cluster *cluster)
         return;
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         const struct hunt *hunt = system_state_hunt(cluster->system, i);
-        if (hunt->ended_from == 0 || hunt->freed || settled < hunt->ended_from + BOARDS_KEPT)
+        if (!may_free(cluster, hunt, settled))
             continue;
         const struct record record = {.kind = RECORD_FREE, .hunt = hunt->number};
         (void)(replicas_propose(cluster, cluster->system_replica->group, &record,

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "cluster/step/hunts/rollout.h"
+#include "cluster/ranges/version_record.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 
@@ -22,79 +22,135 @@ static size_t window_left(const struct cluster *cluster)
     size_t used = 0;
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         const struct range_replica *local = led_range(cluster, range);
-        if (local != NULL && local->logged.rollout.learn_index != 0)
-            used += local->logged.rollout.learn_bytes;
+        if (local != NULL && local->logged.learning.index != 0)
+            used += local->logged.learning.bytes;
     }
     const size_t window = caps_or(cluster->config.caps.learn_bytes, LEARN_WINDOW_BYTES);
     return used < window ? window - used : 0;
 }
 
-/* A range has one LEARN in flight at a time. */
-static bool can_learn(const struct range_replica *local, const struct record *learn)
+/* One hunt's turn at the window. Most ranges lack the same version, and share its encoding. */
+struct learning_turn {
+    const struct hunt *hunt;
+    size_t window;
+    struct record record; /* version 0: none is encoded */
+    uint8_t *body;
+};
+
+/* Returns false if out of memory. */
+static bool encode(const struct cluster *cluster, struct learning_turn *turn,
+                   const struct hunt_version *version)
 {
-    return local != NULL && local->logged.rollout.learn_index == 0 &&
-           local->logged.rollout.learn_version[learn->hunt] < learn->version &&
-           range_state_learned(local->state, learn->hunt) < learn->version;
+    struct record *record = &turn->record;
+    if (turn->body != NULL && record->version == version->version)
+        return true;
+    free(turn->body);
+    *record = (struct record){.hunt = turn->hunt->number, .version = version->version};
+    if (cluster_level(cluster) >= LEVEL_VERSIONS) {
+        record->kind = RECORD_VERSION;
+        record->epoch = version->active_from_epoch;
+        turn->body = version_body_encode_whole(record, version->resumed, version->definition,
+                                               turn->hunt->first_epochs);
+    } else {
+        record->kind = RECORD_LEARN;
+        record->body = turn->body = definition_encoded(version->definition, &record->body_bytes);
+    }
+    return turn->body != NULL;
 }
 
-static bool is_deferred(const struct cluster *cluster, const struct range_replica *local,
-                        uint16_t hunt)
+static bool propose(struct cluster *cluster, struct range_replica *local,
+                    struct learning_turn *turn, const struct hunt_version *version)
 {
-    const uint64_t blocked_since_ms = local->logged.rollout.blocked_since_ms;
-    return blocked_since_ms != 0 && cluster->rollout.seen[hunt].at_ms > blocked_since_ms;
-}
-
-static bool propose(struct cluster *cluster, struct range_replica *local, struct record *learn)
-{
-    struct range_rollout *logged = &local->logged.rollout;
+    struct record *record = &turn->record;
     /* RESOLVE goes first: a range that learns a re-created hunt then knows that the old one ended.
      */
-    rollout_tick_range(cluster, local);
-    learn->stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
-    uint64_t index;
+    promises_tick_range(cluster, local);
+    record->stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
+    struct range_learning *learning = &local->logged.learning;
     if (!cluster_has_capacity(cluster) ||
-        replicas_propose(cluster, local->replica.group, learn, &index) != STATUS_OK)
+        replicas_propose(cluster, local->replica.group, record, &learning->index) != STATUS_OK)
         return false;
-    logged->learn_version[learn->hunt] = learn->version;
-    logged->learn_index = index;
-    logged->learn_epoch = epoch_of(learn->stamp, cluster_settings(cluster)->epoch_ms);
-    logged->learn_bytes = learn->body_bytes;
+    learning->bytes = record->body_bytes;
+    learning->promise = record->kind == RECORD_LEARN
+                            ? epoch_of(record->stamp, cluster_settings(cluster)->epoch_ms)
+                            : PROMISE_NONE;
+    following_proposed(local, turn->hunt->number, version);
+    turn->window -= record->body_bytes < turn->window ? record->body_bytes : turn->window;
     return true;
 }
 
-/* Proposes a hunt's undecided version within `window` bytes, and returns what is left of them. */
-static size_t learn_hunt(struct cluster *cluster, const struct hunt *hunt, size_t window)
+/* Returns false if the range has to wait. */
+static bool serve_range(struct cluster *cluster, struct range_replica *local,
+                        struct learning_turn *turn)
 {
-    const struct hunt_version *version = hunt_undecided(hunt);
-    struct record learn = {.kind = RECORD_LEARN, .hunt = hunt->number, .version = version->version};
-    uint8_t *body = NULL;
-    for (uint32_t range = 0;
-         range < cluster->range_end && window > 0 && cluster_has_capacity(cluster); range++) {
+    const struct hunt_version *version = cluster_level(cluster) >= LEVEL_VERSIONS
+                                             ? following_whole(cluster, local, turn->hunt)
+                                             : promises_to_learn(cluster, local, turn->hunt);
+    return version == NULL || (turn->window > 0 && local->logged.learning.index == 0 &&
+                               cluster_has_capacity(cluster) && encode(cluster, turn, version) &&
+                               propose(cluster, local, turn, version));
+}
+
+void learning_want_later(struct cluster *cluster, const struct hunt *hunt)
+{
+    cluster->learning.wanted |= UINT64_C(1) << hunt->number;
+}
+
+/* The bit also keeps a burst of claims from measuring the window once each. */
+void learning_want(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt)
+{
+    if ((cluster->learning.wanted >> hunt->number & 1) != 0)
+        return;
+    learning_want_later(cluster, hunt);
+    struct learning_turn turn = {.hunt = hunt, .window = window_left(cluster)};
+    (void)serve_range(cluster, local, &turn);
+    free(turn.body);
+}
+
+/* Proposes the hunt's definitions within `window` bytes, and returns what is left of them. */
+static size_t serve_hunt(struct cluster *cluster, const struct hunt *hunt, size_t window)
+{
+    struct learning_turn turn = {.hunt = hunt, .window = window};
+    bool done = true;
+    for (uint32_t range = 0; range < cluster->range_end && (done || turn.window > 0); range++) {
         struct range_replica *local = led_range(cluster, range);
-        if (!can_learn(local, &learn) || is_deferred(cluster, local, hunt->number))
-            continue;
-        if (body == NULL)
-            learn.body = body = definition_encoded(version->definition, &learn.body_bytes);
-        if (body == NULL)
-            break;
-        if (propose(cluster, local, &learn))
-            window -= learn.body_bytes < window ? learn.body_bytes : window;
+        if (local != NULL && !serve_range(cluster, local, &turn))
+            done = false;
     }
-    free(body);
-    return window;
+    free(turn.body);
+    if (done)
+        cluster->learning.wanted &= ~(UINT64_C(1) << hunt->number);
+    return turn.window;
 }
 
 void learning_tick(struct cluster *cluster)
 {
-    size_t window = SIZE_MAX; /* not measured yet */
-    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
-        const struct hunt *hunt = system_state_hunt(cluster->system, i);
-        const struct hunt_version *version = hunt_undecided(hunt);
-        if (version == NULL)
+    struct learning *learning = &cluster->learning;
+    const bool promises = cluster_level(cluster) < LEVEL_VERSIONS;
+    if (promises)
+        learning->wanted = promises_undecided(cluster);
+    size_t window = learning->wanted != 0 ? window_left(cluster) : 0;
+    /* A range blocks from its promise on, so one version at a time is better there. */
+    const uint32_t first = promises ? 0 : learning->turn;
+    for (uint32_t i = 0; i < HUNTS_MAX && window > 0; i++) {
+        const uint32_t number = (first + i) % HUNTS_MAX;
+        if ((learning->wanted >> number & 1) == 0)
             continue;
-        struct rollout_seen *seen = &cluster->rollout.seen[hunt->number];
-        if (seen->version != version->version)
-            *seen = (struct rollout_seen){version->version, cluster_now_ms(cluster)};
-        window = learn_hunt(cluster, hunt, window != SIZE_MAX ? window : window_left(cluster));
+        window = serve_hunt(cluster, system_state_hunt(cluster->system, number), window);
+        learning->turn = number + 1;
     }
+}
+
+void learning_applied(struct range_replica *local, uint64_t index, enum record_kind kind)
+{
+    /* While a replica is down, the log's cache would hold a copy of the definition per range. */
+    if (kind == RECORD_LEARN || kind == RECORD_VERSION)
+        group_evict_applied(local->replica.group);
+    if (local->logged.learning.index == index)
+        local->logged.learning.index = 0;
+}
+
+void learning_snapshot_installed(struct range_replica *local)
+{
+    local->logged.learning.index = 0;
 }

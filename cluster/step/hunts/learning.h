@@ -1,24 +1,48 @@
-/* cluster/step/hunts/learning.h -- Pacing of the LEARN records of a rollout (rollout.h).
+/* cluster/step/hunts/learning.h -- Pacing of the records that carry a whole definition to the
+ * ranges (rollout.h): VERSION, or LEARN below LEVEL_VERSIONS.
  *
- * Every range's log gets the whole definition, which for a large hunt and many ranges is hundreds
- * of megabytes. So the ranges that a node leads share a window of bytes that are proposed and not
- * yet applied. That keeps the queues to the disks and the peers short, and heartbeats on time.
- *
- * A range whose promises keep it from the current epoch is blocked, and its claims wait.
- * Overlapping rollouts could keep it so forever. It therefore learns only the versions that its
- * node had seen when it became blocked. These are a prefix of the system log, so ranges do not wait
- * for each other in a cycle. */
+ * For a large hunt and many ranges these are hundreds of megabytes. So the ranges that a node leads
+ * share a window of bytes that are proposed and not yet applied. That keeps the queues to the disks
+ * and the peers short, and heartbeats on time. Hunts take the window in turn, so that a small one
+ * does not wait for a large one. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_LEARNING_H
 #define CAIRN_CLUSTER_STEP_HUNTS_LEARNING_H
 
+#include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
+#include "cluster/base/bounds.h"
+#include "cluster/values/record.h"
+
 struct cluster;
+struct hunt;
+struct range_replica;
 
 /* The window. It may be exceeded by one record. */
 #define LEARN_WINDOW_BYTES (UINT32_C(1) << 20)
 
-/* Proposes LEARN for the undecided versions that the ranges led here lack. */
+struct learning {
+    uint64_t wanted; /* bitmap of the hunts of which a range may lack a whole definition */
+    uint32_t turn;   /* the hunt that is served first */
+};
+
+/* A range's leader, in one term. It has one whole definition in flight at a time. */
+struct range_learning {
+    uint64_t index;               /* of that record, or 0 */
+    size_t bytes;                 /* its size */
+    uint64_t promise;             /* LEARN: the epoch of its stamp; VERSION: PROMISE_NONE */
+    uint32_t versions[HUNTS_MAX]; /* the newest proposed per hunt, amendments included */
+};
+
+/* Notes that a range lacks a whole definition of the hunt, for the next tick. */
+void learning_want_later(struct cluster *cluster, const struct hunt *hunt);
+/* The same, but proposes it to this range now if the window allows. */
+void learning_want(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt);
 void learning_tick(struct cluster *cluster);
+
+void learning_applied(struct range_replica *local, uint64_t index, enum record_kind kind);
+/* Called when a range has installed a snapshot. Stops waiting for a record that it superseded. */
+void learning_snapshot_installed(struct range_replica *local);
 
 #endif

@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "cluster/base/check.h"
 #include "cluster/ranges/range_pauses.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/nodes/system.h"
@@ -10,7 +9,6 @@
 #include "cluster/step/state.h"
 
 #define REPORT_MS 50
-#define ANSWER_MS 2000 /* the deadline for the ranges' reports */
 #define YOUNG_US  10000000
 
 static bool is_young(const struct cluster *cluster, const struct hunt_pause *pause)
@@ -18,8 +16,15 @@ static bool is_young(const struct cluster *cluster, const struct hunt_pause *pau
     return cluster->now.physical_us < pause->since_us + YOUNG_US;
 }
 
-static void put_pause(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt)
+/* A pause whose end is scheduled still counts until then. */
+void pausing_catch_up(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt)
 {
+    if (hunt->pause.number <= local->logged.pauses[hunt->number] ||
+        hunt->pause.number <= range_state_pause(local->state, hunt->number) ||
+        hunt->ended_from != 0 || !cluster_has_capacity(cluster) ||
+        !hunt_paused(hunt, epoch_of(hlc_from_us(cluster->now.physical_us),
+                                    cluster_settings(cluster)->epoch_ms)))
+        return;
     uint8_t body[sizeof(uint64_t)];
     const struct record record =
         range_pause_record(hunt->number, hunt->pause.number, hunt->pause.since_us, body);
@@ -46,15 +51,10 @@ void pausing_tick_range(struct cluster *cluster, struct range_replica *local)
     const bool due = now_ms >= local->pauses_due_ms;
     for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
         const struct hunt *hunt = system_state_hunt(cluster->system, i);
-        if (hunt->ended_from != 0 || hunt->pause.number == 0 ||
-            hunt->pause.until_epoch != RECORD_NO_EPOCH)
-            continue;
-        if (!cluster_has_capacity(cluster))
-            return;
-        if (range_state_pause(local->state, hunt->number) < hunt->pause.number) {
-            if (local->logged.pauses[i] < hunt->pause.number)
-                put_pause(cluster, local, hunt);
-        } else if (due && is_young(cluster, &hunt->pause)) {
+        pausing_catch_up(cluster, local, hunt);
+        if (due && hunt->ended_from == 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH &&
+            range_state_pause(local->state, hunt->number) >= hunt->pause.number &&
+            is_young(cluster, &hunt->pause) && cluster_has_capacity(cluster)) {
             report(cluster, local, hunt);
             local->pauses_due_ms = now_ms + REPORT_MS;
         }
@@ -81,35 +81,14 @@ void pausing_received(struct cluster *cluster, const struct paused_message *mess
 }
 
 /* An old pause is not reported any more, so assume that every range with a leader has it. */
-static bool is_missing(const struct cluster *cluster, const struct hunt *hunt, uint32_t range)
+bool pausing_lacks(const struct cluster *cluster, uint16_t number, uint32_t range)
 {
+    const struct hunt *hunt = system_state_hunt(cluster->system, number);
     const struct pause_reports *reports = cluster->pausing.reports[hunt->number];
     if (reports != NULL && reports->number == hunt->pause.number && reports->taken[range])
         return false;
     const uint64_t leader = cluster_range_leader(cluster, range);
     return is_young(cluster, &hunt->pause) || leader == 0 || membership_gone(cluster, leader);
-}
-
-bool pausing_done(struct cluster *cluster, uint16_t number, uint64_t since_ms,
-                  struct effect *ret_what)
-{
-    const struct hunt *hunt = system_state_hunt(cluster->system, number);
-    const uint32_t ranges = cluster_settings(cluster)->ranges;
-    CHECK(hunt != NULL);
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < ranges; i++)
-        count += is_missing(cluster, hunt, i);
-    if (count > 0 &&
-        cluster_now_ms(cluster) - since_ms < timeouts_extend(&cluster->timeouts, ANSWER_MS, 4))
-        return false;
-    uint32_t *missing = arena_take(&cluster->arena, (count + 1) * sizeof *missing);
-    ret_what->defined.missing = missing;
-    ret_what->defined.missing_count = count;
-    for (uint32_t i = 0; i < ranges; i++) {
-        if (is_missing(cluster, hunt, i))
-            *missing++ = i;
-    }
-    return true;
 }
 
 void pausing_free(struct cluster *cluster)

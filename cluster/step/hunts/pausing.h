@@ -11,10 +11,10 @@
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
-#include "cluster/values/effects.h"
 #include "cluster/values/message.h"
 
 struct cluster;
+struct hunt;
 struct range_replica;
 
 /* On the system group's leader: the ranges that have applied a hunt's newest pause, `number`. */
@@ -29,13 +29,14 @@ struct pausing {
 
 void pausing_free(struct cluster *cluster);
 
-/* Runs on a range's leader. */
+/* These run on a range's leader. The second proposes PAUSED if the range lacks the hunt's pause. */
 void pausing_tick_range(struct cluster *cluster, struct range_replica *local);
+void pausing_catch_up(struct cluster *cluster, struct range_replica *local,
+                      const struct hunt *hunt);
 
 /* Runs on the system group's leader. */
 void pausing_received(struct cluster *cluster, const struct paused_message *message);
-/* Returns true, and the missing ranges, if a request waiting since `since_ms` is due a reply. */
-bool pausing_done(struct cluster *cluster, uint16_t hunt, uint64_t since_ms,
-                  struct effect *ret_what);
+/* Returns true if the range is not known to have applied the hunt's newest pause. */
+bool pausing_lacks(const struct cluster *cluster, uint16_t hunt, uint32_t range);
 
 #endif

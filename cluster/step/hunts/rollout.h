@@ -1,15 +1,16 @@
-/* cluster/step/hunts/rollout.h -- Rollout of a hunt version, which makes it active in all ranges
- * from the same epoch. It resembles a two-phase commit, coordinated by the system group's leader:
+/* cluster/step/hunts/rollout.h -- Rollout of a hunt version, and the requests that wait for one.
  *
- *   1. DEFINE in the system log numbers the version v, which is undecided.
- *   2. Each range's leader proposes LEARN(v, definition), as learning.h allows, and reports a
- *      promise p: the range will start no epoch after p until RESOLVE is in its log.
- *   3. With every range's promise, the coordinator proposes ACTIVATE(v, max p + 1), an epoch that
- *      no range has started. If they do not arrive in time, it proposes CANCEL.
- *   4. Each range's leader proposes RESOLVE(v, that epoch or none), which ends its promise.
+ * The system group decides first, and the ranges follow, so that nothing waits for a silent range:
  *
- * A range's replicas act only on their own log. LEARN and RESOLVE are retried once per term, and
- * promises every REPORT_MS until the decision.
+ *   1. DEFINE, AMEND, RESUME or DELETE in the system log numbers the version, which is undecided.
+ *   2. The system group's leader proposes ACTIVATE with a first epoch that leaves the ranges time
+ * to hear of it (deciding.h).
+ *   3. Each range's leader proposes VERSION, and acknowledges it once it is applied (following.h).
+ *   4. With all acknowledgements, the system group's leader proposes CONFIRM.
+ *
+ * No range uses the version before its epoch. A range whose leader has not heard of it judges by
+ * the earlier version until it does. Only final results and deletions wait for CONFIRM. Below
+ * LEVEL_VERSIONS a rollout is a two-phase commit instead (promises.h).
  *
  * The module also holds the other requests that wait for a system record, such as a pause or a
  * drain. Each gets one EFFECT_DEFINED with its `token`, the caller's id for the request. */
@@ -25,7 +26,6 @@
 
 struct cluster;
 struct cluster_event;
-struct range_replica;
 
 /* A request that waits for its system record to apply, and then for any rollout or pause. */
 struct system_request {
@@ -35,9 +35,12 @@ struct system_request {
     bool extends;          /* RESUME: shift the hunt's times by the pause */
     bool deletes;          /* DEFINE: delete the hunt once this version is active */
     bool delete_due;       /* that deletion can be proposed */
+    bool repeats;          /* it has no record, and waits for an earlier request's version */
     enum record_kind kind; /* once applied */
     uint16_t hunt;
     uint32_t version;
+    bool activated; /* the version is active from `active_from` */
+    uint64_t active_from;
     uint64_t since_ms;
 };
 
@@ -45,42 +48,14 @@ struct system_request {
  * failure here, because that is the status which clients retry. */
 #define SYSTEM_REQUESTS_MAX 64
 
-/* A version has ROLLOUT_PATIENCE_MS to collect its promises. It gets longer, up to ROLLOUT_MS_MAX,
- * while promises keep arriving within that time, and those already made hold up no claims. */
-#define ROLLOUT_PATIENCE_MS 5000
-#define ROLLOUT_MS_MAX      60000
-
-/* The promises that the system group's leader has collected for an undecided version. */
-struct rollout_promises {
-    uint32_t version; /* 0: none */
-    uint64_t since_ms;
-    uint64_t promise; /* the largest so far */
-    uint32_t reported_count;
-    bool reported[RANGES_MAX];
-    bool decided; /* ACTIVATE or CANCEL was proposed in this term */
-};
+/* How long a request waits for the ranges to acknowledge. The node expires requests after ten
+ * seconds, and could then not name the missing ranges. */
+#define ROLLOUT_ANSWER_MS 9000
+#define PAUSE_ANSWER_MS   2000
 
 struct rollout {
     struct system_request system_request[SYSTEM_REQUESTS_MAX];
-    uint64_t term; /* the term that `learning` belongs to */
-    struct rollout_promises *rollout_promises[HUNTS_MAX];
-    uint64_t progress_ms; /* when the last new promise arrived, for any version */
-    uint64_t free_index;  /* of the last FREE proposed, which releases a deleted hunt's number */
-    /* Each hunt's latest undecided version, and when this node first saw it (learning.h). */
-    struct rollout_seen {
-        uint32_t version;
-        uint64_t at_ms;
-    } seen[HUNTS_MAX];
-};
-
-/* The rollout records that a range's leader has proposed in its term. */
-struct range_rollout {
-    uint64_t learn_index;                /* of an unapplied LEARN, or 0 */
-    uint64_t learn_epoch;                /* the epoch of its stamp */
-    size_t learn_bytes;                  /* its size */
-    uint32_t learn_version[HUNTS_MAX];   /* the newest LEARN per hunt */
-    uint32_t resolve_version[HUNTS_MAX]; /* the newest RESOLVE per hunt */
-    uint64_t blocked_since_ms; /* while its promises keep it from the current epoch; else 0 */
+    uint64_t free_index; /* of the last FREE proposed, which releases a deleted hunt's number */
 };
 
 void rollout_free(struct cluster *cluster);
@@ -89,6 +64,13 @@ void rollout_define(struct cluster *cluster, const struct cluster_event *event);
 /* Rolls out a version, then deletes the hunt. Replies with the last step's result. */
 void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
                                 const struct definition *definition);
+/* Replies once the ranges have acknowledged the hunt's newest version. The hunt may be NULL. */
+void rollout_await(struct cluster *cluster, uint64_t token, const struct hunt *hunt);
+
+/* Returns true if a new version may be proposed. Otherwise it has replied: with STATUS_NOT_FOUND if
+ * a range is lost and the request, or the cluster's level, needs them all. */
+bool rollout_admit_version(struct cluster *cluster, uint64_t token, bool allow_missing);
+
 /* Proposes a record to the system group, and replies with DEFINED once it is applied. Returns its
  * index, or 0 if it was rejected. */
 uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record);
@@ -101,15 +83,10 @@ bool rollout_finished(const struct cluster *cluster);
 void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
                      const struct system_change *change);
 void rollout_tick(struct cluster *cluster);
+
+/* Sends a range's report to the system group's leader, or to all its replicas if this node does not
+ * know which one leads. */
+void rollout_report(struct cluster *cluster, const struct learned_message *report);
 void rollout_received(struct cluster *cluster, const struct learned_message *message);
-
-void rollout_applied_range(struct range_replica *local, uint64_t index, enum record_kind kind);
-/* Called when a range has installed a snapshot. Stops waiting for a LEARN that it superseded. */
-void rollout_range_snapshot_installed(struct range_replica *local);
-/* Reports the range's promises, and proposes RESOLVE for those that are decided. */
-void rollout_tick_range(struct cluster *cluster, struct range_replica *local);
-
-/* Returns the last epoch that this range may open, or PROMISE_NONE if there is no limit. */
-uint64_t rollout_promise(const struct range_replica *local);
 
 #endif

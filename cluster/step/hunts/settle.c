@@ -170,8 +170,6 @@ static const struct settlement *settlement_for(struct cluster *cluster,
     struct settlement *computed = NULL;
     const enum status status = settle_compute(&input, &computed);
     free(ledgers);
-    if (status == STATUS_CORRUPT)
-        settle_diverged(cluster, local->replica.number, input.from);
     struct settlement *shares = status == STATUS_OK ? settlement_split(computed) : NULL;
     settlement_free(computed);
     if (shares == NULL)
@@ -229,6 +227,24 @@ static bool choose_run(const struct cluster *cluster, const struct range_replica
            through < range_state_open_epoch(local->state);
 }
 
+/* A settlement that names a treasure which the range lacks shows that the cluster has risen to
+ * LEVEL_VERSIONS. The range would lose the treasure's totals if it applied that before it rose too.
+ */
+static bool must_rise_first(const struct cluster *cluster, const struct range_replica *local,
+                            const struct settlement *settlement)
+{
+    if (cluster_level(cluster) >= LEVEL_VERSIONS ||
+        range_state_rules(local->state) >= LEVEL_VERSIONS)
+        return false;
+    for (uint32_t i = 0; i < settlement->awarded_count; i++) {
+        const struct engine_awarded *awarded = &settlement->awarded[i];
+        if (engine_treasure_id(range_state_engine(local->state), awarded->hunt,
+                               awarded->treasure) == NULL)
+            return true;
+    }
+    return false;
+}
+
 void settle_tick_range(struct cluster *cluster, struct range_replica *local)
 {
     struct settle_run *run = &local->logged.settle_run;
@@ -241,7 +257,7 @@ void settle_tick_range(struct cluster *cluster, struct range_replica *local)
                            decided))
         return;
     const struct settlement *settlement = settlement_for(cluster, local, through);
-    if (settlement == NULL ||
+    if (settlement == NULL || must_rise_first(cluster, local, settlement) ||
         (!half_logged(local) && !purge_admit_settlement(cluster, local, through)))
         return;
     struct settle_share share = {

@@ -304,7 +304,7 @@ void query_take(struct cluster *cluster, const struct query *query)
         return;
     }
     struct range_replica *local = replica_to_read(cluster, &query->player);
-    if (local == NULL)
+    if (local == NULL || following_lacks_hunt(cluster, local, query->hunt))
         query_reject(cluster, query->token, STATUS_NOT_LEADER);
     else if (query->consistent || token_of(local, query) == TOKEN_UNKNOWN)
         wait_for_barrier(cluster, local, query);

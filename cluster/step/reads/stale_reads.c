@@ -89,9 +89,11 @@ void stale_reads_tick(struct cluster *cluster)
                 stale_reads_earlier(stale_reads->oldest_ms, seen_ms(stale_reads, range));
             continue;
         }
+        struct led *led = &stale_reads->led[range];
         if (stale_reads_cut_off(cluster, range))
-            stale_reads->reconnected_ms = now_ms;
-        stale_reads->led[range] = (struct led){now_ms, cluster->now.physical_us};
+            stale_reads->reconnected_ms = led->returned_ms = now_ms;
+        led->ms = now_ms;
+        led->us = cluster->now.physical_us;
     }
     stale_reads->tick_ms = now_ms;
 }
@@ -106,6 +108,12 @@ bool stale_reads_cut_off(const struct cluster *cluster, uint32_t range)
 {
     const uint64_t led_ms = cluster->stale_reads.led[range].ms;
     return led_ms == 0 || cluster_now_ms(cluster) - led_ms >= stale_after_ms(cluster);
+}
+
+bool stale_reads_returned_within(const struct cluster *cluster, uint32_t range, uint64_t ms)
+{
+    return cluster_now_ms(cluster) - cluster->stale_reads.led[range].returned_ms < ms ||
+           stale_reads_cut_off(cluster, range);
 }
 
 bool stale_reads_reconnected(const struct cluster *cluster)

@@ -16,8 +16,9 @@ struct cluster;
 struct stale_reads {
     uint64_t since_ms; /* when tracking began; monotonic */
     struct led {
-        uint64_t ms; /* monotonic */
-        uint64_t us; /* wall clock */
+        uint64_t ms;          /* monotonic */
+        uint64_t us;          /* wall clock */
+        uint64_t returned_ms; /* when it last stopped being cut off; monotonic */
     } led[RANGES_MAX];
     uint64_t oldest_ms;      /* the earliest time at which a range was last seen with a leader */
     uint64_t tick_ms;        /* the latest tick */
@@ -33,6 +34,8 @@ void stale_reads_tick(struct cluster *cluster);
 bool stale_reads_system_within(const struct cluster *cluster, uint64_t ms);
 /* Returns true if no leader has been known for longer than an election takes, or since boot. */
 bool stale_reads_cut_off(const struct cluster *cluster, uint32_t range);
+/* Returns true if the range is cut off, or was within the last `ms`. */
+bool stale_reads_returned_within(const struct cluster *cluster, uint32_t range, uint64_t ms);
 /* Returns true if a range has just stopped being cut off, or the process was paused. */
 bool stale_reads_reconnected(const struct cluster *cluster);
 

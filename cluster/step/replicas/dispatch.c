@@ -57,8 +57,7 @@ void dispatch_sweep(struct cluster *cluster, enum sweep_kind kind)
     cluster->dispatch.sweeps[kind].wanted = true;
 }
 
-/* Proposals of an earlier term may be lost, so a new term forgets them. */
-static void enter_term(struct cluster *cluster, struct range_replica *local)
+void dispatch_enter_term(struct cluster *cluster, struct range_replica *local)
 {
     const uint64_t term = group_term(local->replica.group);
     if (local->logged.term == term)
@@ -89,15 +88,16 @@ void dispatch_node_gone(struct cluster *cluster, uint64_t node)
 static void tick_range(struct cluster *cluster, struct range_replica *local)
 {
     tick_group(cluster, local->replica.group);
-    enter_term(cluster, local);
+    dispatch_enter_term(cluster, local);
     const bool concerned = cluster->dispatch.full_tick ||
                            range_set_has(&cluster->dispatch.active, local->replica.number);
     if (!concerned || local->state == NULL || !group_leads(local->replica.group))
         return;
     epochs_tick_range(cluster, local);
     settle_tick_range(cluster, local);
-    rollout_tick_range(cluster, local);
+    promises_tick_range(cluster, local);
     pausing_tick_range(cluster, local);
+    following_tick_range(cluster, local);
     capacity_tick_range(cluster, local);
     corrections_tick_range(cluster, local);
     join_quota_tick_range(cluster, local);
@@ -290,7 +290,7 @@ static enum status apply_to_range(struct cluster *cluster, struct range_replica 
         purge_note(&local->replica, range_state_open_epoch(local->state));
     if (applied.kind != RECORD_ACTIONS || open_epoch != range_state_open_epoch(local->state))
         hunt_numbers_changed(cluster, local->replica.number);
-    rollout_applied_range(local, index, applied.kind);
+    learning_applied(local, index, applied.kind);
     rank_upkeep_applied(cluster, applied.count);
     settle_applied(cluster, &applied);
     actions_applied(cluster, local, index, entry->term, &applied);

@@ -17,6 +17,7 @@
 
 struct cluster;
 struct cluster_event;
+struct range_replica;
 struct group_message;
 
 /* The interval of full ticks is FULL_TICK_MS for each FULL_TICK_RANGES ranges or part of that. It
@@ -57,6 +58,8 @@ uint64_t dispatch_next_full_tick_ms(const struct cluster *cluster);
 void dispatch_sweep(struct cluster *cluster, enum sweep_kind kind);
 /* Performs the sweeps and applies committed entries, after `event` has been handled. */
 MUST_USE enum status dispatch_work(struct cluster *cluster, const struct cluster_event *event);
+/* If the range's term has changed, forgets the proposals of the earlier one, which may be lost. */
+void dispatch_enter_term(struct cluster *cluster, struct range_replica *local);
 /* Starts elections in the groups whose leader has been declared dead. */
 void dispatch_node_gone(struct cluster *cluster, uint64_t node);
 void dispatch_message(struct cluster *cluster, const struct group_message *message);

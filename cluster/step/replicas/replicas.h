@@ -12,7 +12,9 @@
 #include "cluster/step/requests/corrections.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/reads/query.h"
-#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/hunts/following.h"
+#include "cluster/step/hunts/learning.h"
+#include "cluster/step/hunts/promises.h"
 #include "cluster/step/hunts/settle.h"
 #include "cluster/step/snapshots/purge.h"
 #include "cluster/step/snapshots/snapshots.h"
@@ -48,7 +50,9 @@ struct range_replica {
         uint64_t close_through; /* the last CLOSE */
         uint32_t players_max;   /* of the last CAPACITY */
         struct settle_run settle_run;
-        struct range_rollout rollout;
+        struct range_learning learning;
+        struct range_following following;
+        struct range_promising promises;
         uint32_t pauses[HUNTS_MAX]; /* the newest per hunt */
     } logged;
 };

@@ -160,8 +160,12 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
     const uint32_t range = range_of(cluster, action);
     struct range_replica *local = cluster_range_replica(cluster, range);
     if (local == NULL || local->state == NULL || !group_leads(local->replica.group) ||
-        cluster->stopping)
+        cluster->stopping || following_awaits_system(cluster, range))
         return TAKEN_ELSEWHERE;
+    if (!following_catch_up(cluster, local, action->hunt)) {
+        *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
+        return TAKEN_REFUSED;
+    }
     const enum token_state token = engine_token_state(
         range_state_engine(local->state), action->hunt, &action->player, action->generation);
     if (token == TOKEN_REVOKED) {

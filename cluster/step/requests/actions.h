@@ -77,7 +77,7 @@ void actions_take(struct cluster *cluster, const struct cluster_event *event);
 enum taken_actions {
     TAKEN,
     TAKEN_REFUSED,   /* rejected, with a result */
-    TAKEN_ELSEWHERE, /* this node does not lead the range */
+    TAKEN_ELSEWHERE, /* this node does not lead the range, or not yet */
 };
 MUST_USE enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
                                              struct origin origin, struct result *ret_refusal);

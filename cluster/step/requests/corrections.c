@@ -62,18 +62,21 @@ void corrections_tick_range(struct cluster *cluster, struct range_replica *local
 }
 
 static struct range_replica *led_replica(const struct cluster *cluster,
-                                         const struct player_id *player)
+                                         const struct correction *correction)
 {
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL || cluster->stopping)
         return NULL;
-    const uint32_t range = hash_range(hash_player(player), settings->ranges);
-    return cluster_serves(cluster, range) ? cluster_range_replica(cluster, range) : NULL;
+    const uint32_t range = hash_range(hash_player(&correction->player), settings->ranges);
+    struct range_replica *local = cluster_range_replica(cluster, range);
+    return cluster_serves(cluster, range) && !following_lacks_hunt(cluster, local, correction->hunt)
+               ? local
+               : NULL;
 }
 
 void corrections_take(struct cluster *cluster, const struct cluster_event *event)
 {
-    struct range_replica *local = led_replica(cluster, &event->correct.correction->player);
+    struct range_replica *local = led_replica(cluster, event->correct.correction);
     if (cluster_level(cluster) < LEVEL_CORRECTIONS || local == NULL) {
         query_reject(cluster, event->correct.token,
                      local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);

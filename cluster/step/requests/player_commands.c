@@ -140,8 +140,10 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
 {
     struct player_command *command = &waiting->command;
     const struct engine *engine = range_state_engine(local->state);
-    /* The sender resolved the hunt id before it learned of the deletion; the client retries. */
-    if (range_state_hunt_ended(local->state, command->hunt)) {
+    /* The sender resolved the hunt id before it learned of the deletion, or the range has
+     * yet to log the hunt. The client retries. */
+    if (range_state_hunt_ended(local->state, command->hunt) ||
+        following_lacks_hunt(cluster, local, command->hunt)) {
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_NOT_LEADER});
         return false;
     }

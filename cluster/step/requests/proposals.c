@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "cluster/step/hunts/rollout.h"
+#include "cluster/step/hunts/promises.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/corrections.h"
@@ -12,7 +12,7 @@
 bool proposal_must_hold(const struct cluster *cluster, const struct range_replica *local,
                         uint64_t stamp, uint32_t count)
 {
-    const uint64_t promise = rollout_promise(local);
+    const uint64_t promise = promises_limit(local);
     if (promise == PROMISE_NONE)
         return false;
     const uint32_t epoch_ms = cluster_settings(cluster)->epoch_ms;

@@ -24,7 +24,7 @@ struct proposal {
 };
 
 /* Returns true if a record at `stamp` that uses `count` further stamps must wait, because it would
- * open an epoch beyond the one that this range has promised to a rollout (rollout.h). */
+ * open an epoch beyond the one that this range has promised to a rollout (promises.h). */
 bool proposal_must_hold(const struct cluster *cluster, const struct range_replica *local,
                         uint64_t stamp, uint32_t count);
 

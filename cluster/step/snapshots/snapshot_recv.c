@@ -164,7 +164,7 @@ static enum status adopt_range(struct cluster *cluster, struct range_replica *lo
     range_state_free(local->state);
     local->state = cluster->snapshot_recv.state.range;
     cluster->snapshot_recv.state.range = NULL;
-    rollout_range_snapshot_installed(local);
+    learning_snapshot_installed(local);
     hlc_restore(&cluster->hlc, range_state_last_hlc(local->state));
     return epochs_adopted(cluster, local);
 }
