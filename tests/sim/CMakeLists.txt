@@ -27,6 +27,7 @@ cairn_library(cairn_sim SYSTEM
         model_player_commands.c
         model_route.c
         model_seq.c
+        model_versions.c
         model_view.c
         model_wide.c
         range_play.c
@@ -63,6 +64,7 @@ cairn_library(cairn_sim SYSTEM
         world_snapshot.c
         world_stops.c
         world_thief.c
+        world_versions.c
         world_what_if.c)
 
 # An object rather than a member of the archive, since nothing refers to its constructor.

@@ -164,6 +164,8 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->backups += report->backups;
     total->admitted += report->admitted;
     total->organisers += report->organisers;
+    total->late_versions += report->late_versions;
+    total->outdated_results += report->outdated_results;
     total->joins += report->joins;
     total->disks_lost += report->disks_lost;
     total->retired += report->retired;
@@ -317,6 +319,9 @@ static void print_outcomes(const struct world_report *total)
         "  graceful stops %llu, backups %llu, limited joins %llu, organisers changed %llu\n",
         (unsigned long long)total->stops, (unsigned long long)total->backups,
         (unsigned long long)total->admitted, (unsigned long long)total->organisers);
+    (void)printf("  versions logged late %llu, results by an outdated version %llu\n",
+                 (unsigned long long)total->late_versions,
+                 (unsigned long long)total->outdated_results);
     (void)printf(
         "  longest wait with a healthy quorum: for a leader %llu ms, for a reply %llu ms\n",
         (unsigned long long)(total->leaderless_us / 1000),

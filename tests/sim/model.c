@@ -64,6 +64,7 @@ void model_free(struct model *model)
     for (uint32_t i = 0; i < model->version_count; i++)
         version_fini(&model->versions[i]);
     free(model->awarded);
+    free(model->dates);
     free(model->pauses);
     free(model->records);
     free(model->versions);
@@ -199,7 +200,10 @@ void model_version(struct model *model, const struct model_version *version,
     model->versions =
         model_list_grow(model->versions, model->version_count, sizeof *model->versions);
     struct version *copy = &model->versions[model->version_count++];
-    *copy = (struct version){.what = *version, .definition = *definition};
+    *copy = (struct version){.what = *version,
+                             .definition = *definition,
+                             .logged = model->logs[version->range].last_hlc,
+                             .purge_from = version->active_from_epoch};
 
     struct definition *own = &copy->definition;
     own->title = own->display = NULL;

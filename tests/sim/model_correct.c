@@ -3,6 +3,7 @@
 
 #include "cluster/base/check.h"
 #include "tests/sim/model_state.h"
+#include "tests/sim/model_versions.h"
 
 static uint32_t find_adjustment(const struct record *record, const struct name *key)
 {
@@ -46,13 +47,22 @@ static enum status void_claim(struct record *record, uint32_t seq, uint16_t *ret
     return STATUS_OK;
 }
 
+bool model_ignores(const struct model *model, const struct correction *correction, uint64_t hlc)
+{
+    const struct record *record = model_record_find(model, correction->hunt, &correction->player);
+    return record == NULL ||
+           (correction->kind == CORRECTION_VOID && model->logs[record->range].rules >= 12 &&
+            model_version_active(model, record->range, record->hunt,
+                                 model_epoch_of(hlc, model->epoch_ms)) == NULL);
+}
+
 enum status model_correct(struct model *model, const struct correction *correction, uint64_t hlc,
                           uint16_t *ret_returned)
 {
     struct record *record = model_record_find(model, correction->hunt, &correction->player);
     enum status status = STATUS_OK;
     *ret_returned = TREASURE_NONE;
-    if (record == NULL)
+    if (model_ignores(model, correction, hlc))
         return STATUS_NOT_FOUND;
     bool banned = model_score_current(record)->banned;
     record->unbans += banned && correction->kind == CORRECTION_UNBAN;

@@ -396,7 +396,8 @@ static enum outcome line_taps(struct trial *trial)
 static int64_t first_activation_us(const struct trial *trial, uint16_t number)
 {
     const struct model *model = trial->model;
-    uint64_t first = trial->epoch;
+    const uint64_t dated = model_first_epoch(model, trial->action->hunt, number);
+    uint64_t first = dated < trial->epoch ? dated : trial->epoch;
     for (uint32_t i = 0; i < model->version_count; i++) {
         const struct version *version = &model->versions[i];
         if (version->what.range != trial->place->range ||

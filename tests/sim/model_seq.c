@@ -102,6 +102,18 @@ void model_remark_fill(const struct trial *trial, struct result *result)
     result->treasure_id = first.treasure_id;
 }
 
+/* A range's first version may arrive in the middle of an epoch. */
+static bool was_open(const struct model *model, uint16_t hunt, const struct result *given)
+{
+    for (uint32_t i = 0; i < model->version_count; i++) {
+        const struct version *version = &model->versions[i];
+        if (version->what.range == given->range && version->what.hunt == hunt &&
+            version->what.active_from_epoch <= given->epoch && version->logged < given->hlc)
+            return model_version_active(model, given->range, hunt, given->epoch) != NULL;
+    }
+    return false;
+}
+
 bool model_refuses_seq(const struct model *model, const struct action *action,
                        const struct result *given)
 {
@@ -110,7 +122,7 @@ bool model_refuses_seq(const struct model *model, const struct action *action,
     const struct judged *judged = record != NULL ? model_judged_find(record, action->seq) : NULL;
     if (judged != NULL && judged->place.hlc <= given->hlc && outcome_accepted(judged->outcome))
         return false;
-    const bool open = model_version_active(model, given->range, action->hunt, given->epoch) != NULL;
+    const bool open = was_open(model, action->hunt, given);
     return given->outcome == (open ? OUTCOME_STALE : OUTCOME_NOT_OPEN) &&
            action->seq >= GUARDED_FROM && action->seq > highest + NEAR &&
            (!given->remark.known || given->remark.last_seq == highest);

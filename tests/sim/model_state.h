@@ -96,6 +96,13 @@ struct version {
     struct model_version what;
     struct definition definition;
     struct name *groups; /* storage for each treasure's `one_of` */
+    uint64_t logged;     /* the range's last stamp before it had the version */
+    uint64_t purge_from; /* a tombstone: the epochs before this one must be settled first */
+};
+
+struct treasure_date {
+    uint16_t hunt, treasure;
+    uint64_t epoch;
 };
 
 struct awarded {
@@ -119,6 +126,8 @@ struct model {
     struct range_log *logs;
     struct version *versions;
     uint32_t version_count;
+    struct treasure_date *dates; /* the last entry counts */
+    uint32_t date_count;
     struct record *records;
     uint32_t record_count;
     struct awarded *awarded;
@@ -140,6 +149,9 @@ struct record *model_record_find(const struct model *model, uint16_t hunt,
 const struct judged *model_judged_find(const struct record *record, uint32_t seq);
 const struct version *model_version_active(const struct model *model, uint32_t range, uint16_t hunt,
                                            uint64_t epoch);
+
+/* Returns the epoch that model_date_treasures() gave, or UINT64_MAX. */
+uint64_t model_first_epoch(const struct model *model, uint16_t hunt, uint16_t treasure);
 
 /* Returns true if the range's log has the hunt paused in an epoch (model_pause.c). */
 bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch);

@@ -11,6 +11,7 @@
 #include "tests/sim/world_internal.h"
 #include "tests/sim/world_once.h"
 #include "tests/sim/world_play.h"
+#include "tests/sim/world_versions.h"
 
 /* After the faults, every request must be answered within this time, and another epoch must be
  * complete on every node. */
@@ -153,6 +154,7 @@ static void start(struct world *world)
     stops_draw(world);
     backups_draw(world);
     world->delays = delays_new(world);
+    world->versions = versions_new();
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct node *node = &world->nodes[i];
         const uint64_t spread = (uint64_t)world->climate.clock_offset_us_max;
@@ -314,7 +316,8 @@ static bool converged(struct world *world, uint64_t epoch)
 {
     return boards_complete(world, epoch) && play_can_read_all(world) && all_served(world) &&
            all_ready(world) && levels_risen(world) && moves_done(world) &&
-           follower_caught_up(world, epoch) && final_reached(world, epoch);
+           versions_why_unfinished(world) == NULL && follower_caught_up(world, epoch) &&
+           final_reached(world, epoch);
 }
 
 static void fail_if_not_ready(struct world *world)
@@ -337,6 +340,8 @@ static void fail_to_converge(struct world *world, uint64_t epoch)
         what = "the level has not risen";
     else if (!all_served(world) || !moves_done(world))
         what = "replicas or leaders are not balanced";
+    else if (versions_why_unfinished(world) != NULL)
+        what = versions_why_unfinished(world);
     else if (!final_reached(world, epoch))
         what = "a hunt has ended, but its board is not final";
     world_fail(world, "liveness: %s", what);
@@ -365,7 +370,9 @@ static void quiet_down(struct world *world)
     }
     quotas_fill(world);
     const uint64_t epoch = world_epoch(world);
-    const uint64_t more = world->now_us + QUIET_US_MAX * regions_snapshot_slowdown(world);
+    /* A deleted hunt is freed only once no retained board has it. */
+    const uint64_t more = world->now_us + QUIET_US_MAX * regions_snapshot_slowdown(world) +
+                          UINT64_C(1000) * (BOARDS_KEPT + 4) * world->settings.epoch_ms;
     while (!world->report->failed && !converged(world, epoch)) {
         if (world->now_us > more) {
             fail_to_converge(world, epoch);
@@ -391,6 +398,7 @@ static void finish(struct world *world)
     clients_free(world);
     organiser_free(world);
     delays_free(world->delays);
+    versions_free(world->versions);
     net_clear(world);
     for (uint32_t i = 0; i < WORLD_RANGES_MAX; i++)
         free(world->digests[i]);

@@ -78,21 +78,23 @@ struct world_report {
     uint64_t organisers; /* appointed or revoked */
     uint64_t put_back;   /* disks rolled back to an older copy */
     uint64_t disks_lost;
-    uint64_t retired;       /* machines replaced under a new name and address */
-    uint64_t left_out;      /* nodes excluded from a level upgrade */
-    uint64_t full_restarts; /* of all nodes at once */
-    uint64_t outages;       /* of about half of the nodes, for many epochs */
-    uint64_t undialled;     /* messages dropped for lack of a link */
-    uint64_t small_caps;    /* 1 if the world ran with small caps */
-    uint64_t hunts;         /* created */
-    uint64_t recreated;     /* under the id of a deleted one */
-    uint64_t versions_max;  /* of one hunt */
-    uint64_t joins;         /* nodes admitted to the cluster */
-    uint64_t elections;     /* range leaderships observed */
-    uint64_t epochs;        /* complete ones */
-    uint64_t snapshots;     /* taken */
-    uint64_t restored;      /* snapshots loaded at startup */
-    uint64_t adopted;       /* snapshots installed from other replicas */
+    uint64_t retired;          /* machines replaced under a new name and address */
+    uint64_t left_out;         /* nodes excluded from a level upgrade */
+    uint64_t full_restarts;    /* of all nodes at once */
+    uint64_t outages;          /* of about half of the nodes, for many epochs */
+    uint64_t undialled;        /* messages dropped for lack of a link */
+    uint64_t small_caps;       /* 1 if the world ran with small caps */
+    uint64_t hunts;            /* created */
+    uint64_t recreated;        /* under the id of a deleted one */
+    uint64_t versions_max;     /* of one hunt */
+    uint64_t late_versions;    /* logged by a range after their epoch had opened */
+    uint64_t outdated_results; /* judged by a version that had been replaced */
+    uint64_t joins;            /* nodes admitted to the cluster */
+    uint64_t elections;        /* range leaderships observed */
+    uint64_t epochs;           /* complete ones */
+    uint64_t snapshots;        /* taken */
+    uint64_t restored;         /* snapshots loaded at startup */
+    uint64_t adopted;          /* snapshots installed from other replicas */
     uint64_t replays;
     uint64_t unavailable;
     uint64_t outcomes[OUTCOME_COUNT];   /* of acknowledged actions */

@@ -20,6 +20,7 @@
 #include "tests/sim/world_internal.h"
 #include "tests/sim/world_once.h"
 #include "tests/sim/world_play.h"
+#include "tests/sim/world_versions.h"
 
 /* ---- After each step. */
 
@@ -144,6 +145,7 @@ void check_step(struct world *world, struct node *node)
     check_clock(world, node);
     check_epochs(world, node);
     levels_check(world, node);
+    versions_look(world, node);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         if (cluster_range_state(node->core, range) == NULL)
             continue;

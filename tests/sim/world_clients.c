@@ -6,7 +6,7 @@
 
 #include "cluster/base/check.h"
 #include "tests/sim/generate_routes.h"
-#include "tests/sim/world_internal.h"
+#include "tests/sim/world_versions.h"
 
 #define PLAYERS_PER_HUNT 24
 #define PATIENCE_US      UINT64_C(800000) /* retry timeout */
@@ -49,9 +49,21 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
     return definition;
 }
 
+/* With only its end and its freeze changed, it is logged as an amendment. */
+static struct definition *same_version(const struct played_hunt *hunt)
+{
+    struct definition *definition = definition_copy(hunt->definition);
+    CHECK(definition != NULL);
+    definition->instance = 0;
+    definition->resumes = 0;
+    definition->keeps_freeze = false;
+    return definition;
+}
+
 static void want_version(struct world *world, struct played_hunt *hunt)
 {
-    hunt->wanted = new_version(world, hunt);
+    const bool amends = hunt->definition != NULL && rng_chance(&world->rng, 1, 4);
+    hunt->wanted = amends ? same_version(hunt) : new_version(world, hunt);
     frozen_choose(world, hunt);
     final_choose(world, hunt);
 }
@@ -377,6 +389,7 @@ void clients_defined(struct world *world, const struct effect *effect)
         if (!hunt->put_waits || hunt->put_token != effect->defined.token)
             continue;
         world_trace(world, "%s: upload: %s", hunt->name, status_name(effect->defined.status));
+        versions_answered(world, hunt->name, effect);
         hunt->put_waits = false;
         hunt->put_us = world->now_us + rng_between(&world->rng, 10000, 300000);
         if (effect->defined.status == STATUS_OK && hunt->repeats > 0 && !world->quiet) {
@@ -412,7 +425,9 @@ static void put_hunt(struct world *world, struct played_hunt *hunt)
     hunt->put_token = ++world->next_token;
     const struct cluster_event event = {
         .kind = EVENT_DEFINE,
-        .define = {.token = hunt->put_token, .definition = hunt->wanted},
+        .define = {.token = hunt->put_token,
+                   .definition = hunt->wanted,
+                   .allow_missing = rng_chance(&world->rng, 2, 3)},
     };
     node_event(world, node, &event);
 }

@@ -14,6 +14,7 @@
  *   world_directories.c      data directory rollback
  *   world_moves.c            draining, disk loss and node replacement
  *   world_clients.c          players, their requests and retries; hunt uploads
+ *   world_versions.c         the versions of hunts, as the system group has decided them
  *   world_hunt_commands.c    pausing and resuming hunts
  *   world_hunts.c            messages and deletion of hunts
  *   world_files.c            uploading and deleting files
@@ -429,6 +430,7 @@ struct world {
     uint64_t players_made;
     struct world_report *report;
     struct delays *delays;
+    struct world_versions *versions;
     struct world_once *once;
     struct world_regions regions;
     struct rng rng;

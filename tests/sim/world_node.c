@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "tests/sim/disk_snapshot.h"
 #include "tests/sim/worklists_check.h"
-#include "tests/sim/world_internal.h"
+#include "tests/sim/world_versions.h"
 #include "tests/sim/world_once.h"
 
 /* Entries per RESTORE event. */
@@ -79,8 +79,10 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
     case EFFECT_SEND:
         net_send(world, node, effect);
         break;
-    case EFFECT_HARD_STATE:
     case EFFECT_APPEND:
+        versions_appended(world, node, effect);
+        __attribute__((fallthrough));
+    case EFFECT_HARD_STATE:
     case EFFECT_TRUNCATE:
     case EFFECT_COMPACT:
     case EFFECT_DROP:

@@ -9,6 +9,8 @@
 #include "cluster/epochs/settle.h"
 #include "cluster/raft/group.h"
 #include "cluster/values/record.h"
+#include "tests/sim/model_versions.h"
+#include "tests/sim/world_versions.h"
 
 /* A claim, from any range, that awaits the settlement of its epoch. */
 struct pending_claim {
@@ -16,7 +18,7 @@ struct pending_claim {
     uint64_t epoch, hlc;
     uint32_t range, seq;
     struct player_id player;
-    uint32_t supply; /* in its epoch */
+    uint32_t supply; /* in its epoch and range */
     bool won;        /* valid once its epoch's winners are chosen */
 };
 
@@ -38,15 +40,6 @@ struct learned_version {
     uint16_t hunt;
     uint32_t version;
     uint64_t promise;
-    struct definition *definition;
-};
-
-/* A version that some range has resolved. All ranges must resolve it in the same way. */
-struct resolved_version {
-    uint16_t hunt;
-    uint32_t version;
-    uint64_t from;
-    struct definition *definition;
 };
 
 /* An entry that settled epochs or erased a player. */
@@ -100,8 +93,9 @@ struct play {
     size_t returned_count, returned_capacity;
     struct erasure *erasures;
     size_t erasure_count, erasure_capacity;
-    struct resolved_version resolved[2048];
-    uint32_t resolved_count;
+    const struct known_hunt_version *versions;
+    struct definition **definitions; /* of those, as the model judges by them; NULL: undecided */
+    uint32_t version_count;
     struct effective *effective;
     size_t effective_count, effective_capacity;
     const struct play_change *change; /* NULL: the original definitions */
@@ -178,27 +172,75 @@ static uint64_t promise_of(const struct play *play, uint32_t range, uint64_t sta
     return epoch + (left < length_us / 4 << 12 ? 1 : 0);
 }
 
-/* Returns the changed definition for this version, with its times shifted by earlier pauses. */
-static struct definition *change_version(const struct play *play, const struct record *record,
-                                         struct definition *logged)
+/* Returns the definition that a version stands for: its own or the changed one, with its times
+ * shifted by a pause, and ending every pause that an earlier version has ended. */
+static struct definition *definition_for(const struct play *play,
+                                         const struct known_hunt_version *known,
+                                         const struct definition *before)
 {
-    const struct definition *text = play->change->text;
-    uint32_t newest = 0;
-    for (uint32_t i = 0; i < play->resolved_count; i++) {
-        const struct resolved_version *each = &play->resolved[i];
-        if (each->hunt != record->hunt || each->version >= record->version ||
-            each->version < newest)
+    const uint32_t epoch_ms = play->world->settings.epoch_ms;
+    const struct definition *own = known->definition, *text = own;
+    if (play->change != NULL && play->change->hunt == known->hunt)
+        text = before != NULL ? before : play->change->text;
+    struct definition *definition = definition_copy(text);
+    CHECK(definition != NULL);
+    definition->ends = own->ends;
+    definition->resumes =
+        before != NULL && before->resumes > own->resumes ? before->resumes : own->resumes;
+    definition->paused_at_ms = own->paused_at_ms;
+    if (!known->amends)
+        model_resume(definition, known->from, epoch_ms);
+    else if (own->paused_at_ms != 0)
+        model_extend(definition, own->paused_at_ms, (int64_t)(known->from * epoch_ms));
+    return definition;
+}
+
+static void open_versions(struct play *play)
+{
+    const struct definition *newest[WORLD_HUNTS_MAX] = {0};
+    play->versions = versions_list(play->world, &play->version_count);
+    play->definitions = calloc(play->version_count + 1U, sizeof(struct definition *));
+    CHECK(play->definitions != NULL);
+    for (uint32_t i = 0; i < play->version_count; i++) {
+        const struct known_hunt_version *known = &play->versions[i];
+        if (known->from == RECORD_NO_EPOCH)
             continue;
-        newest = each->version;
-        text = each->definition;
+        play->definitions[i] = definition_for(play, known, newest[known->hunt]);
+        newest[known->hunt] = play->definitions[i];
+        model_date_treasures(play->model, known->hunt, play->definitions[i], known->from);
     }
-    struct definition *changed = definition_copy(text);
-    CHECK(changed != NULL);
-    changed->resumes = logged->resumes;
-    changed->paused_at_ms = logged->paused_at_ms;
-    changed->ends = logged->ends;
-    definition_free(logged);
-    return changed;
+}
+
+static const struct known_hunt_version *find_version(const struct play *play,
+                                                     const struct record *record)
+{
+    for (uint32_t i = 0; i < play->version_count; i++) {
+        if (play->versions[i].hunt == record->hunt && play->versions[i].version == record->version)
+            return &play->versions[i];
+    }
+    return NULL;
+}
+
+/* With a changed definition, a version is deferred by the changed supplies. */
+static void schedule(struct play *play, const struct reading *reading, const struct record *record)
+{
+    const struct known_hunt_version *known = find_version(play, record);
+    if (known == NULL || known->from != record->epoch) {
+        world_fail(play->world, "range %u: version %u of hunt %u was not decided for its epoch",
+                   reading->range, record->version, record->hunt);
+        return;
+    }
+    const struct definition *definition = play->definitions[known - play->versions];
+    struct model_version version = {.range = reading->range,
+                                    .hunt = record->hunt,
+                                    .version = record->version,
+                                    .active_from_epoch = record->epoch};
+    version.active_from_epoch =
+        model_activation(play->model, &version, definition, reading->open_epoch);
+    play->world->report->late_versions += record->epoch <= reading->open_epoch;
+    model_version(play->model, &version, definition);
+    if (reading->rules >= LEVEL_VERSIONS)
+        model_await_drop(play->model, reading->range, reading->open_epoch + 1);
 }
 
 static void play_learn(struct play *play, struct reading *reading, const struct record *record)
@@ -207,67 +249,101 @@ static void play_learn(struct play *play, struct reading *reading, const struct 
         return;
     reading->newest_learned[record->hunt] = record->version;
     CHECK(reading->learned_count < sizeof reading->learned / sizeof reading->learned[0]);
-    struct definition *definition = NULL;
-    CHECK(definition_decode(&definition, record->body, record->body_bytes) == STATUS_OK);
-    if (play->change != NULL && play->change->hunt == record->hunt)
-        definition = change_version(play, record, definition);
     reading->learned[reading->learned_count++] = (struct learned_version){
         .hunt = record->hunt,
         .version = record->version,
         .promise = promise_of(play, reading->range, record->stamp),
-        .definition = definition,
     };
     (void)model_entry(play->model, reading->range, record->stamp, 0);
-}
-
-/* The first range to resolve a version hands over its definition. The others must agree with it. */
-static void note_resolved(struct play *play, struct learned_version *learned, uint64_t from)
-{
-    for (uint32_t i = 0; i < play->resolved_count; i++) {
-        const struct resolved_version *known = &play->resolved[i];
-        if (known->hunt != learned->hunt || known->version != learned->version)
-            continue;
-        if (known->from != from)
-            world_fail(play->world, "version %u of hunt %u has two different activation epochs",
-                       learned->version, learned->hunt);
-        definition_free(learned->definition);
-        return;
-    }
-    CHECK(play->resolved_count < sizeof play->resolved / sizeof play->resolved[0]);
-    play->resolved[play->resolved_count++] = (struct resolved_version){
-        .hunt = learned->hunt,
-        .version = learned->version,
-        .from = from,
-        .definition = learned->definition,
-    };
 }
 
 static void play_resolve(struct play *play, struct reading *reading, const struct record *record)
 {
     for (uint32_t i = 0; i < reading->learned_count; i++) {
-        struct learned_version *learned = &reading->learned[i];
+        const struct learned_version *learned = &reading->learned[i];
         if (learned->hunt != record->hunt || learned->version != record->version)
             continue;
-        if (record->epoch == RECORD_NO_EPOCH) {
-            definition_free(learned->definition);
-        } else {
-            const struct model_version version = {.range = reading->range,
-                                                  .hunt = record->hunt,
-                                                  .version = record->version,
-                                                  .active_from_epoch = record->epoch};
-            if (record->epoch <= learned->promise)
-                world_fail(
-                    play->world,
-                    "range %u: version %u is activated earlier than the range's promise allows",
-                    reading->range, record->version);
-            model_resume(learned->definition, record->epoch, play->world->settings.epoch_ms);
-            model_version(play->model, &version, learned->definition);
-            note_resolved(play, learned, record->epoch);
-        }
+        if (record->epoch <= learned->promise)
+            world_fail(play->world,
+                       "range %u: version %u is activated earlier than the range's promise allows",
+                       reading->range, record->version);
+        if (record->epoch != RECORD_NO_EPOCH)
+            schedule(play, reading, record);
         reading->learned[i] = reading->learned[--reading->learned_count];
         (void)model_entry(play->model, reading->range, record->stamp, 0);
         return;
     }
+}
+
+static void play_version(struct play *play, struct reading *reading, const struct record *record)
+{
+    if (reading->newest_learned[record->hunt] >= record->version)
+        return;
+    reading->newest_learned[record->hunt] = record->version;
+    schedule(play, reading, record);
+    (void)model_entry(play->model, reading->range, record->stamp, 0);
+}
+
+static void play_drop(struct play *play, const struct reading *reading, const struct record *record)
+{
+    const struct known_hunt_version *known = find_version(play, record);
+    const struct model_version drop = {
+        .range = reading->range, .hunt = record->hunt, .active_from_epoch = record->epoch};
+    if (known == NULL || known->takeover != record->epoch)
+        world_fail(play->world, "range %u drops hunt %u before its deletion is confirmed",
+                   reading->range, record->hunt);
+    if (model_drop(play->model, &drop, reading->open_epoch))
+        (void)model_entry(play->model, reading->range, record->stamp, 0);
+}
+
+/* A hunt's number may be freed only once every range has purged it. */
+static void check_freed(struct play *play, const struct reading *reading)
+{
+    for (uint32_t i = 0; i < play->version_count && play->change == NULL; i++) {
+        const struct known_hunt_version *known = &play->versions[i];
+        if (known->freed && known->freed_at[reading->range] + UINT64_C(1) == reading->index &&
+            !model_forgotten(play->model, reading->range, known->hunt))
+            world_fail(play->world, "hunt %u was freed before range %u had purged it", known->hunt,
+                       reading->range);
+    }
+}
+
+/* Returns why a range may no longer judge this epoch by an older version, or NULL. */
+static const char *why_replaced(const struct known_hunt_version *newer, uint32_t range,
+                                uint64_t epoch)
+{
+    if (epoch >= newer->takeover)
+        return "it was confirmed for that epoch";
+    return (newer->punctual >> range & 1) != 0 ? "the range was not named as missing" : NULL;
+}
+
+/* A range may judge by an outdated version only what its leader accepted before it knew better. */
+static void check_version(struct play *play, const struct reading *reading, uint64_t term,
+                          const struct action *action, const struct result *result)
+{
+    if (play->change != NULL || result->replayed || result->hlc == 0)
+        return;
+    const uint32_t used =
+        model_version_number(play->model, reading->range, action->hunt, result->epoch);
+    const uint32_t known =
+        versions_known_for(play->world, reading->range, reading->index, term, action->hunt);
+    bool outdated = false;
+    for (uint32_t i = 0; i < play->version_count; i++) {
+        const struct known_hunt_version *newer = &play->versions[i];
+        if (newer->hunt != action->hunt || newer->version <= used || newer->from > result->epoch)
+            continue;
+        const char *why = newer->version <= known ? "the leader knew of it"
+                          : result->definition_version != 0
+                              ? why_replaced(newer, reading->range, result->epoch)
+                              : NULL;
+        outdated = true;
+        if (why != NULL)
+            world_fail(play->world,
+                       "range %u judged entry %" PRIu64
+                       " by version %u of hunt %u instead of %u, although %s",
+                       reading->range, reading->index, used, action->hunt, newer->version, why);
+    }
+    play->world->report->outdated_results += outdated;
 }
 
 static void play_pause(struct play *play, const struct reading *reading,
@@ -281,23 +357,6 @@ static void play_pause(struct play *play, const struct reading *reading,
         return;
     play->world->report->pauses++;
     (void)model_entry(play->model, reading->range, record->stamp, 0);
-}
-
-static uint32_t supply_in(const struct play *play, uint16_t hunt, uint16_t treasure, uint64_t epoch)
-{
-    const struct resolved_version *active = NULL;
-    for (uint32_t i = 0; i < play->resolved_count; i++) {
-        const struct resolved_version *each = &play->resolved[i];
-        if (each->hunt == hunt && each->from <= epoch &&
-            (active == NULL || each->version > active->version))
-            active = each;
-    }
-    CHECK(active != NULL);
-    for (uint16_t i = 0; i < active->definition->treasure_count; i++) {
-        if (active->definition->treasures[i].number == treasure)
-            return active->definition->treasures[i].supply;
-    }
-    CHECK(false);
 }
 
 /* ---- Actions. */
@@ -337,7 +396,8 @@ static void add_unsettled(struct play *play, const struct action *action,
             .range = result->range,
             .seq = action->seq,
             .player = action->player,
-            .supply = supply_in(play, action->hunt, result->treasure, result->epoch),
+            .supply = model_supply(play->model, result->range, action->hunt, result->treasure,
+                                   result->epoch),
         };
     } else if (result->outcome == OUTCOME_REACTED) {
         play->travelling = grow(play->travelling, play->travelling_count,
@@ -347,7 +407,8 @@ static void add_unsettled(struct play *play, const struct action *action,
     }
 }
 
-static void play_actions(struct play *play, struct reading *reading, const struct record *record)
+static void play_actions(struct play *play, struct reading *reading, uint64_t term,
+                         const struct record *record)
 {
     const uint32_t epoch_ms = play->world->settings.epoch_ms;
     const uint64_t last = model_last_hlc(play->model, reading->range);
@@ -369,6 +430,7 @@ static void play_actions(struct play *play, struct reading *reading, const struc
                                               .hlc = base + i,
                                               .uncertainty_us = record->uncertainty_us};
             (void)model_judge(play->model, &place, &action, NULL, &expected);
+            check_version(play, reading, term, &action, &expected);
             add_unsettled(play, &action, &expected);
         }
         add_occurrence(play, &action, &expected, voided);
@@ -414,7 +476,8 @@ static void play_correction(struct play *play, struct reading *reading, const st
         (record->stamp == 0 || find_effective(play, reading) != NULL))
         postpone(play, reading, record);
     struct model_page page;
-    if (model_player(play->model, played.correction.hunt, &played.correction.player, &page))
+    if (!model_ignores(play->model, &played.correction, hlc) &&
+        model_player(play->model, played.correction.hunt, &played.correction.player, &page))
         played.score = page.score;
     play->corrections = grow(play->corrections, play->correction_count, &play->correction_capacity,
                              sizeof *play->corrections);
@@ -494,6 +557,9 @@ static void play_player_command(struct play *play, const struct reading *reading
         play_ban_joined(play, reading, record, &command);
         return;
     }
+    if (reading->newest_learned[record->hunt] == 0)
+        world_fail(play->world, "range %u logged a player command of hunt %u, which it lacks",
+                   reading->range, record->hunt);
     (void)model_entry(play->model, reading->range, record->stamp, 1);
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
@@ -522,6 +588,19 @@ static int by_order(const void *left, const void *right)
     return a->range < b->range ? -1 : a->range > b->range;
 }
 
+/* Ranges may have different supplies in one epoch. The lowest counts for all. */
+static uint32_t lowest_supply(struct pending_claim *const *claims, size_t count,
+                              const struct pending_claim *claim)
+{
+    uint32_t supply = claim->supply;
+    for (size_t i = 0; i < count; i++) {
+        if (claims[i]->hunt == claim->hunt && claims[i]->treasure == claim->treasure &&
+            claims[i]->supply < supply)
+            supply = claims[i]->supply;
+    }
+    return supply;
+}
+
 static void choose_epoch(struct play *play, uint64_t epoch)
 {
     struct pending_claim **candidates = calloc(play->claim_count + 1, sizeof(void *));
@@ -535,8 +614,8 @@ static void choose_epoch(struct play *play, uint64_t epoch)
     for (size_t i = 0; i < count; i++) {
         struct pending_claim *claim = candidates[i];
         uint32_t *awarded = &play->awarded[claim->hunt][claim->treasure];
-        claim->won =
-            *awarded < claim->supply + count_returned(play, claim->hunt, claim->treasure, epoch);
+        claim->won = *awarded < lowest_supply(candidates, count, claim) +
+                                    count_returned(play, claim->hunt, claim->treasure, epoch);
         if (claim->won)
             play->world->report->settled_won++;
         else
@@ -743,7 +822,7 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
 {
     switch (record->kind) {
     case RECORD_ACTIONS:
-        play_actions(play, reading, record);
+        play_actions(play, reading, term, record);
         raise_open_epoch(play, reading);
         return true;
     case RECORD_CLOSE:
@@ -757,6 +836,12 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
         return true;
     case RECORD_RESOLVE:
         play_resolve(play, reading, record);
+        return true;
+    case RECORD_VERSION:
+        play_version(play, reading, record);
+        return true;
+    case RECORD_DROP:
+        play_drop(play, reading, record);
         return true;
     case RECORD_SETTLE:
         return play_settle(play, reading, term, record);
@@ -808,10 +893,13 @@ static bool play_on(struct play *play, struct reading *reading)
     while (reading->index <= reading->applied && reading->index <= reading->log->count) {
         const struct log_entry *entry = entry_at(play->world, reading, reading->index);
         struct record record;
+        check_freed(play, reading);
         if (entry->type == ENTRY_COMMAND &&
             !mutation_drops_entry(play->world, reading->range, reading->index)) {
             CHECK(record_decode(&record, entry->data, entry->bytes) == STATUS_OK);
             model_rules(play->model, reading->range, record.rules);
+            if (reading->rules < LEVEL_VERSIONS && record.rules >= LEVEL_VERSIONS)
+                model_await_drop(play->model, reading->range, reading->open_epoch + 1);
             reading->rules = record.rules > reading->rules ? record.rules : reading->rules;
             if (!play_record(play, reading, entry->term, &record))
                 return any;
@@ -911,6 +999,7 @@ struct play *play_new_changed(struct world *world, const struct play_change *cha
     play->world = world;
     play->model = model_new(world->settings.ranges, world->settings.epoch_ms);
     play->chosen_next = world->settings.first_epoch;
+    open_versions(play);
     for (uint32_t range = 0; range < world->settings.ranges; range++)
         open_log(play, range);
     bool any = true;
@@ -929,13 +1018,9 @@ struct play *play_new_changed(struct world *world, const struct play_change *cha
 void play_free(struct play *play)
 {
     model_free(play->model);
-    for (uint32_t range = 0; range < play->world->settings.ranges; range++) {
-        struct reading *reading = &play->readings[range];
-        while (reading->learned_count > 0)
-            definition_free(reading->learned[--reading->learned_count].definition);
-    }
-    while (play->resolved_count > 0)
-        definition_free(play->resolved[--play->resolved_count].definition);
+    for (uint32_t i = 0; i < play->version_count; i++)
+        definition_free(play->definitions[i]);
+    free(play->definitions);
     free(play->list);
     free(play->claims);
     free(play->travelling);

@@ -189,7 +189,7 @@ bool organiser_answered(struct world *world, const struct node *node, uint64_t t
         world_fold(world, reply->done.hlc);
     } else if (refused) {
         commands->open = false;
-    } else if (reply->status == STATUS_OK) {
+    } else if (reply->status == STATUS_OK && done != STATUS_NOT_LEADER) {
         world_fail(world, "a player command failed: %s", status_name(reply->done.status));
     } else {
         commands->retry_us = world->now_us + 100000;

@@ -15,6 +15,7 @@
 #include "tests/sim/model.h"
 #include "tests/sim/world_internal.h"
 #include "tests/sim/world_play.h"
+#include "tests/sim/world_versions.h"
 
 #define RECEIPTS_CHECKED 60 /* per player */
 
@@ -360,31 +361,40 @@ static void check_changed(struct world *world, const struct play *played, uint16
 
 /* --- Choosing the definition ------------------------------------------------------------------ */
 
-/* Returns the hunt's first logged version, or NULL. *ret_single is true if all later versions are
- * identical. */
-static struct definition *first_version(const struct world *world, const struct play *played,
-                                        uint16_t hunt, uint32_t *ret_rules, bool *ret_single)
+/* Returns the lowest rules under which a range has logged a version of the hunt. */
+static uint32_t first_rules(const struct world *world, const struct play *played, uint16_t hunt)
 {
-    struct definition *first = NULL;
-    struct log_of log = {.play = played};
-    struct log_entry entry;
-    uint64_t index;
-    *ret_single = !hunts_ending(world, hunt);
-    while (next_entry(&log, &index, &entry) == STATUS_OK) {
+    uint32_t rules = RULES_NEWEST;
+    for (uint32_t range = 0; range < world->settings.ranges; range++) {
+        struct log_of log = {.play = played, .range = range};
+        struct log_entry entry;
         struct record record;
-        if (entry.type != ENTRY_COMMAND ||
-            record_decode(&record, entry.data, entry.bytes) != STATUS_OK ||
-            record.kind != RECORD_LEARN || record.hunt != hunt)
-            continue;
-        struct definition *version = NULL;
-        CHECK(definition_decode(&version, record.body, record.body_bytes) == STATUS_OK);
-        if (first != NULL) {
-            *ret_single = *ret_single && version->resumes != 0;
-            definition_free(version);
-            continue;
+        uint64_t index;
+        while (next_entry(&log, &index, &entry) == STATUS_OK) {
+            if (entry.type == ENTRY_COMMAND &&
+                record_decode(&record, entry.data, entry.bytes) == STATUS_OK &&
+                (record.kind == RECORD_LEARN || record.kind == RECORD_VERSION) &&
+                record.hunt == hunt && record.rules < rules)
+                rules = record.rules;
         }
-        first = version;
-        *ret_rules = record.rules;
+    }
+    return rules;
+}
+
+/* Returns the hunt's first version, or NULL. *ret_single is true if all later versions only resume
+ * it. */
+static const struct definition *first_version(const struct world *world, uint16_t hunt,
+                                              bool *ret_single)
+{
+    const struct definition *first = NULL;
+    uint32_t count;
+    const struct known_hunt_version *versions = versions_list(world, &count);
+    *ret_single = !hunts_ending(world, hunt);
+    for (uint32_t i = 0; i < count; i++) {
+        if (versions[i].hunt != hunt)
+            continue;
+        *ret_single = *ret_single && (first == NULL || versions[i].definition->resumes != 0);
+        first = first != NULL ? first : versions[i].definition;
     }
     return first;
 }
@@ -450,19 +460,18 @@ void what_if_check(struct world *world, const struct play *played)
     const struct world_report before = *world->report;
     for (uint32_t i = 0; i < world->hunt_count && !world->report->failed; i++) {
         const uint16_t hunt = world->hunts[i].number;
-        uint32_t rules;
         bool single;
-        struct definition *first =
-            world->hunts[i].known ? first_version(world, played, hunt, &rules, &single) : NULL;
+        const struct definition *first =
+            world->hunts[i].known ? first_version(world, hunt, &single) : NULL;
         if (first == NULL)
             continue;
         if (single)
             check_same(world, played, hunt, first);
-        struct definition *text = draw_text(world, &rng, &world->hunts[i], first, rules);
+        struct definition *text =
+            draw_text(world, &rng, &world->hunts[i], first, first_rules(world, played, hunt));
         if (!world->report->failed)
             check_changed(world, played, hunt, text);
         definition_free(text);
-        definition_free(first);
     }
     if (world->report->failed)
         return;
