@@ -1,0 +1,33 @@
+#!/usr/bin/python3
+"""Generator of the availability table in docs/guarantees.md, from chaos/availability.tsv.
+
+    reference_availability.py ROOT             fail with a diff if the table is stale
+    reference_availability.py ROOT --update    rewrite the table
+"""
+
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from reference_api import check_or_update, table
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "chaos" / "rig"))
+import availability_table  # noqa: E402
+
+PAGE = "docs/guarantees.md"
+UPDATE = "tests/style/reference_availability.py . --update"
+COLUMNS = {"title": "operation", "R": "R", "S": "S", "RS": "R and S", "M": "M"}
+
+
+def page_blocks(root: Path) -> Iterator[str]:
+    cells = availability_table.read(root / "chaos" / "availability.tsv")
+    (generated,) = table(list(COLUMNS.values()), ([row[key].wording for key in COLUMNS] for row in cells.values()))
+    head = generated.partition("\n")[0]
+    blocks = (root / PAGE).read_text(encoding="utf-8").rstrip("\n").split("\n\n")
+    if not any(block.startswith(head) for block in blocks):
+        sys.exit(f"{PAGE} has no table that begins with: {head}")
+    return (generated if block.startswith(head) else block for block in blocks)
+
+
+if __name__ == "__main__":
+    sys.exit(check_or_update(PAGE, UPDATE, page_blocks))
