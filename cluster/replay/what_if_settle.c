@@ -8,19 +8,15 @@
 
 /* --- For all ranges --------------------------------------------------------------------------- */
 
-/* Reduces a ledger to this hunt; returns false if nothing is left. The version is set to 0, because
- * ranges that learned an extra version (what_if_begin.c) number versions differently. */
+/* Reduces a ledger to this hunt; returns false if nothing is left. */
 static bool only_ours(const struct what_if *what_if, struct arena *arena,
                       struct settle_ledger *ledger)
 {
     for (uint32_t i = 0; i < ledger->ledger->hunt_count; i++) {
         if (ledger->ledger->hunts[i].hunt != what_if->hunt)
             continue;
-        struct ledger_hunt *hunt = arena_take(arena, sizeof *hunt);
         struct ledger *ours = arena_take(arena, sizeof *ours);
-        *hunt = ledger->ledger->hunts[i];
-        hunt->version = 0;
-        *ours = (struct ledger){.hunt_count = 1, .hunts = hunt};
+        *ours = (struct ledger){.hunt_count = 1, .hunts = &ledger->ledger->hunts[i]};
         ledger->ledger = ours;
         return true;
     }
@@ -81,11 +77,8 @@ static bool compute(struct what_if *what_if, const struct what_if_lane *lane, ui
     what_if->settlement = NULL;
     const enum status status = settle_compute(&input, &what_if->settlement);
     free(ledgers);
-    if (status == STATUS_CORRUPT)
-        what_if->end = WHAT_IF_CORRUPT;
-    if (status != STATUS_OK)
-        return status == STATUS_NO_MEMORY && what_if_fail(what_if, WHAT_IF_NO_MEMORY);
-    return check_awards_visible(what_if);
+    return status == STATUS_OK ? check_awards_visible(what_if)
+                               : what_if_fail(what_if, WHAT_IF_NO_MEMORY);
 }
 
 /* --- For one range ---------------------------------------------------------------------------- */
@@ -155,7 +148,8 @@ static void add_computed(struct what_if_settle_share *share)
 }
 
 /* Keeps the logged digests, which are not compared here. An earlier hunt with the same number keeps
- * its logged entries. */
+ * its logged entries; every range has purged it before any logs this one. A range that has not
+ * logged this hunt yet counts its awards too. */
 static void make_share(struct what_if *what_if, const struct what_if_lane *lane,
                        const struct engine_settlement *logged,
                        struct what_if_settle_share *ret_share)
@@ -179,13 +173,13 @@ static void make_share(struct what_if *what_if, const struct what_if_lane *lane,
             },
         .logged = logged,
         .computed = computed,
-        .hunt = lane->ours ? what_if->hunt : HUNTS_MAX,
+        .hunt = what_if->found ? what_if->hunt : HUNTS_MAX,
         .range = lane->range,
     };
     add_awarded(ret_share, true);
     add_winners(ret_share, true);
     add_reactions(ret_share, true);
-    if (lane->ours)
+    if (what_if->found)
         add_computed(ret_share);
     add_awarded(ret_share, false);
     add_winners(ret_share, false);
