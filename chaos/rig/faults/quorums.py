@@ -114,7 +114,8 @@ class QuorumLoss(Fault):
             if self.probes is not None:
                 self.cluster.wait_whole()
                 self.probes.finish()
-                self.effect = self.cause.effect and f"{self._victims()} without a quorum; {self.cause.effect}"
+                self.effect = self.cause.effect and (
+                    f"{self._victims()} without a quorum ({', '.join(self.lost['down'])}: {self.cause.effect})")
         finally:
             with self.cluster.lock:
                 self.cluster.troubled.clear()

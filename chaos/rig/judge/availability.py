@@ -117,7 +117,7 @@ def is_in_force(probe: Probe) -> bool:
     effect = probe.record["effect"]
     if probe.body.get("deleted"):
         return bool(effect.get("code") == "unknown_hunt")
-    if probe.body.get("play") == "paused":
+    if "since_ms" in probe.body:  # only a pause has it
         return all(one.get("why") == "paused" for one in effect.get("results", [{}]))
     return all(one.get("outcome") in JUDGED and one.get("definition_version") == probe.body["version"]
                for one in effect.get("results", [{}]))
