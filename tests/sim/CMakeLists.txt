@@ -63,6 +63,7 @@ cairn_library(cairn_sim SYSTEM
         world_regions.c
         world_snapshot.c
         world_stops.c
+        world_system_reads.c
         world_thief.c
         world_versions.c
         world_what_if.c)
@@ -149,6 +150,7 @@ cairn_sim_test(queries_lists)
 cairn_sim_test(queries_moves)
 cairn_sim_test(quiesce)
 cairn_sim_test(range_snapshot)
+cairn_sim_test(read_index)
 cairn_sim_test(readiness)
 cairn_sim_test(rebalance)
 cairn_sim_test(recover)

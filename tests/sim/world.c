@@ -150,6 +150,7 @@ static void start(struct world *world)
     hunts_draw(world);
     files_draw(world);
     frozen_draw(world);
+    system_reads_draw(world);
     final_draw(world);
     stops_draw(world);
     backups_draw(world);
@@ -194,6 +195,7 @@ static uint64_t next_moment(const struct world *world)
     next = earliest(next, earliest(organiser_next_us(world), follower_next_us(world)));
     next = earliest(next, earliest(frozen_next_us(world), once_next_us(world)));
     next = earliest(next, earliest(world->backups.next_us, world->quotas.next_us));
+    next = earliest(next, world->system_reads.next_us);
     if (!world->quiet) {
         next = earliest(next, directories_next_us(world));
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
@@ -241,6 +243,7 @@ static void advance(struct world *world)
     backups_wake(world);
     follower_wake(world);
     frozen_wake(world);
+    system_reads_wake(world);
     if (!world->quiet && !world->report->failed)
         corrections_wake(world);
     for (uint32_t i = 0; i < world->options.nodes; i++)
@@ -316,8 +319,8 @@ static bool converged(struct world *world, uint64_t epoch)
 {
     return boards_complete(world, epoch) && play_can_read_all(world) && all_served(world) &&
            all_ready(world) && levels_risen(world) && moves_done(world) &&
-           versions_why_unfinished(world) == NULL && follower_caught_up(world, epoch) &&
-           final_reached(world, epoch);
+           system_reads_served(world) && versions_why_unfinished(world) == NULL &&
+           follower_caught_up(world, epoch) && final_reached(world, epoch);
 }
 
 static void fail_if_not_ready(struct world *world)
@@ -344,6 +347,8 @@ static void fail_to_converge(struct world *world, uint64_t epoch)
         what = versions_why_unfinished(world);
     else if (!final_reached(world, epoch))
         what = "a hunt has ended, but its board is not final";
+    else if (!system_reads_served(world))
+        what = "no read of the system state was confirmed";
     world_fail(world, "liveness: %s", what);
 }
 

@@ -26,6 +26,7 @@
  *   world_once.c             requests that are sent once, over slow links
  *   world_corrections.c      bans, adjustments and voids
  *   world_events.c           an event feed consumer
+ *   world_system_reads.c     confirmed reads of the system state, and delays that test them
  *   world_check.c            the invariants
  *   world_snapshot.c         the invariants of snapshots
  *   world_what_if.c          checks of what-if replay
@@ -405,6 +406,26 @@ struct world_final {
     uint32_t count, capacity;
 };
 
+#define WORLD_SYSTEM_READS 16
+
+struct world_system_reads {
+    struct rng rng;
+    uint64_t next_us;
+    uint64_t acknowledged; /* the highest system index at which a write was */
+    bool confirmed_when_quiet;
+    uint32_t begun;
+    struct pending_system_read {
+        uint32_t node;
+        uint64_t id, boot;     /* id 0: none */
+        uint64_t acknowledged; /* when it began */
+        struct system_read read;
+    } pending[WORLD_SYSTEM_READS];
+    /* Messages to this node lag from `lag_us`, and those from it are held up from `hold_us`. */
+    uint32_t lagging;
+    uint64_t lag_us, hold_us, lag_until_us;
+    uint64_t next_lag_us; /* UINT64_MAX: never */
+};
+
 struct world {
     struct world_options options;
     struct world_climate climate;
@@ -422,6 +443,7 @@ struct world {
     struct world_hunts whole;
     struct world_files files;
     struct world_frozen frozen;
+    struct world_system_reads system_reads;
     struct world_final final;
     struct world_stops stops;
     struct world_backups backups;
@@ -739,6 +761,17 @@ void final_look(struct world *world, const struct node *node, const struct playe
 /* Returns true if the hunts that had ended by `epoch` are final on every node. */
 bool final_reached(const struct world *world, uint64_t epoch);
 void final_check(struct world *world, const struct model *model);
+
+/* world_system_reads.c */
+void system_reads_draw(struct world *world);
+void system_reads_wake(struct world *world);
+void system_reads_defined(struct world *world, const struct node *node,
+                          const struct effect *effect);
+/* Returns the additional delay of a message between two machines. */
+uint64_t system_reads_delay_us(const struct world *world, uint32_t from, uint32_t to,
+                               const struct message *message);
+/* Returns true once a read has been confirmed after the faults, or if the level is too low. */
+bool system_reads_served(const struct world *world);
 
 /* world_check.c */
 void check_step(struct world *world, struct node *node);

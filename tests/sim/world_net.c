@@ -53,6 +53,7 @@ static void post(struct world *world, const struct envelope *addressed,
     if (world->quiet && envelope->at_us < *last_us)
         envelope->at_us = *last_us;
     *last_us = envelope->at_us;
+    envelope->at_us += system_reads_delay_us(world, envelope->sender, envelope->to, message);
     if (is_write_or_reply(message))
         envelope->at_us += once_delay_us(world, envelope->sender, envelope->to);
     mail_init(&envelope->mail, message);

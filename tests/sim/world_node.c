@@ -118,6 +118,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         clients_defined(world, effect);
         hunts_defined(world, effect);
         files_defined(world, node, effect);
+        system_reads_defined(world, node, effect);
         backups_defined(world, effect);
         quotas_defined(world, effect);
         call_defined(world, effect);
