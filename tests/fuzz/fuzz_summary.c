@@ -68,7 +68,10 @@ static void check_board(struct merge *merge, uint64_t epoch)
             CHECK(global_hunt_entry(hunt, &hunt->entries[k].entry.player) != NULL);
         }
     }
-    const struct global_input input = {.ranges = RANGES, .summaries = board->summaries};
+    const struct global_input input = {.from = board->from,
+                                       .through = board->through,
+                                       .ranges = RANGES,
+                                       .summaries = board->summaries};
     struct global_board *afresh;
     CHECK(global_board_new(&input, &afresh) == STATUS_OK);
     CHECK(afresh->digest == board->digest && (afresh->frozen == NULL) == (board->frozen == NULL));
