@@ -44,6 +44,7 @@ cairn_sources(cairn_cluster
     receipts.c
     received.c
     route_codec.c
+    route_starts.c
     rules.c
     score_tree.c
     stations.c

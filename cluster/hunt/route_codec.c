@@ -1,6 +1,5 @@
 #include "cluster/hunt/route_codec.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -86,74 +85,4 @@ enum status route_codec_decode(struct definition *definition, struct reader *rea
     if (has_last > 1 || (has_last == 1 && !name_decode(&route->last, reader)))
         return STATUS_INVALID;
     return take_starts(definition, reader);
-}
-
-/* --- route_starts.h --------------------------------------------------------------------------- */
-
-static const uint8_t MARK[] = {0xa1, 0x1a, 0x50, 0x00, 0x00, 0x00};
-
-static bool is_hashed(const struct player_id *id)
-{
-    return memcmp(id->bytes, MARK, sizeof MARK) == 0;
-}
-
-static struct player_id hashed(const struct player_id *id)
-{
-    if (is_hashed(id))
-        return *id;
-    struct player_id result;
-    uint8_t digest[PLAYER_DIGEST_BYTES];
-    player_id_digest(digest, id);
-    memcpy(result.bytes, MARK, sizeof MARK);
-    memcpy(result.bytes + sizeof MARK, digest, sizeof result.bytes - sizeof MARK);
-    return result;
-}
-
-uint16_t route_starts_count_hashed(const struct hunt_route *route)
-{
-    uint16_t count = 0;
-    for (uint16_t i = 0; i < route->start_count; i++)
-        count += is_hashed(&route->starts[i].player);
-    return count;
-}
-
-static int compare_starts(const void *left, const void *right)
-{
-    const struct route_start *a = left, *b = right;
-    return player_id_compare(&a->player, &b->player);
-}
-
-void route_starts_sort(struct hunt_route *route)
-{
-    if (route->start_count > 0)
-        qsort(route->starts, route->start_count, sizeof *route->starts, compare_starts);
-}
-
-void route_starts_hash(struct hunt_route *route)
-{
-    uint16_t kept = 0;
-    for (uint16_t i = 0; i < route->start_count; i++) {
-        struct route_start start = route->starts[i];
-        const bool by_id = !is_hashed(&start.player);
-        start.player = hashed(&start.player);
-        uint16_t at = 0;
-        while (at < kept && !player_id_equal(&route->starts[at].player, &start.player))
-            at++;
-        if (at == kept || by_id)
-            route->starts[at] = start;
-        if (at == kept)
-            kept++;
-    }
-    route->start_count = kept;
-    route->hashed = kept > 0;
-    route_starts_sort(route);
-}
-
-const struct route_start *route_starts_find(const struct hunt_route *route,
-                                            const struct player_id *player)
-{
-    if (route->start_count == 0)
-        return NULL;
-    const struct route_start key = {.player = route->hashed ? hashed(player) : *player};
-    return bsearch(&key, route->starts, route->start_count, sizeof key, compare_starts);
 }

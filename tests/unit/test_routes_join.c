@@ -448,6 +448,61 @@ static void a_rejected_token_is_told_why(void **state)
     assert_true(tells("\"why\":\"other_hunt\""));
 }
 
+/* Creates the hunt again under the same number, and lets the key join it. */
+static struct phone enter_next_creation(struct stage *stage)
+{
+    call(stage, "DELETE", PATH);
+    assert_status(200);
+    pass_epochs(stage, 2 * BOARDS_KEPT);
+    play_harbour(stage, JOINED);
+    const struct system_state *system = cluster_system(stage->node.cluster);
+    assert_int_equal(system_state_find_hunt(system, "harbour")->number, 0);
+    const struct phone phone = enter(stage, KEY);
+    claim(stage, phone.headers, phone.player, 1, 0);
+    assert_true(tells("found"));
+    return phone;
+}
+
+static void assert_opens_another_hunt(struct stage *stage, const struct phone *phone)
+{
+    assert_rejected(stage, phone, "other_hunt");
+    claim(stage, phone->headers, phone->player, 2, 100);
+    assert_problem(401, "unauthorized", "");
+}
+
+static void a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_12(void **state)
+{
+    stage_level = LEVEL_TOKEN_INSTANCE - 1;
+    (void)open_stage(state);
+    stage_level = 0;
+    struct stage *stage = *state;
+    post(stage, "/v1/cluster/level/hold", "");
+    play_harbour(stage, JOINED);
+    const struct phone first = enter(stage, KEY);
+    assert_int_equal(cluster_level(stage->node.cluster), LEVEL_TOKEN_INSTANCE - 1);
+    post(stage, "/v1/cluster/level/release", "");
+    for (unsigned i = 1; i < HUNTS_MAX; i++) {
+        char path[32], text[400];
+        (void)snprintf(path, sizeof path, "/v1/hunts/h%u", i);
+        (void)snprintf(text, sizeof text, "hunt: h%u%s", i, strchr(HARBOUR, '\n'));
+        put_hunt(stage, path, text);
+        assert_status(200);
+    }
+    assert_int_equal(cluster_level(stage->node.cluster), RULES_NEWEST);
+    play_harbour(stage, "title: Edited\n" JOINED);
+    claim(stage, first.headers, first.player, 1, 0);
+    assert_true(tells("found"));
+
+    const struct phone second = enter_next_creation(stage);
+    assert_opens_another_hunt(stage, &first);
+    play_harbour(stage, "title: Edited\n" JOINED);
+    claim(stage, second.headers, second.player, 2, 100);
+    assert_true(tells("found"));
+
+    (void)enter_next_creation(stage);
+    assert_opens_another_hunt(stage, &second);
+}
+
 static void get_around(struct stage *stage, const struct phone *phone)
 {
     char path[200];
@@ -506,6 +561,8 @@ int main(void)
         JOINS(others_see_what_the_board_shows),
         JOINS(a_new_token_ends_the_old_one_and_its_key),
         JOINS(a_rejected_token_is_told_why),
+        cmocka_unit_test_teardown(
+            a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_12, close_stage),
         cmocka_unit_test_setup_teardown(neighbours_have_the_names_that_the_board_may_show,
                                         open_unlimited, close_stage),
         cmocka_unit_test_setup_teardown(neighbours_have_the_names_that_the_board_may_show,
