@@ -192,6 +192,19 @@ int ctl_finish(const struct ctl *ctl, struct ctl_answer *answer, void (*show)(co
     return code;
 }
 
+void ctl_warn_missing(const json_t *object)
+{
+    const json_t *missing = json_object_get(object, "missing_ranges");
+    if (json_array_size(missing) == 0)
+        return;
+    (void)fflush(stdout);
+    (void)fputs("cairnctl: warning: these ranges have not confirmed the change, and will apply it "
+                "once they are back: ",
+                stderr);
+    print_list(stderr, missing);
+    (void)fputc('\n', stderr);
+}
+
 static bool is_unreserved(char byte)
 {
     return (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') ||

@@ -72,6 +72,9 @@ void ctl_print_faults(const json_t *faults, const char *file);
 int ctl_finish(const struct ctl *ctl, struct ctl_answer *answer,
                void (*show)(const json_t *object));
 
+/* Prints a warning on stderr if the response to a change of a hunt names `missing_ranges`. */
+void ctl_warn_missing(const json_t *object);
+
 /* The buffer size for a request target built from command-line arguments. */
 #define CTL_TARGET_BYTES 1024
 

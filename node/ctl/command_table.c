@@ -15,6 +15,8 @@ const struct argp_option ctl_options[] = {
     /* This and -? override argp's own, which --usage lists. */
     [CTL_HELP] = {"help", 'h', NULL, OPTION_HIDDEN, "Show this help, or that of COMMAND", 0},
     LONG(DRY_RUN, "dry-run", NULL, "Check and show what would change, but change nothing"),
+    LONG(ALLOW_MISSING, "allow-missing", NULL,
+         "Publish although ranges are unavailable; they get the version once they are back"),
     LONG(HUNT, "hunt", "ID", "The hunt's id (default: the file's name)"),
     LONG(RADIUS, "radius", "M", "Radius in metres for places without one (default: 30)"),
     LONG(POINTS, "points", "N", "Points for places without any (default: 10)"),
@@ -26,7 +28,7 @@ const struct argp_option ctl_options[] = {
     LONG(URL, "url", "URL",
          "The players' address of the cluster, such as https://play.example.org, for links. With "
          "it, codes and teams print QR code cards as HTML"),
-    LONG(EXTEND, "extend", NULL, "Shift the hunt's times by the length of the pause"),
+    LONG(EXTEND, "extend", NULL, "Give back the time that the pause has taken"),
     SHORT(LIMIT, 'l', "limit", "N", "Show at most N entries (1 to 1000)"),
     LONG(WRONG_CODES, "wrong-codes", NULL, "Sort by wrong codes instead of misses"),
     LONG(FOLLOW, "follow", NULL, "Keep printing new events until Ctrl-C"),
@@ -107,7 +109,8 @@ const struct ctl_command_info ctl_commands[] = {
 
     {"hunts list", "", ctl_hunts, 0, 0, "List the hunts", .alias = "hunts", .heading = "Hunt"},
     {"hunts get", "HUNT", ctl_get_hunt, 1, 1, .summary = "Print a hunt's definition as JSON"},
-    {"hunts put", "FILE", ctl_put_hunt, 1, 1, "Publish a new version of a hunt", TAKES(DRY_RUN),
+    {"hunts put", "FILE", ctl_put_hunt, 1, 1, "Publish a new version of a hunt",
+     TAKES(DRY_RUN) | TAKES(ALLOW_MISSING),
      .details = "FILE is read as JSON if its name ends in .json, and as YAML otherwise. If FILE "
                 "is -, standard input is read, in either format."},
     {"hunts import", "FILE", ctl_import_hunt, 1, 1, "Convert a list of places to a hunt file",

@@ -17,6 +17,7 @@ enum ctl_option {
     CTL_JSON,
     CTL_HELP,
     CTL_DRY_RUN, /* the first that is not global */
+    CTL_ALLOW_MISSING,
     CTL_HUNT,
     CTL_RADIUS,
     CTL_POINTS,

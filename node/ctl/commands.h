@@ -14,6 +14,7 @@
 struct ctl_arguments {
     const char *words[CTL_WORDS_MAX + 1]; /* the positional arguments; end with NULL */
     bool dry_run;
+    bool allow_missing;  /* hunts put */
     bool wait, force;    /* drain, scale */
     const char *without; /* level raise: comma-separated nodes, or NULL */
     uint32_t limit;      /* 0 for the default */

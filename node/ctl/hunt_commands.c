@@ -250,16 +250,20 @@ static void show_put(const json_t *object, bool dry_run)
     show_ids(object, "changed");
     show_ids(object, "removed");
     show_changed_keys(object);
+    ctl_warn_missing(object);
 }
 
-static struct ctl_answer put(struct ctl *ctl, const struct file *file, bool dry_run)
+static struct ctl_answer put(struct ctl *ctl, const struct file *file,
+                             const struct ctl_arguments *arguments)
 {
     struct name id;
     char target[CTL_TARGET_BYTES];
     if (!find_id(&id, file))
         return check_here(file);
-    CHECK(ctl_target(target, dry_run ? "/v1/hunts/{}?dry_run=true" : "/v1/hunts/{}",
-                     (const char *const[]){id.text, NULL}));
+    const char *pattern = arguments->dry_run         ? "/v1/hunts/{}?dry_run=true"
+                          : arguments->allow_missing ? "/v1/hunts/{}?allow_missing=true"
+                                                     : "/v1/hunts/{}";
+    CHECK(ctl_target(target, pattern, (const char *const[]){id.text, NULL}));
     return ctl_send(ctl, &(struct ctl_request){
                              .method = "PUT",
                              .target = target,
@@ -277,7 +281,7 @@ int ctl_put_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
     struct file file = {.path = path};
     struct ctl_answer answer;
     if (input_read(path, HUNT_FILE_BYTES_MAX, &file.text, &file.bytes)) {
-        answer = put(ctl, &file, arguments->dry_run);
+        answer = put(ctl, &file, arguments);
         free(file.text);
     } else {
         char detail[512];

@@ -1,10 +1,12 @@
 /* The `close-joining` and `reopen-joining` commands. They publish the hunt's current version with
- * `join.closed` changed, on condition that nobody else has changed the hunt meanwhile. */
+ * `join.closed` changed, on condition that nobody else has changed the hunt meanwhile. They go
+ * ahead while a range is unavailable, if the cluster's level allows it. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
+#include "cluster/values/levels.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/print.h"
 #include "node/hunts/hunt_json.h"
@@ -13,15 +15,29 @@
 #define TRIES    20
 #define RETRY_NS 300000000L
 
+#define ALLOW_MISSING "?allow_missing=true"
+
+/* Nodes of earlier releases reject the parameter `allow_missing`. */
+static bool allows_missing(struct ctl *ctl)
+{
+    const struct ctl_answer answer = ctl_get(ctl, "/v1/cluster/level");
+    const bool allows = answer.ok && print_integer(answer.json, "level") >= LEVEL_VERSIONS;
+    json_decref(answer.json);
+    return allows;
+}
+
 static struct ctl_answer publish(struct ctl *ctl, const char *target,
                                  const struct ctl_answer *current)
 {
+    char put_target[CTL_TARGET_BYTES + sizeof ALLOW_MISSING];
+    (void)snprintf(put_target, sizeof put_target, "%s%s", target,
+                   allows_missing(ctl) ? ALLOW_MISSING : "");
     char *text = json_dumps(current->json, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
     if (text == NULL)
         return ctl_problem("out of memory");
     const struct ctl_answer answer =
         ctl_send(ctl, &(struct ctl_request){.method = "PUT",
-                                            .target = target,
+                                            .target = put_target,
                                             .content_type = "application/json",
                                             .body = text,
                                             .body_bytes = strlen(text),
@@ -64,6 +80,7 @@ static void show_joining(const json_t *answer)
     if (closed)
         (void)puts("Add `closed: true` to `join` in your hunt file, or publishing it reopens "
                    "joining.");
+    ctl_warn_missing(answer);
 }
 
 static int set_closed(struct ctl *ctl, const struct ctl_arguments *arguments, bool closed)

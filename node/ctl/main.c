@@ -115,6 +115,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
     bool *const flags[CTL_OPTIONS] = {
         [CTL_JSON] = &options->json,
         [CTL_DRY_RUN] = &arguments->dry_run,
+        [CTL_ALLOW_MISSING] = &arguments->allow_missing,
         [CTL_NEW] = &arguments->new_codes,
         [CTL_EXTEND] = &arguments->extend,
         [CTL_FOLLOW] = &arguments->follow,

@@ -20,28 +20,24 @@ static void show_time(const json_t *object, const char *key)
 
 static void show_paused(const json_t *object)
 {
-    const json_t *missing = json_object_get(object, "missing_ranges");
     print_clean(stdout, print_text(object, "hunt"));
     (void)fputs(" has been paused since ", stdout);
     show_time(object, "since_ms");
     (void)fputc('\n', stdout);
-    if (json_array_size(missing) == 0)
-        return;
-    (void)fputs("these ranges have no leader, and will pause once they have one: ", stdout);
-    print_list(stdout, missing);
-    (void)fputc('\n', stdout);
+    ctl_warn_missing(object);
 }
 
 static void show_resumed(const json_t *object)
 {
     print_clean(stdout, print_text(object, "hunt"));
     if (strcmp(print_text(object, "play"), "paused") != 0) {
-        (void)puts(" is open");
-        return;
+        (void)fputs(" is open", stdout);
+    } else {
+        (void)fputs(" resumes at ", stdout);
+        show_time(object, "resumes_ms");
     }
-    (void)fputs(" resumes at ", stdout);
-    show_time(object, "resumes_ms");
     (void)fputc('\n', stdout);
+    ctl_warn_missing(object);
 }
 
 /* Sends a hunt command, with an optional JSON body. */
@@ -117,6 +113,7 @@ static void show_deleted(const json_t *object)
     (void)fputs(" is deleted; claims were judged until ", stdout);
     show_time(object, "ends_ms");
     (void)fputc('\n', stdout);
+    ctl_warn_missing(object);
 }
 
 /* Asks the user to confirm by typing the hunt's id. */

@@ -32,6 +32,11 @@ static bool any_has(const json_t *list, const char *key)
 /* Ends the heading of a board or of the awards, and says if the public cannot see newer ones. */
 static void end_heading(const json_t *object)
 {
+    const json_t *missing = json_object_get(object, "missing_ranges");
+    if (json_array_size(missing) > 0) {
+        (void)fputs(", missing ranges ", stdout);
+        print_list(stdout, missing);
+    }
     (void)fputc('\n', stdout);
     if (json_object_get(object, "frozen_epoch") == NULL)
         return;
@@ -53,17 +58,12 @@ static void show_entries(const json_t *object)
 
 static void show_board(const json_t *board)
 {
-    const json_t *missing = json_object_get(board, "missing_ranges");
     print_clean(stdout, print_text(board, "hunt"));
     (void)fputs(", epoch ", stdout);
     print_clean(stdout, print_text(board, "epoch"));
     (void)fputs(", ", stdout);
     print_clean(stdout, print_text(board, "state"));
     (void)printf(", %lld players", print_integer(board, "players"));
-    if (json_array_size(missing) > 0) {
-        (void)fputs(", missing ranges ", stdout);
-        print_list(stdout, missing);
-    }
     end_heading(board);
     (void)fputc('\n', stdout);
     show_entries(board);
@@ -78,6 +78,8 @@ static void show_around(const json_t *around)
     if (json_object_get(around, "rank") != NULL)
         (void)printf(", ranked %lld of %lld in epoch ", print_integer(around, "rank"),
                      print_integer(around, "players"));
+    else if (json_object_get(around, "missing_ranges") != NULL)
+        (void)fputs(", without ranks, in epoch ", stdout);
     else
         (void)printf(", who is not among the %lld players of epoch ",
                      print_integer(around, "players"));
