@@ -835,10 +835,10 @@ paths:
       summary: Get the leaderboard of the top 1000 players
       description: |
         Without `epoch`, returns the latest published leaderboard, complete or partial. The latest 16 epochs are
-        retained. A complete leaderboard never changes, so it can be cached indefinitely when requested by epoch or
-        cursor (see `Cache-Control`). From the hunt's `frozen_at` on, players and callers without a token keep getting
+        retained. A complete leaderboard never changes, but caches must revalidate it, because it lists names that
+        may be erased. From the hunt's `frozen_at` on, players and callers without a token keep getting
         the scores of the last leaderboard that closed before that time. From level 7, that leaderboard still follows
-        bans, names and erasures, so it must be revalidated.
+        bans, names and erasures, and is partial while a range is unavailable or has not got the freeze.
         The freeze also applies to all data about players, awards and epochs.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1892,6 +1892,7 @@ paths:
             Postpone all of the hunt's times by the length of the pause: `opens_at`, `closes_at`, `frozen_at`, treasures'
             windows, and the time at which their points start to decay. Publishing the old file again reverts this. A
             `frozen_at` that had passed when the pause began stays; below level 7, such a request is rejected with 501.
+            From level 12, a pause that began during `late_ms` only lengthens that, and a later one changes nothing.
           schema: { type: boolean, default: false }
       responses:
         "200":
@@ -3549,9 +3550,9 @@ components:
         final:
           const: true
           description: |
-            The hunt has closed, its `late_ms` has passed, and this leaderboard counts every claim and award. Only a
-            correction or a new version can change the result. Absent if the request names an epoch or a cursor, and on
-            a frozen leaderboard.
+            The hunt has closed, its `late_ms` has passed, no earlier pause lasts, and this leaderboard counts every claim
+            and award. Only a correction or a new version can change the result. Absent if the request names an epoch or
+            a cursor, and on a frozen leaderboard.
         entries:
           type: array
           maxItems: 1000
@@ -3578,6 +3579,7 @@ components:
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         frozen_epoch: { $ref: "#/components/schemas/FrozenEpoch" }
         final: { const: true, description: As on the leaderboard. }
+        missing_ranges: { $ref: "#/components/schemas/MissingRanges", description: "Present only if a frozen leaderboard is partial. There are then no ranks." }
         entries: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/Entry" } }
     Awards:
       type: object
@@ -4191,6 +4193,7 @@ components:
         plane: { enum: [flat, geo] }
         opens_at_ms: { type: integer, description: Milliseconds since 1970. }
         closes_at_ms: { type: integer }
+        late_ms: { type: integer, description: How long after `closes_at_ms` a claim with an earlier `time_ms` still counts., minimum: 1, maximum: 86400000 }
         frozen_at_ms: { type: integer }
         play: { $ref: "#/components/schemas/Play" }
         paused_since_ms: { type: integer, minimum: 0 }
@@ -4231,7 +4234,6 @@ components:
             per_ms: { type: integer, minimum: 1, maximum: 3600000 }
         timing: { const: player, description: "`max_speed` and `rate` use each claim's `time_ms`." }
         max_speed: { type: integer, description: In units or metres per second., minimum: 1, maximum: 1000000 }
-        late_ms: { type: integer, description: How long after `closes_at_ms` a claim with an earlier `time_ms` still counts., minimum: 1, maximum: 86400000 }
         join_rename: { const: false, description: Players cannot rename themselves. }
         display: { $ref: "#/components/schemas/HuntDisplay" }
         tiles: { $ref: "#/components/schemas/Tiles", description: Only if the hunt has `map.tiles` and the node has `http.map_tiles`. }

@@ -19,7 +19,7 @@ struct standing {
     uint64_t rank; /* 0: unknown */
     uint64_t players;
     uint64_t epoch;
-    bool final;
+    bool frozen, final;
     uint64_t behind_since_ms;
 };
 
@@ -45,25 +45,41 @@ static bool is_frozen(const struct call *call, const struct hunt *hunt, uint64_t
     return routes_frozen(call, hunt, ret_last) && routes_frozen_since(call, hunt) != 0;
 }
 
-/* Returns a reference to the newest complete board that the caller may see, or NULL, and describes
- * it in `standing`. A frozen board is neither final nor behind. */
+/* Returns a reference to the frozen board if that limits the caller, or else to the newest complete
+ * one, or NULL. Describes it in `standing`. A frozen board is never final. */
 static struct global_board *open_board(const struct call *call, struct standing *standing)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
     const struct merge *merge = cluster_merge(cluster);
-    if (is_frozen(call, standing->hunt, &standing->epoch))
+    standing->behind_since_ms = cluster_all_behind_since_ms(cluster);
+    standing->frozen = is_frozen(call, standing->hunt, &standing->epoch);
+    if (standing->frozen)
         return cluster_frozen_board(cluster, standing->hunt->number, standing->epoch);
     if (merge == NULL || !merge_complete(merge, &standing->epoch))
         return NULL;
     struct global_board *board = cluster_board(cluster, standing->epoch);
     standing->final =
         board != NULL && routes_board_is_final(call->routes, standing->hunt, board->settled_next);
-    standing->behind_since_ms = cluster_all_behind_since_ms(cluster);
     return board;
 }
 
+/* While a range is lost, the newest complete board grows old. `newer`, which is partial or NULL,
+ * has the bans, names and erasures of the other ranges. */
+static void write_neighbour(struct json_text *text, const struct global_hunt *played,
+                            const struct global_entry *entry, uint64_t rank,
+                            const struct global_board *newer)
+{
+    const struct global_entry *named = entry;
+    if (newer != NULL && newer->summaries[entry->entry.range] != NULL) {
+        played = global_board_hunt(newer, played->hunt);
+        named = played != NULL ? global_hunt_entry(played, &entry->entry.player) : NULL;
+    }
+    if (named != NULL)
+        routes_write_entry(text, rank, &entry->entry, global_entry_name(played, named));
+}
+
 /* Centres the player in the top list. If one side is short, the other fills the page. The list does
- * not identify lower players, so they get no entries. */
+ * not identify lower players, so they get no entries. A partial board has no exact ranks. */
 static void write_listed(struct json_text *text, const struct routes *routes,
                          struct standing standing, const struct global_board *board, uint32_t limit)
 {
@@ -76,12 +92,23 @@ static void write_listed(struct json_text *text, const struct routes *routes,
         const uint32_t end = (place > limit / 2 ? place - limit / 2 : 0) + limit;
         to = end < played->entry_count ? end : played->entry_count;
         from = to > limit ? to - limit : 0;
-        standing.rank = own->rank;
+        standing.rank = board->complete ? own->rank : 0;
     }
     standing.players = played != NULL ? played->players : 0;
     json_text_object(text);
     write_standing(text, routes, &standing);
-    routes_write_entries(text, played, from, to);
+    if (!board->complete)
+        routes_write_numbers(text, "missing_ranges", board->missing,
+                             board->ranges - board->ranges_in);
+    struct global_board *newest =
+        standing.frozen ? NULL : cluster_newest_board(node_cluster(routes->node));
+    json_text_add_array(text, "entries");
+    for (uint32_t i = from; i < to; i++)
+        write_neighbour(text, played, &played->entries[i],
+                        board->complete ? played->entries[i].rank : 0,
+                        newest != NULL && !newest->complete ? newest : NULL);
+    json_text_array_end(text);
+    global_board_release(newest);
     json_text_object_end(text);
 }
 
@@ -101,11 +128,10 @@ void routes_write_neighbours(struct json_text *text, const struct call *call,
 }
 
 static void reply_frozen(const struct call *call, const struct hunt *hunt,
-                         const struct query *query, uint64_t last)
+                         const struct query *query)
 {
-    const struct standing standing = {.hunt = hunt, .player = &query->player, .epoch = last};
-    struct global_board *board =
-        cluster_frozen_board(node_cluster(call->routes->node), hunt->number, last);
+    struct standing standing = {.hunt = hunt, .player = &query->player};
+    struct global_board *board = open_board(call, &standing);
     if (board == NULL) {
         routes_refuse_boardless(call->request);
         return;
@@ -164,7 +190,7 @@ void routes_get_around(const struct call *call)
     if (hunt == NULL)
         return;
     if (is_frozen(call, hunt, &last)) {
-        reply_frozen(call, hunt, &query, last);
+        reply_frozen(call, hunt, &query);
         return;
     }
     if (routes_forward_to_owner(call) || !routes_admit_public_scatter(call))

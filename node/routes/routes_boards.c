@@ -15,9 +15,6 @@
 #include "node/routes/routes_hunt_list.h"
 #include "node/routes/table.h"
 
-/* A complete board never changes, so a response pinned to its epoch is cacheable indefinitely. */
-#define CACHE_FOREVER "public, max-age=31536000, immutable"
-
 /* The parsed leaderboard request. */
 struct board_request {
     const struct hunt *hunt;
@@ -70,13 +67,12 @@ static bool take_request(const struct call *call, struct board_request *wanted)
     return false;
 }
 
-/* A board that the freeze hides from the public must not be cached. The frozen board follows bans
- * and names, so it must be revalidated. */
-static const char *cache_of(const struct board_request *wanted, uint64_t epoch, const char *usual)
+/* A board that the freeze hides from the public must not be cached. All others must be revalidated,
+ * even those of a past epoch: they list names, which must not outlive an erasure. */
+static const char *cache_of(const struct board_request *wanted, uint64_t epoch)
 {
-    if (!wanted->frozen || epoch < wanted->last)
-        return usual;
-    return wanted->hidden ? ROUTES_CACHE_CHECKED : "no-store";
+    return wanted->frozen && !wanted->hidden && epoch >= wanted->last ? "no-store"
+                                                                      : ROUTES_CACHE_CHECKED;
 }
 
 /* Replies 410 if the epoch's board has been discarded, and 404 if there is none yet. */
@@ -158,7 +154,7 @@ void routes_write_entry(struct json_text *text, uint64_t rank, const struct boar
     json_text_object_end(text);
 }
 
-void routes_write_entries(struct json_text *text, const struct global_hunt *hunt, uint32_t from,
+static void write_entries(struct json_text *text, const struct global_hunt *hunt, uint32_t from,
                           uint32_t to)
 {
     json_text_add_array(text, "entries");
@@ -178,7 +174,7 @@ static void write_page(struct json_text *text, const struct board_request *wante
     json_text_add_number(text, "players", hunt != NULL ? hunt->players : 0);
     if (hunt != NULL)
         json_text_add_hex(text, "digest", hunt->digest);
-    routes_write_entries(text, hunt, from, to);
+    write_entries(text, hunt, from, to);
     if (to == count)
         return;
     char next[CURSOR_BYTES];
@@ -237,18 +233,15 @@ static void reply_complete(const struct call *call, const struct board_request *
     /* On failure the reply proceeds without the cached form. */
     if (page->gzip == NULL && routes_wants_gzip(call->request, page->bytes))
         (void)(gzip_encode(&page->gzip, &page->gzip_bytes, page->data, page->bytes) == STATUS_OK);
-    routes_reply_body(
-        call->request,
-        &(struct routes_body){.type = "application/json",
-                              .cache_control =
-                                  cache_of(wanted, shown->epoch,
-                                           wanted->pinned ? CACHE_FOREVER : ROUTES_CACHE_CHECKED),
-                              .data = page->data,
-                              .bytes = page->bytes,
-                              .tagged = true,
-                              .digest = page->digest,
-                              .gzip = page->gzip,
-                              .gzip_bytes = page->gzip_bytes});
+    routes_reply_body(call->request,
+                      &(struct routes_body){.type = "application/json",
+                                            .cache_control = cache_of(wanted, shown->epoch),
+                                            .data = page->data,
+                                            .bytes = page->bytes,
+                                            .tagged = true,
+                                            .digest = page->digest,
+                                            .gzip = page->gzip,
+                                            .gzip_bytes = page->gzip_bytes});
 }
 
 bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
@@ -267,10 +260,11 @@ static void describe_board(const struct call *call, const struct board_request *
     const bool immutable = wanted->pinned && (!wanted->frozen || shown->epoch < wanted->last);
     shown->frozen_epoch =
         immutable ? ROUTES_NOT_FROZEN : routes_frozen_epoch(call->routes, wanted->hunt);
-    if (wanted->pinned || (wanted->hidden && shown->epoch >= wanted->last))
+    if (wanted->pinned)
         return;
-    shown->final = routes_board_is_final(call->routes, wanted->hunt, shown->board->settled_next);
-    shown->behind_since_ms = wanted->hidden ? 0 : cluster_all_behind_since_ms(cluster);
+    shown->final = !(wanted->hidden && shown->epoch >= wanted->last) &&
+                   routes_board_is_final(call->routes, wanted->hunt, shown->board->settled_next);
+    shown->behind_since_ms = cluster_all_behind_since_ms(cluster);
 }
 
 void routes_get_leaderboard(const struct call *call)
@@ -286,8 +280,7 @@ void routes_get_leaderboard(const struct call *call)
     } else {
         struct json_text text = {0};
         write_board(&text, &wanted, &shown);
-        routes_reply_cached(call->request, &text,
-                            cache_of(&wanted, shown.epoch, ROUTES_CACHE_CHECKED));
+        routes_reply_cached(call->request, &text, cache_of(&wanted, shown.epoch));
     }
     global_board_release(shown.board);
 }

@@ -15,8 +15,5 @@ bool routes_board_is_final(const struct routes *routes, const struct hunt *hunt,
 /* Writes one entry. `rank` is 0 for an unranked player; `name` is NULL if unknown. */
 void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
                         const char *name);
-/* Writes `entries`: those of the top list from index `from` up to, but excluding, `to`. */
-void routes_write_entries(struct json_text *text, const struct global_hunt *hunt, uint32_t from,
-                          uint32_t to);
 
 #endif

@@ -68,6 +68,8 @@ static void write_frame(struct json_text *text, const struct definition *definit
         json_text_add_signed(text, "opens_at_ms", definition->opens_at_ms);
     if (definition->has_closes_at)
         json_text_add_signed(text, "closes_at_ms", definition->closes_at_ms);
+    if (definition->late_ms > 0)
+        json_text_add_number(text, "late_ms", definition->late_ms);
     if (definition->has_frozen_at)
         json_text_add_signed(text, "frozen_at_ms", definition->frozen_at_ms);
 }
@@ -141,8 +143,6 @@ static void write_rules(struct json_text *text, const struct definition *definit
         json_text_add_string(text, "timing", "player");
     if (definition->max_speed > 0)
         json_text_add_number(text, "max_speed", definition->max_speed);
-    if (definition->late_ms > 0)
-        json_text_add_number(text, "late_ms", definition->late_ms);
     if (definition->join.fixed_names)
         json_text_add_bool(text, "join_rename", false);
     json_text_add_bool(text, "placed_codes", has_placed_code(definition));

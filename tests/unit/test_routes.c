@@ -734,12 +734,12 @@ static void a_complete_board_may_be_kept_for_ever(void **state)
                    text_of(root, "epoch"));
     json_decref(root);
     get(stage, path);
-    assert_non_null(strstr(reply.head, "Cache-Control: public, max-age=31536000, immutable"));
+    assert_non_null(strstr(reply.head, "Cache-Control: no-cache"));
     take_tag(tag);
     pass_epochs(stage, 3);
     get_unless(stage, path, tag);
     assert_status(304);
-    assert_non_null(strstr(reply.head, "immutable"));
+    assert_non_null(strstr(reply.head, "Cache-Control: no-cache"));
 }
 
 static void old_and_future_epochs_have_no_board(void **state)

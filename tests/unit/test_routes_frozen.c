@@ -87,9 +87,9 @@ static void later_epochs_are_forbidden_and_uncacheable(void **state)
     struct stage *stage = *state;
     get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH);
     assert_tells("\"score\":\"1\"");
-    assert_false(has("immutable")); /* a ban would change it */
+    assert_true(has("no-cache"));
     get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH - 1);
-    assert_true(has("immutable"));
+    assert_true(has("no-cache"));
     assert_hides("frozen_epoch");
     get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH + 4);
     assert_problem(403, "frozen", "");

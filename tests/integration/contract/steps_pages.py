@@ -49,7 +49,7 @@ def boards_are_read_page_by_page(contract):
     assert "next_cursor" not in rest.value
     pinned = contract.get(target + "?epoch=" + epoch, headers=[GZIP])
     expect(pinned.header("Content-Encoding"), "gzip")
-    expect(pinned.header("Cache-Control"), "public, max-age=31536000, immutable")
+    expect(pinned.header("Cache-Control"), "no-cache")
     contract.get(target + "?epoch=" + epoch, 304, [GZIP, tag_of(pinned)])
     contract.get("/v1/hunts/early/leaderboard")
     contract.refused("GET", target + "?limit=1001", 422, "out_of_range")
