@@ -9,6 +9,11 @@ export { organiserOf, privateStorage, signature, token } from "./admin-session.j
 /** A file's upload from a phone with a weak signal. */
 const UPLOAD_PATIENCE_MS = 120_000;
 
+/** A change to a hunt waits up to ten seconds for the ranges. */
+const CHANGE_PATIENCE_MS = 15_000;
+/** From this level on, a hunt can be changed while ranges are missing. Earlier nodes reject `allow_missing`. */
+const LEVEL_ALLOW_MISSING = 12;
+
 /** The only treasure of a hunt that the administrator has created for an organiser to fill in. */
 export const PLACEHOLDER = "placeholder";
 
@@ -22,20 +27,26 @@ export const isPlayerId = (/** @type {string} */ text) => /^[0-9a-f]{8}(-[0-9a-f
  * @param {string} path
  * @param {unknown} [body] A text is a hunt file, and a Blob is sent as it is.
  * @param {Record<string, string>} [headers]
+ * @param {number} [patienceMs]
  * @returns {Promise<{ value: any, etag: string }>}
  */
-export async function send(method, path, body, headers = {}) {
+export async function send(method, path, body, headers = {}, patienceMs = undefined) {
   const content =
     typeof body === "string"
       ? { text: body, headers: { "Content-Type": "application/yaml", ...headers } }
       : body instanceof Blob
         ? { text: body, headers, patienceMs: UPLOAD_PATIENCE_MS }
         : { json: body, headers };
-  const answer = await ask(path, { method, token: token(), ...content });
+  const answer = await ask(path, { method, token: token(), patienceMs, ...content });
   const value = answer.headers.get("Content-Type")?.includes("json") ? JSON.parse(answer.text) : {};
   if (answer.status >= 400) throw new Problem(answer.status, value);
   return { value, etag: answer.headers.get("ETag") ?? "" };
 }
+
+/** @type {(method: string, path: string, file?: string, headers?: Record<string, string>) => ReturnType<send>} */
+export const changeHunt = (method, path, file, headers) => send(method, path, file, headers, CHANGE_PATIENCE_MS);
+
+export const canAllowMissing = async () => (await send("GET", "/v1/cluster/level")).value.level >= LEVEL_ALLOW_MISSING;
 
 /**
  * A correction, signed, with its reason where there is one.

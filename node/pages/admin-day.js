@@ -6,7 +6,7 @@ import { Trouble, usePolled } from "./admin-parts.js";
 import { read } from "./admin-publish.js";
 import { t } from "./admin-team-rules.js";
 import { moment, w } from "./admin-words.js";
-import { isFrozen } from "./screen-state.js";
+import { isFrozen, isPartial } from "./screen-state.js";
 
 /**
  * @typedef {import("./admin-hunts.js").Hunt} Hunt
@@ -89,6 +89,7 @@ export function Frame({ id, section, doer, heading, body }) {
     ${heading(hunt, file)} ${hunt && html`<${Dock} ...${{ hunt, section, frozen, again, doer }} />`}
     <div class="notices">
       <${Trouble} trouble=${trouble} />
+      ${isPartial(board) && html`<p class="trouble" role="status">${w.playersMissing}</p>`}
       ${frozen && section === "progress" && html`<${FreezeNotice} hunt=${hunt} />`}
       ${hunt?.message && html`<${Announcement} ...${{ hunt, again, doer }} />`}
     </div>

@@ -1,6 +1,6 @@
 /** The controls that stay in view on event day: the hunt's state, Pause, the announcement, and the sections. */
 import { html, useState } from "./vendor/preact.js";
-import { send } from "./admin-api.js";
+import { changeHunt, send } from "./admin-api.js";
 import { State } from "./admin-hunts.js";
 import { Dialog } from "./admin-parts.js";
 import { t } from "./admin-team-rules.js";
@@ -55,8 +55,8 @@ function Announce(props) {
 /** @param {Props & { close: () => void }} props */
 function Resume({ hunt, again, doer, close }) {
   const act = async (/** @type {FormData} */ fields) => {
-    await send("DELETE", `/v1/hunts/${hunt.hunt}/pause?extend=${fields.has("extend")}`).then(again);
-    doer.tell(w.goesOn);
+    const path = `/v1/hunts/${hunt.hunt}/pause?extend=${fields.has("extend")}`;
+    doer.tell(w.goesOn, undefined, await changeHunt("DELETE", path).finally(again));
   };
   return html`<${Dialog} title=${w.resume} label=${w.resume} ...${{ close, act }}>
     <p><${State} hunt=${hunt} /></p>
@@ -72,11 +72,11 @@ export function Dock({ section, frozen, ...props }) {
   const close = () => ask("");
   const path = `/v1/hunts/${hunt.hunt}/pause`;
   const paused = hunt.play === "paused";
-  const undo = () => send("DELETE", `${path}?extend=true`).then(again);
-  const pause = () => doer.run(() => send("PUT", path, {}).then(again), t.isPaused, undo);
+  const undo = () => changeHunt("DELETE", `${path}?extend=true`).finally(again);
+  const pause = () => doer.run(() => send("PUT", path, {}).finally(again), t.isPaused, undo);
   return html`<div class="dock">
       <section class="controls" aria-label=${w.state}>
-        <p role="status"><${State} hunt=${{ ...hunt, paused_since_ms: undefined }} frozen=${frozen} /></p>
+        <p role="status"><${State} hunt=${hunt} frozen=${frozen} brief /></p>
         <button onClick=${() => ask("announce")}>${t.announce}</button>
         <button
           class=${paused ? "main" : ""}

@@ -1,6 +1,6 @@
 /** The editor's confirmations, and its notices about the draft. */
 import { html, useEffect, useState } from "./vendor/preact.js";
-import { organiserOf, send } from "./admin-api.js";
+import { changeHunt, organiserOf } from "./admin-api.js";
 import { discardDraft, isEdited } from "./admin-draft.js";
 import { e } from "./admin-editor-words.js";
 import { Dialog } from "./admin-parts.js";
@@ -16,9 +16,9 @@ import { w } from "./admin-words.js";
 function Delete({ id, close, doer }) {
   const [typed, type] = useState("");
   const act = async () => {
-    await send("DELETE", `/v1/hunts/${id}`);
+    const response = await changeHunt("DELETE", `/v1/hunts/${id}`);
     discardDraft(id);
-    doer.tell(e.isDeleted(id));
+    doer.tell(e.isDeleted(id), undefined, response);
     location.hash = "#/";
   };
   return html`<${Dialog}
@@ -49,6 +49,13 @@ export const Sure = ({ removed, stale, close, act }) =>
           ${removed.map((label) => html`<li key=${label}>${label}</li>`)}
         </ul>`
     }
+  <//>`;
+
+/** @param {{ published: boolean, close: () => void, act: () => Promise<void> }} props */
+export const Missing = ({ published, close, act }) =>
+  html`<${Dialog} title=${e.missingTitle} label=${e.putAnyway} danger ...${{ close, act }}>
+    <p>${published ? e.missingUnconfirmed : e.missingUnchanged}</p>
+    <p>${e.missingHelp}</p>
   <//>`;
 
 /**

@@ -1,6 +1,6 @@
 /** Publishing a draft: the hunt, then its pictures, then its teams. Each step is idempotent, so a retry repeats all. */
 import { useState } from "./vendor/preact.js";
-import { isPlaceholder } from "./admin-api.js";
+import { canAllowMissing, isPlaceholder } from "./admin-api.js";
 import { draftFile, saveDraft } from "./admin-draft.js";
 import { rebase } from "./admin-editor-state.js";
 import { e } from "./admin-editor-words.js";
@@ -10,6 +10,7 @@ import { sameButForStarts, withNewStarts } from "./admin-starts.js";
 import { splitTeamNames } from "./admin-team-rules.js";
 import { addTeams } from "./admin-teams.js";
 import { toYaml } from "./admin-yaml.js";
+import { isPartial } from "./screen-state.js";
 
 /**
  * @typedef {import("./admin-api.js").Refusal} Refusal
@@ -28,11 +29,12 @@ import { toYaml } from "./admin-yaml.js";
  * @param {Tree} tree
  * @param {string} base
  * @param {HuntFile} huntFile
+ * @param {boolean} allowMissing
  */
-async function putHunt(tree, base, { id, stored, store }) {
+async function putHunt(tree, base, { id, stored, store }, allowMissing) {
   const put = async (/** @type {Stored} */ over) => {
     const merged = withNewStarts(tree, base, over.hunt);
-    return { ...(await publish(toYaml(merged), over)), merged };
+    return { ...(await publish(toYaml(merged), over, allowMissing)), merged };
   };
   // A file that names another hunt creates that hunt, and never replaces it.
   const same = tree.hunt === id;
@@ -76,7 +78,8 @@ async function finish(tree, unfinished, teams, report) {
 
 /**
  * `start` resolves once the hunt is published, and rejects if it is not. The other steps follow, and the draft records
- * which of them failed.
+ * which of them failed. If ranges are missing, `start` resolves too, and `held` awaits the organiser's decision: the
+ * hunt, and whether the other ranges have it already.
  *
  * @param {HuntFile} huntFile
  * @param {import("./admin-parts.js").Doer} doer
@@ -84,6 +87,7 @@ async function finish(tree, unfinished, teams, report) {
 export function usePublishing(huntFile, doer) {
   const { id, stored, store, draft, update, isOpen, placeholder } = huntFile;
   const [step, setStep] = useState(/** @type {Step} */ (""));
+  const [held, hold] = useState(/** @type {{ tree: Tree, published: boolean } | undefined} */ (undefined));
 
   /** @type {(now: Draft, hunt: string, first: boolean) => Draft} */
   const leave = (now, hunt, first) => {
@@ -94,13 +98,15 @@ export function usePublishing(huntFile, doer) {
     return { base: "" };
   };
 
-  const start = async (/** @type {Tree} */ tree) => {
+  const start = async (/** @type {Tree} */ tree, allowMissing = false) => {
     if (!draft) return;
     setStep("hunt");
-    const done = await putHunt(tree, draft.base, huntFile).catch((error) => {
+    const done = await putHunt(tree, draft.base, huntFile, allowMissing).catch(async (error) => {
       setStep("");
-      throw error;
+      if (allowMissing || !isPartial(error.told) || !(await canAllowMissing())) throw error;
+      hold({ tree, published: error.status === 504 });
     });
+    if (!done) return;
     // The next steps read the hunt at this node, and report it if that fails.
     await readAtLeast(done.hunt, done.version).catch(() => {});
     const before = done.hunt === id ? stored.hunt : undefined;
@@ -126,10 +132,10 @@ export function usePublishing(huntFile, doer) {
         return leave(rebase(next, found), done.hunt, unfinished.first);
       });
       setStep("");
-      if (!left) doer.tell(e.isPut(done.version, draft.teams ? 0 : done.active_in_s));
+      if (!left) doer.tell(e.isPut(done.version, draft.teams ? 0 : done.active_in_s), undefined, { value: done });
       else if (!isOpen()) doer.fail(new Error(`${e.failed[left.failed ?? "teams"]} ${left.reason}`));
     };
     void rest();
   };
-  return { step, start };
+  return { step, start, held, drop: () => hold(undefined) };
 }

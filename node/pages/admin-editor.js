@@ -1,7 +1,7 @@
 /** The editor's frame: the start screen of a new hunt, the sections, and Preview and Publish. */
 import { html, useEffect, useMemo, useState } from "./vendor/preact.js";
 import { draftFile } from "./admin-draft.js";
-import { Alerts, DraftActions, Sure } from "./admin-editor-dialogs.js";
+import { Alerts, DraftActions, Missing, Sure } from "./admin-editor-dialogs.js";
 import { LookForm, NameForm, PlayersForm, teamFaults, TimesForm } from "./admin-editor-forms.js";
 import { usePublishing } from "./admin-editor-publish.js";
 import { useHuntFile, useVerdict } from "./admin-editor-state.js";
@@ -164,7 +164,7 @@ function Sections({ huntFile, draft, section, doer }) {
   const file = draft.tree || draft.text !== undefined ? draftFile(draft) : example;
   const { verdict, checkNow } = useVerdict(file, huntFile);
   const { faults, ofTeams, reveal, go, listed, list, setTried } = useFaults(id, section, verdict, draft);
-  const { step, start } = usePublishing(huntFile, doer);
+  const { step, start, held, drop } = usePublishing(huntFile, doer);
   const [asked, ask] = useState(/** @type {{ sure?: Checked, preview?: Tree, checking?: boolean }} */ ({}));
   const close = () => ask({});
 
@@ -216,6 +216,7 @@ function Sections({ huntFile, draft, section, doer }) {
         ...${{ stale, close }}
       />`
     }
+    ${held && !sure && html`<${Missing} published=${held.published} act=${() => start(held.tree, true)} close=${drop} />`}
     ${asked.preview && html`<${Preview} id=${id || asked.preview.hunt} hunt=${asked.preview} close=${close} />`}`;
 }
 

@@ -1,4 +1,5 @@
 /** The changes to a hunt that end an event: freeze the board, close the hunt, stop waiting for late finds, reveal. */
+import { canAllowMissing } from "./admin-api.js";
 import { publish, read } from "./admin-publish.js";
 import { w } from "./admin-words.js";
 import { toYaml } from "./admin-yaml.js";
@@ -28,20 +29,21 @@ export async function readClockAhead(id) {
 
 /**
  * Publishes the newest version with some keys changed; `undefined` removes one. It keeps what another organiser changes
- * meanwhile. Resolves to the version that it replaced.
+ * meanwhile, and goes ahead while ranges are missing. Resolves to the response, and to the version that it replaced.
  *
  * @param {string} id
  * @param {(file: Tree) => Tree} keysFor
- * @returns {Promise<Tree>}
+ * @returns {Promise<{ value: { missing_ranges?: number[] }, before: Tree }>}
  */
 export async function amend(id, keysFor) {
+  const allowMissing = await canAllowMissing();
   for (let tries = 1; ; tries++) {
     const stored = await read(id);
     if (!stored.hunt) throw new Error(w.noSuchHunt);
     const members = Object.entries({ ...stored.hunt, ...keysFor(stored.hunt) });
     try {
-      await publish(toYaml(Object.fromEntries(members.filter(([, value]) => value !== undefined))), stored);
-      return stored.hunt;
+      const file = toYaml(Object.fromEntries(members.filter(([, value]) => value !== undefined)));
+      return { value: await publish(file, stored, allowMissing), before: stored.hunt };
     } catch (error) {
       const { status } = /** @type {import("./admin-api.js").Refusal} */ (error);
       if ((status !== 409 && status !== 412) || tries === TRIES) throw error;

@@ -13,10 +13,10 @@ import { isFrozen, isLate, phaseOf } from "./screen-state.js";
 /** @returns {Promise<Hunt[]>} */
 const readHunts = async () => (await send("GET", "/v1/hunts")).value.hunts;
 
-/** @param {{ hunt: import("./screen-state.js").Hunt, frozen?: boolean }} props */
-export function State({ hunt, frozen = isFrozen(hunt, Date.now()) }) {
+/** @param {{ hunt: import("./screen-state.js").Hunt, frozen?: boolean, brief?: boolean }} props */
+export function State({ hunt, frozen = isFrozen(hunt, Date.now()), brief = false }) {
   const phase = phaseOf(hunt, Date.now());
-  const since = phase === "paused" && hunt.paused_since_ms ? ` ${w.since(moment(hunt.paused_since_ms))}` : "";
+  const since = phase === "paused" && !brief && hunt.paused_since_ms ? ` ${w.since(moment(hunt.paused_since_ms))}` : "";
   return html`<span class="badges">
     <${Badge} kind=${phase}>${w.phases[phase]}${since}<//>
     ${isLate(hunt, Date.now()) && html`<${Badge}>${w.lateUntil(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)))}<//>`}

@@ -19,14 +19,13 @@ import { phaseOf } from "./screen-state.js";
  * @param {Record<string, unknown>} members
  */
 const setJoin = ({ hunt, again }, members) =>
-  amend(hunt.hunt, (file) => ({ join: { code: randomCode(), ...file.join, ...members } })).then(again);
+  amend(hunt.hunt, (file) => ({ join: { code: randomCode(), ...file.join, ...members } })).finally(again);
 
 /** @param {Day & { close: () => void }} day */
 function RaiseLimit(day) {
   const { file, quota, doer, close } = day;
   const act = async (/** @type {FormData} */ fields) => {
-    await setJoin(day, { max: Number(fields.get("max")) });
-    doer.tell(t.isRaised);
+    doer.tell(t.isRaised, undefined, await setJoin(day, { max: Number(fields.get("max")) }));
   };
   const range = { min: file.join.max + 1, max: quota ?? 100_000_000 };
   return html`<${Dialog} title=${t.raise} label=${t.raise} ...${{ close, act }}>

@@ -3,6 +3,7 @@
 import { html, useCallback, useEffect, useRef, useState } from "./vendor/preact.js";
 import { w } from "./admin-words.js";
 import { Silence } from "./cluster.js";
+import { isPartial } from "./screen-state.js";
 
 /** @typedef {import("./admin-api.js").Refusal} Refusal */
 
@@ -102,7 +103,8 @@ export function Dialog({ title, label, danger = false, ready = true, close, act,
  * @typedef {object} Doer Does what a button says, and tells what came of it.
  * @property {Note} [note]
  * @property {(act: () => Promise<unknown>, done: string, undo?: () => Promise<unknown>) => Promise<void>} run
- * @property {(text: string, undo?: () => Promise<unknown>) => void} tell
+ * @property {(text: string, undo?: () => Promise<unknown>, response?: any) => void} tell Adds a warning if the
+ *   response, as `send` or `act` resolves to it, names missing ranges.
  * @property {(refusal: Error) => void} fail
  * @property {() => void} clear
  */
@@ -118,15 +120,15 @@ export function useDoer() {
     addEventListener("hashchange", leave);
     return () => removeEventListener("hashchange", leave);
   }, []);
-  const tell = (/** @type {string} */ text, /** @type {(() => Promise<unknown>) | undefined} */ undo) =>
-    set({ text, undo, shown: performance.now() });
+  /** @type {Doer["tell"]} */
+  const tell = (text, undo, response) =>
+    set({ text: isPartial(response?.value) ? `${text} ${w.notEverywhere}` : text, undo, shown: performance.now() });
   const fail = (/** @type {Error} */ refusal) =>
     set({ text: `${w.refused} ${refusal.message}`, bad: true, shown: performance.now() });
   /** @type {Doer["run"]} */
   const run = async (act, done, undo) => {
     try {
-      await act();
-      tell(done, undo);
+      tell(done, undo, await act());
     } catch (refusal) {
       fail(/** @type {Error} */ (refusal));
     }

@@ -1,5 +1,5 @@
 /** Reading, checking and publishing hunt files, without overwriting a version that the organiser has not seen. */
-import { send } from "./admin-api.js";
+import { changeHunt, send } from "./admin-api.js";
 import { toYaml } from "./admin-yaml.js";
 import { sleep } from "./cluster.js";
 
@@ -89,18 +89,19 @@ export async function readAtLeast(id, version) {
  *
  * @param {string} text
  * @param {Stored} stored
- * @returns {Promise<{ hunt: string, version: number, active_in_s: number }>}
+ * @param {boolean} [allowMissing] Publish although ranges are unavailable; see canAllowMissing().
+ * @returns {Promise<{ hunt: string, version: number, active_in_s: number, missing_ranges?: number[] }>}
  */
-export async function publish(text, stored) {
-  const path = `/v1/hunts/${huntOf(text)}`;
+export async function publish(text, stored, allowMissing = false) {
+  const path = `/v1/hunts/${huntOf(text)}${allowMissing ? "?allow_missing=true" : ""}`;
   /** @type {Record<string, string>} */
   const condition = stored.hunt ? { "If-Match": stored.etag } : { "If-None-Match": "*" };
   try {
-    return (await send("PUT", path, text, condition)).value;
+    return (await changeHunt("PUT", path, text, condition)).value;
   } catch (error) {
     if (/** @type {Refusal} */ (error).status !== 412 || !stored.hunt) throw error;
     const present = await read(huntOf(text));
     if (fileOf(present) !== fileOf(stored)) throw error;
-    return (await send("PUT", path, text, { "If-Match": present.etag })).value;
+    return (await changeHunt("PUT", path, text, { "If-Match": present.etag })).value;
   }
 }

@@ -1,6 +1,6 @@
 /** The Reveal card: freeze the board, end the hunt, wait until the results are final, and reveal them. */
 import { html, useRef, useState } from "./vendor/preact.js";
-import { send } from "./admin-api.js";
+import { changeHunt, send } from "./admin-api.js";
 import { amend, atLatest, readClockAhead } from "./admin-ending.js";
 import { finalityOf } from "./admin-finality.js";
 import { Dialog, Trouble, usePolled } from "./admin-parts.js";
@@ -12,7 +12,7 @@ import { wordsOf } from "./words.js";
  * @typedef {import("./screen-state.js").Hunt} Hunt
  * @typedef {import("./admin-yaml.js").Tree} Tree
  * @typedef {{ hunt: Hunt, file?: Tree, again: () => Promise<void>, doer: import("./admin-parts.js").Doer }} Props
- * @typedef {Props & { close: () => void, amendNow: (keysFor: (file: Tree, now: number) => Tree) => Promise<Tree> }} Asked
+ * @typedef {Props & { close: () => void, amendNow: (keysFor: (file: Tree, now: number) => Tree) => ReturnType<amend> }} Asked
  */
 
 /** @type {typeof import("./words/finale-en.js").default} */
@@ -43,15 +43,25 @@ function whyNotFinal({ hunt, file }, { value, trouble }, now) {
   return file?.treasures.some((/** @type {Tree} */ one) => one.supply) ? w.whyPrizes : w.whyCounting;
 }
 
-/** @param {Asked & { frozen: boolean }} props */
-function End({ hunt, frozen, amendNow, close, doer }) {
+/**
+ * A paused hunt ends only once it is resumed, so this resumes it, and undoing that pauses it again.
+ * @param {Asked & { frozen: boolean }} props
+ */
+function End({ hunt, frozen, amendNow, again, close, doer }) {
   const act = async (/** @type {FormData} */ fields) => {
-    const before = await amendNow((file, now) => ({
+    const pause = hunt.play === "paused" && `/v1/hunts/${hunt.hunt}/pause`;
+    const ended = await amendNow((file, now) => ({
       closes_at: atLatest(file.closes_at, now),
       ...(fields.has("secret") && { frozen_at: atLatest(file.frozen_at, now) }),
     }));
+    if (pause) await changeHunt("DELETE", pause).finally(again);
+    const { before } = ended;
     const reopen = { closes_at: before.closes_at, ...(fields.has("secret") && { frozen_at: before.frozen_at }) };
-    doer.tell(w.isEnded, () => amendNow(() => reopen));
+    const undo = async () => {
+      if (pause) await send("PUT", pause, {});
+      return amendNow(() => reopen);
+    };
+    doer.tell(w.isEnded, undo, ended);
   };
   return html`<${Dialog} title=${w.endTitle} label=${w.end} danger ...${{ close, act }}>
     <p>${w.endHelp} ${hunt.late_ms ? w.endLate(Math.ceil(hunt.late_ms / 60_000)) : w.endNoLate}</p>
@@ -66,12 +76,12 @@ function End({ hunt, frozen, amendNow, close, doer }) {
 /** @param {Asked} props */
 function StopWaiting({ amendNow, close, doer }) {
   const act = async () => {
-    await amendNow(({ closes_at, late_ms }, now) => {
+    const response = await amendNow(({ closes_at, late_ms }, now) => {
       const waited = now - Date.parse(closes_at);
       if (!(waited >= 0)) throw new Error(w.endChanged);
       return { late_ms: late_ms && Math.max(1, Math.min(late_ms, waited)) };
     });
-    doer.tell(w.isNotWaiting);
+    doer.tell(w.isNotWaiting, undefined, response);
   };
   return html`<${Dialog} title=${w.stopWaitingTitle} label=${w.stopWaiting} danger ...${{ close, act }}>
     <p>${w.stopWaitingHelp}</p>
@@ -81,13 +91,13 @@ function StopWaiting({ amendNow, close, doer }) {
 /** @param {Asked & { why: string, over: boolean }} props */
 function Confirm({ hunt, why, over, amendNow, close, doer }) {
   const act = async () => {
-    await amendNow((file) => {
+    const response = await amendNow((file) => {
       // The organiser has agreed to reveal a hunt with this end, and was warned accordingly.
       const end = file.closes_at && Date.parse(file.closes_at);
       if (end !== hunt.closes_at_ms || file.late_ms !== hunt.late_ms) throw new Error(w.endChanged);
       return { frozen_at: undefined };
     });
-    doer.tell(w.isRevealed);
+    doer.tell(w.isRevealed, undefined, response);
   };
   const label = why ? w.revealAnyway : w.revealNow;
   return html`<${Dialog} title=${w.revealTitle} danger=${why !== ""} ...${{ label, close, act }}>
@@ -149,8 +159,8 @@ export function Reveal(props) {
   const closes = hunt.closes_at_ms === undefined ? undefined : moment(hunt.closes_at_ms);
   const texts = {
     freeze: freezes ? (frozen ? w.frozenSince : w.freezesAt)(freezes) : over ? w.notFrozenOver : w.notFrozen,
-    end: closes ? (over ? w.endedAt : w.endsAt)(closes) : w.noEnd,
-    final: why ? html`${w.notFinal} ${why} ${late && hunt.play === "paused" && w.whyPaused}` : w.final,
+    end: phase === "paused" ? w.pausedNoEnd : closes ? (over ? w.endedAt : w.endsAt)(closes) : w.noEnd,
+    final: why ? `${w.notFinal} ${why}` : w.final,
     reveal: frozen ? w.hidden : revealing ? w.revealing : over && !why ? w.onScreen : w.onScreenLater,
   };
   const hasBegun = now > (hunt.opens_at_ms ?? 0);

@@ -25,7 +25,7 @@ const BACKOFF_MAX_MS = 15000;
 export class Problem extends Error {
   /**
    * @param {number} status
-   * @param {{ code?: string, detail?: string, field?: string }} told all that the answer says (RFC 9457)
+   * @param {{ code?: string, detail?: string, field?: string, missing_ranges?: number[] }} told all that the answer says (RFC 9457)
    */
   constructor(status, told) {
     super(told.detail ?? `HTTP ${status}`);
@@ -163,7 +163,8 @@ export async function send(path, asking = {}) {
         if (error instanceof TypeError) return askOne(node + path, asking);
         throw error;
       });
-      if (!isOfNodeOnly(answer.status)) {
+      // Ranges that one node misses are missing for all.
+      if (!isOfNodeOnly(answer.status) || readProblem(answer).told.missing_ranges?.length) {
         present = node;
         return answer;
       }

@@ -4,7 +4,7 @@ import { namesOf } from "./names.js";
 import { react } from "./play-actions.js";
 import { fetchNeighbours } from "./play-poll.js";
 import { game, wording, words } from "./play-session.js";
-import { isFrozen, phaseOf } from "./screen-state.js";
+import { isFrozen, isPartial, phaseOf } from "./screen-state.js";
 import { html, useEffect, useState } from "./vendor/preact.js";
 import { count } from "./words.js";
 
@@ -110,6 +110,7 @@ function List({ around }) {
   if (entries.length < 2) return null;
   return html`<section>
     <h2>${wording().neighbours}</h2>
+    ${isPartial(around) && html`<p class="quiet">${words.partial}</p>`}
     <ol class="rows card neighbours ${emoji.length > 0 ? "with-emoji" : ""}">
       ${entries.map(({ player, rank, score }, at) => {
         const me = player === game.me.player;

@@ -72,6 +72,7 @@ function describeTimes(info, now) {
   const phase = phaseOf(info, now);
   if (phase === "over") return words.endedAt(timeOf(info.closes_at_ms ?? 0));
   const next = phase === "early" ? info.opens_at_ms : info.closes_at_ms;
+  if (next !== undefined && next <= now) return ""; // a pause holds the end back
   // An end that is over a year away stands for "never".
   if (next === undefined || (phase !== "early" && next - now > 365 * DAY_MS)) return "";
   const [at, within] = phase === "early" ? [words.startsAt, words.startsIn] : [words.endsAt, words.endsIn];

@@ -73,6 +73,7 @@ export interface Around {
   entries: Neighbour[];
   final?: boolean;
   frozen_epoch?: string;
+  missing_ranges?: number[];
 }
 
 export type News =

@@ -18,7 +18,7 @@
  * @property {number} [closes_at_ms]
  * @property {number} [frozen_at_ms]
  * @property {string} [frozen_epoch] Present until the reveal has taken effect.
- * @property {number} [late_ms] Not in the list.
+ * @property {number} [late_ms]
  * @property {{ language?: unknown, look?: any }} [display] Not in the list.
  *
  * @typedef {object} Entry
@@ -33,6 +33,7 @@
  * @property {Entry[]} entries
  * @property {string} [frozen_epoch] Present until the reveal has taken effect on the node that responds.
  * @property {boolean} [final] The hunt has closed, and every claim is counted.
+ * @property {number[]} [missing_ranges] Their players are not on the board.
  * @property {string} [next_cursor]
  *
  * @typedef {object} Step A place on the podium.
@@ -74,15 +75,18 @@ const STEP_NAMES = 24;
 /** The time that a busy cluster may take to publish a board. */
 const PUBLISHING_MS = 5000;
 
+const endOf = (/** @type {Hunt} */ { closes_at_ms = Infinity, late_ms = 0 }) => closes_at_ms + late_ms;
+
 /**
- * What a hunt is doing at a moment. A pause counts only while it could be played.
+ * What a hunt is doing at a moment, as in cluster/hunt/phase.h; "over" is its late and ended phases. A pause that
+ * began before the end holds the hunt until it is resumed.
  * @param {Hunt} hunt
  * @param {number} now
  * @returns {Phase}
  */
 export function phaseOf(hunt, now) {
-  if (hunt.closes_at_ms && now >= hunt.closes_at_ms) return "over";
-  if (hunt.play === "paused") return "paused";
+  if (hunt.play === "paused" && (hunt.paused_since_ms ?? 0) < endOf(hunt)) return "paused";
+  if (now >= (hunt.closes_at_ms ?? Infinity)) return "over";
   return hunt.opens_at_ms && now < hunt.opens_at_ms ? "early" : "open";
 }
 
@@ -97,7 +101,13 @@ export const isFrozen = (hunt, now) => hunt.frozen_at_ms !== undefined && now >=
  * @param {Hunt} hunt
  * @param {number} now
  */
-export const isLate = ({ closes_at_ms: end = Infinity, late_ms = 0 }, now) => now >= end && now < end + late_ms;
+export const isLate = (hunt, now) => phaseOf(hunt, now) === "over" && now < endOf(hunt);
+
+/**
+ * Whether a board lacks the players of some ranges, or a change to a hunt has not reached them.
+ * @param {{ missing_ranges?: number[] }} [response]
+ */
+export const isPartial = (response) => (response?.missing_ranges?.length ?? 0) > 0;
 
 /**
  * Whether a node whose newest board is of this epoch has fallen behind, and may lack a correction. A board is normally

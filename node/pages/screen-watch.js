@@ -7,6 +7,7 @@ import {
   addFind,
   clockAhead,
   isOverdue,
+  isPartial,
   newWinners,
   nextBoard,
   reviseCheers,
@@ -189,7 +190,8 @@ class Watcher {
     if (stale || board === held) skipNode();
     if (board === held) return;
     if (board.epoch === held?.epoch) return this.set({ board });
-    const before = new Map(held?.entries.map((entry) => [entry.player, entry]));
+    // Nobody rises because others are missing.
+    const before = new Map(isPartial(board) ? [] : held?.entries.map((entry) => [entry.player, entry]));
     this.set({ board, before, due: performance.now() + this.view.epochMs });
     this.unsettled = SETTLING;
   }

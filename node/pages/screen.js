@@ -9,7 +9,7 @@ import { QrCode } from "./qr.js";
 import { keepAwake } from "./screen-awake.js";
 import { givenJoinCode, isThisMachine, readableCode, withJoinCode } from "./screen-link.js";
 import { Podium } from "./screen-podium.js";
-import { duration, isLate, phaseOf, standingOf } from "./screen-state.js";
+import { duration, isLate, isPartial, phaseOf, standingOf } from "./screen-state.js";
 import { NOTHING, watch } from "./screen-watch.js";
 import { count, language, loadWords, wordsOf } from "./words.js";
 
@@ -228,7 +228,8 @@ function Foot(/** @type {{ view: View, live: boolean, redraw: () => void }} */ {
         ${left > 0 ? w.next(duration(left)) : w.coming}
       </span>`
     }
-    ${players > 0 && html`<span>${hasTeams(view) ? w.teams(players) : w.players(players)}</span>`}
+    ${isPartial(view.board) && html`<span class="partial" role="status">${w.partial}</span>`}
+    ${!isPartial(view.board) && players > 0 && html`<span>${hasTeams(view) ? w.teams(players) : w.players(players)}</span>`}
     ${!document.fullscreenElement && html`<${Languages} onChange=${redraw} />`}
     ${
       document.fullscreenEnabled &&
@@ -273,7 +274,7 @@ function Play(/** @type {{ view: View, hunt: Hunt, now: number, awards: View["aw
         ? html`<p class="countdown" role="timer">${w.begins}<b>${duration(hunt.opens_at_ms - now)}</b></p>`
         : html`<section aria-labelledby="board">
             <h2 id="board">${w.board}</h2>
-            ${waiting ? html`<${Waiting} hunt=${hunt} now=${now} />` : html`<${Board} view=${view} gold=${phase !== "over"} />`}
+            ${waiting ? html`<${Waiting} hunt=${hunt} now=${now} />` : html`<${Board} view=${view} gold=${phase !== "over" && !isPartial(view.board)} />`}
           </section>`
     }
     ${

@@ -4,9 +4,14 @@ import { promisify } from "node:util";
 
 import { programOf } from "./nodes.js";
 
-/** Runs cairnctl at the last node, and resolves to its JSON output. */
-export async function cairnctl({ nodes, certificate, token }, ...words) {
-  const access = [`--node=https://127.0.0.1:${nodes.at(-1).port}`, `--ca=${certificate.cert}`, "--json"];
+/** Runs cairnctl at a node, and resolves to its `stdout` and `stderr`. */
+export function runCairnctl({ certificate, token }, node, ...words) {
+  const access = [`--node=https://127.0.0.1:${node.port}`, `--ca=${certificate.cert}`];
   const env = { ...process.env, CAIRN_TOKEN: token };
-  return JSON.parse((await promisify(execFile)(programOf("cairnctl"), [...access, ...words], { env })).stdout);
+  return promisify(execFile)(programOf("cairnctl"), [...access, ...words], { env });
+}
+
+/** Runs cairnctl at the last node, and resolves to its JSON output. */
+export async function cairnctl(cluster, ...words) {
+  return JSON.parse((await runCairnctl(cluster, cluster.nodes.at(-1), "--json", ...words)).stdout);
 }

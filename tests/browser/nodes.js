@@ -59,8 +59,9 @@ const running = new Set();
 process.on("exit", () => running.forEach((one) => one.kill("SIGKILL")));
 
 class Node {
-  constructor(folder, name, port, certificate, prefix) {
+  constructor(folder, name, port, certificate, prefix, ranges) {
     this.prefix = prefix;
+    this.ranges = ranges;
     this.name = name;
     this.port = port;
     this.host = `${name}.${DOMAIN}`;
@@ -86,7 +87,7 @@ class Node {
           admin_token_file: join(folder, "token"),
         },
         peer: { listen: peer },
-        cluster: { ...(join_at ? { join: [join_at] } : { found: true }), ranges: 2, epoch_ms: 1000 },
+        cluster: { ...(join_at ? { join: [join_at] } : { found: true }), ranges: this.ranges, epoch_ms: 1000 },
       }),
     );
     this.process = spawn(this.program, ["--config", this.file], { stdio: ["ignore", "pipe", "pipe"] });
@@ -153,7 +154,7 @@ export class Cluster {
    * Three nodes: one may die, and the others go on. A test's own cluster takes the `certificate` that the browser
    * trusts, and may have a path `prefix`. `program`: another cairnd than this build's.
    */
-  static async start({ certificate, prefix = "", program = programOf("cairnd") } = {}) {
+  static async start({ certificate, prefix = "", ranges = 2, program = programOf("cairnd") } = {}) {
     const cluster = new Cluster();
     cluster.folder = mkdtempSync(join(tmpdir(), "cairn-test-browser-"));
     cluster.certificate = certificate ?? makeCertificate(cluster.folder);
@@ -161,7 +162,7 @@ export class Cluster {
     cluster.token = TOKEN;
     cluster.nodes = [];
     for (const name of ["n1", "n2", "n3"])
-      cluster.nodes.push(new Node(cluster.folder, name, await freePort(), cluster.certificate, prefix));
+      cluster.nodes.push(new Node(cluster.folder, name, await freePort(), cluster.certificate, prefix, ranges));
     for (const node of cluster.nodes) node.program = program;
     await cluster.startNodes();
     return cluster;
@@ -177,7 +178,7 @@ export class Cluster {
   /** Starts one more node. It shares the first one's host name, which the browser resolves. */
   async addNode(name) {
     const [first] = this.nodes;
-    const node = new Node(this.folder, name, await freePort(), this.certificate, first.prefix);
+    const node = new Node(this.folder, name, await freePort(), this.certificate, first.prefix, first.ranges);
     Object.assign(node, { host: first.host, url: `https://${first.host}:${node.port}` });
     this.nodes.push(node);
     await node.start(first.peer);

@@ -22,11 +22,16 @@ for (let size = 1; size <= stream.length; size++) {
   ]);
 }
 
-// A pause counts only while the hunt could be played.
-const hunt = { opens_at_ms: 1000, closes_at_ms: 2000 };
-const phases = (play) => [999, 1000, 1999, 2000].map((now) => state.phaseOf({ ...hunt, play }, now));
-assert.deepEqual(phases("open"), ["early", "open", "open", "over"]);
-assert.deepEqual(phases("paused"), ["paused", "paused", "paused", "over"]);
+// The phases are those of the core's table.
+const table = readFileSync(new URL("../unit/phases.txt", import.meta.url), "utf8");
+for (const row of table.match(/^[^#\n].*/gm)) {
+  const cells = row.split(/ +/);
+  const [opens_at_ms, closes_at_ms, late_ms, paused_since_ms] = cells.map((cell) => Number(cell) || undefined);
+  const hunt = { opens_at_ms, closes_at_ms, late_ms, paused_since_ms, play: paused_since_ms ? "paused" : "open" };
+  const letters = { early: "s", open: "o", paused: "p", over: "e" };
+  const letter = (now) => (state.isLate(hunt, now) ? "l" : letters[state.phaseOf(hunt, now)]);
+  assert.equal([9, 10, 19, 20, 24, 25, 99].map(letter).join(""), cells[4], row);
+}
 
 // Finds of a moment come in any order, and as many stay as a screen has room for.
 let finds = [];

@@ -106,6 +106,30 @@ export const tests = {
     await digested(screen, /leaderboard/);
     for (const page of [screen, late]) assertOnlyWinner(await framesOf(page), "Ben", "Anna");
   },
+
+  async "a paused hunt has no podium after its closing time, until the organiser ends it"(stage) {
+    const { cluster } = stage;
+    const [home] = cluster.nodes;
+    await cluster.play(huntOf("storm"));
+    await (await Player.join(home, "storm", "Anna")).find("lighthouse");
+    await home.ask("PUT", "/v1/hunts/storm/pause", {});
+    const closes_at = soon();
+    await cluster.play(huntOf("storm", { closes_at }));
+    await waitUntil("a board well after the closing time", async () => {
+      const { epoch, final } = await home.ask("GET", "/v1/hunts/storm/leaderboard");
+      assert.ok(!final);
+      return epoch * 1000 > Date.parse(closes_at) + 3000;
+    });
+    const screen = await visit(stage, await stage.screen(), "/screen/storm");
+    await screen.getByText("Paused", { exact: true }).waitFor();
+    const admin = await visitAdmin(stage, "/hunt/storm/reveal");
+    await admin.getByText("A paused hunt does not end by itself.").waitFor();
+    await admin.getByText("The results are not final.").waitFor();
+    await admin.getByRole("button", { name: "End now" }).click();
+    await admin.getByLabel("Keep the result secret until").uncheck();
+    await admin.getByRole("dialog").getByRole("button", { name: "End now" }).click();
+    await screen.locator(".podium .first", { hasText: "Anna" }).waitFor();
+  },
 };
 
 export const longTests = {

@@ -206,6 +206,35 @@ static void every_time_of_the_hunt_moves_by_the_pause(void **state)
     play_fini(&play);
 }
 
+static enum outcome claim_made_at(uint32_t number, int64_t time_ms)
+{
+    struct play_sent *sent = play_next_claim(&play, 0, number, PLAY_OWN);
+    sent->action.time_ms = time_ms;
+    (void)play_send(&play, sent);
+    rig_run(&play.rig, 50);
+    return play_answer(&play, sent)->outcome;
+}
+
+static void extending_a_late_hunt_counts_only_finds_made_before_it_closed(void **state)
+{
+    (void)state;
+    const int64_t closes_ms = (int64_t)(RIG_START_US / 1000) + 8000;
+    struct definition *definition = play_hunt(1);
+    definition->has_closes_at = true;
+    definition->closes_at_ms = closes_ms;
+    definition->late_ms = 6000;
+    play_init_with(&play, 3, RANGES, EPOCH_MS, definition);
+    play_run_to_epoch(&play, (uint64_t)closes_ms / EPOCH_MS + 2);
+    pause_hunt();
+    rig_run(&play.rig, 10000);
+    resume_hunt(true);
+    assert_int_equal(claim_made_at(0, closes_ms + 1000), OUTCOME_ENDED);
+    assert_int_equal(claim_made_at(1, closes_ms - 1000), OUTCOME_FOUND);
+    assert_int_equal(hunt_newest_active(known_hunt(0))->definition->closes_at_ms, closes_ms);
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
 static void no_time_moves_unless_a_shift_is_requested(void **state)
 {
     (void)state;
@@ -299,6 +328,7 @@ int main(void)
         cmocka_unit_test(a_range_without_a_leader_is_named_and_takes_the_pause_later),
         cmocka_unit_test(a_pause_survives_leader_changes_and_restarts),
         cmocka_unit_test(every_time_of_the_hunt_moves_by_the_pause),
+        cmocka_unit_test(extending_a_late_hunt_counts_only_finds_made_before_it_closed),
         cmocka_unit_test(no_time_moves_unless_a_shift_is_requested),
         cmocka_unit_test(a_pause_during_a_pending_resume_starts_at_the_resume),
         cmocka_unit_test(a_retried_resume_waits_for_the_same_version),

@@ -58,6 +58,10 @@ export default {
 
   state: "Status",
   resume: "Fortsetzen",
+  notEverywhere:
+    "Einige Mitspielende haben diese Änderung noch nicht, weil ihre Server nicht antworten. Sie bekommen sie, sobald diese wieder da sind.",
+  playersMissing:
+    "Einige Server antworten nicht. Bis sie wieder da sind, fehlen ihre Mitspielenden auf der Rangliste. Kein Fund geht verloren.",
   goesOn: "Die Suche geht weiter.",
   message: "Nachricht an alle",
   messageLabel: "Auf allen Telefonen und Leinwänden",

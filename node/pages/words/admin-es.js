@@ -58,6 +58,10 @@ export default {
 
   state: "Estado",
   resume: "Reanudar",
+  notEverywhere:
+    "Algunos jugadores aún no tienen este cambio porque sus servidores no responden. Lo recibirán en cuanto vuelvan.",
+  playersMissing:
+    "Algunos servidores no responden. Hasta que vuelvan, sus jugadores faltan en la clasificación; no se pierde ningún hallazgo.",
   goesOn: "Búsqueda reanudada.",
   message: "Aviso",
   messageLabel: "Se muestra en todos los teléfonos y pantallas",

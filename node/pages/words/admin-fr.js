@@ -58,6 +58,10 @@ export default {
 
   state: "État",
   resume: "Reprendre",
+  notEverywhere:
+    "Certains joueurs n’ont pas encore reçu ce changement, car leurs serveurs ne répondent pas. Ils le recevront dès leur retour.",
+  playersMissing:
+    "Certains serveurs ne répondent pas. Leurs joueurs manquent au classement jusqu’à leur retour\u00a0; aucune trouvaille n’est perdue.",
   goesOn: "La chasse a repris.",
   message: "Annonce",
   messageLabel: "Affichée sur tous les téléphones et écrans",

@@ -35,6 +35,13 @@ export default {
   theHunt: "Einstellungen der Suche",
   goes: "entfällt",
   removesTitle: "Stationen entfernen?",
+  missingTitle: "Veröffentlichen, ohne alle zu erreichen?",
+  missingUnchanged: "Einige Server antworten nicht, daher wurde noch nichts veröffentlicht.",
+  missingUnconfirmed:
+    "Die neue Version ist veröffentlicht, aber einige Server haben sie nicht bestätigt. Neue Bilder und Teams fehlen noch.",
+  missingHelp:
+    "Wenn du trotzdem veröffentlichst, bekommen die Mitspielenden auf diesen Servern die neue Version, sobald diese wieder da sind. Alle anderen bekommen sie jetzt.",
+  putAnyway: "Trotzdem veröffentlichen",
   removesHelp: "Wer sie gefunden hat, behält sie. Sonst kann sie niemand mehr finden:",
   isPut: (version, seconds) =>
     seconds > 0 ? `Version ${version} gilt in ${count(seconds)} s.` : `Version ${version} gilt.`,

@@ -32,6 +32,13 @@ export default {
   theHunt: "Hunt settings",
   goes: "removed",
   removesTitle: "Remove stations?",
+  missingTitle: "Publish without reaching all players?",
+  missingUnchanged: "Some servers are not responding, so nothing has been published yet.",
+  missingUnconfirmed:
+    "The new version is published, but some servers have not confirmed it. New pictures and teams have not been added yet.",
+  missingHelp:
+    "If you publish anyway, the players on those servers get the new version once they are back. All others get it now.",
+  putAnyway: "Publish anyway",
   removesHelp: "Players who have found these stations keep them, but nobody else can find them:",
   isPut: (/** @type {number} */ version, /** @type {number} */ seconds) =>
     seconds > 0 ? `Version ${version} takes effect in ${count(seconds)} s.` : `Version ${version} is live.`,

@@ -35,6 +35,13 @@ export default {
   theHunt: "Ajustes de la búsqueda",
   goes: "eliminada",
   removesTitle: "¿Eliminar estaciones?",
+  missingTitle: "¿Publicar sin llegar a todos los jugadores?",
+  missingUnchanged: "Algunos servidores no responden, así que aún no se ha publicado nada.",
+  missingUnconfirmed:
+    "La nueva versión está publicada, pero algunos servidores no la han confirmado. Aún faltan las imágenes y los equipos nuevos.",
+  missingHelp:
+    "Si publicas de todos modos, los jugadores de esos servidores recibirán la nueva versión cuando vuelvan. Los demás la recibirán ahora.",
+  putAnyway: "Publicar de todos modos",
   removesHelp: "Quienes han encontrado estas estaciones las conservan, pero nadie más podrá encontrarlas:",
   isPut: (version, seconds) =>
     seconds > 0

@@ -35,6 +35,13 @@ export default {
   theHunt: "Paramètres de la chasse",
   goes: "retirée",
   removesTitle: "Retirer des étapes\u202f?",
+  missingTitle: "Publier sans atteindre tous les joueurs\u00a0?",
+  missingUnchanged: "Certains serveurs ne répondent pas, rien n’a donc encore été publié.",
+  missingUnconfirmed:
+    "La nouvelle version est publiée, mais certains serveurs ne l’ont pas confirmée. Les nouvelles images et équipes n’ont pas encore été ajoutées.",
+  missingHelp:
+    "Si vous publiez quand même, les joueurs de ces serveurs recevront la nouvelle version à leur retour. Tous les autres la reçoivent maintenant.",
+  putAnyway: "Publier quand même",
   removesHelp: "Les joueurs qui ont trouvé ces étapes les gardent, mais plus personne ne pourra les trouver\u00a0:",
   isPut: (version, seconds) =>
     seconds > 0

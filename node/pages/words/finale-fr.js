@@ -20,6 +20,7 @@ export default {
   notBegun: "La chasse n’a pas encore commencé.",
   noEnd: "Aucune heure de fin n’est fixée.",
   endsAt: (time) => `La chasse se terminera automatiquement (${time}).`,
+  pausedNoEnd: "Une chasse en pause ne se termine pas toute seule. Reprenez-la ou terminez-la maintenant.",
   endedAt: (time) => `La chasse est terminée (${time}).`,
   end: "Terminer maintenant",
   endTitle: "Terminer la chasse maintenant\u202f?",
@@ -34,7 +35,6 @@ export default {
   notFinal: "Les résultats ne sont pas définitifs.",
   whyOpen: "La chasse n’est pas terminée.",
   whyLate: (time) => `Des trouvailles faites hors ligne peuvent encore arriver (limite\u00a0: ${time}).`,
-  whyPaused: "Reprenez la chasse pour les recevoir\u00a0: elle reste fermée aux nouvelles trouvailles.",
   whyPrizes:
     "Les derniers lots sont en cours d’attribution et les derniers changements en cours de calcul. Cela prend en général moins d’une minute.",
   whyCounting:

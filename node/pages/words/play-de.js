@@ -116,6 +116,7 @@ export default {
   lost: "andere waren schneller",
   neighbours: "Deine Platzierung",
   showNeighbours: "Nachbarplätze zeigen",
+  partial: "Einige Punktestände fehlen gerade.",
   noNeighbours: "Die Nachbarplätze konnten nicht geladen werden. Versuch es gleich noch einmal.",
   you: "du",
   received: "Reaktionen für dich:",

@@ -112,6 +112,7 @@ export default {
   lost: "others were faster",
   neighbours: "Your ranking",
   showNeighbours: "Show my neighbours",
+  partial: "Some scores are missing for now.",
   noNeighbours: "Your neighbours could not be loaded. Try again shortly.",
   you: "you",
   received: "Reactions for you:",

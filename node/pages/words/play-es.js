@@ -116,6 +116,7 @@ export default {
   lost: "se te han adelantado",
   neighbours: "Tu clasificación",
   showNeighbours: "Ver los puestos cercanos",
+  partial: "Por ahora faltan algunas puntuaciones.",
   noNeighbours: "No se han podido cargar los puestos cercanos. Vuelve a probar en un momento.",
   you: "tú",
   received: "Reacciones recibidas:",

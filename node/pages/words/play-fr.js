@@ -120,6 +120,7 @@ export default {
   lost: "d’autres ont été plus rapides",
   neighbours: "Votre classement",
   showNeighbours: "Voir qui m’entoure",
+  partial: "Certains scores manquent pour le moment.",
   noNeighbours: "Impossible de charger le classement. Réessayez dans un instant.",
   you: "vous",
   received: "Réactions reçues\u00a0:",

@@ -22,6 +22,7 @@ export default {
   paused: "Pause",
   pausedSince: (time) => `Seit ${time}. Was ihr gefunden habt, bleibt euch.`,
   frozen: (time) => `Die Rangliste steht seit ${time} still. Wer gewonnen hat, hört ihr auf der Bühne.`,
+  partial: "Einige Punktestände fehlen gerade",
   silent: "Keine Verbindung. Es geht von selbst weiter.",
   noBoard: "Wer findet den ersten Schatz?",
   rose: (places) => `${count(places)} aufgestiegen`,

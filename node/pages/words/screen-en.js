@@ -22,6 +22,7 @@ export default {
   paused: "Paused",
   pausedSince: (/** @type {string} */ time) => `Since ${time}. Your finds are safe.`,
   frozen: (/** @type {string} */ time) => `Leaderboard frozen since ${time}. The winners will be announced on stage.`,
+  partial: "Some scores are missing for now",
   silent: "No connection. Reconnecting…",
   noBoard: "Who will find the first treasure?",
   rose: (/** @type {number} */ places) => `up ${count(places)}`,

@@ -22,6 +22,7 @@ export default {
   paused: "En pausa",
   pausedSince: (time) => `Inicio de la pausa: ${time}. Tus hallazgos se conservan.`,
   frozen: (time) => `Clasificación congelada (${time}). Los ganadores se anunciarán en el escenario.`,
+  partial: "Por ahora faltan algunas puntuaciones",
   silent: "Sin conexión. Reconectando…",
   noBoard: "¿Quién encontrará el primer tesoro?",
   rose: (places) => `sube ${counted(places, "puesto", "puestos")}`,

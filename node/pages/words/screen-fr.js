@@ -23,6 +23,7 @@ export default {
   paused: "En pause",
   pausedSince: (time) => `Depuis ${time}. Vos trouvailles sont conservées.`,
   frozen: (time) => `Classement gelé depuis ${time}. Les gagnants seront annoncés sur scène.`,
+  partial: "Certains scores manquent pour le moment",
   silent: "Pas de connexion. Reconnexion…",
   noBoard: "Qui trouvera le premier trésor\u202f?",
   rose: (places) => `gagne ${counted(places, "place", "places")}`,

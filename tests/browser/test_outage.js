@@ -1,0 +1,149 @@
+/** An event while a range has no quorum, on five nodes of which two are down. */
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+import { runCairnctl } from "./cairnctl.js";
+import { Cluster, waitUntil } from "./nodes.js";
+import { eventually, huntOf, phoneIn, Player, said, storedMe, visit, visitAdmin } from "./steps.js";
+
+const RANGES = 8;
+
+/** Resolves to two nodes, other than the first, without which a range has no quorum but the system group has one. */
+function findVictims(cluster) {
+  return waitUntil("two nodes that share a range", async () => {
+    const { ranges, ranges_moving, system } = await cluster.nodes[0].ask("GET", "/v1/cluster");
+    const others = cluster.nodes.slice(1);
+    const pairs = others.flatMap((one, at) => others.slice(at + 1).map((other) => [one, other]));
+    const loses = (pair, { voters }) => pair.every((node) => voters.includes(node.name));
+    const fits = (pair) => !loses(pair, system) && ranges.some((range) => loses(pair, range));
+    const victims = ranges_moving === 0 && pairs.find(fits);
+    return victims && { victims, lost: ranges.filter((range) => loses(victims, range)).map(({ range }) => range) };
+  });
+}
+
+/** Lets the player find a treasure, and resolves to their range. */
+async function findIn(player, treasure) {
+  await player.find(treasure);
+  return (await player.node.ask("GET", `${player.path}/actions/1`)).range;
+}
+
+/** Resolves to a player with a find, in a range that `accepts`. Those in other ranges are banned. */
+function playerIn(newPlayer, treasure, accepts) {
+  return waitUntil("a player in a suitable range", async () => {
+    const player = await newPlayer();
+    if (accepts(await findIn(player, treasure))) return player;
+    await player.node.ask("PUT", `${player.path}/ban`, {});
+    return false;
+  });
+}
+
+async function withOutage(stage, work) {
+  const cluster = await Cluster.start({ certificate: stage.cluster.certificate, ranges: RANGES });
+  const shared = stage.cluster;
+  try {
+    await Promise.all(["n4", "n5"].map((name) => cluster.addNode(name)));
+    stage.origins.push(...cluster.nodes.map((node) => node.url));
+    stage.cluster = cluster;
+    await work(cluster, await findVictims(cluster));
+  } finally {
+    stage.cluster = shared;
+    await cluster.stop();
+  }
+}
+
+const press = (scope, name) => scope.getByRole("button", { name }).click();
+const warns = (page, done) => said(page, `${done} Some players have not got this change yet`);
+
+async function publishFromEditor(stage) {
+  const readTitle = async () => (await stage.cluster.nodes[0].ask("GET", "/v1/hunts/live")).title;
+  const page = await visitAdmin(stage, "/edit/live/yaml");
+  const file = page.getByLabel("Hunt file");
+  await file.fill((await waitUntil("the file", () => file.inputValue())).replace("Harbour Night", "Storm Night"));
+  await page.getByText('→ "Storm Night"').waitFor();
+  await press(page, "Publish");
+  await page.getByRole("dialog").getByText("nothing has been published yet").waitFor();
+  await stage.accessible(page);
+  await stage.picture(page, "editor-missing-dialog");
+  assert.equal(await readTitle(), "Harbour Night");
+  await press(page, "Publish anyway");
+  await said(page, "Some players have not got this change yet");
+  assert.equal(await readTitle(), "Storm Night");
+  await page.close();
+}
+
+async function changeWithCairnctl(cluster, lost) {
+  const run = (...words) => runCairnctl(cluster, cluster.nodes[0], ...words);
+  const file = join(cluster.folder, "live.json");
+  writeFileSync(file, JSON.stringify(huntOf("live")));
+  await assert.rejects(run("hunts", "put", file), /503: nothing was changed/);
+  const commands = ["close-joining live", "pause live", "resume live", "hunts delete live --yes"];
+  for (const words of [["hunts", "put", "--allow-missing", file], ...commands.map((line) => line.split(" "))]) {
+    const { stderr } = await run(...words);
+    const named = /warning: these ranges .*: (.*)/.exec(stderr)?.[1].match(/\d+/g).map(Number);
+    assert.ok(
+      lost.every((range) => named?.includes(range)),
+      `${words}: ${stderr}`,
+    );
+  }
+}
+
+async function endAndReveal(stage) {
+  const page = await visitAdmin(stage, "/hunt/frozen/invite");
+  await page.getByText("Their players are missing from the leaderboard").waitFor();
+  await press(page, "Close joining");
+  await warns(page, "Joining closed.");
+  await page.evaluate(() => (location.hash = "/hunt/frozen/reveal"));
+  await press(page, "End now");
+  await press(page.getByRole("dialog"), "End now");
+  await warns(page, "Hunt ended.");
+  await stage.picture(page, "admin-ended-missing");
+  await press(page, "Reveal now");
+  await press(page, "Reveal anyway");
+  await warns(page, "Result revealed.");
+}
+
+export const tests = {
+  "while a range is lost, the boards follow erasures, and the organiser can publish, end and reveal": (stage) =>
+    withOutage(stage, async (cluster, { victims, lost }) => {
+      const [home] = cluster.nodes;
+      const isHealthy = (range) => !lost.includes(range);
+      await Promise.all(["frozen", "live"].map((id) => cluster.play(huntOf(id))));
+      const add = (hunt, name, accepts = isHealthy) => playerIn(() => Player.join(home, hunt, name), "crane", accepts);
+      const [anna, rude] = [await add("frozen", "Anna"), await add("frozen", "Rude")];
+      const [ben, cad] = [await add("live", "Ben"), await add("live", "Cad")];
+      await add("frozen", "Faraway", (range) => !isHealthy(range));
+      const besideBen = async () =>
+        (await home.ask("GET", `${ben.path}?neighbours=5`)).neighbours?.entries.map(({ name }) => name).join();
+      await waitUntil("both neighbours", async () => (await besideBen()) === "Ben,Cad");
+      let phone;
+      const joinByPhone = async () => {
+        phone = (await phoneIn(stage, "frozen", "Mia")).page;
+        return new Player(home, "frozen", (await storedMe(phone, "frozen")).player);
+      };
+      await playerIn(joinByPhone, "lighthouse", isHealthy);
+      await cluster.play(huntOf("frozen", { frozen_at: new Date(Date.now() + 1000).toISOString() }));
+      const screen = await visit(stage, await stage.screen(), "/screen/frozen");
+      await screen.getByText("Leaderboard frozen").waitFor();
+      await screen.locator(".board").getByText("Faraway").waitFor();
+
+      await Promise.all(victims.map((node) => cluster.kill(node)));
+      await anna.find("old-mill");
+      for (const { path } of [rude, cad]) await home.ask("DELETE", path);
+      await waitUntil("neighbours without the erased player", async () => (await besideBen()) === "Ben");
+      await screen.getByText("Some scores are missing for now").waitFor();
+      await screen.locator(".board").getByText("Rude").waitFor({ state: "detached" });
+      assert.match(await screen.locator(".board").innerText(), /^1\s+Mia\s+30\s+2\s+Anna\s+1\b/);
+      await stage.picture(screen, "screen-partial");
+      await eventually(phone, phone.getByText("Some scores are missing for now."));
+      assert.doesNotMatch(await phone.locator(".neighbours").innerText(), /Rude|Faraway/);
+      await stage.picture(phone, "play-partial", { fullPage: true });
+
+      await publishFromEditor(stage);
+      await changeWithCairnctl(cluster, lost);
+      await endAndReveal(stage);
+      await screen.getByText("Counting the final scores").waitFor();
+      await Promise.all(victims.map((node) => node.start(home.peer, node.peer)));
+      await screen.locator(".podium .first", { hasText: "Mia" }).waitFor();
+    }),
+};
