@@ -82,7 +82,7 @@ EXAMPLES = {
     "refused": [{**REFUSED, "unchanged": True}, {**REFUSED, "unchanged": False}, OK],
     "no_leader": [response(503, code="no_leader"), OK, SILENT, REFUSED],
     "unready": [UNAVAILABLE, OK],
-    "unready_if_replica": [UNAVAILABLE, OK, {**UNAVAILABLE, "node": "n4"}],
+    "unready_if_replica": [UNAVAILABLE, OK, {**SILENT, "node": "n4"}],
 }
 
 
@@ -136,6 +136,13 @@ class Cells(unittest.TestCase):
 
     def test_a_row_that_may_fail_must_succeed_sometimes(self) -> None:
         self.assertIn("never succeeded", check(outage("R", join_limited=FULL))[0][0])
+
+    def test_a_node_without_a_lost_group_must_mostly_be_ready(self) -> None:
+        for statuses, violations in (((200, 503, 200), 0), ((503, 200, 503), 1)):
+            fault = outage("R")
+            ready = next(one for one in fault["probes"] if one["operation"] == "ready")
+            fault["probes"] += [{**ready, "node": "n4", "status": status} for status in statuses]
+            self.assertEqual(len(check(fault)[0]), violations)
 
     def test_a_live_board_must_be_current(self) -> None:
         self.assertTrue(check(outage("R", board=board([1], epoch="9")))[0])

@@ -123,10 +123,10 @@ def is_in_force(probe: Probe) -> bool:
                for one in effect.get("results", [{}]))
 
 
-def unready_if_replica(probe: Probe) -> bool:
+def is_at_lost_group(probe: Probe) -> bool:
     groups = [probe.lost["voters"][number] for number in probe.lost["ranges"]]
     groups += [probe.lost["system"]] if "S" in probe.lost["fault"] else []
-    return probe.status == (503 if any(probe.record["node"] in voters for voters in groups) else 200)
+    return any(probe.record["node"] in voters for voters in groups)
 
 
 EXPECTATIONS: dict[str, Callable[[Probe], bool]] = {
@@ -149,7 +149,7 @@ EXPECTATIONS: dict[str, Callable[[Probe], bool]] = {
     "refused": lambda probe: probe.is_error(503, "ranges_unavailable") and probe.record["unchanged"],
     "no_leader": lambda probe: probe.is_error(503, "no_leader") or probe.is_error(504, "unknown"),
     "unready": lambda probe: probe.status == 503,
-    "unready_if_replica": unready_if_replica,
+    "unready_if_replica": lambda probe: probe.status == 503 or (probe.status == 200 and not is_at_lost_group(probe)),
 }
 
 
@@ -206,6 +206,15 @@ class Outage:
             if expectation in SOMETIMES and own and not any(map(works, own)):
                 timed.add("contained", f"{self.name}, {self._title(operation)} never succeeded")
 
+    def check_others_ready(self, timed: Findings) -> None:
+        """While a range is lost, the strict check also fails for the moment in which a node gets a new replica."""
+        ready: Counter[str] = Counter()
+        for probe in self.probes:
+            if self.expectations[probe.record["operation"]] == "unready_if_replica" and not is_at_lost_group(probe):
+                ready[probe.record["node"]] += 1 if probe.status == 200 else -1
+        for node in (node for node, surplus in ready.items() if surplus < 0):
+            timed.add("contained", f"{self.name}, {node} holds no lost group, but was mostly not ready")
+
     def healthy_actions(self, ranges: dict[str, int], from_us: int, until_us: int) -> list[Json]:
         """Of the simulated players. A player whose range is unknown never got a result, and counts."""
         return [line for line in self.evidence.history if "phase" not in line
@@ -236,6 +245,7 @@ class Outage:
 
     def check(self, ranges: dict[str, int], findings: Findings, timed: Findings) -> Json:
         self.check_probes(findings, timed)
+        self.check_others_ready(timed)
         played = self.healthy_actions(ranges, self.from_us, self.until_us) if self.lost["fault"] != "M" else []
         errors = [line for line in played if self.had_error(line)]
         for line in errors:
