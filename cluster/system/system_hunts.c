@@ -80,6 +80,11 @@ const struct hunt_version *hunt_version(const struct hunt *hunt, uint32_t versio
     return NULL;
 }
 
+uint64_t hunt_removal_epoch(const struct hunt *hunt)
+{
+    return hunt->deleted_in != 0 ? hunt->deleted_in : hunt->ended_from;
+}
+
 uint64_t hunt_version_takeover(const struct hunt_version *version)
 {
     return version->confirmed_from > version->active_from_epoch ? version->confirmed_from
@@ -349,6 +354,8 @@ enum status system_hunts_decide(struct system_state *state, const struct record 
         hunt_quota_begin(state, hunt);
         if (state->rules >= LEVEL_VERSIONS)
             await_ranges(hunt, version);
+        if (state->rules >= LEVEL_VERSIONS && hunt->ended_from != 0)
+            hunt->deleted_in = epoch_of(record->stamp, state->settings.epoch_ms);
     } else {
         version->state = VERSION_CANCELLED;
     }

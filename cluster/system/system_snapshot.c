@@ -19,7 +19,7 @@
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
      2 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES + ORGANISER_BYTES +                 \
-     HUNT_VERSIONS_KEPT * (AMENDMENT_BYTES + 4 + 8) + TREASURE_NUMBERS_MAX * 8)
+     HUNT_VERSIONS_KEPT * (AMENDMENT_BYTES + 4 + 8) + TREASURE_NUMBERS_MAX * 8 + 8)
 
 /* Member fields added by level 3. */
 static void put_member_states(const struct system_state *state, struct writer *writer)
@@ -163,6 +163,7 @@ static void put_rollouts(struct writer *writer, const struct hunt *hunt)
     }
     for (uint16_t i = 0; i < hunt->names.count; i++)
         put_u64(writer, hunt->first_epochs[i]);
+    put_u64(writer, hunt->deleted_in);
 }
 
 static bool take_rollouts(struct reader *reader, struct hunt *hunt)
@@ -175,6 +176,7 @@ static bool take_rollouts(struct reader *reader, struct hunt *hunt)
     }
     for (uint16_t i = 0; i < hunt->names.count; i++)
         hunt->first_epochs[i] = take_u64(reader);
+    hunt->deleted_in = take_u64(reader);
     return reader_ok(reader);
 }
 

@@ -59,7 +59,8 @@ struct hunt {
     struct hunt_pause pause;
     char message[MESSAGE_BYTES_MAX + 1]; /* to the players; "": none */
     uint64_t ended_from;                 /* epoch from which it is deleted; 0: not deleted */
-    bool freed;                          /* purged; its number can be reused */
+    uint64_t deleted_in; /* from LEVEL_VERSIONS on: the epoch in which that was decided; else 0 */
+    bool freed;          /* purged; its number can be reused */
     /* From level 4 on, with `join.max`: each range's join quota. Quotas only grow, so a stale copy
      * admits fewer players (hunt_quota.c). */
     uint32_t places[RANGES_MAX];
@@ -127,6 +128,10 @@ const struct hunt *system_state_hunt(const struct system_state *state, uint32_t 
 bool system_state_has_capacity(const struct system_state *state);
 /* Does not find deleted hunts. */
 const struct hunt *system_state_find_hunt(const struct system_state *state, const char *name);
+
+/* Returns the epoch that identifies a deleted hunt's removal for purges and backups. It is at most
+ * two after the one in which the deletion was acknowledged. */
+uint64_t hunt_removal_epoch(const struct hunt *hunt);
 
 /* Returns true if every upload of the hunt was cancelled. It keeps its number until deleted. */
 bool hunt_cancelled(const struct hunt *hunt);

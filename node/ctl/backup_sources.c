@@ -9,8 +9,8 @@
 #include "node/ctl/backup_parts.h"
 #include "node/ctl/print.h"
 
-/* A deletion takes effect at most this many epochs after the one that was open when it was
- * acknowledged (ranges/range_state.h: a range promises up to the next epoch). */
+/* A deletion's epoch (hunt_removal_epoch) is at most this many after the one that was open when it
+ * was acknowledged. */
 #define DELETION_EPOCHS 3
 
 /* How long a purge may take, in addition to the epochs for which the data is retained. */

@@ -16,6 +16,18 @@ static bool is_young(const struct cluster *cluster, const struct hunt_pause *pau
     return cluster->now.physical_us < pause->since_us + YOUNG_US;
 }
 
+void pausing_requested(struct cluster *cluster, uint16_t hunt)
+{
+    cluster->pausing.report_until_ms[hunt] = cluster_now_ms(cluster) + YOUNG_US / 1000;
+}
+
+/* A node that got the system state as a whole has seen no request. */
+static bool is_awaited(const struct cluster *cluster, const struct hunt *hunt)
+{
+    return is_young(cluster, &hunt->pause) ||
+           cluster_now_ms(cluster) < cluster->pausing.report_until_ms[hunt->number];
+}
+
 /* A pause whose end is scheduled still counts until then. */
 void pausing_catch_up(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt)
 {
@@ -54,7 +66,7 @@ void pausing_tick_range(struct cluster *cluster, struct range_replica *local)
         pausing_catch_up(cluster, local, hunt);
         if (due && hunt->ended_from == 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH &&
             range_state_pause(local->state, hunt->number) >= hunt->pause.number &&
-            is_young(cluster, &hunt->pause) && cluster_has_capacity(cluster)) {
+            is_awaited(cluster, hunt) && cluster_has_capacity(cluster)) {
             report(cluster, local, hunt);
             local->pauses_due_ms = now_ms + REPORT_MS;
         }
@@ -80,7 +92,8 @@ void pausing_received(struct cluster *cluster, const struct paused_message *mess
     reports->taken[message->range] = true;
 }
 
-/* An old pause is not reported any more, so assume that every range with a leader has it. */
+/* Earlier releases do not report an old pause when it is repeated. While they may run, assume that
+ * every range with a leader has it. */
 bool pausing_lacks(const struct cluster *cluster, uint16_t number, uint32_t range)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, number);
@@ -88,7 +101,8 @@ bool pausing_lacks(const struct cluster *cluster, uint16_t number, uint32_t rang
     if (reports != NULL && reports->number == hunt->pause.number && reports->taken[range])
         return false;
     const uint64_t leader = cluster_range_leader(cluster, range);
-    return is_young(cluster, &hunt->pause) || leader == 0 || membership_gone(cluster, leader);
+    return cluster_level(cluster) >= LEVEL_VERSIONS || is_young(cluster, &hunt->pause) ||
+           leader == 0 || membership_gone(cluster, leader);
 }
 
 void pausing_free(struct cluster *cluster)

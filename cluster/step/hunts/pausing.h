@@ -1,6 +1,6 @@
 /* cluster/step/hunts/pausing.h -- Propagation of a hunt's pause to every range's log. After PAUSE
  * in the system log, each range's leader proposes PAUSED, which takes effect from that record. For
- * YOUNG_US it also reports this to the system group's leader.
+ * YOUNG_US after each request it also reports this to the system group's leader.
  *
  * A leaderless range does not block the pause: the reply lists it, and its next leader proposes
  * PAUSED. A new version ends the pause (rollout.h). */
@@ -25,9 +25,13 @@ struct pause_reports {
 
 struct pausing {
     struct pause_reports *reports[HUNTS_MAX]; /* NULL: no reports */
+    uint64_t report_until_ms[HUNTS_MAX];
 };
 
 void pausing_free(struct cluster *cluster);
+
+/* Call on every node when PAUSE has been applied, also for a hunt that was paused already. */
+void pausing_requested(struct cluster *cluster, uint16_t hunt);
 
 /* These run on a range's leader. The second proposes PAUSED if the range lacks the hunt's pause. */
 void pausing_tick_range(struct cluster *cluster, struct range_replica *local);

@@ -188,9 +188,9 @@ static void apply_to(struct cluster *cluster, struct system_state *state,
     system_state_apply(state, entry->data, entry->bytes, ret_change);
     if (ret_change->kind != RECORD_ACTIVATE || ret_change->status != STATUS_OK)
         return;
-    const uint64_t ended_from = system_state_hunt(state, ret_change->hunt)->ended_from;
-    if (ended_from != 0)
-        purge_note(cluster->system_replica, ended_from);
+    const struct hunt *hunt = system_state_hunt(state, ret_change->hunt);
+    if (hunt->ended_from != 0)
+        purge_note(cluster->system_replica, hunt_removal_epoch(hunt));
 }
 
 /* Tells the modules that depend on a change of `cluster->system`. */
@@ -201,6 +201,8 @@ static void react(struct cluster *cluster, const struct system_change *change)
         members_changed(cluster);
     if (change->kind == RECORD_PLACE || change->kind == RECORD_GONE)
         grow_replicas_due(cluster);
+    if (change->kind == RECORD_PAUSE && change->status == STATUS_OK)
+        pausing_requested(cluster, change->hunt);
     if (change->kind == RECORD_LEVEL && change->status == STATUS_OK)
         cluster_note(cluster, NOTE_INFO, "the cluster's level is %u now", cluster_level(cluster));
 }

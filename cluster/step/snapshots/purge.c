@@ -74,7 +74,7 @@ static void note_system(struct local_replica *replica, const struct system_state
 {
     for (uint32_t i = 0; i < system_state_hunts(state); i++) {
         if (is_retained(system_state_hunt(state, i)))
-            purge_note(replica, system_state_hunt(state, i)->ended_from);
+            purge_note(replica, hunt_removal_epoch(system_state_hunt(state, i)));
     }
 }
 
@@ -127,8 +127,8 @@ static uint64_t system_first_stale(const struct system_state *state)
     uint64_t first = NOTHING_STALE;
     for (uint32_t i = 0; i < system_state_hunts(state); i++) {
         const struct hunt *hunt = system_state_hunt(state, i);
-        if (is_retained(hunt) && hunt->ended_from < first)
-            first = hunt->ended_from;
+        if (is_retained(hunt) && hunt_removal_epoch(hunt) < first)
+            first = hunt_removal_epoch(hunt);
     }
     return first;
 }
