@@ -141,6 +141,9 @@ class Definitions(Case):
         made.pages.pop()
         self.assert_finds("acknowledged but does not exist", made)
 
+    def test_an_editor_who_published_once_proves_little(self) -> None:
+        self.assertTrue(Versions(published(editor=1), Findings()).proves_little())
+
     def test_only_a_retried_publication_may_create_another_version(self) -> None:
         for tries in (1, 2):
             made = published(tries=tries)
@@ -167,15 +170,20 @@ class Pauses(Case):
             after = extended(hunt, since_us, by_us, level)
             self.assertEqual((after.closes_us, after.late_us), expected)
 
-    def test_frozen_epoch_may_differ_only_while_a_freeze_that_had_begun_is_postponed(self) -> None:
-        for frozen, moved, named, findings in (("01:37", "01:42", "96", 0), ("01:37", "01:42", "95", 1),
-                                               ("03:00", "03:05", "179", 1)):
+    def test_frozen_epoch_is_open_to_doubt_only_before_the_freeze_or_if_it_was_postponed_after_it_began(self) -> None:
+        for frozen, moved, epoch, asked_s, allowed in (
+                ("01:37", "01:42", 97, 98, {96, None}), ("01:37", "01:42", 110, 111, {96, 101}),
+                ("03:00", "03:05", 179, 200, {None}), ("03:00", "03:05", 184, 200, {184}),
+                ("03:00.9", "03:05.9", 184, 185, {184, None})):
             pages = [version(1, 1, frozen_at=f"1970-01-01T00:{frozen}Z"),
                      version(2, 100, frozen_at=f"1970-01-01T00:{moved}Z")]
-            found, board = Findings(), {"epoch": "97", "state": "complete", "entries": []}
-            views.complete_boards([{"node": "n1", "body": body} for body in (board, {**board, "frozen_epoch": named})],
-                                  found, Versions(resumed([], pages), found).moved_freezes())
-            self.assertEqual(found.total, findings, found.examples)
+            versions = Versions(resumed([], pages), Findings())
+            for named in (None, 96, 101, 179, 184):
+                findings, body = Findings(), {"epoch": str(epoch), "state": "complete"}
+                body |= {"frozen_epoch": str(named)} if named else {}
+                views.check_frozen_epochs([{"node": "n1", "asked_us": asked_s * SECOND, "body": body}], versions,
+                                          findings)
+                self.assertEqual(findings.total == 0, named in allowed, (frozen, epoch, named))
 
     def test_a_rejection_of_a_single_attempt_is_final(self) -> None:
         held = claim("anna", 0, 97, FIRST, outcome="not_open", why="paused")

@@ -55,6 +55,7 @@ def proves_little(evidence: Evidence, replay: Replay) -> list[str]:
     if evidence.run["faults"] and all(fault.get("skipped") for fault in evidence.run["faults"]):
         reasons.append("this machine can inject none of the faults")
     reasons += replay.hand.proves_little() if evidence.run.get("organiser") else []
+    reasons += replay.hand.versions.proves_little()
     reasons += [f"the archives are incomplete: {one['why']}" for one in evidence.run.get("replayed", {}).get("missing", [])]
     if replay.hunt.route and (missed := [path for path in PATHS if not replay.paths[path]]):
         reasons.append(f"no claim took these paths through the rules: {', '.join(missed)}")

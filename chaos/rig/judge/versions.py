@@ -7,12 +7,15 @@ until it hears of the new one."""
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
+from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json
 from judge.fairness import RECOVERY_US, undone_us
 from judge.findings import Findings
 from judge.rules import Hunt
 
+FROZEN_EPOCH_LEVEL = 7  # earlier releases omit the member
 VERSIONS_LEVEL = 12
+PUBLICATIONS_MIN = 2
 LATE_MAX_US = 86400 * 1000000  # the limit of `late_ms`
 
 
@@ -175,8 +178,20 @@ class Versions:
             supplies[treasure.id] = max(treasure.supply, supplies.get(treasure.id, 0))
         return supplies
 
-    def moved_freezes(self) -> set[int]:
-        """The last public epochs before and after a version that postponed a freeze which some node had seen begin."""
-        return {frozen_us // self.epoch_us - 1 for old, new in zip(self.hunts, self.hunts[1:])
-                if old.frozen_us and new.frozen_us and old.frozen_us != new.frozen_us
-                and old.frozen_us <= new.active_us + self.epoch_us for frozen_us in (old.frozen_us, new.frozen_us)}
+    def frozen_epochs(self, epoch: int, asked_us: int) -> set[int | None]:
+        """The values of `frozen_epoch` that the board of this epoch may have when it is asked for by number. There is
+        more than one only until `frozen_at` has passed, or if a pause postponed a freeze that had begun."""
+        hunts = [old for old, new in zip(self.hunts, self.hunts[1:])
+                 if (old.frozen_us or 0) <= new.active_us + self.epoch_us] + self.hunts[-1:]
+        values: set[int | None] = set() if self.level >= FROZEN_EPOCH_LEVEL else {None}
+        for hunt in hunts:
+            if hunt.frozen_us is None or epoch < (last := hunt.frozen_us // self.epoch_us - 1):
+                values.add(None)
+            else:
+                values |= {last} if asked_us >= hunt.frozen_us + OFF_US else {last, None}
+        return values
+
+    def proves_little(self) -> list[str]:
+        published = sum(order["body"]["what"] == "publish" for order in self.orders)
+        too_few = self.run.get("editor") and published < PUBLICATIONS_MIN
+        return [f"the editor published only {published} versions"] if too_few else []

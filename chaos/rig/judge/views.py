@@ -1,7 +1,5 @@
 """What nodes show beside answers: it is the same on all of them, and stays as it is."""
 
-from collections.abc import Collection
-
 from judge.evidence import Evidence, Json
 from judge.findings import Findings
 from judge.versions import Versions
@@ -45,12 +43,12 @@ def check_epochs(pages: list[Json], findings: Findings) -> None:
                              nodes=(first[1]["node"], page["node"]))
 
 
-def complete_boards(pages: list[Json], findings: Findings, moved: Collection[int] = ()) -> dict[int, Json]:
-    """One for each epoch; another node, or a later time, shows the same. moved: the values that `frozen_epoch` had
-    while a freeze that had begun was postponed. A board may then name any of them, or none."""
+def complete_boards(pages: list[Json], findings: Findings) -> dict[int, Json]:
+    """One for each epoch; another node, or a later time, shows the same. `frozen_epoch` depends on the time
+    of the request, so check_frozen_epochs compares it."""
     boards: dict[int, Json] = {}
     for page in pages:
-        body = {key: value for key, value in page["body"].items() if key != "frozen_epoch" or int(value) not in moved}
+        body = {key: value for key, value in page["body"].items() if key != "frozen_epoch"}
         if body["state"] != "complete":
             continue
         first = boards.setdefault(int(body["epoch"]), body)
@@ -59,6 +57,14 @@ def complete_boards(pages: list[Json], findings: Findings, moved: Collection[int
                          f"{page['node']}, or changed later", first=first["entries"][:3],
                          other=body["entries"][:3])
     return boards
+
+
+def check_frozen_epochs(pages: list[Json], versions: Versions, findings: Findings) -> None:
+    for page in (page for page in pages if page["body"]["state"] == "complete"):
+        epoch, named = int(page["body"]["epoch"]), page["body"].get("frozen_epoch")
+        if (named and int(named)) not in (allowed := versions.frozen_epochs(epoch, page["asked_us"])):
+            findings.add("final", f"the board of epoch {epoch} has the wrong frozen_epoch at {page['node']}",
+                         named=named, allowed=list(allowed))
 
 
 def partial_boards(pages: list[Json]) -> dict[int, Json]:
@@ -127,4 +133,5 @@ def check(evidence: Evidence, versions: Versions, findings: Findings) -> dict[in
     check_epochs(evidence.shown("epoch"), findings)
     check_awards(evidence.shown("awards"), versions.highest_supplies(), findings)
     check_proofs(evidence.shown("proof"), findings)
-    return complete_boards(evidence.shown("board"), findings, versions.moved_freezes())
+    check_frozen_epochs(evidence.shown("board"), versions, findings)
+    return complete_boards(evidence.shown("board"), findings)

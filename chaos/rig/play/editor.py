@@ -26,7 +26,7 @@ class Editor(Organiser):
         return None if response is None or response[1].status == 409 else response
 
     def _publish(self) -> None:
-        while (response := self._ask("GET", f"/v1/hunts/{self.hunt}")) is None:
+        while (response := self._ask("GET", f"/v1/hunts/{self.hunt}")) is None or response[1].status != 200:
             if self.over.wait(AGAIN_S):
                 return
         hunt = {key: value for key, value in response[1].value.items() if key not in NOT_INPUT}
