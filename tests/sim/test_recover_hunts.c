@@ -97,6 +97,56 @@ static void a_pending_deletion_completes(void **state)
     play_fini(&play);
 }
 
+/* Recovers after `change`, which the survivor's logs of the ranges lack. */
+static void recover_with_late_ranges(void (*change)(void))
+{
+    uint64_t ends[RANGES];
+    for (uint32_t range = 0; range < RANGES; range++)
+        ends[range] = play_log_end(&play, LEFT, range);
+    change();
+    rig_run(&play.rig, 50);
+    lose_all();
+    for (uint32_t range = 0; range < RANGES; range++)
+        cut_log(range, ends[range] + 1);
+    recover();
+    rig_run(&play.rig, 5 * EPOCH_MS);
+    assert_int_equal(play.rig.error_count, 0);
+}
+
+static void order_deletion(void)
+{
+    (void)delete_hunt();
+}
+
+static void a_deletion_known_only_to_the_system_group_completes(void **state)
+{
+    (void)state;
+    begin_at(0);
+    recover_with_late_ranges(order_deletion);
+    assert_null(system_state_find_hunt(system_left(), "harbour"));
+    assert_int_equal(players_left(), 0);
+    play_fini(&play);
+}
+
+static void raise_supply(void)
+{
+    play_define(&play, play_hunt(3));
+}
+
+static void a_version_known_only_to_the_system_group_reaches_every_range(void **state)
+{
+    (void)state;
+    begin_at(0);
+    recover_with_late_ranges(raise_supply);
+    for (uint32_t range = 0; range < RANGES; range++) {
+        uint32_t version;
+        assert_non_null(engine_definition(play_engine(&play, LEFT, range), PLAY_HUNT, &version));
+        assert_int_equal(version, 2);
+    }
+    assert_int_equal(players_left(), PLAYERS * RANGES);
+    play_fini(&play);
+}
+
 /* Returns the index of the RESOLVE for this epoch in the survivor's log of a range. */
 static uint64_t resolve_index(uint32_t range, uint64_t epoch)
 {
@@ -234,6 +284,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_pending_deletion_completes),
+        cmocka_unit_test(a_deletion_known_only_to_the_system_group_completes),
+        cmocka_unit_test(a_version_known_only_to_the_system_group_reaches_every_range),
         cmocka_unit_test(an_undecided_deletion_is_cancelled),
         cmocka_unit_test(a_purged_hunt_does_not_reappear),
         cmocka_unit_test(a_hunt_deleted_only_in_the_ranges_stays_deleted),

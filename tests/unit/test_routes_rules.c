@@ -314,6 +314,25 @@ static void upload_failures_map_to_problems(void **state)
     assert_non_null(strstr(reply.head, "\r\nRetry-After: 1"));
 }
 
+static void a_version_that_a_range_lacks_succeeds_only_with_allow_missing(void **state)
+{
+    struct stage *stage = *state;
+    static const uint32_t missing[] = {1};
+    const struct effect defined = {
+        .kind = EFFECT_DEFINED,
+        .defined = {.status = STATUS_OK, .version = 7, .missing = missing, .missing_count = 1}};
+    stage->node.defined = &defined;
+    put_hunt(stage, "/v1/hunts/quay", HUNT);
+    assert_problem(504, "unknown", "");
+    assert_non_null(strstr(reply.body, "\"version\":7"));
+    assert_non_null(strstr(reply.body, "\"missing_ranges\":[1]"));
+    put_hunt(stage, "/v1/hunts/quay?allow_missing=true", HUNT);
+    assert_status(200);
+    assert_non_null(strstr(reply.body, "\"version\":7"));
+    assert_non_null(strstr(reply.body, "\"missing_ranges\":[1]"));
+    stage->node.defined = NULL;
+}
+
 static void ignore_reply(void *context, const struct effect *defined)
 {
     (void)context;
@@ -348,6 +367,7 @@ int main(void)
         TEST(a_hunt_is_active_at_most_two_epochs_after_the_answer),
         TEST(a_cluster_has_sixty_four_hunts),
         TEST(upload_failures_map_to_problems),
+        TEST(a_version_that_a_range_lacks_succeeds_only_with_allow_missing),
         TEST(an_upload_that_expires_during_its_rollout_has_an_unknown_outcome),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
