@@ -89,10 +89,11 @@ static bool is_well(const struct world *world, const struct node *node)
            !directories_old(world, node);
 }
 
-/* Without a replica of the system group, a node starts only once it has a copy of the state. */
+/* A node starts only once it has the system state, for which it may need another node. */
 static bool takes_part(const struct world *world, const struct node *node)
 {
-    const bool may_wait = world->moves.happen || world->rough.grows;
+    const bool may_wait =
+        world->moves.happen || world->rough.grows || world->rough.every_us[FAULT_SYSTEM_CUT] != 0;
     return is_well(world, node) && node->stopping_us == 0 &&
            (!may_wait || (cluster_settings(node->core) != NULL && cluster_may_use_id(node->core)));
 }

@@ -157,8 +157,13 @@ static void fill(struct world *world)
     node->full_until_us = world->now_us + rng_between(&world->rough.rng, 500000, 10000000);
 }
 
+/* One node at a time, so that hunts can usually change meanwhile. */
 static void cut_system(struct world *world)
 {
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if (world->nodes[i].system_cut_until_us > world->now_us)
+            return;
+    }
     struct node *node = any_node(world);
     node->system_cut_until_us = world->now_us + rng_between(&world->rough.rng, 200000, 6000000);
     world_trace(world, "n%u: cut off from the system state until %u ms", node->number + 1,
