@@ -80,10 +80,8 @@ static void drain_and_undrain(void (*check)(uint32_t node))
     assert_true(replicas_on(LAST) > 0);
 }
 
-static int begin(void **state)
+static void found(void)
 {
-    (void)state;
-    rig_init_empty(&rig, NODES, RANGES, EPOCH_MS);
     rig.settings.replicas = 3;
     rig.spread_after_ms = SPREAD_AFTER_MS;
     rig_found(&rig, 1);
@@ -91,6 +89,23 @@ static int begin(void **state)
     for (uint32_t node = 1; node < NODES; node++)
         rig_join(&rig, node, 0);
     rig_run(&rig, MOVES_MS);
+}
+
+static int begin(void **state)
+{
+    (void)state;
+    rig_init_empty(&rig, NODES, RANGES, EPOCH_MS);
+    found();
+    return 0;
+}
+
+/* Dead nodes are replaced before the planner knows that their ranges have no leader. */
+static int begin_replacing_soon(void **state)
+{
+    (void)state;
+    rig_init_empty(&rig, NODES, RANGES, EPOCH_MS);
+    rig.settings.replace_after_ms = 1000;
+    found();
     return 0;
 }
 
@@ -163,6 +178,41 @@ static void a_node_without_a_quorum_does_not_wait_for_a_leader(void **state)
     assert_false(stays_ready(0));
 }
 
+#define NOTICED_MS 5000 /* the availability table holds from then on */
+
+static void a_node_that_is_cut_off_soon_takes_no_traffic_and_marks_its_reads(void **state)
+{
+    (void)state;
+    const char *reason;
+    set_state(LAST, MEMBER_STATE_DRAINING);
+    rig_run(&rig, MOVES_MS);
+    rig.nodes[LAST].deaf = rig.nodes[LAST].mute = true;
+    rig_run(&rig, NOTICED_MS);
+    assert_false(cluster_takes_traffic(rig.nodes[LAST].core, &reason));
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_true(cluster_behind_since_ms(rig.nodes[LAST].core, range) != 0);
+}
+
+static void stale_reads_go_to_the_replica_that_has_the_data(void **state)
+{
+    (void)state;
+    uint32_t outside = 0, empty_replicas = 0;
+    while (cluster_voters(rig.nodes[outside].core, GROUP_SYSTEM) > 0)
+        outside++;
+    const uint32_t asked = (outside + 2) % NODES, other = (outside + 3) % NODES;
+    rig_off(&rig, outside);
+    rig_off(&rig, (outside + 1) % NODES);
+    rig_run(&rig, MOVES_MS);
+    const struct cluster *core = rig.nodes[asked].core;
+    for (uint32_t range = 0; range < RANGES; range++) {
+        if (cluster_range_state(core, range) == NULL || cluster_applied(core, range) > 0)
+            continue;
+        empty_replicas++;
+        assert_int_equal(cluster_range_holder(core, range), rig.members[other].id);
+    }
+    assert_true(empty_replicas > 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 
 int main(void)
@@ -174,6 +224,9 @@ int main(void)
         TEST(a_restarted_node_is_not_ready_before_it_has_caught_up),
         TEST(a_node_is_not_ready_if_a_group_stays_without_a_leader),
         TEST(a_node_that_is_cut_off_is_not_ready),
+        TEST(a_node_that_is_cut_off_soon_takes_no_traffic_and_marks_its_reads),
+        cmocka_unit_test_setup_teardown(stale_reads_go_to_the_replica_that_has_the_data,
+                                        begin_replacing_soon, end),
         TEST(a_node_without_a_quorum_does_not_wait_for_a_leader),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

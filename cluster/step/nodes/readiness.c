@@ -40,12 +40,16 @@ bool cluster_system_caught_up(const struct cluster *cluster)
 
 /* --- Outages ---------------------------------------------------------------------------------- */
 
+/* The failure detector is slow to give up on peers when it hears from none, so silence counts too.
+ */
 static bool sees_majority(const struct cluster *cluster)
 {
     const uint32_t count = system_state_members(cluster->system);
     uint32_t live = 0;
-    for (uint32_t i = 0; i < count; i++)
-        live += !membership_gone(cluster, system_state_member(cluster->system, i)->id);
+    for (uint32_t i = 0; i < count; i++) {
+        const uint64_t node = system_state_member(cluster->system, i)->id;
+        live += !membership_gone(cluster, node) && !membership_silent(cluster, node);
+    }
     return 2 * live > count;
 }
 
@@ -152,6 +156,15 @@ bool cluster_stays_ready(const struct cluster *cluster, const char **ret_reason)
     return is_ready(cluster, tolerant ? TOLERATE_FAILOVERS : TOLERATE_NOTHING, ret_reason);
 }
 
+static bool reaches_any_range(const struct cluster *cluster)
+{
+    for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++) {
+        if (!cluster_range_lost(cluster, range))
+            return true;
+    }
+    return false;
+}
+
 bool cluster_takes_traffic(const struct cluster *cluster, const char **ret_reason)
 {
     if (!cluster->readiness.was_ready)
@@ -159,9 +172,6 @@ bool cluster_takes_traffic(const struct cluster *cluster, const char **ret_reaso
     if (sees_majority(cluster))
         return is_ready(cluster, TOLERATE_OUTAGES, ret_reason);
     /* A node without replicas passes the other checks even when it is cut off. */
-    struct cluster_health health;
-    cluster_health(cluster, &health);
     *ret_reason = "this node reaches neither a majority of the members nor a quorum of any range";
-    return health.ranges_stalled < cluster_settings(cluster)->ranges &&
-           cluster_stays_ready(cluster, ret_reason);
+    return reaches_any_range(cluster) && cluster_stays_ready(cluster, ret_reason);
 }

@@ -112,7 +112,8 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
     CHECK(command->bytes >= ENTER_NAME_AT);
-    if (hunt == NULL)
+    /* Without a version, this node's state would say that the hunt has no limit. */
+    if (hunt == NULL || hunt_newest_active(hunt) == NULL)
         return JOIN_QUOTA_PENDING;
     const struct entrance *entrance = hunt_entrance(hunt);
     const uint32_t vacant = count_free(cluster, local, hunt);

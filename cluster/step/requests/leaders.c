@@ -91,8 +91,11 @@ uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range)
     /* Without a local replica the route cache is updated only by responses and may be stale, so
      * prefer gossip. */
     const bool here = replicas_group(cluster, range) != NULL;
-    if (here && cluster_behind_since_ms(cluster, range) != 0)
+    if (cluster_applied(cluster, range) > 0 && cluster_behind_since_ms(cluster, range) != 0)
         return cluster->config.node;
+    /* Replicas that were placed during the outage are empty, so ask the oldest. */
+    if (cluster_range_lost(cluster, range))
+        return leaders_live_holder(cluster, range, 0);
     const uint64_t hinted = here ? 0 : membership_hint(cluster, range);
     return hinted != 0 ? hinted : find_holder(cluster, range);
 }

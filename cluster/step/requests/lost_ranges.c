@@ -13,7 +13,7 @@ static bool responds(const struct cluster *cluster, uint64_t node)
 }
 
 /* A local replica hears its leader directly, which outweighs any rumour. */
-static bool has_leader(const struct cluster *cluster, uint32_t range)
+bool lost_ranges_has_leader(const struct cluster *cluster, uint32_t range)
 {
     const struct group *group = replicas_group(cluster, range);
     const uint64_t leader = cluster_range_live_leader(cluster, range);
@@ -23,7 +23,7 @@ static bool has_leader(const struct cluster *cluster, uint32_t range)
 
 static bool is_reachable(const struct cluster *cluster, uint32_t range)
 {
-    if (has_leader(cluster, range))
+    if (lost_ranges_has_leader(cluster, range))
         return true;
     uint64_t voters[REPLICA_SET_MAX];
     const uint32_t count = health_voters(cluster, range, voters);

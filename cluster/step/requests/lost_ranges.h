@@ -8,6 +8,7 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_LOST_RANGES_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_LOST_RANGES_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
@@ -19,5 +20,8 @@ struct lost_ranges {
 };
 
 void lost_ranges_tick(struct cluster *cluster);
+
+/* Returns true if this node knows a leader of the range that seems to respond. */
+bool lost_ranges_has_leader(const struct cluster *cluster, uint32_t range);
 
 #endif
