@@ -1,6 +1,7 @@
 cairn_library(cairn_sim SYSTEM
     LINKS cairn_engine_checks cairn_proto m
     SOURCES
+        availability.c
         delays.c
         disk.c
         disk_snapshot.c
@@ -49,6 +50,7 @@ cairn_library(cairn_sim SYSTEM
         world_frozen.c
         world_hunt_commands.c
         world_hunts.c
+        world_lasting.c
         world_levels.c
         world_lies.c
         world_links.c
@@ -59,14 +61,19 @@ cairn_library(cairn_sim SYSTEM
         world_outages.c
         world_play.c
         world_player_commands.c
+        world_probes.c
+        world_probes_changes.c
         world_quotas.c
         world_regions.c
+        world_rush.c
         world_snapshot.c
         world_stops.c
         world_system_reads.c
         world_thief.c
         world_versions.c
         world_what_if.c)
+set_property(SOURCE availability.c APPEND PROPERTY COMPILE_DEFINITIONS
+    AVAILABILITY_PATH="${PROJECT_SOURCE_DIR}/chaos/availability.tsv")
 
 # An object rather than a member of the archive, since nothing refers to its constructor.
 add_library(cairn_sim_memory OBJECT)

@@ -25,6 +25,7 @@ struct options {
     uint32_t nodes, seconds;
     bool json, trace, plain, routes;
     uint32_t level;
+    enum world_outage outage;
     uint32_t members;                 /* 0: simulate whole clusters */
     struct exchange_options exchange; /* unused if its `nodes` is 0 */
 };
@@ -54,6 +55,10 @@ static const struct argp_option choices[] = {
      "Also generate codes, answers, routes, groups and late claims, once the level allows them", 0},
     {"level", 'l', "N", 0,
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
+    {"outage", 'o', "KIND", 0,
+     "The lasting outage to aim for: none, range, system, both, minority or system-state (default: "
+     "drawn from the seed)",
+     0},
     {"trace", 'T', NULL, 0, "Print a trace of the run", 0},
     {"json", 'j', NULL, 0, "Print the report as one JSON object", 0},
     {NULL, 0, NULL, 0, "Membership benchmark:", 1},
@@ -74,6 +79,20 @@ static const struct argp_option choices[] = {
      "Bandwidth of each node in Mbit/s, in each direction (default: 1000)", 2},
     {0},
 };
+
+static const char *const outage_names[OUTAGE_KINDS] = {
+    [OUTAGE_NONE] = "none", [OUTAGE_R] = "range",    [OUTAGE_S] = "system",
+    [OUTAGE_RS] = "both",   [OUTAGE_M] = "minority", [OUTAGE_DEAF] = "system-state"};
+
+static enum world_outage parse_outage(const char *text, struct argp_state *state)
+{
+    for (enum world_outage kind = OUTAGE_NONE; kind < OUTAGE_KINDS; kind++) {
+        if (strcmp(text, outage_names[kind]) == 0)
+            return kind;
+    }
+    argp_error(state, "unknown outage '%s'", text);
+    return OUTAGE_NONE;
+}
 
 static error_t parse_exchange(int key, const char *text, struct argp_state *state)
 {
@@ -123,6 +142,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case 'l':
         options->level = (uint32_t)option_number(text, 1, RULES_NEWEST, state);
+        return 0;
+    case 'o':
+        options->outage = parse_outage(text, state);
         return 0;
     case 'j':
         options->json = true;
@@ -195,6 +217,10 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->settled_lost += report->settled_lost;
     total->leaderless_us = longer(total->leaderless_us, report->leaderless_us);
     total->waited_us = longer(total->waited_us, report->waited_us);
+    total->probes += report->probes;
+    total->rose_in_rollout += report->rose_in_rollout;
+    for (int i = 0; i < OUTAGE_KINDS; i++)
+        total->lasting[i] += report->lasting[i];
     for (int i = 0; i < OUTCOME_COUNT; i++)
         total->outcomes[i] += report->outcomes[i];
 }
@@ -213,6 +239,7 @@ static int work(const struct options *options, struct board *board, uint32_t wor
             .codes = options->routes && (options->level == 0 || options->level >= LEVEL_ROUTES),
             .routes = options->routes,
             .level = options->level,
+            .outage = options->outage,
         };
         board->at[worker].seed = world.seed;
         board->at[worker].running = true;
@@ -328,6 +355,15 @@ static void print_outcomes(const struct world_report *total)
         (unsigned long long)(total->waited_us / 1000));
 }
 
+static void print_lasting(const struct world_report *total)
+{
+    (void)printf("  lasting outages:");
+    for (int i = OUTAGE_R; i < OUTAGE_KINDS; i++)
+        (void)printf(" %s %llu", outage_names[i], (unsigned long long)total->lasting[i]);
+    (void)printf("; probes %llu; upgrades during a publication %llu\n",
+                 (unsigned long long)total->probes, (unsigned long long)total->rose_in_rollout);
+}
+
 static void print_text(const struct options *options, const struct world_report *total)
 {
     (void)printf(
@@ -414,6 +450,7 @@ int main(int argc, char **argv)
         .seeds = 1,
         .nodes = 1,
         .seconds = 30,
+        .outage = OUTAGE_ANY,
         .exchange = {.players = 1000000, .latency_us = 500, .megabits = 1000},
     };
     const struct argp argp = {
@@ -438,6 +475,7 @@ int main(int argc, char **argv)
     else if (passed) {
         print_text(&options, &total);
         print_outcomes(&total);
+        print_lasting(&total);
     }
     return passed ? 0 : 1;
 }

@@ -154,7 +154,9 @@ static void worlds_age_their_clusters(void **state)
     struct world_report sum = {0};
     for (uint64_t seed = 1;
          sum.recreated == 0 || sum.retired == 0 || sum.full_restarts == 0 || sum.outages == 0 ||
-         sum.small_caps == 0 || sum.outdated_events == 0 || sum.versions_max <= HUNT_VERSIONS_KEPT;
+         sum.small_caps == 0 || sum.stops == 0 || sum.backups == 0 || sum.organisers == 0 ||
+         sum.outdated_results == 0 || sum.rose_in_rollout == 0 || sum.outdated_events == 0 ||
+         sum.versions_max <= HUNT_VERSIONS_KEPT;
          seed++) {
         assert_true(seed <= 100);
         const struct world_options options = {.seed = seed, .nodes = 4, .seconds = 20};
@@ -167,9 +169,33 @@ static void worlds_age_their_clusters(void **state)
         sum.full_restarts += report.full_restarts;
         sum.outages += report.outages;
         sum.small_caps += report.small_caps;
+        sum.stops += report.stops;
+        sum.backups += report.backups;
+        sum.organisers += report.organisers;
+        sum.outdated_results += report.outdated_results;
+        sum.rose_in_rollout += report.rose_in_rollout;
         sum.outdated_events += report.outdated_events;
         if (report.versions_max > sum.versions_max)
             sum.versions_max = report.versions_max;
+    }
+}
+
+/* The placement may not allow an outage of the wanted kind, and the world then holds another. */
+static void the_availability_table_holds_in_every_kind_of_outage(void **state)
+{
+    (void)state;
+    for (enum world_outage kind = OUTAGE_R; kind < OUTAGE_KINDS; kind++) {
+        struct world_report report = {0};
+        for (uint64_t seed = 1; report.lasting[kind] == 0; seed++) {
+            assert_true(seed <= 20);
+            world_run(
+                &(struct world_options){.seed = seed, .nodes = 5, .seconds = 8, .outage = kind},
+                &report);
+            if (report.failed)
+                fail_msg("seed=%llu outage=%d: %s", (unsigned long long)seed, (int)kind,
+                         report.failure);
+        }
+        assert_true(report.probes > 0);
     }
 }
 
@@ -349,6 +375,7 @@ int main(void)
         cmocka_unit_test(requests_in_doubt_take_effect_once),
         cmocka_unit_test(codes_are_judged_alike_everywhere),
         cmocka_unit_test(worlds_age_their_clusters),
+        cmocka_unit_test(the_availability_table_holds_in_every_kind_of_outage),
         cmocka_unit_test(a_seed_is_reproducible),
         cmocka_unit_test(different_seeds_are_different_worlds),
         cmocka_unit_test(a_lost_acknowledged_claim_is_noticed),

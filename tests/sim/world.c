@@ -8,6 +8,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
+#include "cluster/step/state.h"
 #include "tests/sim/world_internal.h"
 #include "tests/sim/world_once.h"
 #include "tests/sim/world_play.h"
@@ -134,6 +135,7 @@ static void found_members(struct world *world)
 static void start(struct world *world)
 {
     draw_climate(world);
+    lasting_draw(world);
     found_members(world);
     faults_draw(world);
     levels_draw(world);
@@ -153,6 +155,7 @@ static void start(struct world *world)
     system_reads_draw(world);
     final_draw(world);
     stops_draw(world);
+    rush_draw(world);
     backups_draw(world);
     world->delays = delays_new(world);
     world->versions = versions_new();
@@ -196,12 +199,13 @@ static uint64_t next_moment(const struct world *world)
     next = earliest(next, earliest(frozen_next_us(world), once_next_us(world)));
     next = earliest(next, earliest(world->backups.next_us, world->quotas.next_us));
     next = earliest(next, world->system_reads.next_us);
-    if (!world->quiet) {
-        next = earliest(next, directories_next_us(world));
+    if (!world->draining) {
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
-        next = earliest(next, earliest(hunts_next_us(world), world->regions.next_us));
+        next = earliest(next, earliest(hunts_next_us(world), world->rush.next_us));
         next = earliest(next, world->files.next_us);
     }
+    if (!world->quiet)
+        next = earliest(next, earliest(directories_next_us(world), world->regions.next_us));
     if (!world->quiet && !directories_hold(world)) {
         next = earliest(next, earliest(world->next_crash_us, faults_next_us(world)));
         next = earliest(next, earliest(outages_next_us(world), world->stops.next_us));
@@ -222,12 +226,14 @@ static void advance(struct world *world)
     if (!world->quiet)
         directories_wake(world);
     moves_wake(world);
-    if (!world->quiet) {
+    if (!world->draining) {
         hunt_commands_wake(world);
         hunts_wake(world);
         files_wake(world);
-        regions_wake(world);
+        rush_wake(world);
     }
+    if (!world->quiet)
+        regions_wake(world);
     if (!world->quiet && !directories_hold(world)) {
         maybe_crash(world);
         faults_wake(world);
@@ -244,7 +250,7 @@ static void advance(struct world *world)
     follower_wake(world);
     frozen_wake(world);
     system_reads_wake(world);
-    if (!world->quiet && !world->report->failed)
+    if (!world->draining && !world->report->failed)
         corrections_wake(world);
     for (uint32_t i = 0; i < world->options.nodes; i++)
         node_wake(world, &world->nodes[i]);
@@ -268,6 +274,13 @@ void world_wait(struct world *world, uint64_t us)
     const uint64_t until_us = world->now_us + us;
     while (!world->report->failed && world->now_us < until_us)
         advance(world);
+}
+
+/* A deleted hunt is freed only once no retained board has it. */
+uint64_t world_healing_us(const struct world *world)
+{
+    return QUIET_US_MAX * regions_snapshot_slowdown(world) +
+           UINT64_C(1000) * (BOARDS_KEPT + 4) * world->settings.epoch_ms;
 }
 
 static bool boards_complete(struct world *world, uint64_t epoch)
@@ -315,12 +328,45 @@ static bool all_ready(const struct world *world)
     return true;
 }
 
-static bool converged(struct world *world, uint64_t epoch)
+/* A node that stepped down for its clock leads again only after a while. */
+static bool clocks_trusted(const struct world *world)
 {
-    return boards_complete(world, epoch) && play_can_read_all(world) && all_served(world) &&
-           all_ready(world) && levels_risen(world) && moves_done(world) &&
-           system_reads_served(world) && versions_why_unfinished(world) == NULL &&
-           follower_caught_up(world, epoch) && final_reached(world, epoch);
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        struct cluster_member members[NODES_MAX];
+        const uint32_t count = cluster_members(world->nodes[i].core, members);
+        for (uint32_t at = 0; at < count; at++) {
+            if (members[at].skewed || members[at].liveness != LIVENESS_ALIVE)
+                return false;
+        }
+    }
+    return true;
+}
+
+static bool transfers_finished(const struct world *world)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if (world->nodes[i].core->snapshot_send.active)
+            return false;
+    }
+    return true;
+}
+
+/* Returns what keeps the cluster from having healed, with this epoch settled, or NULL. */
+static const char *why_unhealed(struct world *world, uint64_t epoch)
+{
+    if (!boards_complete(world, epoch))
+        return "an epoch is not complete and settled on every node";
+    if (!levels_risen(world))
+        return "the level has not risen";
+    if (!all_served(world) || !all_ready(world) || !moves_done(world))
+        return "replicas or leaders are not balanced";
+    if (!system_reads_served(world))
+        return "the system group's leader confirms no read";
+    if (!transfers_finished(world))
+        return "a snapshot transfer has not finished";
+    if (!final_reached(world, epoch))
+        return "a hunt has ended, but its board is not final";
+    return versions_why_unfinished(world);
 }
 
 static void fail_if_not_ready(struct world *world)
@@ -333,56 +379,75 @@ static void fail_if_not_ready(struct world *world)
     }
 }
 
-static void fail_to_converge(struct world *world, uint64_t epoch)
+static void fail_unhealed(struct world *world, uint64_t epoch, const char *otherwise)
 {
     fail_if_not_ready(world);
-    const char *what = "not all events were delivered";
-    if (!boards_complete(world, epoch))
-        what = "an epoch is not complete and settled on every node";
-    else if (!levels_risen(world))
-        what = "the level has not risen";
-    else if (!all_served(world) || !moves_done(world))
-        what = "replicas or leaders are not balanced";
-    else if (versions_why_unfinished(world) != NULL)
-        what = versions_why_unfinished(world);
-    else if (!final_reached(world, epoch))
-        what = "a hunt has ended, but its board is not final";
-    else if (!system_reads_served(world))
-        what = "no read of the system state was confirmed";
-    world_fail(world, "liveness: %s", what);
+    const char *why = world->report->failed ? NULL : why_unhealed(world, epoch);
+    world_fail(world, "liveness: %s", why != NULL ? why : otherwise);
 }
 
-/* Stops the faults, and runs until every request is answered and a later epoch is complete on every
- * node. */
-static void quiet_down(struct world *world)
+static uint64_t recent_epoch(const struct world *world)
+{
+    return world_epoch(world) - 2 -
+           regions_extend_us(world, 500000, 8) / 1000 / world->settings.epoch_ms;
+}
+
+bool world_is_stable(struct world *world)
+{
+    return why_unhealed(world, recent_epoch(world)) == NULL && clocks_trusted(world);
+}
+
+void world_fail_unstable(struct world *world)
+{
+    fail_unhealed(world, recent_epoch(world), "a node is suspected, or a hunt is not published");
+}
+
+static void end_faults(struct world *world)
 {
     world->quiet = world->draining = true;
     world->quiet_us = world->now_us;
     faults_end(world);
     levels_end(world);
     directories_end(world);
-    const uint64_t until = world->now_us + QUIET_US_MAX;
-    while (!world->report->failed && !(clients_quiet(world) && organiser_quiet(world))) {
-        if (world->now_us > until) {
-            const char *what = world->requests != NULL ? "a player's request" : "a hunt upload";
-            fail_if_not_ready(world);
-            world_fail(world, "liveness: %s is still unanswered %llu ms after the last fault",
-                       clients_quiet(world) ? "a player command" : what,
-                       (unsigned long long)(QUIET_US_MAX / 1000));
-            return;
-        }
-        advance(world);
+}
+
+static bool is_drained(struct world *world)
+{
+    return clients_quiet(world) && organiser_quiet(world);
+}
+
+static bool has_risen(struct world *world)
+{
+    return levels_risen(world);
+}
+
+/* The rise to the newest level brings uploads of its own. */
+static void drain(struct world *world)
+{
+    const uint64_t limit_us = QUIET_US_MAX * regions_snapshot_slowdown(world);
+    if (!world_await(world, has_risen, limit_us)) {
+        fail_if_not_ready(world);
+        world_fail(world, "liveness: the level has not risen");
     }
-    quotas_fill(world);
+    if (world_await(world, is_drained, QUIET_US_MAX))
+        return;
+    const char *what = world->requests != NULL ? "a player's request" : "a hunt upload";
+    fail_if_not_ready(world);
+    world_fail(world, "liveness: %s is still unanswered %llu ms after the last fault",
+               clients_quiet(world) ? "a player command" : what,
+               (unsigned long long)(QUIET_US_MAX / 1000));
+}
+
+/* Runs until the present epoch is complete on every node, and nothing is left to do. */
+static void converge(struct world *world)
+{
     const uint64_t epoch = world_epoch(world);
-    /* A deleted hunt is freed only once no retained board has it. */
-    const uint64_t more = world->now_us + QUIET_US_MAX * regions_snapshot_slowdown(world) +
-                          UINT64_C(1000) * (BOARDS_KEPT + 4) * world->settings.epoch_ms;
-    while (!world->report->failed && !converged(world, epoch)) {
-        if (world->now_us > more) {
-            fail_to_converge(world, epoch);
-            return;
-        }
+    const uint64_t until_us = world->now_us + world_healing_us(world);
+    while (!world->report->failed &&
+           !(why_unhealed(world, epoch) == NULL && play_can_read_all(world) &&
+             follower_caught_up(world, epoch))) {
+        if (world->now_us > until_us)
+            fail_unhealed(world, epoch, "not all events were delivered");
         advance(world);
     }
 }
@@ -424,10 +489,18 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
     rng_init(&world->rng, options->seed);
 
     start(world);
-    const uint64_t end = UINT64_C(1000000) * options->seconds + world->outages.length_us;
-    world_wait(world, end);
+    const bool lasts = world->lasting.kind != OUTAGE_NONE;
+    world_wait(world,
+               UINT64_C(1000000) * options->seconds / (lasts ? 4 : 1) + world->outages.length_us);
     if (!ret_report->failed)
-        quiet_down(world);
+        end_faults(world);
+    drain(world);
+    if (lasts && !ret_report->failed) {
+        lasting_run(world);
+        drain(world);
+    }
+    quotas_fill(world);
+    converge(world);
     if (!ret_report->failed)
         check_end(world);
     finish(world);

@@ -3,9 +3,9 @@
  *
  * A run has three phases. First, faults are injected while players play and hunts change: nodes
  * crash, restart, join, are partitioned and are paused, messages and replies are lost, and clocks
- * jump. Then the faults stop, and every request must be answered within a bound (liveness).
- * Finally, the clients' results, the nodes' state and their logs are compared with the reference
- * model. */
+ * jump. Then the faults stop, and every request must be answered within a bound (liveness). Some
+ * worlds then have one lasting outage, and heal again. Finally, the clients' results, the nodes'
+ * state and their logs are compared with the reference model. */
 #ifndef CAIRN_TESTS_SIM_WORLD_H
 #define CAIRN_TESTS_SIM_WORLD_H
 
@@ -46,6 +46,18 @@ enum world_mutation {
     WORLD_MUTATIONS,
 };
 
+/* The lasting outage of a world (world_lasting.c). */
+enum world_outage {
+    OUTAGE_NONE,
+    OUTAGE_R,    /* a range has no quorum */
+    OUTAGE_S,    /* the system group has none */
+    OUTAGE_RS,   /* both */
+    OUTAGE_M,    /* nodes are cut off, and every group keeps its quorum */
+    OUTAGE_DEAF, /* a range's leader hears nothing of the system state */
+    OUTAGE_KINDS,
+    OUTAGE_ANY = OUTAGE_KINDS, /* as an option: drawn from the seed, and most often none */
+};
+
 struct world_options {
     uint64_t seed;
     uint32_t nodes;   /* even, or above REPLICAS_MAX: not every node holds every range */
@@ -60,6 +72,7 @@ struct world_options {
     bool single;      /* hunts keep their first definition */
     bool what_if;     /* also replay the logs with a changed definition */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
+    enum world_outage outage;
     enum world_mutation mutation;
 };
 
@@ -78,10 +91,13 @@ struct world_report {
     uint64_t organisers; /* appointed or revoked */
     uint64_t put_back;   /* disks rolled back to an older copy */
     uint64_t disks_lost;
-    uint64_t retired;          /* machines replaced under a new name and address */
-    uint64_t left_out;         /* nodes excluded from a level upgrade */
-    uint64_t full_restarts;    /* of all nodes at once */
-    uint64_t outages;          /* of about half of the nodes, for many epochs */
+    uint64_t retired;       /* machines replaced under a new name and address */
+    uint64_t left_out;      /* nodes excluded from a level upgrade */
+    uint64_t full_restarts; /* of all nodes at once */
+    uint64_t outages;       /* of about half of the nodes, for many epochs */
+    uint64_t lasting[OUTAGE_KINDS];
+    uint64_t probes;           /* of the availability table */
+    uint64_t rose_in_rollout;  /* 1 if the newest level came while a version was undecided */
     uint64_t undialled;        /* messages dropped for lack of a link */
     uint64_t small_caps;       /* 1 if the world ran with small caps */
     uint64_t hunts;            /* created */

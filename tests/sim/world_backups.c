@@ -32,14 +32,15 @@ void backups_hold(struct world *world)
 }
 
 /* Every replica that offers the group must have its log on disk, and the same boards. */
-static bool is_readable(struct world *world, uint32_t group, uint64_t epoch)
+static bool is_readable(struct world *world, uint32_t nodes, uint32_t group, uint64_t epoch)
 {
     bool readable = false;
     uint64_t boards = 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct node *node = &world->nodes[i];
         struct cluster_backup offer;
-        if (!node_responds(world, node) || !cluster_backup(node->core, group, epoch, &offer))
+        if ((nodes >> i & 1) == 0 || !node_responds(world, node) ||
+            !cluster_backup(node->core, group, epoch, &offer))
             continue;
         const struct disk_group *stored = disk_find(&node->disk, group);
         if (offer.through > (stored != NULL ? stored->count : 0))
@@ -53,13 +54,14 @@ static bool is_readable(struct world *world, uint32_t group, uint64_t epoch)
     return readable;
 }
 
-bool backups_read(struct world *world, uint64_t epoch)
+bool backups_read(struct world *world, uint32_t nodes, uint64_t epoch, uint64_t *read)
 {
-    for (uint32_t range = 0; range < world->settings.ranges; range++) {
-        if (!is_readable(world, range, epoch))
-            return false;
+    const uint32_t ranges = world->settings.ranges;
+    for (uint32_t place = 0; place <= ranges; place++) {
+        if (is_readable(world, nodes, place == ranges ? GROUP_SYSTEM : place, epoch))
+            *read |= UINT64_C(1) << place;
     }
-    return is_readable(world, GROUP_SYSTEM, epoch);
+    return *read == (UINT64_C(2) << ranges) - 1;
 }
 
 static void record(struct world *world)
@@ -92,11 +94,11 @@ void backups_wake(struct world *world)
         backups_hold(world);
         return;
     }
-    if (backups_read(world, backups->epoch))
+    if (backups_read(world, UINT32_MAX, backups->epoch, &backups->read))
         record(world);
     else if (world->now_us < backups->until_us)
         return;
-    backups->epoch = 0;
+    backups->epoch = backups->read = 0;
     backups->next_us = world->now_us + rng_between(&backups->rng, 1, RENEW_US);
 }
 

@@ -73,5 +73,10 @@ void caps_draw(struct world *world)
     caps->core.learn_bytes = draw(&rng, 1, 2000);
     caps->core.snapshot_epochs = draw(&rng, 8, 64);
     caps->core.snapshot_hold_bytes = draw(&rng, 1, 4000);
+    /* The availability table does not hold under overload. */
+    if (world->lasting.kind != OUTAGE_NONE) {
+        caps->core.waiting_actions = caps->core.forwards = caps->core.player_commands = 0;
+        caps->core.backlog_bytes = 0;
+    }
     trace(world);
 }

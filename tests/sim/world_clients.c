@@ -28,6 +28,8 @@ static bool may_have_routes(const struct world *world)
 
 static struct definition *new_version(struct world *world, struct played_hunt *hunt)
 {
+    if (hunt->rush)
+        return rush_definition(world, hunt->name);
     const struct generate_hunt spec = {
         .name = hunt->name,
         .features = world->climate.features | (may_have_codes(world) ? GENERATE_CODES : 0) |
@@ -83,6 +85,7 @@ static struct played_hunt *add_hunt(struct world *world, const char *name)
 void clients_create(struct world *world, const char *name)
 {
     struct played_hunt *hunt = add_hunt(world, name);
+    hunt->rush = world->rush.happens && world->hunt_count == world->climate.hunts;
     want_version(world, hunt);
     hunt->put_us = world->now_us + rng_below(&world->rng, 1000000);
 }
@@ -195,25 +198,36 @@ static void misnumber(struct world *world, struct action *action)
         action->seq = SEQ_MAX - (uint32_t)rng_below(&world->numbers, SEQS_GUARDED);
 }
 
+void clients_send(struct world *world, const struct action *actions, uint32_t count)
+{
+    if (world->open_requests >= REQUESTS_MAX)
+        return;
+    struct request *request = calloc(1, sizeof *request);
+    CHECK(request != NULL && count <= REQUEST_ACTIONS_MAX);
+    request->count = request->waiting = count;
+    memcpy(request->actions, actions, count * sizeof *actions);
+    world->report->actions += count;
+    request->next = world->requests;
+    world->requests = request;
+    world->open_requests++;
+    send_request(world, request);
+    if (request->retry_us < world->retry_us)
+        world->retry_us = request->retry_us;
+}
+
 static void new_request(struct world *world)
 {
     struct played_hunt *hunt = &world->hunts[rng_below(&world->rng, world->hunt_count)];
     if (!hunt->known || world->open_requests >= REQUESTS_MAX)
         return;
-    struct request *request = calloc(1, sizeof *request);
-    CHECK(request != NULL);
-    request->count = (uint32_t)rng_between(&world->rng, 1, REQUEST_ACTIONS_MAX);
-    request->waiting = request->count;
-    for (uint32_t i = 0; i < request->count; i++) {
-        generate_action(hunt->players, &world->rng, client_time_ms(world), &request->actions[i]);
+    struct action actions[REQUEST_ACTIONS_MAX];
+    const uint32_t count = (uint32_t)rng_between(&world->rng, 1, REQUEST_ACTIONS_MAX);
+    for (uint32_t i = 0; i < count; i++) {
+        generate_action(hunt->players, &world->rng, client_time_ms(world), &actions[i]);
         if (world->options.misnumbered)
-            misnumber(world, &request->actions[i]);
+            misnumber(world, &actions[i]);
     }
-    world->report->actions += request->count;
-    request->next = world->requests;
-    world->requests = request;
-    world->open_requests++;
-    send_request(world, request);
+    clients_send(world, actions, count);
 }
 
 /* Frees answered requests, and computes when the next retry is due. */
@@ -237,7 +251,7 @@ static void drop_answered(struct world *world)
     }
 }
 
-static void remember(struct world *world, const struct action *action, const struct result *result)
+void clients_remember(struct world *world, const struct action *action, const struct result *result)
 {
     if (world->acknowledged == world->acknowledged_capacity) {
         world->acknowledged_capacity =
@@ -252,8 +266,14 @@ static void remember(struct world *world, const struct action *action, const str
     world->acknowledgements[world->acknowledged - 1].result.treasure_id = NULL;
 }
 
+/* During a lasting outage the players give up soon, or they would do nothing but retry. */
 static void retry_soon(struct world *world, struct request *request)
 {
+    if (world->lasting.under_way && rng_chance(&world->rng, 1, 2)) {
+        request->waiting = 0;
+        world->request_answered = true;
+        return;
+    }
     const uint64_t soon = world->now_us + rng_between(&world->rng, 1000, 100000);
     if (soon < request->retry_us)
         request->retry_us = soon;
@@ -275,7 +295,7 @@ static void take_result(struct world *world, struct request *request, uint32_t a
     }
     /* The seq is not consumed, so some players retry until the hunt resumes. */
     if (result->why == WHY_PAUSED && hunt_commands_insist(world)) {
-        remember(world, action, result);
+        clients_remember(world, action, result);
         return;
     }
     request->done[at] = true;
@@ -284,7 +304,7 @@ static void take_result(struct world *world, struct request *request, uint32_t a
     world->report->acknowledged++;
     world->report->replays += result->replayed;
     world->report->outcomes[result->outcome]++;
-    remember(world, action, result);
+    clients_remember(world, action, result);
     for (uint32_t i = 0; i < world->hunt_count; i++) {
         if (world->hunts[i].known && world->hunts[i].number == action->hunt)
             generate_learn(world->hunts[i].players, result);
@@ -435,6 +455,17 @@ static void put_hunt(struct world *world, struct played_hunt *hunt)
     node_event(world, node, &event);
 }
 
+void clients_redefine_all(struct world *world, uint64_t within_us)
+{
+    for (uint32_t i = 0; i < world->hunt_count && !world->options.single; i++) {
+        struct played_hunt *hunt = &world->hunts[i];
+        if (hunt->wanted != NULL || hunt->ending || hunt->scripted)
+            continue;
+        want_version(world, hunt);
+        hunt->put_us = world->now_us + rng_below(&world->rng, within_us);
+    }
+}
+
 static void wake_hunts(struct world *world)
 {
     const bool adopts = world->now_us >= world->next_adopt_us;
@@ -447,9 +478,9 @@ static void wake_hunts(struct world *world)
         if (hunt->wanted != NULL && world->now_us >= hunt->put_us)
             put_hunt(world, hunt);
     }
-    if (world->quiet || world->now_us < world->next_redefine_us)
+    if (world->draining || world->now_us < world->next_redefine_us)
         return;
-    world->next_redefine_us += UINT64_C(1000) * world->climate.redefine_every_ms;
+    world->next_redefine_us = world->now_us + UINT64_C(1000) * world->climate.redefine_every_ms;
     struct played_hunt *hunt = &world->hunts[rng_below(&world->rng, world->hunt_count)];
     if (hunt->wanted == NULL && !hunt->ending && !hunt->scripted) {
         want_version(world, hunt);
@@ -459,14 +490,14 @@ static void wake_hunts(struct world *world)
 
 uint64_t clients_next_us(const struct world *world)
 {
-    uint64_t next = world->quiet ? UINT64_MAX : world->next_request_us;
+    uint64_t next = world->draining ? UINT64_MAX : world->next_request_us;
     if (world->retry_us < next)
         next = world->retry_us;
     for (uint32_t i = 0; i < world->hunt_count; i++) {
         if (world->hunts[i].wanted != NULL && world->hunts[i].put_us < next)
             next = world->hunts[i].put_us;
     }
-    if (!world->quiet && world->next_redefine_us < next)
+    if (!world->draining && world->next_redefine_us < next)
         next = world->next_redefine_us;
     return next;
 }
@@ -478,7 +509,7 @@ void clients_wake(struct world *world)
     wake_hunts(world);
     if (retries)
         retry_due(world);
-    if (!world->quiet && world->now_us >= world->next_request_us) {
+    if (!world->draining && world->now_us >= world->next_request_us) {
         world->next_request_us =
             world->now_us +
             rng_between(&world->rng, 1, 2 * (uint64_t)world->climate.request_every_us);

@@ -69,6 +69,8 @@ int64_t faults_clock_us(const struct world *world, const struct node *node)
 
 bool faults_cut(const struct world *world, uint32_t from, uint32_t to)
 {
+    if (from != to && ((world->lasting.isolated >> from | world->lasting.isolated >> to) & 1) != 0)
+        return true;
     return !world->quiet && world->rough.cut_until_us[from][to] > world->now_us;
 }
 

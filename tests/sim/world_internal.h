@@ -6,6 +6,8 @@
  *   world_links.c            links and contacts: which peers a node can reach
  *   world_caps.c             small internal caps and batch sizes
  *   world_outages.c          restarts of all nodes, and long outages
+ *   world_lasting.c          lasting outages, checked against the availability table
+ *   world_probes*.c          the probes of that table
  *   world_stops.c            graceful stops
  *   world_backups.c          backups
  *   world_regions.c          distant nodes, and changes of the round trip setting
@@ -14,6 +16,7 @@
  *   world_directories.c      data directory rollback
  *   world_moves.c            draining, disk loss and node replacement
  *   world_clients.c          players, their requests and retries; hunt uploads
+ *   world_rush.c             rushes for limited treasures
  *   world_versions.c         the versions of hunts, as the system group has decided them
  *   world_hunt_commands.c    pausing and resuming hunts
  *   world_hunts.c            messages and deletion of hunts
@@ -46,8 +49,8 @@
 #include "tests/sim/world.h"
 
 #define WORLD_RANGES_MAX    32
-#define WORLD_HUNTS_MAX     16 /* deleted and scripted ones included */
-#define WORLD_SCRIPTED_MAX  4
+#define WORLD_HUNTS_MAX     17 /* deleted and scripted ones included */
+#define WORLD_SCRIPTED_MAX  5
 #define REQUEST_ACTIONS_MAX 8
 
 /* The world's size, load and fault rates, drawn once from the seed. */
@@ -173,6 +176,7 @@ struct acknowledgement {
 struct played_hunt {
     char name[16];
     bool scripted;   /* only the part of the world that created it changes it or sends commands */
+    bool rush;       /* world_rush.c defines and plays it */
     bool known;      /* a version has been active */
     bool ending;     /* it is being deleted, or was */
     bool succeeded;  /* a later hunt has its name */
@@ -210,6 +214,9 @@ struct world_levels {
     bool upgrades;     /* founded at an older level */
     uint32_t wait_ms;  /* cluster_config */
     uint32_t founding; /* 0: the newest */
+    bool rising;       /* the system group's leader has begun the rise to the newest level */
+    bool risen;        /* a node has applied it */
+    bool undecided;    /* the leader has such a version */
 };
 
 struct world_player_commands {
@@ -359,6 +366,21 @@ struct world_frozen {
     uint32_t count, capacity;
 };
 
+struct world_lasting {
+    struct rng rng;
+    enum world_outage kind; /* the one wanted */
+    uint32_t replicas;      /* the replication factor that it needs; 0: any */
+    bool under_way;
+    uint32_t isolated; /* one bit per node */
+};
+
+struct world_rush {
+    struct rng rng;
+    bool happens; /* in one of the random hunts */
+    uint64_t next_us;
+    uint32_t seq;
+};
+
 struct world_stops {
     struct rng rng;
     uint64_t every_us, next_us;
@@ -369,6 +391,7 @@ struct world_backups {
     bool endless; /* they continue after the faults */
     uint64_t next_us;
     uint64_t epoch, until_us; /* of the backup in progress; 0: none */
+    uint64_t read;            /* its groups so far */
     uint64_t token, asked;    /* the last request to record one, and its epoch */
     uint64_t recorded;        /* the last acknowledged epoch */
 };
@@ -445,6 +468,8 @@ struct world {
     struct world_frozen frozen;
     struct world_system_reads system_reads;
     struct world_final final;
+    struct world_lasting lasting;
+    struct world_rush rush;
     struct world_stops stops;
     struct world_backups backups;
     struct world_quotas quotas;
@@ -459,7 +484,7 @@ struct world {
     uint64_t now_us;   /* true time, since the start */
     bool quiet;        /* faults are over */
     uint64_t quiet_us; /* when they ended */
-    bool draining;     /* so is the load: clients only finish their requests */
+    bool draining;     /* clients only finish their requests */
     struct settings settings;
     struct member members[WORLD_NODES_MAX];
     struct node nodes[WORLD_NODES_MAX];
@@ -523,6 +548,13 @@ struct node *world_range_leader(struct world *world, uint32_t range);
 bool world_await(struct world *world, bool (*condition)(struct world *), uint64_t limit_us);
 void world_wait(struct world *world, uint64_t us);
 
+/* The time that the cluster has to heal. */
+uint64_t world_healing_us(const struct world *world);
+/* Returns true if every node is ready, with its replicas in place and recent boards. Otherwise
+ * world_fail_unstable fails the world with the reason. */
+bool world_is_stable(struct world *world);
+void world_fail_unstable(struct world *world);
+
 /* world_node.c */
 void node_boot(struct world *world, struct node *node);
 void node_crash(struct world *world, struct node *node);
@@ -569,6 +601,17 @@ void outages_draw(struct world *world);
 void outages_wake(struct world *world);
 uint64_t outages_next_us(const struct world *world);
 
+/* world_lasting.c */
+void lasting_draw(struct world *world);
+/* Runs the outage, after the random faults. Advances the world until it has healed. */
+void lasting_run(struct world *world);
+
+/* world_rush.c */
+void rush_draw(struct world *world);
+void rush_wake(struct world *world);
+/* Treasure 0 is in every version, and is unlimited. */
+struct definition *rush_definition(struct world *world, const char *name);
+
 /* world_stops.c */
 void stops_draw(struct world *world);
 void stops_wake(struct world *world);
@@ -580,8 +623,9 @@ void backups_draw(struct world *world);
 void backups_wake(struct world *world);
 /* Asks every responding node to defer compaction. */
 void backups_hold(struct world *world);
-/* Returns true if every group can be read from some node, up to the end of the epoch. */
-bool backups_read(struct world *world, uint64_t epoch);
+/* Reads the groups that one of these nodes has up to the end of the epoch, and notes them in *read,
+ * which starts as 0. Returns true once it has all. */
+bool backups_read(struct world *world, uint32_t nodes, uint64_t epoch, uint64_t *read);
 void backups_defined(struct world *world, const struct effect *effect);
 void backups_check(struct world *world);
 
@@ -653,6 +697,13 @@ void clients_wake(struct world *world);
 void clients_replied(struct world *world, struct node *node, const struct reply *reply);
 void clients_defined(struct world *world, const struct effect *effect);
 bool clients_quiet(const struct world *world);
+/* Sends a player's request, and retries it like any other. */
+void clients_send(struct world *world, const struct action *actions, uint32_t count);
+/* Records a result, to be compared with the model's. */
+void clients_remember(struct world *world, const struct action *action,
+                      const struct result *result);
+/* Uploads a new version of each random hunt within this time. */
+void clients_redefine_all(struct world *world, uint64_t within_us);
 /* Schedules the creation of a hunt with this name. */
 void clients_create(struct world *world, const char *name);
 /* Returns a hunt without rules, whose treasure i is at (PLAIN_SPACING * i, 0). */

@@ -1,6 +1,7 @@
 /* Rolling upgrades. Nodes at an earlier level are upgraded one by one as they crash and restart,
  * and some are downgraded while that is still possible. When the faults end, the rest are upgraded
- * and the level must rise. From level 3 on, replicas move meanwhile.
+ * and the level must rise. From level 3 on, replicas move meanwhile. Hunts are published just as it
+ * rises to the newest.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "cluster/ranges/range_state.h"
@@ -15,7 +16,8 @@ void levels_draw(struct world *world)
     levels->upgrades = rng_chance(&levels->rng, 1, 3) && world->options.level == 0;
     levels->wait_ms = (uint32_t)rng_below(&levels->rng, WAIT_MS_MAX);
     const uint32_t later = (uint32_t)rng_between(&levels->rng, LEVEL_MOVES, RULES_NEWEST - 1);
-    const uint32_t earlier = rng_chance(&levels->rng, 1, 2) ? RULES_FIRST : later;
+    const uint32_t choices[] = {RULES_FIRST, later, RULES_NEWEST - 1};
+    const uint32_t earlier = choices[rng_below(&levels->rng, 3)];
     levels->founding = levels->upgrades ? earlier : world->options.level;
     for (uint32_t i = 0; i < world->options.nodes; i++)
         world->nodes[i].knows = levels->founding;
@@ -59,9 +61,39 @@ bool levels_risen(const struct world *world)
     return true;
 }
 
+static bool has_undecided(const struct system_state *system)
+{
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        if (hunt_undecided(system_state_hunt(system, i)) != NULL)
+            return true;
+    }
+    return false;
+}
+
+/* The level rises one round trip after its leader has asked for the marks. */
+static void publish_while_rising(struct world *world, const struct node *node)
+{
+    struct world_levels *levels = &world->levels;
+    uint64_t term;
+    if (cluster_level(node->core) == RULES_NEWEST) {
+        levels->risen = true;
+        world->report->rose_in_rollout = levels->undecided;
+    } else if (cluster_level(node->core) == RULES_NEWEST - 1 &&
+               cluster_leads(node->core, GROUP_SYSTEM, &term)) {
+        struct cluster_level_view view;
+        cluster_level_view(node->core, &view);
+        levels->undecided = has_undecided(cluster_system(node->core));
+        if (view.waits == LEVEL_WAITS_FOR_MARKS && !levels->rising)
+            clients_redefine_all(world, world->climate.delay_us_max);
+        levels->rising |= view.waits == LEVEL_WAITS_FOR_MARKS;
+    }
+}
+
 /* An older release would skip newer records, and its state would diverge. */
 void levels_check(struct world *world, struct node *node)
 {
+    if (world->levels.upgrades && !world->levels.risen)
+        publish_while_rising(world, node);
     if (node->knows == 0 || node->knows == RULES_NEWEST)
         return;
     if (cluster_level(node->core) > node->knows)

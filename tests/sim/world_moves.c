@@ -50,7 +50,8 @@ void moves_draw(struct world *world)
     rng_init(rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 4711);
     const bool even = world->options.nodes % 2 == 0;
     const bool large = world->options.nodes > REPLICAS_MAX;
-    const bool happen = rng_chance(rng, 1, 2) || even || large, fewer = rng_chance(rng, 3, 4);
+    const bool happen = rng_chance(rng, 1, 2) || even || large || world->lasting.replicas != 0,
+               fewer = rng_chance(rng, 3, 4);
     const uint32_t replace_after_ms = (uint32_t)rng_between(rng, 500, 8000);
     moves->zones = rng_chance(rng, 1, 3);
     moves->every_us = UINT64_C(1000) * rng_between(rng, 300, 6000);
@@ -62,6 +63,8 @@ void moves_draw(struct world *world)
     world->settings.replicas = large ? 5 : world->options.nodes - even;
     if (fewer && world->settings.replicas > 3)
         world->settings.replicas -= 2;
+    if (world->lasting.replicas != 0)
+        world->settings.replicas = world->lasting.replicas;
     world->settings.replace_after_ms = replace_after_ms;
     if (!world->rough.grows)
         moves->founders = world->settings.replicas;

@@ -31,7 +31,7 @@ uint64_t organiser_next_us(const struct world *world)
     const struct world_player_commands *commands = &world->player_commands;
     if (commands->open)
         return commands->retry_us;
-    return world->quiet ? UINT64_MAX : commands->next_us;
+    return world->draining ? UINT64_MAX : commands->next_us;
 }
 
 bool organiser_quiet(const struct world *world)

@@ -24,7 +24,10 @@ void regions_draw(struct world *world)
     schedule(world);
     if (rng_chance(&regions->rng, 1, 2))
         return;
-    regions->longest_ms = (uint32_t)rng_between(&regions->rng, 20, ROUND_TRIP_MS_MAX);
+    /* The newest board is complete only if summaries arrive before the next epoch's are overdue. */
+    const uint32_t most_ms =
+        world->lasting.kind != OUTAGE_NONE ? world->settings.epoch_ms / 3 : ROUND_TRIP_MS_MAX;
+    regions->longest_ms = (uint32_t)rng_between(&regions->rng, 20, most_ms);
     for (uint32_t i = 0; i < WORLD_REGIONS; i++)
         regions->trips_ms[i] = (uint32_t)rng_between(&regions->rng, 10, regions->longest_ms);
     regions->trips_ms[rng_below(&regions->rng, WORLD_REGIONS)] = regions->longest_ms;
