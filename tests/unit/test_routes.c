@@ -841,6 +841,18 @@ static void the_ranges_share_all_hashes(void **state)
     json_decref(root);
 }
 
+static void the_system_groups_leader_is_named(void **state)
+{
+    get(*state, "/v1/cluster");
+    json_t *root = parsed();
+    const json_t *system = json_object_get(root, "system");
+    assert_string_equal(text_of(system, "leader"), "n1");
+    assert_int_equal(json_array_size(json_object_get(system, "voters")), 1);
+    assert_true(json_integer_value(json_object_get(system, "term")) > 0);
+    assert_true(json_integer_value(json_object_get(system, "applied")) > 0);
+    json_decref(root);
+}
+
 static void an_epoch_is_open_then_complete(void **state)
 {
     struct stage *stage = *state;
@@ -941,6 +953,7 @@ int main(void)
         TEST(a_cursor_of_our_own_making_is_refused),
         cmocka_unit_test(a_cursor_reads_back_as_it_was_written),
         TEST(the_ranges_share_all_hashes),
+        TEST(the_system_groups_leader_is_named),
         TEST(an_epoch_is_open_then_complete),
         TEST(an_answer_after_the_server_has_closed_goes_nowhere),
     };

@@ -115,11 +115,6 @@ void read_index_echoed(struct cluster *cluster, uint64_t from,
 
 /* --- Reads ------------------------------------------------------------------------------------ */
 
-uint64_t cluster_system_index(const struct cluster *cluster)
-{
-    return system_known_index(cluster);
-}
-
 /* Below LEVEL_READ_INDEX, any reply that arrives after the read counts, however old it is. */
 static enum system_read_state read_by_heartbeats(const struct cluster *cluster, uint64_t since_ms)
 {

@@ -70,6 +70,11 @@ uint64_t system_known_index(const struct cluster *cluster)
                                    : cluster->system_index;
 }
 
+uint64_t cluster_system_index(const struct cluster *cluster)
+{
+    return system_known_index(cluster);
+}
+
 /* --- Initialising the ranges ------------------------------------------------------------------ */
 
 static enum status give_state(struct cluster *cluster, struct range_replica *local)
