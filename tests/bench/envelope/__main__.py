@@ -29,6 +29,7 @@ DEFAULT = {
     "hunts": [hunts.many],
     "ranges": [ranges.cost],
     "memory": [hunts.memory],
+    "publish": [hunts.publish],
     "grow": [ranges.grow],
     "failover": [regions.failover],
     "zone": [regions.preferred_zone],

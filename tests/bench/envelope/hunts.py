@@ -1,15 +1,22 @@
-"""The cost of hunts: 64 of them with a million players, idle and with claims in one; and the memory of an empty one."""
+"""The cost of hunts: 64 of them with a million players, idle and with claims in one; the memory of an empty one; and
+publishing and resuming a large one."""
 
+import random
+import time
 from concurrent.futures import ThreadPoolExecutor, wait
 
 import bench
+from asking import ask
 from envelope.boards import agreed_board
 from envelope.fleet import Fleet
-from envelope.meter import idle_cost, offer
+from envelope.meter import Claims, idle_cost, offer
 from envelope.players import hunt_names, line_hunt, populate
 from envelope.run import Run, require
 
 STALL = "cairn_tick_cpu_max_seconds"
+LOGGED = "cairn_log_written_bytes_total"
+HINT_BYTES = 500
+RESUME_BYTES_MAX = 1000  # per range
 STALL_WINDOW_S = 15  # how far back that gauge looks
 
 
@@ -61,3 +68,43 @@ def memory(run: Run) -> None:
         agreed_board(fleet, names[-1])
         run.figure(f"a hunt of 1024 treasures without players, {ranges} ranges",
                    (fleet.first.memory_mb("VmRSS") - before_mb) / count, "MB", 10, digits=1)
+
+
+def resume_bytes(fleet: Fleet, hunt: str) -> float:
+    """What the node that writes most adds to its log until the hunt has resumed, the epochs' own records included."""
+    path = f"/v1/hunts/{hunt}/pause"
+    fleet.put(path, {})
+    before = [node.metric(LOGGED) for node in fleet.live]
+    answer = ask(fleet.first.http, "DELETE", path, token=fleet.first.token, wait_s=30)
+    require(answer is not None and answer.status == 200 and not answer.value["missing_ranges"],
+            f"the hunt was not resumed in all ranges: {answer}")
+    fleet.wait("the hunt to resume", lambda: fleet.epoch() >= int(answer.value["active_from_epoch"]))
+    return max(node.metric(LOGGED) - bytes_before for node, bytes_before in zip(fleet.live, before))
+
+
+def publish(run: Run) -> None:
+    """Each of three nodes holds every range. The hints are random, so that they do not compress to nothing."""
+    ranges, treasures, rate = run.size((32, 100, 50), (256, 1000, 200))
+    large, chance = line_hunt("large", treasures), random.Random(0)
+    for treasure in large["treasures"]:
+        treasure["hint"] = chance.randbytes(HINT_BYTES // 2).hex()
+    with Fleet(run, ranges=ranges) as fleet:
+        fleet.grow(3)
+        fleet.put_hunts([line_hunt()])
+        with Claims(fleet.live, rate) as claims:
+            fleet.wait("the first claims", lambda: fleet.first.metric("cairn_players") > 0)
+            terms, began = fleet.terms(), time.monotonic()
+            fleet.put(f"/v1/hunts/{large['hunt']}", large)
+            took_s = time.monotonic() - began
+            agreed_board(fleet, large["hunt"], fleet.epoch() + 1)
+            report = claims.stop()
+        failed = report["retries"] + report["refused"]
+        run.figure(f"publishing {treasures * HINT_BYTES // 1000} kB to {ranges} ranges", took_s, "s", digits=1)
+        run.figure(f"  claims of another hunt that failed, of {report['claims']}", failed, at_most=0)
+        run.figure("  their highest latency", report["max_ms"], "ms")
+        run.figure("  elections", fleet.terms() - terms)
+        logged = resume_bytes(fleet, large["hunt"]) / ranges
+        run.figure("  resuming it: log per range", logged, "bytes", RESUME_BYTES_MAX)
+        require(failed == 0, f"{failed} attempts to claim failed: {report.get('trouble')}")
+        # A slow short run has many epochs, but they still log far less than the definition.
+        require(logged < run.size(5, 1) * RESUME_BYTES_MAX, f"resuming logged {logged:.0f} bytes per range")
