@@ -206,7 +206,14 @@ class Watcher {
   }
 
   async readAwards() {
-    const page = await this.askAsEverybody("awards?limit=1000");
+    const page = await this.askAsEverybody("awards?limit=1000").catch((error) => {
+      if (!isPartial(this.view.board)) throw error;
+    });
+    if (page === undefined) {
+      // While a range is lost, erasures would not reach the winners.
+      this.seen = false;
+      return this.set({ awards: [] });
+    }
     const { awards, frozen_epoch } = page;
     const awardsFrozen = frozen_epoch !== undefined;
     if (awardsFrozen && this.view.board !== undefined && this.standing() !== "frozen") return; // the node lags
@@ -230,6 +237,7 @@ class Watcher {
       this.set({ told: true, finds: reviseFinds(streamed, standingFinds(page.events), this.completeMs) });
     } catch (error) {
       if (error instanceof Problem && error.status !== 429) this.set({ told: false, finds: [] });
+      else if (isPartial(this.view.board)) this.set({ finds: [] }); // erasures would not reach them
     }
   }
 

@@ -132,7 +132,7 @@ export const tests = {
       for (const { path } of [rude, cad]) await home.ask("DELETE", path);
       await waitUntil("neighbours without the erased player", async () => (await besideBen()) === "Ben");
       await screen.getByText("Some scores are missing for now").waitFor();
-      await screen.locator(".board").getByText("Rude").waitFor({ state: "detached" });
+      await waitUntil("a screen without the erased name", async () => !/Rude/.test(await screen.textContent("body")));
       assert.match(await screen.locator(".board").innerText(), /^1\s+Mia\s+30\s+2\s+Anna\s+1\b/);
       await stage.picture(screen, "screen-partial");
       await eventually(phone, phone.getByText("Some scores are missing for now."));

@@ -126,6 +126,38 @@ static void a_node_without_replicas_learns_it_from_the_summaries(void **state)
     play_fini(&play);
 }
 
+/* The node's own range, which never hears of the freeze, closes each epoch before the other one. */
+static void a_range_that_is_late_for_the_freeze_reveals_no_other(void **state)
+{
+    (void)state;
+    const uint32_t node = 3;
+    rig_init_alone(&play.rig, 4, 3, 2, EPOCH_MS);
+    rig_settle(&play.rig);
+    play_grow(&play, 3);
+    rig_join(&play.rig, node, 0);
+    rig_run(&play.rig, 20000);
+    play_begin(&play, play_hunt(2));
+    const uint32_t late = cluster_range_state(core_of(node), 0) != NULL ? 0 : 1;
+    assert_null(cluster_range_state(core_of(node), 1 - late));
+    const uint32_t leader = rig_leader(&play.rig, late);
+    assert_int_not_equal(leader, rig_leader(&play.rig, GROUP_SYSTEM));
+    assert_int_not_equal(leader, rig_leader(&play.rig, 1 - late));
+    play.rig.nodes[leader].deaf_to = GROUP_SYSTEM;
+    play.rig.nodes[leader].offset_us = 20000;
+    play.rig.fate = lose_system_pulls;
+    play_through_freeze();
+    assert_int_equal(hunt_on(node)->newest, 1);
+    for (uint32_t ms = 0; ms < 2 * EPOCH_MS; ms++) {
+        struct global_board *board = public_board(node);
+        assert_false(board->complete);
+        assert_int_equal(board->missing[0], late);
+        assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, PLAYERS);
+        global_board_release(board);
+        rig_run(&play.rig, 1);
+    }
+    play_fini(&play);
+}
+
 static void a_slow_clock_does_not_delay_the_freeze(void **state)
 {
     (void)state;
@@ -350,6 +382,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_node_that_missed_the_freeze_learns_it_from_its_replicas),
         cmocka_unit_test(a_node_without_replicas_learns_it_from_the_summaries),
+        cmocka_unit_test(a_range_that_is_late_for_the_freeze_reveals_no_other),
         cmocka_unit_test(a_slow_clock_does_not_delay_the_freeze),
         cmocka_unit_test(a_restarted_node_knows_that_it_may_have_missed_a_freeze),
         cmocka_unit_test(an_upgrade_keeps_the_board_and_drops_the_retained_summary),

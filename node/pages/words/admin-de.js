@@ -58,8 +58,7 @@ export default {
 
   state: "Status",
   resume: "Fortsetzen",
-  notEverywhere:
-    "Einige Mitspielende haben diese Änderung noch nicht, weil ihre Server nicht antworten. Sie bekommen sie, sobald diese wieder da sind.",
+  notEverywhere: "Einige Mitspielende haben diese Änderung noch nicht: Ihre Server sind ausgefallen.",
   playersMissing:
     "Einige Server antworten nicht. Bis sie wieder da sind, fehlen ihre Mitspielenden auf der Rangliste. Kein Fund geht verloren.",
   goesOn: "Die Suche geht weiter.",

@@ -58,8 +58,7 @@ export default {
 
   state: "Status",
   resume: "Resume",
-  notEverywhere:
-    "Some players have not got this change yet, because their servers are not responding. They get it as soon as those are back.",
+  notEverywhere: "Some players have not got this change yet: their servers are down.",
   playersMissing:
     "Some servers are not responding. Their players are missing from the leaderboard until they are back; no find is lost.",
   goesOn: "Hunt resumed.",

@@ -58,8 +58,7 @@ export default {
 
   state: "Estado",
   resume: "Reanudar",
-  notEverywhere:
-    "Algunos jugadores aún no tienen este cambio porque sus servidores no responden. Lo recibirán en cuanto vuelvan.",
+  notEverywhere: "Algunos jugadores aún no tienen este cambio: sus servidores no responden.",
   playersMissing:
     "Algunos servidores no responden. Hasta que vuelvan, sus jugadores faltan en la clasificación; no se pierde ningún hallazgo.",
   goesOn: "Búsqueda reanudada.",

@@ -58,8 +58,7 @@ export default {
 
   state: "État",
   resume: "Reprendre",
-  notEverywhere:
-    "Certains joueurs n’ont pas encore reçu ce changement, car leurs serveurs ne répondent pas. Ils le recevront dès leur retour.",
+  notEverywhere: "Certains joueurs n’ont pas encore reçu ce changement\u00a0: leurs serveurs sont en panne.",
   playersMissing:
     "Certains serveurs ne répondent pas. Leurs joueurs manquent au classement jusqu’à leur retour\u00a0; aucune trouvaille n’est perdue.",
   goesOn: "La chasse a repris.",
