@@ -68,6 +68,7 @@ struct model_version {
     uint16_t hunt;
     uint32_t version;
     uint64_t active_from_epoch;
+    bool late; /* that epoch had already opened in the range */
 };
 
 /* Activates a version in a range from the given epoch, until a higher one is active. The definition

@@ -11,6 +11,12 @@ uint32_t model_version_in(const struct model *model, uint32_t range, uint16_t hu
     return version != NULL ? version->what.version : 0;
 }
 
+bool model_late_in(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch)
+{
+    const struct version *version = model_version_active(model, range, hunt, epoch);
+    return version != NULL && version->what.late && version->what.active_from_epoch == epoch;
+}
+
 static bool hides(const struct version *version, int64_t ms)
 {
     return version != NULL && version->definition.has_frozen_at &&
@@ -36,7 +42,8 @@ bool model_hides(const struct model *model, uint32_t range, uint16_t hunt, uint6
 bool model_replaced(const struct model *model, uint16_t hunt, uint32_t number, uint64_t epoch)
 {
     for (uint32_t range = 0; range < model->ranges; range++) {
-        if (model_version_in(model, range, hunt, epoch) <= number)
+        if (model_version_in(model, range, hunt, epoch) <= number ||
+            model_late_in(model, range, hunt, epoch))
             return false;
     }
     return true;

@@ -10,12 +10,15 @@
 /* Returns the number of the version that is in effect in a range in an epoch, or 0. */
 uint32_t model_version_in(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch);
 
+/* Returns true if that version arrived only during the epoch. */
+bool model_late_in(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch);
+
 /* Returns true if the play at `ms` is hidden by the range's version of epoch `from`, and by every
  * later version that was in effect in any range through epoch `through`. */
 bool model_hides(const struct model *model, uint32_t range, uint16_t hunt, uint64_t from,
                  uint64_t through, int64_t ms);
 
-/* Returns true if in `epoch` every range had a later version than `number`. */
+/* Returns true if at the start of `epoch` every range had a later version than `number`. */
 bool model_replaced(const struct model *model, uint16_t hunt, uint32_t number, uint64_t epoch);
 
 /* Returns those of `ranges` whose version in `epoch` freezes the hunt after epoch `last`. Returns 0

@@ -152,11 +152,30 @@ static uint64_t ranges_of(const struct global_board *board)
     return ranges;
 }
 
+/* Returns true if the node has all summaries of its newest complete epoch, but no board of it. */
+static bool lacks_board(const struct world *world, const struct node *node)
+{
+    const struct merge *merge = cluster_merge(node->core);
+    uint64_t complete;
+    if (!merge_complete(merge, &complete))
+        return false;
+    for (uint32_t range = 0; range < world->settings.ranges; range++) {
+        if (merge_summary(merge, complete, range) == NULL)
+            return false;
+    }
+    struct global_board *board = cluster_board(node->core, complete);
+    struct global_board *newest = cluster_newest_board(node->core);
+    const bool lacks = board == NULL || newest == NULL;
+    global_board_release(board);
+    global_board_release(newest);
+    return lacks;
+}
+
 /* Whether a frozen board may be missing is decided at the end, by check_served(). */
 static void read_board(struct world *world, const struct node *node, const struct hunt *hunt,
                        struct sight *sight)
 {
-    uint64_t epoch, last, complete;
+    uint64_t epoch, last;
     struct global_board *live = cluster_newest_board(node->core);
     if (cluster_frozen(node->core, hunt, sight->clock, &last) &&
         (live == NULL || live->through >= last)) {
@@ -165,9 +184,8 @@ static void read_board(struct world *world, const struct node *node, const struc
         sight->live_ranges = live != NULL ? ranges_of(live) : 0;
     }
     struct global_board *board = cluster_public_board(node->core, hunt, sight->clock, &epoch);
-    if (live == NULL ? merge_complete(cluster_merge(node->core), &complete)
-                     : board == NULL && sight->last == 0)
-        world_fail(world, "n%u has no public board of %s", node->number + 1, sight->hunt->name);
+    if (lacks_board(world, node) || (live != NULL && board == NULL && sight->last == 0))
+        world_fail(world, "n%u has no current board of %s", node->number + 1, sight->hunt->name);
     final_look(world, node, sight->hunt, hunt, live);
     global_board_release(live);
     if (board == NULL)
@@ -311,10 +329,12 @@ static bool is_marked(const struct world *world)
 }
 
 /* A node learns of a freeze with the play that it hides: from a local replica or from the
- * summaries. Other ranges' answers do not tell it. */
-static bool must_know(const struct world *world, const struct sight *sight, uint32_t version)
+ * summaries. Other ranges' answers do not tell it. A page may have been read before a `late`
+ * version arrived. */
+static bool must_know(const struct world *world, const struct sight *sight, uint32_t version,
+                      bool late)
 {
-    return sight->version >= version || sight->kind == SIGHT_PAGE ||
+    return sight->version >= version || (sight->kind == SIGHT_PAGE && !late) ||
            (sight->kind == SIGHT_BOARD && is_marked(world));
 }
 
@@ -342,7 +362,8 @@ static void check_secrecy(struct world *world, const struct model *model, const 
     const uint64_t through = sight->latest + (is_marked(world) ? 0 : SCHEDULED_EPOCHS);
     const int64_t ms = (int64_t)(hlc_us(sight->stamp) / 1000);
     const uint32_t version = model_version_in(model, range, hunt, from);
-    if (must_know(world, sight, version) && model_hides(model, range, hunt, from, through, ms) &&
+    if (must_know(world, sight, version, model_late_in(model, range, hunt, from)) &&
+        model_hides(model, range, hunt, from, through, ms) &&
         !is_revealed(world, model, sight, version, ms))
         world_fail(world,
                    "G13: at %" PRIu64 " ms, the public %s of %s at n%u showed hidden play of "

@@ -237,6 +237,7 @@ static void schedule(struct play *play, const struct reading *reading, const str
                                     .active_from_epoch = record->epoch};
     version.active_from_epoch =
         model_activation(play->model, &version, definition, reading->open_epoch);
+    version.late = version.active_from_epoch <= reading->open_epoch;
     play->world->report->late_versions += record->epoch <= reading->open_epoch;
     model_version(play->model, &version, definition);
     if (reading->rules >= LEVEL_VERSIONS)
