@@ -435,7 +435,7 @@ struct world_system_reads {
     struct rng rng;
     uint64_t next_us;
     uint64_t acknowledged; /* the highest system index at which a write was */
-    bool confirmed_when_quiet;
+    uint64_t confirmed_us; /* of the last read */
     uint32_t begun;
     struct pending_system_read {
         uint32_t node;
@@ -446,6 +446,7 @@ struct world_system_reads {
     /* Messages to this node lag from `lag_us`, and those from it are held up from `hold_us`. */
     uint32_t lagging;
     uint64_t lag_us, hold_us, lag_until_us;
+    bool lags_at_end;     /* once more, when the cluster has healed */
     uint64_t next_lag_us; /* UINT64_MAX: never */
 };
 
@@ -821,8 +822,9 @@ void system_reads_defined(struct world *world, const struct node *node,
 /* Returns the additional delay of a message between two machines. */
 uint64_t system_reads_delay_us(const struct world *world, uint32_t from, uint32_t to,
                                const struct message *message);
-/* Returns true once a read has been confirmed after the faults, or if the level is too low. */
-bool system_reads_served(const struct world *world);
+/* Call when the cluster has healed. Returns true once a read has been confirmed after the faults
+ * and the last delays, or if the level is too low. */
+bool system_reads_served(struct world *world);
 
 /* world_check.c */
 void check_step(struct world *world, struct node *node);

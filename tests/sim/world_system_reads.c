@@ -4,10 +4,12 @@
  *
  * A leader that stops hearing replies soon steps down, so a plain partition cannot expose a stale
  * read. Instead the system group's messages to its leader are delayed more and more. Then its own
- * are held up, and it goes on receiving old replies while a successor acknowledges writes. */
+ * are held up, and it goes on receiving old replies while a successor acknowledges writes.
+ * Other faults often prevent that election, so some worlds repeat it after they have healed. */
 #include "tests/sim/world_internal.h"
 
-#define LOOK_US_MAX 200000
+#define LOOK_US_MAX  200000
+#define PAUSE_US_MAX 8000000 /* between delays */
 
 /* The delay grows by this much per unit of time, which keeps replies within an election timeout. */
 #define LAG_GROWTH 2
@@ -16,8 +18,9 @@ void system_reads_draw(struct world *world)
 {
     struct world_system_reads *reads = &world->system_reads;
     rng_init(&reads->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1212);
-    const bool lags = rng_chance(&reads->rng, 1, 2) && !world->options.plain;
-    reads->next_lag_us = lags ? rng_between(&reads->rng, 1000000, 10000000) : UINT64_MAX;
+    const bool lags = rng_chance(&reads->rng, 3, 4) && !world->options.plain;
+    reads->next_lag_us = lags ? rng_between(&reads->rng, 1, PAUSE_US_MAX) : UINT64_MAX;
+    reads->lags_at_end = lags && rng_chance(&reads->rng, 1, 2);
 }
 
 /* Returns true if the node believes that it leads, in a cluster that has ReadIndex. */
@@ -30,15 +33,26 @@ static bool leads(const struct node *node)
 
 /* --- Delays ----------------------------------------------------------------------------------- */
 
+/* A successor must be possible, and soon, or the delays would only be a long outage. */
+static bool can_be_deposed(const struct world *world, const struct node *leader)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if (!node_responds(world, &world->nodes[i]))
+            return false;
+    }
+    return cluster_voters(leader->core, GROUP_SYSTEM) >= 3 &&
+           cluster_timeouts(leader->core)->election_ms == GROUP_ELECTION_MS;
+}
+
 static void begin_lag(struct world *world, const struct node *leader)
 {
     struct world_system_reads *reads = &world->system_reads;
-    const uint64_t growth_us = rng_between(&reads->rng, 200000, 1000000);
+    const uint64_t growth_us = UINT64_C(1000) * GROUP_ELECTION_MS * rng_between(&reads->rng, 3, 4);
     reads->lagging = leader->number;
     reads->lag_us = world->now_us;
     reads->hold_us = reads->lag_us + growth_us;
     reads->lag_until_us = reads->hold_us + LAG_GROWTH * growth_us;
-    reads->next_lag_us = reads->lag_until_us + rng_between(&reads->rng, 5000000, 20000000);
+    reads->next_lag_us = reads->lag_until_us + rng_between(&reads->rng, 1, PAUSE_US_MAX);
     world_trace(world, "n%u: the system group's messages lag until %u ms", leader->number + 1,
                 (unsigned)(reads->lag_until_us / 1000));
 }
@@ -50,7 +64,8 @@ uint64_t system_reads_delay_us(const struct world *world, uint32_t from, uint32_
     const bool of_system = message->kind == MESSAGE_READ_INDEX ||
                            message->kind == MESSAGE_READ_INDEX_ECHO ||
                            (message->kind == MESSAGE_GROUP && message->group.group == GROUP_SYSTEM);
-    if (!of_system || world->quiet || world->now_us >= reads->lag_until_us ||
+    const bool healed = world->quiet && reads->lag_us < world->quiet_us;
+    if (!of_system || healed || world->now_us >= reads->lag_until_us ||
         (from != reads->lagging && to != reads->lagging))
         return 0;
     if (world->now_us >= reads->hold_us)
@@ -77,7 +92,7 @@ static void check_confirmed(struct world *world, const struct node *node,
                    "acknowledged before it began",
                    node->number + 1, (unsigned long long)index,
                    (unsigned long long)pending->acknowledged);
-    world->system_reads.confirmed_when_quiet |= world->quiet;
+    world->system_reads.confirmed_us = world->now_us;
 }
 
 /* As routes_confirm_system() does. */
@@ -129,18 +144,24 @@ void system_reads_wake(struct world *world)
         if (!node_responds(world, node) || !leads(node))
             continue;
         begin_read(world, node);
-        if (faults && world->now_us >= reads->next_lag_us)
+        if (faults && world->now_us >= reads->next_lag_us && can_be_deposed(world, node))
             begin_lag(world, node);
-        else if (faults && world->now_us < reads->lag_until_us && i != reads->lagging)
+        else if (world->now_us < reads->lag_until_us && !directories_hold(world) &&
+                 i != reads->lagging)
             write_nothing(world, node);
     }
     for (uint32_t i = 0; i < WORLD_SYSTEM_READS && !world->report->failed; i++)
         poll_read(world, &reads->pending[i]);
 }
 
-bool system_reads_served(const struct world *world)
+bool system_reads_served(struct world *world)
 {
-    const struct cluster *core = world->nodes[0].core;
-    return world->system_reads.confirmed_when_quiet ||
-           (core != NULL && cluster_level(core) < LEVEL_READ_INDEX);
+    struct world_system_reads *reads = &world->system_reads;
+    const struct node *leader = world_system_leader(world);
+    if (leader == NULL || !leads(leader))
+        return leader != NULL;
+    if (reads->lags_at_end && can_be_deposed(world, leader))
+        begin_lag(world, leader);
+    reads->lags_at_end = false;
+    return reads->confirmed_us > world->quiet_us && reads->confirmed_us > reads->lag_until_us;
 }
