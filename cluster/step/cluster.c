@@ -98,6 +98,15 @@ void cluster_free(struct cluster *cluster)
     free(cluster);
 }
 
+static enum status receive_chunk(struct cluster *cluster, uint64_t from,
+                                 const struct snapshot_message *chunk)
+{
+    if (chunk->to == 0)
+        return system_copy_received(cluster, from, chunk);
+    snapshot_recv_chunk(cluster, from, chunk);
+    return STATUS_OK;
+}
+
 /* Handles the messages that read or change replicated state. */
 static enum status receive_work(struct cluster *cluster, const struct cluster_event *event)
 {
@@ -132,16 +141,11 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
         range_sizes_received(cluster, from, &message->range_sizes);
         break;
     case MESSAGE_READ_INDEX:
-        read_index_received(cluster, from, &message->read_index);
-        break;
     case MESSAGE_READ_INDEX_ECHO:
-        read_index_echoed(cluster, from, &message->read_index);
+        read_index_received(cluster, from, message);
         break;
     case MESSAGE_SNAPSHOT:
-        if (message->snapshot.to == 0)
-            return system_copy_received(cluster, from, &message->snapshot);
-        snapshot_recv_chunk(cluster, from, &message->snapshot);
-        break;
+        return receive_chunk(cluster, from, &message->snapshot);
     case MESSAGE_SUMMARY:
         return exchange_received(cluster, from, &message->summary);
     case MESSAGE_PULL:

@@ -132,14 +132,13 @@ bool rpc_wants_index(const char *request, size_t bytes)
 
 char *rpc_head_with_index(const char *head, size_t bytes, uint64_t index, size_t *ret_bytes)
 {
-    const size_t kept = bytes - strlen("\r\n");
-    const size_t space = sizeof RPC_SYSTEM_INDEX ": 18446744073709551615\r\n\r\n";
-    char *text = malloc(kept + space);
+    const size_t capacity = bytes + sizeof RPC_SYSTEM_INDEX ": 18446744073709551615\r\n";
+    char *text = malloc(capacity);
     if (text == NULL)
         return NULL;
-    memcpy(text, head, kept);
-    *ret_bytes = kept + (size_t)snprintf(text + kept, space,
-                                         RPC_SYSTEM_INDEX ": %" PRIu64 "\r\n\r\n", index);
+    const int without_end = (int)(bytes - strlen("\r\n"));
+    *ret_bytes = (size_t)snprintf(text, capacity, "%.*s" RPC_SYSTEM_INDEX ": %" PRIu64 "\r\n\r\n",
+                                  without_end, head, index);
     return text;
 }
 

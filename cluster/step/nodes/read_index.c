@@ -86,8 +86,7 @@ void read_index_take(struct cluster *cluster, uint64_t round)
     read_index_tick(cluster);
 }
 
-void read_index_received(struct cluster *cluster, uint64_t from,
-                         const struct read_index_message *message)
+static void echo(struct cluster *cluster, uint64_t from, const struct read_index_message *message)
 {
     const struct group *group = replicas_group(cluster, GROUP_SYSTEM);
     if (group != NULL && group_started(group) && !group_broken(group) &&
@@ -96,7 +95,7 @@ void read_index_received(struct cluster *cluster, uint64_t from,
                      &(struct message){.kind = MESSAGE_READ_INDEX_ECHO, .read_index = *message});
 }
 
-void read_index_echoed(struct cluster *cluster, uint64_t from,
+static void count_echo(struct cluster *cluster, uint64_t from,
                        const struct read_index_message *message)
 {
     struct read_index *rounds = &cluster->read_index;
@@ -111,6 +110,14 @@ void read_index_echoed(struct cluster *cluster, uint64_t from,
             rounds->echoed[rounds->echo_count++] = replica->number;
     }
     read_index_tick(cluster);
+}
+
+void read_index_received(struct cluster *cluster, uint64_t from, const struct message *message)
+{
+    if (message->kind == MESSAGE_READ_INDEX)
+        echo(cluster, from, &message->read_index);
+    else
+        count_echo(cluster, from, &message->read_index);
 }
 
 /* --- Reads ------------------------------------------------------------------------------------ */

@@ -33,9 +33,7 @@ struct read_index {
 void read_index_take(struct cluster *cluster, uint64_t round);
 void read_index_tick(struct cluster *cluster);
 
-void read_index_received(struct cluster *cluster, uint64_t from,
-                         const struct read_index_message *message);
-void read_index_echoed(struct cluster *cluster, uint64_t from,
-                       const struct read_index_message *message);
+/* Handles MESSAGE_READ_INDEX and its echo. */
+void read_index_received(struct cluster *cluster, uint64_t from, const struct message *message);
 
 #endif
