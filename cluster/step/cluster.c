@@ -98,6 +98,16 @@ void cluster_free(struct cluster *cluster)
     free(cluster);
 }
 
+static void receive_joining(struct cluster *cluster, uint64_t from, const struct message *message)
+{
+    if (message->kind == MESSAGE_JOIN)
+        join_received(cluster, from, &message->join);
+    else if (message->kind == MESSAGE_REFUSED)
+        join_refused(cluster, &message->refused);
+    else
+        join_pulled(cluster, from, &message->system_pull);
+}
+
 static enum status receive_chunk(struct cluster *cluster, uint64_t from,
                                  const struct snapshot_message *chunk)
 {
@@ -126,13 +136,9 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
         moves_received(cluster, &message->left);
         break;
     case MESSAGE_JOIN:
-        join_received(cluster, from, &message->join);
-        break;
     case MESSAGE_REFUSED:
-        join_refused(cluster, &message->refused);
-        break;
     case MESSAGE_SYSTEM_PULL:
-        join_pulled(cluster, from, &message->system_pull);
+        receive_joining(cluster, from, message);
         break;
     case MESSAGE_SYSTEM_CHANGES:
         system_changes_received(cluster, &message->system_changes);
