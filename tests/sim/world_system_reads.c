@@ -5,7 +5,7 @@
  * A leader that stops hearing replies soon steps down, so a plain partition cannot expose a stale
  * read. Instead the system group's messages to its leader are delayed more and more. Then its own
  * are held up, and it goes on receiving old replies while a successor acknowledges writes.
- * Other faults often prevent that election, so some worlds repeat it after they have healed. */
+ * Other faults often prevent that election, so it is repeated when the world has healed. */
 #include "tests/sim/world_internal.h"
 
 #define LOOK_US_MAX  200000
@@ -20,7 +20,7 @@ void system_reads_draw(struct world *world)
     rng_init(&reads->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1212);
     const bool lags = rng_chance(&reads->rng, 3, 4) && !world->options.plain;
     reads->next_lag_us = lags ? rng_between(&reads->rng, 1, PAUSE_US_MAX) : UINT64_MAX;
-    reads->lags_at_end = lags && rng_chance(&reads->rng, 1, 2);
+    reads->lags_at_end = lags;
 }
 
 /* Returns true if the node believes that it leads, in a cluster that has ReadIndex. */
