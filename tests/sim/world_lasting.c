@@ -70,10 +70,12 @@ void lasting_draw(struct world *world)
     struct world_climate *climate = &world->climate;
     climate->epoch_ms = rng_chance(rng, 1, 6) ? 1000 : (uint32_t)rng_between(rng, 200, 500);
     climate->request_every_us += 60000;
-    if (lasting->kind <= OUTAGE_RS && large)
+    if (lasting->kind != OUTAGE_M && large)
         lasting->replicas = 3;
     climate->ranges = climate->ranges < RANGES_MOST ? climate->ranges : RANGES_MOST;
-    if (lasting->kind == OUTAGE_S && world->options.nodes == 5)
+    /* Few ranges leave some pair of nodes without a quorum of any, and some leader without a
+     * follower's replica, from which it would learn of new versions. */
+    if ((lasting->kind == OUTAGE_S || lasting->kind == OUTAGE_DEAF) && world->options.nodes == 5)
         climate->ranges = 2;
 }
 

@@ -43,6 +43,8 @@ probe_fn probe_pause, probe_publish, probe_publish_strict, probe_delete;
 
 /* Returns true if requests from one node can arrive at the other, which may be NULL. */
 bool probes_reach(const struct outage *outage, const struct node *from, const struct node *to);
+/* The time until an event is on the boards of all nodes, or a claim is settled. */
+uint64_t probes_lag_us(const struct world *world);
 /* Returns NULL if there is no such node. */
 struct node *probes_node(struct world *world, uint64_t id);
 /* Claims a treasure for a player who has made no claim yet. */

@@ -19,8 +19,7 @@
 
 #define NEW_NAME "renamed"
 
-/* The time until an event is on the boards of all nodes, or a claim is settled. */
-static uint64_t lag_us(const struct world *world)
+uint64_t probes_lag_us(const struct world *world)
 {
     return regions_extend_us(world, UINT64_C(2000) * world->settings.epoch_ms + 2000000, 8);
 }
@@ -235,7 +234,7 @@ enum service probe_prize(struct outage *outage, struct node *node)
     const struct call_answer *answer = probes_claim(outage, node, outage->steady, &player, 1);
     if (answer->status != STATUS_OK)
         return classify(world, answer, STATUS_OK);
-    world_wait(world, lag_us(world));
+    world_wait(world, probes_lag_us(world));
     const struct query query = {
         .kind = QUERY_RECEIPT, .hunt = outage->steady->number, .player = player, .seq = 1};
     const struct call_answer read = ask_holder(
@@ -309,7 +308,7 @@ static enum service classify_board(const struct outage *outage, const struct nod
         return !board->complete || cluster_all_behind_since_ms(node->core) != 0 ? SERVICE_OLD_BOARD
                                                                                 : SERVICE_WRONG;
     const uint64_t end_us = (board->through + 1) * world->settings.epoch_ms * 1000;
-    if (end_us + lag_us(world) < WORLD_START_US + world->now_us)
+    if (end_us + probes_lag_us(world) < WORLD_START_US + world->now_us)
         return SERVICE_OLD_BOARD;
     uint32_t missing = 0;
     for (uint32_t i = 0; i < board->ranges - board->ranges_in; i++)
@@ -323,7 +322,7 @@ static enum service classify_board(const struct outage *outage, const struct nod
 static enum service read_patiently(struct outage *outage, struct node *node, probe_fn *read)
 {
     struct world *world = outage->world;
-    const uint64_t until_us = world->now_us + lag_us(world);
+    const uint64_t until_us = world->now_us + probes_lag_us(world);
     enum service service = read(outage, node);
     while (service == SERVICE_WRONG && !is_cut_off(outage, node) && world->now_us < until_us &&
            !world->report->failed) {
@@ -399,7 +398,7 @@ enum service probe_frozen_board(struct outage *outage, struct node *node)
     if (outage->moderated == 0 && !is_cut_off(outage, node)) {
         if (!moderate(outage, node, draw_range(outage, node, false)))
             return SERVICE_WRONG;
-        world_wait(outage->world, lag_us(outage->world));
+        world_wait(outage->world, probes_lag_us(outage->world));
     }
     return read_patiently(outage, node, read_frozen_board);
 }
@@ -409,7 +408,7 @@ enum service probe_frozen_board(struct outage *outage, struct node *node)
 enum service probe_backup(struct outage *outage, struct node *node)
 {
     struct world *world = outage->world;
-    const uint64_t epoch = world_epoch(world), until_us = world->now_us + lag_us(world);
+    const uint64_t epoch = world_epoch(world), until_us = world->now_us + probes_lag_us(world);
     const uint32_t nodes =
         is_cut_off(outage, node) ? UINT32_C(1) << node->number : ~outage->victims;
     backups_hold(world);

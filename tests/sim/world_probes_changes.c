@@ -67,6 +67,14 @@ static bool is_paused(const struct hunt *hunt)
     return hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
 }
 
+/* Waits until the epoch has begun by every clock. */
+static void wait_for_epoch(struct world *world, uint64_t epoch)
+{
+    const uint64_t from_us = epoch * world->settings.epoch_ms * 1000 + HLC_MAX_OFFSET_US;
+    if (from_us > WORLD_START_US + world->now_us)
+        world_wait(world, from_us - WORLD_START_US - world->now_us);
+}
+
 enum in_force { IN_FORCE_OPEN, IN_FORCE_PAUSED, IN_FORCE_DELETED };
 
 /* Waits for the change's epoch, and then claims in every range that it does not name as missing. */
@@ -74,10 +82,7 @@ static bool is_in_force(struct outage *outage, struct node *node, const struct p
                         const struct call_answer *changed, enum in_force expected)
 {
     struct world *world = outage->world;
-    const uint64_t from_us =
-        changed->active_from_epoch * world->settings.epoch_ms * 1000 + HLC_MAX_OFFSET_US;
-    if (from_us > WORLD_START_US + world->now_us)
-        world_wait(world, from_us - WORLD_START_US - world->now_us);
+    wait_for_epoch(world, changed->active_from_epoch);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         if (set_has(changed->missing, range))
             continue;
@@ -153,11 +158,53 @@ enum service probe_publish_strict(struct outage *outage, struct node *node)
                                                                                 : service;
 }
 
+/* No node may lose sight of a freeze, not even between two ranges' summaries of one epoch. */
+static void watch_freeze(struct outage *outage, const struct played_hunt *played)
+{
+    struct world *world = outage->world;
+    const uint64_t until_epoch = world_epoch(world) + 3;
+    while (world_epoch(world) < until_epoch && !world->report->failed) {
+        for (uint32_t i = 0; i < world->options.nodes; i++) {
+            if (set_has(outage->victims, i))
+                continue;
+            const struct cluster *core = world->nodes[i].core;
+            const struct hunt *hunt = system_state_hunt(cluster_system(core), played->number);
+            uint64_t last;
+            if (!cluster_frozen(core, hunt, world_epoch(world), &last))
+                world_fail(world, "G13: n%u does not treat %s as frozen", i + 1, played->name);
+        }
+        world_wait(world, 1);
+    }
+}
+
+/* A range that misses this version plays on, so the board must not become final (world_final.c). */
+static void end_and_freeze(struct outage *outage, struct node *node, const struct played_hunt *hunt)
+{
+    struct world *world = outage->world;
+    struct definition *definition = rush_definition(world, hunt->name);
+    definition->has_closes_at = definition->has_frozen_at = true;
+    definition->closes_at_ms = (int64_t)((WORLD_START_US + world->now_us) / 1000);
+    definition->frozen_at_ms = definition->closes_at_ms - 1;
+    const struct call_answer answer =
+        change(outage, node,
+               (struct cluster_event){.kind = EVENT_DEFINE,
+                                      .define = {.definition = definition, .allow_missing = true}});
+    definition_free(definition);
+    /* One range that has the version is enough to tell every node. */
+    if (answer.status != STATUS_OK || answer.missing == (UINT32_C(1) << world->settings.ranges) - 1)
+        return;
+    wait_for_epoch(world, answer.active_from_epoch);
+    world_wait(world, probes_lag_us(world));
+    watch_freeze(outage, hunt);
+}
+
 enum service probe_delete(struct outage *outage, struct node *node)
 {
     struct played_hunt *hunt = outage->doomed;
     if (outage->deleted && !set_has(outage->victims, node->number))
         return SERVICE_NOT_POSSIBLE;
+    if (!hunt->ending && rng_chance(&outage->world->lasting.rng, 1, 2))
+        end_and_freeze(outage, node, hunt);
     hunt->ending = true;
     const enum service service =
         change_and_check(outage, node, hunt, command_for(hunt, HUNT_DELETE), IN_FORCE_DELETED);

@@ -5,7 +5,7 @@
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "tests/sim/world_internal.h"
 
-#define TREASURES  64
+#define TREASURES  200 /* one for each epoch of a lasting outage */
 #define SUPPLY_TOP 8
 #define PLAYERS    16
 #define CLAIMS     4 /* per request */
@@ -15,7 +15,7 @@ void rush_draw(struct world *world)
 {
     struct world_rush *rush = &world->rush;
     rng_init(&rush->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 4343);
-    rush->happens = rng_chance(&rush->rng, 1, 5) && !world->options.what_if;
+    rush->happens = rng_chance(&rush->rng, 1, 4) && !world->options.what_if;
 }
 
 /* Points decay from a treasure's first epoch, which a range that skips versions must be told. */
