@@ -82,7 +82,7 @@ static void judging_allocates_only_to_double_arrays_and_memory_is_what_the_budge
     (void)state;
     json_t *page = measure("--players 20000 --claims 100000 --json");
     assert_true(json_is_integer(json_object_get(page, "allocations")));
-    assert_true(count_of(page, "allocations") <= 64); /* a few in each of the 16 ranges */
+    assert_true(count_of(page, "allocations") <= 32); /* two in each of the 16 ranges */
     assert_true(count_of(page, "bytes_per_player") >= 400);
     assert_true(count_of(page, "bytes_per_player") <= 480);
     assert_true(count_of(page, "bytes_per_receipt") <= 48);

@@ -184,21 +184,33 @@ static void deleting_a_small_hunt_takes_no_early_snapshot(void **state)
     play_fini(&play);
 }
 
-static void the_ranges_delete_a_hunt_a_few_at_a_time_even_on_a_slow_disk(void **state)
+static void delete_a_few_at_a_time(uint32_t sync_every_ms, uint32_t epochs)
 {
-    (void)state;
     enum { RANGES = 16, BURST = PURGE_BURST_MS * PURGE_PLAYERS_PER_MS / REPLICAS_MAX };
     begin(1, REPLICAS_MAX, RANGES, 0);
     load(PLAY_HUNT, PLAYERS, 1);
     delete_hunt(PLAY_HUNT);
-    for (uint32_t ms = 0; ms < 5 * EPOCH_MS; ms++) {
+    for (uint32_t ms = 0; ms < epochs * EPOCH_MS; ms++) {
         const uint32_t before = sum(0, engine_players);
-        rig->nodes[0].stuck = ms % 250 != 0;
+        rig->nodes[0].stuck = ms % sync_every_ms != 0;
         rig_run(rig, 1);
         assert_true(sum(0, engine_players) + BURST + 2 * PLAYERS / RANGES >= before);
     }
     assert_int_equal(0, sum(0, engine_players));
     play_fini(&play);
+}
+
+static void the_ranges_delete_a_hunt_a_few_at_a_time(void **state)
+{
+    (void)state;
+    delete_a_few_at_a_time(1, 3);
+}
+
+/* Each burst of deletions waits for the last to be applied, and so for a sync. */
+static void the_ranges_delete_a_hunt_a_few_at_a_time_even_on_a_slow_disk(void **state)
+{
+    (void)state;
+    delete_a_few_at_a_time(250, 5);
 }
 
 int main(void)
@@ -208,6 +220,7 @@ int main(void)
         cmocka_unit_test(indexing_waits_for_a_busy_node_and_is_limited_per_tick),
         cmocka_unit_test(the_disk_space_is_released_before_the_boards_expire),
         cmocka_unit_test(deleting_a_small_hunt_takes_no_early_snapshot),
+        cmocka_unit_test(the_ranges_delete_a_hunt_a_few_at_a_time),
         cmocka_unit_test(the_ranges_delete_a_hunt_a_few_at_a_time_even_on_a_slow_disk),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

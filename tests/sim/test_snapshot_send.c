@@ -15,7 +15,7 @@
 #define EPOCH_MS       250
 #define SNAPSHOT_BYTES 1500
 #define AWAY_MS        100000 /* far more than two snapshots */
-#define CAUGHT_UP_MS   30000
+#define CAUGHT_UP_MS   20000
 
 static struct play play;
 static uint32_t faults; /* network faults injected so far */
