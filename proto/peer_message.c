@@ -413,6 +413,7 @@ static void write_content(const struct message *message, struct writer *writer)
     case MESSAGE_RANGE_SIZES:
     case MESSAGE_READ_INDEX:
     case MESSAGE_READ_INDEX_ECHO:
+    case MESSAGE_ERASED_START:
         peer_system_write(message, writer);
         return;
     case MESSAGE_SNAPSHOT:
@@ -528,6 +529,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
     case MESSAGE_RANGE_SIZES:
     case MESSAGE_READ_INDEX:
     case MESSAGE_READ_INDEX_ECHO:
+    case MESSAGE_ERASED_START:
         return peer_system_read(message, arena, reader);
     case MESSAGE_SNAPSHOT:
         return read_snapshot(&message->snapshot, reader);
@@ -555,7 +557,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
 static bool is_known(uint8_t kind)
 {
     return (kind >= MESSAGE_GROUP && kind <= MESSAGE_SUMMARY_PART_PULL) ||
-           (kind >= MESSAGE_SYSTEM_CHANGES && kind <= MESSAGE_READ_INDEX_ECHO);
+           (kind >= MESSAGE_SYSTEM_CHANGES && kind <= MESSAGE_ERASED_START);
 }
 
 enum status peer_message_read(struct message *ret_message, struct arena *arena,

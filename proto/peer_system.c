@@ -1,5 +1,7 @@
 #include "proto/peer_system.h"
 
+#include <string.h>
+
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 
@@ -96,6 +98,15 @@ static bool read_round(struct read_index_message *round, struct reader *reader)
     return round->round != 0;
 }
 
+static bool read_erased_start(struct erased_start_message *start, struct reader *reader)
+{
+    start->hunt = take_u16(reader);
+    const uint8_t *id = take_bytes(reader, sizeof start->hashed.bytes);
+    if (id != NULL)
+        memcpy(start->hashed.bytes, id, sizeof start->hashed.bytes);
+    return start->hunt < HUNTS_MAX;
+}
+
 size_t peer_system_list_bytes(const struct message *message)
 {
     if (message->kind == MESSAGE_RANGE_SIZES)
@@ -123,6 +134,10 @@ void peer_system_write(const struct message *message, struct writer *writer)
     case MESSAGE_READ_INDEX_ECHO:
         write_round(&message->read_index, writer);
         return;
+    case MESSAGE_ERASED_START:
+        put_u16(writer, message->erased_start.hunt);
+        put_bytes(writer, message->erased_start.hashed.bytes, sizeof(struct player_id));
+        return;
     default:
         UNREACHABLE();
     }
@@ -140,6 +155,8 @@ bool peer_system_read(struct message *message, struct arena *arena, struct reade
     case MESSAGE_READ_INDEX:
     case MESSAGE_READ_INDEX_ECHO:
         return read_round(&message->read_index, reader);
+    case MESSAGE_ERASED_START:
+        return read_erased_start(&message->erased_start, reader);
     default:
         UNREACHABLE();
     }

@@ -4,7 +4,8 @@
  *    SYSTEM_PULL     u64 have, u64 index, u32 chunk; then u8 1 if the sender accepts changes
  *    SYSTEM_CHANGES  u64 cluster, u64 after, u8 more, u32 count, each: u32 size, the record
  *    RANGE_SIZES     u32 count, each: u32 range, u32 bytes
- *    READ_INDEX      u64 replica, u64 term, u64 round (above 0); likewise READ_INDEX_ECHO */
+ *    READ_INDEX      u64 replica, u64 term, u64 round (above 0); likewise READ_INDEX_ECHO
+ *    ERASED_START    u16 hunt, 16 bytes hashed id */
 #ifndef CAIRN_PROTO_PEER_SYSTEM_H
 #define CAIRN_PROTO_PEER_SYSTEM_H
 

@@ -102,8 +102,7 @@ static bool take_starts(struct hunt_route *route, json_t *starts)
             return false;
     }
     route_starts_sort(route);
-    if (route_starts_count_hashed(route) > 0)
-        route_starts_hash(route);
+    route->hashed = route_starts_any_hashed(route);
     return true;
 }
 

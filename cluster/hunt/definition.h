@@ -104,7 +104,7 @@ struct hunt_route {
     struct name last; /* empty: none */
     uint16_t start_count;
     struct route_start *starts; /* in ascending order of player_id_compare */
-    bool hashed;                /* `starts` is not empty, and has hashed ids (route_starts.h) */
+    bool hashed;                /* some of `starts` have hashed ids (route_starts.h) */
 };
 
 /* The settings for self-registration (`join`). */

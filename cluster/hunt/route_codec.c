@@ -57,7 +57,7 @@ static enum status take_starts(struct definition *definition, struct reader *rea
             return STATUS_INVALID;
         memcpy(route->starts[i].player.bytes, player, sizeof(struct player_id));
     }
-    if (route->hashed && (count == 0 || route_starts_count_hashed(route) < count))
+    if (route->hashed && !route_starts_any_hashed(route))
         return STATUS_INVALID;
     return reader_ok(reader) ? STATUS_OK : STATUS_INVALID;
 }

@@ -1,7 +1,7 @@
 /* cluster/hunt/route_codec.h -- The encoding of a hunt's route, a part of its definition's
  * (definition_codec.c):
  *
- *   u8 order; from level 12, plus 128 if the starts have hashed ids
+ *   u8 order; from level 12, plus 128 if any start has a hashed id
  *   u8 ahead   u8 station_count, then each as a name
  *   u8 1 and the name of `last`, or u8 0
  *   u16 start_count, then each: 16 bytes player   name station */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/route_starts.h"
 
 enum { FORM_WHOLE = 0, FORM_AMENDED = 1 };
 
@@ -21,6 +22,8 @@ uint8_t *version_body_encode_whole(struct record *record, uint32_t resumed,
                                    const struct definition *definition,
                                    const uint64_t first_epochs[TREASURE_NUMBERS_MAX])
 {
+    struct hashed_definition copy;
+    definition = route_starts_hashed_copy(definition, &copy);
     const size_t bytes =
         4 + 1 + 2 + (size_t)definition->treasure_count * 8 + definition_bytes(definition);
     uint8_t *body = malloc(bytes);

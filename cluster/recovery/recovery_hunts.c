@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/route_starts.h"
 #include "cluster/ranges/range_recover.h"
 #include "cluster/recovery/recovery_parts.h"
 #include "cluster/system/system_recover.h"
@@ -130,14 +131,13 @@ static enum status apply_version(struct recovery *recovery, uint32_t range, cons
 {
     struct record record = {
         .kind = RECORD_LEARN, .hunt = hunt->number, .version = version->version};
-    record.body_bytes = definition_bytes(version->definition);
-    uint8_t *body = malloc(record.body_bytes);
+    struct hashed_definition copy;
+    const bool hashes = recovery_level(recovery) >= LEVEL_HASHED_STARTS;
+    uint8_t *body = definition_encoded(hashes ? route_starts_hashed_copy(version->definition, &copy)
+                                              : version->definition,
+                                       &record.body_bytes);
     if (body == NULL)
         return STATUS_NO_MEMORY;
-    struct writer writer;
-    writer_init(&writer, body, record.body_bytes);
-    definition_encode(version->definition, &writer);
-    CHECK(writer_ok(&writer));
     record.body = body;
     const enum status status = recovery_apply(recovery, range, &record);
     free(body);

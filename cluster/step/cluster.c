@@ -132,6 +132,9 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     case MESSAGE_PAUSED:
         pausing_received(cluster, &message->paused);
         break;
+    case MESSAGE_ERASED_START:
+        erased_starts_received(cluster, &message->erased_start);
+        break;
     case MESSAGE_LEFT:
         moves_received(cluster, &message->left);
         break;

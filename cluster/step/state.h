@@ -18,6 +18,7 @@
 #include "cluster/step/nodes/clocks.h"
 #include "cluster/step/requests/player_commands.h"
 #include "cluster/step/hunts/epochs.h"
+#include "cluster/step/hunts/erased_starts.h"
 #include "cluster/step/hunts/exchange.h"
 #include "cluster/step/requests/forward.h"
 #include "cluster/step/hunts/frozen.h"
@@ -112,6 +113,7 @@ struct cluster {
     struct version_decisions deciding;
     struct promises promises;
     struct learning learning;
+    struct erased_starts erased_starts;
     struct pausing pausing;
 
     /* Nodes. */

@@ -6,6 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/route_starts.h"
 #include "cluster/system/hunt_versions.h"
 #include "cluster/system/system_state_internal.h"
 #include "cluster/values/levels.h"
@@ -376,6 +377,19 @@ enum status system_hunts_confirm(struct system_state *state, const struct record
         }
     }
     return STATUS_INVALID;
+}
+
+/* The only change to a stored version. It alters no player's route. */
+enum status system_hunts_hash_start(struct system_state *state, const struct record *record)
+{
+    if (record->hunt >= state->hunt_count)
+        return STATUS_INVALID;
+    const struct hunt *hunt = state->hunts[record->hunt];
+    for (uint32_t i = 0; i < hunt->version_count; i++) {
+        if (hunt->versions[i].definition != NULL)
+            route_starts_hash(&hunt->versions[i].definition->route, &record->player);
+    }
+    return STATUS_OK;
 }
 
 void system_hunts_cancel_undecided(struct system_state *state)

@@ -45,6 +45,7 @@ enum status system_hunts_decide(struct system_state *state, const struct record 
 
 enum status system_hunts_confirm(struct system_state *state, const struct record *record,
                                  struct system_change *change);
+enum status system_hunts_hash_start(struct system_state *state, const struct record *record);
 /* Cancels every undecided version. */
 void system_hunts_cancel_undecided(struct system_state *state);
 

@@ -79,6 +79,6 @@
 #define LEVEL_READ_INDEX     12 /* the system group's leader confirms its leadership in rounds */
 #define LEVEL_EXTEND_PHASE   12 /* `resume --extend` goes by the phase in which the pause began */
 #define LEVEL_TOKEN_INSTANCE 12 /* a player token is valid for one creation of a hunt */
-#define LEVEL_HASHED_STARTS  12 /* `route.starts` holds no player ids */
+#define LEVEL_HASHED_STARTS  12 /* `route.starts` holds no erased player's id */
 
 #endif

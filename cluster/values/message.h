@@ -69,6 +69,12 @@ struct paused_message {
     uint32_t number;
 };
 
+/* From a range's leader to the system group's: a player in `route.starts` has been erased. */
+struct erased_start_message {
+    uint16_t hunt;
+    struct player_id hashed; /* hunt/route_starts.h */
+};
+
 /* A player command, sent to the presumed leader of the player's range. */
 struct player_command_message {
     uint64_t number; /* chosen by the sender, echoed in the result */
@@ -333,6 +339,7 @@ enum message_kind {
     MESSAGE_RANGE_SIZES = 31,
     MESSAGE_READ_INDEX = 32,
     MESSAGE_READ_INDEX_ECHO = 33,
+    MESSAGE_ERASED_START = 34,
 };
 
 /* Kinds accepted from a sender that does not know our boot number (count of starts) yet. */
@@ -349,6 +356,7 @@ struct message {
         struct group_message group;
         struct learned_message learned;
         struct paused_message paused;
+        struct erased_start_message erased_start;
         struct left_message left;
         struct quota_request_message quota_request;
         struct forward_message forward;

@@ -91,6 +91,8 @@ enum record_kind {
     RECORD_ORGANISER = 43,   /* LEVEL_ORGANISERS; hunt; body: values/organiser.h; empty: none */
     RECORD_AMEND = 46,       /* LEVEL_VERSIONS; hunt; body: hunt/amendment.h. Adds a version */
     RECORD_CONFIRM = 47, /* LEVEL_VERSIONS; hunt, version; no older one judges from `epoch` on */
+    /* LEVEL_HASHED_STARTS; in every version of `hunt`, the hashed id `player` replaces its id. */
+    RECORD_HASH_START = 48,
 };
 
 struct record {

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/hunt/route_starts.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_display.h"
 #include "node/hunts/hunt_file_game_notes.h"
@@ -286,9 +285,6 @@ static enum status read_definition(const struct hunt_file *file, const struct tr
         definition_free(definition);
         return status;
     }
-    /* After the checks, whose faults name the entries as the file has them. */
-    if (route_starts_count_hashed(&definition->route) > 0)
-        route_starts_hash(&definition->route);
     *ret_definition = definition;
     return STATUS_OK;
 }

@@ -62,6 +62,7 @@ static enum status read_starts(const struct section *outer, struct hunt_route *r
             route->starts[route->start_count++] = start;
     }
     route_starts_sort(route);
+    route->hashed = route_starts_any_hashed(route);
     return STATUS_OK;
 }
 

@@ -28,17 +28,22 @@ static bool stations_displace(const struct hunt_route *before, const struct hunt
     return !same;
 }
 
+/* Returns true if `other` has every start of `route`, by id or by hashed id. */
+static bool starts_kept(const struct hunt_route *route, const struct hunt_route *other)
+{
+    for (uint16_t i = 0; i < route->start_count; i++) {
+        const struct route_start *found = route_starts_find(other, &route->starts[i].player);
+        if (found == NULL || !name_equal(&found->station, &route->starts[i].station))
+            return false;
+    }
+    return true;
+}
+
+/* An id can be found among hashed ones, but not the reverse. */
 static bool same_starts(const struct hunt_route *before, const struct hunt_route *after)
 {
-    /* An id can be found among hashed ones, but not the reverse. */
-    const struct hunt_route *listed = before->hashed ? after : before;
-    const struct hunt_route *searched = before->hashed ? before : after;
-    bool same = before->start_count == after->start_count;
-    for (uint16_t i = 0; same && i < listed->start_count; i++) {
-        const struct route_start *found = route_starts_find(searched, &listed->starts[i].player);
-        same = found != NULL && name_equal(&found->station, &listed->starts[i].station);
-    }
-    return same;
+    return before->start_count == after->start_count &&
+           (starts_kept(before, after) || starts_kept(after, before));
 }
 
 /* Returns the first key whose change can close a treasure that is open to a player, or NULL. */

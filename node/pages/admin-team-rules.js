@@ -47,7 +47,7 @@ export function checkTeamNames(names) {
 }
 
 /**
- * The player's entry in `route.starts`. From level 12 on, a published hunt has hashed ids there (docs/game.md).
+ * The player's entry in `route.starts`. It may be under a hashed id (docs/game.md).
  *
  * @param {Record<string, string> | undefined} starts
  * @param {string} player

@@ -3830,7 +3830,7 @@ components:
             last: { $ref: "#/components/schemas/Id", description: A treasure that opens after all stations. }
             starts:
               type: object
-              description: "With `rotate`: the first station, by player ID or by hashed ID. From level 12 on, it is stored and returned by hashed ID: the UUID of `a11a50000000` and the first 20 hex digits of the SHA-256 of the lower-case player ID."
+              description: "With `rotate`: the first station, by player ID. From level 12 on, a key may be a hashed ID, and an erased player's becomes one: the UUID of `a11a50000000` and the first 20 hex digits of the SHA-256 of the lower-case player ID."
               maxProperties: 256
               propertyNames: { $ref: "#/components/schemas/PlayerId" }
               additionalProperties: { $ref: "#/components/schemas/Id" }

@@ -7,7 +7,6 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
-#include "cluster/hunt/route_starts.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_notes.h"
@@ -459,9 +458,6 @@ static void refuse_file(const struct call *call, const struct hunt_reading *hunt
 static void take_file(const struct call *call, struct reading *reading)
 {
     struct hunt_reading *hunt = (struct hunt_reading *)reading;
-    if (hunt->status == STATUS_OK &&
-        cluster_level(node_cluster(call->routes->node)) >= LEVEL_HASHED_STARTS)
-        route_starts_hash(&hunt->definition->route);
     if (hunt->status == STATUS_NO_MEMORY)
         routes_refuse_memory(call->request);
     else if (hunt->status == STATUS_TOO_LARGE)

@@ -289,14 +289,12 @@ export const longTests = {
     await setLogo(2);
     const starts = { ...hunt.route.starts, [idOf(9)]: hunt.route.stations[1] };
     await put(stage, { ...hunt, route: { ...hunt.route, starts } });
-    const written = (await read(stage, "class")).route.starts;
-    assert.equal(Object.keys(written).length, 4);
     await failOnce(page, "DELETE", "**/files/*", "no deletion");
     await press(page, "Publish");
     await sees(page, "replaced pictures were not deleted. no deletion");
     await publish(page, "Try again");
     const { look, route } = await read(stage, "class");
-    assert.deepEqual(route.starts, written);
+    assert.deepEqual(route.starts, starts);
     assert.notEqual(look.logo, hunt.look.logo);
     await waitUntil("one file", async () => {
       const { files } = await home.ask("GET", "/v1/hunts/class/files");

@@ -146,6 +146,10 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
         record.kind = RECORD_SETTINGS;
         record.rules = LEVEL_SETTINGS;
     }
+    if (how == 0x75) {
+        record.kind = RECORD_HASH_START;
+        record.rules = LEVEL_HASHED_STARTS;
+    }
     if (how == 0x76 || how == 0x77) {
         record.kind = how == 0x76 ? RECORD_AMEND : RECORD_CONFIRM;
         record.rules = LEVEL_VERSIONS;

@@ -496,6 +496,8 @@ static void write_peer_rest(void)
         {.kind = MESSAGE_READ_INDEX, .read_index = {.replica = 1, .term = 2, .round = 3}},
         {.kind = MESSAGE_READ_INDEX_ECHO,
          .read_index = {.replica = 4, .term = 5, .round = UINT64_MAX}},
+        {.kind = MESSAGE_ERASED_START,
+         .erased_start = {.hunt = HUNTS_MAX - 1, .hashed = {{1, 2, 3}}}},
         {.kind = MESSAGE_RANGE_SIZES},
         {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
         {.kind = MESSAGE_SNAPSHOT, .snapshot = {.group = 1, .data = some, .bytes = 10}},

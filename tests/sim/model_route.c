@@ -94,10 +94,12 @@ static struct player_id hashed_id(const struct player_id *player)
 const struct route_start *model_route_start(const struct hunt_route *route,
                                             const struct player_id *player)
 {
-    const struct player_id id = route->hashed ? hashed_id(player) : *player;
-    for (uint32_t i = 0; i < route->start_count; i++) {
-        if (memcmp(route->starts[i].player.bytes, id.bytes, sizeof id.bytes) == 0)
-            return &route->starts[i];
+    const struct player_id ids[] = {*player, hashed_id(player)};
+    for (uint32_t form = 0; form < (route->hashed ? 2u : 1u); form++) {
+        for (uint32_t i = 0; i < route->start_count; i++) {
+            if (memcmp(&route->starts[i].player, &ids[form], sizeof ids[form]) == 0)
+                return &route->starts[i];
+        }
     }
     return NULL;
 }

@@ -77,7 +77,7 @@ static void activate_next(struct game *game, uint64_t epoch)
         generate_routes(&game->rng, &game->spec, game->players, definition);
     const uint32_t version = ++game->version_count;
     if (version % 2 == 0)
-        route_starts_hash(&definition->route);
+        route_starts_hash(&definition->route, NULL);
     game->versions[version - 1] = definition;
     const enum status status = engine_activate(game->engine, HUNT, version, definition, epoch);
     assert_int_equal(status, STATUS_OK);

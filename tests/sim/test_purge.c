@@ -6,6 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "cluster/hunt/route_starts.h"
 #include "cluster/purge.h"
 #include "cluster/step/snapshots/purge.h"
 #include "tests/sim/disk_snapshot.h"
@@ -171,6 +172,48 @@ static void an_erased_player_leaves_every_replica_with_one_snapshot(void **state
         assert_int_equal(0, play.rig.nodes[node].disk.adopted);
         assert_int_equal(0, stored(node, 1)->snapshot_index);
     }
+    assert_nothing_lost();
+    play_fini(&play);
+}
+
+static void give_starts(uint16_t players)
+{
+    struct definition *definition = play_hunt(3);
+    struct hunt_route *route = &definition->route;
+    *route = (struct hunt_route){
+        .order = ROUTE_ORDER_ROTATE,
+        .ahead = 2,
+        .station_count = 2,
+        .stations = definition_array(definition, 2, sizeof *route->stations),
+        .start_count = players,
+        .starts = definition_array(definition, players, sizeof *route->starts),
+    };
+    for (uint16_t i = 0; i < 2; i++)
+        route->stations[i] = definition->treasures[PLAY_OWN + 1 + i].id;
+    for (uint16_t i = 0; i < players; i++)
+        route->starts[i] = (struct route_start){play.players[0][i], route->stations[0]};
+    route_starts_sort(route);
+    play_define(&play, definition);
+}
+
+static void an_id_leaves_the_starts_although_the_system_group_missed_the_erasure(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    give_starts(1);
+    give_starts(2);
+    play.rig.silent_group = GROUP_SYSTEM;
+    rig_run(&play.rig, 3000);
+    erase(0);
+    rig_run(&play.rig, RETAINED_MS + WORK_MS);
+    assert_true(holds_id(0, 0));
+    play_power_off(&play);
+    play.rig.silent_group = RIG_NO_GROUP;
+    play_power_on(&play);
+    rig_run(&play.rig, 2 * PERIOD_MS);
+    assert_all_purged();
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_true(snapshots_hold(node, &play.players[0][1], sizeof(struct player_id)));
     assert_nothing_lost();
     play_fini(&play);
 }
@@ -446,6 +489,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_erased_player_leaves_every_replica_with_one_snapshot),
+        cmocka_unit_test(an_id_leaves_the_starts_although_the_system_group_missed_the_erasure),
         cmocka_unit_test(a_player_who_is_on_no_board_is_purged_at_once),
         cmocka_unit_test(a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires),
         cmocka_unit_test(a_new_player_with_the_old_id_does_not_hide_the_old_boards),

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/hunt/route_starts.h"
 #include "tests/sim/generate_routes.h"
 #include "tests/sim/world_versions.h"
 
@@ -49,8 +48,6 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
             : generate_definition(&world->rng, &spec);
     if (may_have_routes(world))
         generate_routes(&world->rng, &spec, hunt->players, definition);
-    if (world->options.level == 0 || world->options.level >= LEVEL_HASHED_STARTS)
-        route_starts_hash(&definition->route);
     return definition;
 }
 

@@ -394,9 +394,9 @@ static void hashed_starts_and_bound_tokens_need_level_12_and_are_encoded(void **
     hunt->route.hashed = true;
     size_t bytes;
     uint8_t *data = definition_encoded(hunt, &bytes);
-    assert_false(decodes(data, bytes)); /* it still has ids */
+    assert_false(decodes(data, bytes)); /* it has only ids */
     free(data);
-    route_starts_hash(&hunt->route);
+    route_starts_hash(&hunt->route, NULL);
     struct definition *copy = definition_copy(hunt);
     assert_int_equal(definition_rules(copy), 12);
     for (uint16_t i = 0; i < STARTS_MAX; i++) {

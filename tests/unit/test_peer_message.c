@@ -289,6 +289,7 @@ static const struct message samples[] = {
      .system_changes = {.cluster_id = 1, .after = 2, .more = true, .entries = changes, .count = 2}},
     {.kind = MESSAGE_READ_INDEX, .read_index = {.replica = 1, .term = 2, .round = 3}},
     {.kind = MESSAGE_READ_INDEX_ECHO, .read_index = {.replica = 4, .term = 5, .round = UINT64_MAX}},
+    {.kind = MESSAGE_ERASED_START, .erased_start = {.hunt = HUNTS_MAX - 1, .hashed = {{1, 2, 3}}}},
     {.kind = MESSAGE_RANGE_SIZES},
     {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
     {.kind = MESSAGE_SNAPSHOT,

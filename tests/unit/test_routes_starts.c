@@ -1,4 +1,4 @@
-/* tests/unit/test_routes_starts.c -- `route.starts` is uploaded by id, and stored by hashed id. */
+/* tests/unit/test_routes_starts.c -- `route.starts` keeps its ids, until their player is erased. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -44,30 +44,53 @@ static void assert_starts_at(struct stage *stage, const char *player, const char
     json_decref(page);
 }
 
-static void a_start_applies_and_is_shown_without_the_id(void **state)
+static void erase(struct stage *stage, const char *player)
+{
+    char path[200], claim[200];
+    (void)snprintf(claim, sizeof claim,
+                   "{\"claims\":[{\"player\":\"%s\",\"seq\":1,\"x\":100,\"y\":0,\"time_ms\":0}]}",
+                   player);
+    post(stage, PATH "/claims", claim);
+    assert_true(says("found"));
+    (void)snprintf(path, sizeof path, PATH "/players/%s", player);
+    call(stage, "DELETE", path);
+    assert_status(200);
+    pass_epochs(stage, 2);
+}
+
+static void a_start_applies_and_is_returned_as_uploaded(void **state)
 {
     struct stage *stage = *state;
     play_harbour(stage, HUNT(PLAYER ": zoo, " OTHER ": gate"));
     get(stage, PATH);
-    assert_true(says("\"" HASHED "\":\"zoo\""));
-    assert_false(says(PLAYER) || says(OTHER));
+    assert_true(says("\"" PLAYER "\":\"zoo\"") && says("\"" OTHER "\":\"gate\""));
     assert_starts_at(stage, PLAYER, "zoo");
     assert_starts_at(stage, OTHER, "gate");
 }
 
-static void the_same_starts_in_either_form_create_no_version(void **state)
+static void an_erasure_hashes_one_id_in_every_version(void **state)
 {
     struct stage *stage = *state;
-    play_harbour(stage, HUNT(PLAYER ": zoo, " OTHER ": gate"));
+    play_harbour(stage, HUNT(PLAYER ": gate, " OTHER ": gate"));
+    play_harbour(stage, HUNT(PLAYER ": zoo, " HASHED ": pond, " OTHER ": gate"));
+    erase(stage, PLAYER);
+    get(stage, PATH "?version=1");
+    assert_true(says("\"" HASHED "\":\"gate\"") && says(OTHER) && !says(PLAYER));
     get(stage, PATH);
+    assert_true(says("\"" HASHED "\":\"zoo\"") && says(OTHER) && !says(PLAYER));
     char *shown = strdup(reply.body);
     upload(stage, "application/json", shown);
     free(shown);
-    assert_true(says("\"version\":1,"));
+    assert_true(says("\"version\":2,"));
+
+    /* The organiser's own file still has the id. */
     put_hunt(stage, PATH, HUNT(PLAYER ": zoo, " OTHER ": gate"));
-    assert_true(says("\"version\":1,"));
-    put_hunt(stage, PATH, HUNT(HASHED ": zoo, " OTHER ": gate"));
-    assert_true(says("\"version\":1,"));
+    assert_true(says("\"version\":3,"));
+    assert_false(says("\"field\":\"route.starts\"")); /* nobody is moved */
+    pass_epochs(stage, 3);
+    get(stage, PATH);
+    assert_true(says(HASHED) && !says(PLAYER));
+    assert_starts_at(stage, OTHER, "gate");
 }
 
 static void an_id_overrides_its_hashed_entry(void **state)
@@ -97,7 +120,7 @@ static int open_at_level_11(void **state)
     return status;
 }
 
-static void ids_are_stored_until_an_upload_at_level_12(void **state)
+static void an_earlier_erasure_takes_effect_at_level_12(void **state)
 {
     struct stage *stage = *state;
     post(stage, "/v1/cluster/level/hold", "");
@@ -105,30 +128,24 @@ static void ids_are_stored_until_an_upload_at_level_12(void **state)
     upload(stage, "application/yaml", HUNT(HASHED ": zoo"));
     assert_problem(501, "not_supported", "route.starts");
     play_harbour(stage, HUNT(PLAYER ": zoo"));
+    erase(stage, PLAYER);
+    get(stage, PATH);
+    assert_true(says(PLAYER));
     post(stage, "/v1/cluster/level/release", "");
     pass_epochs(stage, 20);
     get(stage, PATH);
-    assert_true(says("\"" PLAYER "\":\"zoo\""));
-    assert_starts_at(stage, PLAYER, "zoo");
-
-    put_hunt(stage, PATH, HUNT(PLAYER ": zoo"));
-    assert_true(says("\"version\":2,"));
-    assert_false(says("\"field\":\"route.starts\"")); /* nobody is moved */
-    pass_epochs(stage, 5);
-    get(stage, PATH);
-    assert_false(says(PLAYER));
-    assert_starts_at(stage, PLAYER, "zoo");
+    assert_true(says(HASHED) && !says(PLAYER));
 }
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_start_applies_and_is_shown_without_the_id, open_stage,
-                                        close_stage),
-        cmocka_unit_test_setup_teardown(the_same_starts_in_either_form_create_no_version,
-                                        open_stage, close_stage),
-        cmocka_unit_test_setup_teardown(an_id_overrides_its_hashed_entry, open_stage, close_stage),
-        cmocka_unit_test_setup_teardown(ids_are_stored_until_an_upload_at_level_12,
+        TEST(a_start_applies_and_is_returned_as_uploaded),
+        TEST(an_erasure_hashes_one_id_in_every_version),
+        TEST(an_id_overrides_its_hashed_entry),
+        cmocka_unit_test_setup_teardown(an_earlier_erasure_takes_effect_at_level_12,
                                         open_at_level_11, close_stage),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,6 +1,7 @@
 cairn_sources(cairn_cluster
     deciding.c
     epochs.c
+    erased_starts.c
     exchange.c
     following.c
     frozen.c

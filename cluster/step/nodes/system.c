@@ -191,6 +191,8 @@ static void apply_to(struct cluster *cluster, struct system_state *state,
                      const struct log_entry *entry, struct system_change *ret_change)
 {
     system_state_apply(state, entry->data, entry->bytes, ret_change);
+    if (ret_change->kind == RECORD_HASH_START)
+        purge_note(cluster->system_replica, PURGE_FORGOTTEN_EPOCH);
     if (ret_change->kind != RECORD_ACTIVATE || ret_change->status != STATUS_OK)
         return;
     const struct hunt *hunt = system_state_hunt(state, ret_change->hunt);

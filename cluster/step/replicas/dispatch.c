@@ -135,6 +135,7 @@ static void tick_node(struct cluster *cluster)
         stale_reads_tick(cluster);
         lost_ranges_tick(cluster);
         hunt_numbers_tick(cluster);
+        erased_starts_tick(cluster);
     }
     scatter_tick(cluster);
     player_commands_tick(cluster);

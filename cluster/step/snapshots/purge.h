@@ -35,6 +35,9 @@ struct read_state;
 
 #define PURGE_PATIENCE_MS 60000
 
+/* Stands for the epoch of a removal that the state forgets at once. */
+#define PURGE_FORGOTTEN_EPOCH 1
+
 /* A running replica does not search larger ledgers, which would delay claims. */
 #define PURGE_LEDGER_BYTES_MAX (UINT32_C(64) << 10)
 

@@ -1,6 +1,5 @@
 """Typed answers, titles and display content."""
 
-import hashlib
 import json
 import uuid
 
@@ -93,6 +92,5 @@ treasures:
 """ % player(1)
     checked = contract.ask("PUT", "/v1/hunts/walk?dry_run=true&understood=true", 200, [YAML], text.encode()).value
     expect(checked["route"]["stations"], 2)
-    hashed = str(uuid.UUID("a11a50000000" + hashlib.sha256(player(1).encode()).hexdigest()[:20]))
-    expect(checked["understood"]["route"]["starts"], {hashed: "gate"})
+    expect(checked["understood"]["route"]["starts"], {player(1): "gate"})
     expect(contract.get("/v1/hunts/zoo").value["treasures"][0]["answers"], ["éléphant"])
