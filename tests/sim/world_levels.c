@@ -70,6 +70,14 @@ static bool has_undecided(const struct system_state *system)
     return false;
 }
 
+/* Another node's ranges then stay at the old level, while the rest log versions of the new one. */
+static void keep_one_behind(struct world *world, const struct node *risen)
+{
+    struct node *node = &world->nodes[rng_below(&world->levels.rng, world->options.nodes)];
+    if (node != risen && !world->quiet)
+        node->system_cut_until_us = world->now_us + rng_between(&world->levels.rng, 1, 15000000);
+}
+
 /* The level rises one round trip after its leader has asked for the marks. */
 static void publish_while_rising(struct world *world, const struct node *node)
 {
@@ -78,6 +86,7 @@ static void publish_while_rising(struct world *world, const struct node *node)
     if (cluster_level(node->core) == RULES_NEWEST) {
         levels->risen = true;
         world->report->rose_in_rollout = levels->undecided;
+        keep_one_behind(world, node);
     } else if (cluster_level(node->core) == RULES_NEWEST - 1 &&
                cluster_leads(node->core, GROUP_SYSTEM, &term)) {
         struct cluster_level_view view;
