@@ -6,6 +6,7 @@
 #include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/ranges/range_state.h"
+#include "tests/sim/model.h"
 
 /* By hunt number: the version in force, by one node's system state and clock. */
 struct in_force {
@@ -83,6 +84,23 @@ static struct known_hunt_version *add(struct world_versions *versions, uint16_t 
     return known;
 }
 
+/* Times that lie in the past decide few claims, so compare them directly. */
+static void check_extended(struct world *world, const struct known_hunt_version *known,
+                           const struct hunt_version *version)
+{
+    struct definition *expected = definition_copy(known->definition);
+    const struct definition *actual = version->definition;
+    CHECK(expected != NULL);
+    model_extend(expected, expected->paused_at_ms,
+                 (int64_t)(version->active_from_epoch * world->settings.epoch_ms));
+    if (actual->opens_at_ms != expected->opens_at_ms ||
+        actual->closes_at_ms != expected->closes_at_ms ||
+        actual->frozen_at_ms != expected->frozen_at_ms || actual->late_ms != expected->late_ms)
+        world_fail(world, "version %u of %s extends the hunt by the wrong times", known->version,
+                   actual->hunt.text);
+    definition_free(expected);
+}
+
 static void note_version(struct world *world, const struct hunt *hunt,
                          const struct hunt_version *version)
 {
@@ -96,6 +114,8 @@ static void note_version(struct world *world, const struct hunt *hunt,
     if (known->from != RECORD_NO_EPOCH && known->from != version->active_from_epoch)
         world_fail(world, "version %u of %s has two different first epochs", version->version,
                    hunt->name.text);
+    if (known->from == RECORD_NO_EPOCH && known->amends && known->definition->paused_at_ms != 0)
+        check_extended(world, known, version);
     known->from = version->active_from_epoch;
     if (hunt_version_confirmed(version))
         known->takeover = hunt_version_takeover(version);
