@@ -214,6 +214,7 @@ struct world_levels {
     bool upgrades;     /* founded at an older level */
     uint32_t wait_ms;  /* cluster_config */
     uint32_t founding; /* 0: the newest */
+    bool raised;       /* a node has applied a level above the founding one */
     bool rising;       /* the system group's leader has begun the rise to the newest level */
     bool risen;        /* a node has applied it */
     bool undecided;    /* the leader has such a version */

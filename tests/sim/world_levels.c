@@ -35,7 +35,7 @@ void levels_boot(struct world *world, struct node *node)
     const bool upgraded = node->boot > 1 && node->knows == levels->founding && changes;
     if (world->quiet || joins || node->disk.level > levels->founding || upgraded)
         node->knows = RULES_NEWEST;
-    else if (node->boot > 1 && node->knows == RULES_NEWEST && returns)
+    else if (node->boot > 1 && node->knows == RULES_NEWEST && returns && !levels->raised)
         node->knows = levels->founding;
     world_trace(world, "n%u: supports level %u", node->number + 1, node->knows);
 }
@@ -101,6 +101,7 @@ static void publish_while_rising(struct world *world, const struct node *node)
 /* An older release would skip newer records, and its state would diverge. */
 void levels_check(struct world *world, struct node *node)
 {
+    world->levels.raised |= cluster_level(node->core) > world->levels.founding;
     if (world->levels.upgrades && !world->levels.risen)
         publish_while_rising(world, node);
     if (node->knows == 0 || node->knows == RULES_NEWEST)
