@@ -123,6 +123,37 @@ static void ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds(voi
     play_fini(&play);
 }
 
+/* Each node lacks several ranges, and has one pull per round for them. */
+static void ledgers_that_do_not_fit_leave_a_pull_for_the_oldest(void **state)
+{
+    (void)state;
+    enum { NODES = 6, RANGES = 6, EPOCHS = 2 * BOARDS_KEPT };
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, NODES, RANGES, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    play.rig.caps = (struct caps){.ledgers_bytes = 1, .summary_pulls = 1};
+    rig_found(&play.rig, 3);
+    for (uint32_t node = 3; node < NODES; node++)
+        roster_add(&play, node, 0);
+    roster_await_stable(&play);
+    play_begin(&play, play_hunt(1));
+    const uint64_t first = rig_epoch(&play.rig);
+    play.rig.fate = lose_summaries;
+    for (uint32_t epoch = 0; epoch < EPOCHS; epoch++) {
+        for (uint32_t range = 0; range < RANGES; range++)
+            (void)play_react(&play, range, epoch % PLAY_EACH, &play.players[0][0], &PLAY_FIRE);
+        play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    }
+    play.rig.fate = NULL;
+    uint64_t settled = 0;
+    for (uint32_t ms = 0; settled < first + 4; ms += 100) {
+        assert_true(ms < 30000);
+        rig_run(&play.rig, 100);
+        (void)cluster_settled(play.rig.nodes[0].core, &settled);
+    }
+    play_fini(&play);
+}
+
 static void one_epoch_above_the_ledger_budget_is_settled(void **state)
 {
     (void)state;
@@ -343,6 +374,7 @@ int main(void)
         cmocka_unit_test(settling_resumes_after_an_outage_that_exceeded_the_ledger_budget),
         cmocka_unit_test(settling_resumes_after_a_thousand_epochs),
         cmocka_unit_test(ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds),
+        cmocka_unit_test(ledgers_that_do_not_fit_leave_a_pull_for_the_oldest),
         cmocka_unit_test(one_epoch_above_the_ledger_budget_is_settled),
         cmocka_unit_test(a_full_backlog_rejects_reactions_first),
         cmocka_unit_test(twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries),

@@ -292,14 +292,22 @@ static bool fill_locally(struct cluster *cluster, uint32_t range, uint64_t *unkn
     return true;
 }
 
-/* Pulls each range's first missing ledger that local settlement needs. */
+/* Pulls each range's first missing ledger that local settlement needs. It starts with the oldest:
+ * while memory is full only that is accepted, and the others could use up every round. */
 static void pull_ledgers(struct cluster *cluster, uint32_t asked)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
-    uint64_t from, newest;
+    uint64_t from, newest, oldest = UINT64_MAX;
     if (!first_unsettled(cluster, &from) || !merge_newest(cluster->boards.merge, &newest))
         return;
+    uint32_t first = 0;
     for (uint32_t range = 0; range < ranges; range++) {
+        const uint64_t unknown = ledgers_unknown(cluster->settling.ledgers, range, from);
+        first = unknown < oldest ? range : first;
+        oldest = unknown < oldest ? unknown : oldest;
+    }
+    for (uint32_t i = 0; i < ranges; i++) {
+        const uint32_t range = (first + i) % ranges;
         uint64_t unknown = ledgers_unknown(cluster->settling.ledgers, range, from);
         if (unknown <= newest && fill_locally(cluster, range, &unknown) && unknown <= newest &&
             !closes_soon(cluster, range, unknown) &&
