@@ -441,12 +441,17 @@ enum service probe_ready(struct outage *outage, struct node *node)
     return ready ? SERVICE_READY_NO_REPLICA : SERVICE_UNREADY;
 }
 
-/* A node that holds a lost group stays out if it restarts: it has never been ready. */
+/* A node that restarts with a voter of a lost range stays out, because it has never been ready. If
+ * it only gets an empty replica, that may be before or after it has been. */
 enum service probe_ready_traffic(struct outage *outage, struct node *node)
 {
     const char *reason;
     const bool ready = cluster_takes_traffic(node->core, &reason);
-    if (set_has(outage->restarted, node->number) && holds_lost_group(outage, node))
-        return ready ? SERVICE_WRONG : SERVICE_NOT_POSSIBLE;
-    return ready ? SERVICE_WORKS : SERVICE_UNREADY;
+    if (!set_has(outage->restarted, node->number) || !holds_lost_group(outage, node))
+        return ready ? SERVICE_WORKS : SERVICE_UNREADY;
+    for (uint32_t range = 0; range < outage->world->settings.ranges; range++) {
+        if (ready && set_has(outage->lost, range) && cluster_voters(node->core, range) > 0)
+            return SERVICE_WRONG;
+    }
+    return SERVICE_NOT_POSSIBLE;
 }
