@@ -274,7 +274,7 @@ export const longTests = {
     const phone = await visitOrganiser(stage, link, { route: "/hunt/ending/reveal", context });
     /** Changes that another organiser publishes just before this phone's next version arrives. */
     const rivals = [];
-    await phone.route("**/v1/hunts/ending", async (route) => {
+    await phone.route("**/v1/hunts/ending*", async (route) => {
       if (route.request().method() === "PUT" && rivals.length > 0)
         await home.ask("PUT", "/v1/hunts/ending", { ...hunt, ...rivals.pop() });
       return route.continue();

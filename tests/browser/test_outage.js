@@ -127,6 +127,9 @@ export const tests = {
       await screen.getByText("Leaderboard frozen").waitFor();
       await screen.locator(".board").getByText("Faraway").waitFor();
 
+      await screen.locator(".finds").getByText("Rude").waitFor({ state: "attached" });
+      // As if no replica of the lost ranges were left to read from.
+      await screen.route(/events\?cursor=latest|awards\?/, (route) => route.fulfill({ status: 503 }));
       await Promise.all(victims.map((node) => cluster.kill(node)));
       await anna.find("old-mill");
       for (const { path } of [rude, cad]) await home.ask("DELETE", path);
@@ -136,7 +139,7 @@ export const tests = {
       assert.match(await screen.locator(".board").innerText(), /^1\s+Mia\s+30\s+2\s+Anna\s+1\b/);
       await stage.picture(screen, "screen-partial");
       await eventually(phone, phone.getByText("Some scores are missing for now."));
-      assert.doesNotMatch(await phone.locator(".neighbours").innerText(), /Rude|Faraway/);
+      await eventually(phone, phone.locator(".neighbours", { hasNotText: /Rude|Faraway/ }));
       await stage.picture(phone, "play-partial", { fullPage: true });
 
       await publishFromEditor(stage);
