@@ -14,7 +14,7 @@
 #define EPOCHS_MIN 40
 /* The table holds from this long after a fault begins. */
 #define NOTICED_US    UINT64_C(5000000)
-#define NOTICED_TRIPS 12
+#define NOTICED_TRIPS 24
 #define RANGES_MOST   12
 
 #define NO_COLUMN COLUMNS
