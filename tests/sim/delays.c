@@ -4,6 +4,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/state.h"
 #include "tests/sim/world_internal.h"
 
 /* Simulated time between two checks. */
@@ -47,6 +48,7 @@ struct delays {
     uint64_t voting_us[WORLD_NODES_MAX]; /* likewise, and taking part in its groups */
     uint64_t linked_us[WORLD_NODES_MAX][WORLD_NODES_MAX];
     uint64_t led_us[WORLD_RANGES_MAX]; /* when the range last had a leader */
+    uint32_t chunks[WORLD_RANGES_MAX]; /* the most that a voter has acknowledged since then */
     bool grown[WORLD_RANGES_MAX];
     uint32_t adopted[WORLD_NODES_MAX];        /* snapshots installed, at the last check */
     struct timed_query *queries[QUERY_LISTS]; /* by token */
@@ -214,6 +216,7 @@ static uint32_t machine_bit(const struct world *world, uint64_t id)
 struct electorate {
     uint64_t since_us; /* when the last configuration got a healthy majority */
     uint32_t stranded; /* the nodes of voters that need a snapshot from an elected leader */
+    uint32_t chunks;   /* that one of them has acknowledged */
 };
 
 static struct electorate electorate_of(const struct world *world, uint32_t range)
@@ -233,8 +236,11 @@ static struct electorate electorate_of(const struct world *world, uint32_t range
                 continue;
             voters++;
             among |= machine_bit(world, replica->node);
-            if (group_stranded(group, replica->number))
-                electorate.stranded |= machine_bit(world, replica->node);
+            if (!group_stranded(group, replica->number))
+                continue;
+            electorate.stranded |= machine_bit(world, replica->node);
+            if (snapshot_send_is_active(core, range) && core->snapshot_send.node == replica->node)
+                electorate.chunks = core->snapshot_send.taken;
         }
         if (voters > 0)
             electorate.since_us =
@@ -256,12 +262,19 @@ static void look_at_leaders(struct world *world)
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         if (is_led(world, range)) {
             delays->led_us[range] = world->now_us;
+            delays->chunks[range] = 0;
             continue;
         }
         const struct electorate electorate = electorate_of(world, range);
-        /* A node receives one snapshot at a time, so the bound applies to each transfer to it. */
-        if (electorate.since_us == NEVER || (installed & electorate.stranded) != 0)
+        /* A node receives one snapshot at a time, so the bound applies to each transfer to it.
+         * Under message loss this range's own can take longer, but it must get further than before.
+         */
+        if (electorate.since_us == NEVER || (installed & electorate.stranded) != 0 ||
+            electorate.chunks > delays->chunks[range])
             delays->led_us[range] = world->now_us;
+        delays->chunks[range] = electorate.since_us == NEVER
+                                    ? 0
+                                    : (uint32_t)later(delays->chunks[range], electorate.chunks);
         const uint64_t us = passed(world, later(electorate.since_us, delays->led_us[range]));
         world->report->leaderless_us = later(world->report->leaderless_us, us);
         if (us > regions_extend_us(world, LEADERLESS_US_MAX, BOUND_TRIPS))
