@@ -168,21 +168,26 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     free(body);
 }
 
-/* Successive quota grants never exceed the limit, which each released place raises. */
+/* Successive quota grants never exceed the limit, which each released place raises. Unless it has
+ * been lowered below them, every granted place counts, and the rest can still be granted. */
 static void check_places(const struct system_state *state, const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
     const uint32_t max =
         version != NULL && version->definition != NULL ? version->definition->join.max : 0;
-    uint64_t places = 0, released = 0;
+    uint64_t places = 0, granted = 0, released = 0;
     if (system_state_settings(state) == NULL)
         return;
     for (uint32_t i = 0; i < system_state_settings(state)->ranges && max > 0; i++) {
         CHECK(hunt->released[i] <= hunt->places[i]);
         places += hunt_quota(state, hunt, i);
+        granted += hunt->places[i];
         released += hunt_quota_reused(hunt) ? hunt->released[i] : 0;
     }
     CHECK(places <= max + released);
+    CHECK(granted > max + released || places == granted);
+    CHECK(granted >= max + released || granted >= UINT32_MAX ||
+          hunt_quota_due(state, hunt, 0, 0) > 0);
 }
 
 static void check_hunt(const struct hunt *hunt)
