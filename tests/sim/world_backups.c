@@ -6,6 +6,7 @@
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <inttypes.h>
 
+#include "tests/sim/disk_snapshot.h"
 #include "tests/sim/world_internal.h"
 
 #define POLL_US     UINT64_C(100000)
@@ -31,6 +32,14 @@ void backups_hold(struct world *world)
     }
 }
 
+/* A snapshot that was just installed is in its file before the log's write names it. */
+static bool is_on_disk(const struct node *node, uint32_t group, uint64_t index)
+{
+    const struct disk_group *log = disk_find(&node->disk, group);
+    const struct disk_snapshot *snapshot = disk_snapshot_find(&node->disk, group, index);
+    return index <= (log != NULL ? log->count : 0) || (snapshot != NULL && snapshot->stored);
+}
+
 /* Every replica that offers the group must have its log on disk, and the same boards. */
 static bool is_readable(struct world *world, uint32_t nodes, uint32_t group, uint64_t epoch)
 {
@@ -42,8 +51,7 @@ static bool is_readable(struct world *world, uint32_t nodes, uint32_t group, uin
         if ((nodes >> i & 1) == 0 || !node_responds(world, node) ||
             !cluster_backup(node->core, group, epoch, &offer))
             continue;
-        const struct disk_group *stored = disk_find(&node->disk, group);
-        if (offer.through > (stored != NULL ? stored->count : 0))
+        if (!is_on_disk(node, group, offer.through))
             world_fail(world, "n%u offers a backup of group %u with entries that are not on disk",
                        i + 1, group);
         if (offer.boards_known && boards != 0 && offer.boards != boards)
