@@ -82,10 +82,13 @@ void final_look(struct world *world, const struct node *node, const struct playe
                              .epoch = board->through};
 }
 
+/* With epochs shorter than a round trip, a node's newest board can be partial all the time. */
 static bool is_overdue(const struct world *world, const struct cluster *core,
                        const struct hunt *hunt, uint64_t epoch)
 {
-    struct global_board *board = cluster_newest_board(core);
+    uint64_t complete;
+    struct global_board *board =
+        merge_complete(cluster_merge(core), &complete) ? cluster_board(core, complete) : NULL;
     const bool overdue =
         hunt->ended_from == 0 && ended_from(world, hunt) <= epoch && !is_final(world, hunt, board);
     global_board_release(board);
