@@ -43,6 +43,7 @@ struct timed_query {
 
 struct delays {
     uint64_t looked_us;
+    uint64_t system_cut_us;              /* when a node was last cut off from the system state */
     uint64_t unsettled_us;               /* when clocks were last far apart */
     uint64_t well_us[WORLD_NODES_MAX];   /* healthy since; NEVER: unhealthy */
     uint64_t voting_us[WORLD_NODES_MAX]; /* likewise, and taking part in its groups */
@@ -130,6 +131,8 @@ static void look_at_nodes(struct world *world)
     struct delays *delays = world->delays;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         note_since(world, is_well(world, &world->nodes[i]), &delays->well_us[i]);
+        if (world->nodes[i].system_cut_until_us > world->now_us)
+            delays->system_cut_us = world->now_us;
         note_since(world, takes_part(world, &world->nodes[i]), &delays->voting_us[i]);
         for (uint32_t other = 0; other < world->options.nodes; other++) {
             if (faults_cut(world, i, other) || faults_cut(world, other, i))
@@ -302,7 +305,11 @@ static void note_wait(struct world *world, const struct timed_query *timed)
     const uint32_t nodes = world->options.nodes;
     const uint64_t since_us =
         majority_since(world, (UINT32_C(1) << nodes) - 1, nodes, UINT32_C(1) << timed->node);
-    const uint64_t us = passed(world, later(since_us, timed->asked_us));
+    /* Below LEVEL_VERSIONS, a range that has promised holds its claims until it hears the decision.
+     */
+    const bool promises = world->levels.founding != 0 && world->levels.founding < LEVEL_VERSIONS;
+    const uint64_t held_us = promises ? world->delays->system_cut_us : 0;
+    const uint64_t us = passed(world, later(later(since_us, held_us), timed->asked_us));
     world->report->waited_us = later(world->report->waited_us, us);
     if (us > regions_extend_us(world, WAIT_US_MAX, BOUND_TRIPS))
         world_fail(world, "delays: n%u has not answered an action for %llu ms", timed->node + 1,

@@ -17,6 +17,7 @@ struct outage {
     uint32_t lost;      /* the ranges that have no quorum among the other nodes */
     bool system_lost;   /* likewise */
     struct node *deaf;  /* the node that hears nothing of the system state, or NULL */
+    uint32_t behind;    /* the ranges that have had a replica there */
     uint32_t restarted; /* the nodes that have restarted meanwhile */
 
     /* Treasure 0 of each is unlimited. */

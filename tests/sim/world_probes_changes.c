@@ -4,9 +4,8 @@
 #include "cluster/base/hlc.h"
 #include "tests/sim/world_lasting.h"
 
-/* A random organiser's change of another hunt never conflicts; this hunt's own last one may. */
-#define CONFLICT_US UINT64_C(100000)
-#define CONFLICTS   30
+#define BACKOFF_US UINT64_C(100000)
+#define RETRIES    30
 
 /* Forwards a request as the routes do: to the presumed leader, and from a follower once more. A
  * follower that hears nothing of its group could not forward it, which is outside the table. */
@@ -23,13 +22,23 @@ static struct node *system_leader_from(struct outage *outage, struct node *node)
     return node;
 }
 
+/* The hunt's previous change may be undecided, or a healthy system group may be changing leaders.
+ */
+static bool is_transient(const struct outage *outage, const struct node *node,
+                         const struct call_answer *answer)
+{
+    return answer->status == STATUS_CONFLICT ||
+           (answer->status == STATUS_NOT_LEADER && answer->took_us == 0 && !outage->system_lost &&
+            !set_has(outage->victims, node->number));
+}
+
 static struct call_answer change(struct outage *outage, struct node *node,
                                  struct cluster_event event)
 {
     struct world *world = outage->world;
     struct call_answer answer = *call_node(world, system_leader_from(outage, node), event);
-    for (uint32_t i = 0; i < CONFLICTS && answer.status == STATUS_CONFLICT; i++) {
-        world_wait(world, CONFLICT_US);
+    for (uint32_t i = 0; i < RETRIES && is_transient(outage, node, &answer); i++) {
+        world_wait(world, BACKOFF_US);
         answer = *call_node(world, system_leader_from(outage, node), event);
     }
     return answer;
@@ -51,13 +60,14 @@ static uint32_t deaf_ranges(const struct outage *outage)
     return ranges;
 }
 
-static enum service classify(const struct outage *outage, const struct call_answer *answer)
+static enum service classify(struct outage *outage, const struct call_answer *answer)
 {
+    outage->behind |= deaf_ranges(outage);
     if (answer->status == STATUS_NOT_LEADER)
         return SERVICE_NO_LEADER;
     if (answer->status == STATUS_NOT_FOUND)
         return SERVICE_REFUSED;
-    return answer->status == STATUS_OK && (answer->missing & ~deaf_ranges(outage)) == outage->lost
+    return answer->status == STATUS_OK && (answer->missing & ~outage->behind) == outage->lost
                ? SERVICE_MISSING_RANGES
                : SERVICE_WRONG;
 }
@@ -107,6 +117,7 @@ static enum service change_and_check(struct outage *outage, struct node *node,
                                      const struct played_hunt *hunt, struct cluster_event event,
                                      enum in_force expected)
 {
+    outage->behind |= deaf_ranges(outage);
     const struct call_answer answer = change(outage, node, event);
     const enum service service = classify(outage, &answer);
     return service != SERVICE_MISSING_RANGES || is_in_force(outage, node, hunt, &answer, expected)
