@@ -299,11 +299,10 @@ static void every_bad_request_is_refused_and_changes_nothing(void **state)
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 0);
 }
 
-/* A range's entries after two hunt uploads: the first leader's own, then LEARN and RESOLVE for
- * each. The last is logged while the PUT is being answered. */
-#define ENTRIES_OF_TWO_HUNTS 5
+/* A range's entries after two hunt uploads: the first leader's own, and a VERSION for each. */
+#define ENTRIES_OF_TWO_HUNTS 3
 
-static void wait_resolved(struct test *test)
+static void wait_published(struct test *test)
 {
     const uint64_t start = process_now_ms();
     for (bool all_are = false; !all_are;) {
@@ -317,7 +316,7 @@ static void wait_resolved(struct test *test)
         }
         json_decref(applied);
         if (process_now_ms() - start > PROCESS_WAIT_MS)
-            fail_msg("the hunts are not resolved");
+            fail_msg("the hunts are not published");
         (void)poll(NULL, 0, all_are ? 0 : 10);
     }
 }
@@ -329,7 +328,7 @@ static void no_bad_request_reaches_a_log(void **state)
     process_launch(&test->process, (const char *const[]){"--set", "cluster.epoch_ms=600000", NULL});
     process_wait_ready(&test->process);
     put_hunts(test);
-    wait_resolved(test);
+    wait_published(test);
     json_t *before = state_applied(&test->good, &test->process);
 
     send_all(test);

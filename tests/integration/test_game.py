@@ -472,7 +472,7 @@ def late_claims_count_and_delay_the_final_result(nodes):
     nodes[0].ctl("resume", "dusk", "--extend")
     wait_until("the resumption", lambda: late(nodes[2], 4, "b")["outcome"] == "found")
     info = nodes[0].read("dusk/info")
-    assert info["closes_at_ms"] > closes_ms and info["late_ms"] == 3600000, info
+    assert info["closes_at_ms"] == closes_ms and info["late_ms"] > 3600000, info
     assert nodes[0].page("dusk", player)["open"] == []
 
     await_boards(nodes)
