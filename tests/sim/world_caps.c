@@ -77,6 +77,9 @@ void caps_draw(struct world *world)
     if (world->lasting.kind != OUTAGE_NONE) {
         caps->core.waiting_actions = caps->core.forwards = caps->core.player_commands = 0;
         caps->core.backlog_bytes = 0;
+        /* With memory for one epoch's ledgers, settlement cannot keep up with a rush. */
+        if (world->lasting.kind != OUTAGE_R)
+            caps->core.ledgers_bytes = 0;
     }
     trace(world);
 }
