@@ -228,9 +228,10 @@ bool rpc_reply(struct http_request *request, const struct http_amendment *amendm
     size_t head_bytes = 0;
     if (http_head_scan(&scan, answer, bytes, &head_bytes) != STATUS_OK)
         return false;
-    char *copy = strndup(answer, head_bytes);
+    char *copy = calloc(1, head_bytes + 1);
     if (copy == NULL)
         return false;
+    memcpy(copy, answer, head_bytes);
     const bool good = strlen(copy) == head_bytes && read_head(&head, copy);
     if (good)
         http_amendment_reply(amendment, request,
