@@ -335,6 +335,48 @@ static void a_silent_leader_delays_the_reply_only_until_the_deadline(void **stat
     assert_true(is_missing(reply, late_range) && !is_missing(reply, prompt_range));
 }
 
+static void a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(1));
+    struct definition *hunt = other_hunt(1);
+    hunt->join.max = 1;
+    assert_int_equal(STATUS_OK, code_set(&hunt->join.code, "HAFEN", 5));
+    start_publishing(hunt, true);
+    const uint32_t deaf = (rig_leader(rig, GROUP_SYSTEM) + 1) % 3;
+    while (system_state_hunt(core(deaf)->system, OTHER) == NULL)
+        rig_run(rig, 1);
+    rig->nodes[deaf].deaf_to = GROUP_SYSTEM;
+    rig->fate = lose_system_copies;
+    rig_run(rig, 2 * EPOCH_MS);
+    assert_null(hunt_newest_active(system_state_hunt(core(deaf)->system, OTHER)));
+
+    /* It takes over a range whose former leader has logged the hunt. */
+    uint32_t range = 0;
+    while (rig_leader(rig, range) == deaf)
+        assert_true(++range < RANGES);
+    for (uint32_t tries = 0; rig_leader(rig, range) != deaf; tries++) {
+        assert_true(tries < 20);
+        const uint32_t leader = rig_leader(rig, range);
+        rig_off(rig, leader);
+        rig_restart(rig, leader);
+        do
+            rig_run(rig, 1);
+        while (rig_leader(rig, range) == RIG_NO_NODE);
+    }
+    assert_int_equal(1, range_state_learned(leading(range), OTHER));
+    for (uint32_t i = 0; i < 2; i++)
+        play_ask_player_command(&play, deaf,
+                                &(struct player_command){.kind = RECORD_ENTER,
+                                                         .hunt = OTHER,
+                                                         .player = play.players[range][i],
+                                                         .bytes = ENTER_NAME_AT});
+    late_node = deaf;
+    let_the_leader_hear();
+    rig_run(rig, EPOCH_MS);
+    assert_int_equal(1, engine_join_counts(play_engine(&play, deaf, range), OTHER).entered);
+}
+
 static void a_repeated_pause_names_exactly_the_ranges_that_lack_it(void **state)
 {
     (void)state;
@@ -682,6 +724,7 @@ int main(void)
         TEST(a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures),
         TEST(a_late_range_is_reported_and_the_lowest_supply_counts),
         TEST(a_silent_leader_delays_the_reply_only_until_the_deadline),
+        TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max),
         TEST(a_repeated_pause_names_exactly_the_ranges_that_lack_it),
         TEST(a_late_removal_of_a_prize_waits_for_the_epoch_of_its_pending_claims),
         TEST(a_range_counts_the_awards_of_a_hunt_that_it_lacks),
