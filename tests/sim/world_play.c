@@ -695,7 +695,8 @@ static void settle(struct play *play, struct reading *reading, uint64_t through)
 static bool part_counts(const struct reading *reading, const struct settle_part *part,
                         uint64_t term)
 {
-    if (part->through >= reading->open_epoch)
+    if (part->through >= reading->open_epoch ||
+        (part->returns && reading->rules < LEVEL_CORRECTIONS))
         return false;
     if (part->part == 1)
         return part->from == reading->settle_next;
