@@ -129,7 +129,10 @@ bool durable_has_capacity(const struct group *group, uint64_t bytes, uint64_t en
     const uint64_t waiting = group->terms.last_index - settled;
     if (waiting == 0)
         return true;
+    /* Only tests have entries larger than the tail. Small ones must not crowd those out for good.
+     */
+    const uint64_t tail_max = group->config.tail_bytes_max;
     return waiting + entries <= GROUP_PENDING_ENTRIES_MAX &&
-           tail_bytes_after(&group->tail, settled) + bytes <=
-               2 * (uint64_t)group->config.tail_bytes_max;
+           tail_bytes_after(&group->tail, settled) + smaller(bytes, entries * tail_max) <=
+               2 * tail_max;
 }
