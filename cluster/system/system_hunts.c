@@ -319,6 +319,15 @@ void hunts_note_began(struct system_state *state)
     }
 }
 
+static void date_treasures(struct hunt *hunt, const struct hunt_version *version)
+{
+    for (uint16_t i = 0; i < version->definition->treasure_count; i++) {
+        uint64_t *first = &hunt->first_epochs[version->definition->treasures[i].number];
+        if (*first == 0)
+            *first = version->active_from_epoch;
+    }
+}
+
 /* The ranges have yet to hear of the version, and may skip earlier ones. So it records what they
  * would have learned from those. */
 static void await_ranges(struct hunt *hunt, struct hunt_version *version)
@@ -327,11 +336,7 @@ static void await_ranges(struct hunt *hunt, struct hunt_version *version)
     version->confirmed_from = RECORD_NO_EPOCH;
     version->resumed =
         pause->number - (pause->number != 0 && pause->until_epoch == RECORD_NO_EPOCH);
-    for (uint16_t i = 0; i < version->definition->treasure_count; i++) {
-        uint64_t *first = &hunt->first_epochs[version->definition->treasures[i].number];
-        if (*first == 0)
-            *first = version->active_from_epoch;
-    }
+    date_treasures(hunt, version);
 }
 
 enum status system_hunts_decide(struct system_state *state, const struct record *record,
@@ -392,11 +397,18 @@ enum status system_hunts_hash_start(struct system_state *state, const struct rec
     return STATUS_OK;
 }
 
-void system_hunts_cancel_undecided(struct system_state *state)
+/* Ranges may have promised an undecided version, and it cannot change protocols halfway. A
+ * scheduled one may now be replaced before a range has dated its treasures. */
+void system_hunts_rise(struct system_state *state)
 {
     for (uint32_t i = 0; i < state->hunt_count; i++) {
         struct hunt *hunt = state->hunts[i];
-        if (hunt_undecided(hunt) != NULL)
-            hunt->versions[hunt->version_count - 1].state = VERSION_CANCELLED;
+        for (uint32_t j = 0; j < hunt->version_count; j++) {
+            struct hunt_version *version = &hunt->versions[j];
+            if (version->state == VERSION_DEFINED)
+                version->state = VERSION_CANCELLED;
+            else if (version->state == VERSION_ACTIVE && version->definition != NULL)
+                date_treasures(hunt, version);
+        }
     }
 }

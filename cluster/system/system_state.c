@@ -391,9 +391,8 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     const uint32_t rules_before = state->rules;
     if (record.rules > state->rules)
         state->rules = record.rules;
-    /* Some ranges may have promised, and a version cannot change protocols halfway. */
     if (rules_before < LEVEL_VERSIONS && state->rules >= LEVEL_VERSIONS)
-        system_hunts_cancel_undecided(state);
+        system_hunts_rise(state);
     const enum status status = apply_record(state, &record, rules_before, ret_change);
     if (status == STATUS_UNSUPPORTED)
         return;

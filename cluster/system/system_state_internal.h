@@ -46,8 +46,8 @@ enum status system_hunts_decide(struct system_state *state, const struct record 
 enum status system_hunts_confirm(struct system_state *state, const struct record *record,
                                  struct system_change *change);
 enum status system_hunts_hash_start(struct system_state *state, const struct record *record);
-/* Cancels every undecided version. */
-void system_hunts_cancel_undecided(struct system_state *state);
+/* Call when the rules reach LEVEL_VERSIONS. */
+void system_hunts_rise(struct system_state *state);
 
 /* Adds the record's definition as the hunt's next version, undecided. Takes ownership of the
  * definition, whose treasures must be numbered. `base`: the version that it amends, or 0. */

@@ -699,6 +699,19 @@ static void the_rise_cancels_an_undecided_version_and_releases_its_promises(void
     assert_int_equal(3, claim_in(PLAY_HUNT, 0, 1, PLAY_OWN).definition_version);
 }
 
+/* A range never activates a version that is replaced before its epoch. */
+static void the_rise_dates_the_treasures_of_earlier_versions(void **state)
+{
+    (void)state;
+    begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
+    const uint64_t first = hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch;
+    upgrade();
+    rig_run(rig, 6000);
+    assert_int_equal(LEVEL_VERSIONS, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
+    assert_int_equal(STATUS_OK, publish(play_hunt(2), false)->status);
+    assert_int_equal(first, system_hunt(PLAY_HUNT)->first_epochs[PLAY_OWN]);
+}
+
 static void a_range_that_has_not_risen_settles_no_award_that_it_would_forget(void **state)
 {
     (void)state;
@@ -737,6 +750,7 @@ int main(void)
         TEST(a_burst_of_versions_never_displaces_the_one_in_force),
         TEST(a_backup_that_follows_a_deletion_sees_its_purge_pending),
         TEST(the_rise_cancels_an_undecided_version_and_releases_its_promises),
+        TEST(the_rise_dates_the_treasures_of_earlier_versions),
         TEST(a_range_that_has_not_risen_settles_no_award_that_it_would_forget),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
