@@ -85,6 +85,22 @@ static bool most_ran_off(const struct world *world)
     return 2 * count > world->options.nodes;
 }
 
+/* A leader whose clock jumps can log an entry that nobody accepts. If it is elected again with a
+ * correct clock, that entry commits, and every replica must continue from its stamp. */
+static bool follows_its_logs(const struct world *world, const struct node *node, uint64_t stamp)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if (faults_clock_us(world, &world->nodes[i]) > (int64_t)HLC_MAX_OFFSET_US)
+            return false;
+    }
+    for (uint32_t range = 0; range < world->settings.ranges; range++) {
+        const struct range_state *state = cluster_range_state(node->core, range);
+        if (state != NULL && hlc_us(range_state_last_hlc(state)) + 1000 >= hlc_us(stamp))
+            return true;
+    }
+    return false;
+}
+
 /* Returns true if the stamp is too far ahead. Applies only to a node with a good clock, in a world
  * where all nodes are reachable from the start. */
 static bool believes_too_much(struct world *world, const struct node *node, uint64_t stamp)
@@ -95,7 +111,8 @@ static bool believes_too_much(struct world *world, const struct node *node, uint
     const struct now now = node_now(world, node);
     if (world_mutate(world, WORLD_RUN_AHEAD))
         stamp += hlc_from_us(1000000);
-    return stamp >> 12 > now.physical_us + HLC_MAX_OFFSET_US + 1000;
+    return stamp >> 12 > now.physical_us + HLC_MAX_OFFSET_US + 1000 &&
+           !follows_its_logs(world, node, stamp);
 }
 
 /* Checks the simulator itself: the limit on a node's stamps is relative to the clock that the world
