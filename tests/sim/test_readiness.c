@@ -215,6 +215,20 @@ static void stale_reads_go_to_the_replica_that_has_the_data(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 
+/* As when its replica is removed while its clock is wrong. */
+static void a_founder_that_never_hears_the_system_group_gets_the_settings(void **state)
+{
+    (void)state;
+    rig_init_empty(&rig, 3, 2, 1000);
+    rig.nodes[2].deaf_to = GROUP_SYSTEM;
+    rig_found(&rig, 3);
+    for (uint32_t ms = 0; cluster_settings(rig.nodes[2].core) == NULL; ms++) {
+        assert_true(ms < 5000);
+        rig_run(&rig, 1);
+    }
+    rig_fini(&rig);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -228,6 +242,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(stale_reads_go_to_the_replica_that_has_the_data,
                                         begin_replacing_soon, end),
         TEST(a_node_without_a_quorum_does_not_wait_for_a_leader),
+        cmocka_unit_test(a_founder_that_never_hears_the_system_group_gets_the_settings),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

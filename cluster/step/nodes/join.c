@@ -174,13 +174,31 @@ static bool holders_gone(const struct cluster *cluster)
     return true;
 }
 
+/* A founder has no contacts, and its replica may be removed before it has applied the settings. */
+static void ask_other_founder(struct cluster *cluster)
+{
+    struct group_view view;
+    group_view(cluster->system_replica->group, &view);
+    if (!cluster->joining.in_touch || view.replica_count == 0)
+        return;
+    const uint64_t turn = cluster_now_ms(cluster) / JOIN_ASK_MS;
+    const uint64_t node = view.replicas[turn % view.replica_count].node;
+    if (node != cluster->config.node)
+        system_copy_ask(cluster, node);
+}
+
 static void pull(struct cluster *cluster)
 {
     const bool lost = moves_system_replica_isolated(cluster);
     if (system_is_ours(cluster) && !lost)
         return; /* the local replica is current */
-    if (system_copy_ask_giver(cluster) || cluster_settings(cluster) == NULL)
+    if (system_copy_ask_giver(cluster))
         return;
+    if (cluster_settings(cluster) == NULL) {
+        if (lost)
+            ask_other_founder(cluster);
+        return;
+    }
     const uint64_t node = lost || holders_gone(cluster) ? moves_state_source(cluster)
                                                         : cluster_system_leader(cluster);
     if (node != 0 && node != cluster->config.node)
