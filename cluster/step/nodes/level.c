@@ -301,6 +301,26 @@ enum status level_admits(struct cluster *cluster, const struct member *member)
     return peer->known > RULES_FIRST ? STATUS_UNSUPPORTED : STATUS_CONFLICT;
 }
 
+/* Returns the level that an append or snapshot of a range needs. It exceeds the cluster's if this
+ * node's system state is behind, and then that state does not show who was excluded either. */
+static uint32_t level_needed(const struct cluster *cluster, const struct message *message)
+{
+    if (message->kind == MESSAGE_SNAPSHOT) {
+        const struct range_state *state = cluster_range_state(cluster, message->snapshot.group);
+        return state != NULL ? range_state_rules(state) : RULES_FIRST;
+    }
+    const struct group_message *sent = &message->group;
+    uint32_t level = RULES_FIRST;
+    for (uint32_t i = 0; sent->group != GROUP_SYSTEM && i < sent->append.count; i++) {
+        const struct log_entry *entry = &sent->append.entries[i];
+        struct record record;
+        if (entry->type == ENTRY_COMMAND &&
+            record_decode(&record, entry->data, entry->bytes) == STATUS_OK && record.rules > level)
+            level = record.rules;
+    }
+    return level;
+}
+
 static bool is_held_back(const struct cluster *cluster, const struct effect *effect)
 {
     if (effect->kind != EFFECT_SEND)
@@ -308,7 +328,11 @@ static bool is_held_back(const struct cluster *cluster, const struct effect *eff
     const struct message *message = effect->send.message;
     const bool changes = message->kind == MESSAGE_SNAPSHOT ||
                          (message->kind == MESSAGE_GROUP && message->group.type == GROUP_APPEND);
-    return changes && !is_heard(cluster, effect->send.node);
+    if (!changes)
+        return false;
+    const uint32_t shared = level_shared(cluster, effect->send.node);
+    return !is_heard(cluster, effect->send.node) ||
+           (shared < known_here(cluster) && shared < level_needed(cluster, message));
 }
 
 void level_hold_back(struct cluster *cluster)
