@@ -75,10 +75,16 @@
 #define LEVEL_ORGANISERS 11 /* organiser tokens and their quotas */
 
 /* Level 12. */
-#define LEVEL_VERSIONS       12 /* hunt versions are decided first, and ranges follow (rollout.h) */
-#define LEVEL_READ_INDEX     12 /* the system group's leader confirms its leadership in rounds */
-#define LEVEL_EXTEND_PHASE   12 /* `resume --extend` goes by the phase in which the pause began */
-#define LEVEL_TOKEN_INSTANCE 12 /* a player token is valid for one creation of a hunt */
-#define LEVEL_HASHED_STARTS  12 /* `route.starts` holds no erased player's id */
+#define LEVEL_VERSIONS        12 /* hunt versions are decided first, and ranges follow (rollout.h) */
+#define LEVEL_READ_INDEX      12 /* the system group's leader confirms its leadership in rounds */
+#define LEVEL_EXTEND_PHASE    12 /* `resume --extend` goes by the phase in which the pause began */
+#define LEVEL_TOKEN_INSTANCE  12 /* a player token is valid for one creation of a hunt */
+#define LEVEL_HASHED_STARTS   12 /* `route.starts` holds no erased player's id */
+#define LEVEL_RETURNED_PLACES 12 /* ranges return unused places of `join.max` */
+#define LEVEL_HUNT_SHARES     12 /* a hunt gets a bounded share of a range's tables */
+#define LEVEL_RERUN           12 /* a hunt can be run again */
+#define LEVEL_ROLES           12 /* corrections record their author's role */
+#define LEVEL_USAGE           12 /* ranges report what each hunt uses */
+#define LEVEL_LATE_JOINS      12 /* a player's claims cannot predate their join */
 
 #endif

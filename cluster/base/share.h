@@ -1,0 +1,20 @@
+/* cluster/base/share.h -- The share rule, which divides a bounded table among hunts.
+ *
+ * While there are other hunts, a hunt gets another unit only if it holds less than SHARE_RATIO
+ * times what is free. So one greedy hunt leaves a ninth of the table, and two leave 1/81; a hunt
+ * that holds nothing gets any unit that is free. Nothing is reserved for idle hunts. */
+#ifndef CAIRN_CLUSTER_BASE_SHARE_H
+#define CAIRN_CLUSTER_BASE_SHARE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define SHARE_RATIO 8
+
+/* `used` counts the units of all hunts, `held` those of the hunt that asks. */
+static inline bool share_admits(uint64_t held, uint64_t used, uint64_t capacity)
+{
+    return used < capacity && held < SHARE_RATIO * (capacity - used);
+}
+
+#endif
