@@ -162,6 +162,9 @@ enum hunt_command_kind {
      * with INVALID if it has no active version. */
     HUNT_SET_ORGANISER,
     HUNT_REVOKE_ORGANISER, /* succeeds also if there is none */
+    /* Replaces the hunt by its next run, whose first version is in the reply. Fails as
+     * hunt_rerun_check() says (system/hunt_rerun.h). */
+    HUNT_RERUN,
     HUNT_AWAIT_RANGES, /* changes nothing; `missing` lists the ranges that lack the newest version
                         */
 };
@@ -176,6 +179,8 @@ struct hunt_command {
     struct file_info file;      /* PUT_FILE; DELETE_FILE: only its hash */
     const uint8_t *content;     /* PUT_FILE: `file.bytes` bytes */
     struct organiser organiser; /* SET_ORGANISER */
+    uint32_t base;              /* RERUN: the hunt's newest version, as the caller knows it */
+    bool by_organiser;          /* the caller has the organiser's token */
 };
 
 struct cluster_event {

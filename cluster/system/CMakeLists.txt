@@ -3,6 +3,7 @@ cairn_sources(cairn_cluster
     hunt_files.c
     hunt_organiser.c
     hunt_quota.c
+    hunt_rerun.c
     hunt_versions.c
     move_graph.c
     placement.c

@@ -98,7 +98,17 @@ static enum status set_message(struct hunt *hunt, const struct record *record)
     return STATUS_OK;
 }
 
-/* Adds a copy of the newest version as the tombstone. */
+void hunt_command_enter_tombstone(struct system_state *state, const struct record *record,
+                                  struct hunt *hunt)
+{
+    const struct hunt_version *active = hunt_newest_active(hunt);
+    struct definition *definition = definition_copy(active->definition);
+    CHECK(definition != NULL);
+    definition->resumes = 0;
+    definition->ends = true;
+    system_state_enter_version(state, record, hunt, definition, active->version);
+}
+
 static enum status end_hunt(struct system_state *state, struct hunt *hunt,
                             const struct record *record)
 {
@@ -107,11 +117,7 @@ static enum status end_hunt(struct system_state *state, struct hunt *hunt,
         return STATUS_INVALID;
     if (hunt_undecided(hunt) != NULL)
         return STATUS_CONFLICT;
-    struct definition *definition = definition_copy(active->definition);
-    CHECK(definition != NULL);
-    definition->resumes = 0;
-    definition->ends = true;
-    system_state_enter_version(state, record, hunt, definition, active->version);
+    hunt_command_enter_tombstone(state, record, hunt);
     return STATUS_OK;
 }
 

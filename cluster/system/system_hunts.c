@@ -40,9 +40,17 @@ static struct hunt *find_freed(const struct system_state *state)
     return NULL;
 }
 
+uint32_t system_state_free_numbers(const struct system_state *state)
+{
+    uint32_t count = HUNTS_MAX;
+    for (uint32_t i = 0; i < state->hunt_count; i++)
+        count -= !state->hunts[i]->freed;
+    return count;
+}
+
 bool system_state_has_capacity(const struct system_state *state)
 {
-    return state->hunt_count < HUNTS_MAX || find_freed(state) != NULL;
+    return system_state_free_numbers(state) > 0;
 }
 
 const struct hunt_version *hunt_undecided(const struct hunt *hunt)
@@ -178,22 +186,20 @@ static void forget_version(struct system_state *state, struct hunt *hunt, uint64
             (hunt->version_count - at) * sizeof hunt->versions[0]);
 }
 
-static struct hunt *enter_hunt(struct system_state *state, const struct definition *definition)
+struct hunt *system_state_enter_hunt(struct system_state *state, const struct name *name)
 {
     struct hunt *freed = state->hunt_count == HUNTS_MAX ? find_freed(state) : NULL;
     if (freed != NULL) {
         /* Version and pause numbers continue, because the ranges remember those seen. */
-        *freed = (struct hunt){.number = freed->number,
-                               .name = definition->hunt,
-                               .newest = freed->newest,
-                               .pause = freed->pause};
+        *freed = (struct hunt){
+            .number = freed->number, .name = *name, .newest = freed->newest, .pause = freed->pause};
         return freed;
     }
     struct hunt *hunt = calloc(1, sizeof *hunt);
     /* A replica that cannot apply the log must stop. It retries after a restart. */
     CHECK(hunt != NULL);
     hunt->number = (uint16_t)state->hunt_count;
-    hunt->name = definition->hunt;
+    hunt->name = *name;
     state->hunts[state->hunt_count++] = hunt;
     return hunt;
 }
@@ -230,6 +236,16 @@ static uint64_t next_instance(const struct system_state *state, const struct hun
     return instance != 0 ? instance : 1;
 }
 
+void system_state_enter_definition(struct system_state *state, const struct record *record,
+                                   struct hunt *hunt, struct definition *definition)
+{
+    const struct hunt_version *active = hunt_newest_active(hunt);
+    definition->instance = next_instance(state, hunt);
+    definition->binds_tokens =
+        active != NULL ? active->definition->binds_tokens : state->rules >= LEVEL_TOKEN_INSTANCE;
+    system_state_enter_version(state, record, hunt, definition, 0);
+}
+
 /* Takes ownership of the definition on success. */
 static enum status enter_version(struct system_state *state, const struct record *record,
                                  struct definition *definition, struct system_change *change)
@@ -249,14 +265,11 @@ static enum status enter_version(struct system_state *state, const struct record
         return STATUS_FULL;
     }
 
-    struct hunt *hunt = known != NULL ? state->hunts[known->number] : enter_hunt(state, definition);
+    struct hunt *hunt = known != NULL ? state->hunts[known->number]
+                                      : system_state_enter_hunt(state, &definition->hunt);
     hunt->names = *names;
     free(names);
-    const struct hunt_version *active = hunt_newest_active(hunt);
-    definition->instance = next_instance(state, hunt);
-    definition->binds_tokens =
-        active != NULL ? active->definition->binds_tokens : state->rules >= LEVEL_TOKEN_INSTANCE;
-    system_state_enter_version(state, record, hunt, definition, 0);
+    system_state_enter_definition(state, record, hunt, definition);
     change->hunt = hunt->number;
     change->version = hunt->newest;
     return STATUS_OK;
@@ -339,6 +352,26 @@ static void await_ranges(struct hunt *hunt, struct hunt_version *version)
     date_treasures(hunt, version);
 }
 
+void system_state_activate(struct system_state *state, const struct record *record,
+                           struct hunt *hunt, struct system_change *change)
+{
+    struct hunt_version *version = &hunt->versions[hunt->version_count - 1];
+    const struct hunt_version *before = hunt_newest_active(hunt);
+    if (before != NULL)
+        definition_retire(before->definition, version->definition, &hunt->names);
+    version->state = VERSION_ACTIVE;
+    version->active_from_epoch = record->epoch;
+    hunt_command_activated(state, hunt, version);
+    hunt_quota_begin(state, hunt);
+    if (state->rules >= LEVEL_VERSIONS)
+        await_ranges(hunt, version);
+    if (hunt->ended_from == 0)
+        return;
+    change->deleted = hunt;
+    if (state->rules >= LEVEL_VERSIONS)
+        hunt->deleted_in = epoch_of(record->stamp, state->settings.epoch_ms);
+}
+
 enum status system_hunts_decide(struct system_state *state, const struct record *record,
                                 struct system_change *change)
 {
@@ -349,22 +382,10 @@ enum status system_hunts_decide(struct system_state *state, const struct record 
     struct hunt *hunt = state->hunts[record->hunt];
     if (hunt_undecided(hunt) == NULL || hunt->newest != record->version)
         return STATUS_INVALID;
-    struct hunt_version *version = &hunt->versions[hunt->version_count - 1];
-    if (record->kind == RECORD_ACTIVATE) {
-        const struct hunt_version *before = hunt_newest_active(hunt);
-        if (before != NULL)
-            definition_retire(before->definition, version->definition, &hunt->names);
-        version->state = VERSION_ACTIVE;
-        version->active_from_epoch = record->epoch;
-        hunt_command_activated(state, hunt, version);
-        hunt_quota_begin(state, hunt);
-        if (state->rules >= LEVEL_VERSIONS)
-            await_ranges(hunt, version);
-        if (state->rules >= LEVEL_VERSIONS && hunt->ended_from != 0)
-            hunt->deleted_in = epoch_of(record->stamp, state->settings.epoch_ms);
-    } else {
-        version->state = VERSION_CANCELLED;
-    }
+    if (record->kind == RECORD_ACTIVATE)
+        system_state_activate(state, record, hunt, change);
+    else
+        hunt->versions[hunt->version_count - 1].state = VERSION_CANCELLED;
     return STATUS_OK;
 }
 

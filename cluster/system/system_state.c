@@ -362,6 +362,8 @@ static enum status apply_record(struct system_state *state, const struct record 
         return system_hunts_confirm(state, record, change);
     case RECORD_HASH_START:
         return system_hunts_hash_start(state, record);
+    case RECORD_RERUN:
+        return hunt_rerun_apply(state, record, change);
     case RECORD_PAUSE:
     case RECORD_RESUME:
     case RECORD_MESSAGE:

@@ -89,10 +89,11 @@ void system_state_free(struct system_state *state);
 struct system_change {
     enum record_kind kind;
     enum status status; /* DEFINE, AMEND: OK, CONFLICT, INVALID, FULL; JOIN: OK, CONFLICT, FULL;
-                           FILE: OK, INVALID, FULL; ORGANISER: OK, INVALID, CONFLICT; others: OK or
-                           INVALID (ignored) */
-    uint16_t hunt;      /* if the record concerns a hunt */
+                           FILE: OK, INVALID, FULL; ORGANISER: OK, INVALID, CONFLICT; RERUN:
+                           hunt_rerun.h; others: OK or INVALID (ignored) */
+    uint16_t hunt;      /* if the record concerns a hunt; RERUN: the new run */
     uint32_t version;   /* PAUSE: the pause's number */
+    const struct hunt *deleted; /* the hunt whose tombstone the record activated, or NULL */
 };
 void system_state_apply(struct system_state *state, const void *data, size_t size,
                         struct system_change *ret_change);

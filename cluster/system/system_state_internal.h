@@ -49,14 +49,29 @@ enum status system_hunts_hash_start(struct system_state *state, const struct rec
 /* Call when the rules reach LEVEL_VERSIONS. */
 void system_hunts_rise(struct system_state *state);
 
+/* Returns how many more hunts can be added. */
+uint32_t system_state_free_numbers(const struct system_state *state);
+/* Adds a hunt without versions. There must be a free number. */
+struct hunt *system_state_enter_hunt(struct system_state *state, const struct name *name);
 /* Adds the record's definition as the hunt's next version, undecided. Takes ownership of the
  * definition, whose treasures must be numbered. `base`: the version that it amends, or 0. */
 void system_state_enter_version(struct system_state *state, const struct record *record,
                                 struct hunt *hunt, struct definition *definition, uint32_t base);
+/* The same for a whole definition, which it gives the hunt's instance. */
+void system_state_enter_definition(struct system_state *state, const struct record *record,
+                                   struct hunt *hunt, struct definition *definition);
+/* Activates the hunt's undecided version from the record's epoch. */
+void system_state_activate(struct system_state *state, const struct record *record,
+                           struct hunt *hunt, struct system_change *change);
 
 /* Applies a command on a whole hunt, such as PAUSE or RESUME (hunt_command.c). */
 enum status hunt_command_apply(struct system_state *state, const struct record *record,
                                struct system_change *change);
+/* Adds a copy of the hunt's newest active version as its tombstone, undecided. */
+void hunt_command_enter_tombstone(struct system_state *state, const struct record *record,
+                                  struct hunt *hunt);
+enum status hunt_rerun_apply(struct system_state *state, const struct record *record,
+                             struct system_change *change);
 /* Records the first epoch of hunts that have become active. */
 void hunts_note_began(struct system_state *state);
 

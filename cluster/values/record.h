@@ -93,6 +93,9 @@ enum record_kind {
     RECORD_CONFIRM = 47, /* LEVEL_VERSIONS; hunt, version; no older one judges from `epoch` on */
     /* LEVEL_HASHED_STARTS; in every version of `hunt`, the hashed id `player` replaces its id. */
     RECORD_HASH_START = 48,
+    /* LEVEL_RERUN; replaces `hunt`, whose newest version is `version`, by its next run from `epoch`
+     * on (system/hunt_rerun.h); body: u8 the hunt numbers that must stay free. */
+    RECORD_RERUN = 50,
 };
 
 struct record {

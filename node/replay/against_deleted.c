@@ -58,15 +58,11 @@ enum status against_deleted_read(struct against_deleted *deleted, struct system_
         if (status != STATUS_OK || entry.type != ENTRY_COMMAND)
             continue;
         system_state_apply(state, entry.data, entry.bytes, &change);
-        /* A hunt is deleted when its last version is activated. */
-        if ((change.kind != RECORD_ACTIVATE && change.kind != RECORD_CONFIRM) ||
-            change.status != STATUS_OK)
-            continue;
-        const struct hunt *hunt = system_state_hunt(state, change.hunt);
-        if (hunt->ended_from != 0 && change.kind == RECORD_ACTIVATE)
-            status = add(deleted, hunt);
-        else if (hunt->ended_from != 0)
-            extend(deleted, hunt);
+        if (change.deleted != NULL)
+            status = add(deleted, change.deleted);
+        else if (change.kind == RECORD_CONFIRM && change.status == STATUS_OK &&
+                 system_state_hunt(state, change.hunt)->ended_from != 0)
+            extend(deleted, system_state_hunt(state, change.hunt));
     }
     for (uint32_t i = 0; i < deleted->count; i++)
         deleted->list[i].followed = is_followed(deleted, state, &deleted->list[i]);

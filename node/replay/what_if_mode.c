@@ -101,8 +101,8 @@ static void note_known(const struct system_state *state, uint32_t first_versions
 static void note_first(const struct system_state *state, const struct system_change *change,
                        uint32_t first_versions[HUNTS_MAX])
 {
-    if (change->kind == RECORD_DEFINE && change->status == STATUS_OK &&
-        system_state_hunt(state, change->hunt)->version_count == 1)
+    if ((change->kind == RECORD_DEFINE || change->kind == RECORD_RERUN) &&
+        change->status == STATUS_OK && system_state_hunt(state, change->hunt)->version_count == 1)
         first_versions[change->hunt] = change->version;
 }
 

@@ -34,9 +34,9 @@ static bool propose(struct cluster *cluster, enum record_kind kind, const struct
 
 /* --- Activating ------------------------------------------------------------------------------- */
 
-static uint64_t lead_ms(const struct cluster *cluster, const struct hunt_version *version)
+/* `bytes` is what each range must log. */
+static uint64_t lead_ms(const struct cluster *cluster, uint64_t bytes)
 {
-    const uint64_t bytes = version->amendment.base == 0 ? definition_bytes(version->definition) : 0;
     const uint64_t ms = (system_state_members(cluster->system) == 1
                              ? DECIDING_LEAD_ALONE_MS
                              : timeouts_extend(&cluster->timeouts, DECIDING_LEAD_MS, LEAD_TRIPS)) +
@@ -76,17 +76,32 @@ static uint32_t scheduled_before(const struct hunt *hunt, uint64_t present, uint
     return count;
 }
 
+/* Gets the first epoch of the hunt's next version. Returns false while too many are scheduled. */
+static bool choose_epoch(struct cluster *cluster, const struct hunt *hunt, uint64_t bytes,
+                         uint64_t earliest, uint64_t *ret_epoch)
+{
+    const uint64_t epoch_us = UINT64_C(1000) * cluster_settings(cluster)->epoch_ms;
+    const uint64_t now_us = hlc_us(hlc_now(&cluster->hlc, cluster->now.physical_us));
+    *ret_epoch = later((now_us + 1000 * lead_ms(cluster, bytes)) / epoch_us + 1, earliest);
+    return scheduled_before(hunt, now_us / epoch_us, *ret_epoch) < HUNT_VERSIONS_SCHEDULED_MAX;
+}
+
+bool deciding_rerun_epoch(struct cluster *cluster, const struct hunt *hunt, uint64_t *ret_epoch)
+{
+    const struct hunt_version *base = hunt_newest_active(hunt);
+    return choose_epoch(cluster, hunt, definition_bytes(base->definition),
+                        base->active_from_epoch + 1, ret_epoch);
+}
+
 static void activate(struct cluster *cluster, const struct hunt *hunt,
                      const struct hunt_version *version)
 {
     struct deciding_reports *reports = reports_of(cluster, hunt);
     if (reports == NULL || reports->activated == version->version)
         return;
-    const uint64_t epoch_us = UINT64_C(1000) * cluster_settings(cluster)->epoch_ms;
-    const uint64_t now_us = hlc_us(hlc_now(&cluster->hlc, cluster->now.physical_us));
-    const uint64_t epoch = later((now_us + 1000 * lead_ms(cluster, version)) / epoch_us + 1,
-                                 earliest_epoch(cluster, hunt, version));
-    if (scheduled_before(hunt, now_us / epoch_us, epoch) < HUNT_VERSIONS_SCHEDULED_MAX &&
+    const uint64_t bytes = version->amendment.base == 0 ? definition_bytes(version->definition) : 0;
+    uint64_t epoch;
+    if (choose_epoch(cluster, hunt, bytes, earliest_epoch(cluster, hunt, version), &epoch) &&
         propose(cluster, RECORD_ACTIVATE, hunt, version, epoch))
         reports->activated = version->version;
 }

@@ -48,6 +48,10 @@ void deciding_tick(struct cluster *cluster);
 void deciding_received(struct cluster *cluster, const struct hunt *hunt,
                        const struct learned_message *message);
 
+/* Gets the epoch for a RERUN of this hunt, which has an active version. Returns false while too
+ * many of its versions are scheduled. */
+bool deciding_rerun_epoch(struct cluster *cluster, const struct hunt *hunt, uint64_t *ret_epoch);
+
 /* Returns true if the range is known to have this active version, or a later one. */
 bool deciding_range_has(const struct cluster *cluster, uint16_t hunt, uint32_t version,
                         uint32_t range);

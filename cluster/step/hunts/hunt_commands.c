@@ -3,6 +3,7 @@
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
+#include "cluster/system/hunt_rerun.h"
 
 /* DELETE applies only to a hunt with an active version, and only DELETE makes the ranges drop what
  * they learned of it. So a cancelled hunt first gets a placeholder version, which never opens. If
@@ -44,6 +45,8 @@ static bool would_reveal(const struct cluster *cluster, const struct hunt *hunt,
 
 static uint32_t level_needed(enum hunt_command_kind kind)
 {
+    if (kind == HUNT_RERUN)
+        return LEVEL_RERUN;
     if (kind == HUNT_SET_ORGANISER || kind == HUNT_REVOKE_ORGANISER)
         return LEVEL_ORGANISERS;
     return kind == HUNT_PUT_FILE || kind == HUNT_DELETE_FILE ? LEVEL_FILES : LEVEL_HUNT_COMMANDS;
@@ -70,6 +73,29 @@ static const uint8_t *encode_organiser(struct cluster *cluster, const struct org
     writer_init(&writer, body, ORGANISER_BYTES);
     organiser_encode(organiser, &writer);
     return body;
+}
+
+/* RERUN is checked again when it is applied. Checking it here keeps refusals out of the log. */
+static void propose_rerun(struct cluster *cluster, const struct hunt_command *command)
+{
+    const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
+    const uint64_t present =
+        epoch_of(hlc_from_us(cluster->now.physical_us), cluster_settings(cluster)->epoch_ms);
+    const uint8_t spare = hunt != NULL && command->by_organiser
+                              ? hunt_rerun_spare(cluster->system, hunt, present)
+                              : 0;
+    struct record record = {.kind = RECORD_RERUN,
+                            .hunt = command->hunt,
+                            .version = command->base,
+                            .body = &spare,
+                            .body_bytes = sizeof spare};
+    const enum status status = hunt_rerun_check(cluster->system, hunt, command->base, spare);
+    if (status != STATUS_OK)
+        rollout_refuse(cluster, command->token, status);
+    else if (rollout_reruns(cluster, hunt) || !deciding_rerun_epoch(cluster, hunt, &record.epoch))
+        rollout_refuse(cluster, command->token, STATUS_CONFLICT);
+    else
+        (void)rollout_propose(cluster, command->token, &record);
 }
 
 static void propose_command(struct cluster *cluster, const struct hunt_command *command)
@@ -112,6 +138,9 @@ static void propose_command(struct cluster *cluster, const struct hunt_command *
     case HUNT_REVOKE_ORGANISER:
         record.kind = RECORD_ORGANISER;
         break;
+    case HUNT_RERUN:
+        propose_rerun(cluster, command);
+        return;
     case HUNT_AWAIT_RANGES:
         rollout_await(cluster, command->token, system_state_hunt(cluster->system, command->hunt));
         return;
@@ -127,7 +156,8 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
         rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
         return;
     }
-    if ((command->kind == HUNT_RESUME || command->kind == HUNT_DELETE) &&
+    if ((command->kind == HUNT_RESUME || command->kind == HUNT_DELETE ||
+         command->kind == HUNT_RERUN) &&
         !rollout_admit_version(cluster, command->token, true))
         return;
     if (command->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {

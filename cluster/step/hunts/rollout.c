@@ -82,6 +82,8 @@ uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct r
         .token = token,
         .index = index,
         .term = group_term(group),
+        .kind = record->kind,
+        .hunt = record->hunt,
         .since_ms = cluster_now_ms(cluster),
         .extends = record->kind == RECORD_RESUME && record->body[0] == 1,
     };
@@ -163,12 +165,28 @@ static bool propose_amendment(struct cluster *cluster, uint64_t token,
     return true;
 }
 
+bool rollout_reruns(const struct cluster *cluster, const struct hunt *hunt)
+{
+    for (uint32_t i = 0; hunt != NULL && i < SYSTEM_REQUESTS_MAX; i++) {
+        const struct system_request *request = &cluster->rollout.system_request[i];
+        if (request->in_use && !request->applied && request->kind == RECORD_RERUN &&
+            request->hunt == hunt->number)
+            return true;
+    }
+    return false;
+}
+
 void rollout_define(struct cluster *cluster, const struct cluster_event *event)
 {
     const uint64_t token = event->define.token;
-    if (rollout_admit_version(cluster, token, event->define.allow_missing) &&
-        !propose_amendment(cluster, token, event->define.definition))
-        (void)propose_definition(cluster, token, event->define.definition);
+    const struct definition *definition = event->define.definition;
+    if (!rollout_admit_version(cluster, token, event->define.allow_missing))
+        return;
+    /* DEFINE names its hunt by id, so it would change a run that the caller has not seen. */
+    if (rollout_reruns(cluster, system_state_find_hunt(cluster->system, definition->hunt.text)))
+        rollout_refuse(cluster, token, STATUS_CONFLICT);
+    else if (!propose_amendment(cluster, token, definition))
+        (void)propose_definition(cluster, token, definition);
 }
 
 void rollout_await(struct cluster *cluster, uint64_t token, const struct hunt *hunt)
@@ -255,7 +273,7 @@ static void note_decisions(struct cluster *cluster)
 static bool is_under_way(enum record_kind kind)
 {
     return kind == RECORD_DEFINE || kind == RECORD_AMEND || kind == RECORD_RESUME ||
-           kind == RECORD_DELETE || kind == RECORD_PAUSE;
+           kind == RECORD_DELETE || kind == RECORD_RERUN || kind == RECORD_PAUSE;
 }
 
 /* Returns true for a retry of a RESUME in progress. It waits for the same version. */
@@ -288,7 +306,6 @@ static void answer_applied(struct cluster *cluster, uint64_t index, uint64_t ter
             reply_status(cluster, system_request, change->status);
         } else {
             system_request->applied = true;
-            system_request->kind = change->kind;
             system_request->hunt = change->hunt;
             system_request->version = change->version;
         }
@@ -300,7 +317,7 @@ void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
 {
     answer_applied(cluster, index, term, change);
     if (change->kind == RECORD_ACTIVATE || change->kind == RECORD_CANCEL ||
-        change->kind == RECORD_LEVEL)
+        change->kind == RECORD_RERUN || change->kind == RECORD_LEVEL)
         note_decisions(cluster);
 }
 

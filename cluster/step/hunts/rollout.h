@@ -8,6 +8,8 @@
  *   3. Each range's leader proposes VERSION, and acknowledges it once it is applied (following.h).
  *   4. With all acknowledgements, the system group's leader proposes CONFIRM.
  *
+ * RERUN combines steps 1 and 2 (system/hunt_rerun.h).
+ *
  * No range uses the version before its epoch. A range whose leader has not heard of it judges by
  * the earlier version until it does. Only final results and deletions wait for CONFIRM. Below
  * LEVEL_VERSIONS a rollout is a two-phase commit instead (promises.h).
@@ -31,12 +33,12 @@ struct cluster_event;
 struct system_request {
     bool in_use, applied;
     uint64_t token;
-    uint64_t index, term;  /* of the record */
-    bool extends;          /* RESUME: shift the hunt's times by the pause */
-    bool deletes;          /* DEFINE: delete the hunt once this version is active */
-    bool delete_due;       /* that deletion can be proposed */
-    bool repeats;          /* it has no record, and waits for an earlier request's version */
-    enum record_kind kind; /* once applied */
+    uint64_t index, term; /* of the record */
+    bool extends;         /* RESUME: shift the hunt's times by the pause */
+    bool deletes;         /* DEFINE: delete the hunt once this version is active */
+    bool delete_due;      /* that deletion can be proposed */
+    bool repeats;         /* it has no record, and waits for an earlier request's version */
+    enum record_kind kind;
     uint16_t hunt;
     uint32_t version;
     bool activated; /* the version is active from `active_from` */
@@ -70,6 +72,9 @@ void rollout_await(struct cluster *cluster, uint64_t token, const struct hunt *h
 /* Returns true if a new version may be proposed. Otherwise it has replied: with STATUS_NOT_FOUND if
  * a range is lost and the request, or the cluster's level, needs them all. */
 bool rollout_admit_version(struct cluster *cluster, uint64_t token, bool allow_missing);
+
+/* Returns true if a RERUN of the hunt is proposed and not yet applied. `hunt` may be NULL. */
+bool rollout_reruns(const struct cluster *cluster, const struct hunt *hunt);
 
 /* Proposes a record to the system group, and replies with DEFINED once it is applied. Returns its
  * index, or 0 if it was rejected. */

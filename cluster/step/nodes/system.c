@@ -193,11 +193,8 @@ static void apply_to(struct cluster *cluster, struct system_state *state,
     system_state_apply(state, entry->data, entry->bytes, ret_change);
     if (ret_change->kind == RECORD_HASH_START)
         purge_note(cluster->system_replica, PURGE_FORGOTTEN_EPOCH);
-    if (ret_change->kind != RECORD_ACTIVATE || ret_change->status != STATUS_OK)
-        return;
-    const struct hunt *hunt = system_state_hunt(state, ret_change->hunt);
-    if (hunt->ended_from != 0)
-        purge_note(cluster->system_replica, hunt_removal_epoch(hunt));
+    if (ret_change->deleted != NULL)
+        purge_note(cluster->system_replica, hunt_removal_epoch(ret_change->deleted));
 }
 
 /* Tells the modules that depend on a change of `cluster->system`. */
