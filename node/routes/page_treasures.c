@@ -53,11 +53,11 @@ static void write_open_list(struct json_text *text, const struct definition *def
 }
 
 /* Lists the open treasures, then those that lack only reactions. */
-static void write_open(struct json_text *text, const struct player_answer *answer)
+static void write_open(struct json_text *text, const struct player_answer *answer, bool hide)
 {
     const struct player_page *page = &answer->page;
     json_text_add_array(text, "open");
-    if (answer->definition != NULL) {
+    if (answer->definition != NULL && !hide) {
         write_open_list(text, answer->definition, page->open, answer->open, page->open_count);
         write_open_list(text, answer->definition, page->locked, answer->locked, page->locked_count);
     }
@@ -127,7 +127,7 @@ static void write_claimed(struct json_text *text, const struct definition *defin
 }
 
 void page_treasures_write(struct json_text *text, const struct hunt *hunt,
-                          const struct player_answer *answer)
+                          const struct player_answer *answer, bool hide_open)
 {
     const struct player_page *page = &answer->page;
     /* A page as of a freeze has no definition, no open treasures and no count of the others. */
@@ -137,7 +137,7 @@ void page_treasures_write(struct json_text *text, const struct hunt *hunt,
     routes_write_treasures(text, "won", hunt, page->won, page->won_count);
     routes_write_treasures(text, "lost", hunt, page->lost, page->lost_count);
     write_claimed(text, current ? answer->definition : display_definition(hunt), page);
-    write_open(text, answer);
+    write_open(text, answer, hide_open);
     if (current)
         json_text_add_number(text, "remaining", page->remaining);
 }

@@ -8,8 +8,8 @@
 #include "node/base/json_text.h"
 
 /* Writes `found`, `pending`, `won`, `lost`, `titles`, `places`, `open` and `remaining` into the
- * open object. Only for callers who may see the player's hints. */
+ * open object. Only for callers who may see the player's hints. `hide_open` leaves `open` empty. */
 void page_treasures_write(struct json_text *text, const struct hunt *hunt,
-                          const struct player_answer *answer);
+                          const struct player_answer *answer, bool hide_open);
 
 #endif

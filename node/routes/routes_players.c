@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/stations.h"
 #include "cluster/hunt_numbers.h"
 #include "cluster/system/hunt_versions.h"
 #include "node/routes/auth.h"
@@ -79,17 +80,32 @@ static void write_head(struct json_text *text, const struct player_id *player,
     json_text_add_quoted(text, "rank_epoch", answer->rank_epoch);
 }
 
-void routes_write_page(struct json_text *text, const struct hunt *hunt,
-                       const struct player_id *player, const struct query_reply *reply)
+static void write_page(struct json_text *text, const struct hunt *hunt,
+                       const struct player_id *player, const struct query_reply *reply,
+                       bool hide_open)
 {
     const struct player_answer *answer = &reply->player;
     write_head(text, player, reply);
-    page_treasures_write(text, hunt, answer);
+    page_treasures_write(text, hunt, answer, hide_open);
     json_text_add_quoted(text, "last_seq", answer->page.last_seq);
     write_reactions(text, answer);
     json_text_add_quoted(text, "epoch", answer->epoch);
     routes_write_settled(text, answer->settled, answer->settled_through);
     routes_write_behind(text, reply->behind_since_ms);
+}
+
+void routes_write_page(struct json_text *text, const struct hunt *hunt,
+                       const struct player_id *player, const struct query_reply *reply)
+{
+    write_page(text, hunt, player, reply, false);
+}
+
+/* Routes and groups follow from the player's id, so made-up ids would reveal every station. Without
+ * a back-end token, anyone can become such a player by claiming. */
+static bool hides_open(const struct call *call, const struct player_answer *answer)
+{
+    return !answer->page.known && answer->definition != NULL && call->routes->backend != NULL &&
+           stations_needed(answer->definition) && !routes_sees_hunt(call);
 }
 
 static void reply_page(const struct waiting *waiting, const struct query_reply *reply)
@@ -102,7 +118,7 @@ static void reply_page(const struct waiting *waiting, const struct query_reply *
         write_head(&text, &waiting->player, reply);
         json_text_add_quoted(&text, "epoch", reply->player.epoch);
     } else {
-        routes_write_page(&text, hunt, &waiting->player, reply);
+        write_page(&text, hunt, &waiting->player, reply, hides_open(&call, &reply->player));
     }
     finish_page(&call, hunt, &waiting->player, &text);
 }

@@ -30,6 +30,14 @@ treasures:
   - { id: gate, at: { x: 0, y: 0 }, radius: 10, points: 10 }
 """
 UNLISTED = HUNT % "party-k7qx" + "title: Surprise\nlisted: false\n"
+ROUTE = HUNT % "route" + """  - { id: zoo, at: { x: 99, y: 0 }, radius: 10, points: 10 }
+route: { order: rotate, stations: [gate, zoo] }
+"""
+GROUP = """
+hunt: group
+plane: flat
+treasures: [{ id: oak, code: OAK, points: 1, one_of: trees }, { id: elm, code: ELM, points: 1, one_of: trees }]
+"""
 LONG = [letter * 63 for letter in "hijklmnopqrstuvw"]  # ids that make a row longer than the buffer that copies it
 CROWD = 2100  # enough to fill both sides of the largest page, which together exceed NEIGHBOURS_MAX
 
@@ -170,6 +178,31 @@ def only_cluster_wide_tokens_list_an_unlisted_hunt():
         return instance_of(node, "party-k7qx")
 
 
+def open_treasures(node, hunt, number, token=None):
+    headers = PUBLICLY + ([("Authorization", "Bearer " + token)] if token else [])
+    answer = contract.send(node, "GET", "/v1/hunts/%s/players/%s" % (hunt, player(number)), headers)
+    return len(json.loads(answer.body)["open"]) if answer.status == 200 else None
+
+
+def made_up_players_reveal_no_stations():
+    with Node(backend=BACKEND) as leader, Node(name="n2", join=leader.peer, backend=BACKEND) as node:
+        put(leader, "plain", HUNT % "plain")
+        put(leader, "route", ROUTE)
+        put(leader, "group", GROUP)
+        for one in (leader, node):
+            for hunt, token in (("route", BACKEND), ("group", BACKEND), ("plain", None)):
+                contract.wait_until("the first clue", lambda: open_treasures(one, hunt, 1, token) == 1)
+            for hunt, token in (("route", None), ("route", "wrong"), ("group", None)):
+                assert open_treasures(one, hunt, 1, token) == 0, (hunt, token)
+        name(leader, "route", 1)
+        assert open_treasures(node, "route", 1) == 1
+
+
+def without_a_back_end_token_a_new_player_has_a_first_station(node):
+    put(node, "route", ROUTE)
+    contract.wait_until("the first clue", lambda: open_treasures(node, "route", 1) == 1)
+
+
 def fails_at_once(node: Node, method: str, target: str, body: bytes) -> bool:
     """Waiting for a leader would take at least a second."""
     began = time.monotonic()
@@ -231,6 +264,8 @@ def main():
         the_largest_page_has_all_names(leader, node)
         the_export_is_in_rank_order(node)
         a_forwarded_401_says_why(node)
+        without_a_back_end_token_a_new_player_has_a_first_station(node)
+    made_up_players_reveal_no_stations()
     elsewhere = only_cluster_wide_tokens_list_an_unlisted_hunt()
     with contextlib.ExitStack() as stack:
         the_instance_survives_restore_and_recovery(stack, elsewhere)
