@@ -418,6 +418,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         .action = action,
         .t_us = hlc_us(moment->hlc),
         .epoch_ms = engine->config.epoch_ms,
+        .rules = moment->rules,
     };
     struct judgement judgement = {
         .action = action,

@@ -6,6 +6,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/itinerary.h"
 #include "cluster/hunt/phase.h"
+#include "cluster/values/levels.h"
 
 /* Client times and the times in a hunt file can overflow when converted to microseconds, so the
  * arithmetic saturates. */
@@ -41,10 +42,18 @@ static uint64_t passed_us(uint64_t t_us, uint64_t since_us)
     return t_us > since_us ? t_us - since_us : 0;
 }
 
+/* Returns the earliest time at which the player can have made an action. One who has a token did
+ * nothing before joining. A back end's player may have been offline before their first action. */
+static uint64_t earliest_us(const struct trial *trial)
+{
+    const struct player *player = trial->player;
+    return trial->rules >= LEVEL_LATE_JOINS && player->generation != 0 ? hlc_us(player->joined) : 0;
+}
+
 /* Returns the time used for the speed and rate checks: the stamp's time t or, with `timing:
- * player`, the player's own time, clamped to [t - claim_ttl_ms, t]. Queued actions are then judged
- * as if they had arrived when they were made. A player who lies gains claim_ttl_ms only once,
- * because neither check's clock runs backwards. */
+ * player`, the player's own time, clamped to [t - claim_ttl_ms, t] and to earliest_us(). Queued
+ * actions are then judged as if they had arrived when they were made. A player who lies gains
+ * claim_ttl_ms only once, because neither check's clock runs backwards. */
 static uint64_t pace_us(const struct trial *trial)
 {
     const struct definition *definition = trial->hunt->definition;
@@ -54,9 +63,9 @@ static uint64_t pace_us(const struct trial *trial)
     const int64_t oldest_us =
         difference((int64_t)trial->t_us, us_from_ms(definition->claim_ttl_ms));
     const int64_t bounded = own_us < oldest_us ? oldest_us : own_us;
-    if (bounded < 0)
-        return 0;
-    return (uint64_t)bounded < trial->t_us ? (uint64_t)bounded : trial->t_us;
+    const uint64_t first_us = earliest_us(trial);
+    const uint64_t made_us = bounded < (int64_t)first_us ? first_us : (uint64_t)bounded;
+    return made_us < trial->t_us ? made_us : trial->t_us;
 }
 
 /* Rule 3: a token bucket. A token is per_ms x 1000 units, each microsecond adds `claims` units, and
@@ -166,8 +175,10 @@ static enum outcome judge_phase(const struct trial *trial)
     const enum hunt_phase phase = phase_of(trial);
     if (phase == PHASE_SCHEDULED)
         return OUTCOME_NOT_OPEN;
+    const int64_t closes_at_ms = trial->hunt->definition->closes_at_ms;
     const bool made_in_time = trial->action->kind == ACTION_CLAIM &&
-                              trial->action->time_ms < trial->hunt->definition->closes_at_ms;
+                              trial->action->time_ms < closes_at_ms &&
+                              is_before(earliest_us(trial), closes_at_ms);
     return phase == PHASE_OPEN || (phase == PHASE_LATE && made_in_time) ? OUTCOME_NONE
                                                                         : OUTCOME_ENDED;
 }

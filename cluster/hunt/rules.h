@@ -21,6 +21,7 @@ struct trial {
     const struct action *action;
     uint64_t t_us; /* the time of the action's hlc */
     uint32_t epoch_ms;
+    uint32_t rules;
 };
 
 struct verdict {

@@ -27,6 +27,8 @@ class RandomHunts(unittest.TestCase):
                 seed, players = line["seed"], {}
             elif "hunt" in line:
                 hunt = Hunt.read({**line["hunt"], "active_from_epoch": 0}, 1000)
+            elif "join" in line:
+                players[line["join"]] = Player(line["join"], 0, 0, joined_us=line["t_us"])
             elif "void" in line:
                 next(claim for claim in players[line["void"]].claims if claim.seq == line["seq"]).voided = True
             else:
@@ -38,7 +40,7 @@ class RandomHunts(unittest.TestCase):
                     (ruling.outcome, ruling.treasure.id if ruling.treasure else "", ruling.points, player.score(-1)),
                     (line["outcome"], line["treasure"], line["points"], line["score"]), f"seed={seed}: {line}")
                 paths.update(ruling.paths)
-        for path in (*PATHS, "group_held"):
+        for path in (*PATHS, "group_held", "joined_late"):
             self.assertGreaterEqual(paths[path], 5, path)
 
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/hlc.h"
 #include "tests/sim/model_trial.h"
 
 static bool choose(struct chooser *chooser, bool computed, bool close)
@@ -85,6 +86,12 @@ static bool before(uint64_t t_us, int64_t time_ms)
     return (int64_t)t_us < model_us_of_ms(time_ms);
 }
 
+/* Returns true if the player joined for a token, and can have made no claim before that. */
+static bool bound_to_join(const struct trial *trial)
+{
+    return trial->model->logs[trial->place->range].rules >= 12 && trial->record->generation > 0;
+}
+
 static enum outcome line_opening(struct trial *trial)
 {
     const struct definition *hunt = &trial->version->definition;
@@ -93,6 +100,8 @@ static enum outcome line_opening(struct trial *trial)
     if (!hunt->has_closes_at || before(trial->t_us, hunt->closes_at_ms))
         return OUTCOME_NONE;
     trial->late = before(trial->t_us, hunt->closes_at_ms + hunt->late_ms);
+    if (bound_to_join(trial) && !before(hlc_us(trial->record->joined), hunt->closes_at_ms))
+        return OUTCOME_ENDED;
     const bool made_in_time =
         trial->action->kind == ACTION_CLAIM && trial->action->time_ms < hunt->closes_at_ms;
     return trial->late && made_in_time ? OUTCOME_NONE : OUTCOME_ENDED;
@@ -107,6 +116,8 @@ uint64_t model_made_us(const struct trial *trial, uint64_t counted_us)
         const int64_t life_us = (int64_t)hunt->claim_ttl_ms * 1000;
         if (age_us > 0)
             made_us -= (uint64_t)(age_us < life_us ? age_us : life_us);
+        if (bound_to_join(trial) && made_us < hlc_us(trial->record->joined))
+            made_us = hlc_us(trial->record->joined);
     }
     return made_us > counted_us ? made_us : counted_us;
 }

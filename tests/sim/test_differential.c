@@ -46,9 +46,10 @@
 
 struct game {
     uint64_t seed;
-    bool high;      /* players' seqs reach the end and wrap around */
-    bool routed;    /* the hunt has the keys of generate_routes.h */
-    uint32_t rules; /* of the log so far */
+    bool high;                      /* players' seqs reach the end and wrap around */
+    bool routed;                    /* the hunt has the keys of generate_routes.h */
+    uint32_t rules;                 /* of the log so far */
+    const struct player_id *absent; /* a player who does not act, because they have yet to join */
     struct rng rng;
     uint32_t epoch_ms, players_max;
     struct engine *engine;
@@ -181,8 +182,11 @@ static void play_entry(struct game *game, uint64_t gap_us)
     const uint32_t count = (uint32_t)rng_between(&game->rng, 1, is_long ? ENTRY_ACTIONS : 12);
     game->clock_us += rng_below(&game->rng, 2 * gap_us + 1);
     const uint64_t now_us = START_US + game->clock_us;
-    for (uint32_t i = 0; i < count; i++)
-        generate_action(game->players, &game->rng, (int64_t)(now_us / 1000), &actions[i]);
+    for (uint32_t i = 0; i < count; i++) {
+        do
+            generate_action(game->players, &game->rng, (int64_t)(now_us / 1000), &actions[i]);
+        while (game->absent != NULL && player_id_equal(&actions[i].player, game->absent));
+    }
     /* Now and then a leader's clock is behind. */
     const uint64_t stamp = hlc_from_us(rng_chance(&game->rng, 1, 10) ? now_us - 200000 : now_us);
     const uint64_t base = model_entry(game->model, 0, stamp, count);
@@ -199,6 +203,20 @@ static void play_entry(struct game *game, uint64_t gap_us)
             .log_index = game->log_index, .at = i, .hlc = base + i, .uncertainty_us = 7};
         compare_one(game, &actions[i], &place, &results[i]);
     }
+}
+
+/* Lets the absent player join, in an entry of their own. */
+static void play_join(struct game *game)
+{
+    const uint64_t hlc = model_entry(game->model, 0, hlc_from_us(START_US + game->clock_us), 1);
+    game->epoch = epoch_of(hlc, game->epoch_ms);
+    game->last_hlc = hlc;
+    const struct engine_entry entry = {.places = UINT32_MAX, .hlc = hlc};
+    const struct model_player_command command = {
+        .hunt = HUNT, .player = *game->absent, .epoch = game->epoch, .hlc = hlc};
+    if (engine_enter_player(game->engine, HUNT, game->absent, &entry) == STATUS_OK)
+        model_enter(game->model, &command, UINT32_MAX, "", 0);
+    game->absent = NULL;
 }
 
 /* Applies a correction, in its own entry. */
@@ -460,17 +478,24 @@ static bool stop_at_deadline(struct game *game, uint64_t gap_us)
     return true;
 }
 
-/* Plays a hunt with routes, whose pages are compared throughout because they empty at closing. */
+/* Plays a hunt with routes, whose pages are compared throughout because they empty at closing. One
+ * player joins at a random time, or as soon as the hunt has closed. */
 static void play_routed_game(uint64_t seed, struct model_paths *paths)
 {
     static struct player_page shown;
     struct game game = {.seed = seed, .routed = true};
     game_init(&game);
-    raise_rules(&game, LEVEL_ROUTES);
+    raise_rules(&game, seed % 3 == 0 ? LEVEL_ROUTES : LEVEL_LATE_JOINS);
+    game.absent = generate_player(game.players, 0);
     const uint64_t actions = rng_between(&game.rng, 200, 1500);
     const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
     while (game.played < actions) {
         play_entry(&game, stop_at_deadline(&game, gap_us) ? 0 : gap_us);
+        const struct definition *hunt = game.versions[game.version_count - 1];
+        const bool closed =
+            hunt->has_closes_at && START_US + game.clock_us >= (uint64_t)hunt->closes_at_ms * 1000;
+        if (game.absent != NULL && (closed || rng_chance(&game.rng, 5, (uint32_t)actions)))
+            play_join(&game);
         if (rng_chance(&game.rng, 1, 5))
             play_correction(&game);
         const uint64_t at = rng_below(&game.rng, generate_players_count(game.players));

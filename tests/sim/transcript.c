@@ -4,7 +4,8 @@
  *     sim_transcript FIRST_SEED SEEDS
  *
  * A line has a `seed`, which starts a game; a `hunt`, as the API prints it; an `action` with its
- * result; or a `void`. Only actions that consume their seq are printed. Nothing is settled. */
+ * result; a `join`; or a `void`. Only actions that consume their seq are printed. Nothing is
+ * settled. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -92,11 +93,35 @@ static void write_action(struct json_text *text, const struct action *action)
     json_text_object_end(text);
 }
 
+/* The first player joins before they act, and the second too, but only after the hunt has closed.
+ * Returns false if the player does not act yet. */
+static bool join_if_due(struct transcript *game, const struct player_id *player)
+{
+    const struct definition *hunt = game->versions[game->version_count - 1];
+    const uint64_t t_us = hlc_us(game->moment.hlc);
+    const bool late = player_id_equal(player, generate_player(game->players, 1));
+    if (!late && !player_id_equal(player, generate_player(game->players, 0)))
+        return true;
+    if (engine_generation(game->engine, 0, player) != 0)
+        return true;
+    if (late && hunt->late_ms > 0 && (int64_t)t_us < hunt->closes_at_ms * 1000)
+        return false;
+    const struct engine_entry entry = {.places = UINT32_MAX, .hlc = game->moment.hlc};
+    CHECK(engine_enter_player(game->engine, 0, player, &entry) == STATUS_OK);
+    struct json_text *text = begin_line(game);
+    json_text_add_player(text, "join", player);
+    json_text_add_number(text, "t_us", t_us);
+    end_line(text);
+    return false;
+}
+
 static void act(struct transcript *game)
 {
     struct action action;
     struct result result;
     generate_action(game->players, &game->rng, (int64_t)(hlc_us(game->moment.hlc) / 1000), &action);
+    if (!join_if_due(game, &action.player))
+        return;
     engine_judge_all(game->engine, &action, 1, &game->moment, &result);
     generate_learn(game->players, &result);
     if (result.replayed || result.outcome == OUTCOME_STALE || result.outcome == OUTCOME_CONFLICT)

@@ -337,6 +337,68 @@ static void prizes_reactions_and_expired_claims_get_no_grace(void **state)
     assert_int_equal(claim_made_at(0, CLOSES_MS - 1001), OUTCOME_EXPIRED);
 }
 
+static void join(void)
+{
+    const struct engine_entry entry = {.places = 1, .hlc = next_moment().hlc};
+    assert_int_equal(engine_enter_player(stage.engine, STAGE_HUNT, &player, &entry), STATUS_OK);
+}
+
+static void a_player_who_joined_before_closing_makes_late_claims(void **state)
+{
+    (void)state;
+    begin_closing(LATE_MS);
+    stage.us--;
+    join();
+    stage.us += 1000;
+    join(); /* a retry does not move the time of joining */
+    assert_int_equal(claim_made_at(0, CLOSES_MS - 1), OUTCOME_FOUND);
+}
+
+static void a_player_who_joins_after_closing_makes_no_late_claim_from_level_12(void **state)
+{
+    (void)state;
+    begin_closing(LATE_MS);
+    join();
+    assert_int_equal(claim_made_at(0, CLOSES_MS - 1), OUTCOME_ENDED);
+    stage.rules = LEVEL_LATE_JOINS - 1;
+    assert_int_equal(claim_made_at(0, CLOSES_MS - 1), OUTCOME_FOUND);
+}
+
+/* Sends ten claims that are dated a second apart, up to now, at a `rate` of one a second. Returns
+ * how many pass. */
+static unsigned backdated_claims_judged(void)
+{
+    stage.definition.player_timing = true;
+    stage.definition.claim_ttl_ms = 60000;
+    stage.definition.rate_claims = 1;
+    stage.definition.rate_per_ms = 1000;
+    stage_activate(&stage);
+    const int64_t now_ms = (int64_t)(stage_us(&stage) / 1000);
+    unsigned judged = 0;
+    for (int64_t age = 9; age >= 0; age--)
+        judged += claim_made_at(0, now_ms - age * 1000) != OUTCOME_RATE_LIMITED;
+    return judged;
+}
+
+static void a_players_own_time_starts_when_they_join(void **state)
+{
+    (void)state;
+    begin(4);
+    stage_activate(&stage);
+    stage.us = 20000000;
+    join();
+    stage.us += 3000000;
+    assert_int_equal(backdated_claims_judged(), 4);
+}
+
+static void the_time_of_a_back_ends_player_may_start_before_their_first_claim(void **state)
+{
+    (void)state;
+    begin(4);
+    stage.us = 20000000;
+    assert_int_equal(backdated_claims_judged(), 10);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -353,6 +415,12 @@ int main(void)
         cmocka_unit_test_teardown(a_claim_made_in_time_counts_until_late_ms_has_passed, end),
         cmocka_unit_test_teardown(without_late_ms_no_claim_counts_after_closing, end),
         cmocka_unit_test_teardown(prizes_reactions_and_expired_claims_get_no_grace, end),
+        cmocka_unit_test_teardown(a_player_who_joined_before_closing_makes_late_claims, end),
+        cmocka_unit_test_teardown(
+            a_player_who_joins_after_closing_makes_no_late_claim_from_level_12, end),
+        cmocka_unit_test_teardown(a_players_own_time_starts_when_they_join, end),
+        cmocka_unit_test_teardown(the_time_of_a_back_ends_player_may_start_before_their_first_claim,
+                                  end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

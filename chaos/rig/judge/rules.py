@@ -16,7 +16,8 @@ PATTERNS = 4  # unfinished click patterns of a player
 ACCEPTED = frozenset(("found", "pending", "won", "lost"))
 
 # Paths through the rules for routes, answers and late claims. Outcomes do not show them, so a ruling names
-# those it took, and a run can be checked for having taken each. "group_held" needs an edit or an erasure.
+# those it took, and a run can be checked for having taken each. "group_held" needs an edit or an erasure, and
+# "joined_late" a player with a token.
 PATHS = ("other_member", "off_route", "last_too_early", "station", "last", "answer", "late_find", "late_prize")
 
 
@@ -148,6 +149,7 @@ class Player:
     banned: bool = False
     position: tuple[tuple[int, int], int] | None = None  # where the speed limit counts from, and since when
     former_id: str = ""  # of an erased player: the id under which they played, and which chose their route
+    joined_us: int | None = None  # of a player who joined for a token
 
     def score(self, settled: int, more: int = 0) -> int:
         """more: what a claim brings that is being judged. The sum may be below 0, and stays so."""
@@ -324,6 +326,8 @@ def judge(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: V
         return Ruling("not_open", rule=2)
     if has_ended(hunt, action, t_us):
         return Ruling("ended", rule=2)
+    if player.joined_us is not None and hunt.has_closed(player.joined_us):
+        return Ruling("ended", rule=2, paths=("joined_late",))
     if hunt.rate and bucket_units(hunt, player, t_us) < hunt.rate[1] * 1000:
         return Ruling("rate_limited", rule=3)
     ahead_us = action["time_ms"] * 1000 - t_us
