@@ -158,6 +158,7 @@ uint32_t corrections_add(struct corrections *corrections, const struct corrected
     const uint32_t bytes = (uint32_t)text_bytes(request);
     struct corrected added = *corrected;
     added.text = corrections->text_bytes;
+    added.role = request->reason.role;
     corrections_append(corrections, &added);
     struct writer writer;
     writer_init(&writer, corrections_extend_texts(corrections, bytes), bytes);
@@ -215,6 +216,7 @@ static bool take_texts(const struct corrections *corrections, const struct corre
     reader_init(&reader, corrections->texts + corrected->text,
                 corrections->text_bytes - corrected->text);
     (void)take_string(&reader, ret_key->text, NAME_LENGTH_MAX);
+    ret_reason->role = corrected->role;
     return reason_decode(ret_reason, &reader);
 }
 

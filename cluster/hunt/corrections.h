@@ -20,6 +20,10 @@
 #define CORRECTED_ERASURE  128
 #define ERASURE_KEY_LENGTH 32
 
+/* A snapshot stores the role in two bits of the kind's byte. */
+#define CORRECTED_ROLE_SHIFT 4
+#define CORRECTED_ROLE_BITS  (3 << CORRECTED_ROLE_SHIFT)
+
 struct corrected {
     uint64_t hlc;
     uint32_t player; /* slot in the player array */
@@ -28,7 +32,8 @@ struct corrected {
     uint32_t undone; /* ADJUST: reference to the WITHDRAW; 0: in effect */
     uint32_t text;   /* offset of its texts */
     uint8_t kind;    /* enum correction_kind, or CORRECTED_ERASURE */
-    uint8_t zero[3];
+    uint8_t role;    /* enum author_role */
+    uint8_t zero[2];
 };
 
 struct corrections {
@@ -63,7 +68,8 @@ bool corrections_nearly_full(const struct corrections *corrections);
 uint32_t corrections_used(const struct corrections *corrections);
 uint32_t corrections_adjustments_max(const struct corrections *corrections);
 
-/* Stores a correction with the texts of `request`, which must fit. Returns its reference. */
+/* Stores a correction with the texts and role of `request`, which must fit. Returns its reference.
+ */
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
                          const struct correction *request);
 

@@ -324,8 +324,13 @@ static bool take_correction(struct engine *engine, struct reader *reader)
     corrected.points = take_i32(reader);
     corrected.undone = take_u32(reader);
     corrected.text = take_u32(reader);
-    corrected.kind = take_u8(reader);
+    const uint8_t kind = take_u8(reader);
+    corrected.kind = kind & (uint8_t)~CORRECTED_ROLE_BITS;
+    corrected.role = (kind & CORRECTED_ROLE_BITS) >> CORRECTED_ROLE_SHIFT;
     corrections_append(&engine->corrections, &corrected);
+    if (corrected.role >= AUTHOR_ROLES ||
+        (corrected.role != AUTHOR_UNKNOWN && engine->rules < LEVEL_ROLES))
+        return false;
     if (corrected.kind == CORRECTED_ERASURE)
         return reader_ok(reader) && engine->rules >= LEVEL_ERASURE_EVENTS;
     return reader_ok(reader) && corrected.kind > 0 && corrected.kind < CORRECTION_KINDS;

@@ -314,7 +314,7 @@ static void put_correction(struct writer *writer, const void *element)
     put_i32(writer, corrected->points);
     put_u32(writer, corrected->undone);
     put_u32(writer, corrected->text);
-    put_u8(writer, corrected->kind);
+    put_u8(writer, (uint8_t)(corrected->kind | corrected->role << CORRECTED_ROLE_SHIFT));
 }
 
 static void put_element(const struct engine *engine, enum engine_list list, struct writer *writer,

@@ -34,7 +34,8 @@
  * From level 3:
  *
  *   decision    u64 hlc, u64 log index, u32 of, u8 kind
- *   correction  u64 hlc, u32 player, u32 of, i32 points, u32 undone, u32 text, u8 kind
+ *   correction  u64 hlc, u32 player, u32 of, i32 points, u32 undone, u32 text, u8 kind (from
+ *               LEVEL_ROLES, plus 16 times the author's role)
  *   text        one byte of the corrections' texts
  *
  * Not thread-safe. */

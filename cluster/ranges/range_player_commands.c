@@ -81,7 +81,8 @@ static uint32_t ban_joined(struct engine *engine, const struct record *record,
 {
     struct ban_joined ban;
     *ret_done = (struct player_command_result){.status = STATUS_INVALID};
-    if (!ban_joined_read(&ban, record->body, record->body_bytes))
+    if (!ban_joined_read(&ban, record->body, record->body_bytes) ||
+        (ban.reason.role != AUTHOR_UNKNOWN && record->rules < LEVEL_ROLES))
         return 1;
     const struct engine_banned banned = engine_ban_joined(engine, record->hunt, &ban, moment);
     *ret_done = (struct player_command_result){

@@ -6,6 +6,28 @@
 #include "cluster/base/check.h"
 #include "cluster/values/record.h"
 
+const char *author_role_name(enum author_role role)
+{
+    static const char *const names[AUTHOR_ROLES] = {
+        [AUTHOR_UNKNOWN] = "", [AUTHOR_ADMIN] = "administrator", [AUTHOR_ORGANISER] = "organiser"};
+    CHECK(role < AUTHOR_ROLES);
+    return names[role];
+}
+
+/* A flag shares its byte with the author's role. */
+static void put_flag(struct writer *writer, bool flag, const struct reason *reason)
+{
+    put_u8(writer, (uint8_t)(reason->role << 1 | flag));
+}
+
+static bool take_flag(struct reader *reader, bool *ret_flag, struct reason *reason)
+{
+    const uint8_t byte = take_u8(reader);
+    *ret_flag = (byte & 1) != 0;
+    reason->role = byte >> 1;
+    return reason->role < AUTHOR_ROLES;
+}
+
 enum status reason_set(struct reason *reason, const char *text, const char *by)
 {
     const size_t text_bytes = strlen(text), by_bytes = strlen(by);
@@ -41,7 +63,7 @@ void correction_write(const struct correction *correction, uint8_t body[CORRECTI
     const bool undone = kind == CORRECTION_UNBAN || kind == CORRECTION_WITHDRAW;
     struct writer writer;
     writer_init(&writer, body, CORRECTION_BODY_BYTES_MAX);
-    put_u8(&writer, undone);
+    put_flag(&writer, undone, &correction->reason);
     if (kind == CORRECTION_ADJUST || kind == CORRECTION_WITHDRAW)
         put_string(&writer, correction->key.text);
     if (kind == CORRECTION_ADJUST)
@@ -71,23 +93,23 @@ bool reason_decode(struct reason *reason, struct reader *reader)
 
 static bool take_change(struct reader *reader, enum record_kind kind, struct correction *correction)
 {
-    const uint8_t undone = take_u8(reader);
-    if (undone > 1)
+    bool undone;
+    if (!take_flag(reader, &undone, &correction->reason))
         return false;
     switch (kind) {
     case RECORD_BAN:
-        correction->kind = undone == 1 ? CORRECTION_UNBAN : CORRECTION_BAN;
+        correction->kind = undone ? CORRECTION_UNBAN : CORRECTION_BAN;
         return true;
     case RECORD_ADJUST:
-        correction->kind = undone == 1 ? CORRECTION_WITHDRAW : CORRECTION_ADJUST;
+        correction->kind = undone ? CORRECTION_WITHDRAW : CORRECTION_ADJUST;
         if (!name_decode(&correction->key, reader))
             return false;
-        correction->points = undone == 1 ? 0 : take_i32(reader);
+        correction->points = undone ? 0 : take_i32(reader);
         return correction->points >= -ADJUSTMENT_MAX && correction->points <= ADJUSTMENT_MAX;
     case RECORD_VOID:
         correction->kind = CORRECTION_VOID;
         correction->seq = take_u32(reader);
-        return undone == 0 && correction->seq >= SEQ_MIN;
+        return !undone && correction->seq >= SEQ_MIN;
     default:
         return false;
     }
@@ -99,7 +121,8 @@ bool correction_read(struct correction *ret_correction, const struct record *rec
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     if (!take_change(&reader, record->kind, &correction) ||
-        !reason_decode(&correction.reason, &reader))
+        !reason_decode(&correction.reason, &reader) ||
+        (correction.reason.role != AUTHOR_UNKNOWN && record->rules < LEVEL_ROLES))
         return false;
     correction.limited = correction.kind == CORRECTION_UNBAN &&
                          record->rules >= LEVEL_JOIN_CONTROL && reader_left(&reader) > 0;
@@ -117,7 +140,7 @@ uint32_t ban_joined_write(const struct ban_joined *ban, uint8_t body[BAN_JOINED_
     writer_init(&writer, body, BAN_JOINED_BYTES_MAX);
     put_u64(&writer, ban->from);
     put_u64(&writer, ban->before);
-    put_u8(&writer, ban->dry_run);
+    put_flag(&writer, ban->dry_run, &ban->reason);
     put_counted(&writer, ban->reason.text, ban->reason.text_bytes);
     put_counted(&writer, ban->reason.by, ban->reason.by_bytes);
     CHECK(writer_ok(&writer));
@@ -130,9 +153,8 @@ bool ban_joined_read(struct ban_joined *ret_ban, const uint8_t *body, size_t byt
     reader_init(&reader, body, bytes);
     struct ban_joined ban = {.from = take_u64(&reader)};
     ban.before = take_u64(&reader);
-    const uint8_t dry_run = take_u8(&reader);
-    ban.dry_run = dry_run == 1;
-    if (dry_run > 1 || !reason_decode(&ban.reason, &reader) || !reader_done(&reader))
+    if (!take_flag(&reader, &ban.dry_run, &ban.reason) || !reason_decode(&ban.reason, &reader) ||
+        !reader_done(&reader))
         return false;
     *ret_ban = ban;
     return true;

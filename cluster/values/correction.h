@@ -4,7 +4,7 @@
  *
  * The body of the record (little-endian):
  *
- *   u8 undo flag, 0 or 1
+ *   u8 undo flag, 0 or 1; from LEVEL_ROLES, plus twice the author's role
  *   ADJUST: u8 length, key; then i32 points, unless the undo flag is set
  *   VOID: u32 seq
  *   u8 length, reason, u8 length, by
@@ -33,8 +33,21 @@ enum correction_kind {
     CORRECTION_KINDS,
 };
 
-/* The reason for a change and its author: zero-terminated UTF-8; "" if not given. */
+/* Whose token authorised a change. The values are stored and are never reused. */
+enum author_role {
+    AUTHOR_UNKNOWN = 0, /* recorded below LEVEL_ROLES */
+    AUTHOR_ADMIN = 1,
+    AUTHOR_ORGANISER = 2,
+    AUTHOR_ROLES,
+};
+
+/* Returns the role's name in the API and the log; "" if it is unknown. */
+const char *author_role_name(enum author_role role);
+
+/* The reason for a change and its author. The texts are the caller's own claims: zero-terminated
+ * UTF-8; "" if not given. */
 struct reason {
+    uint8_t role; /* enum author_role */
     uint8_t text_bytes, by_bytes;
     char text[REASON_BYTES_MAX + 1];
     char by[REASON_BY_BYTES_MAX + 1];
@@ -43,7 +56,7 @@ struct reason {
 /* Reads both texts with take_string. Returns false if the reader has failed. */
 bool reason_decode(struct reason *reason, struct reader *reader);
 
-/* Copies both texts. Returns STATUS_INVALID if one is too long. */
+/* Copies both texts, and clears the role. Returns STATUS_INVALID if one is too long. */
 MUST_USE enum status reason_set(struct reason *reason, const char *text, const char *by);
 
 struct correction {
@@ -69,8 +82,9 @@ struct ban_joined {
 /* The most bans of one batch. Each takes a stamp. */
 #define BAN_JOINED_BATCH 256
 
-/* Little-endian: u64 from, u64 before, u8 dry run, u8 length, reason, u8 length, by. Writing
- * returns the size; reading returns false if the body is malformed. */
+/* Little-endian: u64 from, u64 before, u8 dry run (0 or 1) plus twice the author's role, u8 length,
+ * reason, u8 length, by. A known role needs LEVEL_ROLES, which the caller checks. Writing returns
+ * the size; reading returns false if the body is malformed. */
 #define BAN_JOINED_BYTES_MAX (8 + 8 + 1 + 1 + REASON_BYTES_MAX + 1 + REASON_BY_BYTES_MAX)
 uint32_t ban_joined_write(const struct ban_joined *ban, uint8_t body[BAN_JOINED_BYTES_MAX]);
 MUST_USE bool ban_joined_read(struct ban_joined *ret_ban, const uint8_t *body, size_t bytes);

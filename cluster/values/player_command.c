@@ -19,6 +19,10 @@ uint32_t player_command_level(enum record_kind kind)
 
 uint32_t player_command_body_level(const struct player_command *command)
 {
+    struct ban_joined ban;
+    if (command->kind == RECORD_BAN_JOINED &&
+        ban_joined_read(&ban, command->body, command->bytes) && ban.reason.role != AUTHOR_UNKNOWN)
+        return LEVEL_ROLES;
     const bool tagged =
         command->kind == RECORD_ERASE && command->bytes > sizeof command->player.bytes;
     return tagged ? LEVEL_TOKENS : player_command_level(command->kind);

@@ -322,9 +322,9 @@ static void sheet_time(struct sheet *sheet, const json_t *correction)
 
 static void show_corrections(const json_t *answer)
 {
-    static const char *const heads[] = {"TIME (UTC)", "WHAT",   ">POINTS", "KEY", ">SEQ",
-                                        "TREASURE",   "REASON", "BY",      NULL};
-    static const char *const keys[] = {"points", "key", "seq", "treasure", "reason", "by"};
+    static const char *const heads[] = {"TIME (UTC)", "WHAT",   ">POINTS", "KEY",  ">SEQ",
+                                        "TREASURE",   "REASON", "BY",      "ROLE", NULL};
+    static const char *const keys[] = {"points", "key", "seq", "treasure", "reason", "by", "role"};
     const json_t *list = json_object_get(answer, "corrections");
     const long long earlier = print_integer(answer, "earlier");
     struct sheet sheet;

@@ -3421,7 +3421,8 @@ components:
         treasure: { $ref: "#/components/schemas/Id" }
         title: { $ref: "#/components/schemas/TreasureTitle" }
         reason: { type: string, description: Absent if no reason was given., minLength: 1, maxLength: 200 }
-        by: { type: string, description: Who made the correction., minLength: 1, maxLength: 40 }
+        by: { type: string, description: "Who made the correction, in their own words.", minLength: 1, maxLength: 40 }
+        role: { enum: [administrator, organiser], description: Whose token made it. Absent if it was made below level 12. }
         range: { $ref: "#/components/schemas/Count" }
         hlc: { $ref: "#/components/schemas/Quoted" }
         log_index: { $ref: "#/components/schemas/Quoted" }

@@ -52,6 +52,7 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
     routes_write_flag(text, "withdrawn", done->undone);
     write_text(text, "reason", done->reason.text);
     write_text(text, "by", done->reason.by);
+    write_text(text, "role", author_role_name(done->reason.role));
 }
 
 static void reply_done(const struct waiting *waiting, const struct query_reply *reply)

@@ -42,7 +42,8 @@ static void log_bans(const struct bulk_ban *bulk)
                          log_number("from_ms", hlc_us(bulk->ban.from) / 1000),
                          log_number("to_ms", hlc_us(bulk->ban.before) / 1000),
                          log_text("reason", bulk->ban.reason.text),
-                         log_text("by", bulk->ban.reason.by)));
+                         log_text("by", bulk->ban.reason.by),
+                         log_text("role", author_role_name(bulk->ban.reason.role))));
 }
 
 static void release(struct bulk_ban *bulk)
@@ -124,6 +125,8 @@ static void send_batch(struct bulk_ban_lane *lane)
         .kind = RECORD_BAN_JOINED, .hunt = bulk->hunt, .player = lane->player};
     struct ban_joined rest = bulk->ban;
     rest.from = lane->from;
+    if (cluster_level(node_cluster(bulk->routes->node)) < LEVEL_ROLES)
+        rest.reason.role = AUTHOR_UNKNOWN;
     command.bytes = ban_joined_write(&rest, command.body);
     lane->state = LANE_SENT;
     bulk->references++;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster/base/hlc.h"
+#include "node/routes/auth.h"
 #include "node/routes/json_actions.h"
 #include "node/routes/json_correction.h"
 #include "node/routes/forward.h"
@@ -116,7 +117,8 @@ static void log_correction(const struct pending_correction *pending)
                          log_text("player", player), log_text("key", correction->key.text),
                          log_number("seq", correction->seq),
                          log_text("reason", correction->reason.text),
-                         log_text("by", correction->reason.by)));
+                         log_text("by", correction->reason.by),
+                         log_text("role", author_role_name(correction->reason.role))));
 }
 
 static void decided(void *context, const struct query_reply *answer)
@@ -167,6 +169,7 @@ bool routes_take_correction(const struct call *call, struct correction *correcti
     else if (status != STATUS_OK)
         routes_refuse(request, fault.status, fault.code,
                       fault.field[0] != '\0' ? fault.field : NULL, fault.detail);
+    correction->reason.role = routes_has_organiser_token(call) ? AUTHOR_ORGANISER : AUTHOR_ADMIN;
     return status == STATUS_OK;
 }
 

@@ -256,6 +256,8 @@ static uint64_t digest_decisions(const struct engine *engine, uint64_t seed)
         put_bytes(&chunk.writer, key.text, strlen(key.text));
         put_bytes(&chunk.writer, reason.text, reason.text_bytes);
         put_bytes(&chunk.writer, reason.by, reason.by_bytes);
+        if (reason.role != AUTHOR_UNKNOWN)
+            put_u8(&chunk.writer, reason.role);
         digest = chunk_digest(digest, &chunk);
     }
     return digest;

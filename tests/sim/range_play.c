@@ -220,6 +220,8 @@ static void correct(struct range_play *play)
     const uint64_t hunt = rng_below(&play->rng, RANGE_PLAY_HUNTS);
     struct correction correction;
     generate_correction(play->hunts[hunt].players, &play->rng, &correction);
+    if (play->rules >= LEVEL_ROLES)
+        correction.reason.role = (uint8_t)rng_below(&play->rng, AUTHOR_ROLES);
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     struct range_applied applied;

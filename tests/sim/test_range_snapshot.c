@@ -175,6 +175,14 @@ static void a_restored_range_with_corrections_is_identical_and_stays_so(void **s
     assert_true(corrected > 15 * SEEDS);
 }
 
+static void a_restored_range_keeps_the_roles_of_its_corrections(void **state)
+{
+    (void)state;
+    uint64_t corrected = 0;
+    assert_true(restore_again_and_again(LEVEL_ROLES, &corrected) > SEEDS);
+    assert_true(corrected > 15 * SEEDS);
+}
+
 /* Claims settled under older rules become the same decisions on every replica, whether it applied
  * the log or started from a snapshot. */
 static void decisions_are_the_same_wherever_the_rules_are_raised(void **state)
@@ -683,6 +691,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_restored_range_is_identical_and_stays_so),
         cmocka_unit_test(a_restored_range_with_corrections_is_identical_and_stays_so),
+        cmocka_unit_test(a_restored_range_keeps_the_roles_of_its_corrections),
         cmocka_unit_test(decisions_are_the_same_wherever_the_rules_are_raised),
         cmocka_unit_test(with_the_first_rules_the_bytes_are_those_of_version_1),
         cmocka_unit_test(rules_are_raised_by_a_record_and_restored_with_the_state),

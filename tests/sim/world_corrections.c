@@ -63,6 +63,7 @@ void corrections_wake(struct world *world)
         return;
     struct correction correction;
     generate_correction(hunt->players, &corrections->rng, &correction);
+    correction.reason.role = AUTHOR_ADMIN;
     struct node *leader = leader_of(world, &correction.player);
     if (leader == NULL)
         return;

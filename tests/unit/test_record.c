@@ -9,6 +9,7 @@
 
 #include "cluster/base/rng.h"
 #include "cluster/values/correction.h"
+#include "cluster/values/player_command.h"
 #include "cluster/values/record.h"
 
 static const uint8_t body[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11};
@@ -233,6 +234,35 @@ static void an_unban_carries_its_quota_only_from_level_7(void **state)
     assert_false(read.limited);
 }
 
+static void a_correction_carries_its_role_only_from_level_12(void **state)
+{
+    (void)state;
+    struct correction unban = {.kind = CORRECTION_UNBAN, .reason.role = AUTHOR_ORGANISER}, read;
+    uint8_t data[CORRECTION_BODY_BYTES_MAX];
+    struct record record;
+    correction_write(&unban, data, &record);
+    record.rules = LEVEL_ROLES - 1;
+    assert_false(correction_read(&read, &record));
+    record.rules = LEVEL_ROLES;
+    assert_true(correction_read(&read, &record));
+    assert_int_equal(read.kind, CORRECTION_UNBAN);
+    assert_int_equal(read.reason.role, AUTHOR_ORGANISER);
+    data[0] = 2 * AUTHOR_ROLES;
+    assert_false(correction_read(&read, &record));
+}
+
+static void a_bulk_ban_with_a_role_needs_level_12(void **state)
+{
+    (void)state;
+    struct player_command command = {.kind = RECORD_BAN_JOINED};
+    struct ban_joined ban = {0};
+    command.bytes = ban_joined_write(&ban, command.body);
+    assert_int_equal(player_command_body_level(&command), LEVEL_JOIN_CONTROL);
+    ban.reason.role = AUTHOR_ADMIN;
+    command.bytes = ban_joined_write(&ban, command.body);
+    assert_int_equal(player_command_body_level(&command), LEVEL_ROLES);
+}
+
 static void the_longest_bulk_ban_reads_back(void **state)
 {
     (void)state;
@@ -249,7 +279,7 @@ static void the_longest_bulk_ban_reads_back(void **state)
     assert_string_equal(read.reason.by, ban.reason.by);
     for (size_t bytes = 0; bytes <= sizeof data; bytes++)
         assert_int_equal(ban_joined_read(&read, data, bytes), bytes == BAN_JOINED_BYTES_MAX);
-    data[2 * sizeof ban.from] = 2; /* the flag */
+    data[2 * sizeof ban.from] = 2 * AUTHOR_ROLES; /* the flag and the role */
     assert_false(ban_joined_read(&read, data, BAN_JOINED_BYTES_MAX));
 }
 
@@ -264,6 +294,8 @@ int main(void)
         cmocka_unit_test(only_a_version_that_is_known_is_read),
         cmocka_unit_test(the_kinds_of_level_7_are_rejected_below_it),
         cmocka_unit_test(an_unban_carries_its_quota_only_from_level_7),
+        cmocka_unit_test(a_correction_carries_its_role_only_from_level_12),
+        cmocka_unit_test(a_bulk_ban_with_a_role_needs_level_12),
         cmocka_unit_test(the_longest_bulk_ban_reads_back),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -43,7 +43,10 @@ static bool propose(struct cluster *cluster, struct range_replica *local,
     struct record record;
     if (waiting->correction.kind == CORRECTION_UNBAN)
         join_quota_limit_unban(cluster, local, &waiting->correction);
-    correction_write(&waiting->correction, body, &record);
+    struct correction logged = waiting->correction;
+    if (cluster_level(cluster) < LEVEL_ROLES)
+        logged.reason.role = AUTHOR_UNKNOWN;
+    correction_write(&logged, body, &record);
     const uint64_t stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
     return !proposal_must_hold(cluster, local, stamp, 1) &&
            proposal_submit(cluster, local, &record, &waiting->waiter.proposal);

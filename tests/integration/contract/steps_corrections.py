@@ -85,6 +85,7 @@ def what_was_done_is_told(contract):
     done = contract.get(told).value["corrections"]
     expect([one["type"] for one in done[:4]], ["banned", "unbanned", "adjusted", "adjusted"])
     expect((done[0]["reason"], done[0]["by"], done[2]["withdrawn"]), ("two phones", "desk", True))
+    expect({one["role"] for one in done}, {"administrator"})
     expect((done[-1]["type"], done[-1]["seq"], done[-1]["points"]), ("voided", "1", -1))
     contract.refused("GET", told + "?consistent=maybe", 400, "malformed")
     contract.refused("GET", told.replace("hand", "none"), 404, "unknown_hunt")
