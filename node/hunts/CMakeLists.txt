@@ -19,5 +19,6 @@ cairn_sources(cairn_node
     hunt_route_notes.c
     hunt_summary.c
     joiners.c
+    organiser_text.c
     player_name.c
     preview.c)

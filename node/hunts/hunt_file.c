@@ -12,6 +12,7 @@
 #include "node/hunts/hunt_file_route.h"
 #include "node/hunts/hunt_file_section.h"
 #include "node/hunts/hunt_file_treasure.h"
+#include "node/hunts/organiser_text.h"
 #include "proto/typed_code.h"
 
 static void read_rate(const struct section *top)
@@ -258,6 +259,10 @@ static enum status read_tree(const struct hunt_file *file, struct tree *tree,
 {
     const enum tree_format format = file->format == HUNT_FILE_JSON ? TREE_JSON : TREE_YAML;
     const enum status status = tree_read(tree, format, file->text, file->size, ret_fault);
+    for (uint32_t i = 0; status == STATUS_OK && file->by_organiser && i < tree->count; i++) {
+        if (tree->nodes[i].text != NULL)
+            organiser_text_replace_overrides(tree->nodes[i].text);
+    }
     return status == STATUS_NOT_FOUND ? STATUS_INVALID : status;
 }
 

@@ -16,6 +16,7 @@
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -35,6 +36,7 @@ struct hunt_file {
     size_t size;
     enum hunt_file_format format;
     const struct name *hunt; /* the required hunt id, or NULL for any */
+    bool by_organiser;       /* bidirectional overrides are replaced (organiser_text.h) */
 };
 
 /* Parses the file into a new `struct definition`, the in-memory form of one version of a hunt, that

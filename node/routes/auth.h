@@ -74,6 +74,8 @@ bool routes_has_organiser_token(const struct call *call);
 bool routes_may_be_organiser(const struct call *call);
 /* Returns true if it is the current token of the path's hunt. Never replies. */
 bool routes_is_organiser(const struct call *call);
+/* Returns the role of a caller whom ACCESS_ORGANISER has admitted. */
+enum author_role routes_author_role(const struct call *call);
 /* For a request that needed a token, and has waited since it was authorised: returns true if that
  * was an organiser token which is no longer valid. */
 bool routes_organiser_lapsed(const struct call *call);

@@ -56,6 +56,11 @@ bool routes_is_organiser(const struct call *call)
            hunt_organiser_matches(hunt, hash);
 }
 
+enum author_role routes_author_role(const struct call *call)
+{
+    return routes_has_organiser_token(call) ? AUTHOR_ORGANISER : AUTHOR_ADMIN;
+}
+
 uint64_t routes_organiser_tag(const struct hunt *hunt)
 {
     struct reader reader;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster/base/hlc.h"
+#include "node/hunts/organiser_text.h"
 #include "node/routes/auth.h"
 #include "node/routes/json_actions.h"
 #include "node/routes/json_correction.h"
@@ -169,7 +170,11 @@ bool routes_take_correction(const struct call *call, struct correction *correcti
     else if (status != STATUS_OK)
         routes_refuse(request, fault.status, fault.code,
                       fault.field[0] != '\0' ? fault.field : NULL, fault.detail);
-    correction->reason.role = routes_has_organiser_token(call) ? AUTHOR_ORGANISER : AUTHOR_ADMIN;
+    correction->reason.role = (uint8_t)routes_author_role(call);
+    if (correction->reason.role == AUTHOR_ORGANISER) {
+        organiser_text_sanitise(correction->reason.text);
+        organiser_text_sanitise(correction->reason.by);
+    }
     return status == STATUS_OK;
 }
 

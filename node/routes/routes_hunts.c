@@ -12,6 +12,7 @@
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
 #include "node/hunts/hunt_summary.h"
+#include "node/routes/auth.h"
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
@@ -164,7 +165,13 @@ struct outcome_of_put {
     const uint32_t *missing;
     uint32_t missing_count;
     const struct definition *before, *after; /* `after` is NULL if it was discarded */
+    bool kept_unlisted;
 };
+
+static void note_kept_unlisted(struct hunt_faults *notes)
+{
+    hunt_fault(notes, 0, "listed", "stays false: only the administrator can list this hunt");
+}
 
 /* A risky change is reported even to those who skip the dry run. */
 static void write_change(struct json_text *text, const struct outcome_of_put *put)
@@ -172,6 +179,8 @@ static void write_change(struct json_text *text, const struct outcome_of_put *pu
     struct hunt_faults notes = {0};
     hunt_summary_write_change(text, put->before, put->after);
     hunt_note_change(put->before, put->after, &notes);
+    if (put->kept_unlisted)
+        note_kept_unlisted(&notes);
     if (notes.listed > 0)
         hunt_summary_write_notes(text, &notes);
     hunt_faults_fini(&notes);
@@ -207,6 +216,7 @@ static void reply_new_version(const struct waiting *waiting, const struct effect
         .missing_count = defined->defined.missing_count,
         .before = version != NULL ? definition_before(hunt, number) : NULL,
         .after = version != NULL ? version->definition : NULL,
+        .kept_unlisted = waiting->kept_unlisted,
     };
     reply_defined(waiting->request, node, &put);
 }
@@ -253,21 +263,36 @@ static void decided_everywhere(void *context, const struct effect *defined)
     }
 }
 
+/* An upload and the result of parsing it. */
+struct hunt_reading {
+    struct reading reading; /* must be first */
+    bool dry_run, allow_missing;
+    bool wants_all;     /* include `understood` in a dry run's response */
+    bool kept_unlisted; /* see keep_unlisted() */
+    struct name name;
+    struct hunt_file file;
+    enum status status; /* of parsing */
+    struct hunt_faults faults;
+    struct hunt_faults notes; /* from a dry run */
+    struct definition *definition;
+};
+
 /* Publishes the definition. If it is that of `same`, only waits until the ranges have it. */
-static void define(const struct call *call, const struct definition *definition,
-                   const struct hunt *same, bool allow_missing)
+static void define(const struct call *call, const struct hunt_reading *reading,
+                   const struct hunt *same)
 {
     struct waiting *waiting = routes_wait(call);
     if (waiting == NULL)
         return;
-    waiting->name = definition->hunt;
-    node_defined_fn *fn = allow_missing ? decided : decided_everywhere;
+    waiting->name = reading->name;
+    waiting->kept_unlisted = reading->kept_unlisted;
+    node_defined_fn *fn = reading->allow_missing ? decided : decided_everywhere;
     if (same != NULL)
         node_hunt_command(call->routes->node,
                           &(struct hunt_command){.kind = HUNT_AWAIT_RANGES, .hunt = same->number},
                           fn, waiting);
     else
-        node_define(call->routes->node, definition, allow_missing, fn, waiting);
+        node_define(call->routes->node, reading->definition, reading->allow_missing, fn, waiting);
 }
 
 /* Returns the body of a GET for this version, or NULL if out of memory. */
@@ -333,40 +358,28 @@ static bool admit_change(const struct call *call, const struct hunt *hunt)
 /* Makes PUT idempotent: if the definition equals the current version, replies and returns true.
  * Clients retry after a timeout, and deployment tools upload the same file daily. */
 static bool answer_same(const struct call *call, const struct hunt *hunt,
-                        const struct definition *definition, bool allow_missing)
+                        const struct hunt_reading *reading)
 {
     const struct hunt_version *version = present_version(hunt);
     if (version == NULL || hunt_undecided(hunt) != NULL)
         return false;
     json_t *present = hunt_json(version->definition);
-    json_t *wanted = hunt_json(definition);
+    json_t *wanted = hunt_json(reading->definition);
     const bool same = present != NULL && wanted != NULL && json_equal(present, wanted) != 0;
     json_decref(present);
     json_decref(wanted);
     if (same && !hunt_version_confirmed(version))
-        define(call, definition, hunt, allow_missing);
+        define(call, reading, hunt);
     else if (same)
         reply_defined(call->request, call->routes->node,
                       &(struct outcome_of_put){.hunt = hunt->name.text,
                                                .version = version->version,
                                                .active_from_epoch = version->active_from_epoch,
                                                .before = version->definition,
-                                               .after = version->definition});
+                                               .after = version->definition,
+                                               .kept_unlisted = reading->kept_unlisted});
     return same;
 }
-
-/* An upload and the result of parsing it. */
-struct hunt_reading {
-    struct reading reading; /* must be first */
-    bool dry_run, allow_missing;
-    bool wants_all; /* include `understood` in a dry run's response */
-    struct name name;
-    struct hunt_file file;
-    enum status status; /* of parsing */
-    struct hunt_faults faults;
-    struct hunt_faults notes; /* from a dry run */
-    struct definition *definition;
-};
 
 static void read_file(struct reading *reading)
 {
@@ -411,6 +424,8 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
     const struct definition *before = hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL;
     struct json_text text = {0};
     hunt_note_change(before, definition, &reading->notes);
+    if (reading->kept_unlisted)
+        note_kept_unlisted(&reading->notes);
     hunt_note_pictures(definition, has_file, hunt, &reading->notes);
     json_text_object(&text);
     json_text_add_string(&text, "hunt", definition->hunt.text);
@@ -433,9 +448,8 @@ static void take_definition(const struct call *call, struct hunt_reading *readin
         return;
     if (reading->dry_run)
         reply_checked(call, reading);
-    else if (!answer_same(call, hunt, reading->definition, reading->allow_missing) &&
-             routes_admit_growth(call))
-        define(call, reading->definition, NULL, reading->allow_missing);
+    else if (!answer_same(call, hunt, reading) && routes_admit_growth(call))
+        define(call, reading, NULL);
 }
 
 /* Rejects a valid file that needs a higher cluster level. */
@@ -455,9 +469,28 @@ static void refuse_file(const struct call *call, const struct hunt_reading *hunt
         routes_refuse_faults(call->request, &hunt->faults);
 }
 
+static bool is_unlisted(const struct hunt_version *version)
+{
+    return version != NULL && version->definition != NULL && version->definition->unlisted;
+}
+
+/* The start page is the administrator's, so an organiser cannot put a hunt on it. Their file is
+ * accepted all the same, as it usually just omits `listed`. */
+static void keep_unlisted(const struct call *call, struct hunt_reading *reading)
+{
+    const struct hunt *hunt = system_state_find_hunt(
+        cluster_system(node_cluster(call->routes->node)), reading->name.text);
+    reading->kept_unlisted =
+        reading->file.by_organiser && !reading->definition->unlisted && hunt != NULL &&
+        (is_unlisted(hunt_newest_active(hunt)) || is_unlisted(hunt_undecided(hunt)));
+    reading->definition->unlisted |= reading->kept_unlisted;
+}
+
 static void take_file(const struct call *call, struct reading *reading)
 {
     struct hunt_reading *hunt = (struct hunt_reading *)reading;
+    if (hunt->status == STATUS_OK)
+        keep_unlisted(call, hunt);
     if (hunt->status == STATUS_NO_MEMORY)
         routes_refuse_memory(call->request);
     else if (hunt->status == STATUS_TOO_LARGE)
@@ -531,8 +564,10 @@ static bool may_publish_here(const struct call *call, const struct name *name)
 
 void routes_put_hunt(const struct call *call)
 {
-    struct hunt_reading how = {.file = {.text = http_request_body(call->request),
-                                        .size = http_request_body_bytes(call->request)}};
+    struct hunt_reading how = {
+        .file = {.text = http_request_body(call->request),
+                 .size = http_request_body_bytes(call->request),
+                 .by_organiser = routes_author_role(call) == AUTHOR_ORGANISER}};
     if (routes_hunt_name(call, &how.name) && routes_flag_parameter(call, "dry_run", &how.dry_run) &&
         routes_flag_parameter(call, "understood", &how.wants_all) &&
         routes_flag_parameter(call, "allow_missing", &how.allow_missing) &&

@@ -86,6 +86,7 @@ struct waiting {
     bool brief;     /* omit what is not public: most of a player's page, or the awards' treasures */
     bool one_page;  /* the list has no cursor */
     bool is_signed; /* sign the receipt */
+    bool kept_unlisted; /* an organiser's file would have listed the hunt */
 };
 
 /* Holds the request until the core replies. Replies 503 and returns NULL if out of memory. */

@@ -9,6 +9,8 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/base/log.h"
+#include "node/hunts/organiser_text.h"
+#include "node/routes/auth.h"
 #include "node/routes/forward.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
@@ -193,7 +195,8 @@ void routes_pause_hunt(const struct call *call)
         log_write(LOG_LEVEL_INFO, "pausing a hunt",
                   LOG_FIELDS(log_text("hunt", hunt->name.text),
                              log_text("reason", note.reason != NULL ? note.reason : ""),
-                             log_text("by", note.by != NULL ? note.by : "")));
+                             log_text("by", note.by != NULL ? note.by : ""),
+                             log_text("role", author_role_name(routes_author_role(call)))));
         const struct hunt_command given = {
             .kind = HUNT_PAUSE, .text = logged, .text_bytes = writer.used};
         command(call, hunt, &given, paused);
@@ -264,6 +267,18 @@ static const char *find_text(const struct call *call, const json_t *body)
     return NULL;
 }
 
+static void set_message(const struct call *call, const struct hunt *hunt, const char *given)
+{
+    char text[MESSAGE_BYTES_MAX + 1];
+    memcpy(text, given, strlen(given) + 1);
+    if (routes_author_role(call) == AUTHOR_ORGANISER)
+        organiser_text_sanitise(text);
+    command(call, hunt,
+            &(struct hunt_command){
+                .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = strlen(text)},
+            message_set);
+}
+
 void routes_put_message(const struct call *call)
 {
     const struct hunt *hunt = routes_hunt_to_command(call);
@@ -272,10 +287,7 @@ void routes_put_message(const struct call *call)
         return;
     const char *text = find_text(call, body);
     if (text != NULL)
-        command(call, hunt,
-                &(struct hunt_command){
-                    .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = strlen(text)},
-                message_set);
+        set_message(call, hunt, text);
     json_decref(body);
 }
 
