@@ -108,10 +108,15 @@ static bool read_quota_request(struct quota_request_message *request, struct rea
 {
     request->range = take_u32(reader);
     request->hunt = take_u16(reader);
-    request->entered = take_u32(reader);
-    const bool reports = reader_left(reader) > 0;
-    request->released = reports ? take_u32(reader) : 0;
-    return !reports || request->released != 0;
+    request->counts = (struct join_report){.used = take_u32(reader)};
+    request->kind = reader_left(reader) == 0   ? QUOTA_WANTED
+                    : reader_left(reader) <= 4 ? QUOTA_RELEASED
+                                               : QUOTA_COUNTED;
+    if (request->kind != QUOTA_WANTED)
+        request->counts.released = take_u32(reader);
+    if (request->kind == QUOTA_COUNTED)
+        request->counts.returned = take_u32(reader);
+    return request->kind != QUOTA_RELEASED || request->counts.released != 0;
 }
 
 static bool read_forward(struct forward_message *forward, bool tokens, struct arena *arena,
@@ -363,9 +368,11 @@ static void write_quota_request(const struct quota_request_message *message, str
 {
     put_u32(writer, message->range);
     put_u16(writer, message->hunt);
-    put_u32(writer, message->entered);
-    if (message->released != 0) /* from LEVEL_JOIN_CONTROL */
-        put_u32(writer, message->released);
+    put_u32(writer, message->counts.used);
+    if (message->kind != QUOTA_WANTED)
+        put_u32(writer, message->counts.released);
+    if (message->kind == QUOTA_COUNTED)
+        put_u32(writer, message->counts.returned);
 }
 
 static void write_content(const struct message *message, struct writer *writer)

@@ -20,6 +20,7 @@
 #include "cluster/hunt/definition.h"
 #include "cluster/values/action.h"
 #include "cluster/values/correction.h"
+#include "cluster/values/join_report.h"
 #include "cluster/values/result.h"
 
 struct engine_config {
@@ -312,7 +313,7 @@ bool engine_name_at(const struct engine *engine, uint32_t slot, struct player_na
 
 struct engine_entry {
     struct player_name name; /* used if the player has none, and may set one; "": none */
-    uint32_t places;         /* the limit on `entered` or, from LEVEL_JOIN_CONTROL, on `taken` */
+    uint32_t places;         /* the limit on engine_places_used() */
     uint64_t hlc;
 };
 
@@ -341,14 +342,22 @@ enum token_state {
 enum token_state engine_token_state(const struct engine *engine, uint16_t hunt,
                                     const struct player_id *id, uint16_t generation);
 
-/* This range's use of a hunt's `join.max`. All three counts only grow, and `taken` - `released` is
+/* This range's use of a hunt's `join.max`. The counts only grow, and `taken` - `released` is
  * the number of players who have a token and are neither banned nor erased. */
 struct engine_join_counts {
     uint32_t entered; /* players who have, or had, a token */
     uint32_t taken;   /* those, plus one for each unban */
     uint32_t released;
+    uint32_t returned; /* unused places that the range has given back */
 };
 struct engine_join_counts engine_join_counts(const struct engine *engine, uint16_t hunt);
+struct join_report engine_join_report(const struct engine *engine, uint16_t hunt, bool reuse);
+
+/* Returns the count that the `places` of a join, an unban and a return are compared with. */
+uint32_t engine_places_used(const struct engine *engine, uint16_t hunt);
+
+/* Gives back places until `places` are used, so a repetition changes nothing. */
+void engine_return_places(struct engine *engine, uint16_t hunt, uint32_t places);
 
 /* Returns the seq that the player's next action must exceed. */
 uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt,

@@ -172,7 +172,7 @@ static enum status unban(const struct engine_correct_work *work)
     if (!player->banned)
         return STATUS_OK;
     if (work->request->limited && player->generation != 0 && !player->erased &&
-        engine_join_counts(work->engine, player->hunt).taken >= work->request->places)
+        engine_places_used(work->engine, player->hunt) >= work->request->places)
         return STATUS_TOO_LARGE;
     (void)record_correction(work, &(struct corrected){0});
     player->banned = false;

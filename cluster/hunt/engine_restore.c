@@ -59,6 +59,7 @@ enum status engine_restore_hunt(struct engine_restore *restore, struct reader *r
     engine->hunts[number] = hunt;
     restore->known_hunts |= UINT64_C(1) << number;
     restore->judging[number] = version;
+    hunt->returned_places = restore->rules >= LEVEL_RETURNED_PLACES ? take_u32(reader) : 0;
     const enum status status = hunt_state_restore(hunt, reader, restore->rules);
     return status == STATUS_OK && !reader_done(reader) ? STATUS_CORRUPT : status;
 }

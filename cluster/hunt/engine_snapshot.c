@@ -145,7 +145,7 @@ size_t engine_hunt_bytes(const struct engine *engine, uint16_t hunt)
     const struct hunt_state *known = engine_hunt(engine, hunt);
     if (known == NULL)
         return 0;
-    size_t bytes = 2 + 4 + 2 + 2;
+    size_t bytes = 2 + 4 + 2 + 2 + (engine->rules >= LEVEL_RETURNED_PLACES ? 4U : 0);
     for (uint16_t i = 0; i < known->emoji_count; i++)
         bytes += 1U + known->emoji[i].length;
     for (uint16_t i = 0; i < known->names_count; i++)
@@ -160,6 +160,8 @@ void engine_put_hunt(const struct engine *engine, uint16_t hunt, struct writer *
     CHECK(known != NULL);
     put_u16(writer, hunt);
     put_u32(writer, known->version);
+    if (engine->rules >= LEVEL_RETURNED_PLACES)
+        put_u32(writer, known->returned_places);
     put_u16(writer, known->emoji_count);
     for (uint16_t i = 0; i < known->emoji_count; i++)
         put_counted(writer, known->emoji[i].text, known->emoji[i].length);

@@ -7,7 +7,8 @@
  * Layouts (little-endian; references and slots are those of the lists, which the log determines):
  *
  *   head      u64 first unsettled epoch, u64 settled_digest, then the u32 length of each list
- *   hunt      u16 number, u32 active version (0: none), u16 emoji, each: u8 length, text;
+ *   hunt      u16 number, u32 active version (0: none), from level 12 u32 returned places,
+ *             u16 emoji, each: u8 length, text;
  *             u16 treasures, each: u8 length (0: no name), name, u32 awarded, from level 3 u32
  *             returned, u32 first and last of its awards, u64 first active epoch plus 1 (0: never)
  *   player    u16 hunt, u8 flags, 16 bytes id, u64 joined, i64 score, u64 score_hlc, u64

@@ -32,9 +32,7 @@ enum status engine_enter_player(struct engine *engine, uint16_t hunt, const stru
     const uint16_t generation = player != NULL ? player->generation : 0;
     if (generation > 1 || (generation == 0 && engine_was_erased(engine, hunt, id)))
         return STATUS_CONFLICT;
-    const struct engine_join_counts counts = engine_join_counts(engine, hunt);
-    const uint32_t used = engine->rules >= LEVEL_JOIN_CONTROL ? counts.taken : counts.entered;
-    if (generation == 0 && used >= entry->places)
+    if (generation == 0 && engine_places_used(engine, hunt) >= entry->places)
         return STATUS_TOO_LARGE;
     if (player == NULL && players_full(&engine->players))
         return STATUS_FULL;
@@ -85,8 +83,30 @@ struct engine_join_counts engine_join_counts(const struct engine *engine, uint16
     if (known == NULL)
         return (struct engine_join_counts){0};
     const uint32_t taken = known->entered + known->unbans;
-    return (struct engine_join_counts){
-        .entered = known->entered, .taken = taken, .released = taken - known->holders};
+    return (struct engine_join_counts){.entered = known->entered,
+                                       .taken = taken,
+                                       .released = taken - known->holders,
+                                       .returned = known->returned_places};
+}
+
+struct join_report engine_join_report(const struct engine *engine, uint16_t hunt, bool reuse)
+{
+    const struct engine_join_counts counts = engine_join_counts(engine, hunt);
+    return (struct join_report){.used = (reuse ? counts.taken : counts.entered) + counts.returned,
+                                .released = reuse ? counts.released : 0,
+                                .returned = counts.returned};
+}
+
+uint32_t engine_places_used(const struct engine *engine, uint16_t hunt)
+{
+    return engine_join_report(engine, hunt, engine->rules >= LEVEL_JOIN_CONTROL).used;
+}
+
+void engine_return_places(struct engine *engine, uint16_t hunt, uint32_t places)
+{
+    const uint32_t used = engine_places_used(engine, hunt);
+    if (engine_hunt(engine, hunt) != NULL && places > used)
+        engine_hunt(engine, hunt)->returned_places += places - used;
 }
 
 uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt, const struct player_id *id)

@@ -330,6 +330,16 @@ static enum status apply_paused(struct range_state *state, const struct record *
     return STATUS_OK;
 }
 
+static bool apply_return(struct range_state *state, const struct record *record)
+{
+    struct reader reader;
+    reader_init(&reader, record->body, record->body_bytes);
+    const uint32_t places = take_u32(&reader);
+    if (reader_done(&reader))
+        engine_return_places(state->engine, record->hunt, places);
+    return reader_done(&reader);
+}
+
 static enum status settle_whole(struct range_state *state, const struct moment *moment,
                                 struct arena *arena, struct range_applied *applied)
 {
@@ -443,6 +453,9 @@ static enum status apply_record(struct range_state *state, const struct range_po
     case RECORD_CAPACITY:
         applied->ignored = !range_capacity_apply(state, record);
         return STATUS_OK;
+    case RECORD_RETURN:
+        applied->ignored = !apply_return(state, record);
+        return STATUS_OK;
     case RECORD_BAN:
     case RECORD_ADJUST:
     case RECORD_VOID:
@@ -467,7 +480,7 @@ static bool moves_clock_here(enum record_kind kind)
 {
     return kind == RECORD_LEARN || kind == RECORD_RESOLVE || kind == RECORD_BARRIER ||
            kind == RECORD_PAUSED || kind == RECORD_CAPACITY || kind == RECORD_VERSION ||
-           kind == RECORD_DROP;
+           kind == RECORD_DROP || kind == RECORD_RETURN;
 }
 
 enum status range_state_apply(struct range_state *state, uint64_t index,

@@ -89,10 +89,9 @@ static void merge_join_counts(struct recovery *recovery)
         const struct engine *engine = range_state_engine(recovery->ranges[range]);
         for (uint16_t hunt = 0; hunt < hunts; hunt++) {
             const struct hunt *known = system_state_hunt(recovery->system, hunt);
-            const struct engine_join_counts counts = engine_join_counts(engine, hunt);
-            const bool reused = known != NULL && hunt_quota_reused(known);
-            system_recover_entered(recovery->system, hunt, range,
-                                   reused ? counts.taken : counts.entered, counts.released);
+            const struct join_report counts =
+                engine_join_report(engine, hunt, known != NULL && hunt_quota_reused(known));
+            system_recover_entered(recovery->system, hunt, range, &counts);
         }
     }
 }

@@ -1,23 +1,15 @@
 /* Join quotas: the division of a hunt's `join.max` among the ranges.
  *
  * Each range's leader admits its own players, without coordinating on every join. Half of the limit
- * is distributed when the hunt starts. A range that exhausts its quota gets a share of the rest
- * (step/requests/join_quota.c), finally one place at a time. The quotas never exceed `max` in
- * total, but some ranges may have an unused place when the limit is reached.
+ * is granted when the hunt starts, and the rest is the pool. A range that exhausts its quota gets a
+ * share of the pool (step/requests/join_quota.c), finally one place at a time.
  *
- * With `join.reuse`, a range counts the places that it has ever taken and ever released, and
- * reports both when the latter grows. Each released place raises the limit, so any range can be
- * granted it. No count ever falls, which is why a stale copy or a duplicate message is harmless. */
+ * Places come back to the pool in two ways. With `join.reuse`, a range reports those that bans and
+ * erasures have released. From LEVEL_RETURNED_PLACES on, it returns its unused ones once the pool
+ * is empty, or negative because `max` was lowered; they then count against its quota as if players
+ * had taken them. No count ever falls, which is why a stale copy or a duplicate is harmless. */
 #include "cluster/base/check.h"
 #include "cluster/system/system_state_internal.h"
-
-static uint64_t count_given(const struct system_state *state, const struct hunt *hunt)
-{
-    uint64_t given = 0;
-    for (uint32_t i = 0; i < state->settings.ranges; i++)
-        given += hunt->places[i];
-    return given;
-}
 
 bool hunt_quota_reused(const struct hunt *hunt)
 {
@@ -25,84 +17,137 @@ bool hunt_quota_reused(const struct hunt *hunt)
     return entrance != NULL && entrance->max != 0 && entrance->reuse;
 }
 
-/* Returns the limit on the sum of the quotas, or 0 if there is none. */
-static uint32_t limit_of(const struct system_state *state, const struct hunt *hunt)
+bool hunt_quota_limited(const struct hunt *hunt)
 {
     const struct entrance *entrance = hunt_entrance(hunt);
-    uint64_t limit = entrance != NULL ? entrance->max : 0;
-    const uint32_t ranges = hunt_quota_reused(hunt) ? state->settings.ranges : 0;
-    for (uint32_t i = 0; i < ranges; i++)
-        limit += hunt->released[i];
-    return limit < UINT32_MAX ? (uint32_t)limit : UINT32_MAX;
+    return entrance != NULL && entrance->max != 0;
+}
+
+void hunt_quota_add_up(const struct system_state *state, struct hunt *hunt)
+{
+    struct join_quotas *quotas = &hunt->quotas;
+    quotas->held = quotas->released = 0;
+    for (uint32_t i = 0; i < state->settings.ranges; i++) {
+        quotas->held += quotas->ranges[i].places - quotas->ranges[i].reported.returned;
+        quotas->released += quotas->ranges[i].reported.released;
+    }
+}
+
+int64_t hunt_quota_pool(const struct hunt *hunt)
+{
+    const int64_t max = hunt_quota_limited(hunt) ? hunt_entrance(hunt)->max : 0;
+    return max + (hunt_quota_reused(hunt) ? hunt->quotas.released : 0) - hunt->quotas.held;
 }
 
 uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hunt, uint32_t range,
-                        uint32_t entered)
+                        uint32_t used)
 {
     CHECK(range < state->settings.ranges);
-    const uint32_t own = hunt->places[range];
-    const uint32_t limit = limit_of(state, hunt);
+    const uint32_t own = hunt->quotas.ranges[range].places;
     /* Players who joined before there was a limit count too. */
-    const uint64_t taken = count_given(state, hunt) + (entered > own ? entered - own : 0);
-    if (taken >= limit)
+    const int64_t pool = hunt_quota_pool(hunt) - (used > own ? used - own : 0);
+    if (pool <= 0)
         return 0;
-    const uint32_t share = (uint32_t)(limit - taken) / (4 * state->settings.ranges);
-    return share > 0 ? share : 1;
+    const int64_t share = pool / (4 * (int64_t)state->settings.ranges);
+    return share > 1 ? (uint32_t)share : 1;
+}
+
+/* Where ranges cannot return places, a lowered limit is divided in proportion to their quotas.
+ * Rounding the running totals makes the parts add up to it. */
+static uint32_t scale_down(const struct hunt *hunt, uint32_t range)
+{
+    const uint64_t held = (uint64_t)hunt->quotas.held;
+    const uint64_t limit = (uint64_t)(hunt_quota_pool(hunt) + hunt->quotas.held);
+    uint64_t before = 0;
+    for (uint32_t i = 0; i < range; i++)
+        before += hunt->quotas.ranges[i].places;
+    const uint64_t through = before + hunt->quotas.ranges[range].places;
+    return (uint32_t)(through * limit / held - before * limit / held);
 }
 
 uint32_t hunt_quota(const struct system_state *state, const struct hunt *hunt, uint32_t range)
 {
     CHECK(range < state->settings.ranges);
-    const uint32_t limit = limit_of(state, hunt);
-    if (limit == 0)
+    if (!hunt_quota_limited(hunt))
         return UINT32_MAX;
-    const uint64_t given = count_given(state, hunt);
-    /* A later version may have lowered the limit. */
-    return given <= limit ? hunt->places[range]
-                          : (uint32_t)((uint64_t)hunt->places[range] * limit / given);
+    if (hunt_quota_pool(hunt) >= 0)
+        return hunt->quotas.ranges[range].places;
+    return state->rules >= LEVEL_RETURNED_PLACES ? 0 : scale_down(hunt, range);
+}
+
+bool hunt_quota_is_news(const struct range_quota *quota, const struct join_report *report)
+{
+    return report->used > quota->reported.used || report->released > quota->reported.released ||
+           report->returned > quota->reported.returned;
+}
+
+/* Returns NULL unless the record is for a range of a hunt that has not been deleted. */
+static struct range_quota *quota_of(const struct system_state *state, const struct record *record,
+                                    uint32_t range)
+{
+    if (record->hunt >= state->hunt_count || range >= state->settings.ranges)
+        return NULL;
+    struct hunt *hunt = state->hunts[record->hunt];
+    return hunt->ended_from == 0 ? &hunt->quotas.ranges[range] : NULL;
 }
 
 bool hunt_quota_apply(struct system_state *state, const struct record *record)
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    const uint32_t range = take_u32(&reader);
+    struct range_quota *quota = quota_of(state, record, take_u32(&reader));
     const uint32_t places = take_u32(&reader);
-    if (!reader_done(&reader) || record->hunt >= state->hunt_count ||
-        range >= state->settings.ranges)
+    if (!reader_done(&reader) || quota == NULL || places <= quota->places ||
+        places - quota->places > hunt_quota_pool(state->hunts[record->hunt]))
         return false;
-    struct hunt *hunt = state->hunts[record->hunt];
-    if (hunt->ended_from != 0 || places <= hunt->places[range] ||
-        count_given(state, hunt) + (places - hunt->places[range]) > limit_of(state, hunt))
-        return false;
-    hunt->places[range] = places;
+    quota->places = places;
+    hunt_quota_add_up(state, state->hunts[record->hunt]);
     return true;
+}
+
+static void raise_to(uint32_t *count, uint32_t value)
+{
+    *count = value > *count ? value : *count;
 }
 
 bool hunt_quota_apply_counts(struct system_state *state, const struct record *record)
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    const uint32_t range = take_u32(&reader);
-    const uint32_t taken = take_u32(&reader);
-    const uint32_t released = take_u32(&reader);
-    if (!reader_done(&reader) || record->hunt >= state->hunt_count ||
-        range >= state->settings.ranges || released > taken)
+    struct range_quota *quota = quota_of(state, record, take_u32(&reader));
+    const bool returns = state->rules >= LEVEL_RETURNED_PLACES;
+    struct join_report report = {.used = take_u32(&reader)};
+    report.released = take_u32(&reader);
+    report.returned = returns ? take_u32(&reader) : 0;
+    if (!reader_done(&reader) || quota == NULL || report.released > report.used ||
+        report.returned > report.used ||
+        !(returns ? hunt_quota_is_news(quota, &report)
+                  : report.released > quota->reported.released))
         return false;
-    struct hunt *hunt = state->hunts[record->hunt];
-    if (hunt->ended_from != 0 || released <= hunt->released[range])
-        return false;
-    hunt->released[range] = released;
-    /* It is higher if players joined, or were unbanned, before there was a quota for that. */
-    if (taken > hunt->places[range])
-        hunt->places[range] = taken;
+    /* More are used if players joined, or were unbanned, before there was a quota for that. */
+    raise_to(&quota->places, report.used);
+    raise_to(&quota->reported.used, returns ? report.used : 0);
+    raise_to(&quota->reported.released, report.released);
+    raise_to(&quota->reported.returned, report.returned);
+    hunt_quota_add_up(state, state->hunts[record->hunt]);
     return true;
 }
 
 void hunt_quota_begin(const struct system_state *state, struct hunt *hunt)
 {
-    if (!state->founded || count_given(state, hunt) > 0)
+    if (!state->founded || hunt_quota_granted(state, hunt))
         return;
     for (uint32_t i = 0; i < state->settings.ranges; i++)
-        hunt->places[i] = limit_of(state, hunt) / (2 * state->settings.ranges);
+        hunt->quotas.ranges[i].places =
+            (uint32_t)(hunt_quota_pool(hunt) / (2 * (int64_t)state->settings.ranges));
+    hunt_quota_add_up(state, hunt);
+}
+
+bool hunt_quota_granted(const struct system_state *state, const struct hunt *hunt)
+{
+    for (uint32_t i = 0; i < state->settings.ranges; i++) {
+        if (hunt->quotas.ranges[i].places != 0)
+            return true;
+    }
+    return false;
 }

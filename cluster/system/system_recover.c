@@ -192,18 +192,25 @@ void system_recover_pause(struct system_state *state, uint16_t hunt, const struc
     state->hunts[hunt]->pause = *pause;
 }
 
+static void lower_to(uint32_t *count, uint32_t value)
+{
+    *count = value < *count ? value : *count;
+}
+
 void system_recover_entered(struct system_state *state, uint16_t number, uint32_t range,
-                            uint32_t taken, uint32_t released)
+                            const struct join_report *counts)
 {
     CHECK(number < state->hunt_count);
     CHECK(range < state->settings.ranges);
     struct hunt *hunt = state->hunts[number];
-    const struct entrance *entrance = hunt_entrance(hunt);
-    if (entrance != NULL && entrance->max != 0 && taken > hunt->places[range])
-        hunt->places[range] = taken;
-    /* The range may have lost bans that it had reported. It reports further ones itself. */
-    if (released < hunt->released[range])
-        hunt->released[range] = released;
+    struct range_quota *quota = &hunt->quotas.ranges[range];
+    if (hunt_quota_limited(hunt) && counts->used > quota->places)
+        quota->places = counts->used;
+    /* The range may have lost records that it had reported. It reports further ones itself. */
+    lower_to(&quota->reported.used, counts->used);
+    lower_to(&quota->reported.released, counts->released);
+    lower_to(&quota->reported.returned, counts->returned);
+    hunt_quota_add_up(state, hunt);
 }
 
 void system_recover_bootstrap(struct system_state *state, const struct settings *settings,

@@ -36,9 +36,9 @@ MUST_USE enum status system_recover_hunt(struct system_state *state,
 void system_recover_pause(struct system_state *state, uint16_t hunt,
                           const struct hunt_pause *pause);
 
-/* Records how many places of `join.max` a range has taken and, with `join.reuse`, released. */
+/* Records how many places of `join.max` a range has used, released and returned. */
 void system_recover_entered(struct system_state *state, uint16_t hunt, uint32_t range,
-                            uint32_t taken, uint32_t released);
+                            const struct join_report *counts);
 
 /* Bootstraps a new cluster with this one member. `given`: the highest replica number seen. */
 void system_recover_bootstrap(struct system_state *state, const struct settings *settings,

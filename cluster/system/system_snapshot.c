@@ -18,7 +18,7 @@
 #define HUNT_BYTES_MAX                                                                             \
     (2 + 1 + NAME_LENGTH_MAX + 4 + 2 + HUNT_VERSIONS_KEPT * 13 + 2 +                               \
      TREASURE_NUMBERS_MAX * (2 + NAME_LENGTH_MAX) + HUNT_COMMANDS_BYTES_MAX + 8 + 2 +              \
-     2 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES + ORGANISER_BYTES +                 \
+     4 * RANGES_MAX * 4 + 2 + HUNT_FILES_MAX * FILE_INFO_BYTES + ORGANISER_BYTES +                 \
      HUNT_VERSIONS_KEPT * (AMENDMENT_BYTES + 4 + 8) + TREASURE_NUMBERS_MAX * 8 + 8)
 
 /* Member fields added by level 3. */
@@ -97,19 +97,22 @@ static bool take_hunt_commands(struct reader *reader, struct hunt *hunt)
     return reader_ok(reader) && freed <= 1 && (freed == 0 || hunt->ended_from != 0);
 }
 
-/* Hunt fields added by levels 4 and 7. A range that has released a place has a quota. */
+/* Hunt fields added by levels 4, 7 and 12. A range that has reported a place has a quota. */
 static void put_quotas(const struct system_state *state, struct writer *writer,
                        const struct hunt *hunt)
 {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < state->settings.ranges; i++)
-        count = hunt->places[i] != 0 ? state->settings.ranges : count;
+    const struct range_quota *quotas = hunt->quotas.ranges;
+    const uint32_t count = hunt_quota_granted(state, hunt) ? state->settings.ranges : 0;
     put_u64(writer, hunt->began_plus_1);
     put_u16(writer, (uint16_t)count);
     for (uint32_t i = 0; i < count; i++)
-        put_u32(writer, hunt->places[i]);
+        put_u32(writer, quotas[i].places);
     for (uint32_t i = 0; state->rules >= LEVEL_JOIN_CONTROL && i < count; i++)
-        put_u32(writer, hunt->released[i]);
+        put_u32(writer, quotas[i].reported.released);
+    for (uint32_t i = 0; state->rules >= LEVEL_RETURNED_PLACES && i < count; i++) {
+        put_u32(writer, quotas[i].reported.used);
+        put_u32(writer, quotas[i].reported.returned);
+    }
 }
 
 static bool take_quotas(const struct system_state *state, struct reader *reader, struct hunt *hunt)
@@ -118,12 +121,20 @@ static bool take_quotas(const struct system_state *state, struct reader *reader,
     const uint16_t count = take_u16(reader);
     if (count != 0 && count != state->settings.ranges)
         return false;
+    struct range_quota *quotas = hunt->quotas.ranges;
     for (uint32_t i = 0; i < count; i++)
-        hunt->places[i] = take_u32(reader);
+        quotas[i].places = take_u32(reader);
     for (uint32_t i = 0; state->rules >= LEVEL_JOIN_CONTROL && i < count; i++) {
-        hunt->released[i] = take_u32(reader);
-        reader->failed |= hunt->released[i] > hunt->places[i];
+        quotas[i].reported.released = take_u32(reader);
+        reader->failed |= quotas[i].reported.released > quotas[i].places;
     }
+    for (uint32_t i = 0; state->rules >= LEVEL_RETURNED_PLACES && i < count; i++) {
+        quotas[i].reported.used = take_u32(reader);
+        quotas[i].reported.returned = take_u32(reader);
+        reader->failed |= quotas[i].reported.used > quotas[i].places ||
+                          quotas[i].reported.returned > quotas[i].reported.used;
+    }
+    hunt_quota_add_up(state, hunt);
     return reader_ok(reader);
 }
 

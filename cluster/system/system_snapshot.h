@@ -14,6 +14,7 @@
  *                       u64 ended from, u8 freed
  *     from rules 4 on   u64 first epoch + 1, u16 join quotas (0, or one per range), each a u32
  *     from rules 7 on   for each quota, u32 places released
+ *     from rules 12 on  for each quota, u32 places used and u32 places returned
  *     from rules 10 on  u16 files, each: its description (values/file.h); by hash
  *     from rules 12 on  for each version its amendment (hunt/amendment.h), u32 resumed and u64
  *                       confirmed from; for each id u64 first epoch; u64 deleted in

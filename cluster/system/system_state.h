@@ -18,6 +18,7 @@
 #include "cluster/hunt/amendment.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/system/hunt_files.h"
+#include "cluster/system/hunt_quota.h"
 #include "cluster/system/hunt_organiser.h"
 #include "cluster/system/placement.h"
 #include "cluster/values/live_settings.h"
@@ -61,11 +62,7 @@ struct hunt {
     uint64_t ended_from;                 /* epoch from which it is deleted; 0: not deleted */
     uint64_t deleted_in; /* from LEVEL_VERSIONS on: the epoch in which that was decided; else 0 */
     bool freed;          /* purged; its number can be reused */
-    /* From level 4 on, with `join.max`: each range's join quota. Quotas only grow, so a stale copy
-     * admits fewer players (hunt_quota.c). */
-    uint32_t places[RANGES_MAX];
-    /* From level 7 on, with `join.reuse`: the places that each range has reported as released. */
-    uint32_t released[RANGES_MAX];
+    struct join_quotas quotas; /* from level 4 on, with `join.max` */
     /* From level 4 on: the first active epoch + 1, or 0 if there is none. For an older hunt it is
      * the first that was still known when the cluster reached that level. */
     uint64_t began_plus_1;
@@ -171,15 +168,6 @@ void system_state_check(const struct system_state *state, const struct definitio
 /* Returns the cluster's permanent secret of SECRET_BYTES, or NULL if it has none yet. It is never
  * used directly; the keys of player tokens are derived from it. */
 const uint8_t *system_state_secret(const struct system_state *state);
-
-/* Returns true if bans and erasures free places of the hunt's `join.max`. */
-bool hunt_quota_reused(const struct hunt *hunt);
-
-/* hunt_quota() returns how many players may join the hunt in a range. hunt_quota_due() returns how
- * many more than `entered` to grant a range whose quota is used, or 0 if the limit is reached. */
-uint32_t hunt_quota(const struct system_state *state, const struct hunt *hunt, uint32_t range);
-uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hunt, uint32_t range,
-                        uint32_t entered);
 
 /* Returns the last epoch of the newest complete backup, or 0. */
 uint64_t system_state_backed_up(const struct system_state *state);

@@ -98,6 +98,10 @@ void hunt_organiser_check_size(const struct definition *definition,
 /* Applies JOIN_QUOTA, which raises a range's quota. */
 bool hunt_quota_apply(struct system_state *state, const struct record *record);
 bool hunt_quota_apply_counts(struct system_state *state, const struct record *record);
+/* Updates the sums after a change to a range's quota or counts. */
+void hunt_quota_add_up(const struct system_state *state, struct hunt *hunt);
+/* Returns true if any range has ever had a place. */
+bool hunt_quota_granted(const struct system_state *state, const struct hunt *hunt);
 /* Distributes the initial quotas when a version becomes active. */
 void hunt_quota_begin(const struct system_state *state, struct hunt *hunt);
 

@@ -7,6 +7,7 @@
 
 #include "cluster/base/status.h"
 #include "cluster/values/action.h"
+#include "cluster/values/join_report.h"
 #include "cluster/values/player_command.h"
 #include "cluster/values/gossip.h"
 #include "cluster/values/level.h"
@@ -88,13 +89,17 @@ struct player_command_result_message {
     uint64_t leader, leader_term;      /* if not `known`: the sender's leader hint; 0: none */
 };
 
-/* From a range's leader to the system group's: the range has used up its join quota for this hunt,
- * and more players want to join. */
+/* From a range's leader to the system group's: the range has used up its join quota for this hunt
+ * and more players want to join, or it reports its counts. */
 struct quota_request_message {
     uint32_t range;
     uint16_t hunt;
-    uint32_t entered;  /* places taken in the range */
-    uint32_t released; /* places released there; if not 0, this reports both and requests nothing */
+    enum quota_request_kind {
+        QUOTA_WANTED,   /* with `used` only */
+        QUOTA_RELEASED, /* from LEVEL_JOIN_CONTROL; without `returned`, and `released` is not 0 */
+        QUOTA_COUNTED,  /* from LEVEL_RETURNED_PLACES */
+    } kind;
+    struct join_report counts;
 };
 
 /* From a group's leader to the system group's: this replica has left the configuration for good. */

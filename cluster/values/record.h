@@ -59,6 +59,7 @@ enum record_kind {
     /* Following the system group's decisions (LEVEL_VERSIONS), in place of LEARN and RESOLVE. */
     RECORD_VERSION = 44, /* hunt, version, its first epoch; body: ranges/version_record.h */
     RECORD_DROP = 45,    /* hunt, its tombstone's version; no range judges it from `epoch` on */
+    RECORD_RETURN = 49,  /* LEVEL_RETURNED_PLACES; hunt; body: u32 for engine_return_places() */
     /* In the system group's log. */
     RECORD_FOUND = 16,    /* body: the settings and first members (values/settings.h) */
     RECORD_DEFINE = 17,   /* body: a definition */
@@ -82,8 +83,8 @@ enum record_kind {
     RECORD_BACKUP = 33,  /* LEVEL_BACKUP_TIME; a complete backup was taken at the end of `epoch` */
     RECORD_SECRET = 34,  /* LEVEL_TOKENS; body: the cluster's permanent secret, SECRET_BYTES */
     RECORD_JOIN_QUOTA = 35,  /* LEVEL_TOKENS; hunt; body: u32 range, u32 its join quota */
-    RECORD_JOIN_COUNTS = 38, /* LEVEL_JOIN_CONTROL; hunt; body: u32 range, u32 places taken, u32
-                              * places released there (system/hunt_quota.c) */
+    RECORD_JOIN_COUNTS = 38, /* LEVEL_JOIN_CONTROL; hunt; body: u32 range, and a u32 for each count
+                              * of values/join_report.h that the level has */
     RECORD_SETTINGS = 39,    /* LEVEL_SETTINGS; body: values/live_settings.h */
     /* A hunt's files (LEVEL_FILES), described in system/hunt_files.h. */
     RECORD_FILE = 41,        /* hunt; body: a description (values/file.h) and the content */

@@ -160,10 +160,9 @@ static void refuse_entry(struct http_request *request, enum status done)
         routes_refuse(request, 403, "join_closed", "hunt", "this hunt takes no more players");
         return;
     case STATUS_FULL:
-        routes_refuse(
-            request, 422, "full", NULL,
-            "the cluster has reached its player limit (cluster.players_max), or the rest "
-            "is kept for other hunts because this one has no join.max; " ROUTES_CAPACITY_REMEDY);
+        routes_refuse(request, 422, "full", NULL,
+                      "the cluster has reached its player limit (cluster.players_max), or the rest "
+                      "is kept for other hunts; " ROUTES_CAPACITY_REMEDY);
         return;
     case STATUS_NOT_LEADER:
         routes_refuse_stale(request);

@@ -334,8 +334,8 @@ static void step_fair_play(struct lab *lab, struct fuzz_input *input)
     if (how % 4 >= 2)
         record.body = raw = fuzz_bytes(input, fuzz_u8(input) % 32, &record.body_bytes);
     if (how % 4 == 3)
-        record.kind = RECORD_OWN_NAME;
-    record.rules = 7;
+        record.kind = how < 128 ? RECORD_OWN_NAME : RECORD_RETURN;
+    record.rules = record.kind == RECORD_RETURN ? LEVEL_RETURNED_PLACES : LEVEL_JOIN_CONTROL;
     record.stamp = stamp_after(lab, 1);
     apply_record(lab, &record);
     free(raw);

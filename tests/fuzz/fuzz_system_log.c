@@ -44,19 +44,20 @@ static void step_move(struct system_state *const states[2], struct fuzz_input *i
     apply(states, data, record_bytes(&record));
 }
 
-/* JOIN_QUOTA and JOIN_COUNTS, after which all records are applied by the rules of level 7. */
+/* JOIN_QUOTA and JOIN_COUNTS, after which all records are applied by the rules of level 7, or
+ * of level 12 if a report has returned places. */
 static void step_quota(struct system_state *const states[2], struct fuzz_input *input)
 {
-    uint8_t body[12], data[RECORD_HEADER_BYTES + sizeof body + 16];
+    uint8_t body[16], data[RECORD_HEADER_BYTES + sizeof body + 16];
     const uint8_t how = fuzz_u8(input);
-    const bool reports = how % 2 == 1;
+    const bool reports = how % 2 == 1, returns = reports && how / 64 == 2;
     struct writer writer;
     writer_init(&writer, body, sizeof body);
     put_u32(&writer, how / 2 % 8);
-    for (int count = 0; count < 1 + reports; count++)
+    for (int count = 0; count < 1 + reports + returns; count++)
         put_u32(&writer, how >= 0xc0 ? UINT32_MAX - fuzz_u8(input) : fuzz_u8(input));
     const struct record record = {.kind = reports ? RECORD_JOIN_COUNTS : RECORD_JOIN_QUOTA,
-                                  .rules = 7,
+                                  .rules = returns ? LEVEL_RETURNED_PLACES : LEVEL_JOIN_CONTROL,
                                   .stamp = 1,
                                   .hunt = how / 16 % 4,
                                   .body = body,
@@ -168,26 +169,28 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     free(body);
 }
 
-/* Successive quota grants never exceed the limit, which each released place raises. Unless it has
- * been lowered below them, every granted place counts, and the rest can still be granted. */
+/* The ranges may never use more places than the limit, which each released place raises. Unless it
+ * has been lowered below those that they hold, all of them count, and the rest can be granted. */
 static void check_places(const struct system_state *state, const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
     const uint32_t max =
         version != NULL && version->definition != NULL ? version->definition->join.max : 0;
-    uint64_t places = 0, granted = 0, released = 0;
-    if (system_state_settings(state) == NULL)
+    uint64_t usable = 0, held = 0, limit = max;
+    if (system_state_settings(state) == NULL || max == 0)
         return;
-    for (uint32_t i = 0; i < system_state_settings(state)->ranges && max > 0; i++) {
-        CHECK(hunt->released[i] <= hunt->places[i]);
-        places += hunt_quota(state, hunt, i);
-        granted += hunt->places[i];
-        released += hunt_quota_reused(hunt) ? hunt->released[i] : 0;
+    for (uint32_t i = 0; i < system_state_settings(state)->ranges; i++) {
+        const struct range_quota *quota = &hunt->quotas.ranges[i];
+        const uint32_t places = hunt_quota(state, hunt, i);
+        CHECK(quota->reported.released <= quota->places);
+        CHECK(quota->reported.returned <= quota->places);
+        usable += places > quota->reported.returned ? places - quota->reported.returned : 0;
+        held += quota->places - quota->reported.returned;
+        limit += hunt_quota_reused(hunt) ? quota->reported.released : 0;
     }
-    CHECK(places <= max + released);
-    CHECK(granted > max + released || places == granted);
-    CHECK(granted >= max + released || granted >= UINT32_MAX ||
-          hunt_quota_due(state, hunt, 0, 0) > 0);
+    const uint64_t lowered = system_state_level(state) >= LEVEL_RETURNED_PLACES ? 0 : limit;
+    CHECK(held > UINT32_MAX || usable == (held <= limit ? held : lowered));
+    CHECK(held >= limit || hunt_quota_due(state, hunt, 0, 0) > 0);
 }
 
 static void check_hunt(const struct hunt *hunt)

@@ -478,7 +478,10 @@ static void write_peer_rest(void)
     const struct message list[] = {
         {.kind = MESSAGE_LEFT, .left = {.group = 1, .replica = 2}},
         {.kind = MESSAGE_LEARNED, .learned = {.range = 1, .version = 2, .promise = 3}},
-        {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.range = 1, .entered = 3, .released = 2}},
+        {.kind = MESSAGE_QUOTA_REQUEST,
+         .quota_request = {.range = 1,
+                           .kind = QUOTA_RELEASED,
+                           .counts = {.used = 3, .released = 2}}},
         {.kind = MESSAGE_PAUSED, .paused = {.range = 1, .number = 2}},
         {.kind = MESSAGE_SUMMARY, .summary = {.whole = true, .data = some, .bytes = 10}},
         {.kind = MESSAGE_SUMMARY_PART,

@@ -83,6 +83,8 @@ static uint64_t digest_hunt(const struct engine *engine, uint64_t seed, uint16_t
         put_u32(&chunk.writer, hunt->holders);
         put_u32(&chunk.writer, hunt->unbans);
     }
+    if (hunt->returned_places != 0)
+        put_u32(&chunk.writer, hunt->returned_places);
     uint64_t digest = chunk_digest(seed, &chunk);
     for (uint16_t i = 0; i < hunt->names_count; i++) {
         chunk_init(&chunk);

@@ -368,8 +368,7 @@ static void players_can_join_up_to_the_limit(void **state)
         }
     }
     assert_int_equal(in, count_entered());
-    assert_true(in <= MAX);
-    assert_true(in > MAX - RANGES);
+    assert_int_equal(in, MAX);
     /* A player who has already joined can join again. */
     assert_int_equal(enter(1, 0, 0, "").status, STATUS_OK);
     play_fini(&play);

@@ -404,7 +404,8 @@ struct world_quotas {
     struct rng rng;
     uint64_t next_us;
     struct played_hunt *hunt;   /* NULL: this world has none */
-    uint32_t max;               /* the highest that was uploaded */
+    uint32_t max, uploads;      /* the last `join.max` that was uploaded; how many were */
+    uint32_t ceiling;           /* of the players who may have joined by now */
     struct organiser organiser; /* of the last command */
     uint64_t token;
     bool in_doubt; /* it has not been acknowledged */

@@ -857,6 +857,7 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
         raise_open_epoch(play, reading);
         return true;
     case RECORD_BARRIER:
+    case RECORD_RETURN:   /* world_quotas.c checks the limit */
     case RECORD_CAPACITY: /* the world stays below its capacity */
         (void)model_entry(play->model, reading->range, record->stamp, 0);
         return true;

@@ -187,7 +187,26 @@ enum service probe_join(struct outage *outage, struct node *node)
     return join(outage, node, outage->steady, &player);
 }
 
-/* A join may fail only if its range has no place, and is `full` only if none can be granted. */
+/* Counts the players of the ranges that a node reaches, and the places that the others hold. */
+static uint32_t count_occupied(struct outage *outage, const struct node *node, uint16_t number)
+{
+    struct world *world = outage->world;
+    const struct hunt *hunt = system_state_hunt(cluster_system(node->core), number);
+    uint32_t occupied = 0;
+    for (uint32_t range = 0; range < world->settings.ranges; range++) {
+        const struct node *leader = world_range_leader(world, range);
+        const struct range_quota *quota = &hunt->quotas.ranges[range];
+        if (leader == NULL || cluster_range_lost(node->core, range))
+            occupied += quota->places - quota->reported.returned;
+        else
+            occupied += engine_join_counts(
+                            range_state_engine(cluster_range_state(leader->core, range)), number)
+                            .entered;
+    }
+    return occupied;
+}
+
+/* A join may fail only if its range has no place, and is `full` only if no range can give one. */
 enum service probe_join_limited(struct outage *outage, struct node *node)
 {
     struct world *world = outage->world;
@@ -202,11 +221,10 @@ enum service probe_join_limited(struct outage *outage, struct node *node)
     const struct system_state *system = cluster_system(leader->core);
     const struct hunt *hunt = system_state_hunt(system, limited->number);
     const struct engine *engine = range_state_engine(cluster_range_state(leader->core, range));
-    uint32_t granted = 0;
-    for (uint32_t i = 0; i < world->settings.ranges; i++)
-        granted += hunt->places[i];
-    const bool has_place = engine_join_counts(engine, hunt->number).entered < hunt->places[range];
-    return has_place || (service == SERVICE_FULL && granted < hunt_entrance(hunt)->max)
+    const bool has_place =
+        engine_join_report(engine, hunt->number, false).used < hunt_quota(system, hunt, range);
+    return has_place || (service == SERVICE_FULL &&
+                         count_occupied(outage, leader, hunt->number) < hunt_entrance(hunt)->max)
                ? SERVICE_WRONG
                : service;
 }

@@ -1,8 +1,9 @@
 /* A hunt with `join.max`. New players keep joining it at any node. An administrator appoints and
- * revokes its organiser, and `max` is raised, also beyond the organiser's quota, which must fail.
+ * revokes its organiser, and `max` is lowered and raised, also beyond the organiser's quota, which
+ * must fail.
  *
- * No more than `max` players may ever join. When the faults are over, players join every range
- * until it is full, and then there must be exactly `max`. The limit is never lowered.
+ * No more than `max` players may join, from when the ranges hold no more places than that. When the
+ * faults are over, players join until one is turned away, and then there must be exactly `max`.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <string.h>
@@ -14,11 +15,15 @@
 #define EVERY_US UINT64_C(150000)
 #define FILL_US  UINT64_C(60000000)
 
-static struct definition *define(uint32_t max)
+#define FILL_PLAYERS_MAX 100 /* more would lengthen the run */
+
+static struct definition *define(struct world_quotas *quotas, uint32_t max)
 {
     struct definition *definition = clients_plain_hunt("limited", 1);
     CHECK(code_set(&definition->join.code, "WELCOME", strlen("WELCOME")) == STATUS_OK);
-    definition->join.max = max;
+    definition->join.max = quotas->max = max;
+    definition->treasures[0].points = ++quotas->uploads;
+    quotas->ceiling = max > quotas->ceiling ? max : quotas->ceiling;
     return definition;
 }
 
@@ -37,8 +42,8 @@ void quotas_begin(struct world *world)
     struct world_quotas *quotas = &world->quotas;
     if (quotas->hunt != NULL)
         return;
-    quotas->max = (uint32_t)rng_between(&quotas->rng, 1, 60);
-    quotas->hunt = clients_create_scripted(world, define(quotas->max));
+    const uint64_t max = rng_between(&quotas->rng, 1, rng_chance(&quotas->rng, 1, 2) ? 60 : 500);
+    quotas->hunt = clients_create_scripted(world, define(quotas, (uint32_t)max));
     quotas->next_us = world->quiet ? UINT64_MAX : world->now_us;
 }
 
@@ -68,8 +73,8 @@ bool quotas_answered(struct world *world, const struct effect *effect)
     if (effect->queried.token != QUOTAS_TOKEN)
         return false;
     world->report->admitted += reply->status == STATUS_OK && reply->done.status == STATUS_OK;
-    if (world->report->admitted > world->quotas.max)
-        world_fail(world, "more than `join.max`, %u, players have joined", world->quotas.max);
+    if (world->report->admitted > world->quotas.ceiling)
+        world_fail(world, "more than `join.max`, %u, players have joined", world->quotas.ceiling);
     return true;
 }
 
@@ -111,6 +116,26 @@ static void check_organiser_quota(struct world *world, const struct node *node)
                    node->number + 1, hunt_entrance(hunt)->max, hunt->organiser.players_max);
 }
 
+/* The new limit is near the number of players, or far above it, which hands out many places. */
+static void change_max(struct world *world)
+{
+    struct world_quotas *quotas = &world->quotas;
+    const uint64_t above = rng_chance(&quotas->rng, 1, 3) ? 500 : 20;
+    const uint64_t joined = world->report->admitted;
+    const uint64_t max = rng_between(&quotas->rng, joined > 5 ? joined - 5 : 1, joined + above);
+    clients_upload(world, quotas->hunt, define(quotas, (uint32_t)max));
+}
+
+static void lower_ceiling(struct world *world, const struct node *node)
+{
+    struct world_quotas *quotas = &world->quotas;
+    const struct hunt *hunt = hunt_at(world, node);
+    const struct hunt_version *version = hunt != NULL ? hunt_newest_active(hunt) : NULL;
+    if (version != NULL && version->definition->treasures[0].points == quotas->uploads &&
+        hunt_quota_pool(hunt) >= 0)
+        quotas->ceiling = quotas->max;
+}
+
 void quotas_wake(struct world *world)
 {
     struct world_quotas *quotas = &world->quotas;
@@ -124,14 +149,13 @@ void quotas_wake(struct world *world)
     if (!quotas->hunt->known || !node_responds(world, node) || world->quiet)
         return;
     check_organiser_quota(world, node);
-    if (dice == 0 && quotas->hunt->wanted == NULL) {
-        quotas->max += (uint32_t)rng_between(&quotas->rng, 1, 10);
-        clients_upload(world, quotas->hunt, define(quotas->max));
-    } else if (dice < 3 && leader != NULL) {
+    lower_ceiling(world, node);
+    if (dice < 2 && quotas->hunt->wanted == NULL)
+        change_max(world);
+    else if (dice < 4 && leader != NULL)
         change_organiser(world, leader);
-    } else {
+    else
         join(world, node);
-    }
 }
 
 /* --- At the end ------------------------------------------------------------------------------- */
@@ -150,10 +174,34 @@ static bool is_known_everywhere(struct world *world)
     return newest != NULL;
 }
 
-/* Returns how many players the range has once it is full. */
-static uint32_t fill_range(struct world *world, uint32_t range, uint64_t until_us)
+static bool is_led(struct world *world)
+{
+    for (uint32_t range = 0; range < world->settings.ranges; range++) {
+        const struct node *leader = world_range_leader(world, range);
+        if (leader == NULL || !cluster_serves(leader->core, range))
+            return false;
+    }
+    return true;
+}
+
+static uint32_t count_entered(struct world *world)
+{
+    uint32_t entered = 0;
+    if (!world_await(world, is_led, FILL_US))
+        world_fail(world, "liveness: a range has no leader");
+    for (uint32_t range = 0; range < world->settings.ranges && !world->report->failed; range++) {
+        struct cluster *core = world_range_leader(world, range)->core;
+        const struct engine *engine = range_state_engine(cluster_range_state(core, range));
+        entered += engine_join_counts(engine, world->quotas.hunt->number).entered;
+    }
+    return entered;
+}
+
+/* Players join the range until one is turned away. */
+static void fill_range(struct world *world, uint32_t range)
 {
     const uint16_t hunt = world->quotas.hunt->number;
+    uint64_t until_us = world->now_us + FILL_US;
     struct player_id player = call_new_player(world, range);
     while (!world->report->failed && world->now_us < until_us) {
         struct node *leader = world_range_leader(world, range);
@@ -163,32 +211,42 @@ static uint32_t fill_range(struct world *world, uint32_t range, uint64_t until_u
             world_wait(world, EVERY_US);
         } else if (answer->reply.done.status == STATUS_OK) {
             player = call_new_player(world, range);
+            until_us = world->now_us + FILL_US;
         } else if (answer->reply.done.status != STATUS_TOO_LARGE) {
             world_fail(world, "a join failed: %s", status_name(answer->reply.done.status));
         } else if (cluster_serves(leader->core, range)) {
-            return engine_join_counts(range_state_engine(cluster_range_state(leader->core, range)),
-                                      hunt)
-                .entered;
+            return;
         }
     }
     world_fail(world, "liveness: joins in range %u neither succeed nor find the hunt full", range);
-    return 0;
 }
 
 void quotas_fill(struct world *world)
 {
-    if (world->quotas.hunt == NULL)
+    struct world_quotas *quotas = &world->quotas;
+    if (quotas->hunt == NULL)
         return;
     if (!world_await(world, is_known_everywhere, FILL_US * regions_snapshot_slowdown(world))) {
         world_fail(world, "liveness: a version of a hunt has not reached every node");
         return;
     }
-    const uint32_t max = hunt_entrance(hunt_at(world, world_system_leader(world)))->max;
-    uint32_t entered = 0;
+    const struct node *leader = world_system_leader(world);
+    const uint32_t max = hunt_entrance(hunt_at(world, leader))->max;
+    const bool returns = cluster_level(leader->core) >= LEVEL_RETURNED_PLACES;
+    const uint32_t before = count_entered(world);
+    if (max > before + FILL_PLAYERS_MAX)
+        return;
+    /* Any one range must get all places. Without returns, they stay spread over the ranges. */
+    if (returns)
+        fill_range(world, (uint32_t)rng_below(&quotas->rng, world->settings.ranges));
+    const uint32_t least = returns ? count_entered(world) : UINT32_MAX;
     for (uint32_t range = 0; range < world->settings.ranges; range++)
-        entered += fill_range(world, range, world->now_us + FILL_US);
-    if (entered != max || world->report->admitted > max)
-        world_fail(world, "%u players could join a hunt with a `join.max` of %u", entered, max);
+        fill_range(world, range);
+    const uint32_t entered = count_entered(world);
+    const uint32_t most = !returns ? quotas->ceiling : max > before ? max : before;
+    if (least < max || entered < max || entered > most)
+        world_fail(world, "%u players could join a hunt with a `join.max` of %u",
+                   least < max ? least : entered, max);
 }
 
 void quotas_check(struct world *world)

@@ -360,7 +360,7 @@ static const struct message samples[] = {
     {.kind = MESSAGE_SUMMARY_PART, .summary_part = {.place = {1, 2, 3, 4, 5}}},
     {.kind = MESSAGE_SUMMARY_PART_PULL, .summary_part_pull = {1, 2, 3, 4, 5}},
     {.kind = MESSAGE_PULL, .pull = {7, 8, true, 9, 10}},
-    {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.range = 1, .hunt = 2, .entered = 3}},
+    {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.range = 1, .hunt = 2, .counts.used = 3}},
     {.kind = MESSAGE_LEFT, .left = {.group = 1, .replica = UINT64_MAX}},
     {.kind = MESSAGE_SNAPSHOT_TAKEN,
      .snapshot_taken = {.group = 1, .from = 2, .to = 3, .index = 4, .chunks = 5}},
@@ -536,23 +536,32 @@ static void a_token_goes_with_its_action_and_a_player_command(void **state)
 static void a_quota_request_may_report_released_places(void **state)
 {
     (void)state;
-    struct message message = {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.entered = 3}}, read;
+    struct message message = {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.counts.used = 3}},
+                   read;
     struct body request = written(&message);
-    message.quota_request.released = 2;
+    message.quota_request.kind = QUOTA_RELEASED;
+    message.quota_request.counts.released = 2;
     struct body report = written(&message);
+    message.quota_request.kind = QUOTA_COUNTED;
+    message.quota_request.counts = (struct join_report){.used = 3, .returned = 1};
+    struct body counted = written(&message);
     struct arena arena;
     arena_init(&arena);
     assert_int_equal(report.bytes, request.bytes + sizeof(uint32_t));
     assert_int_equal(STATUS_OK, read_body(&report, &arena, &read));
-    assert_int_equal(read.quota_request.entered, 3);
-    assert_int_equal(read.quota_request.released, 2);
+    assert_int_equal(read.quota_request.counts.used, 3);
+    assert_int_equal(read.quota_request.counts.released, 2);
     assert_int_equal(STATUS_OK, read_body(&request, &arena, &read));
-    assert_int_equal(read.quota_request.released, 0);
+    assert_int_equal(read.quota_request.kind, QUOTA_WANTED);
+    assert_int_equal(STATUS_OK, read_body(&counted, &arena, &read));
+    assert_int_equal(read.quota_request.kind, QUOTA_COUNTED);
+    assert_int_equal(read.quota_request.counts.returned, 1);
     report.data[request.bytes] = 0;
     assert_int_equal(STATUS_INVALID, read_body(&report, &arena, &read));
     arena_fini(&arena);
     free(request.data);
     free(report.data);
+    free(counted.data);
 }
 
 /* Only a range's leader turns a NAME into an OWN_NAME. */

@@ -10,6 +10,7 @@
 #include "cluster/ranges/range_state.h"
 #include "cluster/step/requests/actions.h"
 #include "cluster/step/requests/corrections.h"
+#include "cluster/step/requests/join_quota.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/reads/query.h"
 #include "cluster/step/hunts/following.h"
@@ -42,8 +43,7 @@ struct range_replica {
     uint64_t spread_after_ms; /* the earliest transfer to the preferred leader */
     uint64_t reports_due_ms;  /* when to resend rollout promises */
     uint64_t pauses_due_ms;   /* when to resend pause reports */
-    uint64_t quota_due_ms;    /* when to request a join quota again */
-    uint64_t report_due_ms;   /* when to report released places of `join.max` */
+    struct range_joins joins;
     /* What this node has proposed in one term. Reset in each term, as the proposals may be lost. */
     struct range_term {
         uint64_t term;

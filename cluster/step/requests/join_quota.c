@@ -1,27 +1,45 @@
 #include "cluster/step/requests/join_quota.h"
 
 #include "cluster/base/check.h"
+#include "cluster/base/share.h"
+#include "cluster/hunt_numbers.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 
-/* The retry interval of requests and reports. */
-#define ASK_MS 50
-
-/* How often a leader looks for unreported places if no ban or erasure prompts it. */
-#define REPORT_MS 1000
+/* The retry interval of requests, returns and reports. */
+#define ROUND_MS 50
 
 /* A place that another range has just released is known here within this time, so a request to a
  * full hunt waits for as long, unless that many player commands are pending. */
 #define RELEASE_MS          250
 #define RELEASE_WAITING_MAX 32
 
-/* A hunt without `join.max` leaves other hunts one free place for this many of its own players. */
-#define JOINED_PER_RESERVED 8
-
-static struct engine_join_counts counts_of(const struct range_replica *local, uint16_t hunt)
+static struct join_report counts_of(const struct range_replica *local, const struct hunt *hunt)
 {
-    return engine_join_counts(range_state_engine(local->state), hunt);
+    return engine_join_report(range_state_engine(local->state), hunt->number,
+                              hunt_quota_reused(hunt));
+}
+
+static void advance_round(const struct cluster *cluster, struct range_joins *joins)
+{
+    if (cluster_now_ms(cluster) >= joins->round_end_ms)
+        *joins = (struct range_joins){.round_end_ms = cluster_now_ms(cluster) + ROUND_MS,
+                                      .wanted_before = joins->wanted};
+}
+
+static uint64_t bit_of(const struct hunt *hunt)
+{
+    return UINT64_C(1) << hunt->number;
+}
+
+/* Returns true once per round and hunt. */
+static bool take_turn(const struct cluster *cluster, uint64_t *taken, const struct hunt *hunt)
+{
+    if ((*taken & bit_of(hunt)) != 0 || !cluster_has_capacity(cluster))
+        return false;
+    *taken |= bit_of(hunt);
+    return true;
 }
 
 static void send_to_system(struct cluster *cluster, const struct quota_request_message *message)
@@ -36,29 +54,44 @@ static void send_to_system(struct cluster *cluster, const struct quota_request_m
 
 /* --- Admitting -------------------------------------------------------------------------------- */
 
-/* Returns the count that the range's quota limits. */
-static uint32_t count_used(const struct range_replica *local, const struct hunt *hunt)
-{
-    const struct engine_join_counts counts = counts_of(local, hunt->number);
-    return hunt_quota_reused(hunt) ? counts.taken : counts.entered;
-}
-
 static uint32_t count_free(const struct cluster *cluster, const struct range_replica *local,
                            const struct hunt *hunt)
 {
     const uint32_t places = hunt_quota(cluster->system, hunt, local->replica.number);
-    const uint32_t used = count_used(local, hunt);
+    const uint32_t used = counts_of(local, hunt).used;
     return places > used ? places - used : 0;
 }
 
-/* Returns the limit for a record that lets the engine admit `more` more players. */
+/* Returns the limit for a record that lets the engine use `more` more places. */
 static uint32_t limit_for(const struct cluster *cluster, const struct range_replica *local,
                           uint16_t hunt, uint32_t more)
 {
-    const struct engine_join_counts counts = counts_of(local, hunt);
-    const uint32_t used =
-        cluster_level(cluster) >= LEVEL_JOIN_CONTROL ? counts.taken : counts.entered;
+    const uint32_t used = engine_join_report(range_state_engine(local->state), hunt,
+                                             cluster_level(cluster) >= LEVEL_JOIN_CONTROL)
+                              .used;
     return more < UINT32_MAX - used ? used + more : UINT32_MAX;
+}
+
+/* Returns true if the pool may yet have a place, once every range that can has returned its own. */
+static bool awaits_returns(const struct cluster *cluster, const struct hunt *hunt)
+{
+    if (cluster_level(cluster) < LEVEL_RETURNED_PLACES)
+        return false;
+    int64_t places = hunt_quota_pool(hunt);
+    for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++) {
+        const struct range_quota *quota = &hunt->quotas.ranges[range];
+        if (quota->places > quota->reported.used && !cluster_range_lost(cluster, range))
+            places += quota->places - quota->reported.used;
+    }
+    return places > 0;
+}
+
+static bool awaits_release(const struct cluster *cluster, const struct hunt *hunt,
+                           uint64_t waited_ms)
+{
+    return hunt_quota_reused(hunt) &&
+           waited_ms < timeouts_extend(&cluster->timeouts, RELEASE_MS, 3) &&
+           cluster->player_commands.count <= RELEASE_WAITING_MAX;
 }
 
 enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica *local,
@@ -67,20 +100,23 @@ enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica 
     const struct hunt *hunt = system_state_hunt(cluster->system, number);
     if (hunt == NULL)
         return JOIN_QUOTA_PENDING; /* the hunt is not known here yet */
-    if (count_free(cluster, local, hunt) > 0)
+    struct range_joins *joins = &local->joins;
+    advance_round(cluster, joins);
+    joins->wanted |= bit_of(hunt);
+    if (count_free(cluster, local, hunt) > 0) {
+        joins->requested &= ~bit_of(hunt);
         return JOIN_QUOTA_GRANTED;
-    const struct quota_request_message request = {
-        .range = local->replica.number, .hunt = number, .entered = count_used(local, hunt)};
-    if (hunt_quota_due(cluster->system, hunt, request.range, request.entered) == 0) {
-        const bool waits = hunt_quota_reused(hunt) &&
-                           waited_ms < timeouts_extend(&cluster->timeouts, RELEASE_MS, 3) &&
-                           cluster->player_commands.count <= RELEASE_WAITING_MAX;
-        return waits ? JOIN_QUOTA_PENDING : JOIN_QUOTA_EXHAUSTED;
     }
-    if (cluster_now_ms(cluster) >= local->quota_due_ms && cluster_has_capacity(cluster)) {
-        local->quota_due_ms = cluster_now_ms(cluster) + ASK_MS;
+    const struct quota_request_message request = {.range = local->replica.number,
+                                                  .hunt = number,
+                                                  .kind = QUOTA_WANTED,
+                                                  .counts.used = counts_of(local, hunt).used};
+    if (hunt_quota_due(cluster->system, hunt, request.range, request.counts.used) == 0)
+        return awaits_returns(cluster, hunt) || awaits_release(cluster, hunt, waited_ms)
+                   ? JOIN_QUOTA_PENDING
+                   : JOIN_QUOTA_EXHAUSTED;
+    if (take_turn(cluster, &joins->requested, hunt))
         send_to_system(cluster, &request);
-    }
     return JOIN_QUOTA_PENDING;
 }
 
@@ -94,17 +130,18 @@ static bool has_other_hunts(const struct system_state *system, const struct hunt
     return false;
 }
 
-/* Returns how many may join before the capacity that is left to other hunts is reached. */
+/* Returns how many may join by the share rule. Only an administrator's `join.max` overrides it. */
 static uint32_t count_unreserved(const struct cluster *cluster, const struct range_replica *local,
                                  const struct hunt *hunt)
 {
     const struct entrance *entrance = hunt_entrance(hunt);
-    if (entrance == NULL || entrance->max != 0 || !has_other_hunts(cluster->system, hunt))
+    if (entrance == NULL || (entrance->max != 0 && hunt->organiser.players_max == 0) ||
+        !has_other_hunts(cluster->system, hunt))
         return UINT32_MAX;
-    const uint64_t left =
-        JOINED_PER_RESERVED * (uint64_t)engine_players_left(range_state_engine(local->state));
-    const uint32_t entered = counts_of(local, hunt->number).entered;
-    return left > entered ? (uint32_t)((left - entered) / (JOINED_PER_RESERVED + 1)) : 0;
+    const struct engine *engine = range_state_engine(local->state);
+    const uint64_t left = SHARE_RATIO * (uint64_t)engine_players_left(engine);
+    const uint32_t entered = engine_join_counts(engine, hunt->number).entered;
+    return left > entered ? (uint32_t)((left - entered) / (SHARE_RATIO + 1)) : 0;
 }
 
 enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *local,
@@ -148,53 +185,98 @@ void join_quota_limit_unban(const struct cluster *cluster, const struct range_re
         unban->places = limit_for(cluster, local, hunt->number, count_free(cluster, local, hunt));
 }
 
-/* --- Reporting -------------------------------------------------------------------------------- */
+/* --- Returning and reporting ------------------------------------------------------------------ */
+
+/* The last places stay with a range whose players wait for them, and also while the system group
+ * could not pass them on. */
+static void return_unused(struct cluster *cluster, struct range_replica *local,
+                          const struct hunt *hunt, uint32_t unused)
+{
+    struct range_joins *joins = &local->joins;
+    const bool wanted = ((joins->wanted | joins->wanted_before) & bit_of(hunt)) != 0;
+    if ((wanted && hunt_quota_pool(hunt) == 0) || !cluster_system_current(cluster) ||
+        range_state_hunt_ended(local->state, hunt->number) ||
+        following_lacks_hunt(cluster, local, hunt->number) ||
+        !take_turn(cluster, &joins->returned, hunt))
+        return;
+    uint8_t body[4];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    put_u32(&writer, limit_for(cluster, local, hunt->number, unused));
+    const struct record record = {
+        .kind = RECORD_RETURN, .hunt = hunt->number, .body = body, .body_bytes = sizeof body};
+    uint64_t index;
+    const enum status logged = replicas_propose(cluster, local->replica.group, &record, &index);
+    (void)logged; /* the next round retries */
+}
+
+static void tick_hunt(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt)
+{
+    const struct range_quota *quota = &hunt->quotas.ranges[local->replica.number];
+    const struct join_report counts = counts_of(local, hunt);
+    const bool returns = cluster_level(cluster) >= LEVEL_RETURNED_PLACES;
+    const bool scarce = returns && hunt_quota_pool(hunt) <= 0;
+    if (scarce && counts.used < quota->places)
+        return_unused(cluster, local, hunt, quota->places - counts.used);
+    /* Joins within the quota need no report until other ranges may wait for its last places. */
+    const bool used_up = (scarce && counts.used == quota->places) || counts.used > quota->places;
+    const bool due = counts.released > quota->reported.released ||
+                     (returns && (counts.returned > quota->reported.returned ||
+                                  (used_up && counts.used > quota->reported.used)));
+    if (due && take_turn(cluster, &local->joins.reported, hunt))
+        send_to_system(cluster, &(struct quota_request_message){.range = local->replica.number,
+                                                                .hunt = hunt->number,
+                                                                .kind = returns ? QUOTA_COUNTED
+                                                                                : QUOTA_RELEASED,
+                                                                .counts = counts});
+}
 
 void join_quota_tick_range(struct cluster *cluster, struct range_replica *local)
 {
-    const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms < local->report_due_ms || cluster_level(cluster) < LEVEL_JOIN_CONTROL)
+    if (cluster_level(cluster) < LEVEL_JOIN_CONTROL)
         return;
-    local->report_due_ms = now_ms + REPORT_MS;
+    advance_round(cluster, &local->joins);
     const uint16_t hunts = (uint16_t)system_state_hunts(cluster->system);
     for (uint16_t number = 0; number < hunts; number++) {
         const struct hunt *hunt = system_state_hunt(cluster->system, number);
-        const struct engine_join_counts counts = counts_of(local, number);
-        if (hunt == NULL || counts.released <= hunt->released[local->replica.number] ||
-            hunt->ended_from != 0 || !hunt_quota_reused(hunt))
-            continue;
-        local->report_due_ms = now_ms + ASK_MS;
-        if (cluster_has_capacity(cluster))
-            send_to_system(cluster, &(struct quota_request_message){.range = local->replica.number,
-                                                                    .hunt = number,
-                                                                    .entered = counts.taken,
-                                                                    .released = counts.released});
+        if (hunt != NULL && hunt->ended_from == 0 && hunt_quota_limited(hunt))
+            tick_hunt(cluster, local, hunt);
     }
 }
 
 /* --- On the system group's leader ------------------------------------------------------------- */
 
-/* `places` is the new quota or, in a report, the places taken. */
+/* `values` follow the range in the record's body. */
 static void propose(struct cluster *cluster, const struct quota_request_message *message,
-                    uint32_t places)
+                    enum record_kind kind, const uint32_t *values, uint32_t count)
 {
-    uint8_t body[12];
+    uint8_t body[16];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
     put_u32(&writer, message->range);
-    put_u32(&writer, places);
-    if (message->released != 0)
-        put_u32(&writer, message->released);
+    for (uint32_t i = 0; i < count; i++)
+        put_u32(&writer, values[i]);
     const struct record record = {
-        .kind = message->released != 0 ? RECORD_JOIN_COUNTS : RECORD_JOIN_QUOTA,
-        .hunt = message->hunt,
-        .body = body,
-        .body_bytes = writer.used,
-    };
+        .kind = kind, .hunt = message->hunt, .body = body, .body_bytes = writer.used};
     uint64_t index;
     const enum status logged =
         replicas_propose(cluster, cluster->system_replica->group, &record, &index);
     (void)logged; /* the range retries */
+}
+
+static void take_report(struct cluster *cluster, const struct hunt *hunt,
+                        const struct quota_request_message *message)
+{
+    const struct range_quota *quota = &hunt->quotas.ranges[message->range];
+    const struct join_report *counts = &message->counts;
+    const uint32_t values[] = {counts->used, counts->released, counts->returned};
+    if (cluster_level(cluster) >= LEVEL_RETURNED_PLACES) {
+        if (message->kind == QUOTA_COUNTED && hunt_quota_is_news(quota, counts))
+            propose(cluster, message, RECORD_JOIN_COUNTS, values, 3);
+    } else if (cluster_level(cluster) >= LEVEL_JOIN_CONTROL && message->kind == QUOTA_RELEASED &&
+               counts->released > quota->reported.released) {
+        propose(cluster, message, RECORD_JOIN_COUNTS, values, 2);
+    }
 }
 
 void join_quota_requested(struct cluster *cluster, const struct quota_request_message *message)
@@ -205,14 +287,13 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
     const struct hunt *hunt = system_state_hunt(cluster->system, message->hunt);
     if (hunt == NULL)
         return;
-    if (message->released != 0) {
-        if (message->released > hunt->released[message->range] &&
-            cluster_level(cluster) >= LEVEL_JOIN_CONTROL)
-            propose(cluster, message, message->entered);
+    if (message->kind != QUOTA_WANTED) {
+        take_report(cluster, hunt, message);
         return;
     }
-    const uint32_t due = hunt_quota_due(cluster->system, hunt, message->range, message->entered);
-    /* Otherwise it is exhausted, or the range has yet to learn of its quota. */
-    if (due > 0 && message->entered >= hunt_quota(cluster->system, hunt, message->range))
-        propose(cluster, message, message->entered + due);
+    const uint32_t used = message->counts.used;
+    const uint32_t places = used + hunt_quota_due(cluster->system, hunt, message->range, used);
+    /* Otherwise the pool is empty, or the range has yet to learn of its quota. */
+    if (places > used && used >= hunt->quotas.ranges[message->range].places)
+        propose(cluster, message, RECORD_JOIN_QUOTA, &places, 1);
 }

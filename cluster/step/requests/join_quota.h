@@ -1,6 +1,7 @@
 /* cluster/step/requests/join_quota.h -- Admission of players by a range's leader: `join.closed` and
  * `join.max`. The leader admits players up to its quota, requests more from the system group's
- * leader, and reports the places that bans and erasures release (system/hunt_quota.c). */
+ * leader, returns those that other ranges may need, and reports its counts (system/hunt_quota.c).
+ */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 
@@ -10,6 +11,13 @@
 
 struct cluster;
 struct range_replica;
+
+/* A leader's state. It sends each kind of message once per round and hunt; a bit is a hunt. */
+struct range_joins {
+    uint64_t round_end_ms;
+    uint64_t requested, returned, reported;
+    uint64_t wanted, wanted_before; /* a place was asked for in this round, or in the previous */
+};
 
 enum join_quota {
     JOIN_QUOTA_GRANTED, /* may be proposed; the body carries the quota */
@@ -32,7 +40,7 @@ void join_quota_limit_unban(const struct cluster *cluster, const struct range_re
 enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica *local,
                                   uint16_t hunt, uint64_t waited_ms);
 
-/* Reports released places, on the range's leader. */
+/* Returns unused places and reports the counts, on the range's leader. */
 void join_quota_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* Handles a request or report on the system group's leader. */

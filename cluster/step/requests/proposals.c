@@ -78,9 +78,6 @@ static bool complete(struct cluster *cluster, const struct range_replica *local,
 void proposals_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
                        uint64_t term, const struct range_applied *applied)
 {
-    if (applied->kind == RECORD_BAN || applied->kind == RECORD_BAN_JOINED ||
-        applied->kind == RECORD_ERASE)
-        local->report_due_ms = 0; /* it may have released a place */
     struct waiter **link = &local->waiters;
     while (*link != NULL) {
         if ((*link)->proposal.index != index)
