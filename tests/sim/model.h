@@ -185,6 +185,8 @@ uint32_t model_ban_joined(struct model *model, const struct model_player_command
 uint32_t model_misses(const struct model *model, uint16_t hunt, const struct player_id *player,
                       bool with_code);
 
+/* Gives back the range's unused places, up to a quota of `places`. */
+void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t places);
 /* Joins the player, unless the range's quota (`places`) is used up or their key is revoked. */
 void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
                  const char *name, size_t bytes);

@@ -83,17 +83,34 @@ uint32_t model_misses(const struct model *model, uint16_t hunt, const struct pla
     return with_code ? record->wrong_codes : record->misses;
 }
 
+static uint32_t count_places(const struct model *model, uint32_t range, uint16_t hunt, bool unbans)
+{
+    uint32_t used = model->logs[range].returned_places[hunt];
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        const struct record *record = &model->records[i];
+        if (record->hunt == hunt && record->range == range)
+            used += (record->generation > 0) + (unbans ? record->unbans : 0);
+    }
+    return used;
+}
+
+void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t places)
+{
+    const uint32_t used = count_places(model, range, hunt, true);
+    model->logs[range].returned_places[hunt] += places > used ? places - used : 0;
+}
+
 void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
                  const char *name, size_t bytes)
 {
     struct record *record = model_record_find(model, command->hunt, &command->player);
-    uint32_t entered = 0;
+    const uint32_t entered =
+        count_places(model, command->range, command->hunt, has_rules_7(model, command));
     bool revoked = false;
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *other = &model->records[i];
         if (other->hunt != command->hunt || other->range != command->range)
             continue;
-        entered += (other->generation > 0) + (has_rules_7(model, command) ? other->unbans : 0);
         revoked =
             revoked || (other->key_revoked && player_id_equal(&other->former, &command->player));
     }

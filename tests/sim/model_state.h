@@ -117,6 +117,7 @@ struct range_log {
     uint32_t rules;
     bool settled_any;
     uint64_t settled_through;
+    uint32_t returned_places[HUNTS_MAX];
 };
 
 struct model {

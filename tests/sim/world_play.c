@@ -540,6 +540,15 @@ static void play_ban_joined(struct play *play, const struct reading *reading,
     (void)model_entry(play->model, reading->range, command->hlc, count);
 }
 
+static void play_return(struct play *play, const struct reading *reading,
+                        const struct record *record)
+{
+    struct reader reader;
+    reader_init(&reader, record->body, record->body_bytes);
+    model_return(play->model, reading->range, record->hunt, take_u32(&reader));
+    (void)model_entry(play->model, reading->range, record->stamp, 0);
+}
+
 static void play_player_command(struct play *play, const struct reading *reading,
                                 const struct record *record)
 {
@@ -856,8 +865,10 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
         play_correction(play, reading, record);
         raise_open_epoch(play, reading);
         return true;
+    case RECORD_RETURN:
+        play_return(play, reading, record);
+        return true;
     case RECORD_BARRIER:
-    case RECORD_RETURN:   /* world_quotas.c checks the limit */
     case RECORD_CAPACITY: /* the world stays below its capacity */
         (void)model_entry(play->model, reading->range, record->stamp, 0);
         return true;
