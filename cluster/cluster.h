@@ -148,9 +148,18 @@ struct settings_command {
     struct settings_change change;
 };
 
+/* A new version of a hunt, handled by the system group's leader. The reply is DEFINED. */
+struct define_command {
+    uint64_t token;
+    const struct definition *definition; /* borrowed; numbers not yet assigned */
+    bool allow_missing; /* go ahead although ranges are lost, if the level permits */
+    bool by_organiser;  /* as in hunt_command */
+};
+
 /* An organiser's command for a hunt, handled by the system group's leader. The reply is DEFINED,
  * with OK; NOT_LEADER; UNSUPPORTED (the level is too low); CONFLICT (a rollout is in progress);
- * INVALID (no such hunt, or nothing to resume); or NOT_FOUND, as for DEFINE. */
+ * INVALID (no such hunt, or nothing to resume); or NOT_FOUND, as for DEFINE. A pause, message or
+ * file that the hunt has already is not logged again. */
 enum hunt_command_kind {
     HUNT_PAUSE,    /* `missing` lists the ranges that have yet to pause */
     HUNT_RESUME,   /* creates a version */
@@ -180,7 +189,8 @@ struct hunt_command {
     const uint8_t *content;     /* PUT_FILE: `file.bytes` bytes */
     struct organiser organiser; /* SET_ORGANISER */
     uint32_t base;              /* RERUN: the hunt's newest version, as the caller knows it */
-    bool by_organiser;          /* the caller has the organiser's token */
+    bool by_organiser; /* the caller has the organiser's token, so the reply may also be FULL
+                          (step/hunts/organiser_limits.h) */
 };
 
 struct cluster_event {
@@ -215,11 +225,7 @@ struct cluster_event {
                                if the level is too low */
             const struct correction *correction;
         } correct;
-        struct {
-            uint64_t token;
-            const struct definition *definition; /* borrowed; numbers not yet assigned */
-            bool allow_missing; /* go ahead although ranges are lost, if the level permits */
-        } define;
+        struct define_command define;
         const struct level_command
             *level_command; /* without its stamp; valid only during the step */
         struct member_command member_state;
@@ -398,6 +404,10 @@ struct global_board *cluster_public_board(const struct cluster *cluster, const s
 /* The first epoch in which a version of the hunt was active. It is the same on every node, and
  * names the hunt's proofs. Returns false if there is none yet, or below level 4. */
 bool cluster_hunt_began(const struct cluster *cluster, uint16_t hunt, uint64_t *ret_epoch);
+
+/* How often this node, as the system group's leader, has refused a change because the hunt's
+ * present organiser had exceeded a rate. */
+uint64_t cluster_throttled_changes(const struct cluster *cluster, const struct hunt *hunt);
 
 /* The pseudonym of an erased player in the proof of winners (hunt/engine.h). Returns false if there
  * is none, or the player's range is not on this node. */

@@ -14,6 +14,27 @@ bool hunt_organiser_matches(const struct hunt *hunt, const uint8_t hash[ORGANISE
            memcmp(hunt->organiser.token_hash, hash, ORGANISER_HASH_BYTES) == 0;
 }
 
+bool organiser_share_admits(uint32_t held, uint32_t held_max, uint32_t all, uint32_t capacity)
+{
+    return held == 0 ? all < capacity / 4 * 3 : held < held_max && all < capacity / 2;
+}
+
+uint32_t organisers_files_bytes(const struct system_state *state)
+{
+    uint32_t bytes = 0;
+    for (uint32_t i = 0; i < state->hunt_count; i++)
+        bytes += state->hunts[i]->organiser.players_max != 0 ? state->hunts[i]->files.bytes : 0;
+    return bytes;
+}
+
+uint64_t organisers_players_max(const struct system_state *state)
+{
+    uint64_t players = 0;
+    for (uint32_t i = 0; i < state->hunt_count; i++)
+        players += state->hunts[i]->organiser.players_max;
+    return players;
+}
+
 /* Omits the fields that the cluster adds, so that a hunt which was accepted stays acceptable. */
 static size_t uploaded_bytes(const struct definition *definition)
 {

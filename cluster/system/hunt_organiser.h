@@ -14,12 +14,42 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "cluster/base/bounds.h"
 #include "cluster/hunt/definition.h"
 #include "cluster/values/organiser.h"
 
 #define ORGANISER_HUNT_BYTES_MAX (128u << 10)
 
+/* The rate of an organiser's changes (step/hunts/organiser_limits.h). Every range logs each
+ * definition, so the burst of bytes grows with their number: it holds a hunt's files twice, and 24
+ * of the largest definitions. The refill, and so the long-term growth of the archive, does not. */
+#define ORGANISER_CHANGES_BURST 300
+#define ORGANISER_CHANGES_PER_S 1
+#define ORGANISER_BYTES_BURST(ranges)                                                              \
+    (2 * HUNT_FILES_BYTES_MAX + 24 * ORGANISER_HUNT_BYTES_MAX * (uint32_t)(ranges))
+#define ORGANISER_BYTES_PER_S (16u << 10)
+
+/* One organiser's part of the pending requests, and of the versions that wait for their epoch. */
+#define ORGANISER_REQUESTS_MAX 4
+#define ORGANISER_VERSIONS_MAX 8
+
+/* An organiser's upload may not take the files of all hunts with an organiser beyond this. */
+#define ORGANISERS_FILES_BYTES_MAX (CLUSTER_FILES_BYTES_MAX / 4 * 3)
+
+/* An organiser's player can take as many finds and corrections as this many ordinary ones. */
+#define ORGANISER_PLAYER_WEIGHT 16
+
 struct hunt;
+struct system_state;
+
+/* Returns true if an organiser who holds `held` units of a table may take another, while all
+ * organisers hold `all`. A quarter of the table is kept for administrators, and another for
+ * organisers who hold nothing yet. */
+bool organiser_share_admits(uint32_t held, uint32_t held_max, uint32_t all, uint32_t capacity);
+
+/* Return totals over the hunts that have an organiser. */
+uint32_t organisers_files_bytes(const struct system_state *state);
+uint64_t organisers_players_max(const struct system_state *state);
 
 /* Returns true if this is the hash of the token of the hunt's organiser. `hunt` may be NULL.
  *

@@ -12,6 +12,7 @@
 #include "cluster/base/status.h"
 #include "cluster/values/log_entry.h"
 #include "cluster/values/message.h"
+#include "cluster/values/organiser.h"
 #include "cluster/values/result.h"
 
 /* Founding a cluster of RANGES_MAX ranges is one step with three effects per range. */
@@ -113,6 +114,10 @@ struct effect {
              * time. */
             const uint32_t *missing;
             uint32_t missing_count;
+            /* FULL: the limit that an organiser has reached, if that is the reason, and the time
+             * until a retry can succeed, if that is known. */
+            enum organiser_limit limit;
+            uint32_t retry_after_ms;
         } defined;
         struct {
             uint64_t token;

@@ -19,6 +19,16 @@ struct organiser {
     uint8_t token_hash[ORGANISER_HASH_BYTES]; /* SHA-256 */
 };
 
+/* The limits on an organiser's requests to the system group (step/hunts/organiser_limits.h). */
+enum organiser_limit {
+    ORGANISER_LIMIT_NONE,
+    ORGANISER_LIMIT_REQUESTS, /* pending at a time */
+    ORGANISER_LIMIT_CHANGES,  /* the rate of changes */
+    ORGANISER_LIMIT_BYTES,    /* the rate at which files and definitions are logged */
+    ORGANISER_LIMIT_VERSIONS, /* waiting for their epoch, below LEVEL_VERSIONS */
+    ORGANISER_LIMIT_FILES,    /* the space for all organisers' files */
+};
+
 void organiser_encode(const struct organiser *organiser, struct writer *writer);
 /* Returns false, changing nothing, if the input is too short or the quota is out of range. */
 bool organiser_decode(struct organiser *ret_organiser, struct reader *reader);

@@ -2,19 +2,11 @@
 
 #include <stdlib.h>
 
+#include "cluster/base/rate.h"
 #include "node/routes/shares.h"
 
-#define SECOND_US UINT64_C(1000000)
-
-/* A token bucket is stored as the time at which it will be full again. */
-struct bucket_rule {
-    uint64_t burst, refill_us;
-};
-
-static const struct bucket_rule slot_rule = {JOIN_WRONG_SLOT_BURST,
-                                             SECOND_US / JOIN_WRONG_SLOT_PER_S};
-static const struct bucket_rule node_rule = {JOIN_WRONG_NODE_PER_S,
-                                             SECOND_US / JOIN_WRONG_NODE_PER_S};
+static const struct rate slot_rule = {JOIN_WRONG_SLOT_BURST, JOIN_WRONG_SLOT_PER_S};
+static const struct rate node_rule = {JOIN_WRONG_NODE_PER_S, JOIN_WRONG_NODE_PER_S};
 
 /* A count for one second of the clock. */
 struct join_count {
@@ -36,22 +28,22 @@ struct join_budget {
     struct join_slot slots[HTTP_SLOTS];
 };
 
-static bool is_empty(uint64_t full_us, const struct bucket_rule *rule, uint64_t now_us)
+static bool is_empty(uint64_t full_us, const struct rate *rule, uint64_t now_us)
 {
-    return full_us > now_us + (rule->burst - 1) * rule->refill_us;
+    return rate_wait_us(rule, full_us, now_us) > 0;
 }
 
 /* Takes a token if there is one. Returns true if the bucket is empty afterwards. */
-static bool charge(uint64_t *full_us, const struct bucket_rule *rule, uint64_t now_us)
+static bool charge(uint64_t *full_us, const struct rate *rule, uint64_t now_us)
 {
     if (!is_empty(*full_us, rule, now_us))
-        *full_us = (*full_us > now_us ? *full_us : now_us) + rule->refill_us;
+        rate_charge(rule, full_us, 1, now_us);
     return is_empty(*full_us, rule, now_us);
 }
 
 static uint32_t *joins_now(struct join_count *count, uint64_t now_us)
 {
-    const uint32_t second = (uint32_t)(now_us / SECOND_US);
+    const uint32_t second = (uint32_t)(now_us / RATE_SECOND_US);
     if (count->second != second)
         *count = (struct join_count){.second = second};
     return &count->joins;

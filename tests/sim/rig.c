@@ -234,6 +234,8 @@ static void take_defined(struct rig *rig, const struct effect *effect)
         .version = effect->defined.version,
         .active_from_epoch = effect->defined.active_from_epoch,
         .missing_count = effect->defined.missing_count,
+        .limit = effect->defined.limit,
+        .retry_after_ms = effect->defined.retry_after_ms,
     };
     for (uint32_t i = 0; i < effect->defined.missing_count; i++)
         rig->defined.missing[i] = effect->defined.missing[i];

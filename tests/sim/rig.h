@@ -69,6 +69,8 @@ struct rig_defined {
     uint64_t active_from_epoch;
     uint32_t missing[RANGES_MAX];
     uint32_t missing_count;
+    enum organiser_limit limit;
+    uint32_t retry_after_ms;
 };
 
 struct rig_letter;

@@ -7,6 +7,7 @@ cairn_sources(cairn_cluster
     frozen.c
     hunt_commands.c
     learning.c
+    organiser_limits.c
     pausing.c
     promises.c
     rollout.c

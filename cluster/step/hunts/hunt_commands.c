@@ -1,5 +1,7 @@
 #include "cluster/step/hunts/hunt_commands.h"
 
+#include <string.h>
+
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
@@ -76,9 +78,9 @@ static const uint8_t *encode_organiser(struct cluster *cluster, const struct org
 }
 
 /* RERUN is checked again when it is applied. Checking it here keeps refusals out of the log. */
-static void propose_rerun(struct cluster *cluster, const struct hunt_command *command)
+static void propose_rerun(struct cluster *cluster, struct system_caller caller,
+                          const struct hunt *hunt, const struct hunt_command *command)
 {
-    const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
     const uint64_t present =
         epoch_of(hlc_from_us(cluster->now.physical_us), cluster_settings(cluster)->epoch_ms);
     const uint8_t spare = hunt != NULL && command->by_organiser
@@ -95,11 +97,43 @@ static void propose_rerun(struct cluster *cluster, const struct hunt_command *co
     else if (rollout_reruns(cluster, hunt) || !deciding_rerun_epoch(cluster, hunt, &record.epoch))
         rollout_refuse(cluster, command->token, STATUS_CONFLICT);
     else
-        (void)rollout_propose(cluster, command->token, &record);
+        (void)rollout_propose_for(cluster, caller, &record);
 }
 
-static void propose_command(struct cluster *cluster, const struct hunt_command *command)
+/* Only a logged PAUSE makes the ranges report the pause, and a new leader has no reports. */
+static bool is_paused_everywhere(const struct cluster *cluster, const struct hunt *hunt)
 {
+    const struct hunt_version *undecided = hunt_undecided(hunt);
+    if (hunt->pause.number == 0 || hunt->pause.until_epoch != RECORD_NO_EPOCH ||
+        (undecided != NULL && undecided->definition->resumes != 0))
+        return false;
+    for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++) {
+        if (pausing_lacks(cluster, hunt->number, range) && !cluster_range_lost(cluster, range))
+            return false;
+    }
+    return true;
+}
+
+/* Returns true if the command would change nothing. It must not overtake a change whose request
+ * has timed out, since the caller may be undoing that. */
+static bool is_repeated(const struct cluster *cluster, const struct hunt *hunt,
+                        const struct hunt_command *command)
+{
+    if (hunt == NULL || hunt->ended_from != 0 || rollout_changes(cluster, hunt))
+        return false;
+    if (command->kind == HUNT_TELL)
+        return strlen(hunt->message) == command->text_bytes &&
+               (command->text_bytes == 0 ||
+                memcmp(hunt->message, command->text, command->text_bytes) == 0);
+    if (command->kind == HUNT_PUT_FILE)
+        return hunt_files_find(&hunt->files, &command->file.hash) != NULL;
+    return command->kind == HUNT_PAUSE && is_paused_everywhere(cluster, hunt);
+}
+
+static void propose_command(struct cluster *cluster, const struct hunt *hunt,
+                            const struct hunt_command *command)
+{
+    const struct system_caller caller = rollout_caller(command->token, command->by_organiser, hunt);
     const uint8_t extends = command->extends;
     struct record record = {.hunt = command->hunt};
     switch (command->kind) {
@@ -139,13 +173,16 @@ static void propose_command(struct cluster *cluster, const struct hunt_command *
         record.kind = RECORD_ORGANISER;
         break;
     case HUNT_RERUN:
-        propose_rerun(cluster, command);
+        propose_rerun(cluster, caller, hunt, command);
         return;
     case HUNT_AWAIT_RANGES:
-        rollout_await(cluster, command->token, system_state_hunt(cluster->system, command->hunt));
+        rollout_await(cluster, caller, hunt);
         return;
     }
-    rollout_propose(cluster, command->token, &record);
+    if (is_repeated(cluster, hunt, command))
+        rollout_repeat(cluster, caller, record.kind, hunt);
+    else
+        (void)rollout_propose_for(cluster, caller, &record);
 }
 
 void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command)
@@ -164,7 +201,7 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
         delete_cancelled(cluster, command->token, hunt);
         return;
     }
-    propose_command(cluster, command);
+    propose_command(cluster, hunt, command);
 }
 
 /* A number can be reused once all ranges have purged the hunt, and no retained board includes it.

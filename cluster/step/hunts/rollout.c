@@ -54,40 +54,73 @@ bool rollout_has_capacity(const struct cluster *cluster)
     return false;
 }
 
-/* Returns a free slot, or NULL after rejecting the request. */
-static struct system_request *admit(struct cluster *cluster, uint64_t token)
+struct system_caller rollout_caller(uint64_t token, bool by_organiser, const struct hunt *hunt)
 {
-    struct system_request *system_request = free_defining(cluster);
-    if (!cluster->stopping && system_leads(cluster) && cluster_settings(cluster) != NULL &&
-        system_request != NULL)
-        return system_request;
-    rollout_refuse(cluster, token, STATUS_NOT_LEADER);
+    return (struct system_caller){token, by_organiser ? hunt : NULL};
+}
+
+static bool has_share(const struct cluster *cluster, const struct hunt *hunt)
+{
+    uint32_t held = 0, all = 0;
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
+        const struct system_request *request = &cluster->rollout.system_request[i];
+        all += request->in_use && request->by_organiser;
+        held += request->in_use && request->by_organiser && request->hunt == hunt->number;
+    }
+    return organiser_share_admits(held, ORGANISER_REQUESTS_MAX, all, SYSTEM_REQUESTS_MAX);
+}
+
+/* Returns a slot that is prepared but not yet in use, or NULL after rejecting the request. */
+static struct system_request *admit(struct cluster *cluster, struct system_caller caller)
+{
+    struct system_request *request = free_defining(cluster);
+    if (cluster->stopping || !system_leads(cluster) || cluster_settings(cluster) == NULL ||
+        request == NULL) {
+        rollout_refuse(cluster, caller.token, STATUS_NOT_LEADER);
+        return NULL;
+    }
+    *request = (struct system_request){
+        .token = caller.token,
+        .term = group_term(cluster->system_replica->group),
+        .by_organiser = caller.organises != NULL,
+        .since_ms = cluster_now_ms(cluster),
+    };
+    if (caller.organises == NULL || has_share(cluster, caller.organises))
+        return request;
+    reply_defined(
+        cluster, request,
+        &(struct effect){.defined = {.status = STATUS_FULL, .limit = ORGANISER_LIMIT_REQUESTS}});
     return NULL;
+}
+
+uint64_t rollout_propose_for(struct cluster *cluster, struct system_caller caller,
+                             const struct record *record)
+{
+    struct system_request *request = admit(cluster, caller);
+    struct effect refusal;
+    if (request == NULL)
+        return 0;
+    if (caller.organises != NULL &&
+        !organiser_limits_charge(cluster, caller.organises, record, &refusal)) {
+        reply_defined(cluster, request, &refusal);
+        return 0;
+    }
+    const enum status status =
+        replicas_propose(cluster, cluster->system_replica->group, record, &request->index);
+    if (status != STATUS_OK) {
+        reply_status(cluster, request, status == STATUS_TOO_LARGE ? status : STATUS_NOT_LEADER);
+        return 0;
+    }
+    request->in_use = true;
+    request->kind = record->kind;
+    request->hunt = caller.organises != NULL ? caller.organises->number : record->hunt;
+    request->extends = record->kind == RECORD_RESUME && record->body[0] == 1;
+    return request->index;
 }
 
 uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record)
 {
-    struct system_request *system_request = admit(cluster, token);
-    if (system_request == NULL)
-        return 0;
-    uint64_t index;
-    struct group *group = cluster->system_replica->group;
-    const enum status status = replicas_propose(cluster, group, record, &index);
-    if (status != STATUS_OK) {
-        rollout_refuse(cluster, token, status == STATUS_TOO_LARGE ? status : STATUS_NOT_LEADER);
-        return 0;
-    }
-    *system_request = (struct system_request){
-        .in_use = true,
-        .token = token,
-        .index = index,
-        .term = group_term(group),
-        .kind = record->kind,
-        .hunt = record->hunt,
-        .since_ms = cluster_now_ms(cluster),
-        .extends = record->kind == RECORD_RESUME && record->body[0] == 1,
-    };
-    return index;
+    return rollout_propose_for(cluster, (struct system_caller){.token = token}, record);
 }
 
 /* Lists the ranges for which `is_missing` holds, in the turn's arena. Returns false if none. */
@@ -119,7 +152,7 @@ bool rollout_admit_version(struct cluster *cluster, uint64_t token, bool allow_m
     struct system_request request = {.token = token};
     struct effect what = {0};
     what.defined.status = STATUS_NOT_FOUND;
-    if (admit(cluster, token) == NULL)
+    if (admit(cluster, (struct system_caller){.token = token}) == NULL)
         return false;
     if ((allow_missing && cluster_level(cluster) >= LEVEL_VERSIONS) ||
         !list_missing(cluster, &request, is_lost, &what))
@@ -128,12 +161,12 @@ bool rollout_admit_version(struct cluster *cluster, uint64_t token, bool allow_m
     return false;
 }
 
-static uint64_t propose_definition(struct cluster *cluster, uint64_t token,
+static uint64_t propose_definition(struct cluster *cluster, struct system_caller caller,
                                    const struct definition *definition)
 {
     struct record record = {.kind = RECORD_DEFINE, .body_bytes = definition_bytes(definition)};
     if (record.body_bytes > ENTRY_BYTES_MAX - VERSION_RECORD_OVERHEAD_MAX) {
-        rollout_refuse(cluster, token, STATUS_TOO_LARGE);
+        rollout_refuse(cluster, caller.token, STATUS_TOO_LARGE);
         return 0;
     }
     uint8_t *body = arena_take(&cluster->arena, record.body_bytes);
@@ -142,14 +175,13 @@ static uint64_t propose_definition(struct cluster *cluster, uint64_t token,
     definition_encode(definition, &writer);
     CHECK(writer_ok(&writer));
     record.body = body;
-    return rollout_propose(cluster, token, &record);
+    return rollout_propose_for(cluster, caller, &record);
 }
 
 /* Returns false, proposing nothing, if an amendment cannot express the change. */
-static bool propose_amendment(struct cluster *cluster, uint64_t token,
-                              const struct definition *definition)
+static bool propose_amendment(struct cluster *cluster, struct system_caller caller,
+                              const struct hunt *hunt, const struct definition *definition)
 {
-    const struct hunt *hunt = system_state_find_hunt(cluster->system, definition->hunt.text);
     const struct hunt_version *base = hunt != NULL ? hunt_newest_active(hunt) : NULL;
     if (cluster_level(cluster) < LEVEL_VERSIONS || base == NULL ||
         !amendment_suffices(base->definition, definition))
@@ -161,7 +193,7 @@ static bool propose_amendment(struct cluster *cluster, uint64_t token,
     amendment_encode(&amendment, &writer);
     const struct record record = {
         .kind = RECORD_AMEND, .hunt = hunt->number, .body = body, .body_bytes = writer.used};
-    (void)rollout_propose(cluster, token, &record);
+    (void)rollout_propose_for(cluster, caller, &record);
     return true;
 }
 
@@ -182,32 +214,68 @@ void rollout_define(struct cluster *cluster, const struct cluster_event *event)
     const struct definition *definition = event->define.definition;
     if (!rollout_admit_version(cluster, token, event->define.allow_missing))
         return;
+    const struct hunt *hunt = system_state_find_hunt(cluster->system, definition->hunt.text);
+    const struct system_caller caller = rollout_caller(token, event->define.by_organiser, hunt);
     /* DEFINE names its hunt by id, so it would change a run that the caller has not seen. */
-    if (rollout_reruns(cluster, system_state_find_hunt(cluster->system, definition->hunt.text)))
+    if (rollout_reruns(cluster, hunt))
         rollout_refuse(cluster, token, STATUS_CONFLICT);
-    else if (!propose_amendment(cluster, token, definition))
-        (void)propose_definition(cluster, token, definition);
+    else if (!propose_amendment(cluster, caller, hunt, definition))
+        (void)propose_definition(cluster, caller, definition);
 }
 
-void rollout_await(struct cluster *cluster, uint64_t token, const struct hunt *hunt)
+void rollout_await(struct cluster *cluster, struct system_caller caller, const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt != NULL ? hunt_newest_active(hunt) : NULL;
-    struct system_request *system_request = admit(cluster, token);
-    if (system_request != NULL && version == NULL)
-        rollout_refuse(cluster, token, STATUS_INVALID);
-    else if (system_request != NULL)
-        *system_request = (struct system_request){
-            .in_use = true,
-            .applied = true,
-            .activated = true,
-            .repeats = true,
-            .token = token,
-            .term = group_term(cluster->system_replica->group),
-            .hunt = hunt->number,
-            .version = version->version,
-            .active_from = version->active_from_epoch,
-            .since_ms = cluster_now_ms(cluster),
-        };
+    struct system_request *request = admit(cluster, caller);
+    if (request == NULL)
+        return;
+    if (version == NULL) {
+        reply_status(cluster, request, STATUS_INVALID);
+        return;
+    }
+    request->in_use = request->applied = request->activated = request->repeats = true;
+    request->hunt = hunt->number;
+    request->version = version->version;
+    request->active_from = version->active_from_epoch;
+}
+
+bool rollout_changes(const struct cluster *cluster, const struct hunt *hunt)
+{
+    for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
+        const struct system_request *request = &cluster->rollout.system_request[i];
+        if (request->in_use && !request->applied && !request->reads &&
+            request->kind != RECORD_PAUSE && request->hunt == hunt->number)
+            return true;
+    }
+    return false;
+}
+
+/* A repeated pause goes on to list the ranges that lack it. */
+static void poll_read(struct cluster *cluster, struct system_request *request)
+{
+    const enum system_read_state state = cluster_system_read(cluster, &request->read);
+    if (state == SYSTEM_READ_PENDING) {
+        read_index_take(cluster, request->read.round);
+    } else if (state == SYSTEM_READ_CONFIRMED && request->kind == RECORD_PAUSE) {
+        request->reads = false;
+        request->applied = true;
+    } else {
+        reply_status(cluster, request,
+                     state == SYSTEM_READ_CONFIRMED ? STATUS_OK : STATUS_NOT_LEADER);
+    }
+}
+
+void rollout_repeat(struct cluster *cluster, struct system_caller caller, enum record_kind kind,
+                    const struct hunt *hunt)
+{
+    struct system_request *request = admit(cluster, caller);
+    if (request == NULL)
+        return;
+    request->in_use = request->reads = true;
+    request->kind = kind;
+    request->hunt = hunt->number;
+    request->version = kind == RECORD_PAUSE ? hunt->pause.number : 0;
+    poll_read(cluster, request);
 }
 
 void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
@@ -215,7 +283,7 @@ void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
 {
     struct system_request *system_request =
         free_defining(cluster); /* the slot that the proposal will use */
-    if (propose_definition(cluster, token, definition) != 0)
+    if (propose_definition(cluster, (struct system_caller){.token = token}, definition) != 0)
         system_request->deletes = true;
 }
 
@@ -365,11 +433,14 @@ static bool awaits_ranges(const struct cluster *cluster, const struct system_req
     return false;
 }
 
-/* Replies to the pauses and active versions whose ranges have reported, are lost or timed out. */
+/* Replies to the confirmed reads, and to the pauses and active versions whose ranges have reported,
+ * are lost or timed out. */
 static void reply_waiting(struct cluster *cluster)
 {
     for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
         struct system_request *request = &cluster->rollout.system_request[i];
+        if (request->in_use && request->reads)
+            poll_read(cluster, request);
         if (!request->in_use || !request->applied || request->deletes ||
             (request->kind != RECORD_PAUSE && !request->activated) ||
             awaits_ranges(cluster, request))

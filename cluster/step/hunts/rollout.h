@@ -23,11 +23,17 @@
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
+#include "cluster/cluster.h"
+#include "cluster/step/hunts/organiser_limits.h"
 #include "cluster/system/system_state.h"
 #include "cluster/values/message.h"
 
-struct cluster;
-struct cluster_event;
+/* The sender of a request. */
+struct system_caller {
+    uint64_t token;
+    const struct hunt
+        *organises; /* the hunt whose organiser they are; NULL: they are not limited */
+};
 
 /* A request that waits for its system record to apply, and then for any rollout or pause. */
 struct system_request {
@@ -38,6 +44,9 @@ struct system_request {
     bool deletes;         /* DEFINE: delete the hunt once this version is active */
     bool delete_due;      /* that deletion can be proposed */
     bool repeats;         /* it has no record, and waits for an earlier request's version */
+    bool reads;           /* it has no record, and waits for `read` */
+    bool by_organiser;    /* of `hunt` */
+    struct system_read read;
     enum record_kind kind;
     uint16_t hunt;
     uint32_t version;
@@ -47,7 +56,8 @@ struct system_request {
 };
 
 /* The limit on pending requests. Further ones get STATUS_NOT_LEADER, as does every transient
- * failure here, because that is the status which clients retry. */
+ * failure here, because that is the status which clients retry. Organisers have a share of them
+ * (organiser_share_admits()). */
 #define SYSTEM_REQUESTS_MAX 64
 
 /* How long a request waits for the ranges to acknowledge. The node expires requests after ten
@@ -57,17 +67,27 @@ struct system_request {
 
 struct rollout {
     struct system_request system_request[SYSTEM_REQUESTS_MAX];
+    struct organiser_account accounts[HUNTS_MAX];
     uint64_t free_index; /* of the last FREE proposed, which releases a deleted hunt's number */
 };
 
 void rollout_free(struct cluster *cluster);
+
+/* `hunt` may be NULL. */
+struct system_caller rollout_caller(uint64_t token, bool by_organiser, const struct hunt *hunt);
 
 void rollout_define(struct cluster *cluster, const struct cluster_event *event);
 /* Rolls out a version, then deletes the hunt. Replies with the last step's result. */
 void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
                                 const struct definition *definition);
 /* Replies once the ranges have acknowledged the hunt's newest version. The hunt may be NULL. */
-void rollout_await(struct cluster *cluster, uint64_t token, const struct hunt *hunt);
+void rollout_await(struct cluster *cluster, struct system_caller caller, const struct hunt *hunt);
+/* Replies as if a record of this kind, which would change nothing, had been applied. It first
+ * confirms with ReadIndex that this node still leads. */
+void rollout_repeat(struct cluster *cluster, struct system_caller caller, enum record_kind kind,
+                    const struct hunt *hunt);
+/* Returns true if a record for the hunt, other than a pause, is proposed and not yet applied. */
+bool rollout_changes(const struct cluster *cluster, const struct hunt *hunt);
 
 /* Returns true if a new version may be proposed. Otherwise it has replied: with STATUS_NOT_FOUND if
  * a range is lost and the request, or the cluster's level, needs them all. */
@@ -79,6 +99,9 @@ bool rollout_reruns(const struct cluster *cluster, const struct hunt *hunt);
 /* Proposes a record to the system group, and replies with DEFINED once it is applied. Returns its
  * index, or 0 if it was rejected. */
 uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record);
+/* The same, within the caller's limits. */
+uint64_t rollout_propose_for(struct cluster *cluster, struct system_caller caller,
+                             const struct record *record);
 bool rollout_has_capacity(const struct cluster *cluster);
 /* Replies with an error at once. */
 void rollout_refuse(struct cluster *cluster, uint64_t token, enum status status);

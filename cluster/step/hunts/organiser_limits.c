@@ -1,0 +1,171 @@
+#include "cluster/step/hunts/organiser_limits.h"
+
+#include <string.h>
+
+#include "cluster/base/rate.h"
+#include "cluster/step/state.h"
+
+/* --- Accounts --------------------------------------------------------------------------------- */
+
+/* Returns the index of the account of the hunt's link, or HUNTS_MAX. A hunt that is run again keeps
+ * its link, but gets another number. */
+static uint32_t find_account(const struct cluster *cluster, const struct hunt *hunt)
+{
+    for (uint32_t i = 0; i < HUNTS_MAX; i++) {
+        const struct organiser_account *account = &cluster->rollout.accounts[i];
+        if (name_equal(&account->hunt, &hunt->name) &&
+            memcmp(account->token_hash, hunt->organiser.token_hash, ORGANISER_HASH_BYTES) == 0)
+            return i;
+    }
+    return HUNTS_MAX;
+}
+
+/* A new account takes the place of the hunt's number, so there always is one. */
+static struct organiser_account *account_of(struct cluster *cluster, const struct hunt *hunt)
+{
+    struct organiser_account *accounts = cluster->rollout.accounts;
+    const uint32_t at = find_account(cluster, hunt);
+    if (at < HUNTS_MAX)
+        return &accounts[at];
+    struct organiser_account *account = &accounts[hunt->number];
+    *account = (struct organiser_account){.hunt = hunt->name};
+    memcpy(account->token_hash, hunt->organiser.token_hash, ORGANISER_HASH_BYTES);
+    return account;
+}
+
+uint64_t cluster_throttled_changes(const struct cluster *cluster, const struct hunt *hunt)
+{
+    const uint32_t at = find_account(cluster, hunt);
+    return at < HUNTS_MAX ? cluster->rollout.accounts[at].throttled : 0;
+}
+
+/* --- What a record needs ---------------------------------------------------------------------- */
+
+static bool adds_version(const struct record *record)
+{
+    return record->kind == RECORD_DEFINE || record->kind == RECORD_AMEND ||
+           record->kind == RECORD_RESUME || record->kind == RECORD_RERUN;
+}
+
+/* Returns the bytes that the record's file or whole definition adds to all logs, or 0. */
+static uint64_t logged_bytes(const struct cluster *cluster, const struct hunt *hunt,
+                             const struct record *record)
+{
+    const uint64_t ranges = cluster_settings(cluster)->ranges;
+    const struct hunt_version *newest = hunt_newest_active(hunt);
+    if (record->kind == RECORD_FILE)
+        return record->body_bytes;
+    if (record->kind == RECORD_DEFINE)
+        return record->body_bytes * (ranges + 1);
+    const bool copies = record->kind == RECORD_RERUN ||
+                        (record->kind == RECORD_RESUME && cluster_level(cluster) < LEVEL_VERSIONS);
+    return copies && newest != NULL && newest->definition != NULL
+               ? definition_bytes(newest->definition) * ranges
+               : 0;
+}
+
+/* Such a record would be logged without effect. A pause would be free, and a publication would cost
+ * as much as one that the ranges log. A second RESUME is a retry, and waits for the first. */
+static bool would_conflict(const struct hunt *hunt, const struct record *record)
+{
+    const struct hunt_version *undecided = hunt_undecided(hunt);
+    if (undecided == NULL)
+        return false;
+    const bool resuming = undecided->definition->resumes != 0;
+    if (record->kind == RECORD_PAUSE)
+        return resuming;
+    return adds_version(record) && !(record->kind == RECORD_RESUME && resuming);
+}
+
+static uint32_t waiting_versions(const struct hunt *hunt, uint64_t epoch)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < hunt->version_count; i++) {
+        const struct hunt_version *version = &hunt->versions[i];
+        count += version->state == VERSION_DEFINED ||
+                 (version->state == VERSION_ACTIVE && version->active_from_epoch > epoch);
+    }
+    return count;
+}
+
+/* Below LEVEL_VERSIONS, no version replaces another in a range's table of waiting ones. Returns the
+ * time until the next epoch makes room, or 0 if the hunt may add one now. */
+static uint64_t version_wait_us(const struct cluster *cluster, const struct hunt *hunt)
+{
+    const uint64_t epoch_us = UINT64_C(1000) * cluster_settings(cluster)->epoch_ms;
+    const uint64_t epoch = cluster->now.physical_us / epoch_us;
+    uint32_t all = 0;
+    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
+        const struct hunt *other = system_state_hunt(cluster->system, i);
+        if (other->organiser.players_max != 0)
+            all += waiting_versions(other, epoch);
+    }
+    return organiser_share_admits(waiting_versions(hunt, epoch), ORGANISER_VERSIONS_MAX, all,
+                                  (uint32_t)HUNT_VERSIONS_SCHEDULED_MAX * HUNTS_MAX)
+               ? 0
+               : epoch_us - cluster->now.physical_us % epoch_us;
+}
+
+static bool exceeds_files(const struct cluster *cluster, const struct hunt *hunt,
+                          const struct record *record)
+{
+    struct reader reader;
+    struct file_info file;
+    reader_init(&reader, record->body, record->body_bytes);
+    return record->kind == RECORD_FILE && file_info_decode(&file, &reader) &&
+           hunt_files_find(&hunt->files, &file.hash) == NULL &&
+           organisers_files_bytes(cluster->system) + file.bytes > ORGANISERS_FILES_BYTES_MAX;
+}
+
+/* --- Charging --------------------------------------------------------------------------------- */
+
+/* Of several limits, the reply names the one that lasts longest. */
+static void note_wait(struct effect *refusal, enum organiser_limit limit, uint64_t wait_us)
+{
+    const uint32_t wait_ms = (uint32_t)((wait_us + 999) / 1000);
+    if (wait_ms <= refusal->defined.retry_after_ms)
+        return;
+    refusal->defined.limit = limit;
+    refusal->defined.retry_after_ms = wait_ms;
+}
+
+static bool charge_balances(struct cluster *cluster, const struct hunt *hunt,
+                            const struct record *record, struct effect *refusal)
+{
+    const struct caps *caps = &cluster->config.caps;
+    const struct rate changes = {caps_or(caps->organiser_changes, ORGANISER_CHANGES_BURST),
+                                 ORGANISER_CHANGES_PER_S};
+    const struct rate bytes = {
+        caps_or(caps->organiser_bytes, ORGANISER_BYTES_BURST(cluster_settings(cluster)->ranges)),
+        ORGANISER_BYTES_PER_S};
+    const uint64_t now_us = 1000 * cluster_now_ms(cluster);
+    const uint64_t cost = logged_bytes(cluster, hunt, record);
+    struct organiser_account *account = account_of(cluster, hunt);
+    note_wait(refusal, ORGANISER_LIMIT_CHANGES,
+              rate_wait_us(&changes, account->changes_full_us, now_us));
+    if (cost > 0)
+        note_wait(refusal, ORGANISER_LIMIT_BYTES,
+                  rate_wait_us(&bytes, account->bytes_full_us, now_us));
+    if (adds_version(record) && cluster_level(cluster) < LEVEL_VERSIONS)
+        note_wait(refusal, ORGANISER_LIMIT_VERSIONS, version_wait_us(cluster, hunt));
+    if (refusal->defined.limit != ORGANISER_LIMIT_NONE) {
+        account->throttled++;
+        return false;
+    }
+    rate_charge(&changes, &account->changes_full_us, 1, now_us);
+    rate_charge(&bytes, &account->bytes_full_us, cost, now_us);
+    return true;
+}
+
+bool organiser_limits_charge(struct cluster *cluster, const struct hunt *hunt,
+                             const struct record *record, struct effect *ret_refusal)
+{
+    *ret_refusal = (struct effect){.defined.status = STATUS_FULL};
+    if (would_conflict(hunt, record))
+        ret_refusal->defined.status = STATUS_CONFLICT;
+    else if (exceeds_files(cluster, hunt, record))
+        ret_refusal->defined.limit = ORGANISER_LIMIT_FILES;
+    else
+        return record->kind == RECORD_PAUSE || charge_balances(cluster, hunt, record, ret_refusal);
+    return false;
+}
