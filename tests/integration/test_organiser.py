@@ -296,6 +296,18 @@ def an_import_without_titles_suits_an_older_cluster():
         run(node, "hunts", "put", "-", typed=run(node, "hunts", "import", "-", "--no-titles", typed=table).stdout)
 
 
+def exactly_max_players_join_after_the_limit_changes():
+    with Node(ranges=16) as node:
+        put(node, "class", f"join: {{ code: {CODE}, max: 200 }}\n")
+        joined = 0
+        for limit in (12, 30):
+            put(node, "class", f"join: {{ code: {CODE}, max: {limit} }}\n")
+            for number in range(joined, limit):
+                join(node, "class", number)
+            joined = limit
+            assert {try_join(node, "class", 100 + number)["code"] for number in range(32)} == {"full"}
+
+
 def main():
     with Node() as node:
         for test in (the_sample_hunts_have_no_notes, the_dry_run_shows_the_keys_for_joining,
@@ -306,6 +318,7 @@ def main():
                      an_overlong_hunt_id_is_reported, the_output_of_get_changes_nothing_when_published):
             test(node)
     an_import_without_titles_suits_an_older_cluster()
+    exactly_max_players_join_after_the_limit_changes()
 
 
 if __name__ == "__main__":
