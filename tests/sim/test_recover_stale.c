@@ -322,17 +322,43 @@ static uint32_t enter_some(uint32_t range, uint32_t count)
     return entered;
 }
 
+static struct definition *limited_to(uint32_t max)
+{
+    struct definition *definition = play_hunt(1);
+    assert_int_equal(code_set(&definition->join.code, "OPEN", 4), STATUS_OK);
+    definition->join.max = max;
+    return definition;
+}
+
 static void players_who_joined_still_count(void **state)
 {
     (void)state;
-    struct definition *definition = play_hunt(1);
-    assert_int_equal(code_set(&definition->join.code, "OPEN", 4), STATUS_OK);
-    definition->join.max = 5;
-    play_init_with(&play, NODES, RANGES, EPOCH_MS, definition);
+    play_init_with(&play, NODES, RANGES, EPOCH_MS, limited_to(5));
     assert_int_equal(enter_some(0, 3), 3);
     lose_system_group();
     recover();
     assert_int_equal(enter_some(1, 5), 2);
+}
+
+/* The range forgets that it returned its places, or the system group does. */
+static void places_that_were_returned_count_once(void **state)
+{
+    (void)state;
+    const uint32_t stale[] = {2, GROUP_SYSTEM};
+    for (uint32_t i = 0; i < 2; i++) {
+        if (i > 0)
+            play_fini(&play);
+        play_init_with(&play, NODES, RANGES, EPOCH_MS, limited_to(120));
+        note_old_ends();
+        play_define(&play, limited_to(5));
+        await_active();
+        assert_int_equal(enter_some(0, 3), 3);
+        make_stale(stale[i]);
+        recover();
+        rig_run(&play.rig, 3 * EPOCH_MS);
+        assert_int_equal(enter_some(2, 1) + enter_some(1, 5), 2);
+        assert_int_equal(enter_some(2, 5), 1);
+    }
 }
 
 static void a_lost_system_group_is_replicated_again(void **state)
@@ -459,6 +485,7 @@ int main(void)
         cmocka_unit_test_teardown(a_resumed_hunt_stays_open, end),
         cmocka_unit_test_teardown(a_new_hunt_does_not_inherit_pauses, end),
         cmocka_unit_test_teardown(players_who_joined_still_count, end),
+        cmocka_unit_test_teardown(places_that_were_returned_count_once, end),
         cmocka_unit_test_teardown(a_lost_system_group_is_replicated_again, end),
         cmocka_unit_test_teardown(a_stale_system_group_takes_the_level_of_the_ranges, end),
         cmocka_unit_test_teardown(a_state_that_a_node_could_not_read_is_rejected, end),
