@@ -54,9 +54,13 @@ cairn_library(cairn_sim SYSTEM
         world_levels.c
         world_lies.c
         world_links.c
+        world_memory.c
         world_moves.c
         world_net.c
         world_node.c
+        world_noisy.c
+        world_noisy_greedy.c
+        world_noisy_honest.c
         world_once.c
         world_outages.c
         world_play.c
@@ -65,6 +69,7 @@ cairn_library(cairn_sim SYSTEM
         world_probes_changes.c
         world_quotas.c
         world_regions.c
+        world_runs.c
         world_rush.c
         world_snapshot.c
         world_stops.c

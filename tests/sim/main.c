@@ -23,7 +23,7 @@ const char *argp_program_version = "cairn-sim " CAIRN_VERSION;
 struct options {
     uint64_t seed, seeds;
     uint32_t nodes, seconds;
-    bool json, trace, plain, routes;
+    bool json, trace, plain, routes, noisy;
     uint32_t level;
     enum world_outage outage;
     uint32_t members;                 /* 0: simulate whole clusters */
@@ -58,6 +58,11 @@ static const struct argp_option choices[] = {
     {"outage", 'o', "KIND", 0,
      "The lasting outage to aim for: none, range, system, both, minority or system-state (default: "
      "drawn from the seed)",
+     0},
+    {"noisy", 'y', NULL, 0,
+     "Instead of a lasting outage, let a greedy hunt exhaust all that hunts share, beside an "
+     "honest "
+     "one (default: drawn from the seed)",
      0},
     {"trace", 'T', NULL, 0, "Print a trace of the run", 0},
     {"json", 'j', NULL, 0, "Print the report as one JSON object", 0},
@@ -146,6 +151,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
     case 'o':
         options->outage = parse_outage(text, state);
         return 0;
+    case 'y':
+        options->noisy = true;
+        return 0;
     case 'j':
         options->json = true;
         return 0;
@@ -161,6 +169,8 @@ static error_t parse(int key, char *text, struct argp_state *state)
             argp_error(state,
                        "--nodes cannot be 2; with --plain or --level it must be 1, 3, 5 or 7, "
                        "because every node then holds every range");
+        if (options->noisy && (options->nodes < 3 || options->level != 0))
+            argp_error(state, "--noisy needs at least three nodes, and the newest level");
         return 0;
     case ARGP_KEY_ARG:
         argp_error(state, "unexpected argument '%s'", text);
@@ -217,6 +227,10 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->settled_lost += report->settled_lost;
     total->leaderless_us = longer(total->leaderless_us, report->leaderless_us);
     total->waited_us = longer(total->waited_us, report->waited_us);
+    total->noisy += report->noisy;
+    total->bounds_reached += report->bounds_reached;
+    total->honest_requests += report->honest_requests;
+    total->reruns += report->reruns;
     total->probes += report->probes;
     total->rose_in_rollout += report->rose_in_rollout;
     for (int i = 0; i < OUTAGE_KINDS; i++)
@@ -238,6 +252,7 @@ static int work(const struct options *options, struct board *board, uint32_t wor
             .plain = options->plain,
             .codes = options->routes && (options->level == 0 || options->level >= LEVEL_ROUTES),
             .routes = options->routes,
+            .noisy = options->noisy,
             .level = options->level,
             .outage = options->outage,
         };
@@ -364,6 +379,15 @@ static void print_lasting(const struct world_report *total)
                  (unsigned long long)total->probes, (unsigned long long)total->rose_in_rollout);
 }
 
+static void print_tenants(const struct world_report *total)
+{
+    (void)printf("  hunts run again %llu; noisy neighbours %llu, bounds reached %llu, honest "
+                 "requests %llu\n",
+                 (unsigned long long)total->reruns, (unsigned long long)total->noisy,
+                 (unsigned long long)total->bounds_reached,
+                 (unsigned long long)total->honest_requests);
+}
+
 static void print_text(const struct options *options, const struct world_report *total)
 {
     (void)printf(
@@ -476,6 +500,7 @@ int main(int argc, char **argv)
         print_text(&options, &total);
         print_outcomes(&total);
         print_lasting(&total);
+        print_tenants(&total);
     }
     return passed ? 0 : 1;
 }

@@ -135,6 +135,7 @@ static void found_members(struct world *world)
 static void start(struct world *world)
 {
     draw_climate(world);
+    noisy_draw(world);
     lasting_draw(world);
     found_members(world);
     faults_draw(world);
@@ -171,6 +172,7 @@ static void start(struct world *world)
     }
     clients_start(world);
     quotas_draw(world);
+    runs_draw(world);
 }
 
 static void maybe_crash(struct world *world)
@@ -202,7 +204,7 @@ static uint64_t next_moment(const struct world *world)
     if (!world->draining) {
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
         next = earliest(next, earliest(hunts_next_us(world), world->rush.next_us));
-        next = earliest(next, world->files.next_us);
+        next = earliest(next, earliest(world->files.next_us, world->runs.next_us));
     }
     if (!world->quiet)
         next = earliest(next, earliest(directories_next_us(world), world->regions.next_us));
@@ -231,6 +233,7 @@ static void advance(struct world *world)
         hunts_wake(world);
         files_wake(world);
         rush_wake(world);
+        runs_wake(world);
     }
     if (!world->quiet)
         regions_wake(world);
@@ -392,14 +395,21 @@ static uint64_t recent_epoch(const struct world *world)
            regions_extend_us(world, 500000, 8) / 1000 / world->settings.epoch_ms;
 }
 
-bool world_is_stable(struct world *world)
+static bool is_stable(struct world *world)
 {
+    for (uint32_t i = 0; i < world->hunt_count; i++) {
+        const struct played_hunt *hunt = &world->hunts[i];
+        if (hunt->scripted && (!hunt->known || hunt->wanted != NULL))
+            return false;
+    }
     return why_unhealed(world, recent_epoch(world)) == NULL && clocks_trusted(world);
 }
 
-void world_fail_unstable(struct world *world)
+void world_await_stable(struct world *world)
 {
-    fail_unhealed(world, recent_epoch(world), "a node is suspected, or a hunt is not published");
+    if (!world_await(world, is_stable, world_healing_us(world)))
+        fail_unhealed(world, recent_epoch(world),
+                      "a node is suspected, or a hunt is not published");
 }
 
 static void end_faults(struct world *world)
@@ -465,6 +475,7 @@ static void finish(struct world *world)
     follower_free(world);
     frozen_end(world);
     final_free(world);
+    runs_free(world);
     clients_free(world);
     organiser_free(world);
     delays_free(world->delays);
@@ -490,8 +501,9 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
 
     start(world);
     const bool lasts = world->lasting.kind != OUTAGE_NONE;
-    world_wait(world,
-               UINT64_C(1000000) * options->seconds / (lasts ? 4 : 1) + world->outages.length_us);
+    const uint64_t faults_us =
+        UINT64_C(1000000) * options->seconds / (lasts || world->noisy.happens ? 4 : 1);
+    world_wait(world, faults_us + world->outages.length_us);
     if (!ret_report->failed)
         end_faults(world);
     drain(world);
@@ -499,6 +511,8 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
         lasting_run(world);
         drain(world);
     }
+    if (world->noisy.happens && !ret_report->failed)
+        noisy_run(world);
     quotas_fill(world);
     converge(world);
     if (!ret_report->failed)

@@ -4,8 +4,8 @@
  * A run has three phases. First, faults are injected while players play and hunts change: nodes
  * crash, restart, join, are partitioned and are paused, messages and replies are lost, and clocks
  * jump. Then the faults stop, and every request must be answered within a bound (liveness). Some
- * worlds then have one lasting outage, and heal again. Finally, the clients' results, the nodes'
- * state and their logs are compared with the reference model. */
+ * worlds then have one lasting outage, and heal again; others have a noisy neighbour. Finally, the
+ * clients' results, the nodes' state and their logs are compared with the reference model. */
 #ifndef CAIRN_TESTS_SIM_WORLD_H
 #define CAIRN_TESTS_SIM_WORLD_H
 
@@ -71,6 +71,7 @@ struct world_options {
     bool files;       /* the organiser uploads and deletes files */
     bool single;      /* hunts keep their first definition */
     bool what_if;     /* also replay the logs with a changed definition */
+    bool noisy;       /* a noisy neighbour, which some seeds of OUTAGE_ANY have anyway */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
     enum world_outage outage;
     enum world_mutation mutation;
@@ -96,6 +97,10 @@ struct world_report {
     uint64_t full_restarts; /* of all nodes at once */
     uint64_t outages;       /* of about half of the nodes, for many epochs */
     uint64_t lasting[OUTAGE_KINDS];
+    uint64_t noisy;            /* 1 if the world had a noisy neighbour */
+    uint64_t bounds_reached;   /* by it */
+    uint64_t honest_requests;  /* beside it */
+    uint64_t reruns;           /* of the hunt with an organiser */
     uint64_t probes;           /* of the availability table */
     uint64_t rose_in_rollout;  /* 1 if the newest level came while a version was undecided */
     uint64_t undialled;        /* messages dropped for lack of a link */

@@ -9,7 +9,7 @@
 #define REPLY_US_MAX UINT64_C(15000000)
 #define REPLY_TRIPS  24
 
-static void set_token(struct cluster_event *event, uint64_t token)
+void call_set_token(struct cluster_event *event, uint64_t token)
 {
     switch (event->kind) {
     case EVENT_ACTIONS:
@@ -48,7 +48,7 @@ const struct call_answer *call_node(struct world *world, struct node *node,
     *answer = (struct call_answer){.token = ++world->next_token, .status = STATUS_NOT_LEADER};
     if (world->report->failed || !node_responds(world, node))
         return answer;
-    set_token(&event, answer->token);
+    call_set_token(&event, answer->token);
     node_event(world, node, &event);
     if (!world_await(world, is_answered, regions_extend_us(world, REPLY_US_MAX, REPLY_TRIPS)))
         world_fail(world, "liveness: n%u has not answered event %d", node->number + 1,

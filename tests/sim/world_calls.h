@@ -6,6 +6,8 @@
 
 #include "tests/sim/world_internal.h"
 
+void call_set_token(struct cluster_event *event, uint64_t token);
+
 /* The answer is valid until the next call. `event` gets its token here. */
 const struct call_answer *call_node(struct world *world, struct node *node,
                                     struct cluster_event event);

@@ -59,6 +59,11 @@ void caps_draw(struct world *world)
     rng_init(&rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 2121);
     *caps =
         (struct world_caps){.read_bytes_max = UINT32_MAX, .remembered_max = CONTACTS_REMEMBERED};
+    /* Queues keep their size, so that a ninth of each is enough for an honest hunt. */
+    if (world->noisy.happens) {
+        caps->core.backlog_bytes = (uint32_t)rng_between(&rng, 4000, 6000);
+        return;
+    }
     if (!rng_chance(&rng, 1, 3) || world->options.plain)
         return;
     world->report->small_caps = 1;

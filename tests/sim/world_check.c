@@ -163,6 +163,7 @@ void check_step(struct world *world, struct node *node)
     check_epochs(world, node);
     levels_check(world, node);
     versions_look(world, node);
+    runs_look(world, node);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         if (cluster_range_state(node->core, range) == NULL)
             continue;
@@ -507,6 +508,8 @@ void check_end(struct world *world)
         files_check(world);
     if (!world->report->failed)
         quotas_check(world);
+    if (!world->report->failed)
+        runs_check(world);
     if (!world->report->failed)
         backups_check(world);
     if (!world->report->failed)

@@ -68,6 +68,7 @@ static void want_version(struct world *world, struct played_hunt *hunt)
     hunt->wanted = amends ? same_version(hunt) : new_version(world, hunt);
     frozen_choose(world, hunt);
     final_choose(world, hunt);
+    runs_choose(world, hunt);
 }
 
 static struct played_hunt *add_hunt(struct world *world, const char *name)
@@ -82,9 +83,27 @@ static struct played_hunt *add_hunt(struct world *world, const char *name)
 void clients_create(struct world *world, const char *name)
 {
     struct played_hunt *hunt = add_hunt(world, name);
-    hunt->rush = world->rush.happens && world->hunt_count == world->climate.hunts;
+    hunt->rush = world->rush.happens &&
+                 (world->hunt_count == world->climate.hunts || hunt == world->runs.hunt);
     want_version(world, hunt);
     hunt->put_us = world->now_us + rng_below(&world->rng, 1000000);
+}
+
+struct played_hunt *clients_succeed(struct world *world, struct played_hunt *hunt)
+{
+    struct played_hunt *next = add_hunt(world, hunt->name);
+    next->scripted = hunt->scripted;
+    next->rush = hunt->rush;
+    next->next_id = hunt->next_id;
+    next->wanted = hunt->wanted;
+    next->put_us = hunt->put_us;
+    next->put_waits = hunt->put_waits;
+    next->put_token = hunt->put_token;
+    hunt->ending = hunt->succeeded = true;
+    hunt->wanted = NULL;
+    hunt->put_waits = false;
+    world->next_adopt_us = world->now_us;
+    return next;
 }
 
 struct definition *clients_plain_hunt(const char *name, uint16_t treasures)

@@ -61,15 +61,14 @@ static void check_message(struct world *world, uint32_t at)
  * name. */
 static bool is_to_end(const struct world *world, const struct played_hunt *hunt)
 {
-    return world->whole.deletes && hunt != &world->hunts[0] && hunt->wanted == NULL &&
-           world->now_us > world->whole.delete_us;
+    return world->whole.deletes && hunt != &world->hunts[0] && hunt != world->runs.hunt &&
+           hunt->wanted == NULL && world->now_us > world->whole.delete_us;
 }
 
 /* Called once the leader knows that the hunt is deleted. */
 static void create_again(struct world *world, struct played_hunt *hunt)
 {
-    if (world->hunt_count >= WORLD_HUNTS_MAX - WORLD_SCRIPTED_MAX ||
-        !rng_chance(&world->whole.rng, 1, 2))
+    if (world->hunt_count >= WORLD_RANDOM_HUNTS_MAX || !rng_chance(&world->whole.rng, 1, 2))
         return;
     char name[sizeof hunt->name];
     memcpy(name, hunt->name, sizeof name);

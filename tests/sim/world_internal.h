@@ -8,6 +8,8 @@
  *   world_outages.c          restarts of all nodes, and long outages
  *   world_lasting.c          lasting outages, checked against the availability table
  *   world_probes*.c          the probes of that table
+ *   world_noisy*.c           a greedy hunt beside an honest one
+ *   world_memory.c           the nodes' memory
  *   world_stops.c            graceful stops
  *   world_backups.c          backups
  *   world_regions.c          distant nodes, and changes of the round trip setting
@@ -24,6 +26,7 @@
  *   world_frozen.c           freezes, bursts of versions, and a spectator
  *   world_player_commands.c  names, erasures, joins and token replacement
  *   world_quotas.c           `join.max` and organisers
+ *   world_runs.c             an organiser who runs a hunt again
  *   world_calls.c            blocking requests, for scripted parts
  *   world_thief.c            claims with revoked tokens
  *   world_once.c             requests that are sent once, over slow links
@@ -48,10 +51,10 @@
 #include "tests/sim/mail.h"
 #include "tests/sim/world.h"
 
-#define WORLD_RANGES_MAX    32
-#define WORLD_HUNTS_MAX     17 /* deleted and scripted ones included */
-#define WORLD_SCRIPTED_MAX  5
-#define REQUEST_ACTIONS_MAX 8
+#define WORLD_RANGES_MAX       32
+#define WORLD_HUNTS_MAX        44 /* deleted and scripted ones included */
+#define WORLD_RANDOM_HUNTS_MAX 12 /* from then on, no hunt is recreated or run again */
+#define REQUEST_ACTIONS_MAX    8
 
 /* The world's size, load and fault rates, drawn once from the seed. */
 struct world_climate {
@@ -375,6 +378,32 @@ struct world_lasting {
     uint32_t isolated; /* one bit per node */
 };
 
+struct world_noisy {
+    struct rng rng;
+    bool happens;
+    struct noisy *phase; /* while it runs */
+};
+
+/* The last command of one kind. */
+struct runs_command {
+    uint64_t token;
+    bool in_doubt; /* it has not been acknowledged */
+};
+
+struct world_runs {
+    struct rng rng;
+    uint64_t next_us;
+    struct played_hunt *hunt; /* the present run; NULL: this world has none */
+    struct runs_command appointing, uploading, rerunning;
+    /* What those commands were for. */
+    struct organiser organiser;
+    bool has_picture;
+    const struct played_hunt *ended;
+    /* The newest version that was to be run again. */
+    struct definition *base;
+    uint32_t base_version;
+};
+
 struct world_rush {
     struct rng rng;
     bool happens; /* in one of the random hunts */
@@ -472,6 +501,8 @@ struct world {
     struct world_system_reads system_reads;
     struct world_final final;
     struct world_lasting lasting;
+    struct world_noisy noisy;
+    struct world_runs runs;
     struct world_rush rush;
     struct world_stops stops;
     struct world_backups backups;
@@ -553,10 +584,9 @@ void world_wait(struct world *world, uint64_t us);
 
 /* The time that the cluster has to heal. */
 uint64_t world_healing_us(const struct world *world);
-/* Returns true if every node is ready, with its replicas in place and recent boards. Otherwise
- * world_fail_unstable fails the world with the reason. */
-bool world_is_stable(struct world *world);
-void world_fail_unstable(struct world *world);
+/* Advances the world until every node is ready, with its replicas in place and recent boards, and
+ * the scripted hunts are published. Fails the world with the reason if that takes too long. */
+void world_await_stable(struct world *world);
 
 /* world_node.c */
 void node_boot(struct world *world, struct node *node);
@@ -608,6 +638,32 @@ uint64_t outages_next_us(const struct world *world);
 void lasting_draw(struct world *world);
 /* Runs the outage, after the random faults. Advances the world until it has healed. */
 void lasting_run(struct world *world);
+
+/* world_noisy.c */
+void noisy_draw(struct world *world);
+/* Runs the phase, after the random faults. Advances the world. */
+void noisy_run(struct world *world);
+/* The first two return false if the reply is to another request. */
+bool noisy_replied(struct world *world, const struct reply *reply);
+bool noisy_queried(struct world *world, const struct effect *effect);
+void noisy_defined(struct world *world, const struct effect *effect);
+
+/* world_memory.c. Fails the world if a node takes more memory than is documented. */
+void memory_check(struct world *world);
+
+/* world_runs.c */
+void runs_draw(struct world *world);
+void runs_free(struct world *world);
+void runs_wake(struct world *world);
+/* Decides on `join` of the hunt's next upload. */
+void runs_choose(struct world *world, struct played_hunt *hunt);
+/* Returns true if the node would take a change of the hunt from an organiser. */
+bool runs_by_organiser(const struct world *world, const struct node *node,
+                       const struct played_hunt *played);
+void runs_defined(struct world *world, const struct effect *effect);
+/* Call after each event of a node. */
+void runs_look(struct world *world, const struct node *node);
+void runs_check(struct world *world);
 
 /* world_rush.c */
 void rush_draw(struct world *world);
@@ -709,6 +765,8 @@ void clients_remember(struct world *world, const struct action *action,
 void clients_redefine_all(struct world *world, uint64_t within_us);
 /* Schedules the creation of a hunt with this name. */
 void clients_create(struct world *world, const char *name);
+/* Adds the next run of a hunt, which takes over its pending upload. */
+struct played_hunt *clients_succeed(struct world *world, struct played_hunt *hunt);
 /* Returns a hunt without rules, whose treasure i is at (PLAIN_SPACING * i, 0). */
 #define PLAIN_SPACING 100
 struct definition *clients_plain_hunt(const char *name, uint16_t treasures);

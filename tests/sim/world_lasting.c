@@ -62,7 +62,8 @@ void lasting_draw(struct world *world)
     lasting->kind = world->options.outage != OUTAGE_ANY ? world->options.outage
                     : happens                           ? drawn
                                                         : OUTAGE_NONE;
-    if (world->options.plain || world->options.level != 0 || world->options.nodes < 3)
+    if (world->options.plain || world->options.level != 0 || world->options.nodes < 3 ||
+        world->noisy.happens)
         lasting->kind = OUTAGE_NONE;
     if (lasting->kind == OUTAGE_NONE)
         return;
@@ -80,22 +81,6 @@ void lasting_draw(struct world *world)
 }
 
 /* --- Before the outage ------------------------------------------------------------------------ */
-
-static bool is_prepared(struct world *world)
-{
-    for (uint32_t i = 0; i < world->hunt_count; i++) {
-        const struct played_hunt *hunt = &world->hunts[i];
-        if (hunt->scripted && (!hunt->known || hunt->wanted != NULL))
-            return false;
-    }
-    return world_is_stable(world);
-}
-
-static void await_prepared(struct world *world)
-{
-    if (!world_await(world, is_prepared, world_healing_us(world)))
-        world_fail_unstable(world);
-}
 
 static struct definition *steady_definition(void)
 {
@@ -129,16 +114,16 @@ static void score_and_freeze(struct outage *outage)
 static void prepare(struct outage *outage)
 {
     struct world *world = outage->world;
-    await_prepared(world);
+    world_await_stable(world);
     quotas_begin(world);
     outage->steady = clients_create_scripted(world, steady_definition());
     outage->frozen = clients_create_scripted(world, clients_plain_hunt("frozen", 1));
     outage->changing = clients_create_scripted(world, rush_definition(world, "changing"));
     outage->doomed = clients_create_scripted(world, rush_definition(world, "doomed"));
     outage->changing->rush = outage->doomed->rush = true;
-    await_prepared(world);
+    world_await_stable(world);
     score_and_freeze(outage);
-    await_prepared(world);
+    world_await_stable(world);
 }
 
 /* --- The fault -------------------------------------------------------------------------------- */
@@ -370,7 +355,7 @@ void lasting_run(struct world *world)
     heal(&outage);
     world_wait(world, 2000000 + UINT64_C(2000) * world->settings.epoch_ms);
     world->draining = true;
-    await_prepared(world);
+    world_await_stable(world);
     if (!world->report->failed)
         probes_check_healed(&outage);
 }

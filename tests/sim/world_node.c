@@ -110,7 +110,8 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
     case EFFECT_REPLY:
         for (uint32_t i = 0; i < effect->reply.count; i++) {
             const struct reply *reply = &effect->reply.replies[i];
-            if (!call_replied(world, reply) && !once_replied(world, reply))
+            if (!noisy_replied(world, reply) && !call_replied(world, reply) &&
+                !once_replied(world, reply))
                 clients_replied(world, node, reply);
         }
         break;
@@ -121,11 +122,14 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         system_reads_defined(world, node, effect);
         backups_defined(world, effect);
         quotas_defined(world, effect);
+        runs_defined(world, effect);
+        noisy_defined(world, effect);
         call_defined(world, effect);
         break;
     case EFFECT_QUERIED:
         if (frozen_answered(world, effect) || quotas_answered(world, effect) ||
-            call_queried(world, effect) || once_answered(world, effect))
+            noisy_queried(world, effect) || call_queried(world, effect) ||
+            once_answered(world, effect))
             break;
         if (organiser_answered(world, node, effect->queried.token, effect->queried.reply))
             break;

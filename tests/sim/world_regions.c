@@ -18,7 +18,7 @@ void regions_draw(struct world *world)
     struct world_regions *regions = &world->regions;
     rng_init(&regions->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 3535);
     regions->next_us = UINT64_MAX;
-    if (!rng_chance(&regions->rng, 1, 4) || world->options.plain)
+    if (!rng_chance(&regions->rng, 1, 4) || world->options.plain || world->noisy.happens)
         return;
     regions->varies = true;
     schedule(world);

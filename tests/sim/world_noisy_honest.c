@@ -1,0 +1,89 @@
+/* The honest hunt beside a noisy neighbour. Its organiser and players do everything once in each
+ * round. Any error fails the world, and the model checks the results at the end. */
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "tests/sim/world_noisy.h"
+
+#define QUOTA         1000
+#define PICTURE_BYTES 2000
+
+enum { TREASURE_PLAIN, TREASURE_PRIZE, TREASURES };
+
+static const char *const names[GREEDY] = {
+    [HONEST_PUBLISH] = "an honest publication",   [HONEST_MESSAGE] = "an honest message",
+    [HONEST_PICTURE] = "an honest picture",       [HONEST_JOIN] = "an honest join",
+    [HONEST_CLAIM] = "an honest claim",           [HONEST_PRIZE] = "an honest claim of a prize",
+    [HONEST_REACT] = "an honest reaction",        [HONEST_BAN] = "an honest ban",
+    [HONEST_ADJUST] = "an honest adjustment",     [HONEST_ERASE] = "an honest erasure",
+    [HONEST_QUERY] = "an honest list of players",
+};
+
+struct definition *honest_definition(struct noisy *noisy)
+{
+    struct definition *definition = noisy_definition(noisy, "honest", QUOTA, TREASURES);
+    definition->treasures[TREASURE_PRIZE].supply = QUOTA;
+    return definition;
+}
+
+static void join_players(struct noisy *noisy, struct node *node, uint32_t range)
+{
+    struct honest_players *players = &noisy->honest_players[range];
+    struct player_id *const ids[] = {&players->active, &players->banned, &players->erased};
+    for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
+        *ids[i] = call_new_player(noisy->world, range);
+        noisy_join(noisy, HONEST_JOIN, node, noisy->honest, ids[i]);
+    }
+}
+
+void honest_begin(struct noisy *noisy)
+{
+    for (uint32_t i = 0; i < GREEDY; i++)
+        noisy->tallies[i].name = names[i];
+    for (uint32_t range = 0; range < noisy->world->settings.ranges; range++)
+        join_players(noisy, noisy_any_node(noisy), range);
+    noisy_await(noisy);
+}
+
+static void act(struct noisy *noisy, enum operation operation, struct node *node,
+                struct action action)
+{
+    noisy_send(
+        noisy, operation, node,
+        (struct cluster_event){.kind = EVENT_ACTIONS, .actions = {.list = &action, .count = 1}});
+}
+
+static void play(struct noisy *noisy, struct node *node, const struct honest_players *players)
+{
+    const struct played_hunt *hunt = noisy->honest;
+    act(noisy, HONEST_CLAIM, node, noisy_claim(hunt, &players->active, 1, TREASURE_PLAIN));
+    act(noisy, HONEST_PRIZE, node, noisy_claim(hunt, &players->active, 2, TREASURE_PRIZE));
+    act(noisy, HONEST_REACT, node, noisy_reaction(hunt, &players->active, 3, &players->banned));
+}
+
+static void moderate(struct noisy *noisy, struct node *node, const struct honest_players *players)
+{
+    struct correction correction = {
+        .kind = CORRECTION_BAN, .hunt = noisy->honest->number, .player = players->banned};
+    CHECK(reason_set(&correction.reason, "shared their code", "the organiser") == STATUS_OK);
+    noisy_correct(noisy, HONEST_BAN, correction);
+    correction.kind = CORRECTION_ADJUST;
+    correction.player = players->active;
+    correction.points = 10;
+    CHECK(name_set(&correction.key, "bonus", strlen("bonus")) == STATUS_OK);
+    noisy_correct(noisy, HONEST_ADJUST, correction);
+    (void)noisy_erase(noisy, HONEST_ERASE, node, noisy->honest, &players->erased);
+    noisy_list_players(noisy, HONEST_QUERY, node, noisy->honest);
+}
+
+void honest_round(struct noisy *noisy, struct node *node, uint32_t range, enum sender sender)
+{
+    const struct played_hunt *hunt = noisy->honest;
+    play(noisy, node, &noisy->honest_players[range]);
+    moderate(noisy, node, &noisy->honest_players[range]);
+    join_players(noisy, node, range);
+    noisy_publish(noisy, HONEST_PUBLISH, sender, honest_definition(noisy));
+    noisy_command(noisy, HONEST_MESSAGE, sender, noisy_new_message(noisy, hunt));
+    noisy_command(noisy, HONEST_PICTURE, sender, noisy_new_picture(noisy, hunt, PICTURE_BYTES));
+    noisy_await(noisy);
+}
