@@ -4,8 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* Owners and loans are counted in the two halves of one word. */
+#define OWNER (UINT64_C(1) << 32)
+#define LOAN  UINT64_C(1)
+
 struct blob {
-    atomic_size_t references;
+    _Atomic uint64_t references;
     size_t size;
     uint8_t data[];
 };
@@ -15,7 +19,7 @@ struct blob *blob_new(const void *data, size_t size)
     struct blob *blob = malloc(sizeof *blob + size);
     if (blob == NULL)
         return NULL;
-    atomic_init(&blob->references, 1);
+    atomic_init(&blob->references, OWNER);
     blob->size = size;
     memcpy(blob->data, data, size);
     return blob;
@@ -23,14 +27,20 @@ struct blob *blob_new(const void *data, size_t size)
 
 struct blob *blob_hold(struct blob *blob)
 {
-    blob->references++;
+    blob->references += OWNER;
     return blob;
+}
+
+static void drop(struct blob *blob, uint64_t reference)
+{
+    if (atomic_fetch_sub(&blob->references, reference) == reference)
+        free(blob);
 }
 
 void blob_release(struct blob *blob)
 {
-    if (blob != NULL && --blob->references == 0)
-        free(blob);
+    if (blob != NULL)
+        drop(blob, OWNER);
 }
 
 const uint8_t *blob_data(const struct blob *blob)
@@ -43,7 +53,17 @@ size_t blob_size(const struct blob *blob)
     return blob->size;
 }
 
-bool blob_is_shared(const struct blob *blob)
+void blob_lend(struct blob *blob)
 {
-    return blob->references > 1;
+    blob->references += LOAN;
+}
+
+void blob_return(struct blob *blob)
+{
+    drop(blob, LOAN);
+}
+
+bool blob_is_orphan(const struct blob *blob)
+{
+    return blob->references < OWNER;
 }

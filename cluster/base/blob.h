@@ -18,7 +18,11 @@ void blob_release(struct blob *blob);
 
 const uint8_t *blob_data(const struct blob *blob);
 size_t blob_size(const struct blob *blob);
-/* Returns true if there are references besides the caller's. */
-bool blob_is_shared(const struct blob *blob);
+
+/* Add and drop a loan: a reference of a reader, such as a response, rather than of an owner. */
+void blob_lend(struct blob *blob);
+void blob_return(struct blob *blob);
+/* Returns true if only loans keep the blob in memory. */
+bool blob_is_orphan(const struct blob *blob);
 
 #endif

@@ -324,7 +324,8 @@ static bool make_connection_events(struct http_server *server)
 {
     server->timer = new_event(server, -1, 0, on_timer);
     server->resume = new_event(server, -1, 0, on_resume);
-    return server->timer != NULL && server->resume != NULL;
+    server->recount = new_event(server, -1, 0, http_limits_recount);
+    return server->timer != NULL && server->resume != NULL && server->recount != NULL;
 }
 
 static bool start_accepting(struct http_server *server)
@@ -487,6 +488,7 @@ void http_server_close(struct http_server *server)
     http_secure_end(server);
     free_event(&server->timer);
     free_event(&server->resume);
+    free_event(&server->recount);
     (void)pthread_mutex_destroy(&server->mutex);
     free(server);
 }

@@ -316,10 +316,13 @@ struct http_header {
 };
 
 /* A reference-counted body, too large to copy for each of its many recipients. A connection holds a
- * reference until the body is sent, and both functions run on any of the server's threads. */
+ * reference until the body is sent. The functions run on any of the server's threads. */
 struct http_shared {
     void (*share)(void *context);
-    void (*release)(const void *body, size_t bytes, void *context);
+    void (*release)(void *context);
+    /* Returns 0 while the body's owner keeps it, within a limit of its own. Afterwards returns the
+     * memory that it takes, which then counts against the buffer budget for each connection. */
+    size_t (*orphan_bytes)(void *context);
     void *context;
 };
 

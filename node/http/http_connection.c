@@ -61,6 +61,15 @@ void http_connection_move(struct http_connection *connection, enum http_state ne
 
 /* Closing. */
 
+/* Call once the output is sent or discarded. */
+static void output_release(struct http_connection *connection)
+{
+    if (connection->lent.context != NULL)
+        connection->lent.release(connection->lent.context);
+    connection->lent = (struct http_shared){0};
+    connection->copied_bytes = 0;
+}
+
 /* libevent frees a stream later, and keeps watching its socket while a callback is pending. But the
  * descriptor may be reused at once, and the memory of an evicted connection is needed now. */
 static void stream_free(struct http_connection *connection)
@@ -91,7 +100,7 @@ static void stream_close(struct http_connection *connection)
         (void)close(fd);
     http_slots_leave(&server->slots, &connection->seat);
     http_received_fini(&connection->received);
-    connection->copied_bytes = 0;
+    output_release(connection);
     if (connection->state != HTTP_HANDLING_STATE)
         http_input_clear(connection);
     http_limits_count(connection);
@@ -218,12 +227,12 @@ static bool send_later(struct http_connection *connection, const struct iovec *p
         connection->copied_bytes += part->iov_len;
         return bufferevent_write(connection->stream, part->iov_base, part->iov_len) == 0;
     }
+    CHECK(connection->lent.context == NULL);
     shared->share(shared->context);
-    if (evbuffer_add_reference(bufferevent_get_output(connection->stream), part->iov_base,
-                               part->iov_len, shared->release, shared->context) == 0)
-        return true;
-    shared->release(part->iov_base, part->iov_len, shared->context);
-    return false;
+    connection->lent = *shared;
+    http_limits_recount_later(connection->server);
+    return evbuffer_add_reference(bufferevent_get_output(connection->stream), part->iov_base,
+                                  part->iov_len, NULL, NULL) == 0;
 }
 
 /* While more requests are pending, responses are batched into one write. */
@@ -302,8 +311,8 @@ static void settle(struct http_connection *connection, bool sent)
         return;
     }
     const size_t unsent = unsent_bytes(connection);
-    const bool gathering =
-        connection->running && !connection->closing && unsent <= OUTPUT_BYTES_MAX;
+    const bool gathering = connection->running && !connection->closing &&
+                           unsent <= OUTPUT_BYTES_MAX && connection->lent.context == NULL;
     if (unsent == 0 || gathering)
         answered(connection);
     else
@@ -423,19 +432,20 @@ static bool listen_to(const struct http_connection *connection, bool on)
                : bufferevent_disable(connection->stream, EV_READ)) == 0;
 }
 
+static void set_reading(struct http_connection *connection, bool on)
+{
+    if (connection->stream != NULL && !connection->ended && on != connection->reading &&
+        listen_to(connection, on))
+        connection->reading = on;
+}
+
 /* Backpressure: pipelined input beyond the limit stays in the kernel. An incomplete head is always
  * shorter, so it can still complete. A read watermark is not used, because libevent 2.1 then calls
  * the read callback repeatedly while the input is full. */
 static void regulate_input(struct http_connection *connection)
 {
-    if (connection->stream == NULL || connection->ended)
-        return;
-    const bool capacity =
-        http_input_bytes(connection) < connection->server->settings.header_bytes_max;
-    if (capacity == connection->reading)
-        return;
-    if (listen_to(connection, capacity))
-        connection->reading = capacity;
+    set_reading(connection,
+                http_input_bytes(connection) < connection->server->settings.header_bytes_max);
 }
 
 void http_connection_run(struct http_connection *connection)
@@ -465,22 +475,25 @@ void http_connection_run(struct http_connection *connection)
 
 /* Parsing is deferred until all readable sockets have been read. Otherwise each unread socket would
  * be reported again whenever the loop polls for urgent events between time slices, which with
- * thousands of connections takes nearly all the CPU. */
+ * thousands of connections takes nearly all the CPU. For the same reason, a connection that gets
+ * more input while it waits for its turn is not read again before that. */
 void http_connection_on_input(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
     if (!server->reads)
         http_server_update_time(server);
-    if (connection->state == HTTP_LINGERING_STATE) {
-        /* Input that is not buffered cannot get the connection evicted before the client has read
-         * its response. */
-        http_connection_run(connection);
+    /* Input that is not buffered cannot get the connection evicted before the client has read its
+     * response. */
+    if (connection->state == HTTP_LINGERING_STATE)
+        (void)http_input_drop(connection);
+    if (connection->state == HTTP_CLOSED_STATE) {
+        reap(connection);
         return;
     }
     /* A busy connection may stay in the ready queue indefinitely, so this applies to it too. */
     connection->arrived_us = server->now_us;
     if (connection->seat.ready) {
-        regulate_input(connection);
+        set_reading(connection, false);
     } else {
         server->reads = true;
         http_server_resume(connection);
@@ -489,11 +502,20 @@ void http_connection_on_input(struct http_connection *connection)
     http_limits_enforce(server);
 }
 
+/* Continues after an event other than input. Buffered requests must wait for the client's turn. */
+static void proceed(struct http_connection *connection)
+{
+    if (http_input_bytes(connection) > 0 || connection->seat.ready)
+        http_server_resume(connection);
+    else
+        http_connection_run(connection);
+}
+
 void http_connection_end(struct http_connection *connection)
 {
     http_server_update_time(connection->server);
     connection->ended = true;
-    http_connection_run(connection);
+    proceed(connection);
 }
 
 void http_connection_break(struct http_connection *connection)
@@ -528,13 +550,14 @@ static void on_output(struct bufferevent *stream, void *context)
     /* With TLS this callback is deferred, and more output may have been added since. */
     if (unsent_bytes(connection) > 0)
         return;
-    connection->copied_bytes = 0;
+    output_release(connection);
+    http_limits_count(connection);
     if (connection->state == HTTP_FLUSHING_STATE)
         answered(connection);
     if (connection->state == HTTP_CLOSED_STATE)
         reap(connection);
     else
-        http_connection_run(connection);
+        proceed(connection);
 }
 
 /* With TLS, libevent stops writing at the end of the input, although the client may still read.

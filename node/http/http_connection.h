@@ -141,6 +141,7 @@ struct http_connection {
     size_t copied_bytes; /* memory held by unsent output, without shared bodies */
 
     const struct http_shared *shared; /* the current response's shared body, or NULL */
+    struct http_shared lent;          /* the shared body at the end of unsent output; or all zero */
 
     http_inside_fn *inside; /* receives an internal request's response; otherwise NULL */
     void *inside_context;
@@ -193,6 +194,7 @@ struct http_server {
     struct event *timer;
     uint64_t timer_due_us; /* UINT64_MAX: not set */
     struct event *resume;
+    struct event *recount; /* a timer, while shared bodies are unsent */
     bool stopping;
     struct handshakes *handshakes; /* NULL: plain HTTP, or the workers have them */
     char address[HTTP_ADDRESS_BYTES];
@@ -235,7 +237,7 @@ enum http_admission {
 /* Takes over a socket that was just accepted. At the limit, closes another connection. Unless it
  * returns HTTP_ADMITTED, which it does if both flags are set, the socket is left alone.
  * Only HTTP_VICTIM_ACTIVE sets `ret_used_us`: the victim's last use, or UINT64_MAX if it is being
- * handled. */
+ * handled, or privileged among others that are not. */
 enum http_admission http_server_admit(struct http_server *server,
                                       const struct http_newcomer *newcomer, uint64_t *ret_used_us);
 /* Returns true while too many evicted TLS handshakes are still open to admit another socket. */
@@ -245,6 +247,10 @@ bool http_limits_are_closing(const struct http_server *server);
 bool http_limits_reserve_turns_over(const struct http_server *server, uint64_t refused_before);
 /* Returns true if there is buffer memory to spare for the prepare callback. */
 bool http_limits_allow_preparing(const struct http_server *server);
+/* Arms the server's `recount` event, whose callback counts shared bodies that have lost their
+ * owner. */
+void http_limits_recount_later(const struct http_server *server);
+void http_limits_recount(evutil_socket_t fd, short what, void *context);
 /* Updates the accounts after a change of the connection's buffers or state. */
 void http_limits_count(struct http_connection *connection);
 /* Returns true if the complete request of a running connection may go to the handler. Otherwise it
@@ -269,7 +275,8 @@ struct http_connection *http_connection_new(struct http_server *server);
 void http_connection_open(struct http_connection *connection, const struct http_arrival *arrival);
 /* Frees the connection in any state, and releases a pending request. */
 void http_connection_free(struct http_connection *connection);
-/* Processes buffered input, and frees the connection if that ends it. */
+/* Processes buffered input, and frees the connection if that ends it. With input, call it only in
+ * the client's turn (http_server_resume). */
 void http_connection_run(struct http_connection *connection);
 /* Schedules the processing of new input. May free the connection. */
 void http_connection_on_input(struct http_connection *connection);

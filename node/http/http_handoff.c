@@ -2,6 +2,7 @@
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "cluster/base/check.h"
 #include "node/base/loop.h"
@@ -9,6 +10,7 @@
 
 /* How long the front waits for the workers to take copied responses. */
 #define COPIED_WAIT_US 1000
+#define COPIED_POLL_US 100
 
 #define CACHE_LINE_BYTES          64
 #define PREPARED_BYTES_PREFETCHED 448
@@ -192,9 +194,21 @@ static struct http_copy *copy_answer(const struct http_answer *answer)
     return copy;
 }
 
+/* Replies to held requests can come in a burst, within one callback. The front then blocks while
+ * the workers send or evict, which without workers it would do itself. They never wait for it. */
+static void await_room(const struct http_workers *workers)
+{
+    while (workers->copied_bytes >= HTTP_COPIED_BYTES_LIMIT && !workers->joined) {
+        for (unsigned i = 0; i < workers->count; i++)
+            mail_sender_flush(workers->list[i].from_front);
+        (void)usleep(COPIED_POLL_US);
+    }
+}
+
 /* Must precede the release of the request, which may free what `answer` points to. */
 static void attach_answer(struct http_connection *connection, const struct http_answer *answer)
 {
+    await_room(connection->front->workers);
     connection->copy = copy_answer(answer);
     if (connection->copy != NULL)
         connection->front->workers->copied_bytes += connection->copy->bytes;
@@ -207,7 +221,7 @@ static void free_copy(struct http_workers *workers, struct http_copy *copy)
     if (copy == NULL)
         return;
     if (copy->answer.shared != NULL)
-        copy->shared.release(copy->answer.body, copy->answer.body_bytes, copy->shared.context);
+        copy->shared.release(copy->shared.context);
     workers->copied_bytes -= copy->bytes;
     free(copy);
 }

@@ -5,10 +5,15 @@
  * loses its socket, as if the client had reset it. */
 #include <unistd.h>
 
+#include "node/base/loop.h"
 #include "node/http/http_connection.h"
 #include "node/http/http_workers.h"
 
 #define PASSED_MAX 16 /* each costs a scan of the slots */
+
+/* The owner of a shared body may be the core, which tells nobody that it has dropped it. So unsent
+ * ones are polled at this interval. */
+#define RECOUNT_US 100000
 
 static const struct http_fault overloaded = {
     503, "overloaded", "the node is short of memory for requests in progress; retry it"};
@@ -61,6 +66,16 @@ static struct http_connection *find_reserve_victim(const struct http_server *ser
     return http_connection_of(TAILQ_FIRST(&server->slots.reserve));
 }
 
+/* Returns UINT64_MAX for a victim that any other on another worker should replace. */
+static uint64_t last_use_us(const struct http_connection *victim)
+{
+    const struct http_usage *usage = victim->server->slots.usage;
+    const bool outranks_others = victim->seat.slot == HTTP_SLOT_PRIVILEGED &&
+                                 usage->connections > usage->connections_of[HTTP_SLOT_PRIVILEGED];
+    return victim->state == HTTP_HANDLING_STATE || outranks_others ? UINT64_MAX
+                                                                   : victim->seat.since_us;
+}
+
 /* The newcomer enters before the victim leaves, so that no other thread takes its place. */
 static enum http_admission enter(struct http_connection *newcomer, bool may_evict_active,
                                  uint64_t *ret_used_us)
@@ -73,8 +88,7 @@ static enum http_admission enter(struct http_connection *newcomer, bool may_evic
     struct http_connection *victim = find_victim(server, seat->slot);
     if (victim == NULL)
         return HTTP_NO_VICTIM;
-    const uint64_t used_us =
-        victim->state == HTTP_HANDLING_STATE ? UINT64_MAX : victim->seat.since_us;
+    const uint64_t used_us = last_use_us(victim);
     if (!may_evict_active && used_us > idle_since_us(server)) {
         *ret_used_us = used_us;
         return HTTP_VICTIM_ACTIVE;
@@ -153,14 +167,25 @@ static size_t budget_of(const struct http_server *server)
     return server->settings.buffer_bytes_max + 2 * server->settings.body_bytes_max;
 }
 
+/* A body may be larger than the budget. One such download can finish if little else is buffered. */
+static size_t orphan_bytes(const struct http_connection *connection)
+{
+    const struct http_shared *lent = &connection->lent;
+    if (lent->context == NULL)
+        return 0;
+    const size_t bytes = lent->orphan_bytes(lent->context);
+    const size_t bytes_max = budget_of(connection->server) / 4 * 3;
+    return bytes < bytes_max ? bytes : bytes_max;
+}
+
 void http_limits_count(struct http_connection *connection)
 {
     struct http_server *server = connection->server;
     const struct http_prepared *prepared = connection->request.prepared;
     const size_t message =
         counted(connection->message_capacity) + (prepared != NULL ? counted(prepared->bytes) : 0);
-    const size_t others =
-        counted(connection->received.capacity) + counted(connection->copied_bytes);
+    const size_t others = counted(connection->received.capacity) +
+                          counted(connection->copied_bytes) + orphan_bytes(connection);
     if ((message + others == 0 && connection->seat.bytes == 0) || connection->inside != NULL)
         return;
     /* The handler keeps a request's message until it replies. */
@@ -240,4 +265,30 @@ void http_limits_enforce(struct http_server *server)
     (void)http_limits_enforce_here(server);
     if (server->worker != NULL && is_over_budget(server))
         http_workers_enforce(server->worker);
+}
+
+void http_limits_recount_later(const struct http_server *server)
+{
+    const struct timeval interval = loop_timeval(RECOUNT_US);
+    if (!evtimer_pending(server->recount, NULL))
+        (void)evtimer_add(server->recount, &interval);
+}
+
+void http_limits_recount(evutil_socket_t fd, short what, void *context)
+{
+    (void)fd;
+    (void)what;
+    struct http_server *server = context;
+    struct http_connection *connection;
+    bool any = false;
+    TAILQ_FOREACH(connection, &server->waits[HTTP_WAIT_WRITE].list, waiting)
+    {
+        if (connection->lent.context == NULL)
+            continue;
+        any = true;
+        http_limits_count(connection);
+    }
+    if (any)
+        http_limits_recount_later(server);
+    http_limits_enforce(server);
 }

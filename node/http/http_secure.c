@@ -10,6 +10,24 @@
 #include "cluster/base/check.h"
 #include "node/http/http_connection.h"
 
+/* After the handshake, a client needs hardly any TLS records without application data. */
+#define CONTROL_RECORDS_MAX 16
+
+/* OpenSSL handles key updates and attempts to renegotiate inside SSL_read, for as long as they keep
+ * coming and whoever's turn it is. So too many of them end the input. `argument` is their count. */
+static void on_record(int written, int version, int kind, const void *data, size_t bytes, SSL *ssl,
+                      void *argument)
+{
+    (void)version;
+    if (written || (kind != SSL3_RT_HEADER && kind != SSL3_RT_INNER_CONTENT_TYPE) || bytes == 0 ||
+        *(const uint8_t *)data == SSL3_RT_APPLICATION_DATA)
+        return;
+    const uintptr_t count = (uintptr_t)argument + 1;
+    (void)SSL_set_msg_callback_arg(ssl, (void *)count);
+    if (count > CONTROL_RECORDS_MAX)
+        SSL_set_shutdown(ssl, SSL_get_shutdown(ssl) | SSL_RECEIVED_SHUTDOWN);
+}
+
 static void on_arrival(void *owner, const struct http_arrival *arrival)
 {
     struct http_connection *connection = owner;
@@ -21,7 +39,10 @@ static void on_arrival(void *owner, const struct http_arrival *arrival)
         http_connection_free(connection);
         return;
     }
-    server->counters.handshakes += arrival->ssl != NULL;
+    if (arrival->ssl != NULL) {
+        server->counters.handshakes++;
+        SSL_set_msg_callback(arrival->ssl, on_record);
+    }
     http_connection_open(connection, arrival);
 }
 

@@ -28,6 +28,8 @@
 /* The front stops calling the handler while copied responses of this size wait for the workers,
  * since the buffer budget sees them only afterwards. */
 #define HTTP_COPIED_BYTES_MAX ((size_t)8 << 20)
+/* From this size on, it copies no further response either. */
+#define HTTP_COPIED_BYTES_LIMIT (2 * HTTP_COPIED_BYTES_MAX)
 
 /* A message without content, of which each worker has one per purpose. */
 struct http_notice {

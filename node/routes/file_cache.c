@@ -1,6 +1,7 @@
 #include "node/routes/file_cache.h"
 
-#include <stdbool.h>
+#include "cluster/base/bounds.h"
+#include "cluster/base/check.h"
 
 static void evict(struct file_cache *cache, struct cached_file *file)
 {
@@ -27,35 +28,25 @@ struct blob *file_cache_find(struct file_cache *cache, const struct file_hash *h
     return NULL;
 }
 
-/* Returns NULL if every file is being sent. */
-static struct cached_file *find_victim(struct file_cache *cache)
+static struct cached_file *least_recently_used(struct file_cache *cache)
 {
-    struct cached_file *oldest = NULL;
-    for (uint32_t i = 0; i < cache->count; i++) {
-        struct cached_file *file = &cache->files[i];
-        if ((oldest == NULL || file->used < oldest->used) && !blob_is_shared(file->content))
-            oldest = file;
+    struct cached_file *oldest = &cache->files[0];
+    for (uint32_t i = 1; i < cache->count; i++) {
+        if (cache->files[i].used < oldest->used)
+            oldest = &cache->files[i];
     }
     return oldest;
-}
-
-static bool make_room(struct file_cache *cache, size_t bytes)
-{
-    while (cache->count == FILE_CACHE_FILES_MAX || cache->bytes + bytes > FILE_CACHE_BYTES_MAX) {
-        struct cached_file *victim = find_victim(cache);
-        if (victim == NULL)
-            return false;
-        evict(cache, victim);
-    }
-    return true;
 }
 
 struct blob *file_cache_add(struct file_cache *cache, const struct file_hash *hash,
                             const void *content, size_t bytes)
 {
     struct blob *blob = file_cache_find(cache, hash);
-    if (blob != NULL || !make_room(cache, bytes))
+    if (blob != NULL)
         return blob;
+    CHECK(bytes <= FILE_BYTES_MAX);
+    while (cache->count == FILE_CACHE_FILES_MAX || cache->bytes + bytes > FILE_CACHE_BYTES_MAX)
+        evict(cache, least_recently_used(cache));
     blob = blob_new(content, bytes);
     if (blob == NULL)
         return NULL;

@@ -2,8 +2,7 @@
  * group has fetched from other nodes.
  *
  * A hash names one content for ever, so an entry is never stale. The caller checks that the hunt
- * still has the file. A content that a connection is still sending is not evicted: that would free
- * nothing, and slow clients could then hold any amount of memory. Not thread-safe. */
+ * still has the file. Not thread-safe. */
 #ifndef CAIRN_NODE_ROUTES_FILE_CACHE_H
 #define CAIRN_NODE_ROUTES_FILE_CACHE_H
 
@@ -35,8 +34,8 @@ void file_cache_fini(struct file_cache *cache);
 /* Returns NULL on a miss. The content is borrowed until the next file_cache_add(). */
 struct blob *file_cache_find(struct file_cache *cache, const struct file_hash *hash);
 
-/* Copies the content unless it is cached, and returns it like file_cache_find(). Returns NULL if
- * nothing can be evicted for it, or if out of memory. */
+/* Copies the content, of at most FILE_BYTES_MAX, unless it is cached, and returns it like
+ * file_cache_find(). Returns NULL if out of memory. */
 struct blob *file_cache_add(struct file_cache *cache, const struct file_hash *hash,
                             const void *content, size_t bytes);
 

@@ -19,6 +19,7 @@ struct proof_text {
     size_t gzip_bytes;
     struct proof_tree tree; /* Merkle tree of the lines */
     atomic_uint users;      /* reference count */
+    atomic_bool dropped;    /* by the cache, so that only responses keep it */
 };
 
 /* Add and drop a reference. Both accept NULL, on any thread. */

@@ -111,16 +111,20 @@ static void share_text(void *context)
     (void)proof_text_share(context);
 }
 
-static void release_text(const void *body, size_t bytes, void *context)
+static void release_text(void *context)
 {
-    (void)body;
-    (void)bytes;
     proof_text_release(context);
+}
+
+static size_t orphan_bytes(void *context)
+{
+    const struct proof_text *text = context;
+    return text->dropped ? text->bytes + text->gzip_bytes : 0;
 }
 
 static void reply_text(struct http_request *request, struct proof_text *text)
 {
-    const struct http_shared shared = {share_text, release_text, text};
+    const struct http_shared shared = {share_text, release_text, orphan_bytes, text};
     routes_reply_body(request, &(struct routes_body){.type = "text/plain; charset=utf-8",
                                                      .cache_control = ROUTES_CACHE_CHECKED,
                                                      .data = text->data,
@@ -138,7 +142,10 @@ static void reply_text(struct http_request *request, struct proof_text *text)
 static void keep_text(struct list *list, struct proof_text *text)
 {
     uint64_t *bytes = &list->proofs->bytes;
-    *bytes -= list->text != NULL ? list->text->bytes + list->text->gzip_bytes : 0;
+    if (list->text != NULL) {
+        *bytes -= list->text->bytes + list->text->gzip_bytes;
+        list->text->dropped = true;
+    }
     *bytes += text != NULL ? text->bytes + text->gzip_bytes : 0;
     proof_text_release(list->text);
     list->text = text;

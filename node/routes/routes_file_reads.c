@@ -55,14 +55,17 @@ void routes_get_files(const struct call *call)
 
 static void share_content(void *context)
 {
-    (void)blob_hold(context);
+    blob_lend(context);
 }
 
-static void release_content(const void *body, size_t bytes, void *context)
+static void release_content(void *context)
 {
-    (void)body;
-    (void)bytes;
-    blob_release(context);
+    blob_return(context);
+}
+
+static size_t orphan_bytes(void *context)
+{
+    return blob_is_orphan(context) ? blob_size(context) : 0;
 }
 
 /* `blob` holds `data`. If it is NULL, the connection copies what it cannot send at once. */
@@ -74,7 +77,7 @@ static void reply_file(struct http_request *request, const struct file_info *inf
         {"X-Content-Type-Options", "nosniff"},
         {"Content-Security-Policy", "sandbox"},
     };
-    const struct http_shared shared = {share_content, release_content, blob};
+    const struct http_shared shared = {share_content, release_content, orphan_bytes, blob};
     routes_reply_body(request, &(struct routes_body){
                                    .type = file_type_name(info->type),
                                    .cache_control = CACHE_CONTROL,

@@ -198,6 +198,24 @@ def fetches_are_shared(holder, other):
     assert sum(answer.status == 200 for answer in answers) >= 16
 
 
+def an_unread_download_counts_once_its_picture_is_deleted(holder):
+    content = picture(12)
+    upload(holder, "album", content)
+    with socket.socket() as connection:
+        # With loopback's own segment size, the kernel would buffer the whole picture.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 1400)
+        connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 2048)
+        connection.settimeout(contract.WAIT_S)
+        connection.connect(("127.0.0.1", holder.port))
+        connection.sendall(contract.head_of("GET", target_of("album", content), ()))
+        assert connection.recv(12, socket.MSG_PEEK) == b"HTTP/1.1 200"
+        assert metric(holder, "cairn_http_buffer_bytes") == 0
+        assert insist(holder, "DELETE", target_of("album", content)).status == 200
+        contract.wait_until("the picture to count", lambda: metric(holder, "cairn_http_buffer_bytes") == FILE_BYTES)
+        assert contract.receive(connection, "GET").body == content
+        contract.wait_until("its release", lambda: metric(holder, "cairn_http_buffer_bytes") == 0)
+
+
 def two_nodes():
     with Node(replicas=1) as holder, Node(name="n2", join=holder.peer) as other, \
             tempfile.TemporaryDirectory(prefix="cairn-files-") as folder:
@@ -207,6 +225,7 @@ def two_nodes():
         changes_are_visible_at_once(holder, other)
         a_hunt_has_256_files(other)
         fetches_are_shared(holder, other)
+        an_unread_download_counts_once_its_picture_is_deleted(holder)
 
 
 # --- Five nodes ------------------------------------------------------------------------------------------------------

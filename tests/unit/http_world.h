@@ -1,7 +1,7 @@
 /* tests/unit/http_world.h -- An HTTP server and its clients, over loopback sockets. They share one
  * thread: a waiting client runs the server's event loop. With the argument "secure", all tests use
- * TLS, and with "threads" the server has three worker threads. The test program defines handle().
- */
+ * TLS. With "threads" the server has three worker threads, and with "worker" one. The test program
+ * defines handle(). */
 #ifndef CAIRN_TESTS_UNIT_HTTP_WORLD_H
 #define CAIRN_TESTS_UNIT_HTTP_WORLD_H
 
@@ -65,7 +65,8 @@ struct world {
     size_t held_count;
     unsigned released;
     char *big;
-    atomic_uint sharing; /* references to the shared body */
+    atomic_uint sharing;        /* references to the shared body */
+    atomic_size_t orphan_bytes; /* not 0 once its owner has dropped it */
     struct loop_event *beat;
     unsigned handled_at_beat;
     struct http_stream stream;
@@ -111,17 +112,21 @@ static inline void share_big(void *context)
     world->sharing++;
 }
 
-static inline void release_big(const void *body, size_t bytes, void *context)
+static inline void release_big(void *context)
 {
     struct world *world = context;
-    (void)body;
-    (void)bytes;
     world->sharing--;
+}
+
+static inline size_t orphan_bytes_of_big(void *context)
+{
+    const struct world *world = context;
+    return world->orphan_bytes;
 }
 
 static inline void reply_shared(struct http_request *request, struct world *world)
 {
-    const struct http_shared shared = {share_big, release_big, world};
+    const struct http_shared shared = {share_big, release_big, orphan_bytes_of_big, world};
     http_reply(request,
                &(struct http_answer){
                    .status = 200, .body = world->big, .body_bytes = BIG_BYTES, .shared = &shared});
@@ -162,12 +167,6 @@ static inline void start(struct world *world)
 static inline const struct http_counters *counters(const struct world *world)
 {
     return http_server_counters(world->server);
-}
-
-static inline void needs_one_thread(void)
-{
-    if (threads > 0)
-        skip();
 }
 
 /* Returns false while an accepted socket is on its way to a worker. */
@@ -471,6 +470,8 @@ static inline void worlds_init(int argc, char **argv)
             make_certificate(&certificate, &trust, 0);
         else if (strcmp(argv[i], "threads") == 0)
             threads = 3;
+        else if (strcmp(argv[i], "worker") == 0)
+            threads = 1;
     }
 }
 

@@ -56,19 +56,19 @@ static void the_number_of_files_is_limited(void **state)
     assert_true(has(1, 40) && has(FILE_CACHE_FILES_MAX, 40));
 }
 
-static void files_that_are_being_sent_stay_and_count(void **state)
+static void a_file_that_is_being_sent_outlives_its_eviction_as_an_orphan(void **state)
 {
     (void)state;
-    struct blob *sending[FITTING];
-    for (uint32_t i = 0; i < FITTING; i++)
-        sending[i] = blob_hold(add(i, FILE_BYTES_MAX));
-    assert_null(add(FITTING, 1));
-    blob_release(sending[FITTING - 1]);
-    assert_non_null(add(FITTING, 1));
-    assert_false(has(FITTING - 1, FILE_BYTES_MAX));
-    assert_true(has(0, FILE_BYTES_MAX));
-    for (uint32_t i = 0; i + 1 < FITTING; i++)
-        blob_release(sending[i]);
+    struct stored_file sending = {.info = sample_file(0, FILE_BYTES_MAX),
+                                  .content = add(0, FILE_BYTES_MAX)};
+    blob_lend(sending.content);
+    for (uint32_t i = 1; i <= FITTING; i++) {
+        assert_false(blob_is_orphan(sending.content));
+        assert_non_null(add(i, FILE_BYTES_MAX));
+    }
+    assert_true(blob_is_orphan(sending.content));
+    assert_true(sample_is_intact(&sending));
+    blob_return(sending.content);
 }
 
 int main(void)
@@ -76,7 +76,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(the_least_recently_used_file_gives_way, tear_down),
         cmocka_unit_test_teardown(the_number_of_files_is_limited, tear_down),
-        cmocka_unit_test_teardown(files_that_are_being_sent_stay_and_count, tear_down),
+        cmocka_unit_test_teardown(a_file_that_is_being_sent_outlives_its_eviction_as_an_orphan,
+                                  tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -15,6 +15,7 @@ enum { X = 2, Y = 3, Z = 4, PROXY = 9 }; /* 127.0.0.N */
 #define BODY_BYTES  ((size_t)256 << 10)
 #define READ_BYTES  (BODY_BYTES / 2) /* more than is buffered between a read and its turn */
 #define HOST        " HTTP/1.1\r\nHost: x\r\n"
+#define SLOW        "GET /slow" HOST "\r\n"
 #define TOKEN       "Authorization: secret\r\n"
 
 static struct client clients[CLIENTS_MAX];
@@ -22,6 +23,48 @@ static size_t clients_count;
 static char order[32]; /* the first letter of the query of each request for /turn */
 static struct ip_block proxies[2];
 static struct rng rng;
+static struct client *rival; /* asks for /rival when `slow_count` reaches `rival_from` */
+static unsigned slow_count, rival_from, slow_count_at_rival;
+
+/* --- The workers' threads --------------------------------------------------------------------- */
+
+struct loop_call {
+    struct mail mail; /* first */
+    void (*fn)(struct http_server *server, void *context);
+    struct http_server *server;
+    void *context;
+    atomic_bool done;
+};
+
+static void open_call(struct mail *mail)
+{
+    struct loop_call *call = (struct loop_call *)mail;
+    call->fn(call->server, call->context);
+    call->done = true;
+}
+
+/* Calls `fn` for each server that has connections, on its thread. The front's loop does not run. */
+static void on_each_loop(const struct world *world,
+                         void (*fn)(struct http_server *server, void *context), void *context)
+{
+    struct http_workers *workers = world->server->workers;
+    if (workers == NULL)
+        fn(world->server, context);
+    for (unsigned i = 0; workers != NULL && i < workers->count; i++) {
+        struct http_worker *worker = &workers->list[i];
+        struct loop_call call = {{.open = open_call}, fn, worker->server, context, false};
+        mail_send(worker->from_front, &call.mail);
+        mail_sender_flush(worker->from_front);
+        while (!call.done)
+            (void)usleep(100);
+    }
+}
+
+static void do_nothing(struct http_server *server, void *context)
+{
+    (void)server;
+    (void)context;
+}
 
 /* --- The server's callbacks ------------------------------------------------------------------- */
 
@@ -41,6 +84,14 @@ static void reply_big(struct http_request *request, const struct world *world)
 {
     http_reply(request,
                &(struct http_answer){.status = 200, .body = world->big, .body_bytes = BIG_BYTES});
+}
+
+static void reply_tiny_shared(struct http_request *request, struct world *world)
+{
+    const struct http_shared shared = {share_big, release_big, orphan_bytes_of_big, world};
+    assert_true(threads > 0 || world->sharing == 0);
+    http_reply(request, &(struct http_answer){
+                            .status = 200, .body = "ok", .body_bytes = 2, .shared = &shared});
 }
 
 /* "203.0.113.9 forwarded=1 privileged=0" */
@@ -95,6 +146,16 @@ static void handle_randomly(struct http_request *request, struct world *world)
     maybe_reply_to_held(world);
 }
 
+/* Uses up a time slice. */
+static void handle_slowly(struct http_request *request, const struct world *world)
+{
+    if (++slow_count == rival_from)
+        client_send(rival, "GET /rival" HOST "\r\n");
+    on_each_loop(world, do_nothing, NULL); /* the count must not run ahead of a preempted worker */
+    (void)usleep(HTTP_PORTION_US);
+    reply_text(request, "ok");
+}
+
 static void handle(struct http_request *request, void *context)
 {
     struct world *world = context;
@@ -102,12 +163,18 @@ static void handle(struct http_request *request, void *context)
     world->handled++;
     if (strcmp(path, "/turn") == 0)
         order[strlen(order)] = http_request_query(request)[0];
+    if (strcmp(path, "/rival") == 0)
+        slow_count_at_rival = slow_count;
     if (strcmp(path, "/later") == 0) {
         hold(request, world);
+    } else if (strcmp(path, "/slow") == 0) {
+        handle_slowly(request, world);
     } else if (strcmp(path, "/big") == 0) {
         reply_big(request, world);
     } else if (strcmp(path, "/shared") == 0) {
         reply_shared(request, world);
+    } else if (strcmp(path, "/tiny") == 0) {
+        reply_tiny_shared(request, world);
     } else if (strcmp(path, "/caller") == 0) {
         reply_caller(request);
     } else if (strcmp(path, "/random") == 0) {
@@ -134,6 +201,7 @@ static int set_up_limits(void **state)
     world->settings.proxies = proxies;
     world->settings.proxies_count = 2;
     memset(order, 0, sizeof order);
+    slow_count = 0;
     log_setup(LOG_LEVEL_ERROR, LOG_FORMAT_TEXT);
     return 0;
 }
@@ -229,6 +297,41 @@ static void expect_turned_away(struct client *client)
 {
     client_send(client, "GET /" HOST "\r\n");
     expect_last(client, 503, "too_many_connections");
+}
+
+/* Receives what is available. Returns true if the connection has ended. */
+static bool client_drain(struct client *client)
+{
+    while (client_receive(client))
+        continue;
+    return client->ended;
+}
+
+/* Each worker evicts its own oldest connection. So with several, this expects only that `count` of
+ * the candidates have ended, and moves those to the front. */
+static void sort_evicted(struct client **oldest_first, size_t candidates, size_t count)
+{
+    for (size_t found = 0; found < count && threads > 1; found++) {
+        size_t at = found;
+        WAIT_UNTIL(oldest_first[0]->world,
+                   (at = at + 1 < candidates ? at + 1 : found, client_drain(oldest_first[at])));
+        struct client *evicted = oldest_first[at];
+        oldest_first[at] = oldest_first[found];
+        oldest_first[found] = evicted;
+    }
+}
+
+/* For a test that arranges the order of events on the loop that has the connections. */
+static struct world *with_one_loop(struct world *world)
+{
+    world->settings.threads = threads > 0 ? 1 : 0;
+    return world;
+}
+
+static void receive_at_server(struct http_connection *connection, const char *text)
+{
+    assert_true(http_received_add(&connection->received, text, strlen(text)));
+    http_connection_on_input(connection);
 }
 
 /* --- Clients ---------------------------------------------------------------------------------- */
@@ -379,31 +482,35 @@ static void of_equal_clients_the_one_that_is_idle_longest_gives_way(void **state
     ask(z);
 }
 
+static void end_grace(struct http_server *server, void *context)
+{
+    (void)context;
+    server->settings.grace_ms = 0;
+}
+
 static void a_client_replaces_its_own_connection_only_after_the_grace_period(void **state)
 {
-    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     serve(world, 2);
-    struct client *first = ask(arrive(world, X));
-    struct client *second = ask(arrive(world, X));
+    struct client *x[] = {ask(arrive(world, X)), NULL};
+    x[1] = ask(arrive(world, X));
     expect_turned_away(arrive(world, X));
     assert_int_equal(counters(world)->connections_refused, 1);
 
-    world->server->settings.grace_ms = 20;
-    const uint64_t from_ms = now_ms();
-    WAIT_UNTIL(world, now_ms() > from_ms + 20);
+    on_each_loop(world, end_grace, NULL);
     ask(arrive(world, X));
-    expect_end(first);
-    ask(second);
+    sort_evicted(x, 2, 1);
+    expect_end(x[0]);
+    ask(x[1]);
 }
 
 static void sending_slowly_does_not_keep_a_connection_young(void **state)
 {
-    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     serve(world, 2);
     struct client *slow = arrive(world, X);
     client_send(slow, "POST /" HOST "Content-Length: 9\r\n\r\n");
+    WAIT_UNTIL(world, counters(world)->bytes_in > 0);
     struct client *idle = ask(arrive(world, X));
     const uint64_t bytes = counters(world)->bytes_in;
     client_send(slow, "a");
@@ -413,32 +520,43 @@ static void sending_slowly_does_not_keep_a_connection_young(void **state)
     ask(idle);
 }
 
-/* Reads a request on each of the oldest connections, and accepts a client before they get their
- * turn. Returns the newcomer's own socket. */
-static int admit_behind_requests(struct world *world, size_t count)
+struct admission {
+    size_t queued;
+    const char *input;
+    int fd;
+};
+
+static void queue_and_admit(struct http_server *server, void *context)
 {
-    static const char request[] = "GET /" HOST "\r\n";
-    struct http_connection *connection = TAILQ_FIRST(&world->server->connections);
-    for (size_t i = 0; i < count; i++, connection = TAILQ_NEXT(connection, all)) {
-        assert_true(http_received_add(&connection->received, request, sizeof request - 1));
-        http_connection_on_input(connection);
+    const struct admission *admission = context;
+    struct http_connection *connection = TAILQ_FIRST(&server->connections);
+    for (size_t i = 0; i < admission->queued; i++, connection = TAILQ_NEXT(connection, all)) {
+        if (admission->input != NULL)
+            receive_at_server(connection, admission->input);
+        else
+            http_server_resume(connection);
     }
+    const struct http_newcomer newcomer = {admission->fd, address_of("127.0.0.3"), true, true};
+    assert_int_equal(http_server_admit(server, &newcomer, NULL), HTTP_ADMITTED);
+}
+
+/* Queues the oldest connections with this input, or none, and accepts a client before they get
+ * their turn. Returns the newcomer's own socket. */
+static int admit_behind(struct world *world, size_t count, const char *input)
+{
     int ends[2];
-    const struct ip_address y = address_of("127.0.0.3");
     assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, ends), 0);
-    const struct http_newcomer newcomer = {ends[0], y, true, true};
-    assert_int_equal(http_server_admit(world->server, &newcomer, NULL), HTTP_ADMITTED);
+    on_each_loop(world, queue_and_admit, &(struct admission){count, input, ends[0]});
     return ends[1];
 }
 
 static void a_connection_whose_request_has_just_arrived_is_passed_over(void **state)
 {
-    needs_one_thread(); /* it arranges the order of events */
-    struct world *world = *state;
+    struct world *world = with_one_loop(*state);
     serve(world, 2);
     struct client *oldest = ask(arrive(world, X));
     struct client *idle = ask(arrive(world, X));
-    const int newcomer = admit_behind_requests(world, 1);
+    const int newcomer = admit_behind(world, 1, "GET /" HOST "\r\n");
     expect_body(oldest, "ok");
     expect_end(idle);
     assert_int_equal(close(newcomer), 0);
@@ -447,13 +565,11 @@ static void a_connection_whose_request_has_just_arrived_is_passed_over(void **st
 /* A connection is also queued if its last response used up its time slice. */
 static void a_queued_connection_without_a_request_is_not_passed_over(void **state)
 {
-    needs_one_thread(); /* it arranges the order of events */
-    struct world *world = *state;
+    struct world *world = with_one_loop(*state);
     serve(world, 2);
     struct client *oldest = ask(arrive(world, X));
     struct client *newest = arrive(world, X);
-    http_server_resume(TAILQ_FIRST(&world->server->connections));
-    const int newcomer = admit_behind_requests(world, 0);
+    const int newcomer = admit_behind(world, 1, NULL);
     ask(newest);
     expect_end(oldest);
     assert_int_equal(close(newcomer), 0);
@@ -462,12 +578,11 @@ static void a_queued_connection_without_a_request_is_not_passed_over(void **stat
 static void at_most_16_connections_are_passed_over(void **state)
 {
     enum { PASSED = 16, BUSY = PASSED + 2 };
-    needs_one_thread(); /* it arranges the order of events */
-    struct world *world = *state;
+    struct world *world = with_one_loop(*state);
     serve(world, BUSY + 1);
     for (size_t i = 0; i <= BUSY; i++)
         ask(arrive(world, X));
-    const int newcomer = admit_behind_requests(world, BUSY);
+    const int newcomer = admit_behind(world, BUSY, "GET /" HOST "\r\n");
     ask(&clients[BUSY]); /* though it was the only idle one */
     for (size_t i = 0; i < BUSY; i++) {
         if (i == PASSED)
@@ -504,7 +619,6 @@ static void a_request_being_handled_goes_last_and_outlives_its_connection(void *
 
 static void privileged_connections_are_evicted_last(void **state)
 {
-    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     world->settings.grace_ms = 0;
     serve(world, 3);
@@ -517,12 +631,35 @@ static void privileged_connections_are_evicted_last(void **state)
     reply_text(take_held(world), "ok");
     expect_body(x, "ok");
 
-    struct client *last = ask(arrive(world, PROXY));
+    struct client *privileged[] = {back_end, proxy, ask(arrive(world, PROXY))};
     expect_end(x);
     ask(arrive(world, Y));
-    expect_end(back_end);
-    ask(proxy);
-    ask(last);
+    sort_evicted(privileged, 3, 1);
+    expect_end(privileged[0]);
+    ask(privileged[1]);
+    ask(privileged[2]);
+}
+
+/* With workers, the newcomers start at each of them in turn. */
+static void a_privileged_newcomer_evicts_another_client_before_its_own_kind(void **state)
+{
+    enum { PLAYERS = 3, PROXIES = 9 };
+    struct world *world = *state;
+    struct client *players[PLAYERS];
+    world->settings.grace_ms = 0;
+    serve(world, PLAYERS + PROXIES);
+    for (size_t i = 0; i < PLAYERS; i++) {
+        players[i] = arrive(world, Y);
+        (void)arrive(world, PROXY);
+        (void)arrive(world, PROXY);
+    }
+    while (clients_count < PLAYERS + PROXIES)
+        (void)arrive(world, PROXY);
+    for (size_t i = 0; i < PLAYERS; i++) {
+        ask(arrive(world, PROXY));
+        expect_end(players[i]);
+    }
+    assert_int_equal(counters(world)->evicted_connections, PLAYERS);
 }
 
 static void a_busy_proxy_does_not_push_out_a_new_health_check(void **state)
@@ -727,6 +864,13 @@ static struct client *post_unfinished(struct client *client, const char *path)
     return client;
 }
 
+/* Checks the buffers once each worker has finished the callback that it is in. */
+static void expect_buffers(const struct world *world, size_t least, size_t most)
+{
+    on_each_loop(world, do_nothing, NULL);
+    assert_in_range(counters(world)->buffer_bytes, least, most);
+}
+
 static void finish_post(struct client *client)
 {
     client_send(client, "a");
@@ -736,7 +880,6 @@ static void finish_post(struct client *client)
 static void unfinished_bodies_of_the_largest_client_give_way_oldest_first(void **state)
 {
     enum { BODIES = 12, FITTING = 4 }; /* beside Y's */
-    needs_one_thread();                /* the oldest is chosen per thread */
     struct world *world = *state;
     const size_t budget = serve_with_buffers(world, 3 * BODY_BYTES + READ_BYTES);
     struct client *y = post_unfinished(arrive(world, Y), "/");
@@ -744,8 +887,9 @@ static void unfinished_bodies_of_the_largest_client_give_way_oldest_first(void *
     struct client *x[BODIES];
     for (size_t i = 0; i < BODIES; i++) {
         x[i] = post_unfinished(arrive(world, X), "/");
-        assert_in_range(counters(world)->buffer_bytes, BODY_BYTES, budget);
+        expect_buffers(world, BODY_BYTES, budget);
     }
+    sort_evicted(x, BODIES, BODIES - FITTING);
     assert_int_equal(counters(world)->evicted_buffers, BODIES - FITTING);
     for (size_t i = 0; i < BODIES - FITTING; i++)
         expect_last(x[i], 503, "overloaded");
@@ -753,12 +897,11 @@ static void unfinished_bodies_of_the_largest_client_give_way_oldest_first(void *
     ask(idle);
     for (size_t i = BODIES - FITTING; i < BODIES; i++)
         finish_post(x[i]);
-    assert_int_equal(counters(world)->buffer_bytes, 0);
+    expect_buffers(world, 0, 0);
 }
 
 static void a_privileged_body_gives_way_last(void **state)
 {
-    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     (void)serve_with_buffers(world, BODY_BYTES + READ_BYTES);
     struct client *back_ends[4];
@@ -768,8 +911,10 @@ static void a_privileged_body_gives_way_last(void **state)
     expect_last(y, 503, "overloaded");
     assert_int_equal(counters(world)->evicted_buffers, 1);
     back_ends[3] = post_unfinished(ask_with_token(arrive(world, Z)), "/");
+    sort_evicted(back_ends, 4, 1);
     expect_last(back_ends[0], 503, "overloaded");
-    finish_post(back_ends[1]);
+    for (size_t i = 1; i < 4; i++)
+        finish_post(back_ends[i]);
 }
 
 static void bodies_being_handled_count_but_are_not_evicted(void **state)
@@ -803,15 +948,20 @@ static void one_client_cannot_fill_the_budget_with_bodies_being_handled(void **s
 static void input_behind_a_request_being_handled_gives_way(void **state)
 {
     static const char ahead[16384];
-    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     world->settings.body_bytes_max = 2 * sizeof ahead;
     (void)serve_with_buffers(world,
                              HELD_MAX * (sizeof ahead - HTTP_BUFFER_BYTES_FREE) - 4 * sizeof ahead);
-    for (size_t i = 0; i < HELD_MAX; i++)
-        client_send_bytes(ask_later(arrive(world, X)), ahead, sizeof ahead);
+    struct client *x[HELD_MAX];
+    for (size_t i = 0; i < HELD_MAX; i++) {
+        x[i] = ask_later(arrive(world, X));
+        client_send_bytes(x[i], ahead, sizeof ahead);
+        WAIT_UNTIL(world, counters(world)->buffer_bytes ==
+                              (i + 1) * (sizeof ahead - HTTP_BUFFER_BYTES_FREE));
+    }
     expect_body(post(arrive(world, Y), "/", 2 * sizeof ahead, 2 * sizeof ahead), "ok");
-    expect_end(&clients[0]);
+    sort_evicted(x, HELD_MAX, 1);
+    expect_end(x[0]);
     while (world->held_count > 0)
         reply_text(take_held(world), "late");
 }
@@ -823,6 +973,7 @@ static struct client *get_unread(struct client *client, const char *path)
     (void)snprintf(request, sizeof request, "GET %s" HOST "\r\n", path);
     client_send(client, request);
     WAIT_UNTIL(client->world, client->world->handled > handled);
+    on_each_loop(client->world, do_nothing, NULL); /* the response has reached its worker */
     return client;
 }
 
@@ -842,28 +993,79 @@ static void expect_big(struct client *client)
 
 static void unread_responses_of_the_largest_client_give_way(void **state)
 {
-    needs_one_thread(); /* the oldest is chosen per thread */
     struct world *world = *state;
     const size_t budget = serve_with_buffers(world, 2 * BIG_BYTES);
     struct client *y = get_unread(arrive(world, Y), "/big");
     struct client *first = get_unread(arrive(world, X), "/big");
     struct client *second = get_unread(arrive(world, X), "/big");
     assert_int_equal(counters(world)->evicted_buffers, 1);
-    assert_in_range(counters(world)->buffer_bytes, BIG_BYTES, budget);
-    expect_cut_off(first);
+    expect_buffers(world, BIG_BYTES, budget);
+    /* Each worker evicts its own oldest connection. */
+    expect_cut_off(threads > 1 ? second : first);
     expect_big(y);
-    expect_big(second);
+    expect_big(threads > 1 ? first : second);
     WAIT_UNTIL(world, counters(world)->buffer_bytes == 0);
 }
 
-static void shared_bodies_do_not_count(void **state)
+static void recount(struct http_server *server, void *context)
+{
+    (void)context;
+    http_limits_recount(-1, 0, server);
+}
+
+static void a_shared_body_does_not_count_while_its_owner_keeps_it(void **state)
 {
     struct world *world = *state;
     (void)serve_with_buffers(world, 0);
     for (int i = 0; i < 3; i++)
         (void)get_unread(arrive(world, X), "/shared");
     WAIT_UNTIL(world, counters(world)->replies[2] == 3 && world->sharing == 3);
+    on_each_loop(world, recount, NULL);
     assert_int_equal(counters(world)->buffer_bytes, 0);
+}
+
+/* Nothing happens on the connections after the owner has dropped the body. */
+static void unread_shared_bodies_give_way_once_their_owner_drops_them(void **state)
+{
+    enum { MANY = 8 };
+    struct world *world = *state;
+    const size_t budget = serve_with_buffers(world, 4 * BIG_BYTES);
+    struct client *y = get_unread(arrive(world, Y), "/shared");
+    for (int i = 0; i < MANY; i++)
+        (void)get_unread(arrive(world, X), "/shared");
+    on_each_loop(world, recount, NULL);
+    world->orphan_bytes = BIG_BYTES;
+    WAIT_UNTIL(world, world->sharing <= 4);
+    expect_big(y);
+    expect_buffers(world, 0, budget);
+    close_clients();
+    WAIT_UNTIL(world, world->sharing == 0 && counters(world)->buffer_bytes == 0);
+}
+
+static void one_dropped_body_that_exceeds_the_budget_can_be_read_to_its_end(void **state)
+{
+    struct world *world = *state;
+    (void)serve_with_buffers(world, 0);
+    world->orphan_bytes = BIG_BYTES;
+    struct client *y = get_unread(arrive(world, Y), "/shared");
+    expect_big(y);
+    WAIT_UNTIL(world, counters(world)->buffer_bytes == 0);
+    (void)get_unread(y, "/shared");
+    (void)get_unread(arrive(world, Y), "/shared");
+    WAIT_UNTIL(world, world->sharing == 1);
+    assert_int_equal(counters(world)->evicted_buffers, 1);
+}
+
+/* Each would keep its body in memory, however little of it is unsent. */
+static void a_connection_holds_one_shared_body_at_a_time(void **state)
+{
+    struct world *world = *state;
+    (void)serve_with_buffers(world, 0);
+    struct client *client = arrive(world, X);
+    client_send(client, "GET /tiny" HOST "\r\nGET /tiny" HOST "\r\nGET /tiny" HOST "\r\n");
+    for (int i = 0; i < 3; i++)
+        expect_body(client, "ok");
+    WAIT_UNTIL(world, world->sharing == 0);
 }
 
 static uint64_t heap_bytes(void)
@@ -875,45 +1077,53 @@ static uint64_t heap_bytes(void)
 
 static void a_burst_of_replies_stays_within_the_budget_before_the_loop_runs(void **state)
 {
-    needs_one_thread(); /* a worker evicts after the reply */
     struct world *world = *state;
-    (void)serve_with_buffers(world, BIG_BYTES);
+    const size_t budget = serve_with_buffers(world, BIG_BYTES);
     for (int i = 0; i < 8; i++)
         ask_later(arrive(world, X));
     const uint64_t before = heap_bytes();
-    while (world->held_count > 0)
+    const struct http_workers *workers = world->server->workers;
+    while (world->held_count > 0) {
         reply_big(take_held(world), world);
+        assert_true(workers == NULL ||
+                    workers->copied_bytes < HTTP_COPIED_BYTES_LIMIT + 2 * BIG_BYTES);
+    }
+    expect_buffers(world, 1, budget);
     assert_int_equal(counters(world)->evicted_buffers, 7);
     assert_in_range(heap_bytes(), 0, before + 3 * BIG_BYTES); /* libevent rounds sizes up */
 }
 
-/* X's connection holds the oldest buffer, and is running, when its handler replies to another. */
+/* X's connection holds the oldest buffer when its handler replies to another. It is running then,
+ * or its request is away. */
 static void a_connection_may_be_evicted_inside_its_own_handler(void **state)
 {
-    needs_one_thread(); /* a worker evicts after the reply */
-    struct world *world = *state;
-    (void)serve_with_buffers(world, BIG_BYTES);
+    struct world *world = with_one_loop(*state);
+    (void)serve_with_buffers(world, 0);
     struct client *other = ask_later(arrive(world, X));
     struct client *x = arrive(world, X);
     client_send(x, "GET /later" HOST "\r\nGET /nested" HOST "\r\n");
     static const char ahead[16384];
     client_send_bytes(x, ahead, sizeof ahead);
     WAIT_UNTIL(world, world->held_count == 2 && counters(world)->buffer_bytes > 0);
-    world->server->settings.buffer_bytes_max = 0;
     reply_text(take_held(world), "first");
     WAIT_UNTIL(world, world->handled == 3);
+    expect_buffers(world, 0, 0);
     assert_int_equal(counters(world)->evicted_buffers, 2);
     assert_int_equal(counters(world)->connections_open, 0);
-    assert_int_equal(counters(world)->buffer_bytes, 0);
     expect_cut_off(x);
     expect_cut_off(other);
+}
+
+static void note_emptiness(struct http_server *server, void *ret_empty)
+{
+    *(bool *)ret_empty = TAILQ_EMPTY(&server->connections);
 }
 
 static void a_connection_may_be_evicted_inside_its_own_reply(void **state)
 {
     static const char ahead[16384];
-    needs_one_thread(); /* a worker evicts after the reply */
-    struct world *world = *state;
+    struct world *world = with_one_loop(*state);
+    bool empty = false;
     (void)serve_with_buffers(world, 0);
     ask_later(arrive(world, X));
     client_send_bytes(ask_later(arrive(world, X)), ahead, sizeof ahead);
@@ -921,9 +1131,10 @@ static void a_connection_may_be_evicted_inside_its_own_reply(void **state)
     struct http_request *request = take_held(world);
     http_request_watch(request, world, reply_big_to_held);
     reply_text(request, "ok");
+    on_each_loop(world, note_emptiness, &empty);
+    assert_true(empty);
     assert_int_equal(counters(world)->evicted_buffers, 2);
     assert_int_equal(counters(world)->connections_open, 0);
-    assert_true(TAILQ_EMPTY(&world->server->connections));
     ask(arrive(world, Y));
 }
 
@@ -998,41 +1209,35 @@ static void the_accounts_balance_after_random_evictions(void **state)
 
 /* --- Turns ------------------------------------------------------------------------------------ */
 
-static bool all_await_a_request(const struct world *world)
+static void receive_from_all(struct http_server *server, void *context)
 {
-    const struct http_connection *connection;
-    TAILQ_FOREACH(connection, &world->server->connections, all)
+    const char *sender = context;
+    struct http_connection *connection;
+    server->slots.privileged_next = false;
+    TAILQ_FOREACH(connection, &server->connections, all)
     {
-        if (connection->state != HTTP_HEAD_STATE || connection->seat.ready)
-            return false;
+        char text[64];
+        (void)snprintf(text, sizeof text, "GET /turn?%c" HOST "\r\n", *sender++);
+        receive_at_server(connection, text);
     }
-    return true;
 }
 
 /* All requests are read before the first is run, as in one iteration of the loop. */
-static void send_at_once(struct world *world, const char *senders)
+static void send_at_once(struct world *world, char *senders)
 {
-    const size_t count = strlen(senders);
     memset(order, 0, sizeof order);
-    world->handled = 0;
     world->server->slots.privileged_next = false;
-    struct http_connection *connection = TAILQ_FIRST(&world->server->connections);
-    for (size_t i = 0; i < count; i++, connection = TAILQ_NEXT(connection, all)) {
-        char text[64];
-        const int bytes = snprintf(text, sizeof text, "GET /turn?%c" HOST "\r\n", senders[i]);
-        assert_true(http_received_add(&connection->received, text, (size_t)bytes));
-        http_connection_on_input(connection);
-    }
-    WAIT_UNTIL(world, world->handled == count && all_await_a_request(world));
+    on_each_loop(world, receive_from_all, senders);
+    for (size_t i = 0; i < clients_count; i++)
+        expect_body(&clients[i], "ok");
 }
 
 static void clients_take_turns_and_the_privileged_get_every_second(void **state)
 {
     enum { ROUNDS_MAX = 20 };
-    static const char senders[] = "xxxxxxyyzzppp";
+    static char senders[] = "xxxxxxyyzzppp";
     static const char fair[] = "xpypzpxyzxxxx";
-    needs_one_thread(); /* it arranges the order of events */
-    struct world *world = *state;
+    struct world *world = with_one_loop(*state);
     serve(world, CLIENTS_MAX);
     for (const char *sender = senders; *sender != '\0'; sender++)
         (void)arrive(world, *sender == 'p' ? PROXY : (uint8_t)(X + *sender - 'x'));
@@ -1046,21 +1251,117 @@ static void clients_take_turns_and_the_privileged_get_every_second(void **state)
     assert_string_equal(order, fair);
 }
 
+/* Gives the server an event loop like a node's, which polls between time slices. */
+static void serve_in_slices(struct world *world)
+{
+    event_base_free(world->base);
+    world->base = loop_new();
+    assert_non_null(world->base);
+    (void)serve_with_buffers(world, BIG_BYTES);
+    rival = arrive(world, Y);
+}
+
+/* X sends the requests on each of its many connections, all before the front's loop runs. */
+static void expect_rival_in_turn(struct world *world, const char *requests, bool then_eof)
+{
+    enum { MANY = 100 };
+    serve_in_slices(world);
+    for (int i = 0; i < MANY; i++)
+        (void)arrive(world, X);
+    slow_count_at_rival = 0;
+    for (size_t i = 1; i <= MANY; i++) {
+        client_send(&clients[i], requests);
+        if (then_eof)
+            client_end(&clients[i]);
+    }
+    expect_body(rival, "ok");
+    assert_in_range(slow_count_at_rival, rival_from, rival_from + MANY / 5);
+}
+
+static void pipelined_requests_wait_for_their_turn_after_the_output_drains(void **state)
+{
+    char requests[60 * sizeof SLOW];
+    for (char *at = requests; at + sizeof SLOW <= requests + sizeof requests;)
+        at = stpcpy(at, SLOW);
+    rival_from = 250; /* by then many connections have had responses to send */
+    expect_rival_in_turn(*state, requests, false);
+}
+
+static void requests_wait_for_their_turn_after_the_end_of_the_input(void **state)
+{
+    rival_from = 3;
+    expect_rival_in_turn(*state, SLOW, true);
+}
+
+static void receive_twice(struct http_server *server, void *ret_reading)
+{
+    struct http_connection *connection = TAILQ_FIRST(&server->connections);
+    receive_at_server(connection, "G");
+    receive_at_server(connection, "E");
+    *(bool *)ret_reading = connection->reading;
+}
+
+/* Otherwise each iteration of the loop would read all connections of a client that keeps sending.
+ */
+static void a_connection_is_not_read_on_while_it_waits_for_its_turn(void **state)
+{
+    struct world *world = with_one_loop(*state);
+    bool reading = true;
+    serve(world, 1);
+    struct client *client = arrive(world, X);
+    on_each_loop(world, receive_twice, &reading);
+    assert_false(reading);
+    client_send(client, "T /" HOST "\r\n");
+    expect_body(client, "ok");
+
+    expect_refusal(post(client, "/small", SMALL_BYTES + 1, 0), 413); /* it lingers now */
+    on_each_loop(world, receive_twice, &reading);
+    assert_false(reading);
+    close_clients();
+    WAIT_UNTIL(world, counters(world)->connections_open == 0);
+}
+
+static void update_keys(const struct client *client, int count)
+{
+    for (int i = 0; i < count; i++) {
+        assert_int_equal(SSL_key_update(client->session, SSL_KEY_UPDATE_NOT_REQUESTED), 1);
+        assert_int_equal(SSL_do_handshake(client->session), 1);
+    }
+}
+
+/* OpenSSL would handle any number of them in one read. */
+static void a_client_gets_16_tls_records_without_data(void **state)
+{
+    struct world *world = *state;
+    if (trust == NULL)
+        skip();
+    serve(world, 2);
+    struct client *client = arrive(world, X);
+    update_keys(client, 16);
+    ask(client);
+    update_keys(client, 1);
+    client_send(client, "GET /" HOST "\r\n");
+    expect_end(client);
+    ask(arrive(world, X));
+}
+
 static atomic_uint handshakes_begun, place_of_y;
 static atomic_bool handshakes_may_run;
 
-/* On the handshake thread. */
+/* On a handshake thread, of which each worker has one. */
 static void note_handshake(const SSL *session, int where, int value)
 {
+    static _Thread_local unsigned place;
     struct sockaddr_in peer = {0};
     socklen_t bytes = sizeof peer;
     (void)value;
     if ((where & SSL_CB_HANDSHAKE_START) == 0)
         return;
-    const unsigned place = atomic_fetch_add(&handshakes_begun, 1) + 1;
+    place++;
     if (getpeername(SSL_get_fd(session), (struct sockaddr *)&peer, &bytes) == 0 &&
         (ntohl(peer.sin_addr.s_addr) & 0xff) == Y)
         atomic_store(&place_of_y, place);
+    handshakes_begun++;
     const uint64_t until_ms = now_ms() + PATIENCE_MS;
     while (!atomic_load(&handshakes_may_run) && now_ms() < until_ms)
         (void)usleep(1000);
@@ -1075,7 +1376,6 @@ static void begin_handshake(struct world *world, uint8_t host)
 
 static void clients_take_turns_at_handshakes(void **state)
 {
-    needs_one_thread(); /* it arranges the order of events */
     struct world *world = *state;
     if (trust == NULL)
         skip();
@@ -1083,10 +1383,10 @@ static void clients_take_turns_at_handshakes(void **state)
     serve(world, CLIENTS_MAX);
     begin_handshake(world, X);
     WAIT_UNTIL(world, atomic_load(&handshakes_begun) == 1);
-    for (int i = 0; i < 20; i++)
+    for (int i = 0; i < 30; i++)
         begin_handshake(world, X);
     begin_handshake(world, Y);
-    WAIT_UNTIL(world, counters(world)->connections_open == clients_count);
+    WAIT_UNTIL(world, counters(world)->connections_open == clients_count && all_admitted(world));
     atomic_store(&handshakes_may_run, true);
     WAIT_UNTIL(world, atomic_load(&handshakes_begun) == clients_count);
     SSL_CTX_set_info_callback(certificate.context, NULL);
@@ -1153,6 +1453,7 @@ int main(int argc, char **argv)
         ON_LIMITS(at_most_16_connections_are_passed_over),
         ON_LIMITS(a_request_being_handled_goes_last_and_outlives_its_connection),
         ON_LIMITS(privileged_connections_are_evicted_last),
+        ON_LIMITS(a_privileged_newcomer_evicts_another_client_before_its_own_kind),
         ON_LIMITS(a_busy_proxy_does_not_push_out_a_new_health_check),
         ON_LIMITS(the_reserve_serves_one_essential_request),
         ON_LIMITS(a_full_reserve_drops_its_oldest_but_not_an_administrator),
@@ -1169,12 +1470,19 @@ int main(int argc, char **argv)
         ON_LIMITS(one_client_cannot_fill_the_budget_with_bodies_being_handled),
         ON_LIMITS(input_behind_a_request_being_handled_gives_way),
         ON_LIMITS(unread_responses_of_the_largest_client_give_way),
-        ON_LIMITS(shared_bodies_do_not_count),
+        ON_LIMITS(a_shared_body_does_not_count_while_its_owner_keeps_it),
+        ON_LIMITS(unread_shared_bodies_give_way_once_their_owner_drops_them),
+        ON_LIMITS(one_dropped_body_that_exceeds_the_budget_can_be_read_to_its_end),
+        ON_LIMITS(a_connection_holds_one_shared_body_at_a_time),
         ON_LIMITS(a_burst_of_replies_stays_within_the_budget_before_the_loop_runs),
         ON_LIMITS(a_connection_may_be_evicted_inside_its_own_handler),
         ON_LIMITS(a_connection_may_be_evicted_inside_its_own_reply),
         ON_LIMITS(the_accounts_balance_after_random_evictions),
         ON_LIMITS(clients_take_turns_and_the_privileged_get_every_second),
+        ON_LIMITS(pipelined_requests_wait_for_their_turn_after_the_output_drains),
+        ON_LIMITS(requests_wait_for_their_turn_after_the_end_of_the_input),
+        ON_LIMITS(a_connection_is_not_read_on_while_it_waits_for_its_turn),
+        ON_LIMITS(a_client_gets_16_tls_records_without_data),
         ON_LIMITS(clients_take_turns_at_handshakes),
         ON_LIMITS(a_watcher_is_told_once_whatever_the_handler_holds),
         ON_LIMITS(a_draining_server_serves_but_keeps_no_connection),

@@ -13,6 +13,7 @@
 #include "node/routes/proof_gather.h"
 #include "node/routes/proof_text.h"
 #include "proto/proof_check.h"
+#include "node/http/http_connection.h"
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
@@ -251,6 +252,28 @@ static void a_list_beyond_the_line_limit_is_rejected_for_good(void **state)
     assert_int_equal(stage->node.last_token, asked);
 }
 
+static void an_unread_list_counts_as_a_buffer_once_the_cache_drops_it(void **state)
+{
+    enum { WINNERS = 5000, LINE_BYTES_MIN = 40 };
+    struct stage *stage = *state;
+    const int send_buffer = 4096;
+    assert_int_equal(
+        setsockopt(stage->server->fd, SOL_SOCKET, SO_SNDBUF, &send_buffer, sizeof send_buffer), 0);
+    const struct http_counters *counters = http_server_counters(stage->server);
+    const int fd = begin(stage);
+    reply_winners(stage, WINNERS);
+    wait_for_query(stage, QUERY_EVENTS);
+    let_core_answer(stage);
+    while (poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 1) == 0)
+        stage_turn(stage);
+    assert_int_equal(counters->buffer_bytes, 0);
+    proofs_free(stage->routes->proofs);
+    stage->routes->proofs = proofs_new(&stage->node);
+    http_limits_recount(-1, 0, stage->server);
+    assert_true(counters->buffer_bytes > WINNERS * LINE_BYTES_MIN);
+    (void)close(fd);
+}
+
 static void a_replica_that_stays_behind_is_not_awaited_for_ever(void **state)
 {
     static const struct event_positions nothing;
@@ -423,6 +446,7 @@ int main(void)
         TEST(a_list_grows_to_what_it_is_when_it_is_written_at_once),
         TEST(a_node_may_stop_while_a_list_is_written),
         TEST(a_list_beyond_the_line_limit_is_rejected_for_good),
+        TEST(an_unread_list_counts_as_a_buffer_once_the_cache_drops_it),
         TEST(a_replica_that_stays_behind_is_not_awaited_for_ever),
         TEST(a_list_of_many_lines_and_treasures_is_sound),
         TEST(more_lists_are_served_than_are_updated_or_kept_at_once),
