@@ -30,6 +30,7 @@ cairn_library(cairn_ctl SYSTEM
         pause_commands.c
         player_commands.c
         print.c
+        reuse_commands.c
         scale_command.c
         screen.c
         settings_command.c

@@ -51,6 +51,8 @@ static void put(struct ctl *ctl, const struct ctl_request *request,
     char condition[HTTP_FIELD_BYTES + 16] = "";
     if (request->if_match != NULL)
         (void)snprintf(condition, sizeof condition, "If-Match: %s\r\n", request->if_match);
+    else if (request->creates)
+        (void)snprintf(condition, sizeof condition, "If-None-Match: *\r\n");
     http_client_wait(ctl->client,
                      &(struct http_call){
                          .method = request->method,

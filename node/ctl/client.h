@@ -36,6 +36,7 @@ struct ctl_request {
     const void *body;
     size_t body_bytes;
     const char *if_match; /* an ETag; optional */
+    bool creates;         /* fail with 412 if the target exists */
 };
 
 /* The result of a request. The caller releases `json`, which is the response or error object. If

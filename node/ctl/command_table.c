@@ -123,6 +123,14 @@ const struct ctl_command_info ctl_commands[] = {
          "Names become titles, except with --neutral-ids. "
          "Neutral ids follow the order of the file, with each place's name in a comment. "
          "To keep them when you import again, add new places at the end and delete none."},
+    {"hunts rerun", "HUNT", ctl_rerun_hunt, 1, 1, "Run a hunt again, without its players",
+     TAKES(YES),
+     .details = "Deletes the players, finds, pause and message, so export the results first. The "
+                "definition with its times and codes, the pictures and the organiser's link stay."},
+    {"hunts duplicate", "HUNT NEW", ctl_duplicate_hunt, 2, 2,
+     "Copy a hunt and its pictures to a new id",
+     .details = "The copy has no players and no organiser, and gets a new join code. Treasure "
+                "codes and answers stay the same, but printed QR codes open only the original."},
     {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",
      .options = TAKES(YES)},
     {"organiser issue", "HUNT PLAYERS", ctl_issue_organiser, 2, 2,

@@ -52,6 +52,7 @@ ctl_command ctl_settings, ctl_set_setting;
 ctl_command ctl_level, ctl_raise_level, ctl_hold_level, ctl_release_level;
 ctl_command ctl_hunts, ctl_put_hunt, ctl_get_hunt, ctl_import_hunt;
 ctl_command ctl_pause, ctl_resume, ctl_message, ctl_delete_hunt;
+ctl_command ctl_rerun_hunt, ctl_duplicate_hunt;
 ctl_command ctl_close_joining, ctl_reopen_joining;
 ctl_command ctl_issue_organiser, ctl_show_organiser, ctl_revoke_organiser;
 ctl_command ctl_codes;
@@ -74,6 +75,11 @@ void ctl_show_status(const json_t *status);
 struct ctl_answer ctl_drain_node(struct ctl *ctl, const char *name, bool force, bool wait);
 struct ctl_answer ctl_undrain_node(struct ctl *ctl, const char *name);
 struct ctl_answer ctl_remove_node(struct ctl *ctl, const char *name);
+
+/* Asks the user to type the hunt's id before its players are deleted. `what` precedes the id in the
+ * question. Returns false, and the error in *ret_refusal, unless they do. */
+bool ctl_confirm_deletion(struct ctl *ctl, const char *hunt, const char *what,
+                          struct ctl_answer *ret_refusal);
 
 /* Prints one line with the cluster's level and what the next level is waiting for. */
 void ctl_print_level(const json_t *level);

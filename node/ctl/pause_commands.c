@@ -116,14 +116,14 @@ static void show_deleted(const json_t *object)
     ctl_warn_missing(object);
 }
 
-/* Asks the user to confirm by typing the hunt's id. */
-static bool confirm_deletion(const char *hunt, const json_t *board)
+static bool type_id(const char *hunt, const char *what, const json_t *board)
 {
     char typed[128];
-    (void)fputs("This permanently deletes ", stderr);
+    (void)fprintf(stderr, "This permanently deletes %s", what);
     print_clean(stderr, hunt);
     (void)fprintf(stderr,
-                  ", with %lld players and all their finds.\nType the hunt's id to confirm: ",
+                  ", with %lld players and all their finds.\nTo keep the results, run `cairnctl "
+                  "export` first.\nType the hunt's id to confirm: ",
                   print_integer(board, "players"));
     if (fgets(typed, sizeof typed, stdin) == NULL)
         return false;
@@ -131,23 +131,28 @@ static bool confirm_deletion(const char *hunt, const json_t *board)
     return strcmp(typed, hunt) == 0;
 }
 
+bool ctl_confirm_deletion(struct ctl *ctl, const char *hunt, const char *what,
+                          struct ctl_answer *ret_refusal)
+{
+    const struct ctl_answer board =
+        ctl_get_at(ctl, "/v1/hunts/{}/leaderboard?limit=1", (const char *const[]){hunt, NULL});
+    /* The hunt may have no board yet. */
+    if (!board.ok && strcmp(print_text(board.json, "code"), "no_board") != 0) {
+        *ret_refusal = board;
+        return false;
+    }
+    const bool confirmed = type_id(hunt, what, board.json);
+    json_decref(board.json);
+    if (!confirmed)
+        *ret_refusal = ctl_problem("nothing was deleted");
+    return confirmed;
+}
+
 int ctl_delete_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     const char *hunt = arguments->words[0];
-    if (!arguments->yes) {
-        struct ctl_answer board =
-            ctl_get_at(ctl, "/v1/hunts/{}/leaderboard?limit=1", (const char *const[]){hunt, NULL});
-        /* The hunt may have no board yet. */
-        const bool found = board.ok || strcmp(print_text(board.json, "code"), "no_board") == 0;
-        const bool confirmed = found && confirm_deletion(hunt, board.json);
-        if (!found)
-            return ctl_finish(ctl, &board, show_deleted);
-        json_decref(board.json);
-        if (!confirmed) {
-            struct ctl_answer kept = ctl_problem("nothing was deleted");
-            return ctl_finish(ctl, &kept, show_deleted);
-        }
-    }
-    struct ctl_answer answer = change_hunt(ctl, "DELETE", "/v1/hunts/{}", hunt, NULL);
+    struct ctl_answer answer;
+    if (arguments->yes || ctl_confirm_deletion(ctl, hunt, "", &answer))
+        answer = change_hunt(ctl, "DELETE", "/v1/hunts/{}", hunt, NULL);
     return ctl_finish(ctl, &answer, show_deleted);
 }

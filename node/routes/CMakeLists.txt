@@ -55,6 +55,7 @@ cairn_sources(cairn_node
     routes_proof.c
     routes_reading.c
     routes_reply.c
+    routes_runs.c
     routes_settings.c
     routes_site.c
     routes_stream.c

@@ -1498,6 +1498,68 @@ paths:
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
+  /v1/hunts/{hunt}/runs:
+    post:
+      operationId: postRun
+      tags: [hunts]
+      summary: Run a hunt again, without its players
+      description: |
+        Deletes the hunt's players, finds, leaderboards, pause, message and `route.starts`, and ends all player tokens.
+        The ID, the rest of the definition, the pictures and the organiser's token stay, and so do the times: publish
+        new ones if the hunt has ended. The new run has a new `instance` and `first_epoch`, and takes claims from
+        `active_from_epoch`. It starts even if some ranges have no quorum. The request has no body.
+
+        After a 503 or 504, repeat it with the same `If-Match`. That never starts a second run: it gets 412 if the first
+        attempt succeeded.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { name: If-Match, in: header, required: true, description: "The `ETag` of `GET /v1/hunts/{hunt}`.", schema: { type: string } }
+      responses:
+        "200":
+          description: The new run's first version, and when it starts.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Run" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "409":
+          description: |
+            The hunt's previous run is still being removed, or a version is being published (`conflict`). Or the cluster
+            is too close to its limit of 64 hunts (`full`): the previous run counts as one until it is removed.
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "412":
+          description: The hunt has changed, or has been run again, since it had this `ETag` (`version_changed`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "428":
+          description: The request has no `If-Match` (`precondition_required`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/import:
     post:
       operationId: importPlaces
@@ -2914,6 +2976,7 @@ components:
         - other_player
         - out_of_range
         - overloaded
+        - precondition_required
         - ranges_unavailable
         - receipt_gone
         - repeated_header
@@ -4045,6 +4108,18 @@ components:
         deleted: { const: true }
         ends_ms: { type: integer, description: When the hunt ends. Claims before this time were judged., minimum: 0 }
         missing_ranges: { $ref: "#/components/schemas/LateRanges" }
+    Run:
+      description: The result of running a hunt again.
+      type: object
+      additionalProperties: false
+      required: [hunt, version, active_from_epoch, active_from_ms, active_in_s, missing_ranges]
+      properties:
+        hunt: { $ref: "#/components/schemas/Id" }
+        version: { type: integer, description: It is higher than every version of the previous run., minimum: 2 }
+        active_from_epoch: { $ref: "#/components/schemas/Quoted" }
+        active_from_ms: { type: integer, description: The start of `active_from_epoch`. Earlier claims get `not_open`., minimum: 0 }
+        active_in_s: { type: integer, description: "Seconds until the run starts, rounded up. 0 if it has.", minimum: 0 }
+        missing_ranges: { $ref: "#/components/schemas/LateRanges" }
     Why:
       description: The reason for pausing a hunt, and who pauses it.
       type: object
@@ -4094,7 +4169,7 @@ components:
         changed: { $ref: "#/components/schemas/TreasureIds" }
         removed: { $ref: "#/components/schemas/TreasureIds" }
         changed_keys: { $ref: "#/components/schemas/ChangedKeys" }
-        notes: { $ref: "#/components/schemas/Notes", description: "Present if the version removes `join`, reopens joining, or changes players' routes or groups." }
+        notes: { $ref: "#/components/schemas/Notes", description: "Present if the version removes `join`, reopens joining or an ended hunt, or changes players' routes or groups." }
     TreasureIds:
       type: array
       description: The treasures that a version adds, changes or removes, compared with the previous version.
@@ -4238,13 +4313,18 @@ components:
         join_rename: { const: false, description: Players cannot rename themselves. }
         display: { $ref: "#/components/schemas/HuntDisplay" }
         tiles: { $ref: "#/components/schemas/Tiles", description: Only if the hunt has `map.tiles` and the node has `http.map_tiles`. }
+        first_epoch:
+          $ref: "#/components/schemas/Quoted"
+          description: |
+            The epoch in which this run of the hunt began. It rises when the hunt is run again, or deleted and created
+            again. Absent below level 4.
         instance:
           type: string
           minLength: 1
           description: |
             An opaque id of this creation of the hunt. It never changes, not even in a restore or a recovery. It differs
-            once the hunt is deleted and created again, and on another cluster. Absent if the hunt was created below
-            level 8, and while the node is not sure that it is up to date.
+            once the hunt is run again, or deleted and created again, and on another cluster. Absent if the hunt was
+            created below level 8, and while the node is not sure that it is up to date.
       unevaluatedProperties: false
     Tiles:
       type: object

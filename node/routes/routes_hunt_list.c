@@ -209,6 +209,8 @@ void routes_write_info(struct json_text *text, const struct call *call, const st
     const struct hunt_version *version = hunt_newest_active(hunt);
     json_text_object(text);
     write_description(text, node_config(call->routes->node), hunt, status_of(call, hunt));
+    if (hunt->began_plus_1 != 0)
+        json_text_add_quoted(text, "first_epoch", hunt->began_plus_1 - 1);
     /* A node that is behind may describe an earlier hunt with this id. A client that already knows
      * the later one would take that for a change, and discard its data. */
     if (version->definition->instance != 0 &&

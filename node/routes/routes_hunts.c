@@ -1,4 +1,6 @@
 /* Uploading and reading hunt definitions. */
+#include "node/routes/routes_hunts.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,6 +9,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/phase.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_notes.h"
@@ -125,10 +128,14 @@ void routes_refuse_failed_rollout(const struct waiting *waiting, const struct hu
 
 void routes_refuse_failed_command(const struct waiting *waiting, const struct effect *defined)
 {
-    if (defined->defined.status == STATUS_INVALID)
-        routes_refuse(waiting->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
-    else
+    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    if (defined->defined.status != STATUS_INVALID)
         refuse_failed_proposal(waiting->request, defined);
+    else if (hunt->ended_from != 0 && system_state_find_hunt(system, hunt->name.text) != NULL)
+        routes_refuse_stale(waiting->request); /* it was run again, and a retry finds the new run */
+    else
+        routes_refuse(waiting->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
 }
 
 /* Returns the definition of the newest active version before this one, or NULL if there is none or
@@ -143,8 +150,7 @@ static const struct definition *definition_before(const struct hunt *hunt, uint3
     return before;
 }
 
-/* Writes when the version takes effect. Earlier claims get `not_open` or the previous version. */
-static void write_start(struct json_text *text, const struct node *node, uint64_t epoch)
+void routes_write_start(struct json_text *text, const struct node *node, uint64_t epoch)
 {
     const struct settings *settings = system_state_settings(cluster_system(node_cluster(node)));
     CHECK(settings != NULL);
@@ -173,12 +179,46 @@ static void note_kept_unlisted(struct hunt_faults *notes)
     hunt_fault(notes, 0, "listed", "stays false: only the administrator can list this hunt");
 }
 
+/* Returns false only if the newest board shows that the hunt has no players. */
+static bool may_have_players(const struct cluster *cluster, const struct hunt *hunt)
+{
+    struct global_board *board = cluster_newest_board(cluster);
+    if (board == NULL)
+        return true;
+    const struct global_hunt *played = global_board_hunt(board, hunt->number);
+    const bool may = !board->complete || (played != NULL && played->players > 0);
+    global_board_release(board);
+    return may;
+}
+
+/* Warns if the change lets a hunt that has ended with a result go on. `before` may be NULL. */
+static void note_reopening(const struct node *node, const struct definition *before,
+                           const struct definition *after, struct hunt_faults *notes)
+{
+    const struct cluster *cluster = node_cluster(node);
+    const struct hunt *hunt = system_state_find_hunt(cluster_system(cluster), after->hunt.text);
+    if (hunt == NULL || before == NULL)
+        return;
+    const int64_t now_ms = (int64_t)(node_now(node).physical_us / 1000);
+    const int64_t paused_at_ms =
+        hunt_paused(hunt, (uint64_t)now_ms / cluster_settings(cluster)->epoch_ms)
+            ? (int64_t)(hunt->pause.since_us / 1000)
+            : NOT_PAUSED;
+    if (hunt_phase(before, paused_at_ms, now_ms) == PHASE_ENDED &&
+        hunt_phase(after, paused_at_ms, now_ms) != PHASE_ENDED && may_have_players(cluster, hunt))
+        hunt_fault(notes, 0, "closes_at",
+                   "reopens the ended hunt: its result is no longer final, and its players can "
+                   "play on; to start without them, use `cairnctl hunts rerun`");
+}
+
 /* A risky change is reported even to those who skip the dry run. */
-static void write_change(struct json_text *text, const struct outcome_of_put *put)
+static void write_change(struct json_text *text, const struct node *node,
+                         const struct outcome_of_put *put)
 {
     struct hunt_faults notes = {0};
     hunt_summary_write_change(text, put->before, put->after);
     hunt_note_change(put->before, put->after, &notes);
+    note_reopening(node, put->before, put->after, &notes);
     if (put->kept_unlisted)
         note_kept_unlisted(&notes);
     if (notes.listed > 0)
@@ -193,10 +233,10 @@ static void reply_defined(struct http_request *request, const struct node *node,
     json_text_object(&text);
     json_text_add_string(&text, "hunt", put->hunt);
     json_text_add_number(&text, "version", put->version);
-    write_start(&text, node, put->active_from_epoch);
+    routes_write_start(&text, node, put->active_from_epoch);
     routes_write_numbers(&text, "missing_ranges", put->missing, put->missing_count);
     if (put->after != NULL)
-        write_change(&text, put);
+        write_change(&text, node, put);
     json_text_object_end(&text);
     routes_reply(request, &text);
 }
@@ -326,9 +366,7 @@ static const struct hunt_version *present_version(const struct hunt *hunt)
     return newest != NULL && newest->definition != NULL ? newest : NULL;
 }
 
-/* Evaluates the preconditions that protect against lost updates. While another version is undecided
- * they cannot be evaluated, so the reply is 409. */
-static bool admit_change(const struct call *call, const struct hunt *hunt)
+bool routes_admit_preconditions(const struct call *call, const struct hunt *hunt)
 {
     struct http_request *request = call->request;
     if (http_request_header(request, "If-Match") == NULL &&
@@ -424,6 +462,7 @@ static void reply_checked(const struct call *call, struct hunt_reading *reading)
     const struct definition *before = hunt != NULL ? definition_before(hunt, UINT32_MAX) : NULL;
     struct json_text text = {0};
     hunt_note_change(before, definition, &reading->notes);
+    note_reopening(call->routes->node, before, definition, &reading->notes);
     if (reading->kept_unlisted)
         note_kept_unlisted(&reading->notes);
     hunt_note_pictures(definition, has_file, hunt, &reading->notes);
@@ -444,7 +483,7 @@ static void take_definition(const struct call *call, struct hunt_reading *readin
 {
     const struct hunt *hunt = system_state_find_hunt(
         cluster_system(node_cluster(call->routes->node)), reading->name.text);
-    if (!admit_change(call, hunt))
+    if (!routes_admit_preconditions(call, hunt))
         return;
     if (reading->dry_run)
         reply_checked(call, reading);

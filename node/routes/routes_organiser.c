@@ -178,6 +178,7 @@ void routes_delete_organiser(const struct call *call)
     struct waiting *waiting = hunt != NULL ? routes_wait(call) : NULL;
     if (waiting == NULL)
         return;
+    waiting->hunt = hunt->number;
     waiting->name = hunt->name;
     const struct hunt_command command = {.kind = HUNT_REVOKE_ORGANISER, .hunt = hunt->number};
     node_hunt_command(call->routes->node, &command, revoked, waiting);

@@ -31,7 +31,7 @@ route_fn routes_get_players, routes_get_finders;
 route_fn routes_get_events;
 route_fn routes_put_hunt, routes_get_hunt, routes_get_hunts, routes_get_hunt_info, routes_get_tiles;
 route_fn routes_post_preview;
-route_fn routes_pause_hunt, routes_resume_hunt;
+route_fn routes_pause_hunt, routes_resume_hunt, routes_post_run;
 route_fn routes_put_message, routes_delete_message, routes_delete_hunt;
 route_fn routes_get_organiser, routes_put_organiser, routes_delete_organiser;
 route_fn routes_get_files, routes_get_file, routes_put_file, routes_delete_file;

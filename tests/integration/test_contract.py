@@ -47,6 +47,7 @@ import steps_preview
 import steps_proof
 import steps_paths
 import steps_rest
+import steps_runs
 import steps_teams
 from asking import BACKEND, SOURCE, TOKEN, Contract
 from node import Node
@@ -138,6 +139,8 @@ STEPS = [
     steps_organisers.bad_quotas_change_nothing,
     steps_organisers.the_tile_server_is_for_those_who_edit,
     steps_organisers.organisers_need_level_11,
+    steps_runs.a_hunt_runs_again_once,
+    steps_runs.bad_requests_start_no_run,
     steps_paths.broken_requests_are_refused_on_every_path,
     steps_paths.each_kind_of_malformed_http_has_its_code,
     steps_paths.slow_requests_are_given_up_on_every_path,

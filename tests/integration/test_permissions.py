@@ -200,6 +200,8 @@ def a_token_acts_as_the_administrators_in_its_hunt(cluster):
             elif operation[0] == "GET":
                 wait_until(request[1], lambda: ask(node, token, *request).status == 200)
                 assert_same_view(node, operation, request, token, ADMIN)
+            elif operation[2]["operationId"] == "postRun":  # test_rerun.py lets it succeed
+                ask(node, token, *request, 428)
             else:
                 ask(node, token, *request, 200)
 

@@ -94,8 +94,8 @@ static void assert_plays(struct stage *stage, const char *words)
 static void assert_alike(json_t *real, json_t *previewed)
 {
     static const char *const ignored[] = {
-        "epoch", "hlc",        "range",    "log_index",        "settled_through_epoch",
-        "rank",  "rank_epoch", "instance", "active_from_epoch"};
+        "epoch", "hlc",        "range",    "log_index",   "settled_through_epoch",
+        "rank",  "rank_epoch", "instance", "first_epoch", "active_from_epoch"};
     for (size_t i = 0; i < sizeof ignored / sizeof *ignored; i++) {
         (void)json_object_del(real, ignored[i]);
         (void)json_object_del(previewed, ignored[i]);

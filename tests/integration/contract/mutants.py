@@ -17,6 +17,7 @@ OPTIONAL = {
     "boards", "snapshot", "last_backup_ms", "purge_epoch",                 # backups
     "why", "resumes_ms", "paused_since_ms", "message", "frozen_at", "delay_ms",  # what organisers do
     "behind_since_ms",                                                     # without a majority
+    "first_epoch",                                                         # from level 4
     "misses", "wrong_codes",                                               # from level 7
     "listed", "instance", "placeless",                                     # from level 8
     "remaining", "titles", "places", "display", "by_answer", "late_ms",    # from level 10
