@@ -2,15 +2,16 @@
  * Who uses /admin in this tab: the administrator, or the organiser of one hunt.
  *
  * The admin token is kept until the tab closes. An organiser's token stays in the browser until they sign out, because
- * they build a hunt over several days, and its link is in their mailbox anyway.
+ * they build a hunt over several days, and its link is in their mailbox anyway. Anyone can send them a link, so
+ * its token stays in the tab, and replaces the stored one only once the cluster has accepted it.
  */
 import { storageName } from "./base.js";
 
 const ADMIN_TOKEN = storageName("cairn-admin-token");
 const NAME = storageName("cairn-admin-name");
-/** In sessionStorage, the hunt of this tab. In localStorage, the hunt whose link was opened last. */
+/** In sessionStorage, the hunt of this tab. In localStorage, the hunt whose link was accepted last. */
 const HUNT = storageName("cairn-organiser-hunt");
-/** Followed by the hunt's id. */
+/** Followed by the hunt's id. In localStorage, the accepted token. In sessionStorage, that of a link to be checked. */
 const ORGANISER_TOKEN = storageName("cairn-organiser-token-");
 
 /** The hunt's id if an organiser's link has signed this tab in, else "". */
@@ -22,7 +23,8 @@ export const privateStorage = () => (organiserOf() ? localStorage : sessionStora
 /** An organiser who has signed out in another tab gets an invalid token, since no token may mean full access. */
 export function token() {
   const hunt = organiserOf();
-  return hunt ? (localStorage.getItem(ORGANISER_TOKEN + hunt) ?? "o1.") : (sessionStorage.getItem(ADMIN_TOKEN) ?? "");
+  if (!hunt) return sessionStorage.getItem(ADMIN_TOKEN) ?? "";
+  return sessionStorage.getItem(ORGANISER_TOKEN + hunt) ?? localStorage.getItem(ORGANISER_TOKEN + hunt) ?? "o1.";
 }
 
 /** The name that the audit trail records for corrections. */
@@ -40,9 +42,10 @@ export function signIn(adminToken, name) {
 /** Signing out an organiser removes the links of all hunts from this browser. */
 export function signOut() {
   if (!organiserOf()) return sessionStorage.removeItem(ADMIN_TOKEN);
-  sessionStorage.removeItem(HUNT);
-  for (const key of Object.keys(localStorage)) {
-    if (key === HUNT || key.startsWith(ORGANISER_TOKEN)) localStorage.removeItem(key);
+  for (const storage of [sessionStorage, localStorage]) {
+    for (const key of Object.keys(storage)) {
+      if (key === HUNT || key.startsWith(ORGANISER_TOKEN)) storage.removeItem(key);
+    }
   }
 }
 
@@ -61,11 +64,30 @@ export function openOrganiserLink() {
   const hunt = /^[a-z0-9-]+/.exec(members.get("hunt") ?? "")?.[0];
   if (!hunt) return false;
   const found = /^o1\.[\w-]+/.exec(members.get("o") ?? "")?.[0];
-  if (found) localStorage.setItem(ORGANISER_TOKEN + hunt, found);
-  localStorage.setItem(HUNT, hunt);
+  if (found) sessionStorage.setItem(ORGANISER_TOKEN + hunt, found);
   sessionStorage.setItem(HUNT, hunt);
   history.replaceState(null, "", "#/");
   return true;
+}
+
+/** @param {string} accepted The token that the cluster has accepted. If it is the link's, it is stored. */
+export function keepLink(accepted) {
+  const key = ORGANISER_TOKEN + organiserOf();
+  if (sessionStorage.getItem(key) !== accepted) return;
+  localStorage.setItem(key, accepted);
+  localStorage.setItem(HUNT, organiserOf());
+  sessionStorage.removeItem(key);
+}
+
+/**
+ * @param {string} rejected The token that the cluster has rejected. If it is the link's, it is forgotten.
+ * @returns {boolean} whether a stored token takes its place
+ */
+export function dropLink(rejected) {
+  const key = ORGANISER_TOKEN + organiserOf();
+  if (sessionStorage.getItem(key) !== rejected) return false;
+  sessionStorage.removeItem(key);
+  return localStorage.getItem(key) !== null;
 }
 
 /**

@@ -8,7 +8,15 @@ import { Hunts } from "./admin-hunts.js";
 import { Dialog, Told, useDoer } from "./admin-parts.js";
 import { PlayerPage } from "./admin-player.js";
 import { Run } from "./admin-run.js";
-import { openOrganiserLink, organiserOf, resumeOrganiser, signOut, token } from "./admin-session.js";
+import {
+  dropLink,
+  keepLink,
+  openOrganiserLink,
+  organiserOf,
+  resumeOrganiser,
+  signOut,
+  token,
+} from "./admin-session.js";
 import { LinkRejected, SignIn } from "./admin-sign-in.js";
 import { w } from "./admin-words.js";
 import { BASE_PATH } from "./base.js";
@@ -82,11 +90,22 @@ function Header({ signedIn, leave }) {
   </header>`;
 }
 
+/**
+ * Tries the token of a link that has just been opened, and then the stored one.
+ * @returns {ReturnType<checkAccess>}
+ */
+async function checkTokens() {
+  const tried = token();
+  const access = await checkAccess();
+  if (!access.refusal) keepLink(tried);
+  return access.refusal?.status === 401 && dropLink(tried) ? checkTokens() : access;
+}
+
 /** Resolves to the refusal, if any. An organiser is sent to the editor while their hunt is empty. */
 async function enter() {
   const [part, id = ""] = readRoute();
   if (!openOrganiserLink() && part !== "cluster" && part !== "new") resumeOrganiser(id);
-  const { refusal, hunt } = await checkAccess();
+  const { refusal, hunt } = await checkTokens();
   if (!refusal && !isAllowed(readRoute()))
     history.replaceState(null, "", `#/${isPlaceholder(hunt) ? "edit" : "hunt"}/${organiserOf()}`);
   return refusal;

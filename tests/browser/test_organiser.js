@@ -77,6 +77,40 @@ export const tests = {
     await stage.picture(admin, "admin-cluster", { fullPage: true });
   },
 
+  async "a bad link leaves the stored one as it is"(stage) {
+    await stage.cluster.play(huntOf("kept", { join: { code: "TENT", max: 30 } }));
+    const replaced = await inviteOrganiser(stage, "kept");
+    const link = await inviteOrganiser(stage, "kept");
+    const context = await stage.screen();
+    const page = await visitOrganiser(stage, link, { context });
+    const stored = () => page.evaluate(() => Object.entries(localStorage).filter(([key]) => /organiser/.test(key)));
+    const before = (await stored()).sort();
+    assert.equal(before.length, 2);
+    for (const bad of ["/admin#hunt=kept&o=o1.x", link.slice(0, -1), replaced]) {
+      const other = await visit(stage, context, bad);
+      await other.getByRole("heading", { level: 1 }).waitFor();
+      assert.deepEqual((await stored()).sort(), before, bad);
+      await other.waitForURL("**/admin#/hunt/kept");
+    }
+    const stranger = await visit(stage, context, "/admin#hunt=unknown&o=o1.x");
+    await stranger.getByRole("heading", { name: "This link does not work" }).waitFor();
+    assert.deepEqual((await stored()).sort(), before);
+  },
+
+  async "a link that could not be checked survives a reload, and is stored once it is accepted"(stage) {
+    await stage.cluster.play(huntOf("tunnel", { join: { code: "TENT", max: 30 } }));
+    const context = await stage.screen();
+    const down = (route) => route.fulfill({ status: 503, headers: { "Access-Control-Allow-Origin": "*" } });
+    await context.route("**/v1/hunts/tunnel", down);
+    const page = await visit(stage, context, await inviteOrganiser(stage, "tunnel"));
+    await page.getByRole("button", { name: "Try again" }).waitFor();
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /o1\./);
+    await context.unroute("**/v1/hunts/tunnel");
+    await page.reload();
+    await page.waitForURL("**/admin#/hunt/tunnel");
+    await (await visit(stage, context, "/admin")).waitForURL("**/admin#/hunt/tunnel");
+  },
+
   async "signing out removes the link from every tab of the browser"(stage) {
     await stage.cluster.play(huntOf("shared-laptop", { join: { code: "TENT", max: 30 } }));
     const context = await stage.screen();
