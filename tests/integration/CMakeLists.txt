@@ -77,6 +77,7 @@ foreach(name IN ITEMS against backup backup_command capacity clients codes descr
 endforeach()
 
 cairn_python_test(integration_replay_routes integration 240 integration/test_replay_routes.py NEEDS ${all_programs})
+cairn_python_test(integration_busy_event integration 240 integration/test_busy_event.py NEEDS cairnd)
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_game integration 240 integration/test_game.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_files integration 240 integration/test_files.py NEEDS cairnd cairnctl)
