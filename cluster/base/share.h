@@ -9,12 +9,41 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "cluster/base/bounds.h"
+#include "cluster/base/check.h"
+
 #define SHARE_RATIO 8
 
 /* `used` counts the units of all hunts, `held` those of the hunt that asks. */
 static inline bool share_admits(uint64_t held, uint64_t used, uint64_t capacity)
 {
     return used < capacity && held < SHARE_RATIO * (capacity - used);
+}
+
+/* The units that each hunt holds, and their sum. */
+struct share_tally {
+    uint32_t all;
+    uint32_t hunts[HUNTS_MAX];
+};
+
+static inline void share_add(struct share_tally *tally, uint16_t hunt, uint32_t units)
+{
+    CHECK(hunt < HUNTS_MAX);
+    tally->hunts[hunt] += units;
+    tally->all += units;
+}
+
+static inline void share_remove(struct share_tally *tally, uint16_t hunt, uint32_t units)
+{
+    CHECK(hunt < HUNTS_MAX && units <= tally->hunts[hunt]);
+    tally->hunts[hunt] -= units;
+    tally->all -= units;
+}
+
+/* Accepts any number, also one that no hunt can have. */
+static inline uint32_t share_held(const struct share_tally *tally, uint16_t hunt)
+{
+    return hunt < HUNTS_MAX ? tally->hunts[hunt] : 0;
 }
 
 #endif

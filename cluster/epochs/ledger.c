@@ -143,7 +143,8 @@ struct ledger_walk {
     struct reader reader;
     struct ledger_outline seen;
     bool has_returns;
-    struct ledger_hunt *hunts; /* all five are NULL in the first pass */
+    struct ledger_usage *usage; /* optional */
+    struct ledger_hunt *hunts;  /* all five are NULL in the first pass */
     struct ledger_treasure *treasures;
     struct ledger_claim *claims;
     struct ledger_reaction *reactions;
@@ -281,6 +282,15 @@ static bool read_returns(struct ledger_walk *walk, struct ledger_hunt *hunt)
     return true;
 }
 
+static void measure_hunt(const struct ledger_walk *walk, const struct ledger_hunt *hunt,
+                         const struct ledger_outline *before)
+{
+    const size_t all = ledger_memory(&walk->seen) - ledger_memory(before);
+    const size_t reactions = hunt->reaction_count * sizeof(struct ledger_reaction);
+    share_add(&walk->usage->reaction_bytes, hunt->hunt, (uint32_t)reactions);
+    share_add(&walk->usage->claim_bytes, hunt->hunt, (uint32_t)(all - reactions));
+}
+
 static bool read_hunts(struct ledger_walk *walk, uint32_t count)
 {
     uint16_t last = 0;
@@ -290,6 +300,7 @@ static bool read_hunts(struct ledger_walk *walk, uint32_t count)
         if (hunt.hunt >= HUNTS_MAX || (i > 0 && hunt.hunt <= last))
             return false;
         last = hunt.hunt;
+        const struct ledger_outline before = walk->seen;
         if (!read_treasures(walk, &hunt) || !read_reactions(walk, &hunt) ||
             !read_returns(walk, &hunt) ||
             (hunt.treasure_count == 0 && hunt.reaction_count == 0 && hunt.return_count == 0))
@@ -297,6 +308,8 @@ static bool read_hunts(struct ledger_walk *walk, uint32_t count)
         if (walk->hunts != NULL)
             walk->hunts[walk->seen.hunts] = hunt;
         walk->seen.hunts++;
+        if (walk->usage != NULL)
+            measure_hunt(walk, &hunt, &before);
     }
     return true;
 }
@@ -333,6 +346,15 @@ enum status ledger_check(struct ledger_outline *ret_outline, const void *data, s
         return STATUS_INVALID;
     *ret_outline = walk.seen;
     return STATUS_OK;
+}
+
+void ledger_measure(struct ledger_usage *ret_usage, const void *data, size_t size)
+{
+    struct ledger_walk walk = {.usage = ret_usage};
+    *ret_usage = (struct ledger_usage){0};
+    reader_init(&walk.reader, data, size);
+    const bool valid = read_ledger(&walk);
+    CHECK(valid);
 }
 
 size_t ledger_memory(const struct ledger_outline *outline)

@@ -34,6 +34,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/bytes.h"
 #include "cluster/base/ids.h"
+#include "cluster/base/share.h"
 #include "cluster/base/status.h"
 #include "cluster/values/action.h"
 
@@ -109,6 +110,15 @@ MUST_USE enum status ledger_check(struct ledger_outline *ret_outline, const void
 
 /* Returns the size of the block that ledger_decode() allocates. */
 size_t ledger_memory(const struct ledger_outline *outline);
+
+/* The memory that each hunt takes in decoded ledgers. */
+struct ledger_usage {
+    struct share_tally reaction_bytes;
+    struct share_tally claim_bytes; /* and all the rest */
+};
+
+/* Measures an encoded ledger, which must be valid. */
+void ledger_measure(struct ledger_usage *ret_usage, const void *data, size_t size);
 
 /* Decodes untrusted bytes into one heap block; release it with free(). Returns STATUS_INVALID as
  * ledger_check() does, before allocating, or STATUS_NO_MEMORY. */

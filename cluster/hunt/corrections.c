@@ -7,6 +7,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/hunt/list.h"
+#include "cluster/values/levels.h"
 
 _Static_assert(sizeof(struct corrected) == 32, "a correction is small and has no hidden padding");
 
@@ -20,31 +21,21 @@ _Static_assert(sizeof(struct corrected) == 32, "a correction is small and has no
 #define ERASURE_TEXT_BYTES (3 + ERASURE_KEY_LENGTH)
 #define RESERVED_MAX       (TEXTS_MAX / ERASURE_TEXT_BYTES)
 
-static void set_capacity(struct corrections *corrections, uint32_t players)
+void corrections_raise_capacity(struct corrections *corrections, uint32_t players)
 {
     const uint64_t wanted = (uint64_t)players * FOR_EACH_PLAYER + AT_LEAST;
-    const uint32_t capacity = wanted < CORRECTIONS_MAX ? (uint32_t)wanted : CORRECTIONS_MAX;
-    const uint64_t texts = (uint64_t)capacity * TEXT_EACH;
-    const uint32_t reserved = players < RESERVED_MAX ? players : RESERVED_MAX;
-    corrections->capacity = capacity + reserved;
-    corrections->text_capacity =
-        (texts < TEXTS_MAX ? (uint32_t)texts : TEXTS_MAX) + reserved * ERASURE_TEXT_BYTES;
-    corrections->reserved = reserved;
+    corrections->capacity = wanted < CORRECTIONS_MAX ? (uint32_t)wanted : CORRECTIONS_MAX;
+    const uint64_t texts = (uint64_t)corrections->capacity * TEXT_EACH;
+    corrections->text_capacity = texts < TEXTS_MAX ? (uint32_t)texts : TEXTS_MAX;
+    corrections->reserved = players < RESERVED_MAX ? players : RESERVED_MAX;
 }
 
 enum status corrections_init(struct corrections *corrections, uint32_t players)
 {
     *corrections = (struct corrections){0};
-    set_capacity(corrections, players);
-    const enum status status = table_init(&corrections->erasures, corrections->capacity);
-    return status == STATUS_OK ? table_init(&corrections->index, corrections->capacity) : status;
-}
-
-void corrections_raise_capacity(struct corrections *corrections, uint32_t players)
-{
-    set_capacity(corrections, players);
-    table_raise_capacity(&corrections->erasures, corrections->capacity);
-    table_raise_capacity(&corrections->index, corrections->capacity);
+    corrections_raise_capacity(corrections, players);
+    const enum status status = table_init(&corrections->erasures, CORRECTIONS_STORED_MAX);
+    return status == STATUS_OK ? table_init(&corrections->index, CORRECTIONS_STORED_MAX) : status;
 }
 
 void corrections_fini(struct corrections *corrections)
@@ -64,50 +55,92 @@ static size_t text_bytes(const struct correction *correction)
            correction->reason.by_bytes;
 }
 
-static uint32_t reserve_left(const struct corrections *corrections)
+/* Returns the size of a valid correction's texts. */
+static uint32_t stored_bytes(const struct corrections *corrections,
+                             const struct corrected *corrected)
 {
-    const uint32_t erasures = corrections->erasures.count;
-    return erasures < corrections->reserved ? corrections->reserved - erasures : 0;
+    uint32_t at = corrected->text;
+    for (int i = 0; i < 3; i++)
+        at += 1U + corrections->texts[at];
+    return at - corrected->text;
 }
 
-/* Returns true if one more entry fits, and leaves space for `erasures` erasures. */
-static bool has_space(const struct corrections *corrections, size_t bytes, uint32_t erasures)
+static uint32_t cost_of(size_t bytes)
 {
-    return corrections->count + erasures < corrections->capacity &&
-           corrections->text_bytes + bytes + (size_t)erasures * ERASURE_TEXT_BYTES <=
-               corrections->text_capacity;
+    return 1 + (uint32_t)(bytes / TEXT_EACH);
 }
 
-bool corrections_fit(const struct corrections *corrections, const struct correction *correction)
+uint32_t corrections_cost(const struct correction *correction)
 {
-    return has_space(corrections, text_bytes(correction), reserve_left(corrections));
+    return cost_of(text_bytes(correction));
 }
 
-bool corrections_fit_erasure(const struct corrections *corrections)
+/* The entries, and the bytes of their texts, that count towards the capacities. */
+struct corrections_load {
+    uint32_t count, bytes;
+};
+
+static struct corrections_load load_of(const struct corrections *corrections, uint32_t rules)
 {
-    return has_space(corrections, ERASURE_TEXT_BYTES, 0);
+    const uint32_t erasures = corrections->erasures.count < corrections->reserved
+                                  ? corrections->erasures.count
+                                  : corrections->reserved;
+    struct corrections_load load = {corrections->count - erasures,
+                                    corrections->text_bytes - erasures * ERASURE_TEXT_BYTES};
+    if (rules >= LEVEL_HUNT_SHARES) {
+        load.count -= corrections->bans;
+        load.bytes -= corrections->ban_bytes;
+    }
+    return load;
+}
+
+static bool can_store(const struct corrections *corrections, size_t bytes)
+{
+    return corrections->count < CORRECTIONS_STORED_MAX &&
+           corrections->text_bytes + bytes <= CORRECTIONS_TEXTS_MAX;
+}
+
+static bool has_space(const struct corrections *corrections, size_t bytes, uint32_t rules)
+{
+    const struct corrections_load load = load_of(corrections, rules);
+    return load.count < corrections->capacity && load.bytes + bytes <= corrections->text_capacity;
+}
+
+/* Bans beyond the capacity are bounded: lifting one needs space, so each player gets one more. */
+bool corrections_fit(const struct corrections *corrections, const struct correction *correction,
+                     uint32_t rules)
+{
+    const size_t bytes = text_bytes(correction);
+    const bool reserved = correction->kind == CORRECTION_BAN && rules >= LEVEL_HUNT_SHARES;
+    return can_store(corrections, bytes) && (reserved || has_space(corrections, bytes, rules));
+}
+
+/* Earlier programs erased a player more than once, which may have used up the reserve. */
+bool corrections_fit_erasure(const struct corrections *corrections, uint32_t rules)
+{
+    const bool reserved =
+        corrections->erasures.count < corrections->reserved || rules >= LEVEL_HUNT_SHARES;
+    return can_store(corrections, ERASURE_TEXT_BYTES) &&
+           (reserved || has_space(corrections, ERASURE_TEXT_BYTES, rules));
 }
 
 uint32_t corrections_adjustments_max(const struct corrections *corrections)
 {
-    return (corrections->capacity - corrections->reserved) / 4 * 3;
+    return corrections->capacity / 4 * 3;
 }
 
-uint32_t corrections_used(const struct corrections *corrections)
+uint32_t corrections_used(const struct corrections *corrections, uint32_t rules)
 {
-    const uint32_t reserved = corrections->reserved;
-    const uint32_t erasures = reserved - reserve_left(corrections);
-    const uint32_t bytes = corrections->text_bytes - erasures * ERASURE_TEXT_BYTES;
-    const uint32_t bytes_max = (corrections->text_capacity - reserved * ERASURE_TEXT_BYTES) / 4 * 3;
-    const uint32_t by_count = corrections->count - erasures;
+    const struct corrections_load load = load_of(corrections, rules);
+    const uint32_t bytes_max = corrections->text_capacity / 4 * 3;
     const uint32_t by_bytes =
-        (uint32_t)((uint64_t)bytes * corrections_adjustments_max(corrections) / bytes_max);
-    return by_count > by_bytes ? by_count : by_bytes;
+        (uint32_t)((uint64_t)load.bytes * corrections_adjustments_max(corrections) / bytes_max);
+    return load.count > by_bytes ? load.count : by_bytes;
 }
 
-bool corrections_nearly_full(const struct corrections *corrections)
+bool corrections_nearly_full(const struct corrections *corrections, uint32_t rules)
 {
-    return corrections_used(corrections) >= corrections_adjustments_max(corrections);
+    return corrections_used(corrections, rules) >= corrections_adjustments_max(corrections);
 }
 
 /* Fibonacci hashing spreads consecutive slots over the index. */
@@ -119,6 +152,22 @@ static uint64_t index_hash(uint32_t player)
 static uint64_t key_hash(const struct name *key)
 {
     return hash_bytes(key->text, strlen(key->text));
+}
+
+static void count_use(struct corrections *corrections, const struct corrected *corrected,
+                      uint16_t hunt)
+{
+    const uint32_t bytes = stored_bytes(corrections, corrected);
+    if (corrected->kind != CORRECTED_ERASURE)
+        share_add(&corrections->by_hunt, hunt, cost_of(bytes));
+    if (corrected->kind == CORRECTION_BAN) {
+        corrections->bans++;
+        corrections->ban_bytes += bytes;
+    } else if (corrected->kind == CORRECTION_UNBAN) {
+        corrections->bans--;
+        corrections->ban_bytes -=
+            stored_bytes(corrections, corrections_last_ban(corrections, corrected->player));
+    }
 }
 
 static void add_to_indexes(struct corrections *corrections, uint32_t at, const struct name *key)
@@ -136,7 +185,7 @@ struct table_probe corrections_probe_erasures(const struct corrections *correcti
 
 void corrections_append(struct corrections *corrections, const struct corrected *corrected)
 {
-    CHECK(corrections->count < corrections->capacity);
+    CHECK(corrections->count < CORRECTIONS_STORED_MAX);
     corrections->list =
         list_reserve(corrections->list, sizeof corrections->list[0], corrections->count + 1,
                      &corrections->allocated, &corrections->cut);
@@ -145,7 +194,7 @@ void corrections_append(struct corrections *corrections, const struct corrected 
 
 uint8_t *corrections_extend_texts(struct corrections *corrections, uint32_t bytes)
 {
-    CHECK(bytes <= corrections->text_capacity - corrections->text_bytes);
+    CHECK(bytes <= CORRECTIONS_TEXTS_MAX - corrections->text_bytes);
     corrections->text_bytes += bytes;
     corrections->texts = list_reserve(corrections->texts, 1, corrections->text_bytes,
                                       &corrections->text_allocated, &corrections->text_cut);
@@ -153,7 +202,7 @@ uint8_t *corrections_extend_texts(struct corrections *corrections, uint32_t byte
 }
 
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
-                         const struct correction *request)
+                         const struct correction *request, uint16_t hunt)
 {
     const uint32_t bytes = (uint32_t)text_bytes(request);
     struct corrected added = *corrected;
@@ -166,6 +215,7 @@ uint32_t corrections_add(struct corrections *corrections, const struct corrected
     put_counted(&writer, request->reason.text, request->reason.text_bytes);
     put_counted(&writer, request->reason.by, request->reason.by_bytes);
     CHECK(writer_ok(&writer));
+    count_use(corrections, &added, hunt);
     add_to_indexes(corrections, corrections->count - 1, &request->key);
     return corrections->count;
 }
@@ -207,6 +257,18 @@ const struct corrected *corrections_next(struct corrections_walk *walk)
     }
 }
 
+const struct corrected *corrections_last_ban(const struct corrections *corrections, uint32_t player)
+{
+    uint32_t last = 0;
+    struct corrections_walk walk = corrections_of(corrections, player);
+    for (const struct corrected *corrected; (corrected = corrections_next(&walk)) != NULL;) {
+        if (corrected->kind == CORRECTION_BAN && walk.reference > last)
+            last = walk.reference;
+    }
+    CHECK(last != 0);
+    return corrections_at(corrections, last);
+}
+
 static bool take_texts(const struct corrections *corrections, const struct corrected *corrected,
                        struct name *ret_key, struct reason *ret_reason)
 {
@@ -227,26 +289,18 @@ void corrections_texts(const struct corrections *corrections, const struct corre
     CHECK(taken); /* they were written here, or validated on restore */
 }
 
-/* Returns the offset after the texts of a valid correction. */
-static uint32_t text_end(const struct corrections *corrections, const struct corrected *corrected)
-{
-    uint32_t at = corrected->text;
-    for (int i = 0; i < 3; i++)
-        at += 1U + corrections->texts[at];
-    return at;
-}
-
-enum status corrections_restore(struct corrections *corrections, uint32_t reference)
+enum status corrections_restore(struct corrections *corrections, uint32_t reference, uint16_t hunt)
 {
     const struct corrected *corrected = corrections_at(corrections, reference);
     struct name key;
     struct reason reason;
     CHECK(corrected != NULL);
-    const uint32_t begin =
-        reference > 1 ? text_end(corrections, &corrections->list[reference - 2]) : 0;
+    const struct corrected *before = corrections_at(corrections, reference - 1);
+    const uint32_t begin = before != NULL ? before->text + stored_bytes(corrections, before) : 0;
     if (corrected->text != begin || !take_texts(corrections, corrected, &key, &reason) ||
         (corrected->kind == CORRECTED_ERASURE && strlen(key.text) != ERASURE_KEY_LENGTH))
         return STATUS_CORRUPT;
+    count_use(corrections, corrected, hunt);
     add_to_indexes(corrections, reference - 1, &key);
     return STATUS_OK;
 }

@@ -4,7 +4,9 @@
  * players have corrections, so their record holds only a flag. A reference is an index plus 1.
  *
  * From LEVEL_ERASURE_EVENTS, erasures are stored here too. One for each player is reserved, so they
- * neither depend on nor reduce the capacity for corrections. */
+ * neither depend on nor reduce the capacity for corrections. From LEVEL_HUNT_SHARES the same holds
+ * for each player's ban until it is lifted, and both fit even if the capacity is exceeded. `rules`
+ * is the level of the log. */
 #ifndef CAIRN_CLUSTER_HUNT_CORRECTIONS_H
 #define CAIRN_CLUSTER_HUNT_CORRECTIONS_H
 
@@ -12,6 +14,7 @@
 #include <stdint.h>
 
 #include "cluster/base/cut.h"
+#include "cluster/base/share.h"
 #include "cluster/base/status.h"
 #include "cluster/base/table.h"
 #include "cluster/values/correction.h"
@@ -23,6 +26,10 @@
 /* A snapshot stores the role in two bits of the kind's byte. */
 #define CORRECTED_ROLE_SHIFT 4
 #define CORRECTED_ROLE_BITS  (3 << CORRECTED_ROLE_SHIFT)
+
+/* The limits of the representation, reserves included. */
+#define CORRECTIONS_STORED_MAX (UINT32_C(1) << 30)
+#define CORRECTIONS_TEXTS_MAX  (UINT32_C(1) << 31)
 
 struct corrected {
     uint64_t hlc;
@@ -41,10 +48,12 @@ struct corrections {
     uint32_t count, capacity, allocated;
     uint8_t *texts; /* per correction: key, reason and author, each with a u8 length */
     uint32_t text_bytes, text_capacity, text_allocated;
-    uint32_t reserved;        /* erasures that are included in both capacities */
-    struct table index;       /* by player */
-    struct table erasures;    /* by key */
-    struct cut cut, text_cut; /* while a snapshot is being taken */
+    uint32_t reserved;          /* erasures that fit beside both capacities */
+    uint32_t bans, ban_bytes;   /* those in force, and their texts */
+    struct share_tally by_hunt; /* the costs of all but erasures */
+    struct table index;         /* by player */
+    struct table erasures;      /* by key */
+    struct cut cut, text_cut;   /* while a snapshot is being taken */
 };
 
 /* `players` is the range's player capacity. May return STATUS_NO_MEMORY. */
@@ -53,25 +62,29 @@ void corrections_fini(struct corrections *corrections);
 
 void corrections_raise_capacity(struct corrections *corrections, uint32_t players);
 
+/* A correction costs one unit, and one more for each 64 bytes of its texts. */
+uint32_t corrections_cost(const struct correction *correction);
+
 /* Returns true if the correction and its texts fit. */
-bool corrections_fit(const struct corrections *corrections, const struct correction *correction);
+bool corrections_fit(const struct corrections *corrections, const struct correction *correction,
+                     uint32_t rules);
 
 /* Returns true if an erasure fits into the reserve or, failing that, as a correction. */
-bool corrections_fit_erasure(const struct corrections *corrections);
+bool corrections_fit_erasure(const struct corrections *corrections, uint32_t rules);
 
 /* Returns true if the remaining space is reserved for bans, voids and withdrawals, since each
  * player can have many adjustments. */
-bool corrections_nearly_full(const struct corrections *corrections);
+bool corrections_nearly_full(const struct corrections *corrections, uint32_t rules);
 
 /* It is nearly full once the first of these has reached the second. Corrections with long texts
- * count as more than one, and reserved erasures as none. */
-uint32_t corrections_used(const struct corrections *corrections);
+ * count as more than one, and those in a reserve as none. */
+uint32_t corrections_used(const struct corrections *corrections, uint32_t rules);
 uint32_t corrections_adjustments_max(const struct corrections *corrections);
 
 /* Stores a correction with the texts and role of `request`, which must fit. Returns its reference.
  */
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
-                         const struct correction *request);
+                         const struct correction *request, uint16_t hunt);
 
 /* Returns NULL for reference 0. */
 const struct corrected *corrections_at(const struct corrections *corrections, uint32_t reference);
@@ -91,6 +104,10 @@ struct corrections_walk {
 struct corrections_walk corrections_of(const struct corrections *corrections, uint32_t player);
 const struct corrected *corrections_next(struct corrections_walk *walk);
 
+/* Returns the latest ban of the player in this slot, who must have had one. */
+const struct corrected *corrections_last_ban(const struct corrections *corrections,
+                                             uint32_t player);
+
 /* An iterator over the erasures that may have this key. The caller compares their keys. */
 struct table_probe corrections_probe_erasures(const struct corrections *corrections,
                                               const struct name *key);
@@ -105,6 +122,7 @@ uint8_t *corrections_extend_texts(struct corrections *corrections, uint32_t byte
 
 /* Validates and indexes a correction read from a snapshot. The texts must be loaded, and all
  * earlier corrections restored. Returns STATUS_CORRUPT if its texts are malformed. */
-MUST_USE enum status corrections_restore(struct corrections *corrections, uint32_t reference);
+MUST_USE enum status corrections_restore(struct corrections *corrections, uint32_t reference,
+                                         uint16_t hunt);
 
 #endif

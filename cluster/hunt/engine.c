@@ -329,6 +329,8 @@ static void accept_claim(struct engine *engine, struct player *player,
         };
         player->pending |= player_bit(treasure);
         claims_push(&engine->claims, &claim);
+        share_add(&engine->pending_claims, player->hunt, 1);
+        share_add(&engine->open_claims, player->hunt, 1);
         return;
     }
     player->own |= player_bit(treasure);

@@ -140,6 +140,9 @@ struct engine_corrected {
 void engine_correct(struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected);
 
+/* Returns true if the correction is in effect already, so that applying it would store nothing. */
+bool engine_correction_in_effect(const struct engine *engine, const struct correction *correction);
+
 /* Bans up to BAN_JOINED_BATCH players, with consecutive stamps from the moment's. It visits a
  * bounded number of records, so the caller repeats it from `next`. */
 struct engine_banned {
@@ -198,10 +201,6 @@ struct engine_reaction {
  * number; writes nothing if it exceeds `capacity`. */
 uint32_t engine_given(const struct engine *engine, struct engine_reaction *reactions,
                       uint32_t capacity);
-
-/* Returns true if the open epoch's ledger has no space for a new (hunt, recipient, emoji). The
- * leader then rejects reactions before proposing them. */
-bool engine_ledger_full(const struct engine *engine);
 
 /* Whether the action may add to a ledger: a reaction, or a claim at a limited treasure, that is not
  * a retry of one with a stored result. */
@@ -372,7 +371,7 @@ uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt,
  *
  * From LEVEL_ERASURE_EVENTS it is recorded as an event, with the first 16 bytes of the SHA-256 of
  * the old id's text, in hex. Those who know that id can then find their own copies, and the id
- * cannot join again. STATUS_FULL: neither the erasures' reserve nor the corrections have space. */
+ * cannot join again. STATUS_FULL: it does not fit (corrections.h). */
 MUST_USE enum status engine_erase_player(struct engine *engine, uint16_t hunt,
                                          const struct player_id *player,
                                          const struct player_id *other,
@@ -380,6 +379,10 @@ MUST_USE enum status engine_erase_player(struct engine *engine, uint16_t hunt,
 
 /* Returns true if a player with this id was erased from the hunt at LEVEL_ERASURE_EVENTS. */
 bool engine_was_erased(const struct engine *engine, uint16_t hunt, const struct player_id *player);
+
+/* Returns true if this is the id that an erasure gave to a player. */
+bool engine_is_replacement(const struct engine *engine, uint16_t hunt,
+                           const struct player_id *player);
 
 /* Sets the pseudonym (tag) that an erased player keeps in the proof of winners, whose entries must
  * not change (LEVEL_TOKENS). A tag is permanent, and a tagged player cannot be named again. */
@@ -426,7 +429,7 @@ uint32_t engine_points(const struct engine *engine, uint16_t hunt, uint16_t plac
 /* engine_reactions lists how many of each emoji a player has received, sorted by emoji, and returns
  * the number of kinds. Two cases count only in the player's total: emoji beyond RECEIVED_KINDS_MAX
  * over all of the hunt's versions, and a player's new kinds once the range holds four per player on
- * average. */
+ * average or, from LEVEL_HUNT_SHARES, the hunt has its share of those (base/share.h). */
 #define RECEIVED_KINDS_MAX 64
 struct engine_received {
     struct emoji emoji;

@@ -35,10 +35,36 @@ struct usage engine_usage(const struct engine *engine, enum resource resource)
     case RESOURCE_FINDS:
         return (struct usage){engine->receipts.count, engine->receipts.capacity};
     case RESOURCE_CORRECTIONS:
-        return (struct usage){corrections_used(&engine->corrections),
+        return (struct usage){corrections_used(&engine->corrections, engine->rules),
                               corrections_adjustments_max(&engine->corrections)};
     case RESOURCE_COUNT:
         break;
     }
     UNREACHABLE();
+}
+
+uint32_t engine_hunt_usage(const struct engine *engine, uint16_t hunt, enum resource resource)
+{
+    const struct share_tally *const tallies[RESOURCE_COUNT] = {
+        [RESOURCE_PLAYERS] = &engine->players.by_hunt,
+        [RESOURCE_FINDS] = &engine->receipts.by_hunt,
+        [RESOURCE_CORRECTIONS] = &engine->corrections.by_hunt,
+    };
+    CHECK(resource < RESOURCE_COUNT);
+    return share_held(tallies[resource], hunt);
+}
+
+const struct share_tally *engine_pending_claims(const struct engine *engine)
+{
+    return &engine->pending_claims;
+}
+
+const struct share_tally *engine_open_claims(const struct engine *engine)
+{
+    return &engine->open_claims;
+}
+
+const struct share_tally *engine_open_reactions(const struct engine *engine)
+{
+    return &engine->given.by_hunt;
 }

@@ -4,6 +4,7 @@
 
 #include <stdint.h>
 
+#include "cluster/base/share.h"
 #include "cluster/hunt/engine.h"
 
 /* Raises the limits of engine_config, and those that follow from them. Neither may fall. This
@@ -27,5 +28,14 @@ struct usage {
     uint32_t used, capacity;
 };
 struct usage engine_usage(const struct engine *engine, enum resource resource);
+
+/* Returns what one hunt uses; 0 for an unknown one. Players include the banned and the erased, and
+ * corrections count by corrections_cost(). Constant time. */
+uint32_t engine_hunt_usage(const struct engine *engine, uint16_t hunt, enum resource resource);
+
+/* All pending claims; those of the open epoch; and its distinct reactions. */
+const struct share_tally *engine_pending_claims(const struct engine *engine);
+const struct share_tally *engine_open_claims(const struct engine *engine);
+const struct share_tally *engine_open_reactions(const struct engine *engine);
 
 #endif

@@ -115,7 +115,7 @@ uint32_t engine_add_correction(struct engine *engine, struct player *player,
     struct corrected entered = *corrected;
     entered.hlc = moment->hlc;
     entered.player = players_slot(&engine->players, player);
-    const uint32_t reference = corrections_add(&engine->corrections, &entered, texts);
+    const uint32_t reference = corrections_add(&engine->corrections, &entered, texts, player->hunt);
     const struct decision decision = {
         .hlc = moment->hlc,
         .log_index = moment->log_index,
@@ -134,19 +134,6 @@ static uint32_t record_correction(const struct engine_correct_work *work,
     corrected->kind = (uint8_t)work->request->kind;
     return engine_add_correction(work->engine, work->player, corrected, work->request,
                                  work->moment);
-}
-
-static uint64_t banned_since(const struct engine *engine, const struct player *player)
-{
-    uint64_t since = 0;
-    struct corrections_walk walk =
-        corrections_of(&engine->corrections, players_slot(&engine->players, player));
-    const struct corrected *corrected;
-    while ((corrected = corrections_next(&walk)) != NULL) {
-        if (corrected->kind == CORRECTION_BAN && corrected->hlc > since)
-            since = corrected->hlc;
-    }
-    return since;
 }
 
 static enum status ban(const struct engine_correct_work *work)
@@ -188,11 +175,12 @@ static enum status unban(const struct engine_correct_work *work)
 
 /* Returns the reference of the active adjustment with the requested key, or 0. *ret_count is the
  * player's number of active adjustments. */
-static uint32_t find_adjustment(const struct engine_correct_work *work, uint32_t *ret_count)
+static uint32_t find_adjustment(const struct engine *engine, const struct player *player,
+                                const struct name *wanted, uint32_t *ret_count)
 {
-    const struct corrections *corrections = &work->engine->corrections;
+    const struct corrections *corrections = &engine->corrections;
     struct corrections_walk walk =
-        corrections_of(corrections, players_slot(&work->engine->players, work->player));
+        corrections_of(corrections, players_slot(&engine->players, player));
     const struct corrected *corrected;
     uint32_t found = 0;
     *ret_count = 0;
@@ -203,7 +191,7 @@ static uint32_t find_adjustment(const struct engine_correct_work *work, uint32_t
             continue;
         corrections_texts(corrections, corrected, &key, &reason);
         (*ret_count)++;
-        if (name_equal(&key, &work->request->key))
+        if (name_equal(&key, wanted))
             found = walk.reference;
     }
     return found;
@@ -212,13 +200,14 @@ static uint32_t find_adjustment(const struct engine_correct_work *work, uint32_t
 static enum status adjust(const struct engine_correct_work *work)
 {
     uint32_t count;
-    const uint32_t known = find_adjustment(work, &count);
+    const uint32_t known = find_adjustment(work->engine, work->player, &work->request->key, &count);
     const int32_t points = work->request->points;
     if (known != 0)
         return corrections_at(&work->engine->corrections, known)->points == points
                    ? STATUS_OK
                    : STATUS_CONFLICT;
-    if (count == ADJUSTMENTS_MAX || corrections_nearly_full(&work->engine->corrections))
+    if (count == ADJUSTMENTS_MAX ||
+        corrections_nearly_full(&work->engine->corrections, work->engine->rules))
         return STATUS_FULL;
     (void)record_correction(work, &(struct corrected){.points = points});
     engine_rescore(work->engine, work->player, work->moment->hlc);
@@ -228,14 +217,14 @@ static enum status adjust(const struct engine_correct_work *work)
 static bool has_all_adjustments(const struct engine_correct_work *work)
 {
     uint32_t count;
-    (void)find_adjustment(work, &count);
+    (void)find_adjustment(work->engine, work->player, &work->request->key, &count);
     return work->request->kind == CORRECTION_ADJUST && count == ADJUSTMENTS_MAX;
 }
 
 static enum status withdraw(const struct engine_correct_work *work)
 {
     uint32_t count;
-    const uint32_t known = find_adjustment(work, &count);
+    const uint32_t known = find_adjustment(work->engine, work->player, &work->request->key, &count);
     if (known == 0)
         return STATUS_OK;
     const uint32_t by = record_correction(work, &(struct corrected){.of = known});
@@ -270,7 +259,7 @@ static enum status void_claim(const struct engine_correct_work *work)
 
 static enum status apply_correction(const struct engine_correct_work *work)
 {
-    if (!corrections_fit(&work->engine->corrections, work->request))
+    if (!corrections_fit(&work->engine->corrections, work->request, work->engine->rules))
         return STATUS_FULL;
     switch (work->request->kind) {
     case CORRECTION_BAN:
@@ -310,11 +299,34 @@ void engine_correct(struct engine *engine, const struct correction *correction,
     ret_corrected->range_full = ret_corrected->status == STATUS_FULL && !has_all_adjustments(&work);
     ret_corrected->score = work.player->score;
     if (work.player->banned)
-        ret_corrected->since = banned_since(engine, work.player);
+        ret_corrected->since =
+            corrections_last_ban(&engine->corrections, players_slot(&engine->players, work.player))
+                ->hlc;
     if (correction->kind == CORRECTION_VOID &&
         engine_receipt(engine, correction->hunt, &correction->player, correction->seq,
                        &ret_corrected->receipt) != STATUS_OK)
         ret_corrected->receipt = (struct result){0};
+}
+
+bool engine_correction_in_effect(const struct engine *engine, const struct correction *correction)
+{
+    const struct player *player =
+        players_find(&engine->players, correction->hunt, &correction->player);
+    if (player == NULL)
+        return false;
+    if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
+        return player->banned == (correction->kind == CORRECTION_BAN);
+    if (correction->kind == CORRECTION_VOID) {
+        const struct receipt *receipt =
+            receipts_find(&engine->receipts, player->receipts, correction->seq);
+        return receipt != NULL && receipt->voided != 0;
+    }
+    uint32_t count;
+    const struct corrected *adjustment = corrections_at(
+        &engine->corrections, find_adjustment(engine, player, &correction->key, &count));
+    if (correction->kind == CORRECTION_WITHDRAW)
+        return adjustment == NULL;
+    return adjustment != NULL && adjustment->points == correction->points;
 }
 
 /* The records that one batch visits, which takes about a millisecond. */

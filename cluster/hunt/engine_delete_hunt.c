@@ -126,7 +126,8 @@ static void take_corrections(struct engine *to, const struct engine *from, struc
         else if (corrected.kind == CORRECTION_WITHDRAW)
             corrected.of = remap->corrections[corrected.of];
         corrected.undone = 0;
-        remap->corrections[at] = corrections_add(&to->corrections, &corrected, &texts);
+        remap->corrections[at] = corrections_add(&to->corrections, &corrected, &texts,
+                                                 to->players.records[corrected.player].hunt);
         if (corrected.kind == CORRECTION_WITHDRAW)
             corrections_undo(&to->corrections, corrected.of, remap->corrections[at]);
     }
@@ -182,6 +183,9 @@ static void take_hunts(struct engine *to, struct engine *from, const struct rema
             continue;
         to->hunts[i] = hunt;
         from->hunts[i] = NULL;
+        share_add(&to->received_by_hunt, i, share_held(&from->received_by_hunt, i));
+        share_add(&to->pending_claims, i, share_held(&from->pending_claims, i));
+        share_add(&to->open_claims, i, share_held(&from->open_claims, i));
         for (uint32_t number = 0; number < hunt->awards_count; number++) {
             struct award_chain *chain = &hunt->awards[number].chain;
             chain->first = remap->awards[chain->first];

@@ -35,6 +35,13 @@ bool engine_was_erased(const struct engine *engine, uint16_t hunt, const struct 
     return false;
 }
 
+bool engine_is_replacement(const struct engine *engine, uint16_t hunt,
+                           const struct player_id *player)
+{
+    const struct player *known = players_find(&engine->players, hunt, player);
+    return known != NULL && known->erased;
+}
+
 static void mark_erased(struct engine *engine, struct player *player)
 {
     engine_hunt(engine, player->hunt)->holders -= player_holds_place(player);
@@ -84,7 +91,7 @@ enum status engine_erase_player(struct engine *engine, uint16_t hunt,
     if (is_pending(engine, known))
         return STATUS_CONFLICT;
     if (engine->rules >= LEVEL_ERASURE_EVENTS) {
-        if (!corrections_fit_erasure(&engine->corrections))
+        if (!corrections_fit_erasure(&engine->corrections, engine->rules))
             return STATUS_FULL;
         record_erasure(engine, known, moment);
     }

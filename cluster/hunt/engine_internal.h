@@ -26,7 +26,9 @@ struct engine {
     struct names tags; /* of erased players, as text (engine_tag_player) */
     struct receipts receipts;
     struct received received;
+    struct share_tally received_by_hunt;
     struct claims claims;
+    struct share_tally pending_claims, open_claims; /* all, and those of the open epoch */
     struct awards awards;
     struct given given; /* in the open epoch */
     struct decisions decisions;

@@ -39,9 +39,9 @@ enum status engine_restore_head(struct engine_restore *restore, struct reader *r
         expected[ENGINE_AWARDS] <= engine->receipts.capacity &&
         expected[ENGINE_RECEIVED] <= engine->received.capacity &&
         expected[ENGINE_GIVEN] <= GIVEN_MAX &&
-        expected[ENGINE_DECISIONS] <= engine->receipts.capacity + engine->corrections.capacity &&
-        expected[ENGINE_CORRECTIONS] <= engine->corrections.capacity &&
-        expected[ENGINE_TEXTS] <= engine->corrections.text_capacity;
+        expected[ENGINE_DECISIONS] <= engine->receipts.capacity + CORRECTIONS_STORED_MAX &&
+        expected[ENGINE_CORRECTIONS] <= CORRECTIONS_STORED_MAX &&
+        expected[ENGINE_TEXTS] <= CORRECTIONS_TEXTS_MAX;
     return reader_ok(reader) && fits ? STATUS_OK : STATUS_CORRUPT;
 }
 

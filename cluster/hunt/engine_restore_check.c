@@ -1,5 +1,6 @@
 #include <stdlib.h>
 
+#include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/engine_restore.h"
 
@@ -59,7 +60,8 @@ static bool restore_corrections(const struct engine_restore *restore)
             (corrected->kind != CORRECTION_ADJUST &&
              (corrected->points != 0 || corrected->undone != 0)) ||
             !takes_effect(engine, corrected, reference) ||
-            corrections_restore(&engine->corrections, reference) != STATUS_OK)
+            corrections_restore(&engine->corrections, reference,
+                                engine->players.records[corrected->player].hunt) != STATUS_OK)
             return false;
         engine->players.records[corrected->player].corrected = true;
         last = corrected->hlc;
@@ -227,6 +229,7 @@ static bool check_received(struct audit *audit, const struct player *player, uin
         if (emoji >= hunt->emoji_count || (kinds >> emoji & 1) != 0)
             return false;
         kinds |= UINT64_C(1) << emoji;
+        share_add(&audit->engine->received_by_hunt, player->hunt, 1);
     }
     return true;
 }
@@ -249,9 +252,10 @@ static bool check_players(struct audit *audit)
 }
 
 /* Pending claims must be in stamp and log order, with one for each pending receipt. */
-static bool check_claims(const struct audit *audit)
+static bool check_claims(const struct audit *audit, uint64_t last_hlc)
 {
-    const struct engine *engine = audit->engine;
+    struct engine *engine = audit->engine;
+    const uint32_t epoch_ms = engine->config.epoch_ms;
     uint64_t before = 0, index = 0;
     for (uint32_t n = 0; n < claims_count(&engine->claims); n++) {
         const struct pending_claim *claim = claims_at(&engine->claims, n);
@@ -264,6 +268,10 @@ static bool check_claims(const struct audit *audit)
             return false;
         before = receipt->hlc;
         index = receipt->log_index;
+        const uint16_t hunt = engine->players.records[claim->player].hunt;
+        share_add(&engine->pending_claims, hunt, 1);
+        if (epoch_of(receipt->hlc, epoch_ms) == epoch_of(last_hlc, epoch_ms))
+            share_add(&engine->open_claims, hunt, 1);
     }
     return claims_count(&engine->claims) == audit->pending;
 }
@@ -346,8 +354,8 @@ enum status engine_restore_check(struct engine_restore *restore)
         audit_free(audit);
         return STATUS_NO_MEMORY;
     }
-    const bool holds = check_players(audit) && check_claims(audit) && check_hunts(audit, restore) &&
-                       check_decisions(restore->engine);
+    const bool holds = check_players(audit) && check_claims(audit, restore->last_hlc) &&
+                       check_hunts(audit, restore) && check_decisions(restore->engine);
     audit_free(audit);
     return holds ? STATUS_OK : STATUS_CORRUPT;
 }

@@ -148,14 +148,10 @@ uint32_t engine_given(const struct engine *engine, struct engine_reaction *react
     return count;
 }
 
-bool engine_ledger_full(const struct engine *engine)
-{
-    return given_full(&engine->given);
-}
-
 void engine_close_epoch(struct engine *engine)
 {
     given_clear(&engine->given);
+    engine->open_claims = (struct share_tally){0};
 }
 
 /* Returns the hunt in which to store a treasure's totals, or NULL to ignore them. From
@@ -216,6 +212,7 @@ static void decide(struct engine *engine, struct player *player, struct receipt 
     const uint64_t after = final_epoch - epoch;
     receipt->final_after = after < UINT32_MAX ? (uint32_t)after : UINT32_MAX;
     player->pending &= ~player_bit(receipt->treasure);
+    share_remove(&engine->pending_claims, player->hunt, 1);
 }
 
 /* Returns the reference of the winner's pending receipt, or 0 if there is none. */
@@ -285,6 +282,20 @@ static void drop_losers(struct engine *engine, const struct engine_settlement *s
     claims_drop(&engine->claims, count);
 }
 
+/* Without capacity for another kind, the reaction still counts in the player's total. */
+static void count_by_emoji(struct engine *engine, struct player *player, uint16_t emoji,
+                           uint32_t count)
+{
+    struct received *received = &engine->received;
+    const uint32_t before = received->count;
+    const uint32_t held = engine->rules >= LEVEL_HUNT_SHARES
+                              ? share_held(&engine->received_by_hunt, player->hunt)
+                              : 0;
+    received_add(received, &player->received, emoji, count,
+                 share_admits(held, before, received->capacity));
+    share_add(&engine->received_by_hunt, player->hunt, received->count - before);
+}
+
 static void deliver(struct engine *engine, const struct engine_reaction *reaction)
 {
     struct player *player = players_find(&engine->players, reaction->hunt, &reaction->to);
@@ -298,10 +309,8 @@ static void deliver(struct engine *engine, const struct engine_reaction *reactio
     engine->tally.reactions_delivered += reaction->count;
 
     const uint16_t emoji = hunt_state_emoji(engine_hunt(engine, reaction->hunt), &reaction->emoji);
-    if (emoji != EMOJI_NUMBER_NONE) {
-        /* Without capacity for another kind, the reaction still counts in the total. */
-        (void)received_add(&engine->received, &player->received, emoji, reaction->count);
-    }
+    if (emoji != EMOJI_NUMBER_NONE)
+        count_by_emoji(engine, player, emoji, reaction->count);
 }
 
 enum status engine_settle(struct engine *engine, const struct engine_settlement *settlement)

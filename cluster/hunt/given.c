@@ -50,7 +50,7 @@ static uint32_t find_cell(const struct given *given, const struct action *reacti
     return at;
 }
 
-bool given_full(const struct given *given)
+static bool given_full(const struct given *given)
 {
     return given->count == GIVEN_MAX;
 }
@@ -72,6 +72,7 @@ void given_add(struct given *given, const struct action *reaction)
         added->emoji.length = reaction->emoji.length;
         memcpy(added->emoji.text, reaction->emoji.text, reaction->emoji.length);
         given->cells[cell] = given->count;
+        share_add(&given->by_hunt, reaction->hunt, 1);
     }
     const uint32_t place = given->cells[cell] - 1;
     cut_touch(&given->cut, place);
@@ -100,6 +101,7 @@ void given_clear(struct given *given)
     for (uint32_t i = 0; i < given->count; i++)
         given->cells[given->list[i].cell] = 0;
     given->count = 0;
+    given->by_hunt = (struct share_tally){0};
 }
 
 static int compare_given(const void *a, const void *b)

@@ -10,6 +10,7 @@
 
 #include "cluster/base/cut.h"
 #include "cluster/base/ids.h"
+#include "cluster/base/share.h"
 #include "cluster/base/status.h"
 #include "cluster/values/action.h"
 
@@ -26,6 +27,7 @@ struct given_reaction {
 struct given {
     struct given_reaction *list; /* in insertion order */
     uint32_t count;
+    struct share_tally by_hunt;
     uint32_t *cells;                     /* open addressing; list index plus 1, 0: empty */
     const struct given_reaction **order; /* buffer for given_sorted */
     struct cut cut;                      /* while a snapshot is being taken */
@@ -34,9 +36,6 @@ struct given {
 /* May return STATUS_NO_MEMORY. */
 MUST_USE enum status given_init(struct given *given);
 void given_fini(struct given *given);
-
-/* Returns true if there is no capacity for a new key. */
-bool given_full(const struct given *given);
 
 /* Returns true if given_add can take this reaction. */
 bool given_fits(const struct given *given, const struct action *reaction);

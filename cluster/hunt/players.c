@@ -173,6 +173,7 @@ struct player *players_add(struct players *players, uint16_t hunt, const struct 
     players->hunts[players->count / PLAYERS_BLOCK] |= UINT64_C(1) << hunt;
     table_insert(&players->index, hash, players->count);
     players->count++;
+    share_add(&players->by_hunt, hunt, 1);
     return player;
 }
 

@@ -15,6 +15,7 @@
 
 #include "cluster/base/cut.h"
 #include "cluster/base/ids.h"
+#include "cluster/base/share.h"
 #include "cluster/base/table.h"
 #include "cluster/hunt/receipts.h"
 #include "cluster/hunt/tap_pool.h"
@@ -79,6 +80,7 @@ struct players {
     uint64_t secret; /* the index's hash key */
     uint32_t count;
     uint32_t capacity;
+    struct share_tally by_hunt;
     uint32_t records_allocated, hunts_allocated, misses_allocated;
     struct cut cut, misses_cut; /* while a snapshot is being taken */
 };

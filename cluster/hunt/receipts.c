@@ -133,6 +133,7 @@ void receipts_set_owner(struct receipts *receipts, uint32_t reference, uint32_t 
     struct receipt *receipt = &receipts->list[reference - 1];
     receipts_mark(&receipts->marks[(reference - 1) / RECEIPTS_BLOCK], hunt, receipt->treasure);
     receipt->player = player;
+    share_add(&receipts->by_hunt, hunt, 1);
 }
 
 bool receipts_may_have(const struct receipts *receipts, uint32_t place, uint16_t hunt,

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "cluster/base/cut.h"
+#include "cluster/base/share.h"
 
 struct receipt {
     uint64_t hlc;
@@ -43,6 +44,7 @@ struct receipts {
     struct receipts_marks *marks; /* by block */
     uint32_t count;
     uint32_t capacity;
+    struct share_tally by_hunt; /* of those that have an owner */
     uint32_t allocated, marks_allocated;
     struct cut cut; /* while a snapshot is being taken */
 };
@@ -72,7 +74,7 @@ struct receipt *receipts_append(struct receipts *receipts, const struct receipt 
 void receipts_push(struct receipts *receipts, uint32_t *head, const struct receipt *receipt);
 void receipts_insert(struct receipts *receipts, uint32_t *head, const struct receipt *receipt);
 
-/* Sets the receipt's owner, and adds its treasure in `hunt` to the block's filter. */
+/* Sets the receipt's owner, once, and adds its treasure in `hunt` to the block's filter. */
 void receipts_set_owner(struct receipts *receipts, uint32_t reference, uint32_t player,
                         uint16_t hunt);
 /* Returns false if the block that contains index `place` has no receipt for the treasure. */

@@ -40,15 +40,16 @@ void received_append(struct received *received, const struct received_emoji *emo
     received->list[received->count++] = *emoji;
 }
 
-bool received_add(struct received *received, uint32_t *head, uint16_t emoji, uint32_t count)
+void received_add(struct received *received, uint32_t *head, uint16_t emoji, uint32_t count,
+                  bool may_append)
 {
     uint32_t last = 0, reference = *head;
     while (reference != 0 && received_at(received, reference)->emoji != emoji) {
         last = reference;
         reference = received_at(received, reference)->next;
     }
-    if (reference == 0 && received->count == received->capacity)
-        return false;
+    if (reference == 0 && !may_append)
+        return;
     if (reference == 0) {
         received_append(received, &(struct received_emoji){.emoji = emoji});
         reference = received->count;
@@ -56,5 +57,4 @@ bool received_add(struct received *received, uint32_t *head, uint16_t emoji, uin
     }
     struct received_emoji *kept = received_open(received, reference);
     kept->count = count < UINT32_MAX - kept->count ? kept->count + count : UINT32_MAX;
-    return true;
 }

@@ -32,8 +32,9 @@ const struct received_emoji *received_at(const struct received *received, uint32
 /* Adds a copy as it is, without linking it. The array must not be full. */
 void received_append(struct received *received, const struct received_emoji *emoji);
 
-/* Adds to a player's count of an emoji. Returns false, changing nothing, if the emoji is new for
- * the player and the array is full. */
-bool received_add(struct received *received, uint32_t *head, uint16_t emoji, uint32_t count);
+/* Adds to a player's count of an emoji. An emoji that is new for the player is appended if
+ * `may_append`, for which the array must not be full, and is otherwise ignored. */
+void received_add(struct received *received, uint32_t *head, uint16_t emoji, uint32_t count,
+                  bool may_append);
 
 #endif

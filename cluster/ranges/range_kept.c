@@ -24,10 +24,18 @@ const struct summary *range_kept_newest(const struct range_kept *kept)
     return kept->count > 0 ? kept->list[kept->count - 1] : NULL;
 }
 
-static size_t unsettled_bytes(const struct range_kept *kept, const struct summary *summary)
+/* `change` is share_add or share_remove. */
+static void count_unsettled(struct range_kept *kept, const struct summary *summary,
+                            void (*change)(struct share_tally *, uint16_t, uint32_t))
 {
-    const bool unsettled = summary->ledger_hunts > 0 && summary->from >= kept->all_settled_next;
-    return unsettled ? summary->ledger_memory : 0;
+    if (summary->ledger_hunts == 0 || summary->from < kept->all_settled_next)
+        return;
+    struct ledger_usage usage;
+    ledger_measure(&usage, summary->head + SUMMARY_HEADER_BYTES, summary->ledger_bytes);
+    for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        change(&kept->unsettled.claim_bytes, hunt, usage.claim_bytes.hunts[hunt]);
+        change(&kept->unsettled.reaction_bytes, hunt, usage.reaction_bytes.hunts[hunt]);
+    }
 }
 
 static enum status push(struct range_kept *kept, struct summary *summary)
@@ -38,7 +46,7 @@ static enum status push(struct range_kept *kept, struct summary *summary)
         return STATUS_NO_MEMORY;
     kept->list = list;
     kept->list[kept->count++] = summary;
-    kept->unsettled_bytes += unsettled_bytes(kept, summary);
+    count_unsettled(kept, summary, share_add);
     return STATUS_OK;
 }
 
@@ -114,12 +122,11 @@ void range_kept_settled(struct range_kept *kept, uint64_t next)
 {
     if (next <= kept->all_settled_next)
         return;
+    for (uint32_t i = 0; i < kept->count && kept->list[i]->from < next; i++)
+        count_unsettled(kept, kept->list[i], share_remove);
     kept->all_settled_next = next;
     while (range_kept_first_with_boards(kept) > 0 && kept->list[0]->through < next)
         remove_at(kept, 0);
-    kept->unsettled_bytes = 0;
-    for (uint32_t i = kept->count; i > 0 && kept->list[i - 1]->from >= next; i--)
-        kept->unsettled_bytes += unsettled_bytes(kept, kept->list[i - 1]);
 }
 
 enum status range_kept_restore(struct range_kept *kept, uint32_t range, struct summary *summary)

@@ -15,8 +15,8 @@
 struct range_kept {
     struct summary **list; /* sorted by epoch; the newest BOARDS_KEPT have boards */
     uint32_t count, capacity;
-    uint64_t all_settled_next; /* first epoch not settled by all ranges */
-    size_t unsettled_bytes;    /* decoded size of the ledgers from that epoch on */
+    uint64_t all_settled_next;     /* first epoch not settled by all ranges */
+    struct ledger_usage unsettled; /* of the ledgers from that epoch on */
 };
 
 /* A zeroed struct is empty. */

@@ -552,11 +552,9 @@ struct summary *const *range_state_kept(const struct range_state *state, uint32_
     return state->kept.list;
 }
 
-/* The open epoch's claims are in no ledger yet, and those of closed epochs are in both counts. */
-size_t range_state_backlog_bytes(const struct range_state *state)
+const struct ledger_usage *range_state_unsettled(const struct range_state *state)
 {
-    const size_t pending = engine_pending(state->engine) * sizeof(struct ledger_claim);
-    return pending > state->kept.unsettled_bytes ? pending : state->kept.unsettled_bytes;
+    return &state->kept.unsettled;
 }
 
 uint64_t range_state_all_settled_next(const struct range_state *state)

@@ -130,8 +130,8 @@ uint64_t range_state_paused(const struct range_state *state);
 struct summary *const *range_state_kept(const struct range_state *state, uint32_t *ret_count,
                                         uint32_t *ret_whole);
 
-/* Returns the memory that unsettled reactions and limited claims take as ledgers. */
-size_t range_state_backlog_bytes(const struct range_state *state);
+/* Returns the memory of the closed epochs' ledgers that not all ranges have settled. */
+const struct ledger_usage *range_state_unsettled(const struct range_state *state);
 
 /* Returns the first epoch not settled by all ranges, according to this range's log. */
 uint64_t range_state_all_settled_next(const struct range_state *state);

@@ -21,6 +21,7 @@ struct caps {
     uint32_t query_looks;     /* records that one step of a query visits; at least one per range */
     uint32_t ledgers_bytes;   /* of all ranges' ledgers on a node */
     uint32_t backlog_bytes;   /* of one range's unsettled ledgers */
+    uint32_t epoch_reactions; /* distinct ones in one range's open epoch */
     uint32_t summary_pulls;   /* requested in one round */
     uint32_t ledger_fills;    /* taken from a local replica in one round */
     uint32_t epoch_work;      /* of closing epochs and merging boards, between two ticks */

@@ -206,7 +206,7 @@ paths:
       description: |
         Replaces the player's ID with another and deletes their name. No other player's rank, receipt or award changes.
         A later request with the old ID counts as a new player. Leaderboards of closed epochs show the player until they
-        expire, after 16 epochs. An unknown player counts as already erased.
+        expire, after 16 epochs. An unknown player counts as already erased, and erasing the new ID changes nothing.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -230,7 +230,9 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: The player has a claim on a limited treasure that is pending until its epoch is settled (`conflict`).
+          description: |
+            The player has a claim on a limited treasure that is pending until its epoch is settled (`conflict`); or,
+            below level 12, the range has no capacity for more erasures (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -553,6 +555,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
+        "409": { $ref: "#/components/responses/CorrectionsFull" }
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
@@ -592,6 +595,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
+        "409": { $ref: "#/components/responses/CorrectionsFull" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
@@ -642,6 +646,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
+        "409": { $ref: "#/components/responses/CorrectionsFull" }
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
@@ -724,11 +729,11 @@ paths:
         "409":
           description: |
             The key was already used with different points (`conflict`); or the player has 64 adjustments, or the range
-            has no capacity for more (`full`).
+            or the organiser has no capacity for more (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+            application/problem+json: { schema: { $ref: "#/components/schemas/CorrectionProblem" } }
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
@@ -769,6 +774,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
+        "409": { $ref: "#/components/responses/CorrectionsFull" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
@@ -815,11 +821,13 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "408": { $ref: "#/components/responses/Timeout" }
         "409":
-          description: The action earned nothing, or is still pending (`nothing_to_void`).
+          description: |
+            The action earned nothing, or is still pending (`nothing_to_void`); or the range or the organiser has no
+            capacity for more corrections (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+            application/problem+json: { schema: { $ref: "#/components/schemas/CorrectionProblem" } }
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
@@ -2801,6 +2809,13 @@ components:
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+    CorrectionsFull:
+      description: |
+        The player's range, or the hunt's organiser, has no capacity for more corrections (`full`). A retry does not
+        help. From level 12, a ban always fits.
+      headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
+      content:
+        application/problem+json: { schema: { $ref: "#/components/schemas/CorrectionProblem" } }
     UnknownPath:
       description: The path does not exist (`unknown_path`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
@@ -3052,6 +3067,13 @@ components:
         why:
           description: The reason for `invalid_name`.
           enum: [too_long, nothing_visible, forbidden_character]
+      unevaluatedProperties: false
+    CorrectionProblem:
+      allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
+      properties:
+        why:
+          description: With `full`, the limit is that of the organiser's token. The admin token is not subject to it.
+          enum: [organiser_limit]
       unevaluatedProperties: false
     HuntProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]

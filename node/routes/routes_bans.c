@@ -79,7 +79,7 @@ static void refuse(struct http_request *request, const struct query_reply *reply
     if (reply->status != STATUS_OK)
         routes_refuse_player_command(request, reply->status);
     else if (reply->done.status == STATUS_FULL)
-        routes_refuse(request, 503, "no_memory", NULL, ROUTES_CORRECTIONS_FULL);
+        routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
     else
         routes_refuse_stale(request);
 }

@@ -61,7 +61,23 @@ static void refuse(const struct pending_correction *pending,
     else if (pending->correction.kind == CORRECTION_ADJUST)
         routes_refuse(request, 409, "full", "key", ROUTES_CORRECTIONS_FULL);
     else
-        routes_refuse(request, 503, "no_memory", NULL, ROUTES_CORRECTIONS_FULL);
+        routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
+}
+
+static void refuse_organiser(struct http_request *request)
+{
+    json_t *members = json_pack("{s:s}", "why", "organiser_limit");
+    http_reply_problem(
+        request,
+        &(struct http_problem){
+            .status = 409,
+            .code = "full",
+            .detail =
+                "this hunt has used up its corrections for this player's range, so a retry will "
+                "not help. You can still ban and erase players; ask the administrator for other "
+                "corrections",
+            .members = members});
+    json_decref(members);
 }
 
 static void write_ban(struct json_text *text, const struct engine_corrected *corrected)
@@ -133,6 +149,8 @@ static void decided(void *context, const struct query_reply *answer)
     else if (pending->request != NULL && answer->status == STATUS_FULL)
         routes_refuse(pending->request, 503, "overloaded", NULL,
                       "too many corrections are pending for this player's range; retry shortly");
+    else if (pending->request != NULL && answer->status == STATUS_TOO_LARGE)
+        refuse_organiser(pending->request);
     else if (pending->request != NULL && answer->status != STATUS_OK)
         routes_refuse_leaderless(pending->request);
     else if (pending->request != NULL && answer->corrected.status != STATUS_OK)

@@ -278,7 +278,7 @@ static void erased(void *context, const struct query_reply *reply)
         routes_refuse(request, 409, "conflict", "player",
                       "the player has a pending claim; retry once its epoch is settled");
     } else if (request != NULL && reply->status == STATUS_OK && done == STATUS_FULL) {
-        routes_refuse(request, 503, "no_memory", NULL, ROUTES_CORRECTIONS_FULL);
+        routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
     } else if (request != NULL) {
         routes_refuse_player_command(request, done);
     }

@@ -86,6 +86,8 @@ STEPS = [
     steps_corrections.claims_are_voided,
     steps_corrections.what_is_wrong_is_refused,
     steps_corrections.older_nodes_hold_it_back,
+    steps_corrections.an_organiser_runs_out_of_corrections,
+    steps_corrections.a_full_range_rejects_bans_only_below_level_12,
     steps_events.all_types_are_told,
     steps_events.pages_follow_each_other,
     steps_events.the_command_tells_them,

@@ -141,6 +141,7 @@ cairn_test(integration_file_worlds_long integration 900 COMMAND sim_files --long
 cairn_sim_test(following)
 cairn_sim_test(forward)
 cairn_sim_test(organisers)
+cairn_sim_test(hunt_shares)
 cairn_sim_test(rerun)
 cairn_sim_test(frozen)
 cairn_sim_test(generate)

@@ -190,8 +190,9 @@ static void capacities_do_not_overflow_up_to_the_highest_player_limit(void **sta
         corrections_raise_capacity(&corrections, players);
         assert_true(corrections.capacity > count);
         assert_true(corrections.text_capacity >= bytes);
-        assert_true(corrections_fit(&corrections, &(struct correction){.kind = CORRECTION_BAN}));
-        assert_true(corrections_fit_erasure(&corrections));
+        assert_true(corrections_fit(&corrections, &(struct correction){.kind = CORRECTION_BAN},
+                                    LEVEL_ERASURE_EVENTS));
+        assert_true(corrections_fit_erasure(&corrections, LEVEL_ERASURE_EVENTS));
     }
     assert_in_range(corrections.reserved, 30000000, PLAYERS_MAX_LIMIT - 1);
     corrections_fini(&corrections);

@@ -156,11 +156,11 @@ static uint32_t fill_corrections(uint32_t number)
     return count;
 }
 
-static void every_player_can_be_erased_when_the_corrections_are_full(void **state)
+static void a_full_range_takes_only_one_erasure_per_player_below_level_12(void **state)
 {
     (void)state;
     enum { PLAYERS = 20, CORRECTIONS = 2 * PLAYERS + 1024 };
-    begin(PLAYERS, RULES_NEWEST);
+    begin(PLAYERS, LEVEL_HUNT_SHARES - 1);
     for (uint32_t number = 0; number < PLAYERS; number++)
         assert_int_equal(enter(number), STATUS_OK);
     assert_int_equal(erase(1, 101), STATUS_OK);
@@ -220,7 +220,7 @@ int main(void)
         cmocka_unit_test(a_miss_counts_for_the_speed_only_where_the_hunt_asks_for_it),
         cmocka_unit_test(the_scan_keeps_the_players_with_the_most_misses),
         cmocka_unit_test(a_ban_by_time_of_joining_goes_on_from_batch_to_batch),
-        cmocka_unit_test(every_player_can_be_erased_when_the_corrections_are_full),
+        cmocka_unit_test(a_full_range_takes_only_one_erasure_per_player_below_level_12),
         cmocka_unit_test(an_erased_id_cannot_join_again_from_level_7),
         cmocka_unit_test(deleting_another_hunt_keeps_erasures_and_misses),
     };

@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "cluster/hunt/given.h"
+#include "cluster/values/levels.h"
 #include "tests/lib/engine_checks.h"
 #include "tests/unit/stage.h"
 
@@ -783,12 +784,12 @@ static struct emoji numbered_emoji(uint32_t number)
     return emoji;
 }
 
-/* An engine sized for 20 players has 80 per-emoji counters in all. */
-static void only_the_total_grows_once_the_emoji_counters_run_out(void **state)
+/* 17 players receive five emoji each, in an engine that has 80 per-emoji counters in all. */
+static void assert_emoji_counters(uint32_t rules, uint32_t counters)
 {
-    (void)state;
     struct play play;
     play_init(&play, 1);
+    (void)engine_raise(play.stage.engine, rules, 0, 0);
     play.stage.definition.emoji_count = 5;
     for (uint32_t i = 0; i < 5; i++)
         play.stage.definition.emoji[i] = numbered_emoji(i);
@@ -805,10 +806,23 @@ static void only_the_total_grows_once_the_emoji_counters_run_out(void **state)
     for (uint8_t player = 0; player < 17; player++) {
         const struct player_id id = stage_player(player);
         const uint32_t kinds = engine_reactions(play.stage.engine, STAGE_HUNT, &id, list);
-        assert_int_equal(kinds, player < 16 ? 5 : 0);
+        assert_int_equal(kinds, counters < 5 ? counters : 5);
+        counters -= kinds;
         assert_int_equal(page_of(&play, player)->reactions, 10);
     }
     play_fini(&play);
+}
+
+static void only_the_total_grows_once_the_emoji_counters_run_out(void **state)
+{
+    (void)state;
+    assert_emoji_counters(LEVEL_HUNT_SHARES - 1, 80);
+}
+
+static void a_hunt_leaves_a_ninth_of_the_emoji_counters(void **state)
+{
+    (void)state;
+    assert_emoji_counters(LEVEL_HUNT_SHARES, 72);
 }
 
 static void a_hunt_counts_up_to_64_emoji_separately(void **state)
@@ -852,12 +866,11 @@ static void the_first_reaction_beyond_the_ledger_is_unavailable(void **state)
     action.kind = ACTION_REACTION;
     action.emoji = FIRE;
     for (uint32_t i = 0; i < GIVEN_MAX; i++) {
-        assert_false(engine_ledger_full(play.stage.engine));
         action.seq = i + 1;
         memcpy(action.to.bytes, &i, sizeof i);
         assert_int_equal(stage_judge(&play.stage, &action).outcome, OUTCOME_REACTED);
     }
-    assert_true(engine_ledger_full(play.stage.engine));
+    assert_int_equal(engine_given(play.stage.engine, NULL, 0), GIVEN_MAX);
     const uint64_t digest = engine_digest(play.stage.engine);
     action.seq = GIVEN_MAX + 1;
     action.emoji = CLAP;
@@ -872,7 +885,6 @@ static void the_first_reaction_beyond_the_ledger_is_unavailable(void **state)
     assert_int_equal(click(&play, 1, GIVEN_MAX + 2, 0).outcome, OUTCOME_PENDING);
 
     next_epoch(&play);
-    assert_false(engine_ledger_full(play.stage.engine));
     action.seq = GIVEN_MAX + 3;
     action.emoji = CLAP;
     assert_int_equal(stage_judge(&play.stage, &action).outcome, OUTCOME_REACTED);
@@ -1115,6 +1127,7 @@ int main(void)
         cmocka_unit_test(a_treasure_is_locked_until_enough_reactions_arrive),
         cmocka_unit_test(reaction_totals_saturate),
         cmocka_unit_test(only_the_total_grows_once_the_emoji_counters_run_out),
+        cmocka_unit_test(a_hunt_leaves_a_ninth_of_the_emoji_counters),
         cmocka_unit_test(a_hunt_counts_up_to_64_emoji_separately),
         cmocka_unit_test(the_first_reaction_beyond_the_ledger_is_unavailable),
         cmocka_unit_test(a_reaction_creates_no_player_when_the_ledger_is_full),

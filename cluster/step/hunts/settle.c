@@ -3,8 +3,10 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "cluster/hunt/engine_capacity.h"
 #include "cluster/hunt/given.h"
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/requests/hunt_shares.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
@@ -66,22 +68,70 @@ static bool note_due(const struct cluster *cluster, uint64_t *due_ms)
     return true;
 }
 
+/* The bytes that one hunt, and all hunts, have or may soon have in a range's unsettled ledgers. */
+struct backlog {
+    uint64_t held, used;
+};
+
+static void add_tally(struct backlog *backlog, const struct share_tally *tally, uint16_t hunt,
+                      size_t unit_bytes)
+{
+    backlog->held += (uint64_t)share_held(tally, hunt) * unit_bytes;
+    backlog->used += (uint64_t)tally->all * unit_bytes;
+}
+
+static struct backlog reactions_backlog(const struct range_replica *local, uint16_t hunt)
+{
+    const size_t bytes = sizeof(struct ledger_reaction);
+    struct backlog backlog = {0};
+    add_tally(&backlog, &range_state_unsettled(local->state)->reaction_bytes, hunt, 1);
+    add_tally(&backlog, engine_open_reactions(range_state_engine(local->state)), hunt, bytes);
+    add_tally(&backlog, &local->actions.reactions, hunt, bytes);
+    return backlog;
+}
+
+/* A ledger omits the claims that cannot win, and keeps those that only this range has settled, so
+ * either count can be the higher. Most claims in flight need no settling, so they count only
+ * against their own hunt. */
+static struct backlog claims_backlog(const struct range_replica *local, uint16_t hunt)
+{
+    const struct engine *engine = range_state_engine(local->state);
+    const size_t bytes = sizeof(struct ledger_claim);
+    struct backlog listed = {0}, pending = {0};
+    add_tally(&listed, &range_state_unsettled(local->state)->claim_bytes, hunt, 1);
+    add_tally(&listed, engine_open_claims(engine), hunt, bytes);
+    add_tally(&pending, engine_pending_claims(engine), hunt, bytes);
+    const uint64_t waiting = share_held(&local->actions.claims, hunt) * bytes;
+    return (struct backlog){
+        .held = waiting + (listed.held > pending.held ? listed.held : pending.held),
+        .used = waiting + (listed.used > pending.used ? listed.used : pending.used),
+    };
+}
+
 bool settle_admits(struct cluster *cluster, const struct range_replica *local,
                    const struct action *action)
 {
     struct settle_progress *settling = &cluster->settling;
+    const uint16_t hunt = action->hunt;
     const bool reaction = action->kind == ACTION_REACTION;
-    /* Reactions are shed first, so that a flood of them cannot block claims. */
-    const size_t limit = (reaction ? 1 : 2) * settling->backlog_bytes_max;
-    if (range_state_backlog_bytes(local->state) < limit ||
-        !engine_needs_settling(range_state_engine(local->state), action))
+    const size_t budget = settling->backlog_bytes_max;
+    const struct backlog reactions = reactions_backlog(local, hunt),
+                         claims = claims_backlog(local, hunt);
+    const struct backlog total = {reactions.held + claims.held, reactions.used + claims.used};
+    /* Reactions get half of the space, so that a flood of them cannot block claims. */
+    const bool fits =
+        hunt_shares_admit(cluster, hunt, total.held, total.used, 2 * budget) &&
+        (!reaction || hunt_shares_admit(cluster, hunt, reactions.held, reactions.used, budget));
+    if (fits || !engine_needs_settling(range_state_engine(local->state), action))
         return true;
+    const struct hunt *known = system_state_hunt(cluster->system, hunt);
     if (note_due(cluster, &settling->backlog_note_ms[reaction]))
         cluster_note(cluster, NOTE_WARNING,
-                     "range %u rejects %s: %zu KiB are awaiting settlement, which needs a leader "
-                     "for every range",
+                     "range %u rejects %s: %llu KiB are awaiting settlement, which needs a leader "
+                     "for every range; %llu KiB belong to hunt %s",
                      local->replica.number, reaction ? "reactions" : "claims of limited treasures",
-                     range_state_backlog_bytes(local->state) >> 10);
+                     (unsigned long long)(total.used >> 10), (unsigned long long)(total.held >> 10),
+                     known != NULL ? known->name.text : "?");
     return false;
 }
 

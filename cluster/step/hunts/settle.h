@@ -42,7 +42,8 @@ void settle_tick(struct cluster *cluster);
 void settle_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* Backpressure on a range's leader. Returns false if the action must be rejected as unavailable, as
- * it would add to unsettled ledgers that exceed their budget (twice the budget for a claim). */
+ * it would add to the unsettled ledgers beyond its hunt's share. Reactions may fill the budget, and
+ * the ledgers as a whole twice the budget. */
 bool settle_admits(struct cluster *cluster, const struct range_replica *local,
                    const struct action *action);
 

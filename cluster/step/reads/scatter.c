@@ -6,6 +6,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/step/reads/gather.h"
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/requests/hunt_shares.h"
 #include "cluster/step/requests/leaders.h"
 #include "cluster/step/requests/leader_retry.h"
 #include "cluster/step/nodes/membership.h"
@@ -316,12 +317,21 @@ static bool open_view(const struct cluster *cluster, const struct query *query,
            query->kind == QUERY_EVENTS;
 }
 
+static bool has_space(const struct cluster *cluster, uint16_t hunt)
+{
+    uint32_t held = 0;
+    for (const struct scatter *open = cluster->scatters.open; open != NULL; open = open->next)
+        held += open->query.hunt == hunt;
+    return hunt_shares_admit(cluster, hunt, held, cluster->scatters.count,
+                             caps_or(cluster->config.caps.queries, SCATTERS_MAX));
+}
+
 static enum status open_scatter(struct cluster *cluster, const struct query *query,
                                 struct scatter **ret_scatter)
 {
     struct scatters *scatters = &cluster->scatters;
     struct board_view view = {0};
-    if (scatters->count == caps_or(cluster->config.caps.queries, SCATTERS_MAX))
+    if (!has_space(cluster, query->hunt))
         return STATUS_FULL;
     if (!open_view(cluster, query, &view))
         return STATUS_NOT_FOUND;

@@ -23,9 +23,10 @@ static uint64_t definitions_bytes(const struct cluster *cluster)
 static uint64_t players_bytes(struct range_state *state)
 {
     const struct engine *engine = range_state_engine(state);
+    const struct ledger_usage *ledgers = range_state_unsettled(state);
     return (uint64_t)engine_players(engine) * engine_bytes_per_player(engine) +
            (uint64_t)engine_receipts(engine) * engine_bytes_per_receipt() +
-           range_state_backlog_bytes(state);
+           ledgers->claim_bytes.all + ledgers->reaction_bytes.all;
 }
 
 /* Lists the ranges that this node leads. */

@@ -3,6 +3,7 @@ cairn_sources(cairn_cluster
     corrections.c
     forward.c
     hunt_numbers.c
+    hunt_shares.c
     join_quota.c
     leader_retry.c
     leaders.c

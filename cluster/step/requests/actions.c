@@ -10,6 +10,7 @@
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/forward.h"
+#include "cluster/step/requests/hunt_shares.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
@@ -84,7 +85,13 @@ static void spell_emoji(const struct range_replica *local, struct action *action
         action->emoji = *alike;
 }
 
-static void batch_add(struct batch *batch, const struct action *action, struct origin origin)
+static struct share_tally *tally_of(struct range_actions *actions, const struct origin *origin)
+{
+    return origin->reacts ? &actions->reactions : &actions->claims;
+}
+
+static void batch_add(struct range_actions *actions, struct batch *batch,
+                      const struct action *action, struct origin origin)
 {
     struct writer writer;
     writer_init(&writer, batch->bytes + batch->used, batch->capacity - batch->used);
@@ -92,8 +99,21 @@ static void batch_add(struct batch *batch, const struct action *action, struct o
     CHECK(writer_ok(&writer));
     batch->used += writer.used;
     origin.generation = action->generation;
+    origin.hunt = (uint8_t)(action->hunt < HUNTS_MAX ? action->hunt : HUNTS_MAX);
+    origin.reacts = action->kind == ACTION_REACTION;
+    if (origin.hunt < HUNTS_MAX)
+        share_add(tally_of(actions, &origin), origin.hunt, 1);
     batch->origins[batch->count] = origin;
     batch->count++;
+}
+
+/* Stops counting actions that are neither batched nor in flight any more. */
+static void release(struct range_actions *actions, const struct origin *origins, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (origins[i].hunt < HUNTS_MAX)
+            share_remove(tally_of(actions, &origins[i]), origins[i].hunt, 1);
+    }
 }
 
 static uint32_t range_of(const struct cluster *cluster, const struct action *action)
@@ -135,11 +155,10 @@ static bool refuse(struct cluster *cluster, const struct range_replica *local,
             *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return true;
     }
-    enum outcome outcome = OUTCOME_NONE;
-    if (!engine_has_capacity(engine, action->hunt, &action->player))
-        outcome = OUTCOME_FULL;
-    else if ((action->kind == ACTION_REACTION && engine_ledger_full(engine)) ||
-             !settle_admits(cluster, local, action))
+    enum outcome outcome = engine_has_capacity(engine, action->hunt, &action->player)
+                               ? hunt_shares_check_action(cluster, local, action)
+                               : OUTCOME_FULL;
+    if (outcome == OUTCOME_NONE && !settle_admits(cluster, local, action))
         outcome = OUTCOME_UNAVAILABLE;
     if (outcome == OUTCOME_NONE)
         return false;
@@ -194,7 +213,7 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
         batch->term = group_term(local->replica.group);
         worklists_touch(cluster, range);
     }
-    batch_add(batch, &logged, origin);
+    batch_add(actions, batch, &logged, origin);
     return TAKEN;
 }
 
@@ -360,6 +379,7 @@ static struct flight *pop_flight(struct cluster *cluster, struct range_replica *
     if (actions->flights == NULL)
         actions->flights_end = &actions->flights;
     actions->in_flight -= flight->count;
+    release(actions, flight->origins, flight->count);
     cluster->worklists.in_flight -= flight->count;
     return flight;
 }
@@ -387,8 +407,7 @@ void actions_applied(struct cluster *cluster, struct range_replica *local, uint6
 }
 
 /* Abandons the actions that were batched but never proposed. */
-static void drop_batch(struct cluster *cluster, const struct range_replica *local,
-                       struct batch *batch)
+static void drop_batch(struct cluster *cluster, struct range_replica *local, struct batch *batch)
 {
     if (batch->count == 0 || !cluster_has_capacity(cluster))
         return;
@@ -400,6 +419,7 @@ static void drop_batch(struct cluster *cluster, const struct range_replica *loca
         .used = batch->used,
     };
     abandon(cluster, local, &flight);
+    release(&local->actions, batch->origins, batch->count);
     batch->count = 0;
     batch->used = 0;
 }

@@ -13,6 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cluster/base/share.h"
 #include "cluster/base/status.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/values/action.h"
@@ -28,7 +29,9 @@ struct origin {
     uint64_t token;      /* the request's token, or the forwarder's id for the action */
     uint32_t place;      /* the index in the request */
     uint16_t generation; /* in a batch: of the player's token, which the log does not hold */
-    bool in_doubt;       /* local: another copy may have been judged, or may still be (forward.h) */
+    uint8_t hunt;        /* in a batch: the action's, or HUNTS_MAX if no hunt can have its number */
+    bool reacts : 1;     /* in a batch: it is a reaction */
+    bool in_doubt : 1;   /* local: another copy may have been judged, or may still be (forward.h) */
 };
 
 /* The actions collected for the next entry. */
@@ -58,7 +61,8 @@ bool flight_may_commit(const struct flight *flight);
 struct range_actions {
     struct batch batch, unknown_tokens;
     struct flight *flights, **flights_end;
-    uint32_t in_flight; /* actions in flights */
+    uint32_t in_flight;                   /* actions in flights */
+    struct share_tally claims, reactions; /* batched or in flight */
 };
 
 void actions_init(struct range_actions *actions);

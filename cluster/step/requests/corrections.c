@@ -3,7 +3,10 @@
 #include <stdlib.h>
 
 #include "cluster/base/hash.h"
+#include "cluster/hunt/corrections.h"
+#include "cluster/step/requests/hunt_shares.h"
 #include "cluster/step/requests/join_quota.h"
+#include "cluster/step/requests/player_commands.h"
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/reads/query.h"
@@ -77,6 +80,59 @@ static struct range_replica *led_replica(const struct cluster *cluster,
                : NULL;
 }
 
+/* A range's waiting corrections, relative to a new one. */
+struct corrections_queue {
+    uint32_t count, cost;
+    uint32_t own_count, own_cost; /* of the same hunt */
+    bool has_player;
+};
+
+static struct corrections_queue survey(const struct range_replica *local,
+                                       const struct correction *correction)
+{
+    struct corrections_queue queue = {0};
+    for (const struct waiter *waiter = local->waiters; waiter != NULL; waiter = waiter->next) {
+        if (waiter->kind != WAITER_CORRECTION)
+            continue;
+        const struct correction *other = &((const struct waiting_correction *)waiter)->correction;
+        const uint32_t cost = corrections_cost(other);
+        queue.count++;
+        queue.cost += cost;
+        if (other->hunt != correction->hunt)
+            continue;
+        queue.own_count++;
+        queue.own_cost += cost;
+        queue.has_player |= player_id_equal(&other->player, &correction->player);
+    }
+    return queue;
+}
+
+/* A retry stores nothing, unless something in flight, such as a bulk ban, undoes its effect first.
+ */
+static bool is_retry(const struct cluster *cluster, const struct range_replica *local,
+                     const struct correction *correction, const struct corrections_queue *queue)
+{
+    return !queue->has_player &&
+           (correction->kind != CORRECTION_UNBAN ||
+            player_commands_pending(cluster, correction->hunt) == 0) &&
+           engine_correction_in_effect(range_state_engine(local->state), correction);
+}
+
+static enum status admit(const struct cluster *cluster, const struct range_replica *local,
+                         const struct correction *correction)
+{
+    const uint16_t hunt = correction->hunt;
+    const struct corrections_queue queue = survey(local, correction);
+    if (!hunt_shares_admit(cluster, hunt, queue.own_count, queue.count, CORRECTIONS_WAITING_MAX))
+        return STATUS_FULL;
+    if (correction->reason.role != AUTHOR_ORGANISER || correction->kind == CORRECTION_BAN ||
+        hunt_shares_admit_correction(local, hunt, queue.own_cost, queue.cost) ||
+        is_retry(cluster, local, correction, &queue))
+        return STATUS_OK;
+    /* The waiting corrections may store nothing, so only stored ones make the rejection final. */
+    return hunt_shares_admit_correction(local, hunt, 0, 0) ? STATUS_FULL : STATUS_TOO_LARGE;
+}
+
 void corrections_take(struct cluster *cluster, const struct cluster_event *event)
 {
     struct range_replica *local = led_replica(cluster, event->correct.correction);
@@ -85,11 +141,10 @@ void corrections_take(struct cluster *cluster, const struct cluster_event *event
                      local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
         return;
     }
-    const uint32_t count = proposals_waiting(local, WAITER_CORRECTION);
-    struct waiting_correction *waiting =
-        count < CORRECTIONS_WAITING_MAX ? malloc(sizeof *waiting) : NULL;
+    const enum status status = admit(cluster, local, event->correct.correction);
+    struct waiting_correction *waiting = status == STATUS_OK ? malloc(sizeof *waiting) : NULL;
     if (waiting == NULL) {
-        query_reject(cluster, event->correct.token, STATUS_FULL);
+        query_reject(cluster, event->correct.token, status != STATUS_OK ? status : STATUS_FULL);
         return;
     }
     *waiting = (struct waiting_correction){

@@ -12,9 +12,11 @@ struct cluster_event;
 struct range_replica;
 struct waiter;
 
-/* Per range. Further corrections get STATUS_FULL. */
+/* Per range. Corrections beyond their hunt's share get STATUS_FULL. */
 #define CORRECTIONS_WAITING_MAX 1000
 
+/* Rejects an organiser's correction with STATUS_TOO_LARGE if the hunt has used up its corrections
+ * in this range (hunt_shares.h). */
 void corrections_take(struct cluster *cluster, const struct cluster_event *event);
 
 /* Proposes the corrections that had to wait. */

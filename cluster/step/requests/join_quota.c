@@ -4,6 +4,7 @@
 #include "cluster/base/share.h"
 #include "cluster/hunt_numbers.h"
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/requests/hunt_shares.h"
 #include "cluster/step/state.h"
 #include "cluster/step/nodes/system.h"
 
@@ -120,23 +121,13 @@ enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica 
     return JOIN_QUOTA_PENDING;
 }
 
-static bool has_other_hunts(const struct system_state *system, const struct hunt *hunt)
-{
-    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
-        const struct hunt *other = system_state_hunt(system, (uint16_t)i);
-        if (other != NULL && other != hunt && other->ended_from == 0)
-            return true;
-    }
-    return false;
-}
-
 /* Returns how many may join by the share rule. Only an administrator's `join.max` overrides it. */
 static uint32_t count_unreserved(const struct cluster *cluster, const struct range_replica *local,
                                  const struct hunt *hunt)
 {
     const struct entrance *entrance = hunt_entrance(hunt);
     if (entrance == NULL || (entrance->max != 0 && hunt->organiser.players_max == 0) ||
-        !has_other_hunts(cluster->system, hunt))
+        !hunt_shares_contended(cluster, hunt->number))
         return UINT32_MAX;
     const struct engine *engine = range_state_engine(local->state);
     const uint64_t left = SHARE_RATIO * (uint64_t)engine_players_left(engine);

@@ -7,6 +7,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/step/nodes/membership.h"
+#include "cluster/step/requests/hunt_shares.h"
 #include "cluster/step/requests/join_quota.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/leaders.h"
@@ -15,7 +16,7 @@
 #include "cluster/step/requests/proposals.h"
 #include "cluster/step/state.h"
 
-/* The limit on pending commands. Further ones are rejected at once. */
+/* The limit on pending commands. Those beyond their hunt's share are rejected at once. */
 #define PLAYER_COMMANDS_MAX 256
 
 struct waiting_player_command {
@@ -134,6 +135,38 @@ static const enum status rejections[] = {
     [JOIN_QUOTA_RESERVED] = STATUS_FULL,
 };
 
+static bool erasure_in_flight(const struct cluster *cluster, const struct player_command *command)
+{
+    const struct waiting_player_command *other = cluster->player_commands.first;
+    while (other != NULL && !(other->command.kind == RECORD_ERASE && other->proposal.index != 0 &&
+                              other->command.hunt == command->hunt &&
+                              player_id_equal(&other->command.player, &command->player)))
+        other = other->next;
+    return other != NULL;
+}
+
+/* A claim or a name that follows its player's erasure in the log creates a new player with the old
+ * id, outside `join.max`. If that player could get a token or be erased in the same way, an
+ * organiser could create players without end. Returns true if the command waits or has been
+ * finished. */
+static bool protects_quota(struct cluster *cluster, const struct engine *engine,
+                           struct waiting_player_command *waiting)
+{
+    const struct player_command *command = &waiting->command;
+    if (!hunt_shares_has_organiser(cluster, command->hunt))
+        return false;
+    if (erasure_in_flight(cluster, command))
+        return true;
+    const bool revives = (command->kind == RECORD_NAME || command->kind == RECORD_RENEW) &&
+                         command->generation == 0 &&
+                         engine_was_erased(engine, command->hunt, &command->player);
+    if (revives)
+        finish(cluster, waiting,
+               &(struct player_command_result){
+                   .status = command->kind == RECORD_NAME ? STATUS_INVALID : STATUS_NOT_FOUND});
+    return revives;
+}
+
 /* Returns true if the command may be proposed. Otherwise it keeps waiting or has been finished. */
 static bool may_log(struct cluster *cluster, struct range_replica *local,
                     struct waiting_player_command *waiting)
@@ -147,6 +180,14 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_NOT_LEADER});
         return false;
     }
+    /* Every erasure is stored, so erasing the same player again must log nothing. */
+    if (command->kind == RECORD_ERASE &&
+        engine_is_replacement(engine, command->hunt, &command->player)) {
+        finish(cluster, waiting, &(struct player_command_result){.status = STATUS_OK});
+        return false;
+    }
+    if (protects_quota(cluster, engine, waiting))
+        return false;
     enum join_quota quota = JOIN_QUOTA_GRANTED;
     if (command->kind == RECORD_ENTER)
         quota =
@@ -320,12 +361,22 @@ static uint32_t range_of(const struct cluster *cluster, const struct player_comm
     return hash_range(hash_player(&command->player), cluster_settings(cluster)->ranges);
 }
 
+uint32_t player_commands_pending(const struct cluster *cluster, uint16_t hunt)
+{
+    uint32_t count = 0;
+    const struct waiting_player_command *waiting = cluster->player_commands.first;
+    for (; waiting != NULL; waiting = waiting->next)
+        count += waiting->command.hunt == hunt;
+    return count;
+}
+
 /* Returns NULL if too many are pending, or if out of memory. */
 static struct waiting_player_command *add(struct cluster *cluster,
                                           const struct player_command *command)
 {
-    if (cluster->player_commands.count >=
-        caps_or(cluster->config.caps.player_commands, PLAYER_COMMANDS_MAX))
+    if (!hunt_shares_admit(cluster, command->hunt, player_commands_pending(cluster, command->hunt),
+                           cluster->player_commands.count,
+                           caps_or(cluster->config.caps.player_commands, PLAYER_COMMANDS_MAX)))
         return NULL;
     struct waiting_player_command *waiting = calloc(1, sizeof *waiting);
     if (waiting == NULL)

@@ -43,4 +43,7 @@ void player_commands_applied(struct cluster *cluster, const struct range_replica
 void player_commands_tick(struct cluster *cluster);
 void player_commands_free(struct cluster *cluster);
 
+/* Returns the number of the hunt's commands on this node. */
+uint32_t player_commands_pending(const struct cluster *cluster, uint16_t hunt);
+
 #endif

@@ -2,9 +2,11 @@
 
 import json
 
-from asking import BACKEND, GZIP, JSON, SIMPLE, TOKEN, YAML, claim, expect, player
-from node import wait_until
+from asking import BACKEND, GZIP, JSON, SIMPLE, TOKEN, YAML, claim, expect, now_ms, player
+from node import Node, send, wait_until
+from steps_teams import bearer
 
+LONGEST_TEXTS = {"reason": "x" * 200, "by": "\U0001F525" * 40}
 PLAYERS = "/v1/hunts/hand/players/"
 PATHS = [("PUT", "/ban"), ("DELETE", "/ban"), ("PUT", "/adjustments/dog"),
          ("DELETE", "/adjustments/dog"), ("PUT", "/actions/1/void")]
@@ -101,3 +103,43 @@ def older_nodes_hold_it_back(contract):
     for method, path in PATHS:
         said = b'{"points":1}' if path.startswith("/adj") and method == "PUT" else b"{}"
         contract.refused(method, PLAYERS + player(1) + path, 501, "not_supported", [JSON], said, node)
+
+
+def ban_until_refused(contract, target, headers, node):
+    """Bans with a long reason and unbans in turn. Returns how many of both succeeded."""
+    body = json.dumps(LONGEST_TEXTS).encode()
+    for count in range(1000):
+        if send(node, "DELETE" if count % 2 else "PUT", target, [JSON, *headers], body).status != 200:
+            return count
+    raise AssertionError("the corrections have no limit")
+
+
+def an_organiser_runs_out_of_corrections(contract):
+    with Node(ranges=1) as node:
+        contract.put(SIMPLE % ("hand", "join: { code: HAFEN, max: 1 }\n"), node)
+        issued = contract.ask("PUT", "/v1/hunts/hand/organiser", 200, [JSON], b'{"players_max":1}', node)
+        organiser = bearer(issued.value["token"])
+        expect(contract.outcome("hand", claim(1, 1, 0), node=node), "found")
+        target = PLAYERS + player(1)
+        order(contract, "PUT", target + "/adjustments/cat", said={"points": 1}, node=node)
+        # Of 128 + 32 units, each request takes 6. The ban that exceeds them passes.
+        expect(ban_until_refused(contract, target + "/ban", [organiser], node), 27)
+        for method, path in (("DELETE", "/ban"), ("PUT", "/adjustments/dog"), ("DELETE", "/adjustments/cat"),
+                             ("PUT", "/actions/1/void")):
+            said = b'{"points":1}' if "dog" in path else b"{}"
+            problem = contract.ask(method, target + path, 409, [JSON, organiser], said, node).value
+            expect((problem["code"], problem["why"]), ("full", "organiser_limit"))
+            contract.ask(method, target + path, 200, [JSON], said, node)
+        contract.ask("DELETE", target, 200, [organiser], node=node)
+
+
+def a_full_range_rejects_bans_only_below_level_12(contract):
+    period = json.dumps({"joined_from_ms": 0, "joined_to_ms": 2 * now_ms(), **LONGEST_TEXTS})
+    for level, status in ((11, 409), (None, 200)):
+        with Node(ranges=1, players_max=10, level=level) as node:
+            contract.put(SIMPLE % ("hand", ""), node)
+            for number in (1, 2, 3):
+                expect(contract.outcome("hand", claim(number, 1, 0), node=node), "found")
+            ban_until_refused(contract, PLAYERS + player(1) + "/ban", [], node)
+            order(contract, "PUT", PLAYERS + player(2) + "/ban", status, LONGEST_TEXTS, node)
+            contract.ask("POST", "/v1/hunts/hand/bans", status, [JSON], period.encode(), node)

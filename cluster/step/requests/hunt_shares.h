@@ -1,0 +1,50 @@
+/* cluster/step/requests/hunt_shares.h -- The bounds on what one hunt may take of a range's tables.
+ *
+ * A range's leader checks them before it proposes, and counts what it has in flight. They are not
+ * part of the log's meaning, so they hold at every level.
+ *
+ *   finds        the share rule (base/share.h) in hunts with `join`, whose players are not trusted.
+ *                With an organiser, also a number for each of the hunt's players in the range
+ *   corrections  likewise, for those made with an organiser's token. Bans always pass
+ *   reactions    the share rule on the open epoch's GIVEN_MAX
+ *
+ * Finds and corrections stay until their hunt is deleted, so a hunt with an organiser leaves space
+ * for other hunts even before there are any. */
+#ifndef CAIRN_CLUSTER_STEP_REQUESTS_HUNT_SHARES_H
+#define CAIRN_CLUSTER_STEP_REQUESTS_HUNT_SHARES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cluster/values/action.h"
+
+struct cluster;
+struct range_replica;
+
+/* Per range: the base, and more for each of the hunt's players there. */
+#define ORGANISER_FINDS_BASE             1024
+#define ORGANISER_FINDS_PER_PLAYER       1024
+#define ORGANISER_CORRECTIONS_BASE       128
+#define ORGANISER_CORRECTIONS_PER_PLAYER 32
+
+/* Returns true if a hunt other than this one exists. */
+bool hunt_shares_contended(const struct cluster *cluster, uint16_t hunt);
+
+bool hunt_shares_has_organiser(const struct cluster *cluster, uint16_t hunt);
+
+/* The share rule, for a table that empties by itself: a hunt that is alone may fill it. */
+bool hunt_shares_admit(const struct cluster *cluster, uint16_t hunt, uint64_t held, uint64_t used,
+                       uint64_t capacity);
+
+/* Returns the outcome with which the action must be rejected, or OUTCOME_NONE. A retry of a judged
+ * action always passes. */
+enum outcome hunt_shares_check_action(const struct cluster *cluster,
+                                      const struct range_replica *local,
+                                      const struct action *action);
+
+/* Returns true if the hunt's organiser may make another correction in this range. `own` and `all`
+ * are the costs (corrections_cost) of the hunt's, and of all hunts', corrections in flight. */
+bool hunt_shares_admit_correction(const struct range_replica *local, uint16_t hunt, uint32_t own,
+                                  uint32_t all);
+
+#endif
