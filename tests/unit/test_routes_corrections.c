@@ -201,12 +201,14 @@ static void corrections_are_listed(void **state)
     change(stage, "PUT", PLAYERS PLAYER "/actions/1/void", "{\"reason\":\"fence\"}");
     get(stage, done);
     assert_true(has("no-store"));
-    assert_says("[{\"type\":\"banned\",\"reason\":\"two phones\",\"by\":\"desk\",\"range\":");
-    assert_says("{\"type\":\"unbanned\",\"range\":");
-    assert_says("\"key\":\"dog\",\"points\":20,\"withdrawn\":true,\"range\":");
-    assert_says("\"key\":\"dog\",\"points\":-20,\"range\":");
+    assert_says("[{\"type\":\"banned\",\"reason\":\"two "
+                "phones\",\"by\":\"desk\",\"role\":\"administrator\",\"range\":");
+    assert_says("{\"type\":\"unbanned\",\"role\":\"administrator\",\"range\":");
+    assert_says(
+        "\"key\":\"dog\",\"points\":20,\"withdrawn\":true,\"role\":\"administrator\",\"range\":");
+    assert_says("\"key\":\"dog\",\"points\":-20,\"role\":\"administrator\",\"range\":");
     assert_says("{\"type\":\"voided\",\"seq\":\"1\",\"treasure\":\"gate\",\"points\":-10,"
-                "\"reason\":\"fence\",\"range\":");
+                "\"reason\":\"fence\",\"role\":\"administrator\",\"range\":");
     assert_null(strstr(reply.body, "\"log_index\":\"0\""));
 }
 
