@@ -76,6 +76,7 @@ foreach(name IN ITEMS against backup backup_command capacity clients codes descr
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS ${all_programs})
 endforeach()
 
+cairn_python_test(integration_rerun integration 240 integration/test_rerun.py NEEDS ${all_programs})
 cairn_python_test(integration_replay_routes integration 240 integration/test_replay_routes.py NEEDS ${all_programs})
 cairn_python_test(integration_busy_event integration 240 integration/test_busy_event.py NEEDS cairnd)
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
