@@ -312,6 +312,7 @@ bool engine_name_at(const struct engine *engine, uint32_t slot, struct player_na
 
 struct engine_entry {
     struct player_name name; /* used if the player has none, and may set one; "": none */
+    bool own;                /* the player has requested it, and so chosen the name */
     uint32_t places;         /* the limit on engine_places_used() */
     uint64_t hlc;
 };

@@ -50,8 +50,8 @@ struct player *engine_add_player(struct engine *engine, uint16_t hunt,
                                  const struct player_id *player, uint64_t hlc);
 
 /* Sets or, with "", removes the name of a player, and notes the change on the board. */
-void engine_set_name(struct engine *engine, const struct player *player,
-                     const struct player_name *name);
+void engine_set_name(struct engine *engine, struct player *player, const struct player_name *name,
+                     bool own);
 
 /* Returns the index of the first of `count` records whose stamp is at least `from`. The records are
  * sorted by stamp and `stride` bytes apart; `stamp` points to the first one's. */

@@ -1,10 +1,14 @@
 /* Player names. */
+#include <string.h>
+
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
-void engine_set_name(struct engine *engine, const struct player *player,
-                     const struct player_name *name)
+void engine_set_name(struct engine *engine, struct player *player, const struct player_name *name,
+                     bool own)
 {
+    players_touch(&engine->players, player);
+    player->own_name = own;
     names_set(&engine->names, players_slot(&engine->players, player), name);
     board_renamed(engine_hunt(engine, player->hunt)->board);
 }
@@ -23,8 +27,7 @@ enum status engine_name_player(struct engine *engine, uint16_t hunt, const struc
         named = engine_add_player(engine, hunt, player, hlc);
     if (named->erased)
         return STATUS_INVALID;
-    engine_set_name(engine, named, name);
-    players_touch(&engine->players, named);
+    engine_set_name(engine, named, name, false);
     named->name_locked = engine->rules >= LEVEL_FAIR_PLAY && name->text[0] == '\0';
     return STATUS_OK;
 }
@@ -32,7 +35,7 @@ enum status engine_name_player(struct engine *engine, uint16_t hunt, const struc
 enum status engine_name_self(struct engine *engine, uint16_t hunt, const struct player_id *player,
                              const struct player_name *name)
 {
-    const struct player *named = players_find(&engine->players, hunt, player);
+    struct player *named = players_find(&engine->players, hunt, player);
     if (named == NULL)
         return STATUS_CONFLICT; /* erased after the leader had checked the token */
     if (named->erased)
@@ -41,7 +44,11 @@ enum status engine_name_self(struct engine *engine, uint16_t hunt, const struct 
         return STATUS_FORBIDDEN;
     if (named->name_locked)
         return STATUS_LOCKED;
-    engine_set_name(engine, named, name);
+    /* A team that submits the name that it was given has not chosen it. */
+    struct player_name before;
+    (void)names_get(&engine->names, players_slot(&engine->players, named), &before);
+    const bool own = named->own_name || strcmp(before.text, name->text) != 0;
+    engine_set_name(engine, named, name, own && engine->rules >= LEVEL_OWN_NAMES);
     return STATUS_OK;
 }
 

@@ -185,6 +185,16 @@ static bool take_player_name(struct reader *reader, struct names *names, uint32_
     return true;
 }
 
+static bool take_name(struct engine_restore *restore, struct reader *reader, struct player *player)
+{
+    struct engine *engine = restore->engine;
+    struct reader marked = *reader;
+    player->own_name = restore->rules >= LEVEL_OWN_NAMES && take_u8(&marked) == 0;
+    if (player->own_name)
+        *reader = marked;
+    return take_player_name(reader, &engine->names, players_slot(&engine->players, player));
+}
+
 static bool take_tag(struct reader *reader, struct names *tags, uint32_t slot)
 {
     struct player_name text;
@@ -231,7 +241,7 @@ static bool take_player(struct engine_restore *restore, struct reader *reader)
     struct player *player = players_add(players, hunt, &id);
     const uint32_t slot = players_slot(players, player);
     return take_record(reader, player, flags) && take_taps(reader, players, player) &&
-           ((flags & FLAG_NAME) == 0 || take_player_name(reader, &engine->names, slot)) &&
+           ((flags & FLAG_NAME) == 0 || take_name(restore, reader, player)) &&
            ((flags & FLAG_TOKEN) == 0 ||
             take_generation(reader, engine_hunt(engine, hunt), player)) &&
            ((flags & FLAG_TAG) == 0 || take_tag(reader, &engine->tags, slot)) &&

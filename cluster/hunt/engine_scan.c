@@ -167,7 +167,7 @@ void engine_read_holder(const struct engine *engine, uint32_t at, uint64_t befor
     ret_holder->misses = engine->players.misses[at].places;
     ret_holder->wrong_codes = engine->players.misses[at].codes;
     ret_holder->name = (struct player_name){0};
-    (void)engine_name_at(engine, at, &ret_holder->name);
+    ret_holder->own_name = engine_name_at(engine, at, &ret_holder->name) && player->own_name;
     ret_holder->score = engine_score_before(engine, player->hunt, &player->id, before);
     ret_holder->found = list_marked(&found, ret_holder->treasures);
     ret_holder->won = list_marked(&won, ret_holder->treasures + ret_holder->found);

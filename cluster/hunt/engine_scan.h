@@ -41,6 +41,7 @@ void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t tre
 struct engine_holder {
     struct player_id player;
     struct player_name name; /* the current name; "": none */
+    bool own_name;           /* the player chose it */
     int64_t score;
     uint64_t joined;              /* the stamp of the first action */
     uint32_t misses, wrong_codes; /* the current counts */

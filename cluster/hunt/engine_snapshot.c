@@ -7,7 +7,7 @@
 
 /* Elements per block: the largest power of two that fits even if all have the maximum size. */
 static const uint32_t block_elements[ENGINE_LISTS] = {
-    [ENGINE_PLAYERS] = 256,      /* of at most 878 bytes */
+    [ENGINE_PLAYERS] = 256,      /* of at most 879 bytes */
     [ENGINE_RECEIPTS] = 4096,    /* 43 */
     [ENGINE_CLAIMS] = 16384,     /* 12 */
     [ENGINE_AWARDS] = 8192,      /* 20 */
@@ -236,6 +236,9 @@ static void put_player(const struct engine *engine, struct writer *writer, uint3
     put_window(writer, &player->window);
     const struct cut *taps = &engine->players.taps.cut;
     put_taps(writer, player->taps != 0 ? cut_at(taps, player->taps - 1) : NULL);
+    /* The flags are used up, so an empty name precedes one that the player chose. */
+    if (named && player->own_name)
+        put_string(writer, "");
     if (named)
         put_string(writer, name.text);
     if (player->generation != 0)

@@ -44,7 +44,7 @@ enum status engine_enter_player(struct engine *engine, uint16_t hunt, const stru
     struct player_name name;
     if (entry->name.text[0] != '\0' && may_name_self(engine, player) &&
         !names_get(&engine->names, slot, &name))
-        engine_set_name(engine, player, &entry->name);
+        engine_set_name(engine, player, &entry->name, entry->own);
     return STATUS_OK;
 }
 

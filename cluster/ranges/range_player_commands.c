@@ -40,7 +40,8 @@ static enum status enter_player(struct engine *engine, const struct record *reco
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    struct engine_entry entry = {.places = take_u32(&reader), .hlc = hlc};
+    struct engine_entry entry = {
+        .places = take_u32(&reader), .hlc = hlc, .own = record->kind == RECORD_OWN_ENTER};
     const size_t bytes = reader_left(&reader);
     const uint8_t *text = take_bytes(&reader, bytes);
     if (!reader_ok(&reader) || player_name_set(&entry.name, text, bytes) != STATUS_OK)
@@ -68,6 +69,7 @@ static enum status apply(struct engine *engine, const struct record *record,
     case RECORD_ERASE:
         return erase_player(engine, record, moment, ranges);
     case RECORD_ENTER:
+    case RECORD_OWN_ENTER:
         return enter_player(engine, record, moment->hlc);
     case RECORD_RENEW:
         return renew_token(engine, record);

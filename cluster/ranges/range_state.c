@@ -465,6 +465,7 @@ static enum status apply_record(struct range_state *state, const struct range_po
     case RECORD_NAME:
     case RECORD_ERASE:
     case RECORD_ENTER:
+    case RECORD_OWN_ENTER:
     case RECORD_RENEW:
     case RECORD_OWN_NAME:
     case RECORD_BAN_JOINED:

@@ -86,5 +86,6 @@
 #define LEVEL_ROLES           12 /* corrections record their author's role */
 #define LEVEL_USAGE           12 /* ranges report what each hunt uses */
 #define LEVEL_LATE_JOINS      12 /* a player's claims cannot predate their join */
+#define LEVEL_OWN_NAMES       12 /* ranges record which names the players chose themselves */
 
 #endif

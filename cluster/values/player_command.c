@@ -14,6 +14,8 @@ uint32_t player_command_level(enum record_kind kind)
 {
     if (kind == RECORD_BAN_JOINED)
         return LEVEL_JOIN_CONTROL;
+    if (kind == RECORD_OWN_ENTER)
+        return LEVEL_OWN_NAMES;
     return kind == RECORD_ENTER || kind == RECORD_RENEW ? LEVEL_TOKENS : LEVEL_PLAYER_COMMANDS;
 }
 

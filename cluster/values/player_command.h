@@ -7,7 +7,8 @@
  *    ERASE       anonymises the player (engine_erase_player): a 16-byte replacement id, then
  *                optionally the 16-byte tag, their permanent pseudonym in the proof of winners
  *    ENTER       joins the hunt (engine_enter_player): u32 the range's join quota, filled in by
- *                its leader, then an optional name
+ *                its leader, then an optional name. Unless it is `by_admin`, it is proposed as
+ *                OWN_ENTER, from LEVEL_OWN_NAMES
  *    RENEW       replaces the player's token (engine_renew_token): u16 generation, which is only
  *                raised. The node that took the request sends 0 to read it, then sends that plus
  *                1. Each step carries an absolute value, so a duplicate changes nothing.

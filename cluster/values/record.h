@@ -57,9 +57,10 @@ enum record_kind {
     RECORD_BAN_JOINED = 37, /* LEVEL_JOIN_CONTROL; body: values/player_command.h */
     RECORD_CAPACITY = 40,   /* LEVEL_CAPACITY; body: u32 the cluster's players_max */
     /* Following the system group's decisions (LEVEL_VERSIONS), in place of LEARN and RESOLVE. */
-    RECORD_VERSION = 44, /* hunt, version, its first epoch; body: ranges/version_record.h */
-    RECORD_DROP = 45,    /* hunt, its tombstone's version; no range judges it from `epoch` on */
-    RECORD_RETURN = 49,  /* LEVEL_RETURNED_PLACES; hunt; body: u32 for engine_return_places() */
+    RECORD_VERSION = 44,   /* hunt, version, its first epoch; body: ranges/version_record.h */
+    RECORD_DROP = 45,      /* hunt, its tombstone's version; no range judges it from `epoch` on */
+    RECORD_RETURN = 49,    /* LEVEL_RETURNED_PLACES; hunt; body: u32 for engine_return_places() */
+    RECORD_OWN_ENTER = 53, /* LEVEL_OWN_NAMES; an ENTER that the player requested */
     /* In the system group's log. */
     RECORD_FOUND = 16,    /* body: the settings and first members (values/settings.h) */
     RECORD_DEFINE = 17,   /* body: a definition */

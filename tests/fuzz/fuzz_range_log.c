@@ -280,6 +280,10 @@ static void step_token(struct lab *lab, struct fuzz_input *input)
                             .stamp = stamp_after(lab, 1),
                             .hunt = how / 2 % (FUZZ_HUNTS + 1),
                             .player = fuzz_player(fuzz_u8(input) % 8)};
+    if (record.kind == RECORD_ENTER && how >= 128) {
+        record.kind = RECORD_OWN_ENTER;
+        record.rules = LEVEL_OWN_NAMES;
+    }
     uint8_t *body = fuzz_bytes(input, how % 2 == 0 ? 6 : 2, &record.body_bytes);
     record.body = body;
     apply_record(lab, &record);

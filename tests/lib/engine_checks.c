@@ -199,7 +199,7 @@ static uint64_t digest_player(const struct engine *engine, uint64_t seed,
         digest = hash_chain(digest, misses, sizeof *misses);
     struct player_name name;
     if (engine_name_at(engine, players_slot(&engine->players, player), &name))
-        digest = hash_chain(digest, &name, sizeof name);
+        digest = hash_chain(digest + player->own_name, &name, sizeof name);
     return digest_chains(engine, digest, player);
 }
 

@@ -577,7 +577,7 @@ static void play_player_command(struct play *play, const struct reading *reading
         erase(play, reading, record, &command);
     else if (record->kind == RECORD_RENEW)
         model_renew(play->model, &command, take_u16(&reader));
-    else if (record->kind == RECORD_ENTER)
+    else if (record->kind == RECORD_ENTER || record->kind == RECORD_OWN_ENTER)
         model_enter(play->model, &command, take_u32(&reader),
                     (const char *)record->body + ENTER_NAME_AT, record->body_bytes - ENTER_NAME_AT);
     else if (record->kind == RECORD_OWN_NAME)
@@ -875,6 +875,7 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
     case RECORD_NAME:
     case RECORD_ERASE:
     case RECORD_ENTER:
+    case RECORD_OWN_ENTER:
     case RECORD_RENEW:
     case RECORD_OWN_NAME:
     case RECORD_BAN_JOINED:

@@ -50,6 +50,7 @@ static const struct record samples[] = {
     {.kind = RECORD_FREE, .rules = 3, .hunt = 63},
     {.kind = RECORD_BACKUP, .rules = 3, .stamp = 80, .epoch = 179000002},
     {.kind = RECORD_ENTER, .rules = 4, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 4},
+    {.kind = RECORD_OWN_ENTER, .rules = 12, .player = {{9}}, .body = body, .body_bytes = 4},
     {.kind = RECORD_RENEW, .rules = 4, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 2},
     {.kind = RECORD_SECRET, .rules = 4, .body = body, .body_bytes = 7},
     {.kind = RECORD_JOIN_QUOTA, .rules = 4, .hunt = 6, .body = body, .body_bytes = 8},

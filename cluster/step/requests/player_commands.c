@@ -208,6 +208,17 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
     return false;
 }
 
+/* The log says what players requested themselves. Whether they may rename themselves is decided in
+ * log order, so that a rename in flight cannot undo the removal of a name. */
+static enum record_kind logged_kind(const struct player_command *command, uint32_t level)
+{
+    if (command->kind == RECORD_NAME && command->generation != 0 && level >= LEVEL_FAIR_PLAY)
+        return RECORD_OWN_NAME;
+    if (command->kind == RECORD_ENTER && !command->by_admin && level >= LEVEL_OWN_NAMES)
+        return RECORD_OWN_ENTER;
+    return command->kind;
+}
+
 /* If the command cannot be proposed, the next tick retries. */
 static void propose(struct cluster *cluster, struct waiting_player_command *waiting)
 {
@@ -215,12 +226,8 @@ static void propose(struct cluster *cluster, struct waiting_player_command *wait
     const struct player_command *command = &waiting->command;
     if (!may_log(cluster, local, waiting))
         return;
-    /* Whether players may rename themselves is decided in log order, so that a rename in flight
-     * cannot undo the removal of a name. */
-    const bool own_name = command->kind == RECORD_NAME && command->generation != 0 &&
-                          cluster_level(cluster) >= LEVEL_FAIR_PLAY;
     const struct record record = {
-        .kind = own_name ? RECORD_OWN_NAME : command->kind,
+        .kind = logged_kind(command, cluster_level(cluster)),
         .stamp = hlc_now(&cluster->hlc, cluster->now.physical_us),
         .hunt = command->hunt,
         .player = command->player,
