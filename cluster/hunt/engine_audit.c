@@ -81,3 +81,13 @@ uint32_t engine_audit(const struct engine *engine, uint16_t hunt, const struct p
         fill(engine, references[i], &list[i]);
     return count;
 }
+
+uint32_t engine_audit_count(const struct engine *engine, uint16_t hunt,
+                            const struct player_id *player)
+{
+    const struct player *known = players_find(&engine->players, hunt, player);
+    uint32_t references[ENGINE_AUDIT_MAX], all = 0;
+    if (known != NULL)
+        (void)newest(engine, players_slot(&engine->players, known), references, &all);
+    return all;
+}

@@ -25,4 +25,8 @@ struct engine_audit {
 uint32_t engine_audit(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                       struct engine_audit list[ENGINE_AUDIT_MAX], uint32_t *ret_all);
 
+/* Returns the number of the player's corrections, in time linear in it. */
+uint32_t engine_audit_count(const struct engine *engine, uint16_t hunt,
+                            const struct player_id *player);
+
 #endif

@@ -66,17 +66,13 @@ static void refuse(const struct pending_correction *pending,
 
 static void refuse_organiser(struct http_request *request)
 {
+    const char *detail =
+        "the hunt has no space for more corrections of this player, and a retry will not help. "
+        "You can still ban and erase players; ask the administrator for other corrections";
     json_t *members = json_pack("{s:s}", "why", "organiser_limit");
-    http_reply_problem(
-        request,
-        &(struct http_problem){
-            .status = 409,
-            .code = "full",
-            .detail =
-                "this hunt has used up its corrections for this player's range, so a retry will "
-                "not help. You can still ban and erase players; ask the administrator for other "
-                "corrections",
-            .members = members});
+    http_reply_problem(request,
+                       &(struct http_problem){
+                           .status = 409, .code = "full", .detail = detail, .members = members});
     json_decref(members);
 }
 

@@ -336,6 +336,19 @@ static void a_large_quota_leaves_corrections_for_a_later_hunt(void **state)
     play_fini(&play);
 }
 
+static void an_organiser_cannot_spend_all_corrections_on_one_player(void **state)
+{
+    (void)state;
+    begin(&(struct setup){0});
+    add_players(GREEDY, PLAY_EACH);
+    assert_int_equal(ban_and_unban(AUTHOR_ORGANISER, false), STATUS_TOO_LARGE);
+    assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 1024 + 1);
+    struct correction adjustment = correction_of(CORRECTION_ADJUST, GREEDY, AUTHOR_ORGANISER);
+    adjustment.player = play.players[0][1];
+    assert_int_equal(await_correction(adjustment), STATUS_OK);
+    play_fini(&play);
+}
+
 static void a_full_range_takes_a_ban_and_an_erasure_of_every_player(void **state)
 {
     (void)state;
@@ -619,6 +632,7 @@ int main(void)
         cmocka_unit_test(long_texts_use_up_an_organisers_corrections_sooner),
         cmocka_unit_test(corrections_in_flight_count_towards_the_bound),
         cmocka_unit_test(a_large_quota_leaves_corrections_for_a_later_hunt),
+        cmocka_unit_test(an_organiser_cannot_spend_all_corrections_on_one_player),
         cmocka_unit_test(a_full_range_takes_a_ban_and_an_erasure_of_every_player),
         cmocka_unit_test(below_the_level_only_the_leaders_bounds_hold),
         cmocka_unit_test(erasing_an_erased_player_changes_nothing),

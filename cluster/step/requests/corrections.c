@@ -80,13 +80,6 @@ static struct range_replica *led_replica(const struct cluster *cluster,
                : NULL;
 }
 
-/* A range's waiting corrections, relative to a new one. */
-struct corrections_queue {
-    uint32_t count, cost;
-    uint32_t own_count, own_cost; /* of the same hunt */
-    bool has_player;
-};
-
 static struct corrections_queue survey(const struct range_replica *local,
                                        const struct correction *correction)
 {
@@ -100,19 +93,18 @@ static struct corrections_queue survey(const struct range_replica *local,
         queue.cost += cost;
         if (other->hunt != correction->hunt)
             continue;
-        queue.own_count++;
-        queue.own_cost += cost;
-        queue.has_player |= player_id_equal(&other->player, &correction->player);
+        queue.hunt_count++;
+        queue.hunt_cost += cost;
+        queue.player_count += player_id_equal(&other->player, &correction->player);
     }
     return queue;
 }
 
-/* A retry stores nothing, unless something in flight, such as a bulk ban, undoes its effect first.
- */
+/* A retry stores nothing, unless a correction or a bulk ban in flight undoes its effect first. */
 static bool is_retry(const struct cluster *cluster, const struct range_replica *local,
                      const struct correction *correction, const struct corrections_queue *queue)
 {
-    return !queue->has_player &&
+    return queue->player_count == 0 &&
            (correction->kind != CORRECTION_UNBAN ||
             player_commands_pending(cluster, correction->hunt) == 0) &&
            engine_correction_in_effect(range_state_engine(local->state), correction);
@@ -121,16 +113,17 @@ static bool is_retry(const struct cluster *cluster, const struct range_replica *
 static enum status admit(const struct cluster *cluster, const struct range_replica *local,
                          const struct correction *correction)
 {
-    const uint16_t hunt = correction->hunt;
     const struct corrections_queue queue = survey(local, correction);
-    if (!hunt_shares_admit(cluster, hunt, queue.own_count, queue.count, CORRECTIONS_WAITING_MAX))
+    if (!hunt_shares_admit(cluster, correction->hunt, queue.hunt_count, queue.count,
+                           CORRECTIONS_WAITING_MAX))
         return STATUS_FULL;
     if (correction->reason.role != AUTHOR_ORGANISER || correction->kind == CORRECTION_BAN ||
-        hunt_shares_admit_correction(local, hunt, queue.own_cost, queue.cost) ||
+        hunt_shares_admit_correction(local, correction, &queue) ||
         is_retry(cluster, local, correction, &queue))
         return STATUS_OK;
     /* The waiting corrections may store nothing, so only stored ones make the rejection final. */
-    return hunt_shares_admit_correction(local, hunt, 0, 0) ? STATUS_FULL : STATUS_TOO_LARGE;
+    const struct corrections_queue empty = {0};
+    return hunt_shares_admit_correction(local, correction, &empty) ? STATUS_FULL : STATUS_TOO_LARGE;
 }
 
 void corrections_take(struct cluster *cluster, const struct cluster_event *event)

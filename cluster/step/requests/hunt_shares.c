@@ -1,6 +1,7 @@
 #include "cluster/step/requests/hunt_shares.h"
 
 #include "cluster/base/share.h"
+#include "cluster/hunt/engine_audit.h"
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/hunt/given.h"
 #include "cluster/step/replicas/replicas.h"
@@ -71,13 +72,18 @@ enum outcome hunt_shares_check_action(const struct cluster *cluster,
     return reacts || claims > 0 ? OUTCOME_UNAVAILABLE : OUTCOME_FULL;
 }
 
-bool hunt_shares_admit_correction(const struct range_replica *local, uint16_t hunt, uint32_t own,
-                                  uint32_t all)
+bool hunt_shares_admit_correction(const struct range_replica *local,
+                                  const struct correction *correction,
+                                  const struct corrections_queue *queue)
 {
     const struct engine *engine = range_state_engine(local->state);
+    const uint16_t hunt = correction->hunt;
     const struct usage usage = engine_usage(engine, RESOURCE_CORRECTIONS);
-    const uint64_t held = (uint64_t)engine_hunt_usage(engine, hunt, RESOURCE_CORRECTIONS) + own;
+    const uint64_t held =
+        (uint64_t)engine_hunt_usage(engine, hunt, RESOURCE_CORRECTIONS) + queue->hunt_cost;
     const uint64_t players = engine_hunt_usage(engine, hunt, RESOURCE_PLAYERS);
     return held < ORGANISER_CORRECTIONS_BASE + ORGANISER_CORRECTIONS_PER_PLAYER * players &&
-           share_admits(held, (uint64_t)usage.used + all, usage.capacity);
+           share_admits(held, (uint64_t)usage.used + queue->cost, usage.capacity) &&
+           engine_audit_count(engine, hunt, &correction->player) + queue->player_count <
+               ORGANISER_CORRECTIONS_OF_ONE_MAX;
 }

@@ -17,6 +17,7 @@
 #include <stdint.h>
 
 #include "cluster/values/action.h"
+#include "cluster/values/correction.h"
 
 struct cluster;
 struct range_replica;
@@ -26,6 +27,9 @@ struct range_replica;
 #define ORGANISER_FINDS_PER_PLAYER       1024
 #define ORGANISER_CORRECTIONS_BASE       128
 #define ORGANISER_CORRECTIONS_PER_PLAYER 32
+
+/* Restoring a range, or deleting any hunt from it, takes time quadratic in this number. */
+#define ORGANISER_CORRECTIONS_OF_ONE_MAX 1024
 
 /* Returns true if a hunt other than this one exists. */
 bool hunt_shares_contended(const struct cluster *cluster, uint16_t hunt);
@@ -42,9 +46,16 @@ enum outcome hunt_shares_check_action(const struct cluster *cluster,
                                       const struct range_replica *local,
                                       const struct action *action);
 
-/* Returns true if the hunt's organiser may make another correction in this range. `own` and `all`
- * are the costs (corrections_cost) of the hunt's, and of all hunts', corrections in flight. */
-bool hunt_shares_admit_correction(const struct range_replica *local, uint16_t hunt, uint32_t own,
-                                  uint32_t all);
+/* A range's waiting corrections, as a new one finds them. Costs are those of corrections_cost(). */
+struct corrections_queue {
+    uint32_t count, cost;
+    uint32_t hunt_count, hunt_cost; /* of the same hunt */
+    uint32_t player_count;          /* of the same player */
+};
+
+/* Returns true if the hunt's organiser may make the correction after the waiting ones. */
+bool hunt_shares_admit_correction(const struct range_replica *local,
+                                  const struct correction *correction,
+                                  const struct corrections_queue *queue);
 
 #endif
