@@ -313,6 +313,19 @@ static void corrections_in_flight_count_towards_the_bound(void **state)
     play_fini(&play);
 }
 
+static void bans_in_flight_take_no_corrections_from_another_hunt(void **state)
+{
+    (void)state;
+    begin(&(struct setup){0});
+    add_players(GREEDY, 1);
+    add_players(HONEST, 1);
+    for (uint32_t i = 0; i < 800; i++)
+        send_correction(with_long_reason(correction_of(CORRECTION_BAN, GREEDY, AUTHOR_ORGANISER)));
+    assert_int_equal(await_correction(correction_of(CORRECTION_ADJUST, HONEST, AUTHOR_ORGANISER)),
+                     STATUS_OK);
+    play_fini(&play);
+}
+
 static void a_large_quota_leaves_corrections_for_a_later_hunt(void **state)
 {
     (void)state;
@@ -631,6 +644,7 @@ int main(void)
         cmocka_unit_test(an_organiser_without_corrections_can_still_ban_erase_and_retry),
         cmocka_unit_test(long_texts_use_up_an_organisers_corrections_sooner),
         cmocka_unit_test(corrections_in_flight_count_towards_the_bound),
+        cmocka_unit_test(bans_in_flight_take_no_corrections_from_another_hunt),
         cmocka_unit_test(a_large_quota_leaves_corrections_for_a_later_hunt),
         cmocka_unit_test(an_organiser_cannot_spend_all_corrections_on_one_player),
         cmocka_unit_test(a_full_range_takes_a_ban_and_an_erasure_of_every_player),

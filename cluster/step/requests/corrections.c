@@ -16,6 +16,7 @@ struct waiting_correction {
     struct waiter waiter;
     struct correction correction;
     uint64_t since_ms;
+    bool exempt; /* from its hunt's bound, and so not counted against other hunts either */
     /* An unban first tries the range's present quota, as most need no more. */
     bool lacks_place; /* that attempt failed */
     bool exhausted;   /* the hunt has no place either */
@@ -87,10 +88,12 @@ static struct corrections_queue survey(const struct range_replica *local,
     for (const struct waiter *waiter = local->waiters; waiter != NULL; waiter = waiter->next) {
         if (waiter->kind != WAITER_CORRECTION)
             continue;
-        const struct correction *other = &((const struct waiting_correction *)waiter)->correction;
+        const struct waiting_correction *waiting = (const struct waiting_correction *)waiter;
+        const struct correction *other = &waiting->correction;
         const uint32_t cost = corrections_cost(other);
         queue.count++;
-        queue.cost += cost;
+        if (!waiting->exempt || other->hunt == correction->hunt)
+            queue.cost += cost;
         if (other->hunt != correction->hunt)
             continue;
         queue.hunt_count++;
@@ -111,15 +114,16 @@ static bool is_retry(const struct cluster *cluster, const struct range_replica *
 }
 
 static enum status admit(const struct cluster *cluster, const struct range_replica *local,
-                         const struct correction *correction)
+                         const struct correction *correction, bool *ret_exempt)
 {
     const struct corrections_queue queue = survey(local, correction);
+    *ret_exempt =
+        correction->kind == CORRECTION_BAN || is_retry(cluster, local, correction, &queue);
     if (!hunt_shares_admit(cluster, correction->hunt, queue.hunt_count, queue.count,
                            CORRECTIONS_WAITING_MAX))
         return STATUS_FULL;
-    if (correction->reason.role != AUTHOR_ORGANISER || correction->kind == CORRECTION_BAN ||
-        hunt_shares_admit_correction(local, correction, &queue) ||
-        is_retry(cluster, local, correction, &queue))
+    if (correction->reason.role != AUTHOR_ORGANISER || *ret_exempt ||
+        hunt_shares_admit_correction(local, correction, &queue))
         return STATUS_OK;
     /* The waiting corrections may store nothing, so only stored ones make the rejection final. */
     const struct corrections_queue empty = {0};
@@ -134,7 +138,8 @@ void corrections_take(struct cluster *cluster, const struct cluster_event *event
                      local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
         return;
     }
-    const enum status status = admit(cluster, local, event->correct.correction);
+    bool exempt;
+    const enum status status = admit(cluster, local, event->correct.correction, &exempt);
     struct waiting_correction *waiting = status == STATUS_OK ? malloc(sizeof *waiting) : NULL;
     if (waiting == NULL) {
         query_reject(cluster, event->correct.token, status != STATUS_OK ? status : STATUS_FULL);
@@ -144,6 +149,7 @@ void corrections_take(struct cluster *cluster, const struct cluster_event *event
         .waiter = {.kind = WAITER_CORRECTION, .token = event->correct.token},
         .correction = *event->correct.correction,
         .since_ms = cluster_now_ms(cluster),
+        .exempt = exempt,
     };
     proposals_wait(cluster, local, &waiting->waiter);
     corrections_tick_range(cluster, local);
