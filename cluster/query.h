@@ -29,6 +29,7 @@ enum query_kind {
     QUERY_PLAYERS, /* the players, in order of first action */
     QUERY_FINDERS, /* the claims on a treasure, in the published order */
     QUERY_EVENTS,  /* a hunt's events after a cursor */
+    QUERY_USAGE,   /* what each hunt uses; `hunt` is HUNTS_MAX and `limit` is 1 */
 };
 
 #define QUERY_LIMIT_MAX 1000
@@ -218,6 +219,20 @@ struct events_answer {
     struct range_set silent; /* ranges that did not respond */
 };
 
+/* What one hunt uses. The first three are sums of engine_hunt_usage(). */
+struct hunt_usage {
+    uint64_t players, finds, corrections;
+    uint64_t throttled; /* cluster_throttled_changes() at the system group's leader */
+};
+
+/* The usage of all hunts, summed over the ranges that responded in time. Requires LEVEL_USAGE;
+ * below it the status is UNSUPPORTED. */
+struct usage_answer {
+    const struct hunt_usage *hunts; /* HUNTS_MAX, by number */
+    bool has_throttled;             /* the system group's leader responded */
+    struct range_set missing;
+};
+
 struct range_answer {
     uint32_t range; /* GROUP_SYSTEM: the system group */
     struct group_view group;
@@ -248,6 +263,7 @@ struct query_reply {
         struct around_answer around;
         struct list_answer list;
         struct events_answer events;
+        struct usage_answer usage;
         struct player_command_result done; /* of EVENT_PLAYER_COMMAND */
         struct {
             const struct range_answer *list;

@@ -25,6 +25,7 @@ enum ask_kind {
     ASK_PLAYERS = 5, /* the list of players */
     ASK_FINDERS = 6, /* the claims on a treasure */
     ASK_EVENTS = 7,  /* what has happened since; from LEVEL_EVENTS on */
+    ASK_USAGE = 8,   /* what each hunt uses; from LEVEL_USAGE on */
 };
 
 /* The most neighbours in a response, on both sides together: a page, and a few to spare. */
@@ -97,6 +98,10 @@ struct query_reply_message {
     const struct hunt_event *events;
     const struct event_positions *reached;
     bool more; /* more events are available */
+    /* USAGE: by hunt number, up to the last that uses anything. */
+    uint32_t usage_count;
+    const struct hunt_usage *usage;
+    bool has_throttled; /* the responder leads the system group */
 };
 
 #endif

@@ -24,7 +24,9 @@
  *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order), u16 found, u16 won,
  *               u16 for each of those; with flag 2: u64 joined, u32 misses, u32 wrong codes
  *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided, u64 log index
- *    EVENTS:  see peer_events.h */
+ *    EVENTS:  see peer_events.h
+ *    USAGE:   u8 1 if the sender leads the system group, u32 hunts, each: u64 players, u64 finds,
+ *             u64 corrections, u64 throttled changes */
 #include "proto/peer_query.h"
 
 #include <string.h>
@@ -42,6 +44,7 @@
 #define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9) /* without the name */
 #define LINE_BYTES         58                       /* at most, without treasures and the name */
 #define LINE_BYTES_MIN     42
+#define USAGE_BYTES        32
 
 _Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
                        ASK_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <
@@ -80,6 +83,7 @@ size_t peer_query_reply_bytes(const struct query_reply_message *reply)
     size_t bytes = HEAD_BYTES + neighbours_bytes(&reply->self, 1) +
                    reply->treasure_count * (size_t)TREASURE_BYTES +
                    reply->winner_count * (size_t)WINNER_BYTES +
+                   reply->usage_count * (size_t)USAGE_BYTES +
                    neighbours_bytes(reply->above, reply->above_count) +
                    neighbours_bytes(reply->below, reply->below_count);
     for (uint32_t i = 0; i < reply->line_count; i++)
@@ -153,7 +157,7 @@ static void read_list_place(struct list_place *place, struct reader *reader)
 
 static bool is_kind(uint8_t kind)
 {
-    return kind >= ASK_SETTLED && kind <= ASK_EVENTS;
+    return kind >= ASK_SETTLED && kind <= ASK_USAGE;
 }
 
 /* --- Queries ---------------------------------------------------------------------------------- */
@@ -491,6 +495,39 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
     return true;
 }
 
+static void write_usage(const struct query_reply_message *reply, struct writer *writer)
+{
+    CHECK(reply->usage_count <= HUNTS_MAX);
+    put_u8(writer, reply->has_throttled);
+    put_u32(writer, reply->usage_count);
+    for (uint32_t i = 0; i < reply->usage_count; i++) {
+        put_u64(writer, reply->usage[i].players);
+        put_u64(writer, reply->usage[i].finds);
+        put_u64(writer, reply->usage[i].corrections);
+        put_u64(writer, reply->usage[i].throttled);
+    }
+}
+
+static bool read_usage(struct query_reply_message *reply, struct arena *arena,
+                       struct reader *reader)
+{
+    const uint8_t has_throttled = take_u8(reader);
+    const uint32_t count = take_u32(reader);
+    if (has_throttled > 1 || count > HUNTS_MAX || count * (size_t)USAGE_BYTES > reader_left(reader))
+        return false;
+    struct hunt_usage *list = arena_take(arena, count * sizeof *list);
+    for (uint32_t i = 0; i < count; i++) {
+        list[i].players = take_u64(reader);
+        list[i].finds = take_u64(reader);
+        list[i].corrections = take_u64(reader);
+        list[i].throttled = take_u64(reader);
+    }
+    reply->has_throttled = has_throttled == 1;
+    reply->usage = list;
+    reply->usage_count = count;
+    return true;
+}
+
 void peer_query_reply_write(const struct query_reply_message *reply, struct writer *writer)
 {
     put_u64(writer, reply->number);
@@ -522,6 +559,9 @@ void peer_query_reply_write(const struct query_reply_message *reply, struct writ
     case ASK_EVENTS:
         peer_events_write(reply, writer);
         return;
+    case ASK_USAGE:
+        write_usage(reply, writer);
+        return;
     }
     UNREACHABLE();
 }
@@ -551,6 +591,8 @@ bool peer_query_reply_read(struct query_reply_message *reply, struct arena *aren
         return read_lines(reply, arena, reader);
     case ASK_EVENTS:
         return peer_events_read(reply, arena, reader);
+    case ASK_USAGE:
+        return read_usage(reply, arena, reader);
     }
     UNREACHABLE();
 }

@@ -551,9 +551,11 @@ static void write_peer_queries(void)
         .above = neighbours,
         .below_count = 2,
         .below = neighbours,
+        .usage_count = 1,
+        .usage = &(struct hunt_usage){.players = 1},
     };
     begin();
-    for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_EVENTS; kind++) {
+    for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_USAGE; kind++) {
         const struct query_message ask = {.number = 1,
                                           .kind = kind,
                                           .ranges = {{1}},

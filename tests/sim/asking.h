@@ -20,6 +20,7 @@ struct asking {
     uint16_t named[ASKING_LINES_MAX][PLAY_TREASURES]; /* the treasures of each row */
     struct hunt_event events[QUERY_LIMIT_MAX];
     struct event_positions cursor; /* positions that came with the events */
+    struct hunt_usage usage;       /* of PLAY_HUNT */
     uint32_t missing[PLAY_RANGES_MAX];
     uint32_t count; /* replies received */
     enum query_kind kind;
@@ -66,6 +67,8 @@ static inline void asking_hear(const struct query_reply *reply)
         heard.cursor = *reply->events.cursor;
         if (reply->events.count > 0)
             memcpy(heard.events, reply->events.list, reply->events.count * sizeof heard.events[0]);
+    } else if (reply->status == STATUS_OK && heard.kind == QUERY_USAGE) {
+        heard.usage = reply->usage.hunts[PLAY_HUNT];
     } else if (reply->status == STATUS_OK) {
         asking_hear_list(&reply->list);
     }

@@ -20,10 +20,10 @@ static struct play play;
 
 /* ---- The cluster. */
 
-static void begin(void)
+static void begin_with(uint32_t ranges)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(&play.rig, NODES, 3, RANGES, EPOCH_MS);
+    rig_init_alone(&play.rig, NODES, 3, ranges, EPOCH_MS);
     asking_begin(&play.rig);
     rig_settle(&play.rig);
     play_find_players(&play);
@@ -32,6 +32,11 @@ static void begin(void)
     rig_settle(&play.rig);
     play_define(&play, play_hunt(5));
     play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+}
+
+static void begin(void)
+{
+    begin_with(RANGES);
 }
 
 static bool have_settled(uint64_t epoch)
@@ -464,6 +469,79 @@ static void lost_query_messages_are_retried(void **state)
     play_fini(&play);
 }
 
+/* ---- Usage. */
+
+static const struct query usage_query = {.kind = QUERY_USAGE, .hunt = HUNTS_MAX, .limit = 1};
+
+/* After score(4), each range has three players with six finds. */
+static void assert_usage_of(uint32_t ranges)
+{
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_int_equal(heard.usage.players, 3 * ranges);
+    assert_int_equal(heard.usage.finds, 6 * ranges);
+}
+
+static void every_node_counts_each_range_once(void **state)
+{
+    (void)state;
+    begin();
+    score(4);
+    play.rig.fate = lose_some;
+    for (uint32_t node = 0; node < NODES; node++) {
+        left_to_lose = node;
+        ask(node, &usage_query);
+        assert_usage_of(RANGES);
+        assert_true(range_set_empty(&heard.reply.usage.missing));
+    }
+    play_fini(&play);
+}
+
+static void the_usage_leaves_out_and_names_ranges_without_a_live_replica(void **state)
+{
+    (void)state;
+    begin();
+    score(4);
+    uint32_t left = 0, held = 0;
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (disk_find(&play.rig.nodes[node].disk, 3) != NULL)
+            rig_off(&play.rig, node);
+        else
+            left = node;
+    }
+    rig_run(&play.rig, 2 * ASKING_MS);
+    ask(left, &usage_query);
+    for (uint32_t range = 0; range < RANGES; range++) {
+        assert_true(range_set_has(&heard.reply.usage.missing, range) == !is_held(range));
+        held += is_held(range);
+    }
+    assert_in_range(held, 1, RANGES - 1);
+    assert_usage_of(held);
+    play_fini(&play);
+}
+
+static void a_system_leader_without_a_range_reports_throttled_changes(void **state)
+{
+    (void)state;
+    begin_with(1);
+    score(4);
+    for (uint32_t tries = 0; rig_leader(&play.rig, GROUP_SYSTEM) == rig_leader(&play.rig, 0);
+         tries++) {
+        assert_true(tries < 20);
+        const uint32_t both = rig_leader(&play.rig, 0);
+        rig_off(&play.rig, both);
+        rig_run(&play.rig, ASKING_MS);
+        rig_restart(&play.rig, both);
+        rig_run(&play.rig, QUIET_MS);
+        rig_settle(&play.rig);
+    }
+    for (uint32_t node = 0; node < NODES; node++) {
+        ask(node, &usage_query);
+        assert_usage_of(1);
+        assert_true(heard.reply.usage.has_throttled);
+    }
+    play_fini(&play);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -476,6 +554,9 @@ int main(void)
         cmocka_unit_test(ranges_without_a_live_replica_are_named),
         cmocka_unit_test(a_query_survives_the_death_of_a_leader),
         cmocka_unit_test(lost_query_messages_are_retried),
+        cmocka_unit_test(every_node_counts_each_range_once),
+        cmocka_unit_test(the_usage_leaves_out_and_names_ranges_without_a_live_replica),
+        cmocka_unit_test(a_system_leader_without_a_range_reports_throttled_changes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

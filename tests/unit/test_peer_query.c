@@ -244,6 +244,27 @@ static void events_keep_their_options_marks_and_hashes(void **state)
     free(written.data);
 }
 
+static void usage_is_bounded_by_the_number_of_hunts(void **state)
+{
+    (void)state;
+    const struct hunt_usage usage[HUNTS_MAX] = {[HUNTS_MAX - 1] = {1, 2, 3, UINT64_MAX}};
+    struct query_reply_message reply = {
+        .kind = ASK_USAGE, .usage = usage, .usage_count = HUNTS_MAX, .has_throttled = true};
+    struct writer written = write_answer(&reply);
+    struct arena arena;
+    arena_init(&arena);
+    assert_true(read_answer(&written, &reply, &arena));
+    assert_true(reply.has_throttled);
+    assert_int_equal(reply.usage_count, HUNTS_MAX);
+    assert_memory_equal(reply.usage, usage, sizeof usage);
+    written.data[COUNT_AT + 1]++;
+    put_bytes(&written, usage, sizeof usage[0]);
+    assert_true(writer_ok(&written));
+    assert_false(read_answer(&written, &reply, &arena));
+    arena_fini(&arena);
+    free(written.data);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -254,6 +275,7 @@ int main(void)
         cmocka_unit_test(the_order_of_players_is_optional),
         cmocka_unit_test(a_player_has_counts_only_if_they_were_requested),
         cmocka_unit_test(events_keep_their_options_marks_and_hashes),
+        cmocka_unit_test(usage_is_bounded_by_the_number_of_hunts),
     };
     return cmocka_run_group_tests(tests, fill_lines, NULL);
 }

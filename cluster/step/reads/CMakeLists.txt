@@ -6,5 +6,6 @@ cairn_sources(cairn_cluster
     query_list.c
     query_merge.c
     query_read.c
+    query_usage.c
     scatter.c
     stale_reads.c)

@@ -21,6 +21,10 @@ bool gather_init(struct scatter *scatter)
             scatter->ask.cursor = events_from(scatter->events);
         return scatter->events != NULL;
     }
+    if (scatter->query.kind == QUERY_USAGE) {
+        scatter->buffer = scatter->usage = calloc(1, sizeof *scatter->usage);
+        return scatter->buffer != NULL;
+    }
     if (is_list(&scatter->query)) {
         scatter->buffer = malloc(lines_bytes(limit));
         if (scatter->buffer != NULL)
@@ -80,6 +84,9 @@ void gather_add(struct scatter *scatter, const struct query_reply_message *respo
         return;
     case ASK_EVENTS:
         events_take(scatter->events, response);
+        return;
+    case ASK_USAGE:
+        query_usage_add(scatter->usage, response);
         return;
     }
     UNREACHABLE();
@@ -238,5 +245,19 @@ struct query_reply *gather_events(struct cluster *cluster, struct scatter *scatt
     const struct range_set silent = gather_missing(scatter);
     reply->behind_since_ms = scatter->behind_since_ms;
     events_answer(cluster, scatter->events, &silent, &reply->events);
+    return reply;
+}
+
+struct query_reply *gather_usage(struct cluster *cluster, struct scatter *scatter)
+{
+    /* This node may lead the system group and no range. */
+    struct query_reply_message own = {.kind = ASK_USAGE};
+    query_usage_read(cluster, &own);
+    query_usage_add(scatter->usage, &own);
+    struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
+    reply->behind_since_ms = scatter->behind_since_ms;
+    reply->usage = (struct usage_answer){.hunts = scatter->usage->hunts,
+                                         .has_throttled = scatter->usage->has_throttled,
+                                         .missing = gather_missing(scatter)};
     return reply;
 }

@@ -8,6 +8,7 @@
 #include "cluster/step/reads/query_events.h"
 #include "cluster/step/reads/query_list.h"
 #include "cluster/step/reads/query_merge.h"
+#include "cluster/step/reads/query_usage.h"
 
 /* An outstanding request to one node; `number` is its id. */
 struct asked {
@@ -35,6 +36,7 @@ struct scatter {
     struct selection above, below;
     struct lines lines;
     struct events *events;
+    struct usage_sum *usage;
     uint32_t supply[TREASURE_NUMBERS_MAX], awarded[TREASURE_NUMBERS_MAX];
     void *buffer; /* backs the lists */
 };
@@ -51,5 +53,6 @@ struct query_reply *gather_awards(struct cluster *cluster, struct scatter *scatt
 struct query_reply *gather_around(struct cluster *cluster, struct scatter *scatter);
 struct query_reply *gather_list(struct cluster *cluster, struct scatter *scatter);
 struct query_reply *gather_events(struct cluster *cluster, struct scatter *scatter);
+struct query_reply *gather_usage(struct cluster *cluster, struct scatter *scatter);
 
 #endif

@@ -7,6 +7,7 @@
 #include "cluster/step/reads/query_events.h"
 #include "cluster/step/reads/query_list.h"
 #include "cluster/step/reads/query_merge.h"
+#include "cluster/step/reads/query_usage.h"
 #include "cluster/step/state.h"
 
 bool query_may_serve(const struct cluster *cluster, uint32_t range)
@@ -246,6 +247,7 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
     const struct range_state *state = cluster->range_replicas[range]->state;
     switch (ask->kind) {
     case ASK_SETTLED:
+    case ASK_USAGE:
         return true;
     case ASK_AWARDS:
         return range_state_settle_next(state) >= ask->settled_next;
@@ -266,7 +268,8 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
  * with the same id. */
 static bool is_of_ended_hunt(const struct range_replica *local, const struct query_message *ask)
 {
-    return ask->kind != ASK_SETTLED && range_state_hunt_ended(local->state, ask->hunt);
+    return ask->kind != ASK_SETTLED && ask->kind != ASK_USAGE &&
+           range_state_hunt_ended(local->state, ask->hunt);
 }
 
 /* Any replica can serve events, because the response says how far it has applied. */
@@ -313,6 +316,9 @@ void query_read(struct cluster *cluster, const struct query_message *ask,
         return;
     case ASK_EVENTS:
         query_events_read(cluster, ask, ret_response);
+        return;
+    case ASK_USAGE:
+        query_usage_read(cluster, ret_response);
         return;
     }
     UNREACHABLE();

@@ -208,6 +208,14 @@ static void ask_others(struct cluster *cluster, struct scatter *scatter)
         send_asked(cluster, scatter, &scatter->asked[i]);
 }
 
+/* Sends the system group's leader a request for no ranges. It is not retried. */
+static void ask_system_leader(struct cluster *cluster, struct scatter *scatter)
+{
+    const uint64_t leader = cluster_range_live_leader(cluster, GROUP_SYSTEM);
+    if (leader != 0 && leader != cluster->config.node && cluster_has_capacity(cluster))
+        send_asked(cluster, scatter, find_asked(scatter, 0, leader));
+}
+
 /* Marks ranges for retry after `node` timed out or did not serve them. */
 static void requeue(struct cluster *cluster, struct scatter *scatter,
                     const struct range_set *ranges, uint64_t node)
@@ -282,6 +290,9 @@ static bool next(struct cluster *cluster, struct scatter *scatter)
     case ASK_EVENTS:
         end_scatter(cluster, scatter, gather_events(cluster, scatter));
         return false;
+    case ASK_USAGE:
+        end_scatter(cluster, scatter, gather_usage(cluster, scatter));
+        return false;
     }
     UNREACHABLE();
 }
@@ -308,7 +319,7 @@ static void advance(struct cluster *cluster, struct scatter *scatter)
 static bool open_view(const struct cluster *cluster, const struct query *query,
                       struct board_view *ret_view)
 {
-    if (query->kind == QUERY_AWARDS)
+    if (query->kind == QUERY_AWARDS || query->kind == QUERY_USAGE)
         return true;
     if (query->kind == QUERY_PLAYERS && query->pinned &&
         query_board_view_open_at(cluster, query->epoch, ret_view))
@@ -354,6 +365,8 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
         scatter->ask.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
         if (query->kind == QUERY_AWARDS && cluster_level(cluster) >= LEVEL_FROZEN_FIXED)
             scatter->ask.before = query->before;
+        if (query->kind == QUERY_USAGE)
+            scatter->ask.hunt = 0; /* unused, but must be a hunt's number */
         if (query->before == 0)
             scatter->ask.until = UINT64_MAX;
     }
@@ -388,6 +401,8 @@ static enum ask_kind first_kind(enum query_kind kind)
         return ASK_FINDERS;
     case QUERY_EVENTS:
         return ASK_EVENTS;
+    case QUERY_USAGE:
+        return ASK_USAGE;
     default:
         break;
     }
@@ -399,7 +414,8 @@ void scatter_start(struct cluster *cluster, const struct query *query)
     CHECK(query->limit >= 1);
     CHECK(query->limit <= QUERY_LIMIT_MAX);
     struct scatter *scatter = NULL;
-    if (query->kind == QUERY_EVENTS && cluster_level(cluster) < LEVEL_EVENTS) {
+    if ((query->kind == QUERY_EVENTS && cluster_level(cluster) < LEVEL_EVENTS) ||
+        (query->kind == QUERY_USAGE && cluster_level(cluster) < LEVEL_USAGE)) {
         query_reject(cluster, query->token, STATUS_UNSUPPORTED);
         return;
     }
@@ -413,6 +429,8 @@ void scatter_start(struct cluster *cluster, const struct query *query)
         return;
     }
     begin(cluster, scatter, first_kind(query->kind));
+    if (query->kind == QUERY_USAGE)
+        ask_system_leader(cluster, scatter);
     advance(cluster, scatter);
 }
 
@@ -452,7 +470,7 @@ void scatter_answered(struct cluster *cluster, uint64_t node,
     struct range_set left = asked->ranges;
     range_set_remove(&left, &response->ranges);
     drop_asked(scatter, asked);
-    if (!range_set_empty(&response->ranges))
+    if (!range_set_empty(&response->ranges) || response->has_throttled)
         gather_add(scatter, response);
     requeue(cluster, scatter, &left, node);
     if (is_answered(scatter))
@@ -488,6 +506,10 @@ static void give_up(struct cluster *cluster, struct scatter *scatter)
 {
     if (scatter->query.kind == QUERY_EVENTS && cluster->started) {
         end_scatter(cluster, scatter, gather_events(cluster, scatter));
+        return;
+    }
+    if (scatter->query.kind == QUERY_USAGE) {
+        end_scatter(cluster, scatter, gather_usage(cluster, scatter));
         return;
     }
     struct query_reply *reply = query_new_reply(cluster, STATUS_NOT_LEADER);

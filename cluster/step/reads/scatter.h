@@ -6,13 +6,14 @@
  *   AROUND            ASK_PLACE (the player's range)   then ASK_AROUND that entry
  *   PLAYERS, FINDERS  ASK_PLAYERS, ASK_FINDERS
  *   EVENTS            ASK_EVENTS
+ *   USAGE             ASK_USAGE
  *
  * Awards are thus as of one settled epoch, which any later leader has settled too. Ranks come from
  * the coordinator's newest complete board; leaders report their players' scores on it.
  *
  * A round ends once every range has responded. Ranges are retried as in leader_retry.h, and at the
  * deadline the query fails, listing the missing ranges. It fails sooner if those have no live
- * replica. Only EVENTS returns a partial result. */
+ * replica. Only EVENTS and USAGE return a partial result. */
 #ifndef CAIRN_CLUSTER_STEP_READS_SCATTER_H
 #define CAIRN_CLUSTER_STEP_READS_SCATTER_H
 

@@ -1,0 +1,47 @@
+#include "cluster/step/reads/query_usage.h"
+
+#include <string.h>
+
+#include "cluster/hunt/engine_capacity.h"
+#include "cluster/step/state.h"
+
+static void add_range(struct hunt_usage list[HUNTS_MAX], const struct engine *engine)
+{
+    for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        list[hunt].players += engine_hunt_usage(engine, hunt, RESOURCE_PLAYERS);
+        list[hunt].finds += engine_hunt_usage(engine, hunt, RESOURCE_FINDS);
+        list[hunt].corrections += engine_hunt_usage(engine, hunt, RESOURCE_CORRECTIONS);
+    }
+}
+
+void query_usage_read(struct cluster *cluster, struct query_reply_message *response)
+{
+    struct hunt_usage *list = arena_take(&cluster->arena, HUNTS_MAX * sizeof *list);
+    memset(list, 0, HUNTS_MAX * sizeof *list);
+    struct range_set left = response->ranges;
+    for (uint32_t range = 0; range_set_take(&left, &range);)
+        add_range(list, range_state_engine(cluster_range_state(cluster, range)));
+    uint64_t term;
+    response->has_throttled = cluster_leads(cluster, GROUP_SYSTEM, &term);
+    for (uint32_t i = 0; response->has_throttled && i < system_state_hunts(cluster->system); i++)
+        list[i].throttled =
+            cluster_throttled_changes(cluster, system_state_hunt(cluster->system, i));
+    response->usage = list;
+    for (uint32_t i = 0; i < HUNTS_MAX; i++) {
+        if (list[i].players > 0 || list[i].throttled > 0)
+            response->usage_count = i + 1;
+    }
+}
+
+void query_usage_add(struct usage_sum *sum, const struct query_reply_message *response)
+{
+    for (uint32_t i = 0; i < response->usage_count; i++) {
+        sum->hunts[i].players += response->usage[i].players;
+        sum->hunts[i].finds += response->usage[i].finds;
+        sum->hunts[i].corrections += response->usage[i].corrections;
+        /* The system group's leader responds twice if it also leads ranges. */
+        if (response->has_throttled)
+            sum->hunts[i].throttled = response->usage[i].throttled;
+    }
+    sum->has_throttled |= response->has_throttled;
+}
