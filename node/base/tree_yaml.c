@@ -181,10 +181,6 @@ static enum status on_start(struct yaml_reading *reading, const yaml_event_t *ev
 
 static enum status on_document(struct yaml_reading *reading, const yaml_event_t *event)
 {
-    if (event->data.document_start.version_directive != NULL ||
-        event->data.document_start.tag_directives.start !=
-            event->data.document_start.tag_directives.end)
-        return refuse(reading, event, "directives (%) are not supported");
     if (reading->documents++ > 0)
         return refuse(reading, event, "the file must hold one document");
     return STATUS_OK;
@@ -377,21 +373,61 @@ static enum status read_events(yaml_parser_t *parser, struct yaml_reading *readi
     return STATUS_OK;
 }
 
+static bool parser_init(yaml_parser_t *parser, const struct tree_text *text)
+{
+    if (!yaml_parser_initialize(parser))
+        return false;
+    /* Otherwise libyaml would guess. */
+    yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING);
+    yaml_parser_set_input_string(parser, (const unsigned char *)text->text, text->size);
+    return true;
+}
+
+/* libyaml's parser compares each directive with all earlier ones before it reports any, so they are
+ * looked for with its scanner alone. That tells them from a % in a text. The scan ends where the
+ * parser will fail: at an error, or in deep brackets, where each token costs as much as the depth.
+ */
+static enum status refuse_directives(struct yaml_reading *reading)
+{
+    yaml_parser_t scanner;
+    yaml_token_t token;
+    enum status status = STATUS_OK;
+    unsigned depth = 0;
+    if (memchr(reading->text->text, '%', reading->text->size) == NULL)
+        return STATUS_OK;
+    if (!parser_init(&scanner, reading->text))
+        return STATUS_NO_MEMORY;
+    for (bool more = true; more && yaml_parser_scan(&scanner, &token); yaml_token_delete(&token)) {
+        const yaml_token_type_t type = token.type;
+        if (type == YAML_VERSION_DIRECTIVE_TOKEN || type == YAML_TAG_DIRECTIVE_TOKEN)
+            status = report(reading, &token.start_mark, "directives (%) are not supported");
+        else if (type == YAML_FLOW_SEQUENCE_START_TOKEN || type == YAML_FLOW_MAPPING_START_TOKEN)
+            depth++;
+        else if (type == YAML_FLOW_SEQUENCE_END_TOKEN || type == YAML_FLOW_MAPPING_END_TOKEN)
+            depth -= depth > 0;
+        more = status == STATUS_OK && type != YAML_STREAM_END_TOKEN && depth <= TREE_DEPTH_MAX;
+    }
+    if (scanner.error == YAML_MEMORY_ERROR)
+        status = STATUS_NO_MEMORY;
+    yaml_parser_delete(&scanner);
+    return status;
+}
+
 enum status tree_read_yaml(struct tree *tree, const struct tree_text *text,
                            struct tree_fault *ret_fault)
 {
     yaml_parser_t parser;
-    if (!yaml_parser_initialize(&parser))
-        return STATUS_NO_MEMORY;
-    /* Otherwise libyaml would guess. */
-    yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
-    yaml_parser_set_input_string(&parser, (const unsigned char *)text->text, text->size);
     struct yaml_reading reading = {.tree = tree,
                                    .fault = ret_fault,
                                    .text = text,
                                    .lines = count_lines(text->text, text->size),
                                    .at = text->text};
-    const enum status status = read_events(&parser, &reading);
+    enum status status = refuse_directives(&reading);
+    if (status != STATUS_OK)
+        return status;
+    if (!parser_init(&parser, text))
+        return STATUS_NO_MEMORY;
+    status = read_events(&parser, &reading);
     free(reading.key);
     yaml_parser_delete(&parser);
     return status;

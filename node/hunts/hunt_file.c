@@ -223,6 +223,9 @@ static void add_uncovered(const struct tree *tree, const struct definition_fault
 static enum status check_definition(const struct tree *tree, const struct definition *definition,
                                     struct hunt_faults *faults)
 {
+    /* No more can be listed, and each would be looked up among any number of unknown keys. */
+    if (faults->listed == HUNT_FAULTS_MAX)
+        return STATUS_OK;
     struct definition_faults found = {.capacity = HUNT_FAULTS_MAX};
     found.list = calloc(found.capacity, sizeof found.list[0]);
     if (found.list == NULL)
@@ -310,22 +313,40 @@ enum status hunt_file_read(struct definition **ret_definition, const struct hunt
         hunt_fault(faults, fault.line, "", "%s", fault.detail);
     if (status == STATUS_OK)
         status = read_definition(file, tree, faults, ret_definition);
-    tree_free(tree);
+    if (status == STATUS_OK && file->kept != NULL)
+        *file->kept = tree;
+    else
+        tree_free(tree);
     return status;
 }
 
-/* Line numbers are not kept, so this parses the file again. */
+/* Returns the kept tree or a new one, or NULL. */
+static struct tree *tree_open(const struct hunt_file *file)
+{
+    if (file->kept != NULL)
+        return *file->kept;
+    struct tree *tree = file->size <= HUNT_FILE_BYTES_MAX ? tree_new() : NULL;
+    struct tree_fault fault;
+    if (tree != NULL && read_tree(file, tree, &fault) == STATUS_OK)
+        return tree;
+    tree_free(tree);
+    return NULL;
+}
+
+static void tree_close(const struct hunt_file *file, struct tree *tree)
+{
+    if (file->kept == NULL)
+        tree_free(tree);
+}
+
 static void add_listed(const struct hunt_file *file, const struct definition_fault *list,
                        uint32_t count, struct hunt_faults *faults)
 {
-    struct tree *tree = tree_new();
-    struct tree_fault fault;
-    const bool known = tree != NULL && file->size <= HUNT_FILE_BYTES_MAX &&
-                       read_tree(file, tree, &fault) == STATUS_OK;
+    struct tree *tree = tree_open(file);
     for (uint32_t i = 0; i < count; i++)
-        hunt_fault(faults, known ? tree_line(tree, list[i].field) : 0, list[i].field, "%s",
+        hunt_fault(faults, tree != NULL ? tree_line(tree, list[i].field) : 0, list[i].field, "%s",
                    list[i].detail);
-    tree_free(tree);
+    tree_close(file, tree);
 }
 
 void hunt_file_add(const struct hunt_file *file, const struct definition_faults *found,
@@ -340,9 +361,8 @@ void hunt_file_add(const struct hunt_file *file, const struct definition_faults 
 void hunt_file_note(const struct hunt_file *file, const struct definition *definition,
                     struct hunt_faults *notes)
 {
-    struct tree *tree = tree_new();
-    struct tree_fault fault;
-    if (tree != NULL && read_tree(file, tree, &fault) == STATUS_OK) {
+    struct tree *tree = tree_open(file);
+    if (tree != NULL) {
         hunt_note_comments(tree, notes);
         hunt_note_places(tree, definition, notes);
         hunt_note_codes(tree, definition, notes);
@@ -350,5 +370,5 @@ void hunt_file_note(const struct hunt_file *file, const struct definition *defin
         hunt_note_display(tree, definition, notes);
         hunt_note_join(tree, definition, notes);
     }
-    tree_free(tree);
+    tree_close(file, tree);
 }

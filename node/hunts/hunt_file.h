@@ -25,6 +25,8 @@
 #include "cluster/hunt/definition.h"
 #include "node/hunts/hunt_file_fault.h"
 
+struct tree;
+
 enum hunt_file_format {
     HUNT_FILE_YAML,
     HUNT_FILE_JSON,
@@ -37,6 +39,9 @@ struct hunt_file {
     enum hunt_file_format format;
     const struct name *hunt; /* the required hunt id, or NULL for any */
     bool by_organiser;       /* bidirectional overrides are replaced (organiser_text.h) */
+    /* If not NULL, hunt_file_read() leaves a valid file's tree here, for the caller to tree_free().
+     * Otherwise the other functions parse the file again. */
+    struct tree **kept;
 };
 
 /* Parses the file into a new `struct definition`, the in-memory form of one version of a hunt, that
@@ -46,12 +51,12 @@ MUST_USE enum status hunt_file_read(struct definition **ret_definition,
                                     const struct hunt_file *file, struct hunt_faults *faults);
 
 /* Adds errors that were found later (by definition_check_change), each with the line of its field.
- * Parses the file again if there are any. */
+ */
 void hunt_file_add(const struct hunt_file *file, const struct definition_faults *found,
                    struct hunt_faults *faults);
 
 /* Warns about valid but unlikely values, such as text cut off by a comment or swapped coordinates.
- * Parses the file again. */
+ */
 void hunt_file_note(const struct hunt_file *file, const struct definition *definition,
                     struct hunt_faults *notes);
 

@@ -12,6 +12,7 @@
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/definition.h"
+#include "node/base/tree.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_scalar.h"
 #include "node/hunts/hunt_json.h"
@@ -690,6 +691,59 @@ static void syntax_faults_end_the_reading_of_yaml(void **state)
                     "1 plane: missing", "1 treasures: missing");
 }
 
+/* The parser would report the duplicate, since it compares each directive with all earlier ones. */
+static void directives_are_rejected_before_the_parser_compares_them(void **state)
+{
+    (void)state;
+    ASSERT_BAD_YAML("# a\n%TAG !a! x\n%TAG !a! x\n---\nhunt: h\n", "2 : directives");
+    ASSERT_BAD_YAML("hunt: h\n...\n%TAG !a! x\n%TAG !a! x\n---\n", "3 : directives");
+    ASSERT_BAD_YAML("a: [[[[[[[1]]]]]]]\xc2\x85%TAG !a! x\n%TAG !a! x\n", "2 : directives");
+    /* The search for them must not go deeper than the parser. */
+    ASSERT_BAD_YAML("[[[[[[[[[1]]]]]]]]]\n%TAG !a! x\n", "1 : nested too deeply");
+    definition_free(read_good("hunt: h\nplane: flat\ntitle: \"50\n% off\"\n"
+                              "treasures: [{ id: a, code: ABCD, points: 1 }]\n",
+                              HUNT_FILE_YAML));
+}
+
+/* Each further error would be looked up among all the keys. */
+static void the_rules_are_not_checked_once_the_list_of_errors_is_full(void **state)
+{
+    (void)state;
+    static char text[16 * HUNT_FAULTS_MAX];
+    char *at = stpcpy(text, "hunt: h\nplane: flat\ntreasures: []\n");
+    for (unsigned keys = 1; keys <= HUNT_FAULTS_MAX; keys++) {
+        at += sprintf(at, "k%u: 1\n", keys);
+        if (keys < HUNT_FAULTS_MAX - 1)
+            continue;
+        const struct hunt_file file = {.text = text, .size = strlen(text)};
+        struct hunt_faults faults = {0};
+        struct definition *definition = NULL;
+        assert_int_equal(hunt_file_read(&definition, &file, &faults), STATUS_INVALID);
+        assert_int_equal(faults.count,
+                         HUNT_FAULTS_MAX); /* first with the empty list, then without */
+        hunt_faults_fini(&faults);
+    }
+}
+
+static void a_kept_tree_saves_parsing_the_file_again(void **state)
+{
+    (void)state;
+    struct tree *tree = NULL;
+    struct hunt_file file = {.text = full_yaml, .size = strlen(full_yaml), .kept = &tree};
+    struct definition_fault list[1];
+    struct definition_faults found = {.list = list, .capacity = 1};
+    struct hunt_faults faults = {0};
+    struct definition *definition = NULL;
+    assert_int_equal(hunt_file_read(&definition, &file, &faults), STATUS_OK);
+    file.text = NULL;
+    definition_fault(&found, "reactions", "not good");
+    hunt_file_add(&file, &found, &faults);
+    assert_faults(&faults, (const char *const[]){"11 reactions: not good", NULL});
+    hunt_faults_fini(&faults);
+    definition_free(definition);
+    tree_free(tree);
+}
+
 static void syntax_faults_end_the_reading_of_json(void **state)
 {
     (void)state;
@@ -1231,6 +1285,9 @@ int main(void)
         cmocka_unit_test(faults_found_elsewhere_get_their_lines),
         cmocka_unit_test(a_file_with_nothing_to_add_is_not_read_again),
         cmocka_unit_test(syntax_faults_end_the_reading_of_yaml),
+        cmocka_unit_test(directives_are_rejected_before_the_parser_compares_them),
+        cmocka_unit_test(the_rules_are_not_checked_once_the_list_of_errors_is_full),
+        cmocka_unit_test(a_kept_tree_saves_parsing_the_file_again),
         cmocka_unit_test(syntax_faults_end_the_reading_of_json),
         cmocka_unit_test(only_utf8_without_zeros_is_read),
         cmocka_unit_test(a_byte_order_mark_is_skipped),
