@@ -54,11 +54,14 @@ static const char *refusal_of_loopback(const struct http_request *request)
 }
 
 /* A local browser acts for any page that is open in it, so the Origin is checked too. "*" in
- * http.cors grants only read access. */
+ * http.cors grants only read access. The GET of an image or a link has no Origin, but the browser
+ * says whether another page caused it; "none" means the user. */
 static bool is_foreign_origin(const struct http_request *request)
 {
-    return http_request_header(request, "Origin") != NULL && !http_request_origin_listed(request) &&
-           !http_request_origin_is_own(request);
+    if (http_request_header(request, "Origin") != NULL)
+        return !http_request_origin_listed(request) && !http_request_origin_is_own(request);
+    const char *site = http_request_header(request, "Sec-Fetch-Site");
+    return site != NULL && strcmp(site, "same-origin") != 0 && strcmp(site, "none") != 0;
 }
 
 static bool admit_loopback(struct http_request *request)

@@ -286,6 +286,21 @@ static void a_node_s_own_pages_are_trusted(void **state)
     assert_problem(403, "foreign_origin", "");
 }
 
+/* Another port of localhost is the same site. */
+static void a_get_without_an_origin_is_foreign_if_another_page_caused_it(void **state)
+{
+    struct stage *stage = *state;
+    ask(stage, "GET", "/v1/backup", "Sec-Fetch-Site: cross-site\r\n");
+    assert_problem(403, "foreign_origin", "");
+    ask(stage, "GET", "/v1/hunts/harbour", "Sec-Fetch-Site: same-site\r\n");
+    assert_problem(403, "foreign_origin", "");
+    ask(stage, "GET", "/v1/hunts", "Sec-Fetch-Site: cross-site\r\n");
+    assert_status(200);
+    expect_as_host(stage, NULL, "Sec-Fetch-Site: same-origin\r\n", true);
+    expect_as_host(stage, NULL, "Sec-Fetch-Site: none\r\n", true);
+    expect_as_host(stage, NULL, "Sec-Fetch-Site: cross-site\r\n" FROM(LOCAL), true);
+}
+
 #define LISTED(name) cmocka_unit_test_setup_teardown(name, open_listed, close_stage)
 #define STAR(name)   cmocka_unit_test_setup_teardown(name, open_to_all, close_stage)
 
@@ -306,6 +321,7 @@ int main(void)
         STAR(without_a_token_only_listed_pages_may_do_what_an_administrator_may),
         STAR(without_a_token_only_requests_of_this_machine_are_trusted),
         STAR(a_node_s_own_pages_are_trusted),
+        STAR(a_get_without_an_origin_is_foreign_if_another_page_caused_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
