@@ -100,6 +100,9 @@ bool routes_is_player(const struct call *call);
  * replies. */
 bool routes_verify_token_early(const struct call *call, const struct name *hunt,
                                struct player_token *ret_token);
+/* Returns true if the caller needs a token, and has a player token that this cluster did not issue
+ * for a hunt of this name. Never replies. */
+bool routes_has_forged_token(const struct call *call, const struct name *hunt);
 /* Verifies the player token, if there is one. Sets *ret_generation to its generation (which changes
  * when a token is replaced) if it is this player's, else to 0. The range's leader checks it. */
 bool routes_verify_player_token(const struct call *call, const struct hunt *hunt,

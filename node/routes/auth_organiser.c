@@ -80,10 +80,12 @@ void routes_refuse_organiser(const struct call *call)
     if (routes_settings(call) == NULL)
         return;
     /* A leader of an older release would ignore the token, and trust the forwarded request. */
-    const bool may_forward = cluster_level(cluster) >= LEVEL_ORGANISERS;
-    if (!routes_may_be_organiser(call) ||
-        (may_forward ? routes_require_system_leader(call) : routes_confirm_system(call)))
+    const uint64_t leader =
+        cluster_level(cluster) >= LEVEL_ORGANISERS ? routes_system_node(call) : 0;
+    if (!routes_may_be_organiser(call) || (leader == 0 && routes_confirm_system(call)))
         routes_challenge_organiser(call->request);
+    else if (leader != 0 && !routes_forward_unknown_token(call, leader))
+        routes_refuse_leaderless(call->request);
 }
 
 bool routes_organiser_lapsed(const struct call *call)

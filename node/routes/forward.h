@@ -16,6 +16,10 @@ enum route_owner {
  * or unreachable, or if the request may not be forwarded again. A request that has to wait for its
  * client's share is dispatched again later. */
 bool routes_forward(const struct call *call, uint64_t node);
+/* Likewise for a request with an unknown organiser token (routes_may_be_organiser()). If it has a
+ * body, `node` first checks the token alone, and the request is dispatched again if that is valid.
+ */
+bool routes_forward_unknown_token(const struct call *call, uint64_t node);
 /* Forwards to the owner that the route table (table.h) names. Returns false if it is this node. */
 bool routes_forward_to_owner(const struct call *call);
 /* Returns the system group's leader, or 0 if it is unknown or this node. */

@@ -8,8 +8,10 @@
 
 #include "cluster/base/check.h"
 #include "cluster/hunt_numbers.h"
+#include "node/routes/auth.h"
 #include "node/routes/forward.h"
 #include "node/routes/reply.h"
+#include "node/routes/table.h"
 
 bool routes_hunt_name(const struct call *call, struct name *ret_name)
 {
@@ -28,7 +30,13 @@ const struct hunt *routes_find_hunt(const struct call *call, const struct name *
     if (routes_settings(call) == NULL)
         return NULL;
     const struct hunt *hunt = system_state_find_hunt(system, name->text);
-    if (hunt == NULL || hunt_cancelled(hunt))
+    const bool unknown = hunt == NULL || hunt_cancelled(hunt);
+    /* It would fail even if the hunt had just been created, so its body need not go to the leader.
+     */
+    if (unknown && http_request_body_bytes(call->request) > ROUTE_BODY_BYTES &&
+        routes_has_forged_token(call, name))
+        routes_refuse(call->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
+    else if (unknown)
         routes_refuse_unknown_hunt(call);
     else if (!cluster_hunt_outdated(node_cluster(call->routes->node), hunt))
         return hunt;

@@ -12,6 +12,10 @@
  * The response to a write to the system group waits until this node has applied the write too
  * (held_responses.h).
  *
+ * The body of a request with an organiser token that this node does not know is forwarded only
+ * after the system group's leader has accepted the token. The check is an ordinary read, which
+ * every release with organisers answers.
+ *
  * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
  * The node that has the client's connection retries it with a backoff until RETRY_MS after the
  * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. A request for a
@@ -81,6 +85,7 @@ struct forwarded_request {
     uint64_t retry_at_ms, retry_until_ms;
     uint64_t lost_by; /* the node that lost an earlier attempt, or 0 */
     struct confirmation confirmation;
+    bool checks_token; /* the RPC carries only the token; a retry means that it was accepted */
 };
 TAILQ_HEAD(in_flight, forwarded_request);
 
@@ -97,6 +102,7 @@ struct forwarder {
     uint64_t lost_by;                 /* the node that the retry should avoid */
     uint64_t retry_until_ms;          /* of the request being retried */
     struct confirmation confirmation; /* likewise */
+    bool token_accepted;              /* likewise */
 };
 
 /* --- Choosing the node */
@@ -283,6 +289,7 @@ static bool retry_next(struct forwarder *forwarder)
     forwarder->lost_by = forwarded->lost_by;
     forwarder->retry_until_ms = forwarded->retry_until_ms;
     forwarder->confirmation = forwarded->confirmation;
+    forwarder->token_accepted = forwarded->checks_token;
     TAILQ_REMOVE(&forwarder->retries, forwarded, entry);
     http_request_detach(request);
     free_forwarded(forwarded);
@@ -293,13 +300,17 @@ static bool retry_next(struct forwarder *forwarder)
 
 /* --- Forwarding by RPC */
 
+static bool starts_with(const char *answer, size_t bytes, const char *text)
+{
+    return bytes >= strlen(text) && memcmp(answer, text, strlen(text)) == 0;
+}
+
 /* Returns true if another node's response is 503 `no_leader`. */
 static bool is_leaderless(const char *answer, size_t bytes)
 {
-    static const char status[] = "HTTP/1.1 503 ";
     struct http_scan scan = {0};
     size_t head_bytes = 0;
-    if (bytes < sizeof status || memcmp(answer, status, sizeof status - 1) != 0 ||
+    if (!starts_with(answer, bytes, "HTTP/1.1 503 ") ||
         http_head_scan(&scan, answer, bytes, &head_bytes) != STATUS_OK)
         return false;
     json_t *problem = json_loadb(answer + head_bytes, bytes - head_bytes, 0, NULL);
@@ -315,11 +326,12 @@ static void reject_overload(struct http_request *request)
                   "too many forwarded requests are pending; retry shortly");
 }
 
-static void refuse_failed(struct http_request *request, enum rpc_outcome end)
+static void refuse_failed(const struct forwarded_request *forwarded, enum rpc_outcome end)
 {
+    struct http_request *request = forwarded->request;
     if (end == RPC_REJECTED)
         reject_overload(request);
-    else if (is_idempotent(request))
+    else if (forwarded->checks_token || is_idempotent(request))
         routes_refuse(request, 503, "no_leader", NULL,
                       "the request was forwarded to another node, which did not respond");
     else
@@ -328,11 +340,35 @@ static void refuse_failed(struct http_request *request, enum rpc_outcome end)
             "the leader did not respond, and may have applied the change; check before you retry");
 }
 
+static void relay(struct forwarded_request *forwarded, enum rpc_outcome end, const char *answer,
+                  size_t bytes)
+{
+    struct http_request *request = forwarded->request;
+    http_request_detach(request);
+    const bool relayed =
+        end == RPC_ANSWERED &&
+        (held_responses_add(forwarded->forwarder->held, request, forwarded->node, answer, bytes) ||
+         rpc_reply(request, &forwarded->amendment, answer, bytes));
+    if (!relayed)
+        refuse_failed(forwarded, end);
+    free_forwarded(forwarded);
+}
+
+static void token_checked(void *context, enum rpc_outcome end, const char *answer, size_t bytes)
+{
+    struct forwarded_request *forwarded = context;
+    forwarded->number = 0;
+    if (end == RPC_ANSWERED && starts_with(answer, bytes, "HTTP/1.1 200 "))
+        queue_retry(forwarded, 0);
+    else
+        relay(forwarded, end, answer, bytes);
+}
+
 static void ended(void *context, enum rpc_outcome end, const char *answer, size_t bytes)
 {
     struct forwarded_request *forwarded = context;
-    struct forwarder *forwarder = forwarded->forwarder;
-    struct http_request *request = forwarded->request;
+    const struct forwarder *forwarder = forwarded->forwarder;
+    const struct http_request *request = forwarded->request;
     forwarded->number = 0;
     if (end == RPC_LOST && is_read(request) && forwarded->lost_by == 0) {
         forwarded->lost_by = forwarded->node;
@@ -344,14 +380,7 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
         queue_retry(forwarded, BACKOFF_MS);
         return;
     }
-    http_request_detach(request);
-    const bool relayed =
-        end == RPC_ANSWERED &&
-        (held_responses_add(forwarder->held, request, forwarded->node, answer, bytes) ||
-         rpc_reply(request, &forwarded->amendment, answer, bytes));
-    if (!relayed)
-        refuse_failed(request, end);
-    free_forwarded(forwarded);
+    relay(forwarded, end, answer, bytes);
 }
 
 static bool is_system_write(const struct call *call)
@@ -359,17 +388,42 @@ static bool is_system_write(const struct call *call)
     return call->method != NULL && call->method->owner == OWNER_SYSTEM && !is_read(call->request);
 }
 
-static void start_rpc(const struct call *call, uint64_t node)
+/* These two functions return the head, which the caller frees, or NULL if out of memory. */
+static char *write_request(const struct call *call, struct rpc_payload *text)
+{
+    const struct rpc_marks marks = {.sees_all = routes_sees_all(call),
+                                    .wants_index = is_system_write(call)};
+    text->body = http_request_body(call->request);
+    text->body_bytes = http_request_body_bytes(call->request);
+    return rpc_write_head(call->request, &call->amendment, marks, &text->head_bytes);
+}
+
+static char *write_token_check(const struct call *call, struct rpc_payload *text)
+{
+    const struct http_request *request = call->request;
+    const char *path = http_request_path(request);
+    size_t hunt_end = 0;
+    for (int segment = 0; segment < 3; segment++) /* /v1/hunts/{hunt}, still encoded */
+        hunt_end += 1 + strcspn(path + hunt_end + 1, "/");
+    char *head;
+    const int bytes =
+        asprintf(&head, "GET %.*s/organiser HTTP/1.1\r\nHost: cairn\r\nAuthorization: %s\r\n%s\r\n",
+                 (int)hunt_end, path, http_request_header(request, "Authorization"),
+                 http_request_is_inside(request) ? RPC_SECOND_HOP ": 1\r\n" : "");
+    if (bytes < 0)
+        return NULL;
+    text->head_bytes = (size_t)bytes;
+    return head;
+}
+
+static void start_rpc(const struct call *call, uint64_t node, bool checks_token)
 {
     struct forwarder *forwarder = call->routes->forwarder;
     struct http_request *request = call->request;
-    struct rpc_call outgoing = {.node = node, .ended = ended};
+    struct rpc_call outgoing = {.node = node, .ended = checks_token ? token_checked : ended};
     struct forwarded_request *forwarded = calloc(1, sizeof *forwarded);
-    outgoing.text.body = http_request_body(request);
-    outgoing.text.body_bytes = http_request_body_bytes(request);
-    const struct rpc_marks marks = {.sees_all = routes_sees_all(call),
-                                    .wants_index = is_system_write(call)};
-    char *head = rpc_write_head(request, &call->amendment, marks, &outgoing.text.head_bytes);
+    char *head = checks_token ? write_token_check(call, &outgoing.text)
+                              : write_request(call, &outgoing.text);
     if (forwarded == NULL || head == NULL) {
         free(forwarded);
         free(head);
@@ -382,11 +436,13 @@ static void start_rpc(const struct call *call, uint64_t node)
                                             .head = head,
                                             .node = node,
                                             .retry_until_ms = routes_retry_deadline_ms(call),
-                                            .lost_by = lost_by(call)};
+                                            .lost_by = lost_by(call),
+                                            .checks_token = checks_token};
     outgoing.text.head = head;
-    outgoing.until_ms = now_ms(call->routes) +
-                        timeouts_extend(cluster_timeouts(core_of(call)),
-                                        is_idempotent(request) ? READ_MS : CHANGE_MS, CALL_TRIPS);
+    outgoing.until_ms =
+        now_ms(call->routes) +
+        timeouts_extend(cluster_timeouts(core_of(call)),
+                        checks_token || is_idempotent(request) ? READ_MS : CHANGE_MS, CALL_TRIPS);
     outgoing.context = forwarded;
     forwarded->number = rpc_start(forwarder->rpc, &outgoing);
     if (forwarded->number != 0) {
@@ -436,7 +492,7 @@ static bool may_forward(const struct call *call, uint64_t node)
            rpc_supported(call->routes->forwarder->rpc, node);
 }
 
-bool routes_forward(const struct call *call, uint64_t node)
+static bool forward(const struct call *call, uint64_t node, bool checks_token)
 {
     if (node == 0 || !may_forward(call, node))
         return false;
@@ -451,8 +507,20 @@ bool routes_forward(const struct call *call, uint64_t node)
                       "the body is too large to forward");
         return true;
     }
-    start_rpc(call, node);
+    start_rpc(call, node, checks_token);
     return true;
+}
+
+bool routes_forward(const struct call *call, uint64_t node)
+{
+    return forward(call, node, false);
+}
+
+bool routes_forward_unknown_token(const struct call *call, uint64_t node)
+{
+    const struct forwarder *forwarder = call->routes->forwarder;
+    const bool accepted = forwarder->again == call->request && forwarder->token_accepted;
+    return forward(call, node, !accepted && http_request_body_bytes(call->request) > 0);
 }
 
 bool routes_forward_to_owner(const struct call *call)

@@ -84,6 +84,14 @@ bool routes_verify_token_early(const struct call *call, const struct name *hunt,
     return keys->known && verify(call->request, &keys->keys, hunt, ret_token);
 }
 
+bool routes_has_forged_token(const struct call *call, const struct name *hunt)
+{
+    struct player_token token;
+    const struct player_keys *keys = routes_player_keys(call);
+    return call->routes->backend != NULL && keys != NULL && routes_is_player(call) &&
+           !routes_has_token(call) && !verify(call->request, keys, hunt, &token);
+}
+
 /* `hunt` is the one that the request names. */
 static bool was_issued(const struct call *call, const struct hunt *hunt,
                        struct player_token *ret_token)

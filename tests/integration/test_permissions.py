@@ -10,6 +10,7 @@ import hashlib
 import http.client
 import json
 import os
+import random
 import re
 import subprocess
 import sys
@@ -365,6 +366,25 @@ def cairnctl_issues_a_link_whose_token_runs_the_hunt(cluster):
     assert "not valid here" in ctl(token, "message", "park", code=1)
 
 
+def large_claims(cluster):
+    """The peer links compress the padding to about half."""
+    padding = bytes(random.Random(1).choices(b" \t\r\n", k=1000000))
+    return json.dumps({"claims": [cluster.claim("park", 1, "GATE")]}).encode() + padding
+
+
+def the_body_of_a_made_up_token_stays_off_the_peer_links(cluster):
+    """A player token matters only where a back-end token is set, so this adds such a node."""
+    claims = large_claims(cluster)
+    with Node(name="n5", join=cluster.first.peer, token=ADMIN, backend=BACKEND) as added:
+        requests = [(node, "o1." + 43 * "A", "PUT", "/v1/hunts/park", 401) for node in cluster.nodes]
+        for node, token, method, target, status in [*requests, (added, "p1.x", "POST", "/v1/hunts/none/claims", 404)]:
+            ask(node, token, method, target, claims, status)
+            before = metric(node, "cairn_peer_sent_bytes_total")
+            for _ in range(8):
+                ask(node, token, method, target, claims, status)
+            assert metric(node, "cairn_peer_sent_bytes_total") - before < 2 * len(claims), (node.port, token)
+
+
 def main():
     with contextlib.ExitStack() as stack:
         nodes = [stack.enter_context(Node(token=ADMIN, backend=BACKEND, readers=READERS))]
@@ -381,7 +401,8 @@ def main():
                      large_bodies_are_rejected_unread_if_the_token_cannot_fit, organisers_keep_to_the_limits_per_client,
                      a_new_token_works_at_once_and_the_old_one_stops, a_replaced_token_opens_nothing,
                      a_revoked_token_opens_nothing, a_token_does_not_outlive_its_hunt,
-                     cairnctl_issues_a_link_whose_token_runs_the_hunt):
+                     cairnctl_issues_a_link_whose_token_runs_the_hunt,
+                     the_body_of_a_made_up_token_stays_off_the_peer_links):
             began = time.monotonic()
             step(cluster)
             print("ok %s (%.1f s)" % (step.__name__, time.monotonic() - began), flush=True)

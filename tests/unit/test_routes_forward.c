@@ -14,6 +14,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/values/settings.h"
 #include "node/peers/rpc.h"
+#include "node/routes/auth.h"
 #include "node/routes/forward.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
@@ -114,7 +115,8 @@ static void forward_all(struct http_request *request, void *context)
     const bool to_system = strcmp(http_request_path(request), SYSTEM_PATH) == 0;
     const struct call call = {
         .routes = context, .request = request, .method = to_system ? &of_system : NULL};
-    if (!routes_forward(&call, OTHER_NODE))
+    if (!(routes_has_organiser_token(&call) ? routes_forward_unknown_token(&call, OTHER_NODE)
+                                            : routes_forward(&call, OTHER_NODE)))
         routes_refuse_leaderless(request);
 }
 
@@ -318,6 +320,50 @@ static void a_body_goes_along(void **state)
              "{\"code\":\"invalid_hunt\"}");
     end(stage, fd);
     assert_problem(422, "invalid_hunt", "");
+}
+
+#define UNKNOWN_TOKEN "Authorization: Bearer o1.unknown\r\n"
+
+/* Returns once the check of the token has been sent. */
+static int begin_with_unknown_token(struct stage *stage)
+{
+    const int fd = begin(stage, &(struct asking){.method = "PUT",
+                                                 .path = "/v1/hunts/a%2Db/pause?x=1",
+                                                 .headers = UNKNOWN_TOKEN,
+                                                 .body = "the body"});
+    wait_for_frames(stage, frame_count + 1);
+    assert_string_equal(frames[frame_count - 1].text,
+                        "GET /v1/hunts/a%2Db/organiser HTTP/1.1\r\nHost: cairn\r\n" UNKNOWN_TOKEN
+                        "\r\n");
+    return fd;
+}
+
+static void a_body_follows_an_unknown_organiser_token_only_if_that_is_accepted(void **state)
+{
+    struct stage *stage = *state;
+    int fd = begin_with_unknown_token(stage);
+    say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, "HTTP/1.1 200 OK\r\n\r\n{}");
+    wait_for_frames(stage, 2);
+    assert_true(says(frames[1].text, "PUT /v1/hunts/a%2Db/pause?x=1 HTTP/1.1\r\n"));
+    assert_true(says(frames[1].text, UNKNOWN_TOKEN) && says(frames[1].text, "\r\n\r\nthe body"));
+    say_text(stage, RPC_FRAME_RESPONSE, frames[1].number, "HTTP/1.1 200 OK\r\n\r\npaused");
+    end(stage, fd);
+    assert_string_equal(reply.body, "paused");
+
+    fd = begin_with_unknown_token(stage);
+    say_text(stage, RPC_FRAME_RESPONSE, frames[2].number, "HTTP/1.1 401 Unauthorized\r\n\r\n");
+    end(stage, fd);
+    assert_status(401);
+    assert_int_equal(frame_count, 3);
+}
+
+/* The write was never sent, so its outcome is known. */
+static void a_lost_check_of_a_token_may_be_retried(void **state)
+{
+    struct stage *stage = *state;
+    end(stage, begin_with_unknown_token(stage));
+    assert_problem(503, "no_leader", "");
+    assert_int_equal(frame_count, 1);
 }
 
 static void a_body_beyond_the_limit_of_a_link_is_413(void **state)
@@ -903,6 +949,8 @@ int main(void)
         TEST(a_request_and_its_answer_go_over_the_link_as_they_are),
         TEST(a_players_token_goes_along_however_it_is_written),
         TEST(a_body_goes_along),
+        TEST(a_body_follows_an_unknown_organiser_token_only_if_that_is_accepted),
+        TEST(a_lost_check_of_a_token_may_be_retried),
         TEST(a_body_beyond_the_limit_of_a_link_is_413),
         TEST(head_is_asked_as_get_and_has_no_body),
         cmocka_unit_test_setup_teardown(a_peer_without_rpc_is_reached_over_http, open_first_level,
