@@ -193,7 +193,7 @@ static struct correction correction_of(enum correction_kind kind, uint16_t hunt,
         .player = play.players[0][0],
         .key = {.text = {kind == CORRECTION_ADJUST || kind == CORRECTION_WITHDRAW ? 'k' : '\0'}},
         .points = kind == CORRECTION_ADJUST,
-        .reason.role = role};
+        .reason.role = (uint8_t)role};
 }
 
 static struct correction with_long_reason(struct correction correction)
