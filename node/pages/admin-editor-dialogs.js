@@ -3,7 +3,9 @@ import { html, useEffect, useState } from "./vendor/preact.js";
 import { changeHunt, organiserOf } from "./admin-api.js";
 import { discardDraft, isEdited } from "./admin-draft.js";
 import { e } from "./admin-editor-words.js";
+import { kindOf } from "./admin-faults.js";
 import { Dialog } from "./admin-parts.js";
+import { reuseWords } from "./admin-reuse-words.js";
 import { Changes } from "./admin-verdict.js";
 import { w } from "./admin-words.js";
 
@@ -38,10 +40,27 @@ function Delete({ id, close, doer }) {
   <//>`;
 }
 
-/** @param {{ removed: string[], stale: boolean, close: () => void, act: () => Promise<void> }} props */
-export const Sure = ({ removed, stale, close, act }) =>
-  html`<${Dialog} title=${stale ? e.replaceTitle : e.removesTitle} label=${e.put} danger ...${{ close, act }}>
+/** Whether the dry run says that publishing lets a hunt with a final result go on. */
+export const reopensResult = (/** @type {import("./admin-publish.js").Checked} */ { notes }) =>
+  notes.some((note) => kindOf(note) === "reopensResult");
+
+/**
+ * @param {{ id: string, removed: string[], stale: boolean, reopens: boolean, close: () => void,
+ *           act: () => Promise<void> }} props
+ */
+export const Sure = ({ id, removed, stale, reopens, close, act }) =>
+  html`<${Dialog}
+    title=${stale ? e.replaceTitle : reopens ? reuseWords.reopenTitle : e.removesTitle}
+    label=${e.put}
+    danger
+    ...${{ close, act }}
+  >
     ${stale && html`<p>${e.replaceHelp}</p>`}
+    ${
+      reopens &&
+      html`<p>${reuseWords.reopenHelp}</p>
+        <p><a href=${`#/hunt/${id}/export`}>${reuseWords.runAgainInstead}</a></p>`
+    }
     ${
       removed.length > 0 &&
       html`<p>${e.removesHelp}</p>

@@ -1,7 +1,7 @@
 /** The editor's frame: the start screen of a new hunt, the sections, and Preview and Publish. */
 import { html, useEffect, useMemo, useState } from "./vendor/preact.js";
 import { draftFile } from "./admin-draft.js";
-import { Alerts, DraftActions, Missing, Sure } from "./admin-editor-dialogs.js";
+import { Alerts, DraftActions, Missing, reopensResult, Sure } from "./admin-editor-dialogs.js";
 import { LookForm, NameForm, PlayersForm, teamFaults, TimesForm } from "./admin-editor-forms.js";
 import { usePublishing } from "./admin-editor-publish.js";
 import { useHuntFile, useVerdict } from "./admin-editor-state.js";
@@ -183,7 +183,10 @@ function Sections({ huntFile, draft, section, doer }) {
     doer.clear();
     ask({ checking: true });
     const checked = await validate(ofTeams);
-    if (checked && (stale || (checked.hunt === id && !placeholder && checked.removed.length > 0)))
+    if (
+      checked &&
+      (stale || (checked.hunt === id && !placeholder && (checked.removed.length > 0 || reopensResult(checked))))
+    )
       return ask({ sure: checked });
     if (checked) await start(checked.understood).catch(doer.fail);
     close();
@@ -213,7 +216,8 @@ function Sections({ huntFile, draft, section, doer }) {
       html`<${Sure}
         removed=${sure.removed.map((one) => titles?.get(one) ?? titleOf(one))}
         act=${() => start(sure.understood)}
-        ...${{ stale, close }}
+        reopens=${reopensResult(sure)}
+        ...${{ id, stale, close }}
       />`
     }
     ${held && !sure && html`<${Missing} published=${held.published} act=${() => start(held.tree, true)} close=${drop} />`}

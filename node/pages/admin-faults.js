@@ -85,6 +85,7 @@ const PATTERNS = {
   noPicture: /is not uploaded/,
   joinRemoved: /^join: is removed/,
   reopens: /^join\.closed: is no longer set/,
+  reopensResult: /^closes_at: reopens the ended hunt/,
   displaces: /changes which stations are open/,
   regroups: /extends the group|leaves its `one_of` group/,
 };

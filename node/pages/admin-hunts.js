@@ -2,8 +2,10 @@
 import { html, useState } from "./vendor/preact.js";
 import { send } from "./admin-api.js";
 import { hasDraft } from "./admin-draft.js";
+import { Duplicate } from "./admin-duplicate.js";
 import { InviteOrganiser, OrganiserLink, organiserWords } from "./admin-organiser.js";
 import { Badge, Trouble, usePolled } from "./admin-parts.js";
+import { reuseWords } from "./admin-reuse-words.js";
 import { moment, w } from "./admin-words.js";
 import { BASE_PATH } from "./base.js";
 import { isFrozen, isLate, phaseOf } from "./screen-state.js";
@@ -39,8 +41,10 @@ function Times({ hunt }) {
 export function Hunts({ doer }) {
   const { value: hunts, trouble, again } = usePolled(readHunts, 4000, []);
   const [asked, ask] = useState(/** @type {Hunt | "new" | undefined} */ (undefined));
+  const [original, duplicate] = useState(/** @type {Hunt | undefined} */ (undefined));
   const close = () => {
     ask(undefined);
+    duplicate(undefined);
     void again();
   };
   return html`<div class="title">
@@ -63,10 +67,12 @@ export function Hunts({ doer }) {
               <a href=${`${BASE_PATH}/screen/${hunt.hunt}`} target="_blank" rel="noopener">${w.screen}</a>
               ${hunt.join && html`<a href=${`${BASE_PATH}/play/${hunt.hunt}`} target="_blank" rel="noopener">${w.play}</a>`}
               ${hunt.join && html`<button class="plain" onClick=${() => ask(hunt)}>${organiserWords.link}…</button>`}
+              <button class="plain" onClick=${() => duplicate(hunt)}>${reuseWords.duplicate}…</button>
             </p>
           </li>`,
       )}
     </ul>
+    ${original && html`<${Duplicate} id=${original.hunt} title=${original.title || original.hunt} ...${{ close, doer }} />`}
     ${asked === "new" && html`<${InviteOrganiser} close=${close} />`}
     ${typeof asked === "object" && html`<${OrganiserLink} id=${asked.hunt} title=${asked.title || asked.hunt} ...${{ close, doer }} />`}`;
 }

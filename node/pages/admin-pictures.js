@@ -1,5 +1,6 @@
 /** The pictures of a draft: adding one within the hunt's quota, and publishing them. */
 import { send } from "./admin-api.js";
+import { reuseWords } from "./admin-reuse-words.js";
 import { sw } from "./admin-station-words.js";
 import { clearDrafts, draftSizes, readDraft, storeDraft } from "./picture-drafts.js";
 import { encodePicture, LIMITS } from "./picture-encode.js";
@@ -140,4 +141,22 @@ export function deleteUnused(id, before, after) {
     id,
     picturesOf(before).filter((file) => !used.includes(file)),
   );
+}
+
+/**
+ * Uploads the pictures of one published hunt to another. Idempotent.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {Tree} tree The hunt that both are.
+ */
+export async function copyPictures(from, to, tree) {
+  const used = picturesOf(tree);
+  if (used.length === 0) return;
+  const [original, copied] = await Promise.all([listFiles(from), listFiles(to)]);
+  for (const file of used.filter((one) => original.has(one) && !copied.has(one))) {
+    const picture = await draftPicture(from, file);
+    if (picture === undefined) throw new Error(reuseWords.pictureFailed);
+    await send("PUT", `/v1/hunts/${to}/files/${file}`, picture, { "Content-Type": picture.type });
+  }
 }

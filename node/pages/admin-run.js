@@ -4,11 +4,16 @@ import { Frame } from "./admin-day.js";
 import { Export } from "./admin-export.js";
 import { Invite } from "./admin-invite.js";
 import { Progress } from "./admin-progress.js";
+import { reuseWords } from "./admin-reuse-words.js";
 import { Reveal } from "./admin-reveal.js";
+import { RunAgain } from "./admin-run-again.js";
 import { CodeCards, Poster, TeamCards } from "./admin-sheets.js";
 import { Winners } from "./admin-winners.js";
 import { w } from "./admin-words.js";
 import { BASE_PATH } from "./base.js";
+
+const ExportAndRunAgain = (/** @type {import("./admin-day.js").Day} */ day) =>
+  html`<${Export} ...${day} /><${RunAgain} ...${day} />`;
 
 /** Each section's component, and the dock's link that leads to it. */
 const SECTIONS = new Map(
@@ -19,7 +24,7 @@ const SECTIONS = new Map(
     ["code-cards", [CodeCards, "invite"]],
     ["reveal", [Reveal, "reveal"]],
     ["winners", [Winners, "winners"]],
-    ["export", [Export, "export"]],
+    ["export", [ExportAndRunAgain, "export"]],
   ]),
 );
 
@@ -37,9 +42,10 @@ export function Run({ id, section = "", doer }) {
       <p class="links">
         <a href=${`#/edit/${id}`}>${w.edit}</a>
         <a href=${`${BASE_PATH}/screen/${id}`} target="_blank" rel="noopener">${w.screen}</a>
+        <a href=${`#/hunt/${id}/export`}>${reuseWords.runAgain}</a>
       </p>
     </div>`;
   const body = (/** @type {import("./admin-day.js").Day} */ day) =>
-    html`<${Section} key=${section} ...${day} only=${only} />`;
+    html`<${Section} key=${`${section} ${day.hunt.first_epoch}`} ...${day} only=${only} />`;
   return html`<${Frame} section=${link} ...${{ id, doer, heading, body }} />`;
 }

@@ -5,7 +5,7 @@
 import { backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "./cluster.js";
 import { clearPictures } from "./picture-store.js";
 import { checkAccess, isRejectedToken } from "./play-access.js";
-import { Identity, isBusy, playerOf } from "./play-identity.js";
+import { Identity, isBusy, playerOf, runOf } from "./play-identity.js";
 import { Outbox } from "./play-outbox.js";
 import { poll, repeat } from "./play-poll.js";
 import { clearProof, Proof } from "./play-proof.js";
@@ -255,7 +255,8 @@ export class Game {
    * @returns {Promise<number | undefined>} its entry's id; undefined if the queue is full
    */
   async submit(draft) {
-    return this.outbox?.queue.add({ ...draft, instance: this.info?.instance, ahead_ms: this.aheadMs });
+    const origin = { instance: this.info?.instance, run: runOf(this.me.token) };
+    return this.outbox?.queue.add({ ...draft, ...origin, ahead_ms: this.aheadMs });
   }
 
   /**
@@ -286,7 +287,7 @@ export class Game {
       // Claims must not be sent to another hunt that has taken this one's id meanwhile.
       if (this.isOutOfTouch()) await this.lookAtHunt();
       while (outbox === this.outbox && this.mayPlay() && this.info !== undefined) {
-        const sent = await outbox.queue.sendNext(this.me.token, this.info);
+        const sent = await outbox.queue.sendNext(this.me.token, { ...this.info, run: runOf(this.me.token) });
         if (sent) this.online = true;
         await outbox.reload();
         if (sent) continue;

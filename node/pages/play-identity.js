@@ -12,7 +12,7 @@ import { readLocal, writeLocal } from "./play-store.js";
  * @property {string} [cluster] the id of the cluster that last accepted the token
  * @property {string} [instance] of the hunt that last accepted the token
  * @property {true} [gone] the previous player was forgotten, and nobody has joined since
- * @property {true} [reset] with `gone`: because the hunt was created again
+ * @property {true} [reset] with `gone`: because the hunt was run or created again
  * @property {number} [dropped] finds of the previous player that were deleted unsent, until the player has seen that
  */
 
@@ -46,6 +46,13 @@ export function playerOf(token) {
   const digits = [...bytes.slice(0, 16)].map((byte) => byte.charCodeAt(0).toString(16).padStart(2, "0"));
   return digits.join("").replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }
+
+/**
+ * The part of a token that holds the hunt's number. It is the same in all of a player's tokens for one run.
+ *
+ * @param {string} [token]
+ */
+export const runOf = (token) => token?.slice(24, 27);
 
 export class Identity {
   /** @param {string} hunt */

@@ -17,6 +17,7 @@
  * @typedef {object} Draft
  * @property {Action} action
  * @property {string} [instance] of the hunt in which the player made it
+ * @property {string} [run] of the token that the phone had then, which it knows even without an `instance`
  * @property {number} [accuracy] of the position, in metres
  * @property {number} [ahead_ms] how far the cluster's clock was ahead of the phone's, if that was known
  * @property {true} [unplaced] a code that may need a position, which the phone has not supplied
@@ -45,6 +46,7 @@
 /**
  * @typedef {object} Limits of the hunt
  * @property {string} [instance]
+ * @property {string} [run]
  * @property {{ claims: number, per_ms: number }} [rate]
  * @property {string} [timing]
  * @property {number} [closes_at_ms]
@@ -157,6 +159,9 @@ export function heldMs({ hold }, nowMs) {
   return hold === undefined || nowMs < hold.since_ms ? 0 : Math.max(0, hold.since_ms + hold.for_ms - nowMs);
 }
 
+/** @type {(a?: string, b?: string) => boolean} An unknown value differs from none. */
+const differ = (a, b) => a !== undefined && b !== undefined && a !== b;
+
 /**
  * Returns the entry that is next, with a `seq` unless it is held back. The state must be stored before it is sent.
  *
@@ -168,7 +173,7 @@ export function heldMs({ hold }, nowMs) {
  */
 export function prepare(state, hunt, nowMs, random) {
   for (const entry of state.entries.filter(isWaiting)) {
-    if (entry.instance !== undefined && hunt.instance !== undefined && entry.instance !== hunt.instance)
+    if (differ(entry.instance, hunt.instance) || differ(entry.run, hunt.run))
       finish(entry, { rejection: { code: "other_hunt" } });
   }
   const entry = state.entries.find(isWaiting);
@@ -372,7 +377,7 @@ export function markTold(state, ids) {
 
 /**
  * granted: the token works. replaced: the organiser has issued another one. restored: the cluster was restored from a
- * backup that does not have the player. reset: the hunt was deleted and created again. gone: the player was erased, or
+ * backup that does not have the player. reset: the hunt was run again, or re-created. gone: the player was erased, or
  * an older node cannot tell that from a reset.
  *
  * @typedef {"granted" | "replaced" | "restored" | "reset" | "gone"} Access
@@ -384,8 +389,7 @@ export function markTold(state, ids) {
  * @returns {Access}
  */
 export function accessAfterRejection(me, { why, cluster, instance }) {
-  if (why === "other_hunt" || (me.instance !== undefined && instance !== undefined && me.instance !== instance))
-    return "reset";
+  if (why === "other_hunt" || differ(me.instance, instance)) return "reset";
   if (why === "replaced") return "replaced";
   return me.key !== undefined && me.cluster !== undefined && me.cluster !== cluster ? "restored" : "gone";
 }

@@ -9,6 +9,7 @@
  * @property {string} play
  * @property {number} version
  * @property {string} active_from_epoch Of this version, which is listed before it takes effect.
+ * @property {string} [first_epoch] Of this run. Not in the list.
  * @property {true} [join] Players let themselves in.
  * @property {true} [join_closed]
  * @property {false} [listed]

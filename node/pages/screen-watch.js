@@ -162,14 +162,13 @@ class Watcher {
   /** @param {Hunt | undefined} hunt */
   async takeHunt(hunt) {
     const { hunt: held, epochMs, ahead } = this.view;
-    if (hunt === undefined) {
-      this.view = { ...NOTHING, epochMs, ahead };
-      return this.set({ missing: true });
-    }
+    const runAgain = Number(hunt?.first_epoch) > Number(held?.first_epoch);
+    if (hunt === undefined || runAgain) this.view = { ...NOTHING, epochMs, ahead };
+    if (hunt === undefined) return this.set({ missing: true });
     const older = held !== undefined && Number(hunt.active_from_epoch) < Number(held.active_from_epoch);
     if (older && !(await this.readCluster())) return skipNode();
     this.set({ hunt, frozenAt: hunt.frozen_at_ms ?? this.view.frozenAt, missing: false, silent: false });
-    if (held === undefined) this.readResults();
+    if (held === undefined || runAgain) this.readResults();
   }
 
   /**

@@ -254,6 +254,14 @@ test("actions for an earlier hunt with the same id are rejected unsent", () => {
   assert.deepEqual([rehearsed.rejection, rehearsed.untold], [{ code: "other_hunt" }, true]);
 });
 
+test("actions that were made with an earlier run's token are rejected unsent, even without an instance", () => {
+  const phone = new Phone({ run: "second" });
+  const earlier = phone.add(HERE, { run: "first" });
+  const current = phone.add(HERE, { run: "second" });
+  assert.equal(phone.send().id, current.id);
+  assert.deepEqual(earlier.rejection, { code: "other_hunt" });
+});
+
 test("a full queue takes no more, and old results are pruned", () => {
   const phone = new Phone();
   for (let round = 0; round < 2; round++) {

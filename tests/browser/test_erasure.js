@@ -128,7 +128,7 @@ export const longTests = {
     await home.ask("DELETE", "/v1/hunts/twice");
     await stage.cluster.play(huntOf("twice"));
     await phone.context.setOffline(false);
-    await assertForgotten(phone, "The organiser has deleted this hunt");
+    await assertForgotten(phone, "The organiser has started this hunt again");
     assert.equal(phone.joins, 0);
     assert.equal((await home.ask("GET", `/v1/hunts/twice/players/${phone.me.player}`)).last_seq, "0");
   },

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { waitUntil } from "./nodes.js";
 import { gpsPhoto } from "./photos.js";
-import { huntOf, idOf, inviteOrganiser, visitAdmin, visitOrganiser } from "./steps.js";
+import { huntOf, idOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./steps.js";
 
 const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const open = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
@@ -200,7 +200,13 @@ export const tests = {
     await put(stage, limited);
     await inviteOrganiser(stage, limited.hunt, 5);
     const long = Array.from({ length: 300 }, (_, i) => station(`${i}`, { hint: "x".repeat(500) }));
-    const files = [...FAULTY.slice(1), { ...limited, join: { code: "A", max: 6 }, treasures: long }];
+    const ended = huntOf("faulty-ended");
+    await stage.cluster.play(ended);
+    const [home] = stage.cluster.nodes;
+    await (await Player.join(home, ended.hunt, "Ada")).find("crane");
+    await waitUntil("a result", async () => (await home.ask("GET", `/v1/hunts/${ended.hunt}/leaderboard`)).players > 0);
+    await put(stage, { ...ended, closes_at: "2020-01-01T00:00:00Z" });
+    const files = [...FAULTY.slice(1), ended, { ...limited, join: { code: "A", max: 6 }, treasures: long }];
     const { unknown, unused } = await page.evaluate(async (hunts) => {
       const { check } = await import("/pages/admin-publish.js");
       const { toYaml } = await import("/pages/admin-yaml.js");

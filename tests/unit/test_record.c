@@ -79,6 +79,7 @@ static const struct record samples[] = {
     {.kind = RECORD_DROP, .rules = 12, .hunt = 6, .version = 7, .epoch = 8},
     {.kind = RECORD_AMEND, .rules = 12, .hunt = 6, .body = body, .body_bytes = 5},
     {.kind = RECORD_HASH_START, .rules = 12, .hunt = 6, .player = {{1, 2, 3}}},
+    {.kind = RECORD_RERUN, .rules = 12, .hunt = 6, .epoch = 8, .body = body, .body_bytes = 1},
     {.kind = RECORD_CONFIRM, .rules = 12, .hunt = 6, .version = 7, .epoch = 8},
 };
 

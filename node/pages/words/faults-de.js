@@ -79,6 +79,8 @@ export default {
     joinRemoved:
       "Ohne Code der Suche können alle die Seiten der Spieler lesen. Behalte einen Code und schließe stattdessen die Anmeldung.",
     reopens: "Nach dem Veröffentlichen können sich wieder neue Spieler anmelden.",
+    reopensResult:
+      "Das Veröffentlichen öffnet die beendete Suche wieder. Ihre Ergebnisse sind dann nicht mehr endgültig.",
     displaces:
       "Falls das Spiel schon läuft, ändern sich die nächsten Stationen, und Funde ohne Netz können verloren gehen.",
     regroups: "Falls das Spiel schon läuft, bekommen manche eine andere Station dieser Gruppe.",

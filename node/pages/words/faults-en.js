@@ -73,6 +73,7 @@ export default {
     noPicture: "This picture is neither published nor in this browser. Choose it again.",
     joinRemoved: "Without a hunt code, anyone can read the players' pages. Keep a code, and close joining instead.",
     reopens: "Publishing lets new players join again.",
+    reopensResult: "Publishing reopens the hunt that has ended. Its results are then no longer final.",
     displaces: "If play has begun, this changes the players' next stations, and finds made offline may be lost.",
     regroups: "If play has begun, some players get another station of this group.",
   },

@@ -77,6 +77,7 @@ export default {
     joinRemoved:
       "Sin código de la búsqueda, cualquiera puede leer las páginas de los jugadores. Conserva un código y cierra la inscripción.",
     reopens: "Al publicar se vuelve a abrir la inscripción.",
+    reopensResult: "Al publicar se reabre la búsqueda terminada. Sus resultados dejan de ser definitivos.",
     displaces: "Si el juego ha empezado, cambian las próximas estaciones y pueden perderse hallazgos sin conexión.",
     regroups: "Si el juego ha empezado, algunos recibirán otra estación de este grupo.",
   },

@@ -78,6 +78,7 @@ export default {
     joinRemoved:
       "Sans code de la chasse, tout le monde peut lire les pages des joueurs. Gardez un code et fermez plutôt les inscriptions.",
     reopens: "La publication rouvre les inscriptions.",
+    reopensResult: "La publication rouvre la chasse terminée. Ses résultats ne seront plus définitifs.",
     displaces:
       "Si le jeu a commencé, les prochaines étapes changent, et des trouvailles faites hors ligne peuvent être perdues.",
     regroups: "Si le jeu a commencé, certains joueurs recevront une autre étape de ce groupe.",

@@ -36,7 +36,7 @@ export default {
   otherPlayer:
     "Dieser Link gehört jemand anderem. Willst du als diese Person weiterspielen? Dieses Telefon vergisst dann deinen bisherigen Zugang.",
   brokenLink: "Dieser Link ist unvollständig. Kopiere ihn ganz oder scanne seinen QR-Code.",
-  reset: "Die Spielleitung hat diese Schatzsuche gelöscht und eine neue gestartet. Melde dich neu an, um mitzuspielen.",
+  reset: "Die Spielleitung hat diese Schatzsuche neu gestartet. Melde dich neu an, um mitzuspielen.",
   dropped: (count) =>
     `${counted(count, "noch nicht gesendeter Fund wurde", "noch nicht gesendete Funde wurden")} ebenfalls gelöscht.`,
   wouldDrop: (count) =>
@@ -143,7 +143,7 @@ export default {
   late: "Nachträglich gesendet",
   lateSummary: (finds, all) =>
     `Gesendet: ${number(finds)} von ${number(all)} ${finds === 1 ? "war ein Fund" : "waren Funde"}.`,
-  otherHunt: "Das gehörte zu einer früheren, inzwischen gelöschten Schatzsuche und zählt deshalb nicht.",
+  otherHunt: "Das gehörte zu einer früheren Runde der Schatzsuche und zählt deshalb nicht.",
   badCode: "Das kann kein Code sein. Codes haben bis zu 24 Buchstaben von A bis Z und Ziffern.",
   nothingForCode: "Mit diesem Code findest du hier nichts.",
   codeWithoutPlace:

@@ -33,7 +33,7 @@ export default {
   forgetMe: "Delete my data from this phone",
   otherPlayer: "This link belongs to another player. Switch to that player? This phone then forgets its present one.",
   brokenLink: "This link is incomplete. Copy all of it, or scan its QR code.",
-  reset: "The organiser has deleted this hunt and started a new one. Join again to play.",
+  reset: "The organiser has started this hunt again. Join again to play.",
   dropped: (/** @type {number} */ count) =>
     `${counted(count, "find that had not been sent was", "finds that had not been sent were")} deleted too.`,
   wouldDrop: (/** @type {number} */ count) =>
@@ -139,7 +139,7 @@ export default {
   late: "Sent later",
   lateSummary: (/** @type {number} */ finds, /** @type {number} */ all) =>
     `Sent: ${number(finds)} of ${number(all)} ${finds === 1 ? "was a find" : "were finds"}.`,
-  otherHunt: "This was for an earlier hunt that the organiser has deleted, so it does not count.",
+  otherHunt: "This was for an earlier run of the hunt, so it does not count.",
   badCode: "That cannot be a code. Codes have up to 24 letters from A to Z and digits.",
   nothingForCode: "This code finds nothing for you here.",
   codeWithoutPlace: "This code found nothing. No position was sent with it, and some codes need one.",

@@ -34,7 +34,7 @@ export default {
   forgetMe: "Borrar mis datos de este teléfono",
   otherPlayer: "Este enlace es de otra persona. ¿Quieres jugar en su nombre? Este teléfono olvidará tu acceso actual.",
   brokenLink: "El enlace está incompleto. Cópialo entero o escanea su código QR.",
-  reset: "La organización ha eliminado esta búsqueda y ha empezado otra. Únete de nuevo para jugar.",
+  reset: "La organización ha vuelto a empezar esta búsqueda. Únete de nuevo para jugar.",
   dropped: (count) =>
     `También se ${plural(count, "ha", "han")} borrado ${counted(count, "hallazgo", "hallazgos")} sin enviar.`,
   wouldDrop: (count) =>
@@ -143,7 +143,7 @@ export default {
   late: "Enviados más tarde",
   lateSummary: (finds, all) =>
     `Enviado: ${counted(finds, "hallazgo", "hallazgos")} en ${counted(all, "intento", "intentos")}.`,
-  otherHunt: "Esto era de una búsqueda anterior que la organización ha eliminado, así que no cuenta.",
+  otherHunt: "Esto era de una edición anterior de la búsqueda, así que no cuenta.",
   badCode: "Eso no puede ser un código. Los códigos tienen hasta 24 cifras y letras de la A a la Z.",
   nothingForCode: "Con este código no encuentras nada aquí.",
   codeWithoutPlace: "Este código no ha dado resultado. Se ha enviado sin ubicación y algunos códigos la necesitan.",

@@ -35,7 +35,7 @@ export default {
   otherPlayer:
     "Ce lien appartient à quelqu’un d’autre. Continuer sous son nom\u202f? Ce téléphone oubliera votre accès actuel.",
   brokenLink: "Ce lien est incomplet. Copiez-le en entier ou scannez son QR code.",
-  reset: "Les organisateurs ont supprimé cette chasse et en ont lancé une nouvelle. Réinscrivez-vous pour jouer.",
+  reset: "Les organisateurs ont relancé cette chasse. Réinscrivez-vous pour jouer.",
   dropped: (count) =>
     `${counted(count, "trouvaille non envoyée a aussi été supprimée", "trouvailles non envoyées ont aussi été supprimées")}.`,
   wouldDrop: (count) =>
@@ -148,7 +148,7 @@ export default {
   late: "Envois différés",
   lateSummary: (finds, all) =>
     `Envoi terminé\u00a0: ${counted(finds, "trouvaille", "trouvailles")} sur ${counted(all, "essai", "essais")}.`,
-  otherHunt: "Cet essai concernait une ancienne chasse, supprimée depuis\u00a0: il ne compte pas.",
+  otherHunt: "Cet essai concernait une édition précédente de la chasse\u00a0: il ne compte pas.",
   badCode: "Ce n’est pas un code. Un code compte au plus 24 chiffres et lettres de A à Z.",
   nothingForCode: "Ce code ne vous donne rien ici.",
   codeWithoutPlace: "Ce code n’a rien donné. Il a été envoyé sans position, et certains codes en demandent une.",

@@ -1,0 +1,34 @@
+/** The texts for running a hunt again and duplicating it in German. */
+
+/** @type {typeof import("./reuse-en.js").default} */
+export default {
+  runAgain: "Neu starten",
+  help: "Nutze diese Suche mit einer anderen Klasse oder Gruppe. Lade vorher oben die Ergebnisse herunter.",
+  kept: "Stationen, Bilder, Links, der Code der Suche und gedruckte Stationskarten bleiben gleich.",
+  deleted:
+    "Alle Spieler, Teams und Punkte werden gelöscht. Teamkarten werden ungültig: Lege die Teams neu an und drucke ihre Karten.",
+  endStays: (time) => `Die Zeiten bleiben, bis du neue veröffentlichst. Eingestelltes Ende: ${time}.`,
+  staysClosed: "Die Anmeldung bleibt geschlossen, bis du sie öffnest.",
+  confirmTitle: "Ergebnisse löschen und neu starten?",
+  confirmHelp: "Alle Spieler, Teams, Punkte und Gewinner werden gelöscht, und alle müssen sich neu anmelden.",
+  notOver: "Die Suche ist nicht beendet. Vielleicht sind noch Spieler unterwegs.",
+  exported: "Ich habe die Ergebnisse heruntergeladen oder brauche sie nicht",
+  started: "Die Suche ist bereit für neue Spieler.",
+  startedNeedsTimes: "Die Ergebnisse sind gelöscht. Veröffentliche neue Zeiten, damit neue Spieler starten können.",
+  busy: "Die Suche wurde gerade geändert oder neu gestartet. Versuche es in ein paar Minuten noch einmal.",
+  full: "Der Server hat gerade keinen Platz für einen Neustart. Versuche es später oder frage die Administration.",
+  reopenTitle: "Suche wieder öffnen?",
+  reopenHelp:
+    "Die Suche ist beendet. Wenn du veröffentlichst, sind ihre Ergebnisse nicht mehr endgültig, und die Spieler behalten ihre Punkte und können weiterspielen.",
+  runAgainInstead: "Für neue Spieler stattdessen neu starten",
+  duplicate: "Duplizieren",
+  duplicateTitle: (title) => `Duplizieren: ${title}`,
+  duplicateHelp:
+    "Das veröffentlicht eine zweite Suche mit denselben Stationen, Bildern und Zeiten. Sie hat keine Spieler und keinen Organisationslink und bekommt eigene Links und einen eigenen Code.",
+  duplicateCodes:
+    "Stationscodes und Antworten bleiben gleich. Gedruckte QR-Codes öffnen nur das Original: Drucke für die Kopie neue Karten.",
+  copyName: "Name der Kopie",
+  copyOf: (title) => `${title} (Kopie)`,
+  pictureFailed: "Ein Bild ließ sich nicht herunterladen. Versuche es noch einmal.",
+  duplicated: "Die Kopie ist veröffentlicht. Prüfe ihre Zeiten.",
+};

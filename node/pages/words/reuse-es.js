@@ -1,0 +1,34 @@
+/** The texts for running a hunt again and duplicating it in Spanish. */
+
+/** @type {typeof import("./reuse-en.js").default} */
+export default {
+  runAgain: "Repetir",
+  help: "Usa esta búsqueda con otra clase u otro grupo. Descarga antes los resultados de arriba.",
+  kept: "Las estaciones, las imágenes, los enlaces, el código de la búsqueda y las tarjetas de estación impresas no cambian.",
+  deleted:
+    "Se eliminan los jugadores, los equipos y los puntos. Las tarjetas de equipo dejan de funcionar: crea los equipos e imprímelas de nuevo.",
+  endStays: (time) => `Los horarios se mantienen hasta que publiques otros. Fin fijado: ${time}.`,
+  staysClosed: "La inscripción sigue cerrada hasta que la abras.",
+  confirmTitle: "¿Eliminar los resultados y repetir?",
+  confirmHelp: "Se eliminan los jugadores, los equipos, los puntos y los ganadores, y todos deben unirse de nuevo.",
+  notOver: "La búsqueda no ha terminado. Puede que aún haya jugadores buscando.",
+  exported: "Ya tengo los resultados o no los necesito",
+  started: "La búsqueda está lista para nuevos jugadores.",
+  startedNeedsTimes: "Los resultados se han eliminado. Publica nuevos horarios para que se pueda empezar a jugar.",
+  busy: "La búsqueda se acaba de cambiar o de repetir. Inténtalo de nuevo en unos minutos.",
+  full: "El servidor no tiene sitio ahora para repetirla. Inténtalo más tarde o consulta a la administración.",
+  reopenTitle: "¿Reabrir la búsqueda?",
+  reopenHelp:
+    "La búsqueda ha terminado. Si publicas, sus resultados dejan de ser definitivos, y sus jugadores conservan los puntos y pueden seguir jugando.",
+  runAgainInstead: "Para nuevos jugadores, mejor repítela",
+  duplicate: "Duplicar",
+  duplicateTitle: (title) => `Duplicar: ${title}`,
+  duplicateHelp:
+    "Se publica una segunda búsqueda con las mismas estaciones, imágenes y horarios. No tiene jugadores ni enlace de organización, y recibe sus propios enlaces y su propio código.",
+  duplicateCodes:
+    "Los códigos de las estaciones y las respuestas no cambian. Los códigos QR impresos solo abren el original: imprime tarjetas nuevas para la copia.",
+  copyName: "Nombre de la copia",
+  copyOf: (title) => `${title} (copia)`,
+  pictureFailed: "No se ha podido descargar una imagen. Inténtalo de nuevo.",
+  duplicated: "La copia está publicada. Revisa sus horarios.",
+};
