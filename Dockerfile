@@ -1,4 +1,5 @@
-# docker build -t cairn . && docker run -p 7801:7801 -v cairn:/var/lib/cairn cairn
+# docker build -t cairn . && docker run -p 127.0.0.1:7801:7801 -v cairn:/var/lib/cairn cairn
+# Set CAIRN_ADMIN_TOKEN and CAIRN_BACKEND_TOKEN before you publish the port on another interface.
 # For three nodes, see compose.yaml. The image also contains cairnctl and cairn-relay: select one with --entrypoint.
 FROM debian:bookworm-slim AS build
 WORKDIR /src

@@ -13,6 +13,7 @@
 #include "cluster/base/check.h"
 #include "node/arguments.h"
 #include "node/backup/restore.h"
+#include "node/base/address.h"
 #include "node/base/certificate.h"
 #include "node/base/clock.h"
 #include "node/base/cpus.h"
@@ -430,8 +431,21 @@ static bool rejoin_cluster(struct program *program)
     return true;
 }
 
+static void warn_if_exposed(const struct config *config)
+{
+    struct address address;
+    if (address_parse(&address, config->http.listen) == STATUS_OK && !address.loopback &&
+        !config_has_secret(config, CONFIG_BACKEND_TOKEN))
+        log_write(LOG_LEVEL_WARNING,
+                  "HTTP is not limited to loopback, and has no back-end token: whoever reaches it "
+                  "can claim as any player in a hunt without `join`; set http.backend_token_file "
+                  "or CAIRN_BACKEND_TOKEN",
+                  LOG_FIELDS(log_text("listen", config->http.listen)));
+}
+
 static void serve(struct program *program)
 {
+    warn_if_exposed(&program->config);
     configure_http(program);
     do
         run(program);
@@ -458,6 +472,7 @@ static void print_config(struct program *program)
 static void check_config(const struct program *program)
 {
     struct certificate certificate;
+    warn_if_exposed(&program->config);
     if (config_has_secret(&program->config, CONFIG_TLS_CERT) &&
         reload_first_certificate(&certificate, &program->config) == STATUS_OK)
         certificate_fini(&certificate);

@@ -90,12 +90,24 @@ def has_dual_stack():
         return not probe.getsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY)
 
 
+def an_exposed_port_without_a_back_end_token_is_warned_of(environment, folder):
+    warning = "whoever reaches it can claim as any player"
+    exposed = {**environment, "CAIRN_HTTP_LISTEN": "0.0.0.0:0", "CAIRN_NODE_DATA": folder + "/exposed"}
+    assert warning not in run(exposed, "cairnd", "--check")
+    del exposed["CAIRN_BACKEND_TOKEN"]
+    assert warning not in run({**exposed, "CAIRN_HTTP_LISTEN": "localhost:0"}, "cairnd", "--check")
+    assert warning in run(exposed, "cairnd", "--check")
+    with Node(exposed) as node:
+        assert node.log().count(warning) == 1, node.log()
+
+
 def main():
     assert "node.name (CAIRN_NODE_NAME): is required" in run({}, "cairnd", code=78)
     assert "did you mean `CAIRN_NODE_NAME`?" in run({"CAIRN_NODE_NAM": "n1"}, "cairnd", code=78)
     with tempfile.TemporaryDirectory(prefix="cairn-environment-") as folder:
         environment = make_environment(folder)
         assert "the configuration is valid" in run(environment, "cairnd", "--check")
+        an_exposed_port_without_a_back_end_token_is_warned_of(environment, folder)
         assert "CAIRN_TLS_KEY is used instead" in run(environment, "cairnd", "--print-config")
         with Node(environment) as node:
             environment["CAIRN_NODE"] = "https://" + node.http
