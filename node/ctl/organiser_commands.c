@@ -31,6 +31,11 @@ static void show_link(const json_t *answer)
                   "Send this link to the organiser; it cannot be shown again. It allows %lld "
                   "players, and replaces any earlier link.\n",
                   print_integer(answer, "players_max"));
+    if (json_object_get(answer, "warning") == NULL)
+        return;
+    (void)fputs("cairnctl: warning: ", stderr);
+    print_clean(stderr, print_text(answer, "warning"));
+    (void)fputc('\n', stderr);
 }
 
 /* The token goes in the fragment, which stays in the browser and out of server logs. */

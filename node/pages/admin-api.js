@@ -1,6 +1,7 @@
 /** The requests of /admin, with the token of the administrator or the organiser. */
 import { organiserOf, signature, token } from "./admin-session.js";
-import { Problem, send as ask } from "./cluster.js";
+import { Problem, send as ask, sleep } from "./cluster.js";
+import { language, wordsOf } from "./words.js";
 
 export { organiserOf, privateStorage, signature, token } from "./admin-session.js";
 
@@ -14,6 +15,13 @@ const CHANGE_PATIENCE_MS = 15_000;
 /** From this level on, a hunt can be changed while ranges are missing. Earlier nodes reject `allow_missing`. */
 const LEVEL_ALLOW_MISSING = 12;
 
+/** A change that exceeds the organiser's rate is repeated, if the wait is this short. */
+const THROTTLED_WAIT_S = 3;
+const THROTTLED_TRIES = 4;
+
+/** @type {typeof import("./words/organiser-en.js").default} */
+const w = wordsOf("organiser");
+
 /** The only treasure of a hunt that the administrator has created for an organiser to fill in. */
 export const PLACEHOLDER = "placeholder";
 
@@ -21,6 +29,18 @@ export const PLACEHOLDER = "placeholder";
 export const isPlaceholder = (hunt) => hunt?.treasures?.length === 1 && hunt.treasures[0].id === PLACEHOLDER;
 
 export const isPlayerId = (/** @type {string} */ text) => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text);
+
+/**
+ * The message of a 429 `too_many_changes` in the page's language.
+ *
+ * @param {{ why: keyof typeof w.throttled }} problem
+ * @param {number} seconds
+ */
+function explainThrottling({ why }, seconds) {
+  const times = new Intl.RelativeTimeFormat(language);
+  const when = seconds < 120 ? times.format(seconds, "second") : times.format(Math.ceil(seconds / 60), "minute");
+  return `${w.throttled[why] ?? w.throttled.changes} ${w.retry(when)}`;
+}
 
 /**
  * @param {string} method
@@ -37,10 +57,16 @@ export async function send(method, path, body, headers = {}, patienceMs = undefi
       : body instanceof Blob
         ? { text: body, headers, patienceMs: UPLOAD_PATIENCE_MS }
         : { json: body, headers };
-  const answer = await ask(path, { method, token: token(), patienceMs, ...content });
-  const value = answer.headers.get("Content-Type")?.includes("json") ? JSON.parse(answer.text) : {};
-  if (answer.status >= 400) throw new Problem(answer.status, value);
-  return { value, etag: answer.headers.get("ETag") ?? "" };
+  for (let tries = 1; ; tries++) {
+    const answer = await ask(path, { method, token: token(), patienceMs, ...content });
+    const value = answer.headers.get("Content-Type")?.includes("json") ? JSON.parse(answer.text) : {};
+    if (answer.status < 400) return { value, etag: answer.headers.get("ETag") ?? "" };
+    if (value.code !== "too_many_changes") throw new Problem(answer.status, value);
+    const seconds = Number(answer.headers.get("Retry-After")) || 1;
+    if (seconds > THROTTLED_WAIT_S || tries === THROTTLED_TRIES)
+      throw new Problem(answer.status, { ...value, detail: explainThrottling(value, seconds) });
+    await sleep(1000 * seconds);
+  }
 }
 
 /** @type {(method: string, path: string, file?: string, headers?: Record<string, string>) => ReturnType<send>} */

@@ -6,12 +6,13 @@ import { Dialog, Trouble } from "./admin-parts.js";
 import { read } from "./admin-publish.js";
 import { huntId } from "./admin-templates.js";
 import { randomCode } from "./admin-tree.js";
-import { w as admin } from "./admin-words.js";
+import { number, w as admin } from "./admin-words.js";
 import { BASE_URL } from "./base.js";
 import { sleep } from "./cluster.js";
 import { wordsOf } from "./words.js";
 
 /** @typedef {import("./admin-api.js").Refusal} Refusal */
+/** @typedef {{ url: string, needed?: number }} Link `needed` is the `players_max` that all quotas need, if it is lacking. */
 
 /** @type {typeof import("./words/organiser-en.js").default} */
 const w = wordsOf("organiser");
@@ -26,10 +27,11 @@ const ROLLOUT_MS = 250;
 /**
  * @param {string} id
  * @param {number} quota
+ * @returns {Promise<Link>}
  */
 async function issue(id, quota) {
   const { value } = await send("PUT", `/v1/hunts/${id}/organiser`, { players_max: quota });
-  return `${BASE_URL}/admin#hunt=${id}&o=${value.token}`;
+  return { url: `${BASE_URL}/admin#hunt=${id}&o=${value.token}`, needed: value.players_max_needed };
 }
 
 /**
@@ -76,18 +78,24 @@ const QuotaField = ({ value, min = 1 }) =>
     /></label>
     <p id="quota-help" class="quiet">${w.quotaHelp}</p>`;
 
-/** @param {{ link: string, close: () => void }} props */
+/** @param {{ link: Link, close: () => void }} props */
 function IssuedLink({ link, close }) {
   return html`<${Dialog} title=${w.link} label=${admin.close} close=${close}>
     <p>${w.shownOnce}</p>
-    <${SharedLink} link=${link} label=${w.link} title=${w.link} />
+    ${
+      link.needed &&
+      html`<p class="advice" role="alert">
+        ${w.overbooked(number(link.needed))} <code>cairnctl settings set players_max ${link.needed}</code>
+      </p>`
+    }
+    <${SharedLink} link=${link.url} label=${w.link} title=${w.link} />
     <${OnlyThisMachine} />
   <//>`;
 }
 
 /** @param {{ close: () => void }} props */
 export function InviteOrganiser({ close }) {
-  const [link, setLink] = useState("");
+  const [link, setLink] = useState(/** @type {Link | undefined} */ (undefined));
   // A second attempt reuses the hunt of the first.
   const [made] = useState({ id: "" });
   const act = async (/** @type {FormData} */ fields) => {
@@ -106,7 +114,7 @@ export function InviteOrganiser({ close }) {
 
 /** @param {{ id: string, title: string, close: () => void, doer: import("./admin-parts.js").Doer }} props */
 export function OrganiserLink({ id, title, close, doer }) {
-  const [link, setLink] = useState("");
+  const [link, setLink] = useState(/** @type {Link | undefined} */ (undefined));
   const [state, setState] = useState(/** @type {{ quota?: number, max?: number } | undefined} */ (undefined));
   const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The texts of the dialogs for organiser links in German. */
+/** The texts of organiser links and their limits in German. */
 
 /** @type {typeof import("./organiser-en.js").default} */
 export default {
@@ -20,4 +20,14 @@ export default {
   replace: "Link ersetzen",
   revoke: "Link widerrufen",
   revoked: "Organisationslink widerrufen.",
+  overbooked: (/** @type {string} */ needed) =>
+    `Zusammen können die Kontingente aller Organisationslinks Platz für ${needed} Teilnehmende brauchen, mehr als dieser Cluster hat. Der Link funktioniert, aber Suchen können voll werden. Senke ein Kontingent oder erhöhe die Grenze:`,
+  throttled: {
+    changes: "Du hast in kurzer Zeit zu viel geändert.",
+    bytes:
+      "Du hast in kurzer Zeit zu viel veröffentlicht und hochgeladen. Pausieren und Nachrichten senden kannst du weiterhin.",
+    versions: "Zu viele Versionen warten darauf, in Kraft zu treten.",
+    players: "Du hast in kurzer Zeit zu viel an Teilnehmenden geändert.",
+  },
+  retry: (/** @type {string} */ when) => `Versuche es ${when} noch einmal.`,
 };

@@ -1,4 +1,4 @@
-/** The texts of the dialogs for organiser links in English. */
+/** The texts of organiser links and their limits in English. */
 
 export default {
   invite: "Invite an organiser",
@@ -17,4 +17,13 @@ export default {
   replace: "Replace link",
   revoke: "Revoke link",
   revoked: "Organiser link revoked.",
+  overbooked: (/** @type {string} */ needed) =>
+    `Together, the organisers' quotas can need room for ${needed} players, which is more than this cluster has. The link works, but hunts may fill up. Lower a quota, or raise the limit:`,
+  throttled: {
+    changes: "You have made too many changes in a short time.",
+    bytes: "You have published and uploaded too much in a short time. You can still pause the hunt and send messages.",
+    versions: "Too many versions are waiting to take effect.",
+    players: "You have made too many changes to players in a short time.",
+  },
+  retry: (/** @type {string} */ when) => `Try again ${when}.`,
 };

@@ -1,4 +1,4 @@
-/** The texts of the dialogs for organiser links in Spanish. */
+/** The texts of organiser links and their limits in Spanish. */
 
 /** @type {typeof import("./organiser-en.js").default} */
 export default {
@@ -20,4 +20,13 @@ export default {
   replace: "Sustituir enlace",
   revoke: "Revocar enlace",
   revoked: "Enlace de organización revocado.",
+  overbooked: (/** @type {string} */ needed) =>
+    `En conjunto, los cupos de los enlaces de organización pueden necesitar espacio para ${needed} jugadores, más del que tiene este clúster. El enlace funciona, pero las búsquedas pueden llenarse. Reduce un cupo o aumenta el límite:`,
+  throttled: {
+    changes: "Has hecho demasiados cambios en poco tiempo.",
+    bytes: "Has publicado y subido demasiados datos en poco tiempo. Aún puedes pausar la búsqueda y enviar mensajes.",
+    versions: "Hay demasiadas versiones a la espera de entrar en vigor.",
+    players: "Has hecho demasiados cambios en los jugadores en poco tiempo.",
+  },
+  retry: (/** @type {string} */ when) => `Vuelve a intentarlo ${when}.`,
 };

@@ -1,4 +1,4 @@
-/** The texts of the dialogs for organiser links in French. */
+/** The texts of organiser links and their limits in French. */
 
 /** @type {typeof import("./organiser-en.js").default} */
 export default {
@@ -20,4 +20,14 @@ export default {
   replace: "Remplacer le lien",
   revoke: "Révoquer le lien",
   revoked: "Lien d’organisation révoqué.",
+  overbooked: (/** @type {string} */ needed) =>
+    `Ensemble, les quotas des liens d’organisation peuvent exiger la place de ${needed} joueurs, soit plus que n’en a ce cluster. Le lien fonctionne, mais des chasses risquent d’être pleines. Réduisez un quota ou relevez la limite\u00a0:`,
+  throttled: {
+    changes: "Vous avez fait trop de modifications en peu de temps.",
+    bytes:
+      "Vous avez publié et envoyé trop de données en peu de temps. Vous pouvez toujours mettre la chasse en pause et envoyer des messages.",
+    versions: "Trop de versions attendent d’entrer en vigueur.",
+    players: "Vous avez modifié trop de joueurs en peu de temps.",
+  },
+  retry: (/** @type {string} */ when) => `Réessayez ${when}.`,
 };
