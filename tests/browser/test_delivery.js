@@ -122,7 +122,7 @@ export const tests = {
     await home.ask("DELETE", "/v1/hunts/rehearsed");
     await stage.cluster.play(hunt);
     for (const { context } of phones) await context.setOffline(false);
-    await open.page.getByText("started a new one. Join again to play.").waitFor();
+    await open.page.getByText("started this hunt again. Join again to play.").waitFor();
     await open.page.getByText("1 find that had not been sent was deleted too.").waitFor();
     await stage.picture(open.page, "play-reset");
 
@@ -131,7 +131,7 @@ export const tests = {
     await home.ask("PUT", `${path}/name`, { name: "Dana" });
     const { token } = await home.ask("PUT", `${path}/token`);
     const page = await visit(stage, linked.context, `/play/rehearsed#t=${token}`);
-    await lateResults(page).getByText("This was for an earlier hunt").waitFor();
+    await lateResults(page).getByText("This was for an earlier run").waitFor();
     assert.equal((await home.ask("GET", `${path}?consistent=true`)).last_seq, "0");
     await sendCode(page, "FROG");
     await said(page, "Won: Frog!");

@@ -739,9 +739,14 @@ static void write_organiser(void)
     put_part(text, writer.used);
     put_bytes(&out, (const uint8_t[]){1, 2, 0, 2, 0}, 5);
     end("system_log", "organiser");
-    /* Then the hunt is deleted. */
+    /* Then the hunt is deleted, or else run again. */
+    const size_t published = out.used;
     put_bytes(&out, (const uint8_t[]){1, 0x7c, 3, 0, 0, 1, 2, 0, 3, 0}, 10);
     end("system_log", "organiser_deleted");
+    out.used = published;
+    put_bytes(&out, (const uint8_t[]){1, 0x74, 0, 2, 1}, 5);
+    put_part((const uint8_t[]){0}, 1);
+    end("system_log", "organiser_rerun");
 }
 
 int main(int argc, char **argv)

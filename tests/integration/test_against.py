@@ -53,10 +53,13 @@ def put(node: Node, hunt: dict[str, Any]) -> None:
 
 
 def rehearse(node: Node, hunt: dict[str, Any]) -> None:
-    """The same players at the same places, of which nothing is left."""
+    """The same players at the same places, of which nothing is left. The hunt is run again, and then deleted."""
     put(node, hunt)
     play(node)
     get(node, "/v1/backup")  # defers the purge, which would discard the log
+    assert send(node, "POST", "/v1/hunts/old/runs", [("If-Match", "*")], b"").status == 200
+    put(node, hunt)
+    play(node)
     assert send(node, "DELETE", "/v1/hunts/old").status in (200, 204)
 
 
@@ -118,7 +121,7 @@ def main() -> int:
                                     "--differences", folder + "/differences")
         assert code == 1, said + complaint
         told = json.loads(said)
-        assert told["deleted_hunts_left_out"] == [{"hunt": "old", "claims": len(played)}], told
+        assert told["deleted_hunts_left_out"] == 2 * [{"hunt": "old", "claims": len(played)}], told
         assert told["claims"] == len(played) and told["different"] == len(overflowing), (len(overflowing), told)
         assert os.stat(folder + "/differences").st_mode & 0o777 == 0o600
         with open(folder + "/differences", encoding="utf-8-sig", newline="") as file:

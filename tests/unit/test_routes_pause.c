@@ -187,6 +187,34 @@ static void a_command_that_a_deletion_overtakes_gets_404(void **state)
     }
 }
 
+/* A 404 would tell an administrator who revokes a link that the hunt is gone with it. */
+static void a_command_that_a_new_run_overtakes_can_be_retried(void **state)
+{
+    struct stage *stage = *state;
+    const struct asking revocation = {.method = "DELETE", .path = PATH "/organiser"};
+    const uint64_t token = stage->node.last_token + 1;
+    const int fd = stage_connect(stage);
+    stage->node.deaf = true;
+    stage_send(fd, &revocation);
+    for (unsigned turn = 0; turn < PATIENCE && stage->node.last_token < token; turn++)
+        stage_turn(stage);
+    stage->node.deaf = false;
+    stage_call(
+        stage,
+        &(struct asking){
+            .method = "POST", .path = PATH "/runs", .headers = "If-Match: *\r\n", .body = ""},
+        &reply);
+    assert_status(200);
+    const struct effect overtaken = {.kind = EFFECT_DEFINED,
+                                     .defined = {.token = token, .status = STATUS_INVALID}};
+    stage_carry_out(&stage->node, &overtaken);
+    stage_receive(stage, fd, &reply);
+    (void)close(fd);
+    assert_problem(503, "unavailable", "");
+    stage_call(stage, &revocation, &reply);
+    assert_status(200);
+}
+
 static int open_first_level(void **state)
 {
     stage_level = RULES_FIRST;
@@ -216,6 +244,7 @@ int main(void)
         TEST(a_message_is_set_and_deleted),
         TEST(a_deleted_hunt_is_unknown_and_may_come_again),
         TEST(a_command_that_a_deletion_overtakes_gets_404),
+        TEST(a_command_that_a_new_run_overtakes_can_be_retried),
         cmocka_unit_test_setup_teardown(the_level_says_whom_it_waits_for, open_first_level,
                                         close_stage),
     };
