@@ -4,6 +4,7 @@ cairn_sources(cairn_node
     body_reader.c
     file_cache.c
     held_responses.c
+    hunt_queue.c
     join_budget.c
     json_actions.c
     json_correction.c

@@ -6,8 +6,8 @@
  * Jobs run in FIFO order, and none starts before the previous one is dropped: a parsed body can be
  * a hundred times as large as its text, so only one may exist at a time.
  *
- * Separate instances write the signed lists of winners (proofs.h) and read imports (imports.h),
- * which can take seconds. All functions are called on the event loop. */
+ * Separate instances write the signed lists of winners (proofs.h) and do organisers' work
+ * (hunt_queue.h). All functions are called on the event loop. */
 #ifndef CAIRN_NODE_ROUTES_BODY_READER_H
 #define CAIRN_NODE_ROUTES_BODY_READER_H
 

@@ -29,7 +29,9 @@ uint64_t routes_system_node(const struct call *call);
  * (cluster_system_read()). If false, the call has been answered with 503, or will be dispatched
  * again. */
 bool routes_confirm_system(const struct call *call);
-/* Likewise, but forwards the call if another node leads the system group. */
+/* Returns how far that wait has come. A handler that continues in a later call passes it on. */
+struct confirmation routes_confirmation(const struct call *call);
+/* Like routes_confirm_system(), but forwards the call if another node leads the system group. */
 bool routes_require_system_leader(const struct call *call);
 /* Handles a hunt that this node does not know. It may just have been created through another node,
  * so the request goes to the system group's leader, which replies 404 if there is none. */

@@ -28,7 +28,7 @@ struct token_set *routes_backend_tokens(const struct routes *routes);
 void routes_end_trusted_streams(struct routes *routes);
 
 /* Ends the event streams, so that clients reconnect to another node, answers the long polls, and
- * interrupts the imports. */
+ * rejects the imports and drafts that wait. */
 void routes_stop(struct routes *routes);
 
 /* Sets the server's callbacks, and starts serving requests forwarded by other nodes through it. Its

@@ -15,7 +15,7 @@
 #include "node/routes/auth.h"
 #include "node/routes/description.h"
 #include "node/routes/files.h"
-#include "node/routes/imports.h"
+#include "node/routes/hunt_queue.h"
 #include "node/routes/join_budget.h"
 #include "node/routes/origins.h"
 #include "node/routes/prepared_actions.h"
@@ -70,12 +70,14 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->origins = origins_new();
     routes->file_downloads = calloc(1, sizeof *routes->file_downloads);
     routes->file_uploads = file_uploads_new(routes);
-    routes->imports = imports_new(node_base(node));
+    routes->imports = hunt_queue_new(node_base(node), &hunt_queue_imports);
+    routes->drafts = hunt_queue_new(node_base(node), &hunt_queue_drafts);
     if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
         routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
         routes->player_keys == NULL || routes->join_budget == NULL || routes->feeds == NULL ||
         routes->proofs == NULL || routes->shares == NULL || routes->origins == NULL ||
-        routes->file_downloads == NULL || routes->file_uploads == NULL || routes->imports == NULL)
+        routes->file_downloads == NULL || routes->file_uploads == NULL || routes->imports == NULL ||
+        routes->drafts == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -155,7 +157,8 @@ void routes_update_origins(const struct routes *routes)
 void routes_stop(struct routes *routes)
 {
     feeds_stop(routes->feeds);
-    imports_stop(routes->imports);
+    hunt_queue_stop(routes->imports);
+    hunt_queue_stop(routes->drafts);
 }
 
 void routes_free(struct routes *routes)
@@ -176,7 +179,8 @@ void routes_free(struct routes *routes)
         file_cache_fini(&routes->file_downloads->cache);
     free(routes->file_downloads);
     file_uploads_free(routes->file_uploads);
-    imports_free(routes->imports);
+    hunt_queue_free(routes->imports);
+    hunt_queue_free(routes->drafts);
     free(routes->description_gzip);
     if (routes->scratch != NULL)
         wire_scratch_fini(routes->scratch);

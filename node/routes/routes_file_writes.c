@@ -14,6 +14,7 @@
 #include "node/base/loop.h"
 #include "node/routes/files.h"
 #include "node/routes/forward.h"
+#include "node/routes/hunt_queue.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
@@ -324,5 +325,5 @@ void routes_put_file(const struct call *call)
         .hunt = hunt->name,
         .info = info,
     };
-    routes_read_large(call, &hashing->reading);
+    hunt_queue_add(call->routes->drafts, call, &hunt->name, &hashing->reading);
 }

@@ -66,12 +66,6 @@
  * take at most a quarter of the RPC memory. */
 #define SHARE_UNIT_BYTES (RPC_HELD_BYTES_MAX / 4 / SHARE_FORWARDS_MAX)
 
-/* A request's wait for the system group's quorum. All zero before it begins. */
-struct confirmation {
-    struct system_read read;
-    uint64_t until_ms;
-};
-
 /* A request that has been forwarded, or waits for a retry. */
 struct forwarded_request {
     TAILQ_ENTRY(forwarded_request)
@@ -255,14 +249,21 @@ void routes_retry_leaderless(const struct waiting *waiting)
     retry_later(&call, waiting->retry_until_ms, (struct confirmation){0});
 }
 
+struct confirmation routes_confirmation(const struct call *call)
+{
+    const struct forwarder *forwarder = call->routes->forwarder;
+    if (call->confirmation != NULL)
+        return *call->confirmation;
+    return forwarder->again == call->request ? forwarder->confirmation : (struct confirmation){0};
+}
+
 bool routes_confirm_system(const struct call *call)
 {
     struct forwarder *forwarder = call->routes->forwarder;
     const struct cluster *cluster = core_of(call);
-    struct confirmation confirmation = {.until_ms = now_ms(call->routes) +
-                                                    cluster_timeouts(cluster)->request_ms};
-    if (forwarder->again == call->request && forwarder->confirmation.until_ms != 0)
-        confirmation = forwarder->confirmation;
+    struct confirmation confirmation = routes_confirmation(call);
+    if (confirmation.until_ms == 0)
+        confirmation.until_ms = now_ms(call->routes) + cluster_timeouts(cluster)->request_ms;
     const enum system_read_state state = cluster_system_read(cluster, &confirmation.read);
     if (state == SYSTEM_READ_CONFIRMED)
         return true;

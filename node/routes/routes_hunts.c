@@ -10,6 +10,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/phase.h"
+#include "node/base/tree.h"
 #include "node/hunts/hunt_file.h"
 #include "node/hunts/hunt_file_game_notes.h"
 #include "node/hunts/hunt_file_notes.h"
@@ -17,6 +18,7 @@
 #include "node/hunts/hunt_summary.h"
 #include "node/routes/auth.h"
 #include "node/routes/forward.h"
+#include "node/routes/hunt_queue.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
@@ -311,6 +313,7 @@ struct hunt_reading {
     bool kept_unlisted; /* see keep_unlisted() */
     struct name name;
     struct hunt_file file;
+    struct tree *tree;  /* so that the event loop need not parse the file for an error's line */
     enum status status; /* of parsing */
     struct hunt_faults faults;
     struct hunt_faults notes; /* from a dry run */
@@ -547,10 +550,14 @@ static void free_file(struct reading *reading)
     hunt_faults_fini(&hunt->faults);
     hunt_faults_fini(&hunt->notes);
     definition_free(hunt->definition);
+    tree_free(hunt->tree);
     free(hunt);
 }
 
-/* Parses the file, on the worker thread if it is large. */
+/* Even a hostile file of this size takes the event loop only about a time slice. */
+#define SMALL_FILE_BYTES ((size_t)4 << 10)
+
+/* Parses the file, on the thread for drafts unless it is small. */
 static void open_file(const struct call *call, const struct hunt_reading *how)
 {
     struct hunt_reading *hunt = calloc(1, sizeof *hunt);
@@ -560,9 +567,10 @@ static void open_file(const struct call *call, const struct hunt_reading *how)
     }
     *hunt = *how;
     hunt->file.hunt = &hunt->name;
+    hunt->file.kept = &hunt->tree;
     hunt->reading = (struct reading){.read = read_file, .take = take_file, .free = free_file};
-    if (hunt->file.size > ROUTES_LARGE_BYTES) {
-        routes_read_large(call, &hunt->reading);
+    if (hunt->file.size > SMALL_FILE_BYTES) {
+        hunt_queue_add(call->routes->drafts, call, &hunt->name, &hunt->reading);
         return;
     }
     read_file(&hunt->reading);

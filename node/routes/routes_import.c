@@ -8,24 +8,16 @@
 #include "node/http/gzip.h"
 #include "node/hunts/hunt_json.h"
 #include "node/import/import_json.h"
-#include "node/routes/imports.h"
+#include "node/routes/hunt_queue.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
-
-/* Imports that wait or run. One hunt cannot take all places. */
-#define IMPORTS_MAX      8
-#define IMPORTS_HUNT_MAX 2
 
 /* Far more than a real file takes. CPU time does not depend on the node's load. */
 #define CPU_MS_MAX 3000
 
 struct import_job {
-    struct body_job job;
-    struct imports *imports;
-    unsigned slot; /* in imports->jobs */
-    struct http_request *request;
-    struct name hunt;
+    struct reading reading; /* must be first */
     const char *body;
     size_t body_bytes;
     bool gzipped, position;
@@ -35,12 +27,6 @@ struct import_job {
     enum status unpacked, read;
     char *text;     /* the response, if there are treasures */
     json_t *report; /* the members of the problem, if there are none */
-};
-
-struct imports {
-    struct body_reader *thread;
-    atomic_bool stopping;
-    const struct import_job *jobs[IMPORTS_MAX]; /* NULL if free */
 };
 
 /* --- On the thread ---------------------------------------------------------------------------- */
@@ -55,7 +41,7 @@ static uint64_t cpu_ms(void)
 static bool is_interrupted(void *context)
 {
     const struct import_job *job = context;
-    return atomic_load(&job->imports->stopping) || cpu_ms() - job->began_ms > CPU_MS_MAX;
+    return job->reading.queue->stopping || cpu_ms() - job->began_ms > CPU_MS_MAX;
 }
 
 /* Sets `text` or `report`, unless memory runs out. */
@@ -68,7 +54,7 @@ static void write_result(struct import_job *job, struct import_places *places)
         hunt_faults_fini(&places->faults);
         hunt_fault(&places->faults, 0, "", IMPORT_TOO_MANY, (unsigned)places->count, TREASURES_MAX);
     } else if (places->count > 0) {
-        status = import_write(&hunt, places, &job->hunt, "");
+        status = import_write(&hunt, places, &job->reading.hunt, "");
     }
     if (status == STATUS_INVALID)
         job->report = import_json(places, NULL);
@@ -96,12 +82,12 @@ static void read_file(struct import_job *job, const char *bytes, size_t size)
     places_fini(&places);
 }
 
-static void work(void *context)
+static void work(struct reading *reading)
 {
-    struct import_job *job = context;
+    struct import_job *job = (struct import_job *)reading;
     void *bytes = NULL;
     size_t size = job->body_bytes;
-    if (atomic_load(&job->imports->stopping))
+    if (job->reading.queue->stopping)
         return;
     job->began_ms = cpu_ms();
     if (job->gzipped)
@@ -111,9 +97,9 @@ static void work(void *context)
     free(bytes);
 }
 
-static void drop(void *context)
+static void drop(struct reading *reading)
 {
-    struct import_job *job = context;
+    struct import_job *job = (struct import_job *)reading;
     json_decref(job->report);
     free(job->text);
     free(job);
@@ -121,20 +107,18 @@ static void drop(void *context)
 
 /* --- On the event loop ------------------------------------------------------------------------ */
 
-static void done(void *context)
+static void reply(const struct call *call, struct reading *reading)
 {
-    const struct import_job *job = context;
-    struct http_request *request = job->request;
-    job->imports->jobs[job->slot] = NULL;
-    http_request_detach(request);
+    const struct import_job *job = (const struct import_job *)reading;
+    struct http_request *request = call->request;
     if (job->text != NULL)
         routes_reply_body(request, &(struct routes_body){.type = "application/json",
                                                          .cache_control = "no-store",
                                                          .data = job->text,
                                                          .bytes = strlen(job->text),
                                                          .incompressible = true});
-    else if (atomic_load(&job->imports->stopping))
-        routes_refuse(request, 503, "unavailable", NULL, "this node is stopping; try another");
+    else if (job->reading.queue->stopping)
+        hunt_queue_refuse_stopping(request);
     else if (job->unpacked == STATUS_TOO_LARGE)
         routes_refuse(request, 413, "body_too_large", NULL,
                       "the decompressed file exceeds 16 MiB: export only the places");
@@ -148,15 +132,6 @@ static void done(void *context)
                                                            .code = "invalid_import",
                                                            .detail = "no places can be imported",
                                                            .members = job->report});
-}
-
-/* Called when the server closes. */
-static void on_released(void *context)
-{
-    struct import_job *job = context;
-    imports_stop(job->imports);
-    job->imports->jobs[job->slot] = NULL;
-    body_reader_cancel(job->imports->thread, &job->job);
 }
 
 static bool take_coding(const struct call *call, bool *ret_gzipped)
@@ -175,35 +150,15 @@ static bool take_coding(const struct call *call, bool *ret_gzipped)
     return false;
 }
 
-static bool find_slot(const struct call *call, const struct name *hunt, unsigned *ret_slot)
-{
-    const struct imports *imports = call->routes->imports;
-    unsigned same = 0;
-    *ret_slot = IMPORTS_MAX;
-    for (unsigned i = 0; i < IMPORTS_MAX; i++) {
-        if (imports->jobs[i] == NULL)
-            *ret_slot = i;
-        else
-            same += name_equal(&imports->jobs[i]->hunt, hunt);
-    }
-    if (*ret_slot < IMPORTS_MAX && same < IMPORTS_HUNT_MAX)
-        return true;
-    routes_refuse(call->request, 503, "overloaded", NULL,
-                  same < IMPORTS_HUNT_MAX
-                      ? "too many imports are in progress on this node; retry shortly"
-                      : "too many imports are in progress for this hunt; retry shortly");
-    return false;
-}
-
 void routes_post_import(const struct call *call)
 {
-    struct import_job wanted = {.imports = call->routes->imports,
-                                .request = call->request,
+    struct name hunt;
+    struct import_job wanted = {.reading = {.read = work, .take = reply, .free = drop},
                                 .body = http_request_body(call->request),
                                 .body_bytes = http_request_body_bytes(call->request)};
-    if (!routes_hunt_name(call, &wanted.hunt) ||
+    if (!routes_hunt_name(call, &hunt) ||
         !routes_flag_parameter(call, "position", &wanted.position) ||
-        !take_coding(call, &wanted.gzipped) || !find_slot(call, &wanted.hunt, &wanted.slot))
+        !take_coding(call, &wanted.gzipped))
         return;
     struct import_job *job = malloc(sizeof *job);
     if (job == NULL) {
@@ -211,33 +166,5 @@ void routes_post_import(const struct call *call)
         return;
     }
     *job = wanted;
-    job->job = (struct body_job){.work = work, .done = done, .drop = drop, .context = job};
-    job->imports->jobs[job->slot] = job;
-    http_request_hold(call->request, job, on_released);
-    body_reader_run(job->imports->thread, &job->job);
-}
-
-struct imports *imports_new(struct event_base *base)
-{
-    struct imports *imports = calloc(1, sizeof *imports);
-    if (imports == NULL)
-        return NULL;
-    imports->thread = body_reader_new(base);
-    if (imports->thread != NULL)
-        return imports;
-    free(imports);
-    return NULL;
-}
-
-void imports_free(struct imports *imports)
-{
-    if (imports == NULL)
-        return;
-    body_reader_free(imports->thread);
-    free(imports);
-}
-
-void imports_stop(struct imports *imports)
-{
-    atomic_store(&imports->stopping, true);
+    hunt_queue_add(call->routes->imports, call, &hunt, &job->reading);
 }

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/queue.h>
 
 #include "cluster/cluster.h"
 #include "node/http/http.h"
@@ -23,7 +24,7 @@ struct feeds;
 struct file_downloads;
 struct file_uploads;
 struct forwarder;
-struct imports;
+struct hunt_queue;
 struct join_budget;
 struct origins;
 struct proofs;
@@ -50,7 +51,8 @@ struct routes {
     size_t description_gzip_bytes;
     struct file_downloads *file_downloads;
     struct file_uploads *file_uploads;
-    struct imports *imports;
+    struct hunt_queue *imports;
+    struct hunt_queue *drafts; /* hunt files, previews and pictures */
     const struct site *site;   /* the web pages */
     struct token_set *admin;   /* NULL if not configured: loopback is trusted */
     struct token_set *backend; /* NULL if not configured: anyone may claim */
@@ -60,13 +62,20 @@ struct routes {
     } * player_keys;
 };
 
+/* A request's wait for the system group's quorum (forward.h). All zero before it begins. */
+struct confirmation {
+    struct system_read read;
+    uint64_t until_ms;
+};
+
 /* One request, as a handler sees it. Valid only until the handler returns. */
 struct call {
     const struct routes *routes;
     struct http_request *request;
-    const struct http_path *path;      /* NULL for a prepared request (prepared_actions.h) */
-    const struct route_method *method; /* the row of the route table; NULL in callbacks */
-    struct http_amendment amendment;   /* applies wherever the request is forwarded to */
+    const struct http_path *path;            /* NULL for a prepared request (prepared_actions.h) */
+    const struct route_method *method;       /* the row of the route table; NULL in callbacks */
+    struct http_amendment amendment;         /* applies wherever the request is forwarded to */
+    const struct confirmation *confirmation; /* of the call that this one continues, or NULL */
 };
 
 /* A request that awaits the core's reply. The callback owns and frees it. `request` becomes NULL
@@ -172,11 +181,21 @@ struct reading {
     const struct routes *routes;
     struct http_request *request;
     bool by_organiser; /* the token is verified again before `take` */
+    struct confirmation confirmation;
     struct body_job job;
+    /* For hunt_queue.h. */
+    struct hunt_queue *queue;
+    struct name hunt;
+    TAILQ_ENTRY(reading) entry;
 };
 
 /* Queues `reading`, which is heap-allocated and has its callbacks set. Frees it instead if the
  * queue is full (503), or if the request has to wait for its client's share. */
 void routes_read_large(const struct call *call, struct reading *reading);
+
+/* For a queue: prepares `reading->job`, whose `done` must call routes_reading_take(). */
+void routes_reading_init(struct reading *reading, const struct call *call,
+                         void (*done)(void *reading));
+void routes_reading_take(struct reading *reading);
 
 #endif

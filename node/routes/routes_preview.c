@@ -1,7 +1,8 @@
-/* Previews of draft hunts. Parsing, judging and printing all run on the worker thread,
+/* Previews of draft hunts. Parsing, judging and printing all run on the thread for drafts,
  * whatever the size of the body: a short draft can still hold a thousand actions. */
 #include <stdlib.h>
 
+#include "node/routes/hunt_queue.h"
 #include "node/routes/json_preview.h"
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
@@ -63,5 +64,5 @@ void routes_post_preview(const struct call *call)
         .config = node_config(node),
         .request = {.hunt = hunt, .real_ms = (int64_t)(node_now(node).physical_us / 1000)},
     };
-    routes_read_large(call, &job->reading);
+    hunt_queue_add(call->routes->drafts, call, &hunt, &job->reading);
 }

@@ -1,6 +1,8 @@
 /* Parsing of large bodies on a worker thread, so that they do not block the event loop. */
 #include "cluster/base/check.h"
 #include "node/routes/auth.h"
+#include "node/routes/forward.h"
+#include "node/routes/hunt_queue.h"
 #include "node/routes/routes.h"
 #include "node/routes/reply.h"
 #include "node/turn/metrics.h"
@@ -20,14 +22,24 @@ static void drop(void *context)
     reading->free(reading);
 }
 
-static void done(void *context)
+void routes_reading_init(struct reading *reading, const struct call *call,
+                         void (*done)(void *reading))
 {
-    struct reading *reading = context;
+    reading->routes = call->routes;
+    reading->request = call->request;
+    reading->by_organiser = routes_is_organiser(call);
+    reading->confirmation = routes_confirmation(call);
+    reading->job = (struct body_job){.work = work, .done = done, .drop = drop, .context = reading};
+}
+
+void routes_reading_take(struct reading *reading)
+{
     struct http_path path;
     http_request_detach(reading->request);
-    shares_return(reading->request, SHARE_BODIES);
-    const struct call call = {
-        .routes = reading->routes, .request = reading->request, .path = &path};
+    const struct call call = {.routes = reading->routes,
+                              .request = reading->request,
+                              .path = &path,
+                              .confirmation = &reading->confirmation};
     /* The dispatcher has already parsed this path. */
     const enum status status = http_path_segments(&path, http_request_path(reading->request));
     CHECK(status == STATUS_OK);
@@ -35,6 +47,13 @@ static void done(void *context)
         routes_challenge_organiser(reading->request);
     else
         reading->take(&call, reading);
+}
+
+static void done(void *context)
+{
+    struct reading *reading = context;
+    shares_return(reading->request, SHARE_BODIES);
+    routes_reading_take(reading);
 }
 
 /* Called when the server closes. */
@@ -58,15 +77,12 @@ void routes_read_large(const struct call *call, struct reading *reading)
         reading->free(reading);
         return;
     }
-    reading->routes = call->routes;
-    reading->request = call->request;
-    reading->by_organiser = routes_is_organiser(call);
-    reading->job = (struct body_job){.work = work, .done = done, .drop = drop, .context = reading};
+    routes_reading_init(reading, call, done);
     http_request_hold(call->request, reading, on_released);
     body_reader_run(reader, &reading->job);
 }
 
 unsigned routes_bodies_waiting(const struct routes *routes)
 {
-    return body_reader_waiting(routes->body_reader);
+    return body_reader_waiting(routes->body_reader) + routes->drafts->count;
 }

@@ -372,6 +372,12 @@ def large_claims(cluster):
     return json.dumps({"claims": [cluster.claim("park", 1, "GATE")]}).encode() + padding
 
 
+def large_claims_for_an_unknown_hunt_are_answered(cluster):
+    """The leader parses them again after each wait for its quorum, and must not start that wait anew."""
+    for node in cluster.nodes:
+        ask(node, ADMIN if node is cluster.first else None, "POST", "/v1/hunts/none/claims", large_claims(cluster), 404)
+
+
 def the_body_of_a_made_up_token_stays_off_the_peer_links(cluster):
     """A player token matters only where a back-end token is set, so this adds such a node."""
     claims = large_claims(cluster)
@@ -402,6 +408,7 @@ def main():
                      a_new_token_works_at_once_and_the_old_one_stops, a_replaced_token_opens_nothing,
                      a_revoked_token_opens_nothing, a_token_does_not_outlive_its_hunt,
                      cairnctl_issues_a_link_whose_token_runs_the_hunt,
+                     large_claims_for_an_unknown_hunt_are_answered,
                      the_body_of_a_made_up_token_stays_off_the_peer_links):
             began = time.monotonic()
             step(cluster)

@@ -623,8 +623,8 @@ static int stage_connect(const struct stage *stage)
 static void stage_turn(struct stage *stage)
 {
     /* The clock is stopped while a worker thread parses a body or writes a list. */
-    const bool reads = body_reader_waiting(stage->routes->body_reader) > 0 ||
-                       proofs_writing(stage->routes->proofs);
+    const bool reads =
+        routes_bodies_waiting(stage->routes) > 0 || proofs_writing(stage->routes->proofs);
     assert_true(event_base_loop(stage->base, reads ? EVLOOP_ONCE : EVLOOP_NONBLOCK) >= 0);
     stage_pass(&stage->node, STEP_US);
 }

@@ -13,6 +13,8 @@
 #include "tests/unit/routes_talk.h"
 
 #include "cluster/base/rng.h"
+#include "node/base/clock.h"
+#include "node/routes/hunt_queue.h"
 #include "proto/frame_lz4.h"
 
 #define HARBOUR                                                                                    \
@@ -22,6 +24,8 @@
     "  - { id: gate, at: { x: 0, y: 0 }, radius: 50, points: 10 }\n"
 
 #define WAITING_MAX 32
+
+#define NO_HASH "0000000000000000000000000000000000000000000000000000000000000000"
 
 /* One byte more than the event loop parses. */
 #define LARGE_BYTES (ROUTES_LARGE_BYTES + 1)
@@ -207,22 +211,28 @@ static void do_nothing(void *context)
 static struct body_job holding[WAITING_MAX];
 
 /* Queues `count` jobs. The first blocks until the test releases it. */
-static void busy(struct stage *stage, unsigned count)
+static void occupy(struct body_reader *thread, unsigned count)
 {
     assert_int_equal(sem_init(&begun, 0, 0), 0);
     assert_int_equal(sem_init(&go, 0, 0), 0);
     for (unsigned i = 0; i < count; i++) {
         holding[i] = (struct body_job){
             .work = i == 0 ? hold_up : do_nothing, .done = do_nothing, .drop = do_nothing};
-        body_reader_run(stage->routes->body_reader, &holding[i]);
+        body_reader_run(thread, &holding[i]);
     }
     assert_int_equal(sem_wait(&begun), 0);
+}
+
+static void busy(struct stage *stage, unsigned count)
+{
+    occupy(stage->routes->body_reader, count);
 }
 
 static void turn_until_done(struct stage *stage)
 {
     assert_int_equal(sem_post(&go), 0);
-    while (body_reader_waiting(stage->routes->body_reader) > 0)
+    while (routes_bodies_waiting(stage->routes) > 0 ||
+           body_reader_waiting(stage->routes->drafts->thread) > 0)
         stage_turn(stage);
 }
 
@@ -353,18 +363,169 @@ static void the_server_may_close_meanwhile(void **state)
     (void)close(fd);
 }
 
+/* --- The queues of organisers' work */
+
+static void await_queued(struct stage *stage, const struct hunt_queue *queue, unsigned count)
+{
+    const uint64_t until_us = clock_monotonic_us() + UINT64_C(20000000);
+    while (queue->count != count) {
+        assert_true(clock_monotonic_us() < until_us);
+        assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
+    }
+}
+
+/* `route` is "preview" or "import". Both reject the body. */
+static int begin_job(struct stage *stage, unsigned hunt, const char *route)
+{
+    char path[64];
+    (void)snprintf(path, sizeof path, "/v1/hunts/h%u/%s", hunt, route);
+    return begin(
+        stage,
+        &(struct asking){.method = "POST", .path = path, .type = "application/json", .body = "{}"});
+}
+
+static int queue_job(struct stage *stage, unsigned hunt, const char *route)
+{
+    const struct hunt_queue *queue =
+        strcmp(route, "import") == 0 ? stage->routes->imports : stage->routes->drafts;
+    const unsigned count = queue->count;
+    const int fd = begin_job(stage, hunt, route);
+    await_queued(stage, queue, count + 1);
+    return fd;
+}
+
+static void expect_meanwhile(struct stage *stage, int fd, const char *part)
+{
+    assert_non_null(strstr(receive_meanwhile(stage, fd), part));
+}
+
+static void finish_job(struct stage *stage, int fd, int status)
+{
+    stage_receive(stage, fd, &reply);
+    (void)close(fd);
+    assert_status(status);
+}
+
+static void large_claims_do_not_wait_for_hunt_files_previews_or_pictures(void **state)
+{
+    struct stage *stage = *state;
+    occupy(stage->routes->drafts->thread, 1);
+    const int preview = queue_job(stage, 0, "preview");
+    const int file = begin(stage, &(struct asking){.method = "PUT",
+                                                   .path = "/v1/hunts/harbour?dry_run=true",
+                                                   .type = "application/yaml",
+                                                   .body = padded(HARBOUR "#", 4097)});
+    const int picture = begin(stage, &(struct asking){.method = "PUT",
+                                                      .path = "/v1/hunts/harbour/files/" NO_HASH,
+                                                      .body = "\x89PNG\r\n\x1a\n"});
+    await_queued(stage, stage->routes->drafts, 3);
+    const int claims = begin(stage, &(struct asking){.method = "POST",
+                                                     .path = "/hunt",
+                                                     .type = "application/json",
+                                                     .body = padded(claim(1, ""), LARGE_BYTES)});
+    const uint64_t until_us = clock_monotonic_us() + UINT64_C(20000000);
+    while (stage->node.metrics.parse.count == 0 && clock_monotonic_us() < until_us)
+        assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
+    expect_meanwhile(stage, claims, "\"found\"");
+    assert_int_equal(stage->routes->drafts->count, 3);
+    turn_until_done(stage);
+    finish_job(stage, preview, 400);
+    finish_job(stage, file, 200);
+    finish_job(stage, picture, 422);
+}
+
+static void an_editor_neither_waits_for_imports_nor_shares_their_limits(void **state)
+{
+    struct stage *stage = *state;
+    int fds[IMPORTS_MAX];
+    occupy(stage->routes->imports->thread, 1);
+    for (unsigned i = 0; i < IMPORTS_MAX; i++) {
+        if (i == IMPORTS_HUNT_MAX)
+            expect_meanwhile(stage, begin_job(stage, 0, "import"), "in progress for this hunt");
+        fds[i] = queue_job(stage, i / IMPORTS_HUNT_MAX, "import");
+    }
+    expect_meanwhile(stage, begin_job(stage, IMPORTS_MAX, "import"), "in progress on this node");
+    finish_job(stage, begin_job(stage, 0, "preview"), 400);
+    assert_int_equal(sem_post(&go), 0);
+    await_queued(stage, stage->routes->imports, 0);
+    for (unsigned i = 0; i < IMPORTS_MAX; i++)
+        finish_job(stage, fds[i], 422);
+}
+
+static void drafts_are_bounded_for_each_hunt_and_for_the_node(void **state)
+{
+    struct stage *stage = *state;
+    int fds[DRAFTS_MAX];
+    occupy(stage->routes->drafts->thread, 1);
+    for (unsigned i = 0; i < DRAFTS_MAX; i++) {
+        if (i == DRAFTS_HUNT_MAX)
+            expect_meanwhile(stage, begin_job(stage, 0, "preview"), "in progress for this hunt");
+        fds[i] = queue_job(stage, i / DRAFTS_HUNT_MAX, "preview");
+    }
+    expect_meanwhile(stage, begin_job(stage, DRAFTS_MAX, "preview"), "in progress on this node");
+    turn_until_done(stage);
+    for (unsigned i = 0; i < DRAFTS_MAX; i++)
+        finish_job(stage, fds[i], 400);
+}
+
+static void a_draft_waits_for_one_job_of_another_hunt(void **state)
+{
+    static struct body_job second_stop = {.work = hold_up, .done = do_nothing, .drop = do_nothing};
+    struct stage *stage = *state;
+    const struct hunt_queue *queue = stage->routes->drafts;
+    int fds[4];
+    occupy(queue->thread, 1);
+    for (unsigned i = 0; i < 4; i++)
+        fds[i] = queue_job(stage, i == 3, "preview");
+    body_reader_run(queue->thread, &second_stop);
+    assert_int_equal(sem_post(&go), 0);
+    await_queued(stage, queue, 3);
+    const struct name next = queue->begun->hunt;
+    turn_until_done(stage);
+    assert_string_equal(next.text, "h1");
+    for (unsigned i = 0; i < 4; i++)
+        finish_job(stage, fds[i], 400);
+}
+
+static void a_stop_waits_only_for_the_draft_that_has_begun(void **state)
+{
+    struct stage *stage = *state;
+    occupy(stage->routes->drafts->thread, 1);
+    const int first = queue_job(stage, 0, "preview");
+    const int second = queue_job(stage, 1, "preview");
+    routes_stop(stage->routes);
+    expect_meanwhile(stage, second, "this node is stopping");
+    expect_meanwhile(stage, begin_job(stage, 2, "preview"), "this node is stopping");
+    assert_int_equal(routes_bodies_waiting(stage->routes), 1);
+    turn_until_done(stage);
+    finish_job(stage, first, 400);
+}
+
+static void the_server_may_close_while_drafts_wait(void **state)
+{
+    struct stage *stage = *state;
+    const struct hunt_queue *queue = stage->routes->drafts;
+    occupy(queue->thread, 1);
+    for (unsigned i = 0; i < 3; i++)
+        (void)close(queue_job(stage, i, "preview"));
+    http_server_close(stage->server);
+    stage->server = NULL;
+    assert_int_equal(queue->count, 0);
+    assert_int_equal(body_reader_waiting(queue->thread), 1);
+    turn_until_done(stage);
+}
+
 static void an_organisers_upload_does_not_recreate_a_hunt_deleted_meanwhile(void **state)
 {
     struct stage *stage = *state;
     const char *organiser = invite_organiser(stage);
-    busy(stage, 1);
+    occupy(stage->routes->drafts->thread, 1);
     const int fd = begin(stage, &(struct asking){.method = "PUT",
                                                  .path = "/v1/hunts/harbour",
                                                  .headers = organiser,
                                                  .type = "application/yaml",
                                                  .body = padded(HARBOUR "#", LARGE_BYTES)});
-    for (unsigned i = 0; i < PATIENCE && body_reader_waiting(stage->routes->body_reader) < 2; i++)
-        stage_turn(stage);
+    await_queued(stage, stage->routes->drafts, 1);
     const int deletion =
         begin(stage, &(struct asking){.method = "DELETE", .path = "/v1/hunts/harbour"});
     assert_non_null(strstr(receive_meanwhile(stage, deletion), "\"deleted\":true"));
@@ -392,6 +553,12 @@ int main(void)
         TEST(the_wait_is_no_part_of_the_time_it_takes_to_read),
         TEST(a_client_may_vanish_meanwhile),
         TEST(the_server_may_close_meanwhile),
+        TEST(large_claims_do_not_wait_for_hunt_files_previews_or_pictures),
+        TEST(an_editor_neither_waits_for_imports_nor_shares_their_limits),
+        TEST(drafts_are_bounded_for_each_hunt_and_for_the_node),
+        TEST(a_draft_waits_for_one_job_of_another_hunt),
+        TEST(a_stop_waits_only_for_the_draft_that_has_begun),
+        TEST(the_server_may_close_while_drafts_wait),
         TEST(an_organisers_upload_does_not_recreate_a_hunt_deleted_meanwhile),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -10,6 +10,7 @@
 
 #include "cluster/base/rng.h"
 #include "node/hunts/preview.h"
+#include "node/routes/hunt_queue.h"
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
@@ -357,15 +358,16 @@ static void even_a_small_preview_waits_for_the_worker_thread(void **state)
     static struct body_job blocker = {
         .work = await_post, .done = do_nothing, .drop = do_nothing, .context = &gate};
     assert_int_equal(sem_init(&gate, 0, 0), 0);
-    body_reader_run(stage->routes->body_reader, &blocker);
+    body_reader_run(stage->routes->drafts->thread, &blocker);
     begin(HEAD CARD);
     char *text = json_dumps(game, 0);
     const int fd = stage_connect(stage);
     stage_send(fd, &(struct asking){
                        .method = "POST", .path = PATH, .type = "application/json", .body = text});
-    for (unsigned i = 0; i < PATIENCE && body_reader_waiting(stage->routes->body_reader) < 2; i++)
+    for (unsigned i = 0; i < PATIENCE && body_reader_waiting(stage->routes->drafts->thread) < 2;
+         i++)
         assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
-    const unsigned waiting = body_reader_waiting(stage->routes->body_reader);
+    const unsigned waiting = body_reader_waiting(stage->routes->drafts->thread);
     assert_int_equal(sem_post(&gate), 0);
     assert_int_equal(waiting, 2);
     stage_receive(stage, fd, &reply);
