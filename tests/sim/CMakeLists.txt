@@ -48,6 +48,10 @@ cairn_library(cairn_sim SYSTEM
         world_files.c
         world_final.c
         world_frozen.c
+        world_greedy.c
+        world_greedy_queues.c
+        world_greedy_system.c
+        world_greedy_tables.c
         world_hunt_commands.c
         world_hunts.c
         world_lasting.c
@@ -59,7 +63,6 @@ cairn_library(cairn_sim SYSTEM
         world_net.c
         world_node.c
         world_noisy.c
-        world_noisy_greedy.c
         world_noisy_honest.c
         world_once.c
         world_outages.c
@@ -103,6 +106,8 @@ cairn_sim_run(sim_three_nodes_long --seed 31 --seeds 50 --nodes 3)
 cairn_sim_run(sim_five_nodes --seed 1 --seeds 10 --nodes 5)
 cairn_sim_run(sim_six_nodes --seed 1 --seeds 10 --nodes 6)
 cairn_sim_run(sim_routes --seed 1 --seeds 10 --nodes 3 --routes)
+cairn_sim_run(sim_noisy --seed 1 --seeds 2 --nodes 3 --noisy)
+cairn_sim_run(sim_noisy_level_11 --seed 1 --nodes 3 --noisy --level 11)
 cairn_sim_run(sim_members_report --members 8 --seconds 5 --json)
 cairn_sim_run(sim_exchange_report --exchange 100 --players 100000 --json)
 

@@ -169,8 +169,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
             argp_error(state,
                        "--nodes cannot be 2; with --plain or --level it must be 1, 3, 5 or 7, "
                        "because every node then holds every range");
-        if (options->noisy && (options->nodes < 3 || options->level != 0))
-            argp_error(state, "--noisy needs at least three nodes, and the newest level");
+        if (options->noisy &&
+            (options->nodes < 3 || (options->level != 0 && options->level < LEVEL_ORGANISERS)))
+            argp_error(state, "--noisy needs at least three nodes, and level %d", LEVEL_ORGANISERS);
         return 0;
     case ARGP_KEY_ARG:
         argp_error(state, "unexpected argument '%s'", text);

@@ -62,6 +62,8 @@ void caps_draw(struct world *world)
     /* Queues keep their size, so that a ninth of each is enough for an honest hunt. */
     if (world->noisy.happens) {
         caps->core.backlog_bytes = (uint32_t)rng_between(&rng, 4000, 6000);
+        caps->core.epoch_reactions = (uint32_t)rng_between(&rng, 500, 1000);
+        caps->core.organiser_bytes = 9 << 20;
         return;
     }
     if (!rng_chance(&rng, 1, 3) || world->options.plain)
@@ -78,6 +80,8 @@ void caps_draw(struct world *world)
     caps->core.learn_bytes = draw(&rng, 1, 2000);
     caps->core.snapshot_epochs = draw(&rng, 8, 64);
     caps->core.snapshot_hold_bytes = draw(&rng, 1, 4000);
+    caps->core.organiser_changes = draw(&rng, 2, 20);
+    caps->core.organiser_bytes = draw(&rng, 1, 20000);
     /* The availability table does not hold under overload. */
     if (world->lasting.kind != OUTAGE_NONE) {
         caps->core.waiting_actions = caps->core.forwards = caps->core.player_commands = 0;

@@ -466,6 +466,7 @@ static void put_hunt(struct world *world, struct played_hunt *hunt)
         .kind = EVENT_DEFINE,
         .define = {.token = hunt->put_token,
                    .definition = hunt->wanted,
+                   .by_organiser = runs_by_organiser(world, node, hunt),
                    .allow_missing = rng_chance(&world->rng, 2, 3)},
     };
     node_event(world, node, &event);

@@ -1,20 +1,26 @@
 /* The memory of the nodes' cores, against the allowances in docs/sizing.md. All nodes share one
  * heap, so a forked process frees one core after another, and measures what each returns. Under a
- * sanitizer, which replaces the allocator, that is nothing. */
+ * sanitizer, which replaces the allocator, that is little. */
+#include <fcntl.h>
 #include <malloc.h>
+#include <stdlib.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "cluster/base/check.h"
-#include "cluster/ranges/range_state.h"
 #include "tests/sim/world_internal.h"
 
 #define MIB (UINT64_C(1) << 20)
 
-static uint64_t heap_bytes(void)
+/* Small blocks stay resident when they are freed, and large ones are hardly touched (memory.c). So
+ * this falls by the size of a small block, and by the resident part of a large one. */
+static int64_t heap_bytes(void)
 {
-    const struct mallinfo2 info = mallinfo2();
-    return info.uordblks + info.hblkhd;
+    char text[128] = {0}, *resident;
+    const int file = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
+    CHECK(file >= 0 && read(file, text, sizeof text - 1) > 0 && close(file) == 0);
+    (void)strtoll(text, &resident, 10);
+    return (int64_t)mallinfo2().uordblks + strtoll(resident, NULL, 10) * sysconf(_SC_PAGESIZE);
 }
 
 static void measure(const struct world *world, uint64_t ret_bytes[WORLD_NODES_MAX])
@@ -26,9 +32,10 @@ static void measure(const struct world *world, uint64_t ret_bytes[WORLD_NODES_MA
     CHECK(child >= 0);
     if (child == 0) {
         for (uint32_t i = 0; i < world->options.nodes; i++) {
-            const uint64_t before = heap_bytes();
+            const int64_t before = heap_bytes();
             cluster_free(world->nodes[i].core);
-            ret_bytes[i] = before - heap_bytes();
+            const int64_t freed = before - heap_bytes();
+            ret_bytes[i] = freed > 0 ? (uint64_t)freed : 0;
         }
         _exit(write(ends[1], ret_bytes, (size_t)size) != size);
     }

@@ -170,6 +170,9 @@ static void end_turn(struct world *world, struct node *node)
     if (!world->quiet && rng_chance(&world->rng, climate->slow_sync_percent, 100))
         sync_us *= 50;
     const uint64_t begin = node->disk_free_us > world->now_us ? node->disk_free_us : world->now_us;
+    /* Group commit, without which a flood of requests would stall the disk for seconds. */
+    if (world->noisy.phase != NULL && begin > world->now_us + climate->sync_us_max)
+        sync_us = 0;
     if (disk_submit(&node->disk, cluster_ticket(node->core), begin + sync_us))
         node->disk_free_us = begin + sync_us;
     cluster_turn_end(node->core);

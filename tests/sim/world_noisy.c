@@ -24,7 +24,7 @@ void noisy_draw(struct world *world)
     struct world_noisy *noisy = &world->noisy;
     const struct world_options *options = &world->options;
     rng_init(&noisy->rng, options->seed * UINT64_C(0x9e3779b97f4a7c15) + 4747);
-    const bool drawn = rng_chance(&noisy->rng, 0, 25) && options->outage == OUTAGE_ANY &&
+    const bool drawn = rng_chance(&noisy->rng, 1, 25) && options->outage == OUTAGE_ANY &&
                        options->nodes <= REPLICAS_MAX && !options->plain && options->level == 0;
     /* A single node answers most requests at once, so its queues never fill. */
     noisy->happens = (options->noisy || drawn) && options->nodes >= 3;
@@ -32,9 +32,13 @@ void noisy_draw(struct world *world)
         return;
     /* A flood must fit into one epoch, and a deletion takes dozens of them. */
     world->climate.epoch_ms = (uint32_t)rng_between(&noisy->rng, 500, 1000);
+    /* Many two-phase rollouts must fit too. */
+    if (options->level != 0 && options->level < LEVEL_VERSIONS)
+        world->climate.epoch_ms += 1500;
     world->climate.tail_bytes_max = TAIL_BYTES_MAX;
     if (world->climate.ranges > 4)
         world->climate.ranges = 4;
+    world->climate.players_max = 250 * world->climate.ranges;
 }
 
 /* --- Replies ---------------------------------------------------------------------------------- */
@@ -95,10 +99,19 @@ bool noisy_queried(struct world *world, const struct effect *effect)
 
 void noisy_defined(struct world *world, const struct effect *effect)
 {
+    static const char *const limits[] = {[ORGANISER_LIMIT_REQUESTS] = "too many requests",
+                                         [ORGANISER_LIMIT_CHANGES] = "too many changes",
+                                         [ORGANISER_LIMIT_BYTES] = "too many bytes",
+                                         [ORGANISER_LIMIT_VERSIONS] = "too many versions",
+                                         [ORGANISER_LIMIT_FILES] = "too many files"};
     struct tally *tally = find_tally(world, effect->defined.token);
     if (tally == NULL)
         return;
     const char *error = error_of(effect->defined.status);
+    if (effect->defined.limit != ORGANISER_LIMIT_NONE) {
+        error = limits[effect->defined.limit];
+        tally->retry_after_ms = effect->defined.retry_after_ms;
+    }
     count(world, tally, effect->defined.missing_count > 0 ? "missing ranges" : error);
 }
 
@@ -168,9 +181,10 @@ struct player_id noisy_erase(struct noisy *noisy, enum operation operation, stru
     return other;
 }
 
-void noisy_correct(struct noisy *noisy, enum operation operation, struct correction correction)
+void noisy_correct(struct noisy *noisy, enum operation operation, enum sender sender,
+                   struct correction correction)
 {
-    correction.reason.role = AUTHOR_ORGANISER;
+    correction.reason.role = sender == BY_ORGANISER ? AUTHOR_ORGANISER : AUTHOR_ADMIN;
     noisy_send(noisy, operation,
                world_range_leader(noisy->world, noisy_range_of(noisy, &correction.player)),
                (struct cluster_event){.kind = EVENT_CORRECT, .correct.correction = &correction});
@@ -187,8 +201,9 @@ void noisy_list_players(struct noisy *noisy, enum operation operation, struct no
 void noisy_publish(struct noisy *noisy, enum operation operation, enum sender sender,
                    struct definition *definition)
 {
-    const struct cluster_event event = {.kind = EVENT_DEFINE, .define = {.definition = definition}};
-    (void)sender;
+    const struct cluster_event event = {
+        .kind = EVENT_DEFINE,
+        .define = {.definition = definition, .by_organiser = sender == BY_ORGANISER}};
     noisy_send(noisy, operation, world_system_leader(noisy->world), event);
     definition_free(definition);
 }
@@ -279,13 +294,26 @@ static void appoint_organiser(struct noisy *noisy, const struct played_hunt *hun
                       .kind = HUNT_SET_ORGANISER, .hunt = hunt->number, .organiser = organiser});
 }
 
+static struct definition *hoarder_definition(struct noisy *noisy)
+{
+    struct definition *definition =
+        noisy_definition(noisy, "hoarder", HOARDER_PLAYERS, HOARDER_TREASURES);
+    for (; definition->emoji_count < EMOJI_MAX; definition->emoji_count++) {
+        struct emoji *emoji = &definition->emoji[definition->emoji_count];
+        *emoji = applause;
+        emoji->text[3] = (char)(emoji->text[3] + definition->emoji_count);
+    }
+    return definition;
+}
+
 static void create_hunts(struct noisy *noisy)
 {
     struct world *world = noisy->world;
     const uint32_t first = world->hunt_count;
     noisy->honest = clients_create_scripted(world, honest_definition(noisy));
     noisy->greedy =
-        clients_create_scripted(world, noisy_definition(noisy, "greedy", GREEDY_PLAYERS, 1));
+        clients_create_scripted(world, noisy_definition(noisy, "greedy", noisy->quota, 1));
+    noisy->hoarder = clients_create_scripted(world, hoarder_definition(noisy));
     for (uint32_t i = 0; i < ACCOMPLICES; i++) {
         char name[16];
         (void)snprintf(name, sizeof name, "accomplice%u", (unsigned)i);
@@ -301,8 +329,13 @@ void noisy_run(struct world *world)
 {
     struct noisy noisy = {.world = world, .rng = &world->noisy.rng};
     noisy.tallies[GREEDY].name = "nothing yet";
-    world->noisy.phase = &noisy;
     world_await_stable(world);
+    if (world->report->failed)
+        return;
+    world->noisy.phase = &noisy;
+    noisy.level = cluster_level(world->nodes[0].core);
+    noisy.quota = GREEDY_PLAYERS * (noisy.level >= LEVEL_RETURNED_PLACES ? 1 : 2);
+    noisy.range = (uint32_t)rng_below(noisy.rng, world->settings.ranges);
     create_hunts(&noisy);
     honest_begin(&noisy);
     greedy_run(&noisy);

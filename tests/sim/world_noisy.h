@@ -1,15 +1,20 @@
 /* tests/sim/world_noisy.h -- A noisy neighbour (G14). world_noisy.c runs the phase and sends the
- * requests, world_noisy_greedy.c has the attacks of one hunt on everything that hunts share, and
+ * requests, world_greedy.h has the attacks of one hunt on everything that hunts share, and
  * world_noisy_honest.c the operations of another hunt, none of which may fail. */
 #ifndef CAIRN_TESTS_SIM_WORLD_NOISY_H
 #define CAIRN_TESTS_SIM_WORLD_NOISY_H
 
 #include "tests/sim/world_calls.h"
 
-/* The greedy organiser's quota of players. */
-#define GREEDY_PLAYERS 8
-/* Further greedy organisers: one more than it takes to fill their share of the system requests. */
-#define ACCOMPLICES 24
+/* The greedy hunt's players, who fill its quota. */
+#define BANNED         2
+#define RUSHERS        16
+#define GREEDY_PLAYERS (2 + BANNED + RUSHERS)
+/* A second greedy hunt, which could fill a range with its players, and with their finds. */
+#define HOARDER_PLAYERS   2000
+#define HOARDER_TREASURES 400
+/* Further greedy organisers, enough to exceed their joint share of the system requests. */
+#define ACCOMPLICES 25
 
 /* The kinds of request, each with its own tally. */
 enum operation {
@@ -27,6 +32,8 @@ enum operation {
     GREEDY,
     OPERATIONS,
 };
+
+enum sender { BY_ORGANISER, BY_ADMIN };
 
 struct tally {
     const char *name;
@@ -47,18 +54,21 @@ struct noisy {
     struct world *world;
     struct rng *rng;
     struct tally tallies[OPERATIONS];
+    uint32_t level;
+    /* The present attack is on this range, and through this node. */
+    uint32_t range;
+    struct node *entry;
 
     struct played_hunt *honest;
     struct honest_players honest_players[WORLD_RANGES_MAX];
     uint32_t serial; /* makes titles, messages and pictures differ */
     char text[16];   /* the last of those */
 
-    struct played_hunt *greedy, *accomplices[ACCOMPLICES];
-    /* The finder is alone in their range. All other greedy players are in `crowded`. */
-    struct player_id finder, reactor, rusher, banned, erased;
-    uint32_t crowded;
+    struct played_hunt *greedy, *hoarder, *accomplices[ACCOMPLICES];
+    uint32_t quota;          /* of `greedy` */
+    struct player_id finder; /* alone in their range */
+    struct player_id erased, banned[BANNED], rushers[RUSHERS];
     uint32_t seq;
-    struct node *entry; /* takes the requests of the present attack */
 };
 
 /* These send a request, and do not wait for the reply. As in the routes, a correction goes to the
@@ -70,12 +80,12 @@ void noisy_join(struct noisy *noisy, enum operation operation, struct node *node
 /* Returns the id that replaces the player's. */
 struct player_id noisy_erase(struct noisy *noisy, enum operation operation, struct node *node,
                              const struct played_hunt *hunt, const struct player_id *player);
-void noisy_correct(struct noisy *noisy, enum operation operation, struct correction correction);
+void noisy_correct(struct noisy *noisy, enum operation operation, enum sender sender,
+                   struct correction correction);
 void noisy_list_players(struct noisy *noisy, enum operation operation, struct node *node,
                         const struct played_hunt *hunt);
 
 /* Changes of a hunt. noisy_publish frees the definition. */
-enum sender { BY_ORGANISER, BY_ADMIN };
 void noisy_publish(struct noisy *noisy, enum operation operation, enum sender sender,
                    struct definition *definition);
 void noisy_command(struct noisy *noisy, enum operation operation, enum sender sender,
@@ -104,11 +114,14 @@ void noisy_restart(struct noisy *noisy, uint32_t backlog_bytes);
 /* world_noisy_honest.c */
 struct definition *honest_definition(struct noisy *noisy);
 void honest_begin(struct noisy *noisy);
-/* Sends every honest operation at once, for players of this range, and awaits all replies, the
- * greedy ones included. The requests that any node takes go to this one. */
-void honest_round(struct noisy *noisy, struct node *node, uint32_t range, enum sender sender);
+/* Send every honest operation at once, to the range and the node that are under attack, and await
+ * all replies, the greedy ones included. The hunt is changed by its organiser, or by `sender`. */
+void honest_round(struct noisy *noisy);
+void honest_round_by(struct noisy *noisy, enum sender sender);
+/* Likewise, but only a ban and an erasure, and the joins that replace those players. */
+void honest_remove_players(struct noisy *noisy);
 
-/* world_noisy_greedy.c */
+/* world_greedy.c */
 void greedy_run(struct noisy *noisy);
 
 #endif

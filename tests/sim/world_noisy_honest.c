@@ -61,29 +61,46 @@ static void play(struct noisy *noisy, struct node *node, const struct honest_pla
     act(noisy, HONEST_REACT, node, noisy_reaction(hunt, &players->active, 3, &players->banned));
 }
 
-static void moderate(struct noisy *noisy, struct node *node, const struct honest_players *players)
+static struct correction correction_of(const struct noisy *noisy, enum correction_kind kind,
+                                       const struct player_id *player)
 {
-    struct correction correction = {
-        .kind = CORRECTION_BAN, .hunt = noisy->honest->number, .player = players->banned};
-    CHECK(reason_set(&correction.reason, "shared their code", "the organiser") == STATUS_OK);
-    noisy_correct(noisy, HONEST_BAN, correction);
-    correction.kind = CORRECTION_ADJUST;
-    correction.player = players->active;
-    correction.points = 10;
-    CHECK(name_set(&correction.key, "bonus", strlen("bonus")) == STATUS_OK);
-    noisy_correct(noisy, HONEST_ADJUST, correction);
-    (void)noisy_erase(noisy, HONEST_ERASE, node, noisy->honest, &players->erased);
-    noisy_list_players(noisy, HONEST_QUERY, node, noisy->honest);
+    struct correction correction = {.kind = kind, .hunt = noisy->honest->number, .player = *player};
+    CHECK(reason_set(&correction.reason, "seen by a marshal", "the organiser") == STATUS_OK);
+    return correction;
 }
 
-void honest_round(struct noisy *noisy, struct node *node, uint32_t range, enum sender sender)
+static void adjust(struct noisy *noisy, const struct player_id *player)
+{
+    struct correction correction = correction_of(noisy, CORRECTION_ADJUST, player);
+    correction.points = 10;
+    CHECK(name_set(&correction.key, "bonus", strlen("bonus")) == STATUS_OK);
+    noisy_correct(noisy, HONEST_ADJUST, BY_ORGANISER, correction);
+}
+
+void honest_remove_players(struct noisy *noisy)
+{
+    const struct honest_players *players = &noisy->honest_players[noisy->range];
+    noisy_correct(noisy, HONEST_BAN, BY_ORGANISER,
+                  correction_of(noisy, CORRECTION_BAN, &players->banned));
+    (void)noisy_erase(noisy, HONEST_ERASE, noisy->entry, noisy->honest, &players->erased);
+    join_players(noisy, noisy->entry, noisy->range);
+    noisy_await(noisy);
+}
+
+void honest_round_by(struct noisy *noisy, enum sender sender)
 {
     const struct played_hunt *hunt = noisy->honest;
-    play(noisy, node, &noisy->honest_players[range]);
-    moderate(noisy, node, &noisy->honest_players[range]);
-    join_players(noisy, node, range);
+    const struct honest_players *players = &noisy->honest_players[noisy->range];
+    play(noisy, noisy->entry, players);
+    adjust(noisy, &players->active);
+    noisy_list_players(noisy, HONEST_QUERY, noisy->entry, hunt);
     noisy_publish(noisy, HONEST_PUBLISH, sender, honest_definition(noisy));
     noisy_command(noisy, HONEST_MESSAGE, sender, noisy_new_message(noisy, hunt));
     noisy_command(noisy, HONEST_PICTURE, sender, noisy_new_picture(noisy, hunt, PICTURE_BYTES));
-    noisy_await(noisy);
+    honest_remove_players(noisy);
+}
+
+void honest_round(struct noisy *noisy)
+{
+    honest_round_by(noisy, BY_ORGANISER);
 }
