@@ -206,6 +206,8 @@ soak_seeds() {
     tally_command "$BIN/cairn-sim" --nodes 3 --seed "$(new_seed)" --seeds 500 --routes
     tally_command "$BIN/cairn-sim" --nodes 5 --seed "$(new_seed)" --seeds 300
     tally_command "$BIN/cairn-sim" --nodes 24 --seed "$(new_seed)" --seeds 30
+    tally_command "$BIN/cairn-sim" --nodes 4 --seed "$(new_seed)" --seeds 100 --noisy
+    tally_command "$BIN/cairn-sim" --nodes 3 --seed "$(new_seed)" --seeds 20 --noisy --level 11
 }
 
 soak_recovery() {

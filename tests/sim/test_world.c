@@ -156,7 +156,7 @@ static void worlds_age_their_clusters(void **state)
          sum.recreated == 0 || sum.retired == 0 || sum.full_restarts == 0 || sum.outages == 0 ||
          sum.small_caps == 0 || sum.stops == 0 || sum.backups == 0 || sum.organisers == 0 ||
          sum.outdated_results == 0 || sum.rose_in_rollout == 0 || sum.outdated_events == 0 ||
-         sum.versions_max <= HUNT_VERSIONS_KEPT;
+         sum.reruns == 0 || sum.versions_max <= HUNT_VERSIONS_KEPT;
          seed++) {
         assert_true(seed <= 100);
         const struct world_options options = {.seed = seed, .nodes = 4, .seconds = 20};
@@ -171,6 +171,7 @@ static void worlds_age_their_clusters(void **state)
         sum.small_caps += report.small_caps;
         sum.stops += report.stops;
         sum.backups += report.backups;
+        sum.reruns += report.reruns;
         sum.organisers += report.organisers;
         sum.outdated_results += report.outdated_results;
         sum.rose_in_rollout += report.rose_in_rollout;

@@ -9,6 +9,7 @@
  *   world_lasting.c          lasting outages, checked against the availability table
  *   world_probes*.c          the probes of that table
  *   world_noisy*.c           a greedy hunt beside an honest one
+ *   world_greedy*.c          its attacks on what hunts share
  *   world_memory.c           the nodes' memory
  *   world_stops.c            graceful stops
  *   world_backups.c          backups

@@ -23,7 +23,7 @@ void noisy_draw(struct world *world)
 {
     struct world_noisy *noisy = &world->noisy;
     const struct world_options *options = &world->options;
-    rng_init(&noisy->rng, options->seed * UINT64_C(0x9e3779b97f4a7c15) + 4747);
+    rng_init(&noisy->rng, options->seed * UINT64_C(0x9e3779b97f4a7c15) + 6565);
     const bool drawn = rng_chance(&noisy->rng, 1, 25) && options->outage == OUTAGE_ANY &&
                        options->nodes <= REPLICAS_MAX && !options->plain && options->level == 0;
     /* A single node answers most requests at once, so its queues never fill. */
