@@ -178,6 +178,7 @@ struct list_line {
     int64_t score;
     uint64_t rank;
     bool banned;               /* since the board was made */
+    bool own_name;             /* the player chose the name */
     uint16_t found, won;       /* numbers of treasures */
     const uint16_t *treasures; /* those found, then those won */
     bool counted;              /* the order is not PLAYERS_PLAIN, and these three are set: */

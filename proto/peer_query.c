@@ -386,7 +386,7 @@ static bool read_self(struct query_reply_message *reply, struct reader *reader)
 static void write_player_line(const struct list_line *line, struct writer *writer)
 {
     put_i64(writer, line->score);
-    put_u8(writer, (uint8_t)(line->banned | line->counted << 1));
+    put_u8(writer, (uint8_t)(line->banned | line->counted << 1 | line->own_name << 2));
     put_u16(writer, line->found);
     put_u16(writer, line->won);
     for (uint32_t i = 0; i < treasures_of(line); i++)
@@ -406,10 +406,11 @@ static bool read_player_line(struct list_line *line, uint16_t *treasures, uint32
     const uint8_t flags = take_u8(reader);
     line->banned = (flags & 1) != 0;
     line->counted = (flags & 2) != 0;
+    line->own_name = (flags & 4) != 0;
     line->found = take_u16(reader);
     line->won = take_u16(reader);
     line->treasures = treasures + *used;
-    if (flags > 3 || treasures_of(line) > TREASURE_NUMBERS_MAX ||
+    if (flags > 7 || treasures_of(line) > TREASURE_NUMBERS_MAX ||
         treasures_of(line) > LIST_TREASURES_MAX - *used)
         return false;
     for (uint32_t i = 0; i < treasures_of(line); i++) {

@@ -31,7 +31,7 @@ struct team_job {
     char base[CODE_BASE_BYTES]; /* of the cards' links; "": no cards */
     json_t *definition;
     json_t *names;   /* as given */
-    json_t *players; /* all of the hunt: {player, name} */
+    json_t *players; /* all of the hunt: {player, name, own_name} */
     json_t *teams;   /* those to show */
     unsigned long long listed_epoch;
     size_t ranges;
@@ -90,8 +90,8 @@ static unsigned long long epoch_of(const json_t *object)
 
 static json_t *new_team(const json_t *player)
 {
-    return json_pack("{s:s, s:s}", "player", print_text(player, "player"), "name",
-                     print_text(player, "name"));
+    return json_pack("{s:s, s:s, s:O*}", "player", print_text(player, "player"), "name",
+                     print_text(player, "name"), "own_name", json_object_get(player, "own_name"));
 }
 
 static bool take_page(void *context, const json_t *page)
@@ -134,22 +134,48 @@ static struct ctl_answer read_players(struct team_job *job)
     return ctl_problem("no new leaderboard lists the teams; see `cairnctl status`");
 }
 
-/* Appends the player with this name or id to the teams to show, if there is one. */
-static struct ctl_answer select_team(struct team_job *job, const char *name, bool *ret_found)
+/* --- Matching names --------------------------------------------------------------------------- */
+
+/* Anyone can take a name, so one that a player chose does not identify an organiser's team. */
+static bool has_own_name(const json_t *player)
 {
-    json_t *found = NULL;
+    return json_object_get(player, "own_name") != NULL;
+}
+
+/* Returns how many players have this id, or this name by their own choice or not, and the last. */
+static size_t find_players(const struct team_job *job, const char *name, bool own,
+                           json_t **ret_last)
+{
+    size_t count = 0;
     for (size_t i = 0; i < json_array_size(job->players); i++) {
         json_t *player = json_array_get(job->players, i);
-        if (strcmp(print_text(player, "name"), name) != 0 &&
-            strcasecmp(print_text(player, "player"), name) != 0)
-            continue;
-        if (found != NULL)
-            return problem(json_sprintf(
-                "several players are named `%s`; give an id from `cairnctl teams list`", name));
-        found = player;
+        if ((has_own_name(player) == own && strcmp(print_text(player, "name"), name) == 0) ||
+            strcasecmp(print_text(player, "player"), name) == 0) {
+            *ret_last = player;
+            count++;
+        }
     }
-    *ret_found = found != NULL;
-    if (found != NULL && json_array_append(job->teams, found) != 0)
+    return count;
+}
+
+static void warn_of_own_name(const json_t *player, const char *consequence)
+{
+    (void)fputs("Warning: player ", stderr);
+    print_clean(stderr, print_text(player, "player"));
+    (void)fputs(" chose the name `", stderr);
+    print_clean(stderr, print_text(player, "name"));
+    (void)fprintf(stderr, "` themselves; %s.\n", consequence);
+}
+
+/* Appends the player with this name or id to the teams to show, if there is one. */
+static struct ctl_answer select_team(struct team_job *job, const char *name, bool own,
+                                     json_t **ret_team)
+{
+    *ret_team = NULL;
+    if (find_players(job, name, own, ret_team) > 1)
+        return problem(json_sprintf(
+            "several players are named `%s`; give an id from `cairnctl teams list`", name));
+    if (*ret_team != NULL && json_array_append(job->teams, *ret_team) != 0)
         return ctl_problem("out of memory");
     return (struct ctl_answer){.ok = true};
 }
@@ -198,9 +224,11 @@ static struct ctl_answer add_teams(struct team_job *job)
     size_t created = 0;
     for (size_t i = 0; answer.ok && i < count; i++) {
         const char *name = json_string_value(json_array_get(job->names, i));
-        bool exists = false;
-        answer = select_team(job, name, &exists);
-        if (answer.ok && !exists) {
+        json_t *team, *namesake;
+        answer = select_team(job, name, false, &team);
+        if (find_players(job, name, true, &namesake) > 0 && namesake != team)
+            warn_of_own_name(namesake, "they are not that team, so rename or ban them");
+        if (answer.ok && team == NULL) {
             answer = create_team(job, name, created);
             created += answer.ok;
         }
@@ -217,6 +245,33 @@ static struct ctl_answer select_all(struct team_job *job)
                                                             : ctl_problem("out of memory");
 }
 
+/* Two cards with one name could be mixed up, so the organiser's team gets the only one. */
+static struct ctl_answer select_all_but_namesakes(struct team_job *job)
+{
+    for (size_t i = 0; i < json_array_size(job->players); i++) {
+        json_t *player = json_array_get(job->players, i), *team;
+        if (has_own_name(player) && find_players(job, print_text(player, "name"), false, &team) > 0)
+            warn_of_own_name(player, "only the team that you created gets a card");
+        else if (json_array_append(job->teams, player) != 0)
+            return ctl_problem("out of memory");
+    }
+    return (struct ctl_answer){.ok = true};
+}
+
+static struct ctl_answer select_named(struct team_job *job, const char *name)
+{
+    json_t *team;
+    struct ctl_answer answer = select_team(job, name, false, &team);
+    if (!answer.ok || team != NULL)
+        return answer;
+    answer = select_team(job, name, true, &team);
+    if (team == NULL)
+        return problem(json_sprintf("the hunt has no team `%s`", name));
+    if (answer.ok)
+        warn_of_own_name(team, "this card is theirs");
+    return answer;
+}
+
 static struct ctl_answer select_for_cards(struct team_job *job)
 {
     const size_t count = json_array_size(job->names);
@@ -225,14 +280,11 @@ static struct ctl_answer select_for_cards(struct team_job *job)
     if (count == 0 && json_array_size(job->players) > TEAMS_MAX)
         return problem(json_sprintf(
             "the hunt has more than %d players; name the teams whose cards to print", TEAMS_MAX));
-    struct ctl_answer answer = count == 0 ? select_all(job) : (struct ctl_answer){.ok = true};
-    for (size_t i = 0; answer.ok && i < count; i++) {
-        const char *name = json_string_value(json_array_get(job->names, i));
-        bool found = false;
-        answer = select_team(job, name, &found);
-        if (answer.ok && !found)
-            answer = problem(json_sprintf("the hunt has no team `%s`", name));
-    }
+    if (count == 0)
+        return select_all_but_namesakes(job);
+    struct ctl_answer answer = {.ok = true};
+    for (size_t i = 0; answer.ok && i < count; i++)
+        answer = select_named(job, json_string_value(json_array_get(job->names, i)));
     return answer;
 }
 

@@ -5,7 +5,16 @@ import { Places } from "./admin-joining.js";
 import { SharedLink, playLink } from "./admin-links.js";
 import { Dialog, Trouble, usePolled } from "./admin-parts.js";
 import { useRoster } from "./admin-roster.js";
-import { STARTS_MAX, TEAMS_MAX, checkTeamNames, splitTeamNames, startOf, t, withoutStart } from "./admin-team-rules.js";
+import {
+  STARTS_MAX,
+  TEAMS_MAX,
+  checkTeamNames,
+  namesakesOf,
+  splitTeamNames,
+  startOf,
+  t,
+  withoutStart,
+} from "./admin-team-rules.js";
 import { addTeams, epochBefore, persist, spreadTeams, useTeamJob } from "./admin-teams.js";
 import { number } from "./admin-words.js";
 import { namesOf, titleOf } from "./names.js";
@@ -49,7 +58,10 @@ export function useTeams(day) {
   }, [job.step === undefined]);
 
   // An erased team stays on the list of players, without its name.
-  const people = /** @type {Team[]} */ (roster?.complete ? roster.people.filter((one) => one.name && !one.banned) : []);
+  const named = /** @type {Team[]} */ (roster?.complete ? roster.people.filter((one) => one.name && !one.banned) : []);
+  // Two cards with one name could be mixed up.
+  const namesakes = namesakesOf(named);
+  const people = named.filter((one) => !namesakes.includes(one));
   const { compare } = new Intl.Collator(language, { numeric: true });
   const names = namesOf(people);
   const teams = people.map((one, i) => ({ ...one, name: names[i] })).sort((a, b) => compare(a.name, b.name));
@@ -59,7 +71,7 @@ export function useTeams(day) {
   // Players who join by themselves get their starts at random.
   const unspread = file.look?.teams || file.join?.closed ? withoutStart(file.route, teams).length : 0;
   const ready = roster !== undefined && !waiting && !(unspread > 0 && file.join?.closed);
-  return { roster, teams, waiting, unspread, ready, trouble, failure: job.trouble };
+  return { roster, teams, namesakes, waiting, unspread, ready, trouble, failure: job.trouble };
 }
 
 /** @param {{ hunt: string, kept: string, keep: (text: string) => void, close: () => void }} props */
@@ -193,7 +205,7 @@ export const TeamStatus = ({ hunt, waiting, unspread, trouble, failure }) =>
 export function Teams(day) {
   const { hunt, file } = day;
   const state = useTeams(day);
-  const { roster, teams, waiting, ready } = state;
+  const { roster, teams, namesakes, waiting, ready } = state;
   const [adding, setAdding] = useState(false);
   const [kept, keep] = useState("");
   const rotates = file.route?.order === "rotate";
@@ -201,6 +213,14 @@ export function Teams(day) {
     <h2 id="teams">${t.teamCards} ${teams.length > 0 && html`<span class="quiet">${number(teams.length)}</span>`}</h2>
     <p>${roster?.complete === false ? t.tooManyTeams(TEAMS_MAX) : t.teamsHelp}</p>
     <${TeamStatus} hunt=${hunt.hunt} ...${state} />
+    ${namesakes
+      .slice(0, SHOWN)
+      .map(
+        ({ player, name = "" }) =>
+          html`<p class="advice" key=${player}>
+            ${t.namesake(name)} <a href=${`#/hunt/${hunt.hunt}/${player}`}>${t.showNamesake}</a>
+          </p>`,
+      )}
     ${rotates && file.route.starts && teams.length > STARTS_MAX && html`<p class="advice">${t.startsFull(STARTS_MAX)}</p>`}
     <p class="buttons">
       ${

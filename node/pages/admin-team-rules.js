@@ -47,6 +47,16 @@ export function checkTeamNames(names) {
 }
 
 /**
+ * The players who gave themselves the name of a team that the organiser has named.
+ *
+ * @param {Team[]} players
+ */
+export function namesakesOf(players) {
+  const given = new Set(players.filter((one) => !one.own_name).map((one) => nameKey(one.name ?? "")));
+  return players.filter((one) => one.own_name && given.has(nameKey(one.name ?? "")));
+}
+
+/**
  * The player's entry in `route.starts`. It may be under a hashed id (docs/game.md).
  *
  * @param {Record<string, string> | undefined} starts

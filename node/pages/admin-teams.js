@@ -13,7 +13,7 @@ import { Silence, sleep } from "./cluster.js";
  * @typedef {import("./admin-api.js").Refusal} Refusal
  * @typedef {import("./admin-yaml.js").Tree} Tree
  * @typedef {{ player: string, name?: string, score?: string, rank?: number, found: string[], won: string[],
- *             banned?: true, joined_ms?: number }} Team
+ *             banned?: true, own_name?: true, joined_ms?: number }} Team
  * @typedef {{ step?: "listing" | "creating" | "starting", done?: number, of?: number, trouble?: Error }} Job
  */
 
@@ -141,7 +141,7 @@ async function publishStarts(id, teams, all) {
 }
 
 /**
- * The existing team of each name, if there is one.
+ * The existing team of each name, if there is one. Anyone can take a name, so one that a player chose does not count.
  *
  * @param {Team[]} all
  * @param {string[]} names
@@ -149,7 +149,7 @@ async function publishStarts(id, teams, all) {
 function findTeams(all, names) {
   /** @type {Map<string, Team | undefined>} */
   const found = new Map(names.map((name) => [nameKey(name), undefined]));
-  for (const team of all) {
+  for (const team of all.filter((one) => !one.own_name)) {
     const key = nameKey(team.name ?? "");
     if (found.get(key)) throw new Error(t.ambiguous(key));
     if (found.has(key)) found.set(key, team);

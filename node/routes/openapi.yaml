@@ -160,7 +160,8 @@ paths:
       description: |
         An unknown player gets an empty state with score 0; nothing is created. A client that has lost its `seq` resumes
         from `last_seq` + 1. The `ETag` changes whenever the response would. If the player joined through the hunt's
-        `join`, other callers see only what the leaderboard shows: name, score and rank.
+        `join`, other callers see only what the leaderboard shows: name, score and rank. If the hunt has a route or a
+        group, and a back-end token is configured, an unknown player's `open` is empty without that or the admin token.
 
         With `info` and `neighbours`, one request is enough for a client that polls, and it reaches only the player's
         range. A node of an earlier release rejects them with 400 `unknown_field`.
@@ -3730,6 +3731,7 @@ components:
               found: { $ref: "#/components/schemas/Treasures" }
               won: { $ref: "#/components/schemas/Treasures" }
               banned: { const: true, description: "The player was banned after this leaderboard, and is on no later one." }
+              own_name: { const: true, description: "The player chose `name`, by joining with the code or with their own token. Recorded from level 12." }
               joined_ms: { $ref: "#/components/schemas/Count", description: "When the player joined, first acted or was first named." }
               misses: { $ref: "#/components/schemas/Count", description: "Claims without a code whose outcome was `nothing`, until now. Counted from level 7." }
               wrong_codes: { $ref: "#/components/schemas/Count", description: The same for claims with a code. }

@@ -19,6 +19,7 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
     json_text_object(text);
     json_text_add_player(text, "player", &line->player);
     routes_write_name(text, line->name.text);
+    routes_write_flag(text, "own_name", line->own_name);
     json_text_add_quoted_signed(text, "score", line->score);
     json_text_add_number(text, "rank", line->rank);
     routes_write_treasures(text, "found", hunt, line->treasures, line->found);

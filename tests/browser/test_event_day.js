@@ -103,6 +103,23 @@ export const tests = {
       [],
     );
   },
+
+  async "a player who takes a team's name gets no card"(stage) {
+    await stage.cluster.play(rallyOf("rival", { max: 5 }));
+    const { page } = await organiserPhone(stage, "rival", "invite");
+    const body = JSON.stringify({ key: randomUUID(), code: "TENT", name: "Foxes" });
+    const joining = { method: "POST", headers: { "Content-Type": "application/json" }, body };
+    const rival = await page.evaluate(async (init) => (await fetch("/v1/hunts/rival/join", init)).json(), joining);
+    await addTeams(page, "Foxes");
+    await page.getByText("A player has also chosen the name “Foxes”.").waitFor();
+    assert.equal(await link(page, "Rename or ban this player").getAttribute("href"), `#/hunt/rival/${rival.player}`);
+    await page.locator("button:enabled", { hasText: "Print team cards" }).waitFor();
+    await look(stage, page, "namesake");
+    assert.equal(await page.locator(".teams li").count(), 1);
+    await button(page, "Card: Foxes").tap();
+    const card = await page.getByRole("textbox", { name: "The card's link" }).inputValue();
+    assert.ok(card.includes("#t=") && !card.includes(rival.token), card);
+  },
 };
 
 export const longTests = {

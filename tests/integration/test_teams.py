@@ -77,6 +77,40 @@ def cards_stay_valid_until_the_token_is_replaced(node):
     assert "no team `Nobody`" in ctl(node, "teams", "cards", "cup", "Nobody", "--url", URL, code=1)[1]
 
 
+def as_player(node, method, path, body, token=None):
+    headers = [("Content-Type", "application/json")] + ([("Authorization", "Bearer " + token)] if token else [])
+    answer = send(node, method, "/v1/hunts/open" + path, headers, json.dumps(body).encode())
+    assert answer.status == 200, answer.body
+    return json.loads(answer.body)
+
+
+def cards_of(node, *names):
+    """Returns the players by name, and the warnings."""
+    out, err = ctl(node, "--json", "teams", "cards", "open", *names, "--url", URL)
+    return [(team["name"], team["player"]) for team in json.loads(out)["teams"]], err
+
+
+def a_player_who_takes_a_name_is_not_that_team(node):
+    put(node, "open", "join: { code: HAFEN }")
+    rival = as_player(node, "POST", "/join", {"key": "r" * 22, "code": "HAFEN", "name": "Foxes"})["player"]
+    cards, err = cards_of(node, "Foxes")
+    assert cards == [("Foxes", rival)] and "this card is theirs" in err, (cards, err)
+    err = ctl(node, "teams", "add", "open", "Foxes", "Owls")[1]
+    assert "Created 2 of 2" in err and rival + " chose the name `Foxes`" in err, err
+    foxes, owls = teams(node, "add", "open", "Foxes", "Owls", "--url", URL)
+    assert foxes["player"] != rival
+    assert cards_of(node, "Foxes") == ([("Foxes", foxes["player"])], "")
+    cards, err = cards_of(node)
+    assert cards == [("Foxes", foxes["player"]), ("Owls", owls["player"])] and rival in err, (cards, err)
+    assert cards_of(node, rival) == ([("Foxes", rival)], "")
+
+    for team, name in ((foxes, "Foxes"), (owls, "Bears")):
+        as_player(node, "PUT", "/players/%s/name" % team["player"], {"name": name}, team["link"].split("#t=")[1])
+    ctl(node, "name", "open", rival, "Wolves")
+    again, bears, wolves = (team["player"] for team in teams(node, "add", "open", "Foxes", "Bears", "Wolves"))
+    assert (again, wolves) == (foxes["player"], rival) and bears != owls["player"]
+
+
 def names_are_read_as_people_save_them(node):
     put(node, "lists", "join: { code: HAFEN }")
     text = "Les Éléphants\t\r\n\r\n  Größe 2 \r\nlast"
@@ -130,6 +164,7 @@ def main():
     with Node(ranges=8, token=TOKEN, players_max=10000) as node:
         teams_are_created_once_before_the_hunt_opens(node)
         cards_stay_valid_until_the_token_is_replaced(node)
+        a_player_who_takes_a_name_is_not_that_team(node)
         names_are_read_as_people_save_them(node)
         bad_input_creates_nothing(node)
         every_place_of_the_limit_can_be_used(node)

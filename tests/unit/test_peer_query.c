@@ -194,9 +194,10 @@ static void the_order_of_players_is_optional(void **state)
 static void a_player_has_counts_only_if_they_were_requested(void **state)
 {
     (void)state;
-    for (unsigned flags = 0; flags < 4; flags++) {
+    for (unsigned flags = 0; flags < 8; flags++) {
         const struct list_line line = {.banned = flags % 2 == 1,
-                                       .counted = flags >= 2,
+                                       .counted = flags % 4 >= 2,
+                                       .own_name = flags >= 4,
                                        .joined = UINT64_MAX,
                                        .misses = 2,
                                        .wrong_codes = UINT32_MAX};
@@ -207,6 +208,7 @@ static void a_player_has_counts_only_if_they_were_requested(void **state)
         assert_true(read_answer(&written, &reply, &arena));
         assert_int_equal(reply.lines->banned, line.banned);
         assert_int_equal(reply.lines->counted, line.counted);
+        assert_int_equal(reply.lines->own_name, line.own_name);
         assert_int_equal(reply.lines->joined, line.counted ? line.joined : 0);
         assert_int_equal(reply.lines->misses, line.counted ? line.misses : 0);
         assert_int_equal(reply.lines->wrong_codes, line.counted ? line.wrong_codes : 0);

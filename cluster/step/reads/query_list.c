@@ -193,6 +193,7 @@ static void read_players(struct cluster *cluster, const struct query_message *as
             .name = holder->name,
             .score = holder->score,
             .banned = holder->banned,
+            .own_name = holder->own_name,
             .found = holder->found,
             .won = holder->won,
             .treasures = holder->treasures,

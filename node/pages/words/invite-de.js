@@ -65,6 +65,8 @@ export default {
   teamCards: "Teamkarten",
   teamsHelp: "Gib jedem Team seine Karte. Jedes Telefon, das sie scannt, spielt für dieses Team.",
   tooManyTeams: (max) => `Die Suche hat mehr als ${count(max)} Spieler. Für eine Karte öffne den Spieler unter Stand.`,
+  namesake: (name) => `Jemand hat sich ebenfalls „${name}“ genannt. Das ist nicht dein Team und bekommt keine Karte.`,
+  showNamesake: "Diese Person umbenennen oder sperren",
   addTeams: "Teams hinzufügen",
   teamNames: "Namen der Teams, einer pro Zeile",
   addTeamsHelp: "Du kannst eine Spalte aus einer Tabelle einfügen. Teams, die es schon gibt, behalten ihre Karten.",

@@ -66,6 +66,9 @@ export default {
   teamsHelp: "Give each team its card. Every phone that scans it plays for that team.",
   tooManyTeams: (/** @type {number} */ max) =>
     `The hunt has more than ${count(max)} players. For a card, open the player under Progress.`,
+  namesake: (/** @type {string} */ name) =>
+    `A player has also chosen the name “${name}”. They are not your team, and get no card.`,
+  showNamesake: "Rename or ban this player",
   addTeams: "Add teams",
   teamNames: "Team names, one per line",
   addTeamsHelp: "You can paste a column from a spreadsheet. Teams that exist already keep their cards.",

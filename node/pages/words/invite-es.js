@@ -65,6 +65,8 @@ export default {
   teamsHelp: "Da a cada equipo su tarjeta. Todo teléfono que la escanee juega para ese equipo.",
   tooManyTeams: (max) =>
     `La búsqueda tiene más de ${count(max)} participantes. Para obtener una tarjeta, abre su ficha en Progreso.`,
+  namesake: (name) => `Alguien ha elegido también el nombre «${name}». No es tu equipo y no recibe tarjeta.`,
+  showNamesake: "Renombrar o expulsar a esta persona",
   addTeams: "Añadir equipos",
   teamNames: "Nombres de los equipos, uno por línea",
   addTeamsHelp: "Puedes pegar una columna de una hoja de cálculo. Los equipos que ya existen conservan su tarjeta.",

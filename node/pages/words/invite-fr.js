@@ -66,6 +66,9 @@ export default {
   teamsHelp: "Donnez sa carte à chaque équipe. Tout téléphone qui la scanne joue pour cette équipe.",
   tooManyTeams: (max) =>
     `La chasse compte plus de ${count(max)} joueurs. Pour obtenir une carte, ouvrez le joueur sous Suivi.`,
+  namesake: (name) =>
+    `Quelqu’un a aussi choisi le nom «\u00a0${name}\u00a0». Ce n’est pas votre équipe, et cette personne ne reçoit pas de carte.`,
+  showNamesake: "Renommer ou exclure cette personne",
   addTeams: "Ajouter des équipes",
   teamNames: "Noms des équipes, un par ligne",
   addTeamsHelp: "Vous pouvez coller une colonne d’un tableur. Les équipes existantes gardent leur carte.",
