@@ -19,6 +19,12 @@ async function look(stage, page, name, fullPage = false) {
   await stage.picture(page, name, { fullPage });
 }
 
+/** Runs in a page, which from then on reads responses without this member. */
+function dropFromJson(member) {
+  const { parse } = JSON;
+  JSON.parse = (text) => parse(text, (name, value) => (name === member ? undefined : value));
+}
+
 /** Opens the confirmation, and ticks its box. */
 async function askToRunAgain(page) {
   await press(page, "Run again…");
@@ -49,6 +55,8 @@ export const tests = {
     const screen = await visit(stage, await stage.screen(), "/screen/weekly");
     await stage.cluster.play(smallHunt("weekly", { closes_at: past() }));
     await screen.locator(".podium li").first().waitFor();
+    // As while a range is lost: no later board is final, so none replaces the podium.
+    await screen.evaluate(dropFromJson, "final");
 
     const page = await phoneAt(stage, await inviteOrganiser(stage, "weekly"), "#/edit/weekly/times");
     await page.getByLabel("End", { exact: true }).fill("2090-01-01T12:00");
@@ -66,7 +74,7 @@ export const tests = {
     await page.getByLabel("I have downloaded the results").check();
     await press(page.getByRole("dialog"), "Run again");
     await said(page, "Set new times and publish them");
-    await screen.getByText("Nobody scored any points").waitFor();
+    await screen.getByText("Counting the final scores").waitFor();
     assert.doesNotMatch(await screen.locator("body").innerText(), /Foxes/);
 
     // The draft has kept the new end, and nothing is reopened any more.
@@ -99,10 +107,7 @@ export const tests = {
     const card = async () => (await home.ask("POST", "/v1/hunts/twice/join", { key, name: "Foxes" })).token;
     // As in a hunt from before level 8, or at a node that is behind.
     const context = await stage.profile({ serviceWorkers: "block" });
-    await context.addInitScript(() => {
-      const { parse } = JSON;
-      JSON.parse = (text) => parse(text, (name, value) => (name === "instance" ? undefined : value));
-    });
+    await context.addInitScript(dropFromJson, "instance");
     const phone = { context, page: await visit(stage, context, `/play/twice#t=${await card()}`) };
     await phone.page.getByRole("button", { name: "Claim: Lighthouse" }).waitFor();
     await queueFind(phone);
