@@ -82,7 +82,10 @@ export const canAllowMissing = async () => (await send("GET", "/v1/cluster/level
  */
 export const correct = (method, path, body = {}) => {
   const signed = { ...body, by: signature() || undefined, reason: body.reason || undefined };
-  return send(method, path, signed);
+  return send(method, path, signed).catch((/** @type {Refusal} */ refusal) => {
+    if (refusal.told?.why === "organiser_limit") refusal.message = w.correctionsFull;
+    throw refusal;
+  });
 };
 
 /** @param {string} id */

@@ -1,7 +1,7 @@
 /** Organiser links: the administrator issues, replaces and revokes them, and an organiser sees only their hunt. */
 import assert from "node:assert/strict";
 
-import { huntOf, inviteOrganiser, visit, visitAdmin, visitOrganiser } from "./steps.js";
+import { huntOf, inviteOrganiser, Player, visit, visitAdmin, visitOrganiser } from "./steps.js";
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 
@@ -109,6 +109,26 @@ export const tests = {
     await page.reload();
     await page.waitForURL("**/admin#/hunt/tunnel");
     await (await visit(stage, context, "/admin")).waitForURL("**/admin#/hunt/tunnel");
+  },
+
+  async "an organiser who has used up the hunt's corrections is told what still works"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("strict", { join: { code: "TENT", max: 30 } }));
+    const anna = await Player.join(home, "strict", "Anna");
+    // The administrator's corrections count too: four units each, of the 160 that one player brings.
+    for (let i = 0; i < 20; i++)
+      for (const method of ["PUT", "DELETE"]) await home.ask(method, `${anna.path}/ban`, { reason: "x".repeat(200) });
+    const link = await inviteOrganiser(stage, "strict");
+    const context = await stage.profile();
+    const page = await visitOrganiser(stage, link, { context, route: `#/hunt/strict/${anna.id}` });
+    await page.getByLabel("to deduct").fill("5");
+    await press(page, "Apply");
+    await page.getByText("No more corrections can be stored for this player").waitFor();
+    await stage.picture(page, "organiser-corrections-full");
+    await page.getByRole("status").getByRole("button").click();
+    await press(page, "Ban…");
+    await press(page.getByRole("dialog"), "Ban");
+    await page.getByText("Anna is banned").waitFor();
   },
 
   async "signing out removes the link from every tab of the browser"(stage) {

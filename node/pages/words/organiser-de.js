@@ -29,5 +29,7 @@ export default {
     versions: "Zu viele Versionen warten darauf, in Kraft zu treten.",
     players: "Du hast in kurzer Zeit zu viel an Teilnehmenden geändert.",
   },
+  correctionsFull:
+    "Für diese Person lassen sich keine weiteren Korrekturen speichern, auch nicht später. Sperren und Löschen geht weiterhin. Wende dich für andere Korrekturen an die Administration.",
   retry: (/** @type {string} */ when) => `Versuche es ${when} noch einmal.`,
 };

@@ -25,5 +25,7 @@ export default {
     versions: "Too many versions are waiting to take effect.",
     players: "You have made too many changes to players in a short time.",
   },
+  correctionsFull:
+    "No more corrections can be stored for this player, and trying again will not help. You can still ban and erase players. For other corrections, ask the administrator.",
   retry: (/** @type {string} */ when) => `Try again ${when}.`,
 };

@@ -28,5 +28,7 @@ export default {
     versions: "Hay demasiadas versiones a la espera de entrar en vigor.",
     players: "Has hecho demasiados cambios en los jugadores en poco tiempo.",
   },
+  correctionsFull:
+    "No se pueden guardar más correcciones para esta persona, y reintentarlo no servirá. Aún puedes expulsar y borrar jugadores. Para otras correcciones, habla con la administración.",
   retry: (/** @type {string} */ when) => `Vuelve a intentarlo ${when}.`,
 };

@@ -29,5 +29,7 @@ export default {
     versions: "Trop de versions attendent d’entrer en vigueur.",
     players: "Vous avez modifié trop de joueurs en peu de temps.",
   },
+  correctionsFull:
+    "Aucune autre correction ne peut être enregistrée pour cette personne, et réessayer n’y changera rien. Vous pouvez toujours exclure et effacer des joueurs. Pour les autres corrections, contactez l’administration.",
   retry: (/** @type {string} */ when) => `Réessayez ${when}.`,
 };
