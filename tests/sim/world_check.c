@@ -509,8 +509,6 @@ void check_end(struct world *world)
     if (!world->report->failed)
         quotas_check(world);
     if (!world->report->failed)
-        runs_check(world);
-    if (!world->report->failed)
         backups_check(world);
     if (!world->report->failed)
         frozen_check(world, verdict.model);

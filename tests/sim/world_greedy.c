@@ -116,12 +116,9 @@ void greedy_run(struct noisy *noisy)
                           take_scatter_queries, take_backlog_by_reactions,
                           take_versions,        take_backlog_by_prizes,
                           take_system_requests, take_log};
-    attack_fn *second[] = {take_reactions,
-                           take_waiting_corrections,
-                           take_system_requests_together,
-                           take_pictures,
-                           take_changes,
-                           take_byte_rate};
+    attack_fn *second[] = {
+        take_reactions, take_waiting_corrections, take_system_requests_together, take_pictures,
+        take_changes,   take_byte_rate,           take_corrections_of_one};
     run(noisy, take_players);
     run_shuffled(noisy, first, sizeof first / sizeof first[0]);
     noisy_restart(noisy, 0);
@@ -129,6 +126,8 @@ void greedy_run(struct noisy *noisy)
     /* It takes as long as all the others. */
     if (rng_chance(noisy->rng, 1, 4))
         run(noisy, take_pictures_together);
+    if (noisy->level >= LEVEL_RERUN)
+        run(noisy, take_numbers_together);
     run(noisy, take_range);
     run(noisy, delete_hunts);
 }

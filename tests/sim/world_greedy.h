@@ -23,13 +23,14 @@ void greedy_await_epochs(struct noisy *noisy, uint32_t count);
 typedef void attack_fn(struct noisy *noisy);
 
 /* world_greedy_tables.c. take_players comes first, and take_range last. */
-attack_fn take_players, take_finds, take_corrections, take_erasures, take_range;
+attack_fn take_players, take_finds, take_corrections, take_erasures, take_corrections_of_one,
+    take_range;
 /* world_greedy_queues.c */
 attack_fn take_reactions, take_backlog_by_reactions, take_backlog_by_prizes, take_player_commands,
     take_waiting_corrections, take_scatter_queries;
 /* world_greedy_system.c */
 attack_fn take_versions, take_system_requests, take_system_requests_together, take_pictures,
-    take_pictures_together, take_log, take_changes, take_byte_rate;
+    take_pictures_together, take_log, take_changes, take_numbers_together, take_byte_rate;
 
 /* Publishes a version of the greedy hunt whose treasures' ids begin with `prefix`, and waits until
  * it is in force. */

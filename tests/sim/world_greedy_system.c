@@ -1,6 +1,7 @@
 /* A noisy neighbour's attacks by changes of its hunt, which go through the system group. */
 #include <string.h>
 
+#include "cluster/base/check.h"
 #include "cluster/ranges/range_state_internal.h"
 #include "tests/sim/world_greedy.h"
 
@@ -214,6 +215,36 @@ static void take_numbers(struct noisy *noisy, struct played_hunt **hunt)
     command(noisy, *hunt, HUNT_RERUN);
     honest_round(noisy);
     greedy_expect_refusal(noisy, tally->accepted, 1, 1);
+}
+
+/* Hunts that are less than an hour old leave eight numbers, which an administrator may use. */
+void take_numbers_together(struct noisy *noisy)
+{
+    struct world *world = noisy->world;
+    const struct system_state *system = cluster_system(world_system_leader(world)->core);
+    uint32_t count = HUNTS_MAX - 8;
+    for (uint32_t i = 0; i < system_state_hunts(system); i++)
+        count -= !system_state_hunt(system, i)->freed;
+    struct played_hunt **hunts = &noisy->accomplices[FOR_PICTURES];
+    /* The model cannot tell the hunts of a reused number apart. */
+    if (system_state_hunts(system) + count >= HUNTS_MAX)
+        return;
+    CHECK(FOR_PICTURES + count < ACCOMPLICES);
+    const struct tally *tally = greedy_begin(noisy, "all organisers' hunt numbers", "full");
+    for (uint32_t i = 0; i <= count; i++) {
+        if (i < count)
+            (void)clients_succeed(world, hunts[i]);
+        command(noisy, hunts[i], HUNT_RERUN);
+    }
+    honest_round(noisy);
+    greedy_expect_refusal(noisy, tally->accepted, count, count);
+    (void)greedy_begin(noisy, "a number for an administrator", NULL);
+    (void)clients_succeed(world, hunts[count]);
+    noisy_command(noisy, GREEDY, BY_ADMIN,
+                  (struct hunt_command){.kind = HUNT_RERUN,
+                                        .hunt = hunts[count]->number,
+                                        .base = hunts[count]->version});
+    noisy_await(noisy);
 }
 
 /* A change passes again when the refusal has said so. Another run does not refill the balance. */

@@ -50,10 +50,10 @@ static void toggle_ban(struct noisy *noisy, enum sender sender, struct correctio
 /* In bursts, and then one at a time, so that the last refusal is final. Every 64 bytes of text
  * count as a correction. */
 static void exhaust_corrections(struct noisy *noisy, const struct played_hunt *hunt,
-                                const struct player_id *player, uint32_t most)
+                                const struct player_id *player, uint32_t cost, uint32_t most)
 {
     struct correction correction = {.hunt = hunt->number, .player = *player};
-    correction.reason.text_bytes = (uint8_t)(64 * rng_between(noisy->rng, 1, 3));
+    correction.reason.text_bytes = (uint8_t)(64 * (cost - 1));
     memset(correction.reason.text, 'x', correction.reason.text_bytes);
     struct tally *tally = &noisy->tallies[GREEDY];
     tally->refusal = "too large, or full while others wait";
@@ -133,7 +133,8 @@ void take_corrections(struct noisy *noisy)
     const struct played_hunt *hunt = noisy->greedy;
     const uint32_t bound = 128 + 32 * (GREEDY_PLAYERS - 1), excess = 16;
     (void)greedy_begin(noisy, "corrections", NULL);
-    exhaust_corrections(noisy, hunt, &noisy->banned[0], bound + excess);
+    exhaust_corrections(noisy, hunt, &noisy->banned[0], (uint32_t)rng_between(noisy->rng, 1, 4),
+                        bound + excess);
     toggle_ban(noisy, BY_ORGANISER,
                (struct correction){.hunt = hunt->number, .player = noisy->banned[1]}, BURST);
     honest_round(noisy);
@@ -167,6 +168,23 @@ void take_erasures(struct noisy *noisy)
 }
 
 /* --- A hunt whose quota exceeds a range, which is bounded by the share rule ------------------- */
+
+/* In the finder's range, where its 33 players would allow for more. */
+void take_corrections_of_one(struct noisy *noisy)
+{
+    const struct played_hunt *hunt = noisy->hoarder;
+    const uint32_t crowded = noisy->range;
+    (void)greedy_begin(noisy, "one player's corrections", NULL);
+    noisy->range = noisy_range_of(noisy, &noisy->finder);
+    const struct player_id player = join(noisy, hunt, noisy->range);
+    for (uint32_t i = 0; i < 32; i++)
+        (void)join(noisy, hunt, noisy->range);
+    noisy_await(noisy);
+    exhaust_corrections(noisy, hunt, &player, 1, 1025);
+    honest_round(noisy);
+    greedy_expect_refusal(noisy, held_by(noisy, hunt, RESOURCE_CORRECTIONS), 1024, 1025);
+    noisy->range = crowded;
+}
 
 /* Its players join in batches, until one is refused. Those of earlier batches are listed. */
 struct hoard {
@@ -242,7 +260,8 @@ static void hoard_corrections(struct noisy *noisy, const struct hoard *hoard)
     const struct played_hunt *hunt = noisy->hoarder;
     const uint32_t left = left_of(noisy, RESOURCE_CORRECTIONS);
     (void)greedy_begin(noisy, "a range's corrections", NULL);
-    exhaust_corrections(noisy, hunt, &hoard->players[0], 2 * left);
+    exhaust_corrections(noisy, hunt, &hoard->players[0], (uint32_t)rng_between(noisy->rng, 2, 4),
+                        2 * left);
     const uint32_t held = held_by(noisy, hunt, RESOURCE_CORRECTIONS);
     const uint32_t spare = left_of(noisy, RESOURCE_CORRECTIONS);
     honest_round(noisy);

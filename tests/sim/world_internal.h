@@ -53,8 +53,8 @@
 #include "tests/sim/world.h"
 
 #define WORLD_RANGES_MAX       32
-#define WORLD_HUNTS_MAX        44 /* deleted and scripted ones included */
-#define WORLD_RANDOM_HUNTS_MAX 12 /* from then on, no hunt is recreated or run again */
+#define WORLD_HUNTS_MAX        HUNTS_MAX /* deleted and scripted ones included */
+#define WORLD_RANDOM_HUNTS_MAX 12        /* from then on, no hunt is recreated or run again */
 #define REQUEST_ACTIONS_MAX    8
 
 /* The world's size, load and fault rates, drawn once from the seed. */
@@ -388,7 +388,8 @@ struct world_noisy {
 /* The last command of one kind. */
 struct runs_command {
     uint64_t token;
-    bool in_doubt; /* it has not been acknowledged */
+    bool in_doubt;  /* it has not been acknowledged */
+    uint64_t index; /* of the system state, where and when it was */
 };
 
 struct world_runs {
@@ -661,10 +662,9 @@ void runs_choose(struct world *world, struct played_hunt *hunt);
 /* Returns true if the node would take a change of the hunt from an organiser. */
 bool runs_by_organiser(const struct world *world, const struct node *node,
                        const struct played_hunt *played);
-void runs_defined(struct world *world, const struct effect *effect);
-/* Call after each event of a node. */
+void runs_defined(struct world *world, const struct node *node, const struct effect *effect);
+/* Checks the present run, and notices the next. Call after each event of a node. */
 void runs_look(struct world *world, const struct node *node);
-void runs_check(struct world *world);
 
 /* world_rush.c */
 void rush_draw(struct world *world);

@@ -122,7 +122,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         system_reads_defined(world, node, effect);
         backups_defined(world, effect);
         quotas_defined(world, effect);
-        runs_defined(world, effect);
+        runs_defined(world, node, effect);
         noisy_defined(world, effect);
         call_defined(world, effect);
         break;

@@ -13,8 +13,8 @@
 /* A second greedy hunt, which could fill a range with its players, and with their finds. */
 #define HOARDER_PLAYERS   2000
 #define HOARDER_TREASURES 400
-/* Further greedy organisers, enough to exceed their joint share of the system requests. */
-#define ACCOMPLICES 25
+/* Further greedy organisers, enough to exceed their joint share of requests and of numbers. */
+#define ACCOMPLICES 28
 
 /* The kinds of request, each with its own tally. */
 enum operation {

@@ -13,7 +13,7 @@
 #include "tests/lib/sample_files.h"
 #include "tests/sim/world_internal.h"
 
-#define EVERY_US UINT64_C(400000)
+#define EVERY_US UINT64_C(50000)
 
 /* There are places for all players of a random hunt. */
 #define PLACES_LEAST 30
@@ -92,11 +92,11 @@ static void change_organiser(struct world *world, struct node *leader)
          &runs->appointing);
 }
 
-static void change_picture(struct world *world, struct node *leader)
+static void change_picture(struct world *world, struct node *leader, bool puts)
 {
     struct world_runs *runs = &world->runs;
     const struct file_info file = picture();
-    runs->has_picture = rng_chance(&runs->rng, 3, 4);
+    runs->has_picture = puts;
     send(world, leader,
          (struct hunt_command){.kind = runs->has_picture ? HUNT_PUT_FILE : HUNT_DELETE_FILE,
                                .by_organiser = runs_by_organiser(world, leader, runs->hunt),
@@ -124,6 +124,31 @@ static void run_again(struct world *world, struct node *leader, const struct hun
          &runs->rerunning);
 }
 
+/* Returns a node that believes that it leads the system group, but has a successor, or NULL. */
+static struct node *deposed_leader(struct world *world, const struct node *leader)
+{
+    uint64_t term;
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        struct node *node = &world->nodes[i];
+        if (node != leader && node_responds(world, node) &&
+            cluster_leads(node->core, GROUP_SYSTEM, &term))
+            return node;
+    }
+    return NULL;
+}
+
+/* A repeated upload is not logged. It must not seem to succeed if a deletion is in flight, or if
+ * only another leader knows of one. */
+static void repeat_picture(struct world *world, struct node *leader)
+{
+    struct node *deposed = deposed_leader(world, leader);
+    const bool deleted = !world->runs.has_picture && !world->runs.uploading.in_doubt;
+    if (deposed == NULL || !deleted)
+        change_picture(world, leader, false);
+    if (deposed == NULL || deleted)
+        change_picture(world, deposed != NULL ? deposed : leader, true);
+}
+
 void runs_wake(struct world *world)
 {
     struct world_runs *runs = &world->runs;
@@ -132,25 +157,27 @@ void runs_wake(struct world *world)
     runs->next_us = world->now_us + rng_between(&runs->rng, 1, 2 * EVERY_US);
     struct node *leader = world_system_leader(world);
     const struct hunt *hunt = leader != NULL ? newest_run(world, leader) : NULL;
-    const uint64_t dice = rng_below(&runs->rng, 8);
+    const uint64_t dice = rng_below(&runs->rng, 64);
     if (hunt == NULL || !runs->hunt->known || hunt->number != runs->hunt->number ||
         hunt_newest_active(hunt) == NULL)
         return;
-    if (dice == 0)
-        change_organiser(world, leader);
+    if (dice == 0 || deposed_leader(world, leader) != NULL)
+        repeat_picture(world, leader);
     else if (dice == 1)
-        change_picture(world, leader);
-    else if (dice < 4 && world->hunt_count < WORLD_RANDOM_HUNTS_MAX)
+        change_picture(world, leader, rng_chance(&runs->rng, 3, 4));
+    else if (dice == 2)
+        change_organiser(world, leader);
+    else if (dice < 5 && world->hunt_count < WORLD_RANDOM_HUNTS_MAX)
         run_again(world, leader, hunt_newest_active(hunt));
 }
 
-void runs_defined(struct world *world, const struct effect *effect)
+void runs_defined(struct world *world, const struct node *node, const struct effect *effect)
 {
     struct world_runs *runs = &world->runs;
     struct runs_command *const commands[] = {&runs->appointing, &runs->uploading, &runs->rerunning};
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         if (commands[i]->token == effect->defined.token && effect->defined.status == STATUS_OK)
-            commands[i]->in_doubt = false;
+            *commands[i] = (struct runs_command){.index = cluster_system_index(node->core)};
     }
 }
 
@@ -214,12 +241,36 @@ static const char *fault_of(const struct world *world, const struct node *node,
     return count_numbers(cluster_system(node->core), next) > 2 ? "takes a third number" : NULL;
 }
 
+static bool must_show(const struct node *node, const struct runs_command *command)
+{
+    return !command->in_doubt && cluster_system_index(node->core) >= command->index;
+}
+
+static void check_run(struct world *world, const struct node *node, const struct hunt *hunt)
+{
+    const struct world_runs *runs = &world->runs;
+    const struct file_info info = picture();
+    const struct stored_file *file = hunt_files_find(&hunt->files, &info.hash);
+    const uint32_t quota = hunt->organiser.players_max;
+    if (must_show(node, &runs->appointing) &&
+        memcmp(&hunt->organiser, &runs->organiser, sizeof runs->organiser) != 0)
+        world_fail(world, "n%u has lost an acknowledged change of an organiser", node->number + 1);
+    if (must_show(node, &runs->uploading) && (file != NULL) != runs->has_picture)
+        world_fail(world, "n%u has lost an acknowledged change of a picture", node->number + 1);
+    if (must_show(node, &runs->rerunning) && runs->ended == runs->hunt)
+        world_fail(world, "running %s again was acknowledged, but had no effect", runs->hunt->name);
+    if (quota != 0 && hunt_entrance(hunt)->max > quota)
+        world_fail(world, "n%u: `join.max` is above the organiser's quota", node->number + 1);
+}
+
 void runs_look(struct world *world, const struct node *node)
 {
     struct world_runs *runs = &world->runs;
     if (runs->hunt == NULL || !runs->hunt->known)
         return;
     const struct hunt *hunt = system_state_hunt(cluster_system(node->core), runs->hunt->number);
+    if (hunt != NULL && hunt->ended_from == 0)
+        check_run(world, node, hunt);
     if (hunt == NULL || hunt->ended_from == 0)
         return;
     const char *fault = fault_of(world, node, newest_run(world, node));
@@ -227,28 +278,4 @@ void runs_look(struct world *world, const struct node *node)
         world_fail(world, "n%u: the next run of %s %s", node->number + 1, runs->hunt->name, fault);
     runs->hunt = clients_succeed(world, runs->hunt);
     world->report->reruns++;
-}
-
-void runs_check(struct world *world)
-{
-    const struct world_runs *runs = &world->runs;
-    if (runs->hunt == NULL)
-        return;
-    if (runs->ended == runs->hunt && !runs->rerunning.in_doubt)
-        world_fail(world, "running %s again was acknowledged, but had no effect", runs->hunt->name);
-    const struct file_info info = picture();
-    for (uint32_t i = 0; i < world->options.nodes; i++) {
-        const struct hunt *hunt = newest_run(world, &world->nodes[i]);
-        CHECK(hunt != NULL);
-        const struct stored_file *file = hunt_files_find(&hunt->files, &info.hash);
-        const uint32_t quota = hunt->organiser.players_max;
-        if (!runs->appointing.in_doubt &&
-            memcmp(&hunt->organiser, &runs->organiser, sizeof runs->organiser) != 0)
-            world_fail(world, "n%u has lost an acknowledged change of an organiser", i + 1);
-        if ((!runs->uploading.in_doubt && (file != NULL) != runs->has_picture) ||
-            (file != NULL && file->content != NULL && !sample_is_intact(file)))
-            world_fail(world, "n%u has lost an acknowledged change of a picture", i + 1);
-        if (quota != 0 && hunt_entrance(hunt)->max > quota)
-            world_fail(world, "n%u: `join.max` is above the organiser's quota", i + 1);
-    }
 }
