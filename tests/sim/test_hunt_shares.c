@@ -528,6 +528,24 @@ static void a_hunt_gets_its_share_of_an_epochs_reactions(void **state)
     play_fini(&play);
 }
 
+/* Retries pass their hunt's bound, and so do actions whose token is not known. */
+static void reactions_that_store_nothing_take_no_other_hunts_share(void **state)
+{
+    (void)state;
+    enum { REACTIONS = 100 };
+    begin(&(struct setup){.caps.epoch_reactions = REACTIONS});
+    struct action copy = reaction_of(GREEDY);
+    assert_int_equal(await_action(copy), OUTCOME_REACTED);
+    for (copy.generation = 0; copy.generation < 2; copy.generation++) {
+        forget_replies();
+        for (uint32_t i = 0; i < 2 * REACTIONS; i++)
+            send_action(copy);
+        (void)await_action(reaction_of(HONEST));
+        assert_int_equal(outcomes[OUTCOME_REACTED], 1 + (copy.generation == 0 ? 2 * REACTIONS : 0));
+    }
+    play_fini(&play);
+}
+
 static void a_hunt_that_is_alone_gets_all_reactions(void **state)
 {
     (void)state;
@@ -655,6 +673,7 @@ int main(void)
         cmocka_unit_test(a_hunt_with_join_leaves_finds_for_other_hunts),
         cmocka_unit_test(an_administrators_only_hunt_gets_all_finds),
         cmocka_unit_test(a_hunt_gets_its_share_of_an_epochs_reactions),
+        cmocka_unit_test(reactions_that_store_nothing_take_no_other_hunts_share),
         cmocka_unit_test(a_hunt_that_is_alone_gets_all_reactions),
         cmocka_unit_test(a_hunt_gets_its_share_of_the_backlog),
         cmocka_unit_test(a_hunt_gets_its_share_of_the_waiting_corrections),

@@ -90,6 +90,18 @@ static struct share_tally *tally_of(struct range_actions *actions, const struct 
     return origin->reacts ? &actions->reactions : &actions->claims;
 }
 
+/* Retries and unknown tokens bypass their hunt's bounds, so they must not count against other
+ * hunts. Claims count only against their own, which spares them the lookup. */
+static bool counts_in_share(const struct range_replica *local, const struct action *action,
+                            enum token_state token)
+{
+    struct result stored;
+    return action->hunt < HUNTS_MAX && token == TOKEN_VALID &&
+           (action->kind != ACTION_REACTION ||
+            engine_receipt(range_state_engine(local->state), action->hunt, &action->player,
+                           action->seq, &stored) != STATUS_OK);
+}
+
 static void batch_add(struct range_actions *actions, struct batch *batch,
                       const struct action *action, struct origin origin)
 {
@@ -99,7 +111,6 @@ static void batch_add(struct range_actions *actions, struct batch *batch,
     CHECK(writer_ok(&writer));
     batch->used += writer.used;
     origin.generation = action->generation;
-    origin.hunt = (uint8_t)(action->hunt < HUNTS_MAX ? action->hunt : HUNTS_MAX);
     origin.reacts = action->kind == ACTION_REACTION;
     if (origin.hunt < HUNTS_MAX)
         share_add(tally_of(actions, &origin), origin.hunt, 1);
@@ -213,6 +224,7 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
         batch->term = group_term(local->replica.group);
         worklists_touch(cluster, range);
     }
+    origin.hunt = (uint8_t)(counts_in_share(local, action, token) ? action->hunt : HUNTS_MAX);
     batch_add(actions, batch, &logged, origin);
     return TAKEN;
 }

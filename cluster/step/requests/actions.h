@@ -29,7 +29,7 @@ struct origin {
     uint64_t token;      /* the request's token, or the forwarder's id for the action */
     uint32_t place;      /* the index in the request */
     uint16_t generation; /* in a batch: of the player's token, which the log does not hold */
-    uint8_t hunt;        /* in a batch: the action's, or HUNTS_MAX if no hunt can have its number */
+    uint8_t hunt;        /* in a batch: the hunt in whose share it counts; HUNTS_MAX: none */
     bool reacts : 1;     /* in a batch: it is a reaction */
     bool in_doubt : 1;   /* local: another copy may have been judged, or may still be (forward.h) */
 };
