@@ -364,7 +364,10 @@ static bool start_node(struct program *program)
     const struct certificate *certificate = http_server_certificate(program->http);
     node_set_certificate_end(program->node, certificate != NULL ? certificate->end_s : 0);
     program->routes = routes_new(program->node);
-    return program->routes != NULL && routes_attach(program->routes, program->http);
+    if (program->routes == NULL || !routes_attach(program->routes, program->http))
+        return false;
+    routes_start(program->routes);
+    return true;
 }
 
 static bool watch_signals(struct program *program)

@@ -5,3 +5,5 @@ rule_files: [alerts.yaml]
 scrape_configs:
   - job_name: cairn
     static_configs: [{ targets: ["127.0.0.1:7801", "127.0.0.1:7802", "127.0.0.1:7803"] }]
+    # With the back-end token, the metrics include unlisted and frozen hunts:
+    # authorization: { credentials_file: /etc/cairn/backend.token }

@@ -8,7 +8,7 @@
  *      cairn_epoch 179045112
  *
  * The caller must not repeat a family. The buffer is fixed, since nothing on the page grows with
- * players or hunts; an overflow sets a flag. No I/O; not thread-safe. */
+ * players; an overflow sets a flag. No I/O; not thread-safe. */
 #ifndef CAIRN_NODE_BASE_METRICS_TEXT_H
 #define CAIRN_NODE_BASE_METRICS_TEXT_H
 

@@ -41,7 +41,8 @@ cairn_library(cairn_ctl SYSTEM
         team_names.c
         traffic.c
         typed_time.c
-        verify_command.c
+        usage_command.c
+    verify_command.c
         watch_command.c)
 
 cairn_program(cairnctl LINKS cairn_ctl cairn_option SOURCES main.c)

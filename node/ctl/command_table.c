@@ -107,7 +107,13 @@ const struct ctl_command_info ctl_commands[] = {
                 "down at once."},
     {"level release", "", ctl_release_level, 0, 0, .summary = "Let the level rise again"},
 
-    {"hunts list", "", ctl_hunts, 0, 0, "List the hunts", .alias = "hunts", .heading = "Hunt"},
+    {"hunts list", "", ctl_hunts, 0, 0, "List the hunts",
+     .details = "On a terminal, the administrator also gets the table of hunts usage.",
+     .alias = "hunts", .heading = "Hunt"},
+    {"hunts usage", "", ctl_hunts_usage, 0, 0, "Show what each hunt uses",
+     .details =
+         "PLAYERS includes the banned and the erased, and QUOTA is the organiser's. THROTTLED "
+         "counts the organiser's changes that were rejected for exceeding a rate."},
     {"hunts get", "HUNT", ctl_get_hunt, 1, 1, .summary = "Print a hunt's definition as JSON"},
     {"hunts put", "FILE", ctl_put_hunt, 1, 1, "Publish a new version of a hunt",
      TAKES(DRY_RUN) | TAKES(ALLOW_MISSING),

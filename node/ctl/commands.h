@@ -50,7 +50,7 @@ ctl_command ctl_drain, ctl_undrain, ctl_remove;
 ctl_command ctl_prepare_scale, ctl_finish_scale;
 ctl_command ctl_settings, ctl_set_setting;
 ctl_command ctl_level, ctl_raise_level, ctl_hold_level, ctl_release_level;
-ctl_command ctl_hunts, ctl_put_hunt, ctl_get_hunt, ctl_import_hunt;
+ctl_command ctl_hunts, ctl_hunts_usage, ctl_put_hunt, ctl_get_hunt, ctl_import_hunt;
 ctl_command ctl_pause, ctl_resume, ctl_message, ctl_delete_hunt;
 ctl_command ctl_rerun_hunt, ctl_duplicate_hunt;
 ctl_command ctl_close_joining, ctl_reopen_joining;
@@ -83,5 +83,8 @@ bool ctl_confirm_deletion(struct ctl *ctl, const char *hunt, const char *what,
 
 /* Prints one line with the cluster's level and what the next level is waiting for. */
 void ctl_print_level(const json_t *level);
+
+/* Prints the table of `hunts usage` after an empty line, or nothing if it cannot be read. */
+void ctl_append_usage(struct ctl *ctl);
 
 #endif

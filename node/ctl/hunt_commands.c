@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
@@ -54,7 +55,11 @@ int ctl_hunts(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     (void)arguments;
     struct ctl_answer answer = ctl_get(ctl, "/v1/hunts");
-    return ctl_finish(ctl, &answer, show_hunts);
+    const int code = ctl_finish(ctl, &answer, show_hunts);
+    /* A script would take a second table for more hunts. */
+    if (code == 0 && !ctl->json && isatty(STDOUT_FILENO) == 1)
+        ctl_append_usage(ctl);
+    return code;
 }
 
 /* Get: JSON even without --json, but indented, so that it can be edited and published again. */

@@ -14,6 +14,7 @@ cairn_sources(cairn_node
     json_results.c
     metrics_cluster.c
     metrics_http.c
+    metrics_hunts.c
     origins.c
     page_cache.c
     page_treasures.c
@@ -61,9 +62,11 @@ cairn_sources(cairn_node
     routes_site.c
     routes_stream.c
     routes_tokens.c
+    routes_usage.c
     routes_wire.c
     shares.c
-    signer.c)
+    signer.c
+    usage.c)
 
 # The API description and the web pages are embedded in the program.
 set(embedded "${CMAKE_CURRENT_BINARY_DIR}")

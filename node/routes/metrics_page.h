@@ -18,6 +18,7 @@ struct metrics_page {
 
 void metrics_page_http(const struct metrics_page *page);
 void metrics_page_cluster(const struct metrics_page *page);
+void metrics_page_hunts(const struct metrics_page *page);
 
 /* These write a family with one sample. */
 

@@ -2106,6 +2106,34 @@ paths:
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
+  /v1/usage:
+    get:
+      operationId: getUsage
+      tags: [cluster]
+      summary: Get what each hunt uses
+      description: |
+        The figures are cluster-wide. The node waits up to three seconds for the ranges, and then reports what it has.
+        Below level 12, all ranges are missing.
+      security: [{ admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/accept_encoding" }
+      responses:
+        "200":
+          description: The usage of all hunts, including unlisted ones.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary" }
+            Content-Encoding: { $ref: "#/components/headers/gzip" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Usage" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "503": { $ref: "#/components/responses/Unavailable" }
   /v1/epochs/{epoch}:
     get:
       operationId: getEpoch
@@ -3901,7 +3929,7 @@ components:
             closed: { type: boolean, description: No new player can join. Tokens stay valid and required. Requires level 7., default: false }
             rename: { type: boolean, description: "`false` lets only the organiser change names. Requires level 10.", default: true }
         public: { type: array, description: What is public in addition to leaderboards and awards. Requires level 4., items: { enum: [finds] } }
-        listed: { type: boolean, description: "`false` leaves the hunt out of public lists. Anyone who knows its id can still read its leaderboard. Requires level 8.", default: true }
+        listed: { type: boolean, description: "`false` leaves the hunt out of public lists. Anyone who knows its id can still read its leaderboard. Only the administrator can list an unlisted hunt: with an organiser's token it stays `false`, and the response has a note. Requires level 8.", default: true }
         reactions: { type: array, maxItems: 16, items: { $ref: "#/components/schemas/Emoji" }, description: The emoji that players may send. }
         language: { type: string, minLength: 1, maxLength: 35, description: "The pages' default language, as a BCP 47 tag. Requires level 10." }
         look: { $ref: "#/components/schemas/Look", description: "The pages' colour, logo and greetings, all of which are public. Requires level 10." }
@@ -4318,6 +4346,29 @@ components:
           items:
             allOf: [{ $ref: "#/components/schemas/HuntEntry" }]
             unevaluatedProperties: false
+    Usage:
+      type: object
+      additionalProperties: false
+      required: [hunts, missing_ranges]
+      properties:
+        hunts: { type: array, maxItems: 64, items: { $ref: "#/components/schemas/HuntUsage" } }
+        missing_ranges: { $ref: "#/components/schemas/MissingRanges", description: "The ranges that `players`, `finds` and `corrections` leave out." }
+        behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
+    HuntUsage:
+      type: object
+      description: "`players`, `finds` and `corrections` are absent if no range could be asked."
+      additionalProperties: false
+      required: [hunt, pictures, picture_bytes]
+      properties:
+        hunt: { $ref: "#/components/schemas/Id" }
+        players_max: { type: integer, minimum: 1, description: "The organiser's quota. Absent if the hunt has no organiser." }
+        players: { $ref: "#/components/schemas/Count", description: Includes banned and erased players. }
+        finds: { $ref: "#/components/schemas/Count", description: "Includes pending, lost and voided claims." }
+        corrections: { $ref: "#/components/schemas/Count", description: Each 64 bytes of their texts count as one more. }
+        pictures: { $ref: "#/components/schemas/Count" }
+        picture_bytes: { $ref: "#/components/schemas/Count" }
+        throttled_changes: { $ref: "#/components/schemas/Count", description: "The changes with the present organiser link that the system group's present leader has rejected with 429. Absent if that leader did not respond." }
+      dependentRequired: { players: [finds, corrections], finds: [players], corrections: [players] }
     HuntInfo:
       allOf: [{ $ref: "#/components/schemas/HuntEntry" }]
       required: [placed_codes]

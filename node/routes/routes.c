@@ -154,6 +154,8 @@ static const struct http_route table[] = {
                 .level = NEEDS_ORGANISERS, .needs_cluster = true}},
     {"/v1/hunts",
      .get = {routes_get_hunts, .access = ACCESS_PUBLIC, .needs_cluster = true}},
+    {"/v1/usage",
+     .get = {routes_get_usage, .access = ACCESS_ADMIN, .needs_cluster = true}},
     {"/v1/epochs/{epoch}",
      .get = {routes_get_epoch, .access = ACCESS_UNTIL_FROZEN, .needs_cluster = true}},
     {"/v1/cluster",

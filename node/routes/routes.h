@@ -27,6 +27,9 @@ struct token_set *routes_backend_tokens(const struct routes *routes);
 /* Ends the event streams of trusted callers, so that they reconnect and present a token again. */
 void routes_end_trusted_streams(struct routes *routes);
 
+/* Starts the periodic query for the hunts' metrics, which routes_stop() ends. */
+void routes_start(struct routes *routes);
+
 /* Ends the event streams, so that clients reconnect to another node, answers the long polls, and
  * rejects the imports and drafts that wait. */
 void routes_stop(struct routes *routes);

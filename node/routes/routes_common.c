@@ -24,6 +24,7 @@
 #include "node/routes/forward.h"
 #include "node/routes/reply.h"
 #include "node/routes/routes_wire.h"
+#include "node/routes/usage.h"
 
 /* Reads the tokens, if they are configured. On failure, logs `message` and returns false. */
 static bool take_tokens(struct token_set **ret_set, struct secret_source source,
@@ -72,12 +73,13 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->file_uploads = file_uploads_new(routes);
     routes->imports = hunt_queue_new(node_base(node), &hunt_queue_imports);
     routes->drafts = hunt_queue_new(node_base(node), &hunt_queue_drafts);
+    routes->usage = usage_cache_new(node);
     if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
         routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
         routes->player_keys == NULL || routes->join_budget == NULL || routes->feeds == NULL ||
         routes->proofs == NULL || routes->shares == NULL || routes->origins == NULL ||
         routes->file_downloads == NULL || routes->file_uploads == NULL || routes->imports == NULL ||
-        routes->drafts == NULL)
+        routes->drafts == NULL || routes->usage == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -154,8 +156,14 @@ void routes_update_origins(const struct routes *routes)
     origins_update(routes->origins, cluster_system(node_cluster(routes->node)));
 }
 
+void routes_start(struct routes *routes)
+{
+    usage_cache_start(routes->usage);
+}
+
 void routes_stop(struct routes *routes)
 {
+    usage_cache_stop(routes->usage);
     feeds_stop(routes->feeds);
     hunt_queue_stop(routes->imports);
     hunt_queue_stop(routes->drafts);
@@ -181,6 +189,7 @@ void routes_free(struct routes *routes)
     file_uploads_free(routes->file_uploads);
     hunt_queue_free(routes->imports);
     hunt_queue_free(routes->drafts);
+    usage_cache_free(routes->usage);
     free(routes->description_gzip);
     if (routes->scratch != NULL)
         wire_scratch_fini(routes->scratch);

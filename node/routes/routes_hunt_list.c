@@ -94,6 +94,11 @@ static void write_entry(struct json_text *text, const struct hunt *hunt, struct 
         json_text_add_bool(text, "listed", false);
 }
 
+bool routes_hunt_exists(const struct hunt *hunt)
+{
+    return hunt->ended_from == 0 && routes_has_info(hunt);
+}
+
 void routes_get_hunts(const struct call *call)
 {
     const struct system_state *system = cluster_system(node_cluster(call->routes->node));
@@ -102,9 +107,7 @@ void routes_get_hunts(const struct call *call)
     json_text_add_array(&text, "hunts");
     for (uint32_t i = 0; i < system_state_hunts(system); i++) {
         const struct hunt *hunt = system_state_hunt(system, i);
-        const struct hunt_version *version = hunt_newest_active(hunt);
-        if (hunt->ended_from != 0 || version == NULL || version->definition == NULL ||
-            !routes_lists_hunt(call, hunt))
+        if (!routes_hunt_exists(hunt) || !routes_lists_hunt(call, hunt))
             continue;
         json_text_object(&text);
         write_entry(&text, hunt, status_of(call, hunt));

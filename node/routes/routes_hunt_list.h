@@ -14,6 +14,8 @@ bool routes_lists_hunt(const struct call *call, const struct hunt *hunt);
  * shared caches. */
 const char *routes_hunt_list_cache(const struct call *call);
 
+/* Returns true if the hunt is published and not deleted. */
+bool routes_hunt_exists(const struct hunt *hunt);
 /* Returns false while the hunt's first version is being published. */
 bool routes_has_info(const struct hunt *hunt);
 /* Writes the hunt's public description as an object. Requires routes_has_info(). */

@@ -31,6 +31,7 @@ struct proofs;
 struct route_method;
 struct site;
 struct token_set;
+struct usage_cache;
 struct wire_scratch;
 
 struct routes {
@@ -53,6 +54,7 @@ struct routes {
     struct file_uploads *file_uploads;
     struct hunt_queue *imports;
     struct hunt_queue *drafts; /* hunt files, previews and pictures */
+    struct usage_cache *usage;
     const struct site *site;   /* the web pages */
     struct token_set *admin;   /* NULL if not configured: loopback is trusted */
     struct token_set *backend; /* NULL if not configured: anyone may claim */

@@ -1,9 +1,9 @@
 /* GET /metrics, in the Prometheus text format.
  *
  * The values are read on the event loop in under a millisecond, so they are mutually consistent.
- * Every label has a fixed set of values: cardinality does not grow with players, hunts or ranges.
- * This file has the metrics of the node, its store and its process; metrics_http.c and
- * metrics_cluster.c have the others. docs/metrics.md is generated from the output. */
+ * Every label but `hunt` has a fixed set of values, so cardinality does not grow with players or
+ * ranges. This file has the metrics of the node, its store and its process; the metrics_*.c files
+ * have the others. docs/metrics.md is generated from the output. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -210,6 +210,7 @@ static void write_page(const struct metrics_page *page)
     metrics_page_http(page);
     write_queues(page);
     metrics_page_cluster(page);
+    metrics_page_hunts(page);
     write_store(page);
     write_disk(page);
     write_archive(page);

@@ -30,6 +30,7 @@ route_fn routes_get_awards, routes_get_proof, routes_get_proof_key, routes_get_s
 route_fn routes_get_players, routes_get_finders;
 route_fn routes_get_events;
 route_fn routes_put_hunt, routes_get_hunt, routes_get_hunts, routes_get_hunt_info, routes_get_tiles;
+route_fn routes_get_usage;
 route_fn routes_post_preview;
 route_fn routes_pause_hunt, routes_resume_hunt, routes_post_run;
 route_fn routes_put_message, routes_delete_message, routes_delete_hunt;

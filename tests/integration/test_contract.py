@@ -139,6 +139,7 @@ STEPS = [
     steps_import.places_are_imported,
     steps_organisers.tokens_are_issued_and_revoked,
     steps_organisers.bad_quotas_change_nothing,
+    steps_organisers.the_usage_shows_the_quota,
     steps_organisers.the_tile_server_is_for_those_who_edit,
     steps_organisers.organisers_need_level_11,
     steps_runs.a_hunt_runs_again_once,

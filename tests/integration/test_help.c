@@ -181,7 +181,7 @@ static void assert_completes(const char *words, const char *expected)
 static void the_completion_understands_the_help(void **state)
 {
     (void)state;
-    assert_completes("hunts", "delete get import list put\n");
+    assert_completes("hunts", "delete duplicate get import list put rerun usage\n");
     assert_completes("drain", "NODE\n");
     assert_completes("verify", "FILE\n");
     assert_completes("corrections", "HUNT\n");

@@ -37,9 +37,12 @@ def find_promtool() -> str | None:
 
 
 def scrape() -> str:
-    """The page of a node that has published boards, and knows of a backup."""
+    """The page of a node that has published boards of a hunt, and knows of a backup."""
     with Node() as node:
         wait_until("the backup to be noted", lambda: send(node, "POST", "/v1/backup?epoch=1", [], b"").status == 200)
+        hunt = b"{hunt: park, plane: flat, treasures: [{id: gate, code: GATE, points: 1}]}"
+        assert send(node, "PUT", "/v1/hunts/park", [("Content-Type", "application/yaml")], hunt).status == 200
+        assert send(node, "GET", "/v1/usage").status == 200
 
         def page() -> str | None:
             text: str = send(node, "GET", "/metrics").body.decode()

@@ -34,6 +34,7 @@ SECTIONS = {
     "cairn_turn_memory_bytes": "Core memory",
     "cairn_epoch": "Epochs",
     "cairn_ranges": "Ranges",
+    "cairn_hunt_missing_ranges": "Hunts",
     "cairn_log_sync_duration_seconds": "Log store",
     "cairn_disk_reserve_bytes": "Disk and snapshots",
     "cairn_archive_files_total": "Archive",
@@ -75,7 +76,8 @@ def names_in_source(root: Path) -> set[str]:
 def row(name: str, metric: Metric) -> list[str]:
     labels = (code(label) if label == "version" else f"{code(label)}: {', '.join(map(code, values))}"
               for label, values in metric.labels.items())
-    return [code(name), metric.type, "; ".join(labels), metric.help]
+    by_hunt = name.startswith("cairn_hunt_") and name != "cairn_hunt_missing_ranges"
+    return [code(name), metric.type, code("hunt") if by_hunt else "; ".join(labels), metric.help]
 
 
 def page_blocks(root: Path) -> Iterator[str]:
@@ -84,11 +86,16 @@ def page_blocks(root: Path) -> Iterator[str]:
         sys.exit(f"the node's /metrics and the source disagree about: {', '.join(different)}")
     yield "# Metrics reference"
     yield from prose("Each node serves these metrics at `GET /metrics`, in the Prometheus text format. They describe "
-                     "that node and its view of the cluster. Every label has a fixed set of values. Histograms have "
-                     "the usual `_bucket`, `_sum` and `_count` series. The [glossary](glossary.md) defines the terms.")
-    yield from prose("The metrics under Epochs and Ranges appear once the node has joined a cluster, and "
+                     "that node and its view of the cluster. Every label but `hunt` has a fixed set of values. "
+                     "Histograms have the usual `_bucket`, `_sum` and `_count` series. The [glossary](glossary.md) "
+                     "defines the terms.")
+    yield from prose("The metrics under Epochs, Ranges and Hunts appear once the node has joined a cluster, and "
                      "`cairn_last_backup_seconds` from [level](releases.md#levels) 3 on. All others are always "
                      "present. Those of an unused feature (peers, TLS, the archive) are 0.")
+    yield from prose("Those under Hunts are cluster-wide and refreshed every five seconds, so aggregate them with "
+                     "`max by (hunt)`. Each has one series for each of up to 64 hunts, which ends when the hunt is "
+                     "deleted. Unlisted and frozen hunts appear only if the scrape has the admin or back-end token. "
+                     "Players, finds, corrections and throttled changes need level 12.")
     yield from prose("This page is generated. Do not edit it: change "
                      f"[routes_metrics.c](../node/routes/routes_metrics.c), rebuild, and run `{UPDATE}`.")
     sections: dict[str, list[list[str]]] = {}

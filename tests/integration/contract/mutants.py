@@ -30,7 +30,8 @@ OPTIONAL = {
 }
 
 # Further ones, by operation.
-OPTIONAL_IN = {"importPlaces": {"shown", "requires", "name", "description"},
+OPTIONAL_IN = {"getUsage": {"players_max", "throttled_changes"},
+               "importPlaces": {"shown", "requires", "name", "description"},
                "getHuntInfo": {"reactions", "timing", "max_speed"}, "previewHunt": {"next_ms"}}
 
 # Whose members have names of the players' or the organiser's choice.

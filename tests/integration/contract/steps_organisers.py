@@ -49,6 +49,13 @@ def bad_quotas_change_nothing(contract):
     expect(contract.get(SCHOOL).value, {"players_max": 30})
 
 
+def the_usage_shows_the_quota(contract):
+    hunts = {hunt["hunt"]: hunt for hunt in contract.get("/v1/usage").value["hunts"]}
+    expect((hunts["school"]["players_max"], hunts["school"]["players"]), (30, 0))
+    contract.refused("GET", "/v1/usage", 401, "unauthorized", [PUBLIC], node=contract.small)
+    contract.refused("GET", "/v1/usage", 403, "admin_only", [bearer(BACKEND)], node=contract.small)
+
+
 def the_tile_server_is_for_those_who_edit(contract):
     contract.refused("GET", "/v1/hunts/tiny/tiles", 401, "unauthorized", node=contract.small)
     contract.refused("GET", "/v1/hunts/tiny/tiles", 403, "admin_only", [bearer(BACKEND)], node=contract.small)
