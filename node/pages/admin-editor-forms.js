@@ -1,6 +1,6 @@
 /** The forms for the whole hunt: its name, players and teams, times and rules, and look. */
 import { html, useEffect, useState } from "./vendor/preact.js";
-import { readQuota } from "./admin-api.js";
+import { organiserOf, readQuota } from "./admin-api.js";
 import { e, MINUTE_MS, rateLabel } from "./admin-editor-words.js";
 import { CheckField, Field, Messages, NumberField, SelectField, TextField, TimeField } from "./admin-fields.js";
 import { PositionNeedsHttps } from "./admin-links.js";
@@ -140,6 +140,14 @@ export function PlayersForm({ id, form, ...rest }) {
       help=${quota ? e.quota(quota) : e.help.max}
     />
     ${(wasClosed || form.hunt.join?.closed) && html`<${CheckField} ...${form} path=${["join", "closed"]} label=${e.labels.closed} />`}`;
+  const listing = html`<${CheckField}
+    ...${form}
+    path=${["listed"]}
+    on=${null}
+    off=${false}
+    label=${e.labels.listed}
+    help=${e.help.listed}
+  />`;
   const noJoining = html`<p class="advice">${e.noJoining}</p>
     <p><button type="button" onClick=${allow}>${e.allowJoining}</button></p>`;
   return html`<div class="columns">
@@ -147,14 +155,7 @@ export function PlayersForm({ id, form, ...rest }) {
     <${Group} title=${e.joining}>
       ${form.hunt.join ? joining : noJoining}
       <${Messages} faults=${form.faults} path=${["join"]} exact />
-      <${CheckField}
-        ...${form}
-        path=${["listed"]}
-        on=${null}
-        off=${false}
-        label=${e.labels.listed}
-        help=${e.help.listed}
-      />
+      ${organiserOf() ? html`<p class="quiet">${e.listedByAdmin}</p>` : listing}
     <//>
   </div>`;
 }

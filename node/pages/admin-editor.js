@@ -18,6 +18,7 @@ import { Start } from "./admin-start.js";
 import { Stations } from "./admin-stations.js";
 import { useTeamJob } from "./admin-teams.js";
 import { randomId } from "./admin-tree.js";
+import { PageIdentity } from "./admin-usage.js";
 import { titleOf } from "./names.js";
 import { count, language } from "./words.js";
 
@@ -247,7 +248,7 @@ export function Editor({ id, section: named, doer }) {
   return html`<div class="editor-page">
     <div class="title">
       <h1 tabindex="-1">${id && !placeholder ? e.editTitle(stored.hunt?.title ?? id) : e.newHunt}</h1>
-      ${exists && html`<a href=${`#/hunt/${id}`}>${e.toEvent}</a>`}
+      ${exists && html`<a href=${`#/hunt/${id}`}>${e.toEvent}</a>`} ${stored.hunt && html`<${PageIdentity} id=${id} />`}
     </div>
     ${
       trouble &&

@@ -6,6 +6,7 @@ import { Duplicate } from "./admin-duplicate.js";
 import { InviteOrganiser, OrganiserLink, organiserWords } from "./admin-organiser.js";
 import { Badge, Trouble, usePolled } from "./admin-parts.js";
 import { reuseWords } from "./admin-reuse-words.js";
+import { Identity, UsageFigures, UsageNotice, usageOf, useUsage } from "./admin-usage.js";
 import { moment, w } from "./admin-words.js";
 import { BASE_PATH } from "./base.js";
 import { isFrozen, isLate, phaseOf } from "./screen-state.js";
@@ -40,28 +41,33 @@ function Times({ hunt }) {
 /** @param {{ doer: import("./admin-parts.js").Doer }} props */
 export function Hunts({ doer }) {
   const { value: hunts, trouble, again } = usePolled(readHunts, 4000, []);
+  const usage = useUsage();
   const [asked, ask] = useState(/** @type {Hunt | "new" | undefined} */ (undefined));
   const [original, duplicate] = useState(/** @type {Hunt | undefined} */ (undefined));
   const close = () => {
     ask(undefined);
     duplicate(undefined);
     void again();
+    void usage.again();
   };
   return html`<div class="title">
       <h1 tabindex="-1">${w.hunts}</h1>
       <button onClick=${() => ask("new")}>${organiserWords.invite}…</button>
       <a class="button main" href="#/new">${hasDraft("") ? w.continueNewHunt : w.newHunt}</a>
     </div>
-    <${Trouble} trouble=${trouble} />
+    <${Trouble} trouble=${trouble ?? usage.trouble} />
+    <${UsageNotice} usage=${usage.value} />
     ${hunts && hunts.length === 0 && html`<p>${w.noHunts}</p>`}
     <ul class="cards" role="list">
       ${(hunts ?? []).map(
         (hunt) =>
           html`<li key=${hunt.hunt}>
             <h2><a href=${`#/hunt/${hunt.hunt}`}>${hunt.title || hunt.hunt}</a></h2>
+            <${Identity} id=${hunt.hunt} used=${usageOf(usage.value, hunt.hunt)} />
             <p><${State} hunt=${hunt} /> ${w.treasureCount(hunt.treasures)}</p>
             <p class="quiet"><${Times} hunt=${hunt} /></p>
             ${hunt.message && html`<p class="message">${hunt.message}</p>`}
+            <${UsageFigures} used=${usageOf(usage.value, hunt.hunt)} />
             <p class="links">
               <a href=${`#/edit/${hunt.hunt}`}>${hasDraft(hunt.hunt) ? w.continueDraft : w.edit}</a>
               <a href=${`${BASE_PATH}/screen/${hunt.hunt}`} target="_blank" rel="noopener">${w.screen}</a>
@@ -74,5 +80,5 @@ export function Hunts({ doer }) {
     </ul>
     ${original && html`<${Duplicate} id=${original.hunt} title=${original.title || original.hunt} ...${{ close, doer }} />`}
     ${asked === "new" && html`<${InviteOrganiser} close=${close} />`}
-    ${typeof asked === "object" && html`<${OrganiserLink} id=${asked.hunt} title=${asked.title || asked.hunt} ...${{ close, doer }} />`}`;
+    ${typeof asked === "object" && html`<${OrganiserLink} id=${asked.hunt} title=${asked.title ? `\u2068${asked.title}\u2069 (${asked.hunt})` : asked.hunt} ...${{ close, doer }} />`}`;
 }

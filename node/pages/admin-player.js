@@ -2,7 +2,7 @@
 import { html, useEffect, useState } from "./vendor/preact.js";
 import { correct, send } from "./admin-api.js";
 import { Frame } from "./admin-day.js";
-import { Dialog, Reason, Trouble, usePolled } from "./admin-parts.js";
+import { Badge, Dialog, Reason, Trouble, usePolled } from "./admin-parts.js";
 import { tallyOf } from "./admin-progress-rules.js";
 import { titlesOf } from "./admin-publish.js";
 import { Card } from "./admin-team-list.js";
@@ -17,7 +17,7 @@ import { clock, signed, treasureName, w, whatHappened } from "./admin-words.js";
  * @typedef {Pick<Player, "player" | "name" | "score" | "titles"> & { won?: string[] }} Subject
  * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number }} Claim
  * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
- *             treasure?: string, reason?: string, by?: string }} Correction
+ *             treasure?: string, reason?: string, by?: string, role?: "administrator" | "organiser" }} Correction
  * @typedef {{ hunt: string, player: Player, close: () => void, again: () => Promise<void>, doer: Doer }} Asked
  */
 
@@ -261,7 +261,9 @@ function Corrections({ hunt, player, again, doer }) {
           html`<li key=${`${one.range} ${one.hlc}`}>
             <time>${clock(one.time_ms)}</time>
             <span
-              >${whatHappened({ ...one, title: player.titles?.get(one.treasure ?? "") })}${one.by ? `, ${one.by}` : ""}</span
+              ><bdi dir="ltr"
+                >${whatHappened({ ...one, title: player.titles?.get(one.treasure ?? "") })}${one.by ? `, ${one.by}` : ""}</bdi
+              >${one.role && html` <${Badge}>${w.roles[one.role]}<//>`}</span
             >
             <b>${signed(one.points)}</b>
             ${stand.includes(one) && html`<button onClick=${() => withdraw(one)}>${w.undo}</button>`}

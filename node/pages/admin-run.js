@@ -8,6 +8,7 @@ import { reuseWords } from "./admin-reuse-words.js";
 import { Reveal } from "./admin-reveal.js";
 import { RunAgain } from "./admin-run-again.js";
 import { CodeCards, Poster, TeamCards } from "./admin-sheets.js";
+import { PageIdentity } from "./admin-usage.js";
 import { Winners } from "./admin-winners.js";
 import { w } from "./admin-words.js";
 import { BASE_PATH } from "./base.js";
@@ -44,6 +45,7 @@ export function Run({ id, section = "", doer }) {
         <a href=${`${BASE_PATH}/screen/${id}`} target="_blank" rel="noopener">${w.screen}</a>
         <a href=${`#/hunt/${id}/export`}>${reuseWords.runAgain}</a>
       </p>
+      <${PageIdentity} id=${id} />
     </div>`;
   const body = (/** @type {import("./admin-day.js").Day} */ day) =>
     html`<${Section} key=${`${section} ${day.hunt.first_epoch}`} ...${day} only=${only} />`;

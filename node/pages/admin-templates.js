@@ -50,7 +50,8 @@ export function huntId(/** @type {string} */ title) {
  *
  * @param {string} title
  * @param {Tree} settings
- * @param {Tree} [base] The placeholder that the hunt replaces. Its `join.max` is within the organiser's quota.
+ * @param {Tree} [base] The placeholder that the hunt replaces. Its `join.max` is within the organiser's quota, and
+ *   the administrator may have listed it.
  * @returns {Tree}
  */
 export function newHunt(title, { join, map, ...settings }, base) {
@@ -60,7 +61,7 @@ export function newHunt(title, { join, map, ...settings }, base) {
     title,
     plane,
     language,
-    listed: false,
+    ...((!base || base.listed === false) && { listed: false }),
     join: { code: randomCode(), max: base?.join?.max || PLAYERS_MAX, ...join },
     rate: { claims: 10, per_ms: 60_000 },
     ...settings,

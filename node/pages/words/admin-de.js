@@ -50,6 +50,18 @@ export default {
   edit: "Bearbeiten",
   continueNewHunt: "Neue Suche weiter bearbeiten",
   continueDraft: "Entwurf weiter bearbeiten",
+  hasOrganiser: "hat Organisationslink",
+  roles: { administrator: "Administration", organiser: "Organisation" },
+  usage: {
+    finds: "Funde",
+    pictures: "Bilder",
+    throttled: "Gedrosselte Änderungen",
+    of: (players, quota) => `${count(players)} von ${count(quota)}`,
+    sized: (pictures, size) => `${count(pictures)} (${size}\u00a0MB)`,
+    missing: (ranges) =>
+      `Bereiche, die nicht antworten: ${count(ranges)}. Ihre Spieler, Funde und Korrekturen sind nicht mitgezählt.`,
+    stale: "Ein Teil des Clusters hat keine Mehrheit. Die Zahlen können veraltet sein.",
+  },
   unlisted: "nicht gelistet",
   screen: "Leinwand",
   screenWithCode: "Leinwand mit Code",

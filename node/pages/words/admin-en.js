@@ -50,6 +50,18 @@ export default {
   edit: "Edit",
   continueNewHunt: "Continue new hunt",
   continueDraft: "Continue draft",
+  hasOrganiser: "has an organiser",
+  roles: { administrator: "administrator", organiser: "organiser" },
+  usage: {
+    finds: "Finds",
+    pictures: "Pictures",
+    throttled: "Throttled changes",
+    of: (/** @type {number} */ players, /** @type {number} */ quota) => `${count(players)} of ${count(quota)}`,
+    sized: (/** @type {number} */ pictures, /** @type {string} */ size) => `${count(pictures)} (${size}\u00a0MB)`,
+    missing: (/** @type {number} */ ranges) =>
+      `Ranges that do not respond: ${count(ranges)}. Their players, finds and corrections are not counted.`,
+    stale: "Part of the cluster has no quorum, so the figures may be out of date.",
+  },
   unlisted: "unlisted",
   screen: "Big screen",
   screenWithCode: "Big screen with hunt code",

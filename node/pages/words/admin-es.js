@@ -50,6 +50,18 @@ export default {
   edit: "Editar",
   continueNewHunt: "Continuar la nueva búsqueda",
   continueDraft: "Continuar el borrador",
+  hasOrganiser: "tiene enlace de organización",
+  roles: { administrator: "administración", organiser: "organización" },
+  usage: {
+    finds: "Hallazgos",
+    pictures: "Imágenes",
+    throttled: "Cambios frenados",
+    of: (players, quota) => `${count(players)} de ${count(quota)}`,
+    sized: (pictures, size) => `${count(pictures)} (${size}\u00a0MB)`,
+    missing: (ranges) =>
+      `Rangos que no responden: ${count(ranges)}. No se cuentan sus participantes, hallazgos ni correcciones.`,
+    stale: "Parte del clúster no tiene cuórum: las cifras pueden estar desactualizadas.",
+  },
   unlisted: "no listada",
   screen: "Pantalla grande",
   screenWithCode: "Pantalla grande con el código",

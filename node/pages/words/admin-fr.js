@@ -50,6 +50,18 @@ export default {
   edit: "Modifier",
   continueNewHunt: "Reprendre la nouvelle chasse",
   continueDraft: "Reprendre le brouillon",
+  hasOrganiser: "a un lien d’organisation",
+  roles: { administrator: "administration", organiser: "organisation" },
+  usage: {
+    finds: "Découvertes",
+    pictures: "Images",
+    throttled: "Modifications freinées",
+    of: (players, quota) => `${count(players)} sur ${count(quota)}`,
+    sized: (pictures, size) => `${count(pictures)} (${size}\u00a0Mo)`,
+    missing: (ranges) =>
+      `Plages qui ne répondent pas\u00a0: ${count(ranges)}. Leurs joueurs, découvertes et corrections ne sont pas comptés.`,
+    stale: "Une partie du cluster n’a pas de quorum\u00a0: les chiffres peuvent dater.",
+  },
   unlisted: "non répertoriée",
   screen: "Grand écran",
   screenWithCode: "Grand écran avec le code",

@@ -100,6 +100,7 @@ export default {
   joining: "Wer mitspielen darf",
   newCode: "Neuer Code",
   quota: (quota) => `Ein Team zählt einmal. Dein Link erlaubt bis zu ${count(quota)}.`,
+  listedByAdmin: "Nur die Administration kann die Suche auf der Startseite zeigen.",
   noJoining: "Auf der Seite zum Mitspielen kann sich niemand anmelden. Das passt nur, wenn ihr eine eigene App nutzt.",
   allowJoining: "Anmeldung mit Code erlauben",
   times: "Zeiten",

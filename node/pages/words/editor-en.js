@@ -96,6 +96,7 @@ export default {
   joining: "Who may join",
   newCode: "New code",
   quota: (/** @type {number} */ quota) => `A team counts as one. Your link allows up to ${count(quota)}.`,
+  listedByAdmin: "Only the administrator can list the hunt on the start page.",
   noJoining: "Nobody can join this hunt on the player page. That is right only if your players use an app of your own.",
   allowJoining: "Let players join with a code",
   times: "Times",

@@ -102,6 +102,7 @@ export default {
   joining: "Quién puede unirse",
   newCode: "Nuevo código",
   quota: (quota) => `Un equipo cuenta como uno. Tu enlace permite hasta ${count(quota)}.`,
+  listedByAdmin: "Solo la administración puede mostrar la búsqueda en la página de inicio.",
   noJoining: "Nadie puede unirse desde la página de juego. Solo es correcto si se juega con tu propia aplicación.",
   allowJoining: "Permitir unirse con un código",
   times: "Horario",

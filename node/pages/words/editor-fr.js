@@ -103,6 +103,7 @@ export default {
   joining: "Qui peut s’inscrire",
   newCode: "Nouveau code",
   quota: (quota) => `Une équipe compte pour un. Votre lien en permet jusqu’à ${count(quota)}.`,
+  listedByAdmin: "Seule l’administration peut afficher la chasse sur la page d’accueil.",
   noJoining:
     "Personne ne peut s’inscrire sur la page des joueurs. Cela ne convient que s’ils utilisent votre propre application.",
   allowJoining: "Permettre l’inscription avec un code",
