@@ -146,8 +146,10 @@ static void on_resume(evutil_socket_t fd, short what, void *context)
     http_server_update_time(server);
     const uint64_t until_us = server->now_us + HTTP_PORTION_US;
     while (turns > 0 && server->slots.ready > 0 && server->now_us < until_us) {
+        const uint64_t began_us = server->now_us;
         http_connection_run(http_connection_of(http_slots_next(&server->slots)));
         http_server_update_time(server);
+        http_slots_charge(&server->slots, server->now_us - began_us, HTTP_PORTION_US);
         turns--;
     }
     if (server->slots.ready > 0)

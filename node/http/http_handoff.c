@@ -130,8 +130,10 @@ void http_handoff_serve(void *context)
             loop_timer_after(workers->serve, COPIED_WAIT_US);
             return;
         }
+        const uint64_t began_us = front->now_us;
         dispatch(connection_of_turn(http_slots_next(&front->slots)));
         http_server_update_time(front);
+        http_slots_charge(&front->slots, front->now_us - began_us, HTTP_PORTION_US);
     }
     if (front->slots.ready > 0)
         loop_timer_now(workers->serve);

@@ -209,7 +209,8 @@ void http_slots_unqueue(struct http_slots *slots, struct http_seat *seat)
     slots->ready--;
 }
 
-struct http_seat *http_slots_next(struct http_slots *slots)
+/* Returns the first connection of the next turn, or NULL. */
+static struct http_seat *begin_turn(struct http_slots *slots)
 {
     struct http_slot *slot = TAILQ_FIRST(&slots->turns);
     struct http_seat *seat = TAILQ_FIRST(&slots->slots[HTTP_SLOT_PRIVILEGED].ready);
@@ -221,6 +222,24 @@ struct http_seat *http_slots_next(struct http_slots *slots)
     if (seat == NULL)
         return NULL;
     slots->privileged_next = seat->slot != HTTP_SLOT_PRIVILEGED;
-    http_slots_unqueue(slots, seat);
+    slots->turn_slot = seat->slot;
+    slots->turn_used_us = 0;
     return seat;
+}
+
+struct http_seat *http_slots_next(struct http_slots *slots)
+{
+    struct http_seat *seat = TAILQ_FIRST(&slots->slots[slots->turn_slot].ready);
+    if (seat == NULL || slots->turn_used_us == 0)
+        seat = begin_turn(slots);
+    if (seat != NULL)
+        http_slots_unqueue(slots, seat);
+    return seat;
+}
+
+void http_slots_charge(struct http_slots *slots, uint64_t used_us, uint64_t turn_us)
+{
+    slots->turn_used_us += used_us + 1;
+    if (slots->turn_used_us >= turn_us)
+        slots->turn_used_us = 0;
 }

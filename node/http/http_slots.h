@@ -61,6 +61,8 @@ struct http_slots {
     size_t bytes; /* this thread's part of usage->bytes */
     size_t ready;
     bool privileged_next;
+    uint16_t turn_slot;    /* whose turn it is, or was last */
+    uint64_t turn_used_us; /* 0: that turn is over */
     struct http_seats reserve;
     TAILQ_HEAD(, http_slot) turns;
     struct http_slot slots[HTTP_SLOTS + 1];
@@ -110,5 +112,9 @@ void http_slots_unqueue(struct http_slots *slots, struct http_seat *seat);
 /* Removes and returns the next one, or NULL. Slots are served round robin, and the privileged one
  * gets every second turn. */
 struct http_seat *http_slots_next(struct http_slots *slots);
+/* Charges the time that this connection took to its slot's turn, which goes on with the slot's next
+ * connection until it has lasted `turn_us`. Without this, a turn ends after one connection, and a
+ * client with many cheap requests would get one for each costly request of another. */
+void http_slots_charge(struct http_slots *slots, uint64_t used_us, uint64_t turn_us);
 
 #endif

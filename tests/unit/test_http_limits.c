@@ -163,6 +163,9 @@ static void handle(struct http_request *request, void *context)
     world->handled++;
     if (strcmp(path, "/turn") == 0)
         order[strlen(order)] = http_request_query(request)[0];
+    /* Only the sender `c` has cheap requests. */
+    if (strcmp(path, "/turn") == 0 && http_request_query(request)[0] != 'c')
+        (void)usleep(HTTP_PORTION_US);
     if (strcmp(path, "/rival") == 0)
         slow_count_at_rival = slow_count;
     if (strcmp(path, "/later") == 0) {
@@ -1214,6 +1217,7 @@ static void receive_from_all(struct http_server *server, void *context)
     const char *sender = context;
     struct http_connection *connection;
     server->slots.privileged_next = false;
+    server->slots.turn_used_us = 0;
     TAILQ_FOREACH(connection, &server->connections, all)
     {
         char text[64];
@@ -1249,6 +1253,17 @@ static void clients_take_turns_and_the_privileged_get_every_second(void **state)
             break;
     }
     assert_string_equal(order, fair);
+}
+
+static void a_turn_holds_many_cheap_requests(void **state)
+{
+    static char senders[] = "xxxxxxxxxxxxxxxcccccccccccccccc";
+    struct world *world = with_one_loop(*state);
+    serve(world, CLIENTS_MAX);
+    for (const char *sender = senders; *sender != '\0'; sender++)
+        (void)arrive(world, *sender == 'x' ? X : Y);
+    send_at_once(world, senders);
+    assert_string_equal(order + strlen(senders) - 2, "xx");
 }
 
 /* Gives the server an event loop like a node's, which polls between time slices. */
@@ -1479,6 +1494,7 @@ int main(int argc, char **argv)
         ON_LIMITS(a_connection_may_be_evicted_inside_its_own_reply),
         ON_LIMITS(the_accounts_balance_after_random_evictions),
         ON_LIMITS(clients_take_turns_and_the_privileged_get_every_second),
+        ON_LIMITS(a_turn_holds_many_cheap_requests),
         ON_LIMITS(pipelined_requests_wait_for_their_turn_after_the_output_drains),
         ON_LIMITS(requests_wait_for_their_turn_after_the_end_of_the_input),
         ON_LIMITS(a_connection_is_not_read_on_while_it_waits_for_its_turn),

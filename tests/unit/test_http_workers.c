@@ -77,6 +77,9 @@ static void handle(struct http_request *request, void *context)
     world->handled++;
     if (strcmp(path, "/turn") == 0)
         order[strlen(order)] = http_request_query(request)[0];
+    /* Only the sender `c` has cheap requests. */
+    if (strcmp(path, "/turn") == 0 && http_request_query(request)[0] != 'c')
+        (void)usleep(HTTP_PORTION_US);
     if (strcmp(path, "/later") == 0)
         hold(request, world);
     else if (strcmp(path, "/large") == 0)
