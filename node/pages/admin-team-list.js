@@ -217,9 +217,10 @@ export function Teams(day) {
       .slice(0, SHOWN)
       .map(
         ({ player, name = "" }) =>
-          html`<p class="advice" key=${player}>
-            ${t.namesake(name)} <a href=${`#/hunt/${hunt.hunt}/${player}`}>${t.showNamesake}</a>
-          </p>`,
+          html`<div class="advice obstacle" key=${player}>
+            <p>${t.namesake(name)}</p>
+            <a href=${`#/hunt/${hunt.hunt}/${player}`}>${t.showNamesake}</a>
+          </div>`,
       )}
     ${rotates && file.route.starts && teams.length > STARTS_MAX && html`<p class="advice">${t.startsFull(STARTS_MAX)}</p>`}
     <p class="buttons">
