@@ -1,6 +1,8 @@
 #include "node/ctl/client.h"
 
 #include <stdio.h>
+#include <string.h>
+#include <unistd.h>
 
 #include <event2/event.h>
 
@@ -10,6 +12,10 @@
 
 /* Publishing a hunt version alone can take five seconds. */
 #define ANSWER_MS 15000
+
+/* A change that exceeds the organiser's rate is repeated, if the wait is this short. */
+#define THROTTLED_WAIT_S 3
+#define THROTTLED_TRIES  4
 
 enum status ctl_open(struct ctl *ctl)
 {
@@ -89,9 +95,21 @@ static struct ctl_answer read_answer(const struct ctl *ctl, const struct http_re
 
 struct ctl_answer ctl_send(struct ctl *ctl, const struct ctl_request *request)
 {
-    struct http_response response;
-    put(ctl, request, &response);
-    return read_answer(ctl, &response);
+    for (int tries = 1;; tries++) {
+        struct http_response response;
+        put(ctl, request, &response);
+        const struct ctl_answer answer = read_answer(ctl, &response);
+        if (answer.status != 429 ||
+            strcmp(print_text(answer.json, "code"), "too_many_changes") != 0 ||
+            response.retry_after_s > THROTTLED_WAIT_S || tries == THROTTLED_TRIES)
+            return answer;
+        json_decref(answer.json);
+        if (!ctl->throttled)
+            (void)fputs("cairnctl: slowing down to the rate that the organiser's link allows\n",
+                        stderr);
+        ctl->throttled = true;
+        (void)sleep(response.retry_after_s);
+    }
 }
 
 struct ctl_answer ctl_get_bytes(struct ctl *ctl, const char *target, const char **ret_data,

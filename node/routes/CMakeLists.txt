@@ -66,6 +66,7 @@ cairn_sources(cairn_node
     routes_wire.c
     shares.c
     signer.c
+    throttling.c
     usage.c)
 
 # The API description and the web pages are embedded in the program.

@@ -12,7 +12,8 @@ struct file_downloads {
     uint64_t fetches; /* requests passed to another node, in total */
 };
 
-/* Uploads that may wait for their turn to be proposed. Further ones get 503. */
+/* Uploads that may wait for their turn to be proposed. Further ones get 503, as do those beyond an
+ * organiser's share (organiser_share_admits()). */
 #define FILE_UPLOADS_WAITING_MAX 32
 
 /* Returns NULL if out of memory. */

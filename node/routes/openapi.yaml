@@ -240,6 +240,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -405,6 +406,7 @@ paths:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/NameProblem" } }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -477,10 +479,10 @@ paths:
             Too many attempts (`too_many_joins`), so the code was not compared. Either this address has sent 300 wrong
             codes and now gets one more attempt per second, or the node has received 500 wrong codes in this second;
             neither limit applies if the hunt's code has 12 or more characters. Or the node has accepted 500 joins in
-            this second, 10 of them from this address.
+            this second, 10 of them from this address. With an organiser's token also `too_many_changes`.
           headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
           content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/RetryableProblem" } }
+            application/problem+json: { schema: { $ref: "#/components/schemas/ThrottledProblem" } }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -518,6 +520,7 @@ paths:
         "411": { $ref: "#/components/responses/LengthRequired" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -562,6 +565,7 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -607,6 +611,7 @@ paths:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -653,6 +658,7 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -740,6 +746,7 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -780,6 +787,7 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -834,6 +842,7 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1446,6 +1455,7 @@ paths:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/HuntProblem" } }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
           description: |
@@ -1565,6 +1575,7 @@ paths:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1739,6 +1750,7 @@ paths:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1771,6 +1783,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1863,6 +1876,7 @@ paths:
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1894,6 +1908,7 @@ paths:
         "408": { $ref: "#/components/responses/Timeout" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1991,6 +2006,7 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/RangesUnavailable" }
@@ -2889,6 +2905,13 @@ components:
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+    TooManyChanges:
+      description: |
+        The organiser's token has used up the allowance that `why` names (`too_many_changes`), so nothing has changed.
+        Retry after `Retry-After` seconds. The admin token is not limited.
+      headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
+      content:
+        application/problem+json: { schema: { $ref: "#/components/schemas/ThrottledProblem" } }
     HeadersTooLarge:
       description: The request headers exceed the node's limit on size or count (`headers_too_large`).
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
@@ -3028,6 +3051,7 @@ components:
         - too_few_nodes
         - too_large
         - too_many_actions
+        - too_many_changes
         - too_many_connections
         - too_many_joins
         - too_many_readers
@@ -3071,6 +3095,16 @@ components:
     RetryableProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       required: [retryable]
+      unevaluatedProperties: false
+    ThrottledProblem:
+      allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
+      required: [retryable]
+      properties:
+        why:
+          description: |
+            For `too_many_changes`, the allowance: of changes to the hunt, of bytes of definitions and pictures, of
+            versions that wait for their epoch (below level 12), or of writes to players.
+          enum: [changes, bytes, versions, players]
       unevaluatedProperties: false
     NotReadyProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -4146,6 +4180,8 @@ components:
       properties:
         token: { type: string, pattern: "^o1\\.[A-Za-z0-9_-]{43}$" }
         players_max: { type: integer, minimum: 1, maximum: 100000000 }
+        warning: { type: string, description: Present if the hunts of all organisers together may outgrow the cluster. }
+        players_max_needed: { type: integer, minimum: 1, description: "With `warning`: the cluster's `players_max` that would be enough, which is 16 times the sum of all quotas." }
     OrganiserRevoked:
       type: object
       additionalProperties: false

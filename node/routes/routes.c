@@ -12,6 +12,7 @@
 #include "node/routes/prepared_actions.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
+#include "node/routes/throttling.h"
 
 /* clang-format off */
 #define NEEDS_CORRECTIONS   {LEVEL_CORRECTIONS, "correcting a player", .deferred = true}
@@ -397,7 +398,8 @@ static bool admit(const struct call *call)
            (!method->needs_cluster || routes_settings(call) != NULL) &&
            (method->level.deferred || routes_admit_level(call)) &&
            (method->share == SHARE_NONE ||
-            routes_admit_share(call, &(struct share_need){.kind = method->share}));
+            routes_admit_share(call, &(struct share_need){.kind = method->share})) &&
+           (method->share != SHARE_COMMANDS || routes_admit_player_writes(call, 1));
 }
 
 /* Returns the row for the request's path, method and query. Otherwise it replies and returns NULL,

@@ -10,6 +10,7 @@
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
+#include "node/routes/throttling.h"
 
 /* The ranges that are worked on at once, well below the limit on pending player commands. */
 #define LANES 16
@@ -169,7 +170,8 @@ void routes_ban_joined(const struct call *call)
         return;
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || !routes_admit_growth(call) ||
-        !routes_admit_share(call, &(struct share_need){.kind = SHARE_COMMANDS, .units = LANES}))
+        !routes_admit_share(call, &(struct share_need){.kind = SHARE_COMMANDS, .units = LANES}) ||
+        !routes_admit_player_writes(call, routes_settings(call)->ranges))
         return;
     struct bulk_ban *bulk = malloc(sizeof *bulk);
     struct loop_event *timer =

@@ -24,6 +24,7 @@
 #include "node/routes/forward.h"
 #include "node/routes/reply.h"
 #include "node/routes/routes_wire.h"
+#include "node/routes/throttling.h"
 #include "node/routes/usage.h"
 
 /* Reads the tokens, if they are configured. On failure, logs `message` and returns false. */
@@ -63,6 +64,7 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->forwarder = routes_forwarder_new(routes);
     routes->player_keys = calloc(1, sizeof *routes->player_keys);
     routes->join_budget = join_budget_new();
+    routes->player_writes = calloc(1, sizeof *routes->player_writes);
     routes->shares = shares_new(node);
     routes->body_reader = body_reader_new(node_base(node));
     routes->site = site_get();
@@ -76,10 +78,11 @@ static bool make_parts(struct routes *routes, struct node *node)
     routes->usage = usage_cache_new(node);
     if (routes->pages == NULL || routes->scratch == NULL || routes->proxy == NULL ||
         routes->forwarder == NULL || routes->body_reader == NULL || routes->site == NULL ||
-        routes->player_keys == NULL || routes->join_budget == NULL || routes->feeds == NULL ||
-        routes->proofs == NULL || routes->shares == NULL || routes->origins == NULL ||
-        routes->file_downloads == NULL || routes->file_uploads == NULL || routes->imports == NULL ||
-        routes->drafts == NULL || routes->usage == NULL)
+        routes->player_keys == NULL || routes->join_budget == NULL ||
+        routes->player_writes == NULL || routes->feeds == NULL || routes->proofs == NULL ||
+        routes->shares == NULL || routes->origins == NULL || routes->file_downloads == NULL ||
+        routes->file_uploads == NULL || routes->imports == NULL || routes->drafts == NULL ||
+        routes->usage == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -202,6 +205,7 @@ void routes_free(struct routes *routes)
         sodium_memzero(routes->player_keys, sizeof *routes->player_keys);
     free(routes->player_keys);
     free(routes->join_budget);
+    free(routes->player_writes);
     shares_free(routes->shares);
     free(routes);
 }

@@ -18,6 +18,7 @@
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
+#include "node/routes/throttling.h"
 
 _Static_assert(crypto_hash_sha256_BYTES == FILE_HASH_BYTES, "files are named by SHA-256");
 
@@ -28,7 +29,7 @@ struct file_change {
     struct http_request *request; /* NULL once the server has closed */
     struct name hunt;
     struct file_info info; /* of a DELETE, only the hash */
-    bool queued;
+    bool queued, by_organiser;
 };
 
 struct file_uploads {
@@ -55,7 +56,6 @@ static const struct hunt *hunt_of(const struct file_change *change)
 static void refuse_full(const struct file_change *change, const struct hunt *hunt)
 {
     const struct system_state *system = system_of(change->routes);
-    const struct call call = {.routes = change->routes, .request = change->request};
     const enum file_limit limit = hunt_files_limit(system, &hunt->files, &change->info);
     char detail[192] = "the hunt or the cluster had reached its limit of files; retry";
     if (limit == FILE_LIMIT_HUNT_FILES)
@@ -67,7 +67,7 @@ static void refuse_full(const struct file_change *change, const struct hunt *hun
                        "a hunt has at most %u MiB of files, of which %u bytes are free; delete "
                        "some, or make this one smaller",
                        HUNT_FILES_BYTES_MAX >> 20, HUNT_FILES_BYTES_MAX - hunt->files.bytes);
-    else if (limit == FILE_LIMIT_CLUSTER_BYTES && routes_has_organiser_token(&call))
+    else if (limit == FILE_LIMIT_CLUSTER_BYTES && change->by_organiser)
         (void)snprintf(
             detail, sizeof detail,
             "the cluster has no room for more files; delete some, or ask the administrator");
@@ -80,9 +80,12 @@ static void refuse_full(const struct file_change *change, const struct hunt *hun
     routes_refuse(change->request, 422, "full", NULL, detail);
 }
 
-static void refuse(const struct file_change *change, enum status status)
+static void refuse(const struct file_change *change, const struct effect *defined)
 {
     const struct hunt *hunt = hunt_of(change);
+    const enum status status = defined->defined.status;
+    if (routes_refuse_limit(change->request, defined))
+        return;
     if (status == STATUS_FORBIDDEN)
         routes_challenge_organiser(change->request);
     else if (hunt == NULL)
@@ -123,8 +126,11 @@ static struct file_change *change_new(const struct call *call, const struct name
         routes_refuse_memory(call->request);
         return NULL;
     }
-    *change = (struct file_change){
-        .routes = call->routes, .request = call->request, .hunt = *hunt, .info = *info};
+    *change = (struct file_change){.routes = call->routes,
+                                   .request = call->request,
+                                   .hunt = *hunt,
+                                   .info = *info,
+                                   .by_organiser = routes_has_organiser_token(call)};
     http_request_hold(call->request, change, on_released);
     return change;
 }
@@ -152,7 +158,7 @@ static void deleted(void *context, const struct effect *defined)
         json_text_object_end(&text);
         routes_reply(change->request, &text);
     } else if (change->request != NULL) {
-        refuse(change, defined->defined.status);
+        refuse(change, defined);
     }
     free(change);
 }
@@ -164,21 +170,24 @@ void routes_delete_file(const struct call *call)
     struct file_change *change = hunt != NULL ? change_new(call, &hunt->name, &info) : NULL;
     if (change == NULL)
         return;
-    const struct hunt_command command = {
-        .kind = HUNT_DELETE_FILE, .hunt = hunt->number, .file = info};
+    const struct hunt_command command = {.kind = HUNT_DELETE_FILE,
+                                         .hunt = hunt->number,
+                                         .file = info,
+                                         .by_organiser = change->by_organiser};
     node_hunt_command(call->routes->node, &command, deleted, change);
 }
 
 /* --- Proposing uploads ------------------------------------------------------------------------ */
 
-static void finish_upload(struct file_change *change, enum status status)
+static void finish_upload(void *context, const struct effect *defined)
 {
-    if (change->request != NULL && status == STATUS_OK) {
+    struct file_change *change = context;
+    if (change->request != NULL && defined->defined.status == STATUS_OK) {
         struct json_text text = {0};
         routes_write_file(&text, &change->info);
         routes_reply(change->request, &text);
     } else if (change->request != NULL) {
-        refuse(change, status);
+        refuse(change, defined);
     }
     /* The core's callbacks must not start requests, so the next upload waits for the timer. */
     struct file_uploads *uploads = change->routes != NULL ? change->routes->file_uploads : NULL;
@@ -189,9 +198,9 @@ static void finish_upload(struct file_change *change, enum status status)
     free(change);
 }
 
-static void stored(void *context, const struct effect *defined)
+static void fail_upload(struct file_change *change, enum status status)
 {
-    finish_upload(context, defined->defined.status);
+    finish_upload(change, &(struct effect){.defined.status = status});
 }
 
 /* The limits are enforced on apply. Checking them here keeps rejected files out of the log. */
@@ -206,25 +215,39 @@ static void propose_next(void *context)
     const struct hunt *hunt = hunt_of(change);
     if (routes_organiser_lapsed(
             &(struct call){.routes = change->routes, .request = change->request})) {
-        finish_upload(change, STATUS_FORBIDDEN);
+        fail_upload(change, STATUS_FORBIDDEN);
     } else if (hunt == NULL) {
-        finish_upload(change, STATUS_INVALID);
+        fail_upload(change, STATUS_INVALID);
     } else if (hunt_files_limit(system_of(uploads->routes), &hunt->files, &change->info) !=
                FILE_LIMIT_NONE) {
-        finish_upload(change, STATUS_FULL);
+        fail_upload(change, STATUS_FULL);
     } else {
         const struct hunt_command command = {.kind = HUNT_PUT_FILE,
                                              .hunt = hunt->number,
                                              .file = change->info,
-                                             .content = http_request_body(change->request)};
-        node_hunt_command(uploads->routes->node, &command, stored, change);
+                                             .content = http_request_body(change->request),
+                                             .by_organiser = change->by_organiser};
+        node_hunt_command(uploads->routes->node, &command, finish_upload, change);
     }
+}
+
+static bool has_share(const struct file_uploads *uploads, const struct name *hunt)
+{
+    uint32_t held = 0, all = 0;
+    const struct file_change *change;
+    TAILQ_FOREACH(change, &uploads->waiting, entry)
+    {
+        all += change->by_organiser;
+        held += change->by_organiser && name_equal(&change->hunt, hunt);
+    }
+    return organiser_share_admits(held, ORGANISER_REQUESTS_MAX, all, FILE_UPLOADS_WAITING_MAX);
 }
 
 static void enqueue(const struct call *call, const struct name *hunt, const struct file_info *info)
 {
     struct file_uploads *uploads = call->routes->file_uploads;
-    if (uploads->waiting_count == FILE_UPLOADS_WAITING_MAX) {
+    if (uploads->waiting_count == FILE_UPLOADS_WAITING_MAX ||
+        (routes_has_organiser_token(call) && !has_share(uploads, hunt))) {
         routes_refuse(call->request, 503, "overloaded", NULL,
                       "too many uploads are queued; retry shortly");
         return;

@@ -22,6 +22,7 @@
 #include "node/routes/params.h"
 #include "node/routes/reply.h"
 #include "node/routes/table.h"
+#include "node/routes/throttling.h"
 
 /* Maximum number of faults listed for a definition that parses. Further ones are only counted. */
 #define CHECKED_FAULTS_MAX 200
@@ -86,6 +87,8 @@ static void refuse_missing(struct http_request *request, const struct effect *de
 
 static void refuse_failed_proposal(struct http_request *request, const struct effect *defined)
 {
+    if (routes_refuse_limit(request, defined))
+        return;
     switch (defined->defined.status) {
     case STATUS_CONFLICT:
         routes_refuse(request, 409, "conflict", NULL,
@@ -330,12 +333,19 @@ static void define(const struct call *call, const struct hunt_reading *reading,
     waiting->name = reading->name;
     waiting->kept_unlisted = reading->kept_unlisted;
     node_defined_fn *fn = reading->allow_missing ? decided : decided_everywhere;
+    const bool by_organiser = routes_has_organiser_token(call);
     if (same != NULL)
         node_hunt_command(call->routes->node,
-                          &(struct hunt_command){.kind = HUNT_AWAIT_RANGES, .hunt = same->number},
+                          &(struct hunt_command){.kind = HUNT_AWAIT_RANGES,
+                                                 .hunt = same->number,
+                                                 .by_organiser = by_organiser},
                           fn, waiting);
     else
-        node_define(call->routes->node, reading->definition, reading->allow_missing, fn, waiting);
+        node_define(call->routes->node,
+                    &(struct define_command){.definition = reading->definition,
+                                             .allow_missing = reading->allow_missing,
+                                             .by_organiser = by_organiser},
+                    fn, waiting);
 }
 
 /* Returns the body of a GET for this version, or NULL if out of memory. */

@@ -27,6 +27,7 @@ struct forwarder;
 struct hunt_queue;
 struct join_budget;
 struct origins;
+struct player_write_rates;
 struct proofs;
 struct route_method;
 struct site;
@@ -52,6 +53,7 @@ struct routes {
     size_t description_gzip_bytes;
     struct file_downloads *file_downloads;
     struct file_uploads *file_uploads;
+    struct player_write_rates *player_writes;
     struct hunt_queue *imports;
     struct hunt_queue *drafts; /* hunt files, previews and pictures */
     struct usage_cache *usage;

@@ -85,12 +85,31 @@ static void refuse_hunt(const struct token_issue *issue)
     routes_refuse(issue->waiting->request, 409, "conflict", NULL, detail);
 }
 
+/* Quotas are not reserved, so they may add up to more than the cluster holds. */
+static void warn_of_overbooking(struct json_text *text, const struct cluster *cluster)
+{
+    const uint64_t quotas = organisers_players_max(cluster_system(cluster));
+    const uint64_t needed = quotas * ORGANISER_PLAYER_WEIGHT;
+    const uint32_t capacity = cluster_live_settings(cluster)->players_max;
+    if (needed <= capacity)
+        return;
+    char warning[384];
+    (void)snprintf(warning, sizeof warning,
+                   "the organisers' quotas add up to %llu players, who can use as much as %llu "
+                   "ordinary ones, but cluster.players_max is %u, so hunts may become full; lower "
+                   "a quota, or run `cairnctl settings set players_max N`",
+                   (unsigned long long)quotas, (unsigned long long)needed, (unsigned)capacity);
+    json_text_add_string(text, "warning", warning);
+    json_text_add_number(text, "players_max_needed", needed);
+}
+
 static void reply_issued(const struct token_issue *issue)
 {
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_string(&text, "token", issue->token);
     json_text_add_number(&text, QUOTA, issue->players_max);
+    warn_of_overbooking(&text, node_cluster(issue->waiting->routes->node));
     json_text_object_end(&text);
     routes_reply(issue->waiting->request, &text);
 }

@@ -1,5 +1,6 @@
 /* Hunt commands: pause, resume, set the message, and delete. They are proposed to the system group,
  * so they may be forwarded to its leader. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -31,7 +32,7 @@ bool routes_hunt_paused(const struct call *call, const struct hunt *hunt)
 
 /* The reason for a pause and its author, both for the log. */
 struct pause_body {
-    const char *reason, *by; /* NULL if absent */
+    const char *reason, *by; /* "" if absent */
     json_t *body;
 };
 
@@ -63,7 +64,7 @@ static bool take_note(const struct call *call, struct pause_body *note)
 /* Parses the optional body. The caller releases its `body`, even on failure. */
 static bool read_note(const struct call *call, struct pause_body *ret_note)
 {
-    *ret_note = (struct pause_body){0};
+    *ret_note = (struct pause_body){.reason = "", .by = ""};
     if (http_request_body_bytes(call->request) == 0)
         return true;
     ret_note->body = routes_take_object(call);
@@ -72,9 +73,9 @@ static bool read_note(const struct call *call, struct pause_body *ret_note)
 
 static void put_text(struct writer *writer, const char *text)
 {
-    const size_t length = text != NULL ? strlen(text) : 0;
+    const size_t length = strlen(text);
     put_u8(writer, (uint8_t)length);
-    put_bytes(writer, text != NULL ? text : "", length);
+    put_bytes(writer, text, length);
 }
 
 /* --- Responses */
@@ -119,9 +120,24 @@ static void reply_paused(const struct waiting *waiting, const struct effect *def
     routes_reply(waiting->request, &text);
 }
 
+/* A request to pause. Its note goes to the text log only if a new pause has begun. */
+struct pause_request {
+    struct waiting *waiting;
+    uint32_t before; /* the number of the hunt's previous pause */
+    enum author_role role;
+    char reason[TEXT_BYTES_MAX + 1], by[TEXT_BYTES_MAX + 1];
+};
+
 static void paused(void *context, const struct effect *defined)
 {
-    struct waiting *waiting = context;
+    struct pause_request *pause = context;
+    struct waiting *waiting = pause->waiting;
+    if (defined->defined.version > pause->before)
+        log_write(LOG_LEVEL_INFO, "pausing a hunt",
+                  LOG_FIELDS(log_text("hunt", waiting->name.text),
+                             log_text("reason", pause->reason), log_text("by", pause->by),
+                             log_text("role", author_role_name(pause->role))));
+    free(pause);
     if (waiting->request != NULL && defined->defined.status == STATUS_OK)
         reply_paused(waiting, defined);
     else if (waiting->request != NULL)
@@ -175,32 +191,52 @@ static void command(const struct call *call, const struct hunt *hunt,
         return;
     struct hunt_command whole = *given;
     whole.hunt = hunt->number;
+    whole.by_organiser = routes_has_organiser_token(call);
     waiting->hunt = hunt->number;
     node_hunt_command(call->routes->node, &whole, fn, waiting);
+}
+
+static void submit_pause(const struct call *call, const struct hunt *hunt,
+                         const struct pause_body *note)
+{
+    struct pause_request *pause = malloc(sizeof *pause);
+    if (pause == NULL) {
+        routes_refuse_memory(call->request);
+        return;
+    }
+    *pause = (struct pause_request){.waiting = routes_wait(call),
+                                    .before = hunt->pause.number,
+                                    .role = routes_author_role(call)};
+    if (pause->waiting == NULL) {
+        free(pause);
+        return;
+    }
+    pause->waiting->hunt = hunt->number;
+    pause->waiting->name = hunt->name;
+    (void)snprintf(pause->reason, sizeof pause->reason, "%s", note->reason);
+    (void)snprintf(pause->by, sizeof pause->by, "%s", note->by);
+    uint8_t logged[2 * (1 + TEXT_BYTES_MAX)];
+    struct writer writer;
+    writer_init(&writer, logged, sizeof logged);
+    put_text(&writer, note->reason);
+    put_text(&writer, note->by);
+    CHECK(writer_ok(&writer));
+    const struct hunt_command given = {.kind = HUNT_PAUSE,
+                                       .hunt = hunt->number,
+                                       .text = logged,
+                                       .text_bytes = writer.used,
+                                       .by_organiser = routes_has_organiser_token(call)};
+    node_hunt_command(call->routes->node, &given, paused, pause);
 }
 
 void routes_pause_hunt(const struct call *call)
 {
     const struct hunt *hunt = routes_hunt_to_command(call);
-    uint8_t logged[2 * (1 + TEXT_BYTES_MAX)];
     struct pause_body note;
     if (hunt == NULL)
         return;
-    if (read_note(call, &note)) {
-        struct writer writer;
-        writer_init(&writer, logged, sizeof logged);
-        put_text(&writer, note.reason);
-        put_text(&writer, note.by);
-        CHECK(writer_ok(&writer));
-        log_write(LOG_LEVEL_INFO, "pausing a hunt",
-                  LOG_FIELDS(log_text("hunt", hunt->name.text),
-                             log_text("reason", note.reason != NULL ? note.reason : ""),
-                             log_text("by", note.by != NULL ? note.by : ""),
-                             log_text("role", author_role_name(routes_author_role(call)))));
-        const struct hunt_command given = {
-            .kind = HUNT_PAUSE, .text = logged, .text_bytes = writer.used};
-        command(call, hunt, &given, paused);
-    }
+    if (read_note(call, &note))
+        submit_pause(call, hunt, &note);
     json_decref(note.body);
 }
 

@@ -57,7 +57,7 @@ static void refuse(const struct waiting *waiting, const struct effect *defined)
     const enum status status = defined->defined.status;
     if (status == STATUS_CONFLICT && hunt_rerun_awaits_free(system, hunt))
         refuse_too_soon(waiting->request, system_state_settings(system));
-    else if (status == STATUS_FULL)
+    else if (status == STATUS_FULL && defined->defined.limit == ORGANISER_LIMIT_NONE)
         refuse_full(&(struct call){.routes = waiting->routes, .request = waiting->request}, hunt);
     else
         routes_refuse_failed_command(waiting, defined);

@@ -30,7 +30,7 @@ enum share_kind {
     SHARE_SIGNATURES, /* receipts for the signer's thread, which takes 64 at a time */
     SHARE_ACTIONS,    /* actions; a slot gets a quarter of limits.waiting_actions */
     SHARE_FILES,      /* files being fetched from other nodes, SHARE_FILES_NODE_MAX at a time */
-    SHARE_CHANGES,    /* an organiser's proposals to the system group, which queues 32 uploads */
+    SHARE_CHANGES,    /* an organiser's proposals to the system group, which takes 4 at a time */
     SHARE_BARRIERS,   /* consistent reads, each one of a range's 4096 uncommitted log entries */
     SHARE_KINDS,
 };
@@ -42,7 +42,7 @@ enum share_kind {
 #define SHARE_BODIES_MAX     4
 #define SHARE_SIGNATURES_MAX 64
 #define SHARE_FILES_MAX      4
-#define SHARE_CHANGES_MAX    8
+#define SHARE_CHANGES_MAX    4
 #define SHARE_BARRIERS_MAX   128
 
 /* The fetches of all slots together, which take turns. Their responses can then fill only an eighth

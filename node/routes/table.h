@@ -4,7 +4,7 @@
  * applies the row in this order, and stops at the first rejection:
  *
  *   early_flag (400), sheds (503), access (401, 403), needs_cluster (503), level (501), share,
- *   handle
+ *   an organiser's rate of writes to players (429; rows with SHARE_COMMANDS), handle
  *
  * Clients can observe this order. ACCESS_ACTIONS is the exception: it is checked before `sheds`.
  *

@@ -337,15 +337,11 @@ static uint64_t expect_defined(struct node *node, node_defined_fn *fn, void *con
     return token;
 }
 
-void node_define(struct node *node, const struct definition *definition, bool allow_missing,
-                 node_defined_fn *fn, void *context)
+void node_define(struct node *node, const struct define_command *command, node_defined_fn *fn,
+                 void *context)
 {
-    const struct cluster_event event = {
-        .kind = EVENT_DEFINE,
-        .define = {.token = expect_defined(node, fn, context),
-                   .definition = definition,
-                   .allow_missing = allow_missing},
-    };
+    struct cluster_event event = {.kind = EVENT_DEFINE, .define = *command};
+    event.define.token = expect_defined(node, fn, context);
     if (event.define.token == 0)
         return;
     turn_step(node, &event);

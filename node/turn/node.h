@@ -73,11 +73,11 @@ void node_player_command(struct node *node, const struct player_command *command
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,
                   void *context);
 
-/* Proposes a hunt version that has passed system_state_check(). Does not retain `definition`. The
+/* Proposes a hunt version that has passed system_state_check(). Does not retain `command`. The
  * callback gets the result as an EFFECT_DEFINED, as do those of the next three calls. */
 typedef void node_defined_fn(void *context, const struct effect *defined);
-void node_define(struct node *node, const struct definition *definition, bool allow_missing,
-                 node_defined_fn *fn, void *context);
+void node_define(struct node *node, const struct define_command *command, node_defined_fn *fn,
+                 void *context);
 
 /* Proposes a change of a member's state, such as draining (cluster.h). */
 void node_member_command(struct node *node, const struct member_command *command,

@@ -49,6 +49,7 @@ import steps_paths
 import steps_rest
 import steps_runs
 import steps_teams
+import steps_throttling
 from asking import BACKEND, SOURCE, TOKEN, Contract
 from node import Node
 
@@ -142,6 +143,10 @@ STEPS = [
     steps_organisers.the_usage_shows_the_quota,
     steps_organisers.the_tile_server_is_for_those_who_edit,
     steps_organisers.organisers_need_level_11,
+    steps_throttling.changes_to_the_hunt_have_a_rate,
+    steps_throttling.pictures_have_a_rate_and_repeats_are_free,
+    steps_throttling.writes_to_players_have_a_rate,
+    steps_throttling.overbooked_quotas_get_a_warning,
     steps_runs.a_hunt_runs_again_once,
     steps_runs.bad_requests_start_no_run,
     steps_paths.broken_requests_are_refused_on_every_path,

@@ -236,8 +236,8 @@ void node_correct(struct node *node, const struct correction *correction, node_a
     stage_step(node, &event);
 }
 
-void node_define(struct node *node, const struct definition *definition, bool allow_missing,
-                 node_defined_fn *fn, void *context)
+void node_define(struct node *node, const struct define_command *command, node_defined_fn *fn,
+                 void *context)
 {
     if (node->defined != NULL) {
         fn(context, node->defined);
@@ -245,10 +245,8 @@ void node_define(struct node *node, const struct definition *definition, bool al
     }
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
-    const struct cluster_event event = {.kind = EVENT_DEFINE,
-                                        .define = {.token = asked->token,
-                                                   .definition = definition,
-                                                   .allow_missing = allow_missing}};
+    struct cluster_event event = {.kind = EVENT_DEFINE, .define = *command};
+    event.define.token = asked->token;
     stage_step(node, &event);
 }
 

@@ -119,6 +119,29 @@ static void uploads_that_wait_with_a_revoked_token_get_401(void **state)
     assert_problem(401, "unauthorized", "");
 }
 
+static void an_organiser_has_a_share_of_the_queue(void **state)
+{
+    struct stage *stage = *state;
+    const char *organiser = invite_organiser(stage);
+    stage->node.deaf = true;
+    fds[0] = start_upload(stage, 0, NULL);
+    const uint64_t token = stage->node.last_token;
+    for (unsigned i = 1; i <= ORGANISER_REQUESTS_MAX + 1; i++) {
+        stage_source = INADDR_LOOPBACK + i; /* each client has a share too */
+        fds[i] = start_upload(stage, i, organiser);
+    }
+    stage_source = 0;
+    stage->node.deaf = false;
+    finish_upload(stage, fds[ORGANISER_REQUESTS_MAX + 1]);
+    assert_problem(503, "overloaded", "");
+    fds[ORGANISER_REQUESTS_MAX + 1] = start_upload(stage, UPLOADS, NULL);
+    fail_proposal(stage, token);
+    for (unsigned i = 0; i <= ORGANISER_REQUESTS_MAX + 1; i++) {
+        finish_upload(stage, fds[i]);
+        assert_status(i == 0 ? 503 : 200);
+    }
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_with_full_queue, close_stage)
 
 int main(void)
@@ -127,6 +150,8 @@ int main(void)
         TEST(uploads_are_proposed_one_at_a_time_from_a_bounded_queue),
         TEST(uploads_that_wait_for_a_deleted_hunt_get_404),
         TEST(closing_the_server_releases_the_queue),
+        cmocka_unit_test_setup_teardown(an_organiser_has_a_share_of_the_queue, open_stage,
+                                        close_stage),
         cmocka_unit_test_setup_teardown(uploads_that_wait_with_a_revoked_token_get_401, open_stage,
                                         close_stage),
     };

@@ -345,7 +345,7 @@ static void an_upload_that_expires_during_its_rollout_has_an_unknown_outcome(voi
     struct treasure treasure = {.id = {"t"}, .radius = RADIUS_MIN};
     const struct definition hunt = {.hunt = {"quay"}, .treasure_count = 1, .treasures = &treasure};
     stage->node.frozen = true; /* without ticks the rollout stays in progress */
-    node_define(&stage->node, &hunt, false, ignore_reply, NULL);
+    node_define(&stage->node, &(struct define_command){.definition = &hunt}, ignore_reply, NULL);
     put_and_become(stage, STATUS_NOT_LEADER);
     assert_problem(504, "unknown", "");
 }
