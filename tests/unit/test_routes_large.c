@@ -536,7 +536,21 @@ static void an_organisers_upload_does_not_recreate_a_hunt_deleted_meanwhile(void
     assert_get_refused(stage, "/v1/hunts/harbour", 404, "unknown_hunt", "hunt");
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, open_harbour, close_stage)
+/* A failed test leaves a thread blocked, and would hang instead of reporting. */
+static int release_and_close(void **state)
+{
+    struct stage *stage = *state;
+    const struct routes *routes = stage->routes;
+    while (body_reader_waiting(routes->body_reader) + body_reader_waiting(routes->drafts->thread) +
+               body_reader_waiting(routes->imports->thread) >
+           0) {
+        assert_int_equal(sem_post(&go), 0);
+        stage_turn(stage);
+    }
+    return close_stage(state);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, open_harbour, release_and_close)
 
 int main(void)
 {
