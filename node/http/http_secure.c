@@ -15,6 +15,7 @@
 
 /* OpenSSL handles key updates and attempts to renegotiate inside SSL_read, for as long as they keep
  * coming and whoever's turn it is. So too many of them end the input. `argument` is their count. */
+/* NOLINTNEXTLINE(readability-function-size): the parameters are OpenSSL's */
 static void on_record(int written, int version, int kind, const void *data, size_t bytes, SSL *ssl,
                       void *argument)
 {
