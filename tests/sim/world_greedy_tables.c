@@ -255,13 +255,14 @@ static void hoard_emoji(struct noisy *noisy, const struct hoard *hoard)
         world_fail(noisy->world, "G14: an honest reaction is not counted by its emoji");
 }
 
+/* A hunt is charged for both the number and the texts, and the table for the larger of them. */
 static void hoard_corrections(struct noisy *noisy, const struct hoard *hoard)
 {
     const struct played_hunt *hunt = noisy->hoarder;
     const uint32_t left = left_of(noisy, RESOURCE_CORRECTIONS);
     (void)greedy_begin(noisy, "a range's corrections", NULL);
     exhaust_corrections(noisy, hunt, &hoard->players[0], (uint32_t)rng_between(noisy->rng, 2, 4),
-                        2 * left);
+                        4 * left);
     const uint32_t held = held_by(noisy, hunt, RESOURCE_CORRECTIONS);
     const uint32_t spare = left_of(noisy, RESOURCE_CORRECTIONS);
     honest_round(noisy);

@@ -38,7 +38,11 @@ void noisy_draw(struct world *world)
     world->climate.tail_bytes_max = TAIL_BYTES_MAX;
     if (world->climate.ranges > 4)
         world->climate.ranges = 4;
-    world->climate.players_max = 250 * world->climate.ranges;
+    /* A range is soon full, but a ninth of what the other hunts leave is enough for the honest one.
+     */
+    if (world->climate.hunts > 3)
+        world->climate.hunts = 3;
+    world->climate.players_max = 280 * world->climate.ranges;
 }
 
 /* --- Replies ---------------------------------------------------------------------------------- */

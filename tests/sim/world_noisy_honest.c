@@ -26,22 +26,24 @@ struct definition *honest_definition(struct noisy *noisy)
     return definition;
 }
 
+/* The player who was banned is the next to be erased. */
 static void join_players(struct noisy *noisy, struct node *node, uint32_t range)
 {
     struct honest_players *players = &noisy->honest_players[range];
-    struct player_id *const ids[] = {&players->active, &players->banned, &players->erased};
-    for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
-        *ids[i] = call_new_player(noisy->world, range);
-        noisy_join(noisy, HONEST_JOIN, node, noisy->honest, ids[i]);
-    }
+    players->erased = players->banned;
+    players->active = call_new_player(noisy->world, range);
+    players->banned = call_new_player(noisy->world, range);
+    noisy_join(noisy, HONEST_JOIN, node, noisy->honest, &players->active);
+    noisy_join(noisy, HONEST_JOIN, node, noisy->honest, &players->banned);
 }
 
 void honest_begin(struct noisy *noisy)
 {
+    const uint32_t ranges = noisy->world->settings.ranges;
     for (uint32_t i = 0; i < GREEDY; i++)
         noisy->tallies[i].name = names[i];
-    for (uint32_t range = 0; range < noisy->world->settings.ranges; range++)
-        join_players(noisy, noisy_any_node(noisy), range);
+    for (uint32_t i = 0; i < 2 * ranges; i++)
+        join_players(noisy, noisy_any_node(noisy), i % ranges);
     noisy_await(noisy);
 }
 
