@@ -213,15 +213,13 @@ export function Teams(day) {
     <h2 id="teams">${t.teamCards} ${teams.length > 0 && html`<span class="quiet">${number(teams.length)}</span>`}</h2>
     <p>${roster?.complete === false ? t.tooManyTeams(TEAMS_MAX) : t.teamsHelp}</p>
     <${TeamStatus} hunt=${hunt.hunt} ...${state} />
-    ${namesakes
-      .slice(0, SHOWN)
-      .map(
-        ({ player, name = "" }) =>
-          html`<div class="advice obstacle" key=${player}>
-            <p>${t.namesake(name)}</p>
-            <a href=${`#/hunt/${hunt.hunt}/${player}`}>${t.showNamesake}</a>
-          </div>`,
-      )}
+    ${namesakes.slice(0, SHOWN).map(
+      ({ player, name = "" }) =>
+        html`<div class="advice obstacle" key=${player}>
+          <p>${t.namesake(name)}</p>
+          <a href=${`#/hunt/${hunt.hunt}/${player}`}>${t.showNamesake}</a>
+        </div>`,
+    )}
     ${rotates && file.route.starts && teams.length > STARTS_MAX && html`<p class="advice">${t.startsFull(STARTS_MAX)}</p>`}
     <p class="buttons">
       ${

@@ -131,6 +131,43 @@ export const tests = {
     await page.getByText("Anna is banned").waitFor();
   },
 
+  async "a quota that the cluster may not hold gets a warning with the link"(stage) {
+    await stage.cluster.play(huntOf("stadium", { title: "Stadium", join: { code: "TENT", max: 30 } }));
+    const admin = await visitAdmin(stage, "/");
+    const card = admin.getByRole("listitem").filter({ hasText: "Stadium" });
+    await card.getByRole("button", { name: "Organiser link…" }).click();
+    await admin.getByLabel("Maximum number of players").fill("1000000");
+    await press(admin, "Create link");
+    await admin.getByText(/may need room for 16,0\d\d,\d{3} players/).waitFor();
+    await admin.setViewportSize({ width: 360, height: 740 });
+    await stage.accessible(admin);
+    await stage.picture(admin, "organiser-overbooked");
+    await stage.cluster.nodes[0].ask("DELETE", "/v1/hunts/stadium/organiser");
+  },
+
+  async "a throttled change is repeated after a short wait, and explained at a long one"(stage) {
+    await stage.cluster.play(huntOf("hasty", { join: { code: "TENT", max: 30 } }));
+    const context = await stage.profile();
+    const page = await visitOrganiser(stage, await inviteOrganiser(stage, "hasty"), { context });
+    const throttle = (seconds) => (route) =>
+      route.fulfill({
+        status: 429,
+        contentType: "application/problem+json",
+        headers: { "Retry-After": String(seconds) },
+        json: { code: "too_many_changes", why: "changes", detail: "not shown" },
+      });
+    await page.getByRole("button", { name: "Message" }).click();
+    await page.getByLabel("Shown on all phones and screens").fill("Storm");
+    await context.route(/\/message$/, throttle(150), { times: 1 });
+    await press(page, "Send");
+    await page.getByText("You have made too many changes in a short time. Try again in 3 minutes.").waitFor();
+    await stage.picture(page, "organiser-throttled");
+    await context.route(/\/message$/, throttle(1), { times: 1 });
+    await press(page, "Send");
+    await page.getByRole("dialog").waitFor({ state: "detached" });
+    await page.getByText("Storm", { exact: true }).waitFor();
+  },
+
   async "signing out removes the link from every tab of the browser"(stage) {
     await stage.cluster.play(huntOf("shared-laptop", { join: { code: "TENT", max: 30 } }));
     const context = await stage.screen();

@@ -18,7 +18,7 @@ export default {
   revoke: "Revoke link",
   revoked: "Organiser link revoked.",
   overbooked: (/** @type {string} */ needed) =>
-    `Together, the organisers' quotas can need room for ${needed} players, which is more than this cluster has. The link works, but hunts may fill up. Lower a quota, or raise the limit:`,
+    `Together, the organisers' quotas may need room for ${needed} players, which is more than this cluster has. The link works, but hunts may fill up. Lower a quota, or raise the limit:`,
   throttled: {
     changes: "You have made too many changes in a short time.",
     bytes: "You have published and uploaded too much in a short time. You can still pause the hunt and send messages.",
