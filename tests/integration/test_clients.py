@@ -163,11 +163,18 @@ def put_team_hunts(node):
              for at in range(5)]
     gate = {"id": "gate", "at": {"x": 0, "y": 0}, "radius": 5, "answers": ["42"], "points": 1}
     own_clock = {"timing": "player", "claim_ttl_ms": 3600000}
-    closed = {"closes_at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 60)), "late_ms": 3600000}
-    for name, keys in (("server", {}), ("player", own_clock), ("late", {**own_clock, **closed})):
+    for name, keys in (("server", {}), ("player", own_clock), ("late", own_clock)):
         hunt = {"hunt": name, "plane": "flat", "join": {"code": "HAFEN", "closed": True},
                 "rate": {"claims": 2, "per_ms": 100}, "treasures": [gate, *chain], **keys}
         put_hunt(node, name, json.dumps(hunt).encode())
+    # Only a team that joined in time makes late claims. The clients know these keys.
+    headers = [("Content-Type", "application/json"), ("Authorization", "Bearer " + ADMIN)]
+    for key in ("the-late-team-of-python", "the-late-team-of-typescript"):
+        assert send(node, "POST", "/v1/hunts/late/join", headers, json.dumps({"key": key}).encode()).status == 200
+    closes_s = int(time.time()) + 2
+    closed = {"closes_at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(closes_s)), "late_ms": 3600000}
+    put_hunt(node, "late", json.dumps({**hunt, **closed}).encode())
+    wait_until("the end of the hunt", lambda: time.time() > closes_s)
 
 
 def play_team(node, command):

@@ -51,7 +51,7 @@ def play(admin: Cairn, nodes: List[str], hunt: str) -> List[Any]:
 
 
 def play_late(admin: Cairn, nodes: List[str]) -> List[Any]:
-    team = admin.create_team("late", secrets.token_urlsafe(16), "Owls")
+    team = admin.create_team("late", "the-late-team-of-python", "Owls")
     device = Device(Cairn(nodes, token=team["token"]), "late", team["player"])
     add_chain(device, 4, admin.info("late")["closes_at_ms"] - 60)
     return [drain(device)]

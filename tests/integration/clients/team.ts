@@ -47,7 +47,7 @@ async function play(admin: Cairn, nodes: string[], hunt: string): Promise<unknow
 }
 
 async function playLate(admin: Cairn, nodes: string[]): Promise<unknown[]> {
-  const { player, token } = await admin.createTeam("late", newKey(), "Owls");
+  const { player, token } = await admin.createTeam("late", "the-late-team-of-typescript", "Owls");
   const device = new Device(new Cairn(nodes, 30_000, token), "late", player);
   await addChain(device, 4, Number((await admin.info("late")).closes_at_ms) - 60);
   return [await drain(device)];
