@@ -162,6 +162,22 @@ static void remember(struct world_player_commands *commands)
     commands->done[commands->done_count++] = commands->command;
 }
 
+/* In a hunt with an organiser, that would create a player beyond the quota. */
+static bool names_erased_player(const struct world *world)
+{
+    const struct world_player_commands *commands = &world->player_commands;
+    const struct player_command *command = &commands->command;
+    if (command->kind != RECORD_NAME || world->runs.hunt == NULL ||
+        world->runs.hunt->number != command->hunt)
+        return false;
+    for (uint32_t i = 0; i < commands->done_count; i++) {
+        if (commands->done[i].kind == RECORD_ERASE &&
+            player_id_equal(&commands->done[i].player, &command->player))
+            return true;
+    }
+    return false;
+}
+
 bool organiser_answered(struct world *world, const struct node *node, uint64_t token,
                         const struct query_reply *reply)
 {
@@ -174,6 +190,7 @@ bool organiser_answered(struct world *world, const struct node *node, uint64_t t
     const bool own_name = commands->command.generation != 0;
     const bool refused = reply->status == STATUS_UNSUPPORTED ||
                          hunts_ending(world, commands->command.hunt) ||
+                         (done == STATUS_INVALID && names_erased_player(world)) ||
                          (own_name && (done == STATUS_FORBIDDEN || done == STATUS_LOCKED)) ||
                          ((commands->command.kind != RECORD_NAME || own_name) &&
                           (done == STATUS_CONFLICT || done == STATUS_NOT_FOUND));
