@@ -42,6 +42,8 @@ function Times({ hunt }) {
 export function Hunts({ doer }) {
   const { value: hunts, trouble, again } = usePolled(readHunts, 4000, []);
   const usage = useUsage();
+  // During an upgrade, an older node may answer, which does not have the route.
+  const usageTrouble = usage.trouble?.code === "unknown_path" ? undefined : usage.trouble;
   const [asked, ask] = useState(/** @type {Hunt | "new" | undefined} */ (undefined));
   const [original, duplicate] = useState(/** @type {Hunt | undefined} */ (undefined));
   const close = () => {
@@ -55,7 +57,7 @@ export function Hunts({ doer }) {
       <button onClick=${() => ask("new")}>${organiserWords.invite}…</button>
       <a class="button main" href="#/new">${hasDraft("") ? w.continueNewHunt : w.newHunt}</a>
     </div>
-    <${Trouble} trouble=${trouble ?? usage.trouble} />
+    <${Trouble} trouble=${trouble ?? usageTrouble} />
     <${UsageNotice} usage=${usage.value} />
     ${hunts && hunts.length === 0 && html`<p>${w.noHunts}</p>`}
     <ul class="cards" role="list">

@@ -79,6 +79,16 @@ export const tests = {
     await stage.picture(player, "usage-roles", { fullPage: true });
   },
 
+  async "a template keeps the listing that the administrator chose"(stage) {
+    const page = await visitAdmin(stage, "/");
+    await page.getByRole("heading", { name: "Hunts" }).waitFor();
+    const listed = await page.evaluate(async () => {
+      const { newHunt } = await import("/pages/admin-templates.js");
+      return [undefined, { listed: false }, {}].map((base) => newHunt("Rally", {}, base).listed ?? true);
+    });
+    assert.deepEqual(listed, [false, false, true]);
+  },
+
   async "the cards say when ranges are left out"(stage) {
     await stage.cluster.play(huntOf("partial"));
     const admin = await visitAdmin(stage, "/cluster");

@@ -80,7 +80,7 @@ def on_terminal(node, *words, token=ADMIN):
 def play(node):
     """Returns what the hunt then uses."""
     publish(node, "park")
-    call(node, "PUT", "/v1/hunts/park/organiser", {"players_max": QUOTA})
+    token = call(node, "PUT", "/v1/hunts/park/organiser", {"players_max": QUOTA})["token"]
     call(node, "PUT", "/v1/hunts/park/files/" + hashlib.sha256(PNG).hexdigest(), PNG)
     players = [call(node, "POST", "/v1/hunts/park/join", {"key": str(uuid.UUID(int=number))})["player"]
                for number in range(PLAYERS)]
@@ -90,8 +90,13 @@ def play(node):
         node, "POST", "/hunt", {"hunt": "park", "claims": claims})["results"]))
     for player in players[:3]:
         call(node, "PUT", f"/v1/hunts/park/players/{player}/ban", b"")
+    throttled = number = 0
+    while throttled < 2:
+        number += 1
+        assert number < 2000, "the organiser is never throttled"
+        throttled += ask(node, token, "PUT", "/v1/hunts/park/message", {"text": str(number)}).status == 429
     return {"hunt": "park", "players_max": QUOTA, "players": PLAYERS, "finds": PLAYERS - 5, "corrections": 3,
-            "pictures": 1, "picture_bytes": len(PNG), "throttled_changes": 0}
+            "pictures": 1, "picture_bytes": len(PNG), "throttled_changes": 2}
 
 
 def every_node_reports_the_whole_cluster(nodes, used):
@@ -104,7 +109,7 @@ def every_node_reports_the_whole_cluster(nodes, used):
 
 def cairnctl_adds_the_usage_only_on_a_terminal(node):
     table = wait_until("a whole table", lambda: "-" not in (done := ctl(node, "hunts", "usage")).stdout and done)
-    assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 1 1000 0".split()], table
+    assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 1 1000 2".split()], table
     assert table.stderr == ""
     plain = ctl(node, "hunts", "list").stdout
     assert [line.split()[0] for line in plain.splitlines()] == ["HUNT", "park"], plain
