@@ -26,21 +26,20 @@ static char folder[FOLDER_BYTES];
 static char *body; /* CTL_BYTES_MAX + 1 zeros */
 static size_t body_bytes;
 
-static void share(void *context)
+static void uncounted(void *context)
 {
     (void)context;
 }
 
-static void release(const void *data, size_t bytes, void *context)
+static size_t never_orphaned(void *context)
 {
-    (void)data;
-    (void)bytes;
     (void)context;
+    return 0;
 }
 
 static void serve(struct http_request *request, void *context)
 {
-    static const struct http_shared shared = {share, release, NULL};
+    static const struct http_shared shared = {uncounted, uncounted, never_orphaned, NULL};
     (void)context;
     const bool key = strstr(http_request_path(request), "/key") != NULL;
     http_reply(request, &(struct http_answer){.status = 200,
