@@ -108,7 +108,8 @@ const struct ctl_command_info ctl_commands[] = {
     {"level release", "", ctl_release_level, 0, 0, .summary = "Let the level rise again"},
 
     {"hunts list", "", ctl_hunts, 0, 0, "List the hunts",
-     .details = "On a terminal, the administrator also gets the table of hunts usage.",
+     .details = "The administrator also gets the table of hunts usage. Unless standard output is a "
+                "terminal, it goes to standard error.",
      .alias = "hunts", .heading = "Hunt"},
     {"hunts usage", "", ctl_hunts_usage, 0, 0, "Show what each hunt uses",
      .details =

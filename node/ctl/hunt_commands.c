@@ -56,8 +56,10 @@ int ctl_hunts(struct ctl *ctl, const struct ctl_arguments *arguments)
     (void)arguments;
     struct ctl_answer answer = ctl_get(ctl, "/v1/hunts");
     const int code = ctl_finish(ctl, &answer, show_hunts);
-    /* A script would take a second table for more hunts. */
-    if (code == 0 && !ctl->json && isatty(STDOUT_FILENO) == 1)
+    if (code != 0 || ctl->json || fflush(stdout) != 0)
+        return code;
+    /* A script would take a second table for more hunts, so it then goes to standard error. */
+    if (isatty(STDOUT_FILENO) == 1 || dup2(STDERR_FILENO, STDOUT_FILENO) >= 0)
         ctl_append_usage(ctl);
     return code;
 }

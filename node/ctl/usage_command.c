@@ -1,4 +1,4 @@
-/* The `hunts usage` command, whose table also follows `hunts list` on a terminal. */
+/* The `hunts usage` command, whose table also follows `hunts list`. */
 #include <stdio.h>
 
 #include "node/ctl/commands.h"

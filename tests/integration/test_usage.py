@@ -107,12 +107,13 @@ def every_node_reports_the_whole_cluster(nodes, used):
         wait_until("the usage", lambda: call(node, "GET", "/v1/usage") == {"hunts": [used], "missing_ranges": []})
 
 
-def cairnctl_adds_the_usage_only_on_a_terminal(node):
+def the_list_of_hunts_adds_the_usage_where_no_script_reads_it(node):
     table = wait_until("a whole table", lambda: "-" not in (done := ctl(node, "hunts", "usage")).stdout and done)
     assert [line.split() for line in table.stdout.splitlines()] == [HEADS, "park 24 30 19 3 1 1000 2".split()], table
     assert table.stderr == ""
     plain = ctl(node, "hunts", "list").stdout
     assert [line.split()[0] for line in plain.splitlines()] == ["HUNT", "park"], plain
+    wait_until("the usage", lambda: ctl(node, "hunts", "list").stderr == "\n" + table.stdout)
     wait_until("both tables", lambda: on_terminal(node, "hunts", "list") == plain + "\n" + table.stdout)
     assert on_terminal(node, "hunts", "list", token=BACKEND) == plain
 
@@ -150,7 +151,7 @@ def main():
     tokens = {"token": ADMIN, "backend": BACKEND}
     with Node(replicas=1, **tokens) as first, Node(name="n2", join=first.peer, **tokens) as second:
         every_node_reports_the_whole_cluster([first, second], play(first))
-        cairnctl_adds_the_usage_only_on_a_terminal(second)
+        the_list_of_hunts_adds_the_usage_where_no_script_reads_it(second)
         hidden_hunts_need_a_token_and_deleted_ones_go(first)
         lost_ranges_are_named(second, first)
     below_level_12_only_the_system_groups_figures_are_known()
