@@ -78,7 +78,7 @@ class Scenarios(unittest.TestCase):
         made.set("seconds", "300")
         kinds = {step.kind for seed in range(10) for part in (made.prelude, made) for step in part.plan(seed, MIX)}
         self.assertEqual(set(KINDS) - kinds, {
-            "region-down", "cut-off-node", "cut-off-range", "lost-both", "lost-range", "lost-system"})
+            "region-down", "cut-off-node", "cut-off-range", "lost-both", "lost-range", "lost-system", "noisy-neighbour"})
 
     def test_all_scenarios_can_be_read_and_do_something(self) -> None:
         for path in SCENARIOS.iterdir():

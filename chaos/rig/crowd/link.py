@@ -41,6 +41,7 @@ class Response:
     body: bytes = b""
     closes: bool = True
     failure: str = ""
+    etag: str = ""
 
     @property
     def value(self) -> Any:
@@ -157,7 +158,7 @@ class Link:
         while len(self.input) < length:
             await self.receive()
         body, self.input = self.input[:length], self.input[length:]
-        return Response(int(first.split()[1]), body, fields.get("connection") == "close")
+        return Response(int(first.split()[1]), body, fields.get("connection") == "close", etag=fields.get("etag", ""))
 
     async def exchange(self, data: bytes) -> Response:
         """A node may respond before it has read the whole request, so a failed send is not final."""

@@ -8,6 +8,7 @@ from faults.fault import Fault
 from faults.greedy import Greedy
 from faults.links import (Deaf, Delay, HalfOpen, HalfPartition, Jitter, Loss, Mute, Partition,
                           Refuse, Reorder, Reset, SlowLink, Unreachable)
+from faults.neighbour import NoisyNeighbour
 from faults.points import CrashPoint
 from faults.processes import Crash, Kill, Pause, Stop
 from faults.programs import Downgrade, RaiseLevel, Upgrade
@@ -74,6 +75,7 @@ KINDS: dict[str, type[Fault]] = {
     "garbage": Garbage,
     "greedy": Greedy,
     "memory": Memory,
+    "noisy-neighbour": NoisyNeighbour,
     "peer-garbage": PeerGarbage,
     "slow-clients": SlowClients,
     "starved": Starved,

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from judge import answers, availability, erasures, fairness, frozen, hand as by_hand, rallies, views, zones
+from judge import answers, availability, containment, erasures, fairness, frozen, hand as by_hand, rallies, views, zones
 from judge.evidence import Action, Evidence, Json, gather
 from judge.findings import BROKEN, PROMISES, Findings
 from judge.replay import Replay
@@ -119,6 +119,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     timed = overdue if late_worst_ms(evidence) >= LATE_MS else findings
     zones.check(evidence.run, evidence.shown("cluster"), timed)
     outages = availability.check(evidence, ranges, findings, timed)
+    unexercised = containment.check(evidence, findings, timed)
     hand.versions.check_deadlines(actions.values(), timed)
     moved_ms = abs(evidence.run["clock_moved_ms"])
     answers.check(actions, moved_ms < MOVED_MS, findings)
@@ -130,7 +131,7 @@ def judge(evidence: Evidence) -> dict[str, Any]:
     for page in evidence.shown("awards") if replay.all_known else []:
         if page["asked_us"] > hand.ended_us:
             replay.marks(page["body"])
-    little = proves_little(evidence, replay) + [one["sentence"] for one in overdue.examples]
+    little = proves_little(evidence, replay) + [one["sentence"] for one in overdue.examples] + unexercised
     little += [sentence for outage in outages for sentence in outage["unexercised"]]
     late_ms = late_worst_ms(evidence)
     if little and late_ms >= LATE_MS:

@@ -1,0 +1,95 @@
+"""Isolation between hunts: a noisy neighbour reaches every bound, and no other hunt notices.
+
+A `noisy-neighbour` fault records the results of its loads as `counts`, the `requests` of an honest hunt, the time from
+which all bounds had been reached, and each node's peak memory. No other fault excuses an error."""
+
+import statistics
+from collections import Counter, defaultdict
+from collections.abc import Mapping
+
+from judge.evidence import Evidence, Json
+from judge.findings import Findings
+
+# The results that show that a load has met its bound. No bound rejects the last three.
+REACHED = (
+    "publishing 429 too_many_changes bytes", "messages 429 too_many_changes changes", "messages 503 overloaded",
+    "uploads 503 overloaded", "runs 409 conflict", "pictures 422 full", "pictures 429 too_many_changes bytes",
+    "pictures evicted", "previews 503 overloaded", "imports 503 overloaded", "corrections 409 full",
+    "names 429 too_many_changes players", "joins 422 full", "finds full", "reactions 503 unavailable",
+    "erasures repeated", "commands 200", "pipelining 200")
+
+# The most of a result that the bounds in docs/organisers.md allow these loads.
+ALLOWED = {"joins 200": 49, "finds found": 1024 + 1024, "corrections 200": 128 + 32, "erasures logged": 1}
+
+# The honest operations, with the only result that each may have.
+HONEST = {
+    **dict.fromkeys(("health check", "import", "preview", "upload", "publish", "download", "delete a picture", "join",
+                     "awards", "adjust", "ban", "erase"), "200"),
+    "claim": "found", "react": "reacted", "batch": "nothing"}
+ROUNDS = 6  # of each, once all bounds have been reached
+
+# The CPU time that a node typically spends while one of these waits. Unlike latency, it does not grow when the node
+# has to share its CPU.
+PROMPT = ("health check", "claim", "batch", "preview")
+WAIT_CPU_MS = 100
+
+# From docs/sizing.md and docs/deploy.md: the node itself, pictures, and unfinished requests and unread responses. The
+# players and finds of a run, and each range's ledgers, are small beside them.
+NODE_MIB = 64 + 64 + 66
+RANGE_MIB = 4
+
+
+def unreached(counts: Mapping[str, int]) -> list[str]:
+    return [result for result in REACHED if not counts.get(result)]
+
+
+def check_requests(record: Json, findings: Findings, timed: Findings) -> None:
+    waits = defaultdict(list)
+    for one in record["requests"]:
+        if one["result"] != HONEST[one["what"]]:
+            findings.add("isolated", f"beside a noisy neighbour, {one['node']} failed a request of another hunt "
+                         f"({one['what']}): {one['result']}", answer=one)
+        if one["what"] in PROMPT:
+            waits[one["node"], one["what"]].append(one["cpu_ms"])
+    for (node, what), cpu_ms in waits.items():
+        if (median := statistics.median(cpu_ms)) > WAIT_CPU_MS:
+            timed.add("isolated", f"beside a noisy neighbour, a request of another hunt ({what}) typically waited for "
+                      f"{median:.0f} ms of {node}'s CPU time")
+
+
+def check_amounts(run: Json, record: Json, findings: Findings) -> None:
+    for result, most in ALLOWED.items():
+        if (count := record["counts"].get(result, 0)) > most:
+            findings.add("isolated", f"a noisy neighbour got `{result}` {count} times, where its bound is {most}")
+    allowed_mib = NODE_MIB + RANGE_MIB * run["ranges"]
+    for node, peak in record["peak_bytes"].items():
+        if peak > allowed_mib << 20:
+            findings.add("memory", f"{node} took {peak >> 20} MiB beside a noisy neighbour, where {allowed_mib} MiB "
+                         "are documented")
+
+
+def check_players(history: list[Json], fault: Json, findings: Findings) -> None:
+    """The simulated players of the main hunt retry, which must not be necessary."""
+    for line in history:
+        if line.get("failed_at") and fault["begun_us"] <= int(line["invoked_us"]) <= fault["ended_us"]:
+            findings.add("isolated", "beside a noisy neighbour, an action in another hunt failed", answer=line)
+
+
+def missing(record: Json) -> list[str]:
+    if results := unreached(record["counts"]):
+        return [f"the noisy neighbour never got: {', '.join(results)}"]
+    done = Counter(one["what"] for one in record["requests"] if 0 < record["pressed_us"] <= one["at_us"])
+    rare = [what for what in HONEST if done[what] < ROUNDS]
+    return [f"too few honest requests were sent at the neighbour's bounds: {', '.join(rare)}"] if rare else []
+
+
+def check(evidence: Evidence, findings: Findings, timed: Findings) -> list[str]:
+    """timed: for what an overloaded machine explains. Returns the reasons why the run is inconclusive."""
+    reasons = []
+    for fault in evidence.run["faults"]:
+        if record := fault.get("neighbour"):
+            check_requests(record, findings, timed)
+            check_amounts(evidence.run, record, findings)
+            check_players(evidence.history, fault, findings)
+            reasons += missing(record)
+    return reasons
