@@ -4,6 +4,7 @@
 #include "cluster/hunt/route_starts.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/requests/leaders.h"
 #include "cluster/step/state.h"
 
 void erased_starts_received(struct cluster *cluster, const struct erased_start_message *message)
@@ -40,11 +41,8 @@ static bool report_route(struct cluster *cluster, uint16_t hunt, const struct hu
         const struct message message = {
             .kind = MESSAGE_ERASED_START,
             .erased_start = {hunt, route_starts_hashed_id(&route->starts[i].player)}};
-        const uint64_t leader = cluster_system_leader(cluster);
-        if (leader == cluster->config.node)
+        if (!leaders_send_to_system(cluster, &message))
             erased_starts_received(cluster, &message.erased_start);
-        else if (leader != 0)
-            cluster_send(cluster, leader, &message);
     }
     return found;
 }

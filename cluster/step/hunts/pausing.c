@@ -6,6 +6,7 @@
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/requests/leaders.h"
 #include "cluster/step/state.h"
 
 #define REPORT_MS 50
@@ -50,11 +51,9 @@ static void report(struct cluster *cluster, const struct range_replica *local,
 {
     const struct paused_message paused = {
         .range = local->replica.number, .hunt = hunt->number, .number = hunt->pause.number};
-    const uint64_t leader = cluster_system_leader(cluster);
-    if (leader == cluster->config.node)
+    if (!leaders_send_to_system(cluster,
+                                &(struct message){.kind = MESSAGE_PAUSED, .paused = paused}))
         pausing_received(cluster, &paused);
-    else if (leader != 0)
-        cluster_send(cluster, leader, &(struct message){.kind = MESSAGE_PAUSED, .paused = paused});
 }
 
 void pausing_tick_range(struct cluster *cluster, struct range_replica *local)

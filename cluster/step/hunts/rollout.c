@@ -6,6 +6,7 @@
 #include "cluster/step/hunts/pausing.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/requests/leaders.h"
 #include "cluster/step/state.h"
 
 /* Round trips until a range has acknowledged: for its node to hear of the version, and to commit.
@@ -493,21 +494,8 @@ void rollout_received(struct cluster *cluster, const struct learned_message *mes
 void rollout_report(struct cluster *cluster, const struct learned_message *report)
 {
     const struct message message = {.kind = MESSAGE_LEARNED, .learned = *report};
-    if (cluster->system_replica != NULL && group_leader_node(cluster->system_replica->group) != 0) {
-        const uint64_t leader = group_leader_node(cluster->system_replica->group);
-        if (leader == cluster->config.node)
-            rollout_received(cluster, report);
-        else
-            cluster_send(cluster, leader, &message);
-        return;
-    }
-    const struct placed *placed =
-        &system_state_placement(cluster->system)->groups[cluster_settings(cluster)->ranges];
-    for (uint32_t i = 0; i < placed->count; i++) {
-        const uint64_t node = placed->list[i].node;
-        if (node != cluster->config.node && !membership_gone(cluster, node))
-            cluster_send(cluster, node, &message);
-    }
+    if (!leaders_send_to_system(cluster, &message))
+        rollout_received(cluster, report);
 }
 
 void rollout_free(struct cluster *cluster)

@@ -112,8 +112,7 @@ void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
                      const struct system_change *change);
 void rollout_tick(struct cluster *cluster);
 
-/* Sends a range's report to the system group's leader, or to all its replicas if this node does not
- * know which one leads. */
+/* Sends a range's report to the system group's leader. */
 void rollout_report(struct cluster *cluster, const struct learned_message *report);
 void rollout_received(struct cluster *cluster, const struct learned_message *message);
 

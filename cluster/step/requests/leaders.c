@@ -107,6 +107,26 @@ uint64_t cluster_range_term(const struct cluster *cluster, uint32_t range)
     return term;
 }
 
+bool leaders_send_to_system(struct cluster *cluster, const struct message *message)
+{
+    const struct group *group = replicas_group(cluster, GROUP_SYSTEM);
+    const uint64_t leader = group != NULL ? unless_gone(cluster, group_leader_node(group)) : 0;
+    if (leader == cluster->config.node)
+        return false;
+    if (leader != 0) {
+        cluster_send(cluster, leader, message);
+        return true;
+    }
+    const struct placed *placed =
+        &system_state_placement(cluster->system)->groups[cluster_settings(cluster)->ranges];
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const uint64_t node = placed->list[i].node;
+        if (node != cluster->config.node && !membership_gone(cluster, node))
+            cluster_send(cluster, node, message);
+    }
+    return true;
+}
+
 uint64_t cluster_system_leader(const struct cluster *cluster)
 {
     const struct group *group = replicas_group(cluster, GROUP_SYSTEM);
