@@ -2,7 +2,7 @@
  *
  * Each range's leader admits its own players, without coordinating on every join. Half of the limit
  * is granted when the hunt starts, and the rest is the pool. A range that exhausts its quota gets a
- * share of the pool (step/requests/join_quota.c), finally one place at a time.
+ * share of the pool (step/requests/join_quota.c), finally just the places that it needs.
  *
  * Places come back to the pool in two ways. With `join.reuse`, a range reports those that bans and
  * erasures have released. From LEVEL_RETURNED_PLACES on, it returns its unused ones once the pool

@@ -40,6 +40,17 @@ static void begin_at(uint32_t level, uint32_t ranges, uint32_t max)
     set_max(max);
 }
 
+/* Each group is on three of the nodes. */
+static void begin_spread(uint32_t nodes, uint32_t ranges, uint32_t max)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(rig, nodes, 3, ranges, EPOCH_MS);
+    rig_settle(rig);
+    play_grow(&play, nodes);
+    roster_await_stable(&play);
+    set_max(max);
+}
+
 static int tear_down(void **state)
 {
     (void)state;
@@ -160,6 +171,24 @@ static void a_rush_takes_every_place_and_no_more(void **state)
     assert_int_equal(turned_away, JOINS - MAX);
 }
 
+/* Such a leader hears of each grant only when it next polls the system state. */
+static void a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group(void **state)
+{
+    (void)state;
+    enum { RANGES = 8, MAX = 50, JOINS = 60 };
+    begin_spread(6, RANGES, MAX);
+    uint32_t range = 0;
+    while (roster_holds(&play, rig_leader(rig, range), GROUP_SYSTEM))
+        assert_true(++range < RANGES);
+    admitted = turned_away = 0;
+    rig->answered = count_answer;
+    for (uint32_t i = 0; i < JOINS; i++)
+        send_join(i % 6, PLAY_HUNT, range);
+    rig_run(rig, HELD_MS / 2);
+    assert_int_equal(admitted, MAX);
+    assert_int_equal(turned_away, JOINS - MAX);
+}
+
 static void a_full_hunt_logs_nothing_for_those_that_it_turns_away(void **state)
 {
     (void)state;
@@ -202,6 +231,7 @@ static void a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage(v
     for (uint32_t i = 0; i < 14; i++)
         assert_int_equal(join_hunt(PLAY_HUNT, 0), STATUS_OK);
     assert_int_equal(join_hunt(PLAY_HUNT, 0), STATUS_NOT_LEADER);
+    rig_run(rig, HELD_MS); /* the leader's copy of that join expires too */
     rig->silent_group = RIG_NO_GROUP;
     rig_settle(rig);
     assert_int_equal(fill(0), 2);
@@ -211,12 +241,7 @@ static void only_the_places_of_a_lost_range_stay_unused(void **state)
 {
     (void)state;
     enum { NODES = 6, RANGES = 8, HELD = 3, MAX = 2 * RANGES * HELD };
-    memset(&play, 0, sizeof play);
-    rig_init_alone(rig, NODES, 3, RANGES, EPOCH_MS);
-    rig_settle(rig);
-    play_grow(&play, NODES);
-    roster_await_stable(&play);
-    set_max(MAX);
+    begin_spread(NODES, RANGES, MAX);
     /* Two nodes that hold a range, and are no quorum of the system group. */
     uint32_t lost = 0, healthy = 0, dead[2] = {0};
     for (uint32_t pair = 0; lost == 0 || lost == RANGES; pair++) {
@@ -314,6 +339,7 @@ int main(void)
         TEST(one_range_can_take_every_place),
         TEST(those_who_have_joined_count_whenever_the_limit_changes),
         TEST(a_rush_takes_every_place_and_no_more),
+        TEST(a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group),
         TEST(a_full_hunt_logs_nothing_for_those_that_it_turns_away),
         TEST(returned_places_survive_snapshots_and_a_restart),
         TEST(a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage),

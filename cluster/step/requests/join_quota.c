@@ -5,7 +5,9 @@
 #include "cluster/hunt_numbers.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/hunt_shares.h"
+#include "cluster/step/requests/leaders.h"
 #include "cluster/step/state.h"
+#include "cluster/step/nodes/join.h"
 #include "cluster/step/nodes/system.h"
 
 /* The retry interval of requests, returns and reports. */
@@ -45,12 +47,9 @@ static bool take_turn(const struct cluster *cluster, uint64_t *taken, const stru
 
 static void send_to_system(struct cluster *cluster, const struct quota_request_message *message)
 {
-    const uint64_t leader = cluster_system_leader(cluster);
-    if (leader == cluster->config.node)
+    if (!leaders_send_to_system(
+            cluster, &(struct message){.kind = MESSAGE_QUOTA_REQUEST, .quota_request = *message}))
         join_quota_requested(cluster, message);
-    else if (leader != 0)
-        cluster_send(cluster, leader,
-                     &(struct message){.kind = MESSAGE_QUOTA_REQUEST, .quota_request = *message});
 }
 
 /* --- Admitting -------------------------------------------------------------------------------- */
@@ -95,6 +94,24 @@ static bool awaits_release(const struct cluster *cluster, const struct hunt *hun
            cluster->player_commands.count <= RELEASE_WAITING_MAX;
 }
 
+/* The last places are granted one at a time, which is too slow for a rush. So the request counts
+ * the other waiting joins as used places, as far as the pool has them. That needs returns, since
+ * those joins may time out. */
+static void request_places(struct cluster *cluster, const struct hunt *hunt, uint32_t range,
+                           uint32_t used)
+{
+    const uint32_t waiting = cluster_level(cluster) >= LEVEL_RETURNED_PLACES
+                                 ? player_commands_joining(cluster, hunt->number, range)
+                                 : 0;
+    for (uint32_t i = 1; i < waiting && hunt_quota_due(cluster->system, hunt, range, used + 1) > 0;
+         i++)
+        used++;
+    send_to_system(cluster, &(struct quota_request_message){.range = range,
+                                                            .hunt = hunt->number,
+                                                            .kind = QUOTA_WANTED,
+                                                            .counts.used = used});
+}
+
 enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica *local,
                                   uint16_t number, uint64_t waited_ms)
 {
@@ -108,16 +125,17 @@ enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica 
         joins->requested &= ~bit_of(hunt);
         return JOIN_QUOTA_GRANTED;
     }
-    const struct quota_request_message request = {.range = local->replica.number,
-                                                  .hunt = number,
-                                                  .kind = QUOTA_WANTED,
-                                                  .counts.used = counts_of(local, hunt).used};
-    if (hunt_quota_due(cluster->system, hunt, request.range, request.counts.used) == 0)
-        return awaits_returns(cluster, hunt) || awaits_release(cluster, hunt, waited_ms)
-                   ? JOIN_QUOTA_PENDING
-                   : JOIN_QUOTA_EXHAUSTED;
-    if (take_turn(cluster, &joins->requested, hunt))
-        send_to_system(cluster, &request);
+    const uint32_t range = local->replica.number, used = counts_of(local, hunt).used;
+    const bool due = hunt_quota_due(cluster->system, hunt, range, used) > 0;
+    if (!due && !awaits_returns(cluster, hunt) && !awaits_release(cluster, hunt, waited_ms))
+        return JOIN_QUOTA_EXHAUSTED;
+    if (!take_turn(cluster, &joins->requested, hunt))
+        return JOIN_QUOTA_PENDING;
+    if (due)
+        request_places(cluster, hunt, range, used);
+    /* A node without a replica would otherwise hear of the places only at its next poll. */
+    if (cluster_system_current(cluster))
+        join_ask_soon(cluster);
     return JOIN_QUOTA_PENDING;
 }
 

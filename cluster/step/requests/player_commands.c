@@ -377,6 +377,16 @@ uint32_t player_commands_pending(const struct cluster *cluster, uint16_t hunt)
     return count;
 }
 
+uint32_t player_commands_joining(const struct cluster *cluster, uint16_t hunt, uint32_t range)
+{
+    uint32_t count = 0;
+    const struct waiting_player_command *waiting = cluster->player_commands.first;
+    for (; waiting != NULL; waiting = waiting->next)
+        count += waiting->command.hunt == hunt && waiting->range == range &&
+                 waiting->command.kind == RECORD_ENTER;
+    return count;
+}
+
 /* Returns NULL if too many are pending, or if out of memory. */
 static struct waiting_player_command *add(struct cluster *cluster,
                                           const struct player_command *command)

@@ -45,5 +45,7 @@ void player_commands_free(struct cluster *cluster);
 
 /* Returns the number of the hunt's commands on this node. */
 uint32_t player_commands_pending(const struct cluster *cluster, uint16_t hunt);
+/* Returns the number of its joins in one range. */
+uint32_t player_commands_joining(const struct cluster *cluster, uint16_t hunt, uint32_t range);
 
 #endif
