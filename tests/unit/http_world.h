@@ -269,6 +269,8 @@ static inline int tear_down(void **state)
     client_close(&world->client);
     http_stream_close(&world->stream);
     http_server_close(world->server);
+    /* libevent frees a TLS stream only once its deferred callbacks have run. */
+    (void)event_base_loop(world->base, EVLOOP_NONBLOCK);
     event_base_free(world->base);
     free(world->big);
     free(world);
