@@ -292,9 +292,11 @@ static void every_bad_request_is_refused_and_changes_nothing(void **state)
     state_compare(before, state_take(&test->good, &test->process, &all));
     print_message("%zu requests refused; memory grew by %lld KiB\n", ROUNDS * test->requests.count,
                   ((long long)grown - (long long)resident) / 1024);
-    /* Sanitizers quarantine freed memory. Each HTTP worker keeps its own scratch buffers. */
+    /* Sanitizers quarantine freed memory. Each HTTP worker keeps its own scratch buffers, and
+     * the thread that parses hunt files its own heap. */
     if (!SANITIZED)
-        assert_true(grown < resident + GROWTH_BYTES_MAX * (1 + process_http_threads()));
+        assert_true(grown <
+                    resident + BODY_BYTES_MAX + GROWTH_BYTES_MAX * (1 + process_http_threads()));
     process_signal(&test->process, SIGTERM);
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), 0);
 }
