@@ -246,8 +246,13 @@ static bool has_share(const struct file_uploads *uploads, const struct name *hun
 static void enqueue(const struct call *call, const struct name *hunt, const struct file_info *info)
 {
     struct file_uploads *uploads = call->routes->file_uploads;
-    if (uploads->waiting_count == FILE_UPLOADS_WAITING_MAX ||
-        (routes_has_organiser_token(call) && !has_share(uploads, hunt))) {
+    if (routes_has_organiser_token(call) && !has_share(uploads, hunt)) {
+        routes_refuse(call->request, 503, "overloaded", NULL,
+                      "too many uploads by organisers are queued; wait for your earlier ones, and "
+                      "retry");
+        return;
+    }
+    if (uploads->waiting_count == FILE_UPLOADS_WAITING_MAX) {
         routes_refuse(call->request, 503, "overloaded", NULL,
                       "too many uploads are queued; retry shortly");
         return;

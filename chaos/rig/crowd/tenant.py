@@ -36,7 +36,10 @@ def new_picture(size: int) -> tuple[str, bytes]:
 
 
 def label_of(response: Response) -> str:
-    """Like Response.label, but with the reason for a 429, such as "429 too_many_changes bytes"."""
+    """Like Response.label, but with the reason for a 429, such as "429 too_many_changes bytes". Several limits
+    answer an upload with 503, so that of the organiser's queue is marked too."""
+    if response.status == 503 and b"uploads by organisers" in response.body:
+        return f"{response.label} queue"
     why = response.value.get("why") if response.status == 429 else None
     return f"{response.label} {why}" if why else response.label
 

@@ -13,7 +13,7 @@ from judge.findings import Findings
 # The results that show that a load has met its bound. No bound rejects the last three.
 REACHED = (
     "publishing 429 too_many_changes bytes", "messages 429 too_many_changes changes", "messages 503 overloaded",
-    "uploads 503 overloaded", "runs 409 conflict", "pictures 422 full", "pictures 429 too_many_changes bytes",
+    "uploads 503 overloaded queue", "runs 409 conflict", "pictures 422 full", "pictures 429 too_many_changes bytes",
     "pictures evicted", "previews 503 overloaded", "imports 503 overloaded", "corrections 409 full",
     "names 429 too_many_changes players", "joins 422 full", "finds full", "reactions 503 unavailable",
     "erasures repeated", "commands 200", "pipelining 200")
