@@ -202,8 +202,8 @@ static struct ctl_answer join_with_new_key(struct team_job *job, const char *nam
     return consumed(answer);
 }
 
-/* `join.max` is divided among the ranges, and the key decides the range. So while places are left,
- * another key may reach one. `created` is the number of teams that this command has created. */
+/* Below level 12, places of `join.max` stay with their range, and the key decides the range. So
+ * while places are left, another key may reach one. `created` counts this command's new teams. */
 static struct ctl_answer create_team(struct team_job *job, const char *name, size_t created)
 {
     const size_t max = (size_t)print_integer(json_object_get(job->definition, "join"), "max");

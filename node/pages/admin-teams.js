@@ -100,8 +100,8 @@ const newKey = () =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 /**
- * `join.max` is divided among the ranges, and the key decides the range. So while places are left, another key may
- * reach one.
+ * Below level 12, places of `join.max` stay with their range, and the key decides the range. So while places are left,
+ * another key may reach one.
  *
  * @param {string} id
  * @param {string} name

@@ -18,7 +18,7 @@ import { readLocal, writeLocal } from "./play-store.js";
 
 /** Of a join that the cluster is too busy for. */
 const JOIN_ATTEMPTS = 4;
-/** The key picks a range, whose share of `join.max` can run out while other ranges have places. */
+/** The key picks a range. Below level 12, its share of `join.max` can run out while other ranges have places. */
 const JOIN_KEYS = 24;
 
 /** @param {Uint8Array} bytes */

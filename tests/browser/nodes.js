@@ -87,7 +87,12 @@ class Node {
           admin_token_file: join(folder, "token"),
         },
         peer: { listen: peer },
-        cluster: { ...(join_at ? { join: [join_at] } : { found: true }), ranges: this.ranges, epoch_ms: 1000 },
+        cluster: {
+          ...(join_at ? { join: [join_at] } : { found: true }),
+          ranges: this.ranges,
+          epoch_ms: 1000,
+          level: this.level,
+        },
       }),
     );
     this.process = spawn(this.program, ["--config", this.file], { stdio: ["ignore", "pipe", "pipe"] });
@@ -152,9 +157,9 @@ class Node {
 export class Cluster {
   /**
    * Three nodes: one may die, and the others go on. A test's own cluster takes the `certificate` that the browser
-   * trusts, and may have a path `prefix`. `program`: another cairnd than this build's.
+   * trusts, and may have a path `prefix`. `program`: another cairnd than this build's. `level`: one below the newest.
    */
-  static async start({ certificate, prefix = "", ranges = 2, program = programOf("cairnd") } = {}) {
+  static async start({ certificate, prefix = "", ranges = 2, program = programOf("cairnd"), level } = {}) {
     const cluster = new Cluster();
     cluster.folder = mkdtempSync(join(tmpdir(), "cairn-test-browser-"));
     cluster.certificate = certificate ?? makeCertificate(cluster.folder);
@@ -163,7 +168,7 @@ export class Cluster {
     cluster.nodes = [];
     for (const name of ["n1", "n2", "n3"])
       cluster.nodes.push(new Node(cluster.folder, name, await freePort(), cluster.certificate, prefix, ranges));
-    for (const node of cluster.nodes) node.program = program;
+    for (const node of cluster.nodes) Object.assign(node, { program, level });
     await cluster.startNodes();
     return cluster;
   }
