@@ -101,7 +101,7 @@ start_nodes() {
 
 # Runs one of the checks in tests/up/up.py.
 ask() { # what arguments...
-    python3 -B tests/up/up.py "$@" --target "$TARGETS"
+    tests/python tests/up/up.py "$@" --target "$TARGETS"
 }
 
 load_hunt() {

@@ -4,9 +4,6 @@
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/tests")
 
-# Debian's Python has the packages that ./dev installs; another one on the PATH may not.
-find_program(python python3 PATHS /usr/bin NO_DEFAULT_PATH NO_CACHE)
-find_program(python python3 NO_CACHE)
 find_program(nodejs node NO_CACHE)
 
 # --- The gate -----------------------------------------------------------------------------------
@@ -107,7 +104,8 @@ endfunction()
 
 # cairn_python_test(NAME KIND TIMEOUT_S SCRIPT arguments... [NEEDS targets...]): SCRIPT is relative to tests/.
 function(cairn_python_test name kind timeout_s script)
-    cairn_test(${name} ${kind} ${timeout_s} COMMAND "${python}" -B "${PROJECT_SOURCE_DIR}/tests/${script}" ${ARGN})
+    cairn_test(${name} ${kind} ${timeout_s}
+        COMMAND "${PROJECT_SOURCE_DIR}/tests/python" "${PROJECT_SOURCE_DIR}/tests/${script}" ${ARGN})
 endfunction()
 
 # cairn_fewer_rounds(NAME VARIABLE=ROUNDS): the gate runs fewer rounds of the current folder's test_NAME.c, and
