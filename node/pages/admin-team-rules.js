@@ -57,7 +57,7 @@ export function namesakesOf(players) {
 }
 
 /**
- * The player's entry in `route.starts`. It may be under a hashed id (docs/game.md).
+ * The player's entry in `route.starts`. It may be under a hashed id (docs/hunts.md).
  *
  * @param {Record<string, string> | undefined} starts
  * @param {string} player

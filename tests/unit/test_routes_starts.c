@@ -9,7 +9,7 @@
 #include "tests/unit/routes_talk.h"
 
 #define PATH   "/v1/hunts/harbour"
-#define HASHED "a11a5000-0000-3edb-9d74-c74fccb0d79a" /* of PLAYER, as in docs/game.md */
+#define HASHED "a11a5000-0000-3edb-9d74-c74fccb0d79a" /* of PLAYER, as in docs/hunts.md */
 #define LAST   "ffffffff-0000-4000-8000-000000000000" /* sorts after every hashed id */
 
 /* Without a start, PLAYER begins at the pond. */

@@ -1,6 +1,6 @@
 """The organiser of the hunt, while things break: players are banned, given points, voided, named and
 erased; the hunt is paused and resumed; everybody gets a message. Requests go to any node and are
-retried until one answers, as docs/event-commands.md says. Requests and answers are evidence, too."""
+retried until one answers, as docs/running.md says. Requests and answers are evidence, too."""
 
 import math
 import random
