@@ -37,6 +37,6 @@ foreach(path IN LISTS paths)
     string(APPEND table "    {\"${path}\", file_${number}, sizeof file_${number}},\n")
     math(EXPR number "${number} + 1")
 endforeach()
-file(WRITE "${OUT}" "#include \"node/routes/site.h\"\n\n${arrays}\n"
+file(WRITE "${OUT}" "#include \"node/routes/handlers/site_files.h\"\n\n${arrays}\n"
     "const struct site_file site_files[] = {\n${table}};\n"
     "const size_t site_files_count = ${number};\n")

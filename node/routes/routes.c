@@ -6,13 +6,13 @@
 #include "cluster/base/check.h"
 #include "cluster/values/levels.h"
 #include "node/import/import.h"
-#include "node/routes/auth.h"
-#include "node/routes/names_text.h"
-#include "node/routes/params.h"
-#include "node/routes/prepared_actions.h"
-#include "node/routes/reply.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/codec/names_text.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/prepared_actions.h"
+#include "node/routes/request/reply.h"
 #include "node/routes/table.h"
-#include "node/routes/throttling.h"
+#include "node/routes/request/throttling.h"
 
 /* clang-format off */
 #define NEEDS_CORRECTIONS   {LEVEL_CORRECTIONS, "correcting a player", .deferred = true}

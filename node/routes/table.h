@@ -14,9 +14,9 @@
 #ifndef CAIRN_NODE_ROUTES_TABLE_H
 #define CAIRN_NODE_ROUTES_TABLE_H
 
-#include "node/routes/auth.h"
-#include "node/routes/forward.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/call.h"
 
 /* A handler replies, forwards the request, or holds it to reply later (routes_wait()). */
 typedef void route_fn(const struct call *call);

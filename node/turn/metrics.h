@@ -1,4 +1,4 @@
-/* node/turn/metrics.h -- The node's counters and histograms, for GET /metrics (routes_metrics.c).
+/* node/turn/metrics.h -- The node's counters and histograms, for GET /metrics (routes/metrics/).
  * Initialise with zeros. Only the event-loop thread updates them, so they need no lock; other
  * threads' measurements arrive through the inbox. */
 #ifndef CAIRN_NODE_TURN_METRICS_H

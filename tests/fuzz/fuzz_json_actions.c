@@ -1,6 +1,6 @@
 /* POST /hunt in JSON: a byte of flags, then the body. Whatever the fast path accepts must give the
  * same actions, or the same fault, through jansson, on both planes. */
-#include "node/routes/json_actions.h"
+#include "node/routes/codec/json_actions.h"
 #include "tests/fuzz/fuzz_actions.h"
 
 struct decoded {

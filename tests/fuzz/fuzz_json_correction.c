@@ -2,7 +2,7 @@
  * the encoding of its log record. */
 #include "cluster/hunt/definition.h"
 #include "cluster/values/record.h"
-#include "node/routes/json_correction.h"
+#include "node/routes/codec/json_correction.h"
 #include "tests/fuzz/fuzz_actions.h"
 
 static bool accepts(struct correction *correction, struct joined_period *ret_period,

@@ -2,7 +2,7 @@
  * result for each action, and no prize may be left pending. */
 #include <jansson.h>
 
-#include "node/routes/json_preview.h"
+#include "node/routes/views/json_preview.h"
 #include "tests/fuzz/fuzz_actions.h"
 
 static void check_answer(const struct json_preview *request)

@@ -97,7 +97,7 @@ def page_blocks(root: Path) -> Iterator[str]:
                      "deleted. Unlisted and frozen hunts appear only if the scrape has the admin or back-end token. "
                      "Players, finds, corrections and throttled changes need level 12.")
     yield from prose("This page is generated. Do not edit it: change "
-                     f"[routes_metrics.c](../node/routes/routes_metrics.c), rebuild, and run `{UPDATE}`.")
+                     f"[node.c](../node/routes/metrics/node.c), rebuild, and run `{UPDATE}`.")
     sections: dict[str, list[list[str]]] = {}
     for name, metric in metrics.items():
         if name in SECTIONS:

@@ -21,9 +21,9 @@
 #include "node/base/loop.h"
 #include "node/base/token_set.h"
 #include "node/peers/peers.h"
-#include "node/routes/proofs.h"
+#include "node/routes/proof/proofs.h"
 #include "node/routes/routes.h"
-#include "node/routes/routes_internal.h"
+#include "node/routes/request/call.h"
 #include "node/store/store.h"
 #include "node/turn/metrics.h"
 

@@ -11,7 +11,7 @@
 #include <sys/resource.h>
 
 #include "node/base/loop.h"
-#include "node/routes/body_reader.h"
+#include "node/routes/request/body_reader.h"
 
 #define JOBS 5
 

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "cluster/base/bounds.h"
-#include "node/routes/json_actions.h"
+#include "node/routes/codec/json_actions.h"
 #include "proto/actions.h"
 #include "proto/cairn.pb-c.h"
 

@@ -6,7 +6,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/routes/file_cache.h"
+#include "node/routes/cache/file_cache.h"
 #include "tests/lib/sample_files.h"
 
 #define FITTING (FILE_CACHE_BYTES_MAX / FILE_BYTES_MAX)

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "cluster/base/bounds.h"
-#include "node/routes/json_actions.h"
+#include "node/routes/codec/json_actions.h"
 
 #define HUNT     3
 #define PLAYER   "4be0643f-1d98-573b-97cd-ca98a65347dd"

@@ -15,7 +15,7 @@
 #include "cluster/base/check.h"
 #include "node/base/allocations.h"
 #include "node/base/json_scan.h"
-#include "node/routes/json_actions.h"
+#include "node/routes/codec/json_actions.h"
 
 #define HUNT         3
 #define UUID         "\"4be0643f-1d98-573b-97cd-ca98a65347dd\""

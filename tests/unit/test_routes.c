@@ -12,7 +12,7 @@
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
-#include "node/routes/routes_cursor.h"
+#include "node/routes/codec/cursor.h"
 
 #define HARBOUR                                                                                    \
     "hunt: harbour\n"                                                                              \

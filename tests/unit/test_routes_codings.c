@@ -11,7 +11,7 @@
 #include "tests/unit/routes_talk.h"
 
 #include "node/http/gzip.h"
-#include "node/routes/page_cache.h"
+#include "node/routes/cache/page_cache.h"
 
 #define HARBOUR                                                                                    \
     "hunt: harbour\n"                                                                              \

@@ -11,7 +11,7 @@
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
-#include "node/routes/description.h"
+#include "node/routes/handlers/openapi_file.h"
 #include "node/routes/table.h"
 
 #define PATH "/v1/openapi.yaml"

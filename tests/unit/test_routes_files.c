@@ -8,7 +8,7 @@
 
 #include <sodium.h>
 
-#include "node/routes/files.h"
+#include "node/routes/views/files.h"
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 

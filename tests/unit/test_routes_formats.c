@@ -9,7 +9,7 @@
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
-#include "node/routes/json_actions.h"
+#include "node/routes/codec/json_actions.h"
 #include "proto/actions.h"
 #include "proto/frame_lz4.h"
 

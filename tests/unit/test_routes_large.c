@@ -14,7 +14,7 @@
 
 #include "cluster/base/rng.h"
 #include "node/base/clock.h"
-#include "node/routes/hunt_queue.h"
+#include "node/routes/request/hunt_queue.h"
 #include "proto/frame_lz4.h"
 
 #define HARBOUR                                                                                    \

@@ -13,7 +13,7 @@
 #include "node/base/clock.h"
 #include "node/feed/feeds.h"
 #include "node/hunts/player_name.h"
-#include "node/routes/join_budget.h"
+#include "node/routes/request/join_budget.h"
 #include "node/routes/table.h"
 #include "tests/lib/capture.h"
 #include "tests/unit/metrics_page.h"

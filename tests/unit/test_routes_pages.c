@@ -11,7 +11,7 @@
 #include "tests/unit/routes_talk.h"
 
 #include "cluster/base/hlc.h"
-#include "node/routes/routes_cursor.h"
+#include "node/routes/codec/cursor.h"
 
 #define HEAD                                                                                       \
     "hunt: harbour\n"                                                                              \

@@ -10,7 +10,7 @@
 
 #include "cluster/base/rng.h"
 #include "node/hunts/preview.h"
-#include "node/routes/hunt_queue.h"
+#include "node/routes/request/hunt_queue.h"
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 

@@ -10,8 +10,8 @@
 
 #include "cluster/base/hlc.h"
 #include "node/base/clock.h"
-#include "node/routes/proof_gather.h"
-#include "node/routes/proof_text.h"
+#include "node/routes/proof/gather.h"
+#include "node/routes/proof/text.h"
 #include "proto/proof_check.h"
 #include "node/http/http_connection.h"
 #include "tests/unit/routes_stage.h"

@@ -8,7 +8,7 @@
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
-#include "node/routes/site.h"
+#include "node/routes/handlers/site_files.h"
 
 #define HOME   "https://n1.example.org"
 #define ABROAD "Origin: https://n2.example.org\r\n"

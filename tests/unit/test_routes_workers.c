@@ -9,7 +9,7 @@
 #include "tests/unit/routes_stage.h"
 #include "tests/unit/routes_talk.h"
 
-#include "node/routes/prepared_actions.h"
+#include "node/routes/request/prepared_actions.h"
 #include "proto/frame_lz4.h"
 
 #define FLAT_TREASURES                                                                             \

@@ -1,0 +1,145 @@
+#include "node/routes/codec/json_correction.h"
+
+#include <math.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "cluster/base/bounds.h"
+#include "cluster/hunt/definition.h"
+#include "node/routes/codec/names_text.h"
+
+/* Rejects unknown members. `names` ends with NULL. */
+static bool check_members(const struct request_reading *reading, json_t *root,
+                          const char *const *names)
+{
+    const char *key;
+    json_t *value;
+    json_object_foreach(root, key, value)
+    {
+        size_t at = 0;
+        while (names[at] != NULL && strcmp(key, names[at]) != 0)
+            at++;
+        char expected[ROUTES_NAMES_BYTES];
+        if (names[at] == NULL)
+            return request_refuse(reading, 400, "unknown_field", key,
+                                  "unknown field; expected one of: %s",
+                                  routes_join_names(expected, names, at));
+    }
+    return true;
+}
+
+/* Returns "" if the member is absent. Records a fault and returns NULL if it is not a string. */
+static const char *take_text(const struct request_reading *reading, const json_t *root,
+                             const char *member)
+{
+    const json_t *value = json_object_get(root, member);
+    if (value == NULL)
+        return "";
+    if (!json_is_string(value))
+        (void)request_refuse_type(reading, member, "a string");
+    return json_string_value(value);
+}
+
+/* Counts UTF-8 code points: each has exactly one byte that is not a continuation byte. */
+static size_t count_points(const char *text)
+{
+    size_t count = 0;
+    for (; *text != '\0'; text++)
+        count += ((unsigned char)*text & 0xc0) != 0x80;
+    return count;
+}
+
+static bool take_reason(const struct request_reading *reading, const json_t *root,
+                        struct reason *ret_reason)
+{
+    const char *text = take_text(reading, root, "reason");
+    const char *by = text != NULL ? take_text(reading, root, "by") : NULL;
+    if (by == NULL)
+        return false;
+    if (strlen(text) > REASON_BYTES_MAX)
+        return request_refuse_range(reading, "reason", "at most 200 bytes of UTF-8");
+    if (count_points(by) > REASON_BY_POINTS_MAX || reason_set(ret_reason, text, by) != STATUS_OK)
+        return request_refuse_range(reading, "by", "at most 40 characters");
+    return true;
+}
+
+struct integer_member {
+    const char *name;
+    int64_t min, max;
+    const char *range; /* for the error */
+};
+
+static bool take_integer(const struct request_reading *reading, const json_t *root,
+                         const struct integer_member *member, int64_t *ret_value)
+{
+    const json_t *value = json_object_get(root, member->name);
+    if (value == NULL)
+        return request_refuse_missing(reading, member->name);
+    const double number = json_number_value(value);
+    if (!json_is_number(value) || number != floor(number))
+        return request_refuse_type(reading, member->name, "an integer");
+    if (number < (double)member->min || number > (double)member->max)
+        return request_refuse_range(reading, member->name, member->range);
+    *ret_value = (int64_t)number;
+    return true;
+}
+
+static bool take_points(const struct request_reading *reading, const json_t *root,
+                        int32_t *ret_points)
+{
+    const struct integer_member member = {"points", -ADJUSTMENT_MAX, ADJUSTMENT_MAX,
+                                          "-1000000 to 1000000"};
+    int64_t points = 0;
+    const bool taken = take_integer(reading, root, &member, &points);
+    *ret_points = (int32_t)points;
+    return taken;
+}
+
+static bool take_period(const struct request_reading *reading, const json_t *root,
+                        struct joined_period *ret_period)
+{
+    const struct integer_member from = {"joined_from_ms", 0, MOMENT_MS_MAX,
+                                        "a time in milliseconds since 1970"};
+    if (!take_integer(reading, root, &from, &ret_period->from_ms))
+        return false;
+    const struct integer_member to = {"joined_to_ms", ret_period->from_ms + 1, MOMENT_MS_MAX,
+                                      "a time in milliseconds since 1970, after joined_from_ms"};
+    return take_integer(reading, root, &to, &ret_period->to_ms);
+}
+
+static bool read_root(const struct request_reading *reading, json_t *root,
+                      struct correction *correction, struct joined_period *ret_period)
+{
+    static const char *const plain[] = {"reason", "by", NULL};
+    static const char *const adjustment[] = {"points", "reason", "by", NULL};
+    static const char *const period[] = {"joined_from_ms", "joined_to_ms", "reason", "by", NULL};
+    const bool points = correction->kind == CORRECTION_ADJUST;
+    const char *const *names = points ? adjustment : plain;
+    if (!json_is_object(root))
+        return request_refuse_type(reading, "", "an object");
+    return check_members(reading, root, ret_period != NULL ? period : names) &&
+           take_reason(reading, root, &correction->reason) &&
+           (!points || take_points(reading, root, &correction->points)) &&
+           (ret_period == NULL || take_period(reading, root, ret_period));
+}
+
+enum status json_correction_read(struct correction *correction, struct joined_period *ret_period,
+                                 const void *body, size_t bytes, struct request_fault *ret_fault)
+{
+    const struct request_reading reading = {.fault = ret_fault};
+    json_error_t error;
+    json_t *root = bytes > 0
+                       ? json_loadb(body, bytes, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &error)
+                       : json_object();
+    if (root == NULL && (bytes == 0 || json_error_code(&error) == json_error_out_of_memory))
+        return STATUS_NO_MEMORY;
+    if (root == NULL) {
+        (void)request_refuse(&reading, 400, "malformed", "", "line %d, column %d: %s", error.line,
+                             error.column, error.text);
+        return STATUS_INVALID;
+    }
+    const bool read = read_root(&reading, root, correction, ret_period);
+    json_decref(root);
+    return read ? STATUS_OK : STATUS_INVALID;
+}

@@ -1,0 +1,251 @@
+#include "node/routes/codec/json_members.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+/* Indexes into the schemas' names. The first three are common to both. */
+enum { MEMBER_PLAYER, MEMBER_SEQ, MEMBER_TIME };
+enum { CLAIM_X = MEMBER_TIME + 1, CLAIM_Y, CLAIM_LAT, CLAIM_LON, CLAIM_CODE };
+enum { CLAIM_TREASURE = CLAIM_CODE + 1, CLAIM_ANSWER, CLAIM_MEMBERS };
+enum { REACTION_TO = MEMBER_TIME + 1, REACTION_EMOJI, REACTION_MEMBERS };
+
+/* Parses an optional minus sign and digits without leading zeros. Saturates at the limits of int64,
+ * which are outside every valid range. */
+static bool parse_digits(const char *text, int64_t *ret_value)
+{
+    const bool negative = text[0] == '-';
+    const char *digits = negative ? text + 1 : text;
+    const size_t count = strspn(digits, "0123456789");
+    if (count == 0 || digits[count] != '\0' || (digits[0] == '0' && (count > 1 || negative)))
+        return false;
+    int64_t value = 0;
+    for (size_t i = 0; i < count; i++) {
+        const int64_t digit = digits[i] - '0';
+        value = value > (INT64_MAX - digit) / 10 ? INT64_MAX : value * 10 + digit;
+    }
+    *ret_value = negative ? -value : value;
+    return true;
+}
+
+/* Reads an integer, also when it is written as 1200.0 or 1.2e3, as some languages do. Saturates
+ * like parse_digits(). */
+static bool read_whole(const struct json_value *value, int64_t *ret_value)
+{
+    if (value->kind == JSON_KIND_INTEGER) {
+        *ret_value = value->integer;
+        return true;
+    }
+    if (value->kind != JSON_KIND_REAL || value->real != floor(value->real))
+        return false;
+    if (value->real >= 0x1p63 || value->real < -0x1p63)
+        *ret_value = value->real > 0 ? INT64_MAX : INT64_MIN;
+    else
+        *ret_value = (int64_t)value->real;
+    return true;
+}
+
+static bool take_seq(const struct request_reading *reading, const struct json_value *value,
+                     uint32_t *ret_seq)
+{
+    int64_t seq = 0;
+    if (value == NULL)
+        return request_refuse_missing(reading, "seq");
+    if (!read_whole(value, &seq) &&
+        (value->kind != JSON_KIND_STRING || !parse_digits(value->text, &seq)))
+        return request_refuse_type(reading, "seq", "an integer, or a string of digits,");
+    /* A negative value converts to one far above the range. */
+    return request_check_seq(reading, (uint64_t)seq, ret_seq);
+}
+
+static bool take_whole(const struct request_reading *reading, const struct json_value *value,
+                       const char *member, int64_t *ret_value)
+{
+    if (value == NULL)
+        return request_refuse_missing(reading, member);
+    if (!read_whole(value, ret_value))
+        return request_refuse_type(reading, member, "an integer");
+    const bool cut = *ret_value == INT64_MAX || *ret_value == INT64_MIN;
+    return !cut || value->kind == JSON_KIND_INTEGER ||
+           request_refuse_range(reading, member, "a 64-bit integer");
+}
+
+static bool take_player(const struct request_reading *reading, const struct json_value *value,
+                        const char *member, struct player_id *ret_player)
+{
+    if (value == NULL)
+        return request_refuse_missing(reading, member);
+    if (value->kind != JSON_KIND_STRING ||
+        player_id_parse(ret_player, value->text, value->size) != STATUS_OK)
+        return request_refuse_type(reading, member, "a UUID in the form 8-4-4-4-12");
+    return true;
+}
+
+static bool take_coordinate(const struct request_reading *reading, const struct json_value *value,
+                            const char *member, int32_t *ret_value)
+{
+    int64_t whole = 0;
+    return take_whole(reading, value, member, &whole) &&
+           request_check_coordinate(reading, member, whole, ret_value);
+}
+
+/* A double holds degrees to about 3e-14, so a value with seven decimal places always rounds to its
+ * exact multiple of 1e-7. */
+static bool take_degrees(const struct request_reading *reading, const struct json_value *value,
+                         const char *member, int32_t limit, int32_t *ret_value)
+{
+    if (value == NULL)
+        return request_refuse_missing(reading, member);
+    if (value->kind != JSON_KIND_INTEGER && value->kind != JSON_KIND_REAL)
+        return request_refuse_type(reading, member, "a number of degrees");
+    const double degrees = value->kind == JSON_KIND_REAL ? value->real : (double)value->integer;
+    if (!(degrees >= -limit / 1e7 && degrees <= limit / 1e7))
+        return request_refuse_degrees(reading, member, limit);
+    *ret_value = (int32_t)(degrees * 1e7 + (degrees < 0 ? -0.5 : 0.5));
+    return true;
+}
+
+static bool take_emoji(const struct request_reading *reading, const struct json_value *value,
+                       struct emoji *ret_emoji)
+{
+    if (value == NULL)
+        return request_refuse_missing(reading, "emoji");
+    if (value->kind != JSON_KIND_STRING)
+        return request_refuse_type(reading, "emoji", "a string");
+    return request_check_emoji(reading, value->text, value->size, ret_emoji);
+}
+
+/* The code is optional. */
+static bool take_code(const struct request_reading *reading, const struct json_value *value,
+                      struct code *ret_code)
+{
+    if (value == NULL)
+        return true;
+    if (value->kind != JSON_KIND_STRING)
+        return request_refuse_type(reading, "code", "a string");
+    return request_check_code(reading, value->text, value->size, ret_code);
+}
+
+/* An integer is taken as its digits. Other numbers are rejected, because the
+ * parser has lost their spelling: 3.10 and 3.1 are different answers. */
+static bool take_answer(const struct request_reading *reading, const struct json_value *treasure,
+                        const struct json_value *value, struct code *code)
+{
+    char digits[sizeof "-9223372036854775808"];
+    struct request_answer answer = {0};
+    if (treasure != NULL && treasure->kind != JSON_KIND_STRING)
+        return request_refuse_type(reading, "treasure", "a string");
+    if (treasure != NULL)
+        answer.treasure = treasure->text;
+    if (value != NULL && value->kind == JSON_KIND_INTEGER) {
+        (void)snprintf(digits, sizeof digits, "%" PRId64, value->integer);
+        answer.text = digits;
+    } else if (value != NULL && value->kind == JSON_KIND_STRING) {
+        answer.text = value->text;
+    } else if (value != NULL) {
+        return request_refuse_type(reading, "answer", "a string, or an integer,");
+    }
+    return request_check_answer(reading, &answer, code);
+}
+
+bool json_members_have_answer(const struct json_members *members)
+{
+    return members->values[CLAIM_ANSWER] != NULL;
+}
+
+/* Reads the members that claims and reactions share. */
+static bool take_common(const struct request_reading *reading, const struct json_members *members,
+                        struct action *action)
+{
+    action->hunt = reading->hunt;
+    return take_player(reading, members->values[MEMBER_PLAYER], "player", &action->player) &&
+           take_seq(reading, members->values[MEMBER_SEQ], &action->seq) &&
+           take_whole(reading, members->values[MEMBER_TIME], "time_ms", &action->time_ms);
+}
+
+/* Returns the index of the plane's first coordinate. The second follows it. */
+static size_t first_coordinate(enum plane plane)
+{
+    return plane == PLANE_GEO ? CLAIM_LAT : CLAIM_X;
+}
+
+static enum plane other_plane(enum plane plane)
+{
+    return plane == PLANE_GEO ? PLANE_FLAT : PLANE_GEO;
+}
+
+bool json_members_use_plane(const struct json_members *claim, enum plane plane)
+{
+    const size_t first = first_coordinate(plane);
+    return claim->values[first] != NULL || claim->values[first + 1] != NULL;
+}
+
+static bool refuse_coordinate(const struct request_reading *reading, size_t member)
+{
+    const bool geo = reading->plane == PLANE_GEO;
+    return request_refuse(reading, 422, "wrong_plane", json_claim_schema.names[member],
+                          "this hunt is %s: use %s", geo ? "geo" : "flat",
+                          geo ? "lat and lon" : "x and y");
+}
+
+bool json_members_refuse_plane(const struct request_reading *reading)
+{
+    return refuse_coordinate(reading, first_coordinate(other_plane(reading->plane)));
+}
+
+/* Coordinates of the other plane are reported as `wrong_plane`, not as unknown fields. */
+static bool check_plane(const struct request_reading *reading, const struct json_members *claim)
+{
+    const size_t first = first_coordinate(other_plane(reading->plane));
+    for (size_t member = first; member < first + 2; member++) {
+        if (claim->values[member] != NULL)
+            return refuse_coordinate(reading, member);
+    }
+    return true;
+}
+
+static bool take_claim(const struct request_reading *reading, const struct json_members *members,
+                       struct action *action)
+{
+    const struct json_value *const *values = members->values;
+    action->kind = ACTION_CLAIM;
+    if (!take_common(reading, members, action) ||
+        !take_code(reading, values[CLAIM_CODE], &action->code) || !check_plane(reading, members))
+        return false;
+    if ((values[CLAIM_TREASURE] != NULL || values[CLAIM_ANSWER] != NULL) &&
+        !take_answer(reading, values[CLAIM_TREASURE], values[CLAIM_ANSWER], &action->code))
+        return false;
+    action->placeless =
+        code_given(&action->code) && !json_members_use_plane(members, reading->plane);
+    if (action->placeless)
+        return true;
+    if (reading->plane == PLANE_GEO)
+        return take_degrees(reading, values[CLAIM_LAT], "lat", LATITUDE_MAX, &action->y) &&
+               take_degrees(reading, values[CLAIM_LON], "lon", LONGITUDE_MAX, &action->x);
+    return take_coordinate(reading, values[CLAIM_X], "x", &action->x) &&
+           take_coordinate(reading, values[CLAIM_Y], "y", &action->y);
+}
+
+static bool take_reaction(const struct request_reading *reading, const struct json_members *members,
+                          struct action *action)
+{
+    action->kind = ACTION_REACTION;
+    return take_common(reading, members, action) &&
+           take_player(reading, members->values[REACTION_TO], "to", &action->to) &&
+           take_emoji(reading, members->values[REACTION_EMOJI], &action->emoji);
+}
+
+const struct json_schema json_claim_schema = {
+    .list = "claims",
+    .names = {"player", "seq", "time_ms", "x", "y", "lat", "lon", "code", "treasure", "answer"},
+    .count = CLAIM_MEMBERS,
+    .read = take_claim,
+};
+
+const struct json_schema json_reaction_schema = {
+    .list = "reactions",
+    .names = {"player", "seq", "time_ms", "to", "emoji"},
+    .count = REACTION_MEMBERS,
+    .read = take_reaction,
+};

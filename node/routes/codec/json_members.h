@@ -1,0 +1,42 @@
+/* node/routes/codec/json_members.h -- Validation of the members of one JSON claim or reaction,
+ * shared by both parsers (json_actions.h). Any thread. */
+#ifndef CAIRN_NODE_ROUTES_CODEC_JSON_MEMBERS_H
+#define CAIRN_NODE_ROUTES_CODEC_JSON_MEMBERS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cluster/values/action.h"
+#include "node/base/json_scan.h"
+#include "proto/request.h"
+
+#define JSON_MEMBERS_MAX 10
+
+/* An object's members, in the order of its schema's `names`. NULL: absent. */
+struct json_members {
+    const struct json_value *values[JSON_MEMBERS_MAX];
+};
+
+/* The members that one kind of action may have. */
+struct json_schema {
+    const char *list; /* the request's member that holds such actions */
+    const char *names[JSON_MEMBERS_MAX];
+    size_t count;
+    /* Fills in a zeroed action, or records the first fault and returns false. */
+    bool (*read)(const struct request_reading *reading, const struct json_members *members,
+                 struct action *action);
+};
+
+extern const struct json_schema json_claim_schema;
+extern const struct json_schema json_reaction_schema;
+
+/* Returns whether the claim has a coordinate of this plane. */
+bool json_members_use_plane(const struct json_members *claim, enum plane plane);
+
+/* Returns whether the action is a claim with `answer`. */
+bool json_members_have_answer(const struct json_members *members);
+
+/* Records the fault of a claim that has both coordinates of the other plane, and returns false. */
+bool json_members_refuse_plane(const struct request_reading *reading);
+
+#endif

@@ -1,0 +1,405 @@
+/* Submission of actions (POST /hunt, POST .../claims), and their receipts. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "cluster/hunt_numbers.h"
+#include "node/base/clock.h"
+#include "node/routes/codec/json_actions.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/prepared_actions.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+#include "node/routes/request/wire.h"
+#include "node/turn/metrics.h"
+
+static void reply_unavailable(struct http_request *request)
+{
+    routes_refuse(request, 503, "unavailable", NULL,
+                  "the outcome is unknown; it is safe to retry with the same seqs");
+}
+
+static bool all_unavailable(const struct result *results, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (results[i].outcome != OUTCOME_UNAVAILABLE)
+            return false;
+    }
+    return true;
+}
+
+/* All actions of a request share one player token, so one revoked token rejects the request. A
+ * retry with the current token returns the stored results of any actions that were judged. */
+static bool any_old_token(const struct result *results, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (results[i].why == WHY_TOKEN)
+            return true;
+    }
+    return false;
+}
+
+/* Detects a range that had no version of a hunt that should have had one: the hunt was deleted, and
+ * its id may belong to a new hunt. The client would wrongly take the `not_open` as final. */
+static bool any_of_ended_hunt(const struct waiting *waiting, const struct result *results,
+                              uint32_t count)
+{
+    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
+    for (uint32_t i = 0; i < count; i++) {
+        if (results[i].outcome == OUTCOME_NOT_OPEN && results[i].definition_version == 0 &&
+            (hunt == NULL || hunt->ended_from != 0 || !name_equal(&hunt->name, &waiting->name) ||
+             hunt_active_in(hunt, results[i].epoch) != NULL))
+            return true;
+    }
+    return false;
+}
+
+static void reply_results(const struct waiting *waiting, const struct result *results,
+                          uint32_t count)
+{
+    if (any_of_ended_hunt(waiting, results, count)) {
+        routes_refuse_stale(waiting->request);
+        return;
+    }
+    if (any_old_token(results, count)) {
+        routes_refuse_token(waiting->request);
+        return;
+    }
+    if (all_unavailable(results, count)) {
+        reply_unavailable(waiting->request);
+        return;
+    }
+    struct prepared_actions *prepared = prepared_actions_of(waiting->request);
+    if (prepared != NULL)
+        prepared_actions_reply(prepared, waiting->request, results);
+    else
+        routes_wire_reply(waiting->routes->scratch, waiting->request, results, count);
+}
+
+static void judged(void *context, const struct result *results, uint32_t count)
+{
+    struct waiting *waiting = context;
+    CHECK(count > 0);
+    if (waiting->request != NULL)
+        reply_results(waiting, results, count);
+    free(waiting);
+}
+
+/* Returns a definition from which to take the plane, which all versions share. Returns NULL if the
+ * hunt has no active or undecided version. */
+static const struct definition *any_definition(const struct hunt *hunt)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    if (version == NULL)
+        version = hunt_undecided(hunt);
+    return version != NULL ? version->definition : NULL;
+}
+
+/* Replies 501 and returns true if a claim has a code that the cluster's level does not support. */
+static bool refuses_codes(const struct call *call, const struct request_actions *actions)
+{
+    if (cluster_level(node_cluster(call->routes->node)) >= LEVEL_CODES)
+        return false;
+    for (uint32_t i = 0; i < actions->count; i++) {
+        if (!code_given(&actions->list[i].code))
+            continue;
+        char field[32];
+        (void)snprintf(field, sizeof field, "claims[%u].code", (unsigned)i);
+        routes_refuse_level(call, field, "`code`", LEVEL_CODES);
+        return true;
+    }
+    return false;
+}
+
+/* The same for an answer. Older nodes could apply its code, but no hunt can have answers yet. */
+static bool refuses_answers(const struct call *call, const struct request_actions *actions)
+{
+    if (actions->answered_plus_1 == 0 ||
+        cluster_level(node_cluster(call->routes->node)) >= LEVEL_ANSWERS)
+        return false;
+    char field[32];
+    (void)snprintf(field, sizeof field, "claims[%u].answer",
+                   (unsigned)(actions->answered_plus_1 - 1));
+    routes_refuse_level(call, field, "`answer`", LEVEL_ANSWERS);
+    return true;
+}
+
+/* Finds the hunt that the body names, or the path for NULL, and its plane. Returns NULL once the
+ * request is answered. */
+static const struct hunt *find_hunt(const struct call *call, const struct name *name,
+                                    enum plane *ret_plane)
+{
+    const struct hunt *hunt = name != NULL ? routes_find_hunt(call, name) : routes_path_hunt(call);
+    if (hunt == NULL)
+        return NULL;
+    if (!cluster_may_hold_any_write(node_cluster(call->routes->node))) {
+        routes_refuse_stale(call->request);
+        return NULL;
+    }
+    const struct definition *definition = any_definition(hunt);
+    if (definition == NULL) {
+        routes_refuse_unknown_hunt(call);
+        return NULL;
+    }
+    *ret_plane = definition->plane;
+    return hunt;
+}
+
+static bool admit_writes(const struct call *call, const struct request_actions *actions)
+{
+    for (uint32_t i = 0; i < actions->count; i++) {
+        if (!routes_admit_write(call, &actions->list[i].player))
+            return false;
+    }
+    return true;
+}
+
+/* Returns false once the request is answered. */
+static bool admit_actions(const struct call *call, const struct hunt *hunt,
+                          const struct request_actions *actions)
+{
+    return !refuses_answers(call, actions) && !refuses_codes(call, actions) &&
+           routes_admit_actions(call, hunt, actions) && admit_writes(call, actions);
+}
+
+/* Resolves the hunt, then decodes and authorises the actions. `status` and `fault` come from
+ * routes_wire_read(). Returns false once the request is answered. */
+static bool take_actions(const struct call *call, const struct wire_request *wire,
+                         enum status status, const struct request_fault *fault,
+                         struct request_actions *ret_actions)
+{
+    if (status != STATUS_OK) {
+        routes_wire_refuse(call, status, fault);
+        return false;
+    }
+    enum plane plane;
+    const struct prepared_actions *prepared = prepared_actions_of(call->request);
+    const struct name *named = wire->names_hunt ? &wire->hunt : NULL;
+    const struct hunt *hunt =
+        find_hunt(call, prepared != NULL ? &prepared->decoded.hunt : named, &plane);
+    if (hunt == NULL || !routes_wire_actions(call, wire, hunt, plane, ret_actions))
+        return false;
+    const bool admitted = admit_actions(call, hunt, ret_actions);
+    if (!admitted)
+        free(ret_actions->list);
+    return admitted;
+}
+
+/* Submits the actions. The request may be answered before this returns. */
+static void judge(const struct call *call, const struct request_actions *actions)
+{
+    /* A caller without a token is a back end here, or it could not have come this far. */
+    const struct share_need need = {.kind = SHARE_ACTIONS, .units = actions->count};
+    const bool admitted = !routes_is_player(call) || routes_admit_share(call, &need);
+    struct waiting *waiting = admitted ? routes_wait(call) : NULL;
+    if (waiting != NULL) {
+        const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+        waiting->hunt = actions->list[0].hunt;
+        waiting->name = system_state_hunt(system, waiting->hunt)->name;
+        node_actions(call->routes->node, actions->list, actions->count, judged, waiting);
+    }
+}
+
+/* --- Large bodies ----------------------------------------------------------------------------- */
+
+struct actions_reading {
+    struct reading reading; /* must be first */
+    struct wire_request wire;
+    uint64_t read_us;   /* parse time, excluding time in the queue */
+    enum status status; /* of parsing */
+    struct request_fault fault;
+};
+
+static void read_large(struct reading *reading)
+{
+    struct actions_reading *large = (struct actions_reading *)reading;
+    const uint64_t begun_us = clock_monotonic_us();
+    large->status = routes_wire_read(&large->wire, &large->fault);
+    large->read_us = clock_monotonic_us() - begun_us;
+}
+
+static void take_large(const struct call *call, struct reading *reading)
+{
+    struct actions_reading *large = (struct actions_reading *)reading;
+    struct request_actions actions;
+    const uint64_t begun_us = clock_monotonic_us();
+    const bool taken = take_actions(call, &large->wire, large->status, &large->fault, &actions);
+    const uint64_t take_us = clock_monotonic_us() - begun_us;
+    histogram_add(&node_metrics(call->routes->node)->parse, large->read_us + take_us, 1);
+    if (!taken)
+        return;
+    judge(call, &actions);
+    free(actions.list);
+}
+
+static void free_large(struct reading *reading)
+{
+    struct actions_reading *large = (struct actions_reading *)reading;
+    routes_wire_close(&large->wire);
+    free(large);
+}
+
+/* Hands the body to the worker thread. Takes ownership of `wire`. */
+static void post_large(const struct call *call, struct wire_request *wire)
+{
+    if (!routes_wire_detach(call, wire))
+        return;
+    struct actions_reading *large = calloc(1, sizeof *large);
+    if (large == NULL) {
+        routes_wire_close(wire);
+        routes_refuse_memory(call->request);
+        return;
+    }
+    large->reading = (struct reading){.read = read_large, .take = take_large, .free = free_large};
+    large->wire = *wire;
+    routes_read_large(call, &large->reading);
+}
+
+/* --- Requests --------------------------------------------------------------------------------- */
+
+/* Parses the body on the event loop, and closes `wire`. Returns false once it has replied. */
+static bool read_here(const struct call *call, struct wire_request *wire,
+                      struct request_actions *ret_actions)
+{
+    struct request_fault fault;
+    const enum status status = routes_wire_read(wire, &fault);
+    const bool taken = take_actions(call, wire, status, &fault, ret_actions);
+    routes_wire_close(wire);
+    return taken;
+}
+
+/* Returns false if the actions do not fit the hunt's plane, and the request is not answered yet. */
+static bool post_prepared(const struct call *call, struct prepared_actions *prepared)
+{
+    enum plane plane;
+    const struct hunt *hunt = find_hunt(call, &prepared->decoded.hunt, &plane);
+    if (hunt != NULL && !prepared_actions_assign(prepared, hunt->number, plane))
+        return false;
+    histogram_add(&node_metrics(call->routes->node)->parse, prepared->parse_us, 1);
+    if (hunt != NULL && admit_actions(call, hunt, &prepared->decoded.actions))
+        judge(call, &prepared->decoded.actions);
+    return true;
+}
+
+static void post_actions(const struct call *call, bool names_hunt)
+{
+    struct node *node = call->routes->node;
+    struct wire_request wire;
+    struct request_actions actions;
+    struct prepared_actions *prepared = prepared_actions_of(call->request);
+    if (!routes_admit_growth(call) || (prepared != NULL && post_prepared(call, prepared)))
+        return;
+    const uint64_t begun_us = node_monotonic_us(node);
+    const bool opened = routes_wire_open(call, names_hunt, &wire);
+    if (opened && wire.large) {
+        post_large(call, &wire);
+        return;
+    }
+    const bool taken = opened && read_here(call, &wire, &actions);
+    histogram_add(&node_metrics(node)->parse, node_monotonic_us(node) - begun_us, 1);
+    if (!taken)
+        return;
+    judge(call, &actions);
+    free(actions.list);
+}
+
+void routes_post_hunt(const struct call *call)
+{
+    post_actions(call, true);
+}
+
+void routes_post_claims(const struct call *call)
+{
+    post_actions(call, false);
+}
+
+static void reply_receipt(struct http_request *request, const struct query_reply *reply)
+{
+    struct json_text text = {0};
+    switch (reply->status) {
+    case STATUS_OK:
+        json_text_object(&text);
+        json_result_members(&text, &reply->receipt);
+        routes_write_name(&text, reply->name.text);
+        routes_write_behind(&text, reply->behind_since_ms);
+        json_text_object_end(&text);
+        routes_reply(request, &text);
+        return;
+    case STATUS_NOT_FOUND:
+        routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
+        return;
+    case STATUS_UNSUPPORTED:
+        routes_refuse_frozen(request);
+        return;
+    case STATUS_CONFLICT:
+        routes_refuse_generation(request, reply);
+        return;
+    case STATUS_TRUNCATED:
+        routes_refuse(request, 410, "receipt_gone", "seq", "this receipt has expired");
+        return;
+    default:
+        routes_refuse_leaderless(request);
+    }
+}
+
+static void receipt_read(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL && waiting->is_signed && reply->status == STATUS_OK) {
+        if (!routes_reply_signed(waiting, &reply->receipt))
+            routes_refuse(waiting->request, 409, "nothing_to_prove", "seq",
+                          "only finds and claims of limited treasures have proofs");
+    } else if (waiting->request != NULL && reply->status == STATUS_NOT_LEADER) {
+        routes_retry_leaderless(waiting);
+    } else if (waiting->request != NULL) {
+        reply_receipt(waiting->request, reply);
+    }
+    free(waiting);
+}
+
+static void get_receipt(const struct call *call, bool is_signed)
+{
+    const struct number_rule rule = {"seq", SEQ_MIN, SEQ_MAX};
+    struct query query = {.kind = QUERY_RECEIPT};
+    uint64_t seq = 0;
+    if (!routes_path_player(call, 4, &query.player) ||
+        !routes_number(call, &rule, call->path->segments[6], &seq))
+        return;
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || !routes_admit_level(call) ||
+        !routes_verify_player_token(call, hunt, &query.player, &query.generation))
+        return;
+    if (query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_hunt(call)) {
+        if (routes_has_organiser_token(call))
+            routes_refuse_organiser(call);
+        else
+            routes_challenge(call->request, "this receipt requires the player's own token");
+        return;
+    }
+    if (routes_forward_to_owner(call))
+        return;
+    struct waiting *waiting = routes_wait(call);
+    if (waiting == NULL)
+        return;
+    query.hunt = hunt->number;
+    query.seq = (uint32_t)seq;
+    /* A signed receipt is shown to others, so it must agree with the list that they can see. */
+    query.before = query.generation == 0 || is_signed ? routes_frozen_since(call, hunt) : 0;
+    waiting->hunt = hunt->number;
+    waiting->is_signed = is_signed;
+    waiting->retry_until_ms = routes_retry_deadline_ms(call);
+    node_query(call->routes->node, &query, receipt_read, waiting);
+}
+
+void routes_get_receipt(const struct call *call)
+{
+    get_receipt(call, false);
+}
+
+void routes_get_signed_receipt(const struct call *call)
+{
+    get_receipt(call, true);
+}

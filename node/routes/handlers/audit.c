@@ -1,0 +1,113 @@
+/* The audit trail of a player's corrections, with author and reason, for the organiser. */
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hlc.h"
+#include "node/hunts/display_json.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+
+/* The same names as the event types. */
+static const char *const types[CORRECTION_KINDS] = {
+    [CORRECTION_BAN] = "banned",      [CORRECTION_UNBAN] = "unbanned",
+    [CORRECTION_ADJUST] = "adjusted", [CORRECTION_WITHDRAW] = "adjusted",
+    [CORRECTION_VOID] = "voided",
+};
+
+static void write_text(struct json_text *text, const char *key, const char *value)
+{
+    if (value[0] == '\0')
+        return;
+    json_text_add_string(text, key, value);
+}
+
+/* Writes the correction's position in the log, and the time from which it applies. */
+static void write_place(struct json_text *text, const struct engine_audit *done, uint32_t range,
+                        uint32_t epoch_ms)
+{
+    json_text_add_number(text, "range", range);
+    json_text_add_quoted(text, "hlc", done->hlc);
+    json_text_add_quoted(text, "log_index", done->log_index);
+    json_text_add_quoted(text, "epoch", epoch_of(done->hlc, epoch_ms));
+    json_text_add_number(text, "time_ms", hlc_us(done->hlc) / 1000);
+}
+
+static void write_one(struct json_text *text, const struct engine_audit *done,
+                      const struct hunt *hunt)
+{
+    CHECK(types[done->kind] != NULL);
+    json_text_add_string(text, "type", types[done->kind]);
+    if (done->kind == CORRECTION_VOID) {
+        json_text_add_quoted(text, "seq", done->seq);
+        /* The range can be ahead of this node's view of the system group. */
+        if (done->treasure < hunt->names.count)
+            write_text(text, "treasure", hunt->names.names[done->treasure].text);
+        display_write_title(text, display_definition(hunt), done->treasure);
+    }
+    write_text(text, "key", done->key.text);
+    if (done->kind != CORRECTION_BAN && done->kind != CORRECTION_UNBAN)
+        json_text_add_signed(text, "points", done->points);
+    routes_write_flag(text, "withdrawn", done->undone);
+    write_text(text, "reason", done->reason.text);
+    write_text(text, "by", done->reason.by);
+    write_text(text, "role", author_role_name(done->reason.role));
+}
+
+static void reply_done(const struct waiting *waiting, const struct query_reply *reply)
+{
+    const struct audit_answer *answer = &reply->by_hand;
+    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
+    struct json_text text = {0};
+    CHECK(hunt != NULL);
+    json_text_object(&text);
+    json_text_add_player(&text, "player", &waiting->player);
+    routes_write_name(&text, reply->name.text);
+    json_text_add_array(&text, "corrections");
+    for (uint32_t i = 0; i < answer->count; i++) {
+        json_text_object(&text);
+        write_one(&text, &answer->list[i], hunt);
+        write_place(&text, &answer->list[i], answer->range,
+                    system_state_settings(system)->epoch_ms);
+        json_text_object_end(&text);
+    }
+    json_text_array_end(&text);
+    json_text_add_number(&text, "earlier", answer->all - answer->count);
+    routes_write_behind(&text, reply->behind_since_ms);
+    json_text_object_end(&text);
+    routes_reply(waiting->request, &text);
+}
+
+static void done_read(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL) {
+        if (reply->status == STATUS_OK)
+            reply_done(waiting, reply);
+        else
+            routes_retry_leaderless(waiting);
+    }
+    free(waiting);
+}
+
+void routes_get_corrections(const struct call *call)
+{
+    struct query query = {.kind = QUERY_AUDIT};
+    if (!routes_path_player(call, 4, &query.player) ||
+        !routes_flag_parameter(call, "consistent", &query.consistent))
+        return;
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || !routes_admit_level(call) || !routes_admit_read(call, &query) ||
+        routes_forward_to_owner(call))
+        return;
+    struct waiting *waiting = routes_wait(call);
+    if (waiting == NULL)
+        return;
+    query.hunt = hunt->number;
+    waiting->hunt = hunt->number;
+    waiting->player = query.player;
+    waiting->retry_until_ms = routes_retry_deadline_ms(call);
+    node_query(call->routes->node, &query, done_read, waiting);
+}

@@ -1,0 +1,190 @@
+/* The awards: winners of limited treasures, page by page. */
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "cluster/system/hunt_versions.h"
+#include "node/hunts/display_json.h"
+#include "node/routes/codec/cursor.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/request/frozen.h"
+#include "node/routes/table.h"
+
+_Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
+
+static void write_winner(struct json_text *text, const struct award_winner *winner,
+                         bool hides_voids)
+{
+    const struct engine_award *award = &winner->award;
+    json_text_object(text);
+    json_text_add_number(text, "place", award->place);
+    json_text_add_player(text, "player", &award->player);
+    routes_write_name(text, winner->name.text);
+    json_text_add_quoted(text, "hlc", award->hlc);
+    json_text_add_number(text, "range", winner->range);
+    json_text_add_quoted(text, "log_index", award->log_index);
+    json_text_add_number(text, "uncertainty_us", award->uncertainty_us);
+    json_text_add_quoted(text, "epoch", award->epoch);
+    routes_write_flag(text, "voided", award->voided && !hides_voids);
+    routes_write_flag(text, "banned", award->banned);
+    json_text_object_end(text);
+}
+
+static void write_treasure(struct json_text *text, const struct hunt *hunt,
+                           const struct awards_answer *awards, const struct treasure_awards *won,
+                           bool hides_voids)
+{
+    json_text_object(text);
+    json_text_add_string(text, "treasure", hunt->names.names[won->treasure].text);
+    /* The title of a treasure that nobody has won can give its place away. */
+    const struct treasure *treasure = display_treasure(display_definition(hunt), won->treasure);
+    if (won->winners > 0)
+        display_write_title(text, display_definition(hunt), won->treasure);
+    else
+        routes_write_flag(text, "title_hidden", treasure != NULL && treasure->title != NULL);
+    if (won->supply > 0)
+        json_text_add_number(text, "supply", won->supply);
+    json_text_add_number(text, "awarded", won->awarded);
+    json_text_add_array(text, "winners");
+    for (uint32_t i = 0; i < won->winners; i++)
+        write_winner(text, &awards->winners[won->first + i], hides_voids);
+    json_text_array_end(text);
+    json_text_object_end(text);
+}
+
+static void write_next(struct json_text *text, uint16_t hunt, const struct awards_answer *awards)
+{
+    char next[AWARD_CURSOR_BYTES];
+    CHECK(awards->winner_count > 0);
+    const struct engine_award *last = &awards->winners[awards->winner_count - 1].award;
+    award_cursor_format(next, &(struct award_cursor){.hunt = hunt,
+                                                     .epoch = awards->settled_through,
+                                                     .treasure = last->treasure,
+                                                     .place = last->place});
+    json_text_add_string(text, "next_cursor", next);
+}
+
+static void reply_awards(const struct waiting *waiting, const struct query_reply *reply)
+{
+    const struct awards_answer *awards = &reply->awards;
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "hunt", hunt->name.text);
+    routes_write_settled(&text, awards->settled, awards->settled_through);
+    routes_write_frozen(&text, routes_frozen_epoch(waiting->routes, hunt));
+    routes_write_behind(&text, reply->behind_since_ms);
+    json_text_add_array(&text, "awards");
+    for (uint32_t i = 0; i < awards->treasure_count && !waiting->brief; i++) {
+        /* The ranges can be ahead of this node's view of the system group. */
+        if (awards->treasures[i].treasure < hunt->names.count)
+            write_treasure(&text, hunt, awards, &awards->treasures[i], waiting->frozen);
+    }
+    json_text_array_end(&text);
+    if (awards->more && !waiting->brief)
+        write_next(&text, waiting->hunt, awards);
+    json_text_object_end(&text);
+    routes_reply_cached(waiting->request, &text, ROUTES_CACHE_CHECKED);
+}
+
+static void awards_read(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL && reply->status == STATUS_OK)
+        reply_awards(waiting, reply);
+    else if (waiting->request != NULL && reply->status == STATUS_NOT_FOUND)
+        routes_refuse(waiting->request, 503, "not_settled", waiting->field,
+                      "this epoch is not settled in all ranges yet");
+    else if (waiting->request != NULL)
+        routes_refuse_unanswered(waiting->request, reply);
+    free(waiting);
+}
+
+/* Parses the optional `epoch`, which must have begun. */
+static bool take_epoch(const struct call *call, struct query *query)
+{
+    const struct number_rule rule = {"epoch", 0, UINT64_MAX};
+    const struct settings *settings = routes_settings(call);
+    if (settings == NULL || !routes_number_parameter(call, &rule, &query->epoch, &query->pinned))
+        return false;
+    if (!query->pinned || (query->epoch >= settings->first_epoch &&
+                           query->epoch <= routes_present_epoch(call->routes, settings)))
+        return true;
+    routes_refuse(call->request, 404, "unknown_epoch", "epoch", "unknown epoch");
+    return false;
+}
+
+/* Parses the optional `cursor`, which must agree with `epoch`. */
+static bool take_cursor(const struct call *call, const struct hunt *hunt, struct query *query)
+{
+    char text[HTTP_PARAMETER_VALUE_BYTES];
+    struct award_cursor cursor;
+    if (!routes_text_parameter(call, "cursor", text))
+        return true;
+    if (award_cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != hunt->number ||
+        (query->pinned && cursor.epoch != query->epoch)) {
+        routes_refuse(call->request, 400, "malformed", "cursor",
+                      "invalid cursor: use a next_cursor from these awards");
+        return false;
+    }
+    query->pinned = true;
+    query->epoch = cursor.epoch;
+    query->after = (struct engine_award_position){cursor.treasure, cursor.place};
+    return true;
+}
+
+/* Limits the query to the awards that a frozen hunt's last public board counts. Those are from
+ * earlier epochs, because an award counts from the epoch in which it becomes final. */
+static bool take_frozen(const struct call *call, const struct hunt *hunt, struct query *query)
+{
+    uint64_t last;
+    query->before = routes_frozen_since(call, hunt);
+    if (query->before == 0 || !routes_frozen(call, hunt, &last))
+        return true;
+    const uint64_t counted = last > 0 ? last - 1 : 0;
+    if (query->pinned && query->epoch > counted) {
+        routes_refuse_frozen(call->request);
+        return false;
+    }
+    query->epoch = query->pinned ? query->epoch : counted;
+    query->pinned = true;
+    return true;
+}
+
+/* A treasure's id can give away its place. */
+static bool hides_treasures(const struct call *call, const struct hunt *hunt)
+{
+    const struct settings *settings = cluster_settings(node_cluster(call->routes->node));
+    const int64_t now_ms = (int64_t)(node_now(call->routes->node).physical_us / 1000);
+    return !hunt_versions_opened(hunt, routes_present_epoch(call->routes, settings), now_ms) &&
+           !routes_sees_hunt(call);
+}
+
+void routes_get_awards(const struct call *call)
+{
+    struct query query = {.kind = QUERY_AWARDS, .limit = ROUTES_LIMIT_DEFAULT};
+    if (!routes_limit_parameter(call, &query.limit))
+        return;
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || !take_epoch(call, &query))
+        return;
+    const bool dated = query.pinned;
+    const bool named = take_cursor(call, hunt, &query);
+    const char *field = dated ? "epoch" : query.pinned ? "cursor" : NULL;
+    if (!named || !take_frozen(call, hunt, &query) || routes_forward_to_owner(call) ||
+        !routes_admit_public_scatter(call))
+        return;
+    struct waiting *waiting = routes_wait(call);
+    if (waiting == NULL)
+        return;
+    query.hunt = hunt->number;
+    waiting->hunt = hunt->number;
+    waiting->field = field;
+    /* Below that level, the ranges report the voids from after the freeze too. */
+    waiting->frozen =
+        query.before != 0 && cluster_level(node_cluster(call->routes->node)) < LEVEL_FROZEN_FIXED;
+    waiting->brief = hides_treasures(call, hunt);
+    node_query(call->routes->node, &query, awards_read, waiting);
+}

@@ -1,0 +1,260 @@
+/* Corrections: bans, score adjustments and voids. The leader of the player's range decides
+ * (cluster/step/requests/corrections.c), and other nodes forward to it. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/hlc.h"
+#include "node/hunts/organiser_text.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/codec/json_actions.h"
+#include "node/routes/codec/json_correction.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+
+/* A correction that awaits the core's reply. */
+struct pending_correction {
+    struct http_request *request; /* NULL once the server has closed */
+    const struct routes *routes;
+    const struct route_level *level;
+    struct correction correction;
+};
+
+/* --- Responses */
+
+/* Explains why the action cannot be voided. */
+static void refuse_void(struct http_request *request, const struct result *receipt)
+{
+    char detail[160] = "the action gained nothing that could be voided";
+    if (receipt->outcome == OUTCOME_PENDING)
+        (void)snprintf(detail, sizeof detail,
+                       "the claim is pending until epoch %" PRIu64 " is settled", receipt->epoch);
+    else if (receipt->outcome == OUTCOME_LOST)
+        (void)snprintf(detail, sizeof detail, "the claim lost, so there is nothing to void");
+    routes_refuse(request, 409, "nothing_to_void", "seq", detail);
+}
+
+static void refuse(const struct pending_correction *pending,
+                   const struct engine_corrected *corrected)
+{
+    struct http_request *request = pending->request;
+    const bool voids = pending->correction.kind == CORRECTION_VOID;
+    if (!corrected->known)
+        routes_refuse(request, 404, "unknown_player", "player",
+                      "this player has no judged actions in the hunt");
+    else if (corrected->status == STATUS_NOT_FOUND)
+        routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
+    else if (corrected->status == STATUS_TOO_LARGE)
+        routes_refuse(request, 422, "full", NULL,
+                      "the player's place has been taken; raise join.max or ban another player");
+    else if (voids && corrected->status != STATUS_FULL)
+        refuse_void(request, &corrected->receipt);
+    else if (corrected->status == STATUS_CONFLICT)
+        routes_refuse(
+            request, 409, "conflict", "points",
+            "this key is already used with different points; withdraw that adjustment first");
+    else if (!corrected->range_full)
+        routes_refuse(request, 409, "full", "key", "a player can have at most 64 adjustments");
+    else if (pending->correction.kind == CORRECTION_ADJUST)
+        routes_refuse(request, 409, "full", "key", ROUTES_CORRECTIONS_FULL);
+    else
+        routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
+}
+
+static void refuse_organiser(struct http_request *request)
+{
+    const char *detail =
+        "the hunt has no space for more corrections of this player, and a retry will not help. "
+        "You can still ban and erase players; ask the administrator for other corrections";
+    json_t *members = json_pack("{s:s}", "why", "organiser_limit");
+    http_reply_problem(request,
+                       &(struct http_problem){
+                           .status = 409, .code = "full", .detail = detail, .members = members});
+    json_decref(members);
+}
+
+static void write_ban(struct json_text *text, const struct engine_corrected *corrected)
+{
+    json_text_add_bool(text, "banned", corrected->since != 0);
+    if (corrected->since == 0)
+        return;
+    json_text_add_number(text, "since_ms", hlc_us(corrected->since) / 1000);
+}
+
+static void write_adjustment(struct json_text *text, const struct correction *correction,
+                             const struct engine_corrected *corrected)
+{
+    json_text_add_string(text, "key", correction->key.text);
+    json_text_add_signed(text, "points", correction->points);
+    json_text_add_quoted_signed(text, "score", corrected->score);
+}
+
+static void reply(const struct pending_correction *pending,
+                  const struct engine_corrected *corrected)
+{
+    const struct correction *correction = &pending->correction;
+    struct json_text text = {0};
+    json_text_object(&text);
+    if (correction->kind == CORRECTION_VOID) {
+        json_result_members(&text, &corrected->receipt);
+    } else {
+        json_text_add_player(&text, "player", &correction->player);
+        if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
+            write_ban(&text, corrected);
+        else
+            write_adjustment(&text, correction, corrected);
+    }
+    json_text_object_end(&text);
+    routes_reply(pending->request, &text);
+}
+
+/* Logs the correction with its reason and author, for later audits. */
+static void log_correction(const struct pending_correction *pending)
+{
+    static const char *const kinds[CORRECTION_KINDS] = {
+        [CORRECTION_BAN] = "ban",       [CORRECTION_UNBAN] = "unban",
+        [CORRECTION_ADJUST] = "adjust", [CORRECTION_WITHDRAW] = "withdraw",
+        [CORRECTION_VOID] = "void",
+    };
+    const struct correction *correction = &pending->correction;
+    const struct system_state *system = cluster_system(node_cluster(pending->routes->node));
+    const struct hunt *hunt = system_state_hunt(system, correction->hunt);
+    char player[PLAYER_TEXT_LENGTH + 1];
+    player_id_format(player, &correction->player);
+    log_write(LOG_LEVEL_INFO, "correction applied",
+              LOG_FIELDS(log_text("what", kinds[correction->kind]),
+                         log_text("hunt", hunt != NULL ? hunt->name.text : ""),
+                         log_text("player", player), log_text("key", correction->key.text),
+                         log_number("seq", correction->seq),
+                         log_text("reason", correction->reason.text),
+                         log_text("by", correction->reason.by),
+                         log_text("role", author_role_name(correction->reason.role))));
+}
+
+static void decided(void *context, const struct query_reply *answer)
+{
+    struct pending_correction *pending = context;
+    if (answer->status == STATUS_OK && answer->corrected.status == STATUS_OK)
+        log_correction(pending);
+    const struct call call = {.routes = pending->routes, .request = pending->request};
+    if (pending->request != NULL && answer->status == STATUS_UNSUPPORTED)
+        routes_refuse_level(&call, NULL, pending->level->feature, pending->level->minimum);
+    else if (pending->request != NULL && answer->status == STATUS_FULL)
+        routes_refuse(pending->request, 503, "overloaded", NULL,
+                      "too many corrections are pending for this player's range; retry shortly");
+    else if (pending->request != NULL && answer->status == STATUS_TOO_LARGE)
+        refuse_organiser(pending->request);
+    else if (pending->request != NULL && answer->status != STATUS_OK)
+        routes_refuse_leaderless(pending->request);
+    else if (pending->request != NULL && answer->corrected.status != STATUS_OK)
+        refuse(pending, &answer->corrected);
+    else if (pending->request != NULL)
+        reply(pending, &answer->corrected);
+    free(pending);
+}
+
+/* --- Handlers */
+
+static void on_released(void *state)
+{
+    struct pending_correction *pending = state;
+    pending->request = NULL;
+}
+
+bool routes_take_correction(const struct call *call, struct correction *correction,
+                            struct joined_period *ret_period)
+{
+    struct http_request *request = call->request;
+    const size_t bytes = http_request_body_bytes(request);
+    struct request_fault fault;
+    if (bytes > 0 && !http_request_is_type(request, "application/json")) {
+        routes_refuse(request, 415, "unsupported_type", NULL,
+                      "Content-Type must be application/json");
+        return false;
+    }
+    if (!routes_body_is_plain(call))
+        return false;
+    const enum status status =
+        json_correction_read(correction, ret_period, http_request_body(request), bytes, &fault);
+    if (status == STATUS_NO_MEMORY)
+        routes_refuse_memory(request);
+    else if (status != STATUS_OK)
+        routes_refuse(request, fault.status, fault.code,
+                      fault.field[0] != '\0' ? fault.field : NULL, fault.detail);
+    correction->reason.role = (uint8_t)routes_author_role(call);
+    if (correction->reason.role == AUTHOR_ORGANISER) {
+        organiser_text_sanitise(correction->reason.text);
+        organiser_text_sanitise(correction->reason.by);
+    }
+    return status == STATUS_OK;
+}
+
+static void command(const struct call *call, struct correction *correction)
+{
+    if (!routes_path_player(call, 4, &correction->player) ||
+        !routes_take_correction(call, correction, NULL))
+        return;
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || !routes_admit_level(call) || routes_forward_to_owner(call) ||
+        !routes_admit_growth(call))
+        return;
+    correction->hunt = hunt->number;
+    struct pending_correction *pending = calloc(1, sizeof *pending);
+    if (pending == NULL) {
+        routes_refuse_memory(call->request);
+        return;
+    }
+    *pending = (struct pending_correction){.request = call->request,
+                                           .routes = call->routes,
+                                           .level = &call->method->level,
+                                           .correction = *correction};
+    http_request_hold(call->request, pending, on_released);
+    node_correct(call->routes->node, correction, decided, pending);
+}
+
+void routes_ban_player(const struct call *call)
+{
+    struct correction correction = {.kind = CORRECTION_BAN};
+    command(call, &correction);
+}
+
+void routes_unban_player(const struct call *call)
+{
+    struct correction correction = {.kind = CORRECTION_UNBAN};
+    command(call, &correction);
+}
+
+static void command_adjustment(const struct call *call, enum correction_kind kind)
+{
+    const char *key = call->path->segments[6];
+    struct correction correction = {.kind = kind};
+    if (name_set(&correction.key, key, strlen(key)) == STATUS_OK)
+        command(call, &correction);
+    else
+        routes_refuse(call->request, 400, "malformed", "key",
+                      "a key must be 1 to 63 characters of a-z 0-9 -");
+}
+
+void routes_put_adjustment(const struct call *call)
+{
+    command_adjustment(call, CORRECTION_ADJUST);
+}
+
+void routes_delete_adjustment(const struct call *call)
+{
+    command_adjustment(call, CORRECTION_WITHDRAW);
+}
+
+void routes_void_claim(const struct call *call)
+{
+    const struct number_rule rule = {"seq", SEQ_MIN, SEQ_MAX};
+    struct correction correction = {.kind = CORRECTION_VOID};
+    uint64_t seq = 0;
+    if (!routes_number(call, &rule, call->path->segments[6], &seq))
+        return;
+    correction.seq = (uint32_t)seq;
+    command(call, &correction);
+}

@@ -1,0 +1,212 @@
+/* Downloading and listing a hunt's files.
+ *
+ * A replica of the system group serves a file from its state. Any other node fetches it from a
+ * replica, and caches it. Anyone may download, so fetches are limited for each client and for the
+ * node (SHARE_FILES), and responses share one content however many clients are slow to read it. */
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "cluster/hunt_numbers.h"
+#include "node/routes/views/files.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+
+/* Not longer, so that a deleted file does not stay in shared caches. */
+#define CACHE_CONTROL "max-age=86400, immutable"
+
+bool routes_path_file(const struct call *call, struct file_hash *ret_hash)
+{
+    if (file_hash_parse(ret_hash, call->path->segments[4]))
+        return true;
+    routes_refuse(call->request, 400, "malformed", "file",
+                  "a file is named by the SHA-256 of its content: 64 hex digits");
+    return false;
+}
+
+void routes_write_file(struct json_text *text, const struct file_info *info)
+{
+    char hash[FILE_HASH_TEXT_BYTES];
+    json_text_object(text);
+    json_text_add_string(text, "file", file_hash_format(&info->hash, hash));
+    json_text_add_number(text, "bytes", info->bytes);
+    json_text_add_string(text, "type", file_type_name(info->type));
+    json_text_object_end(text);
+}
+
+void routes_get_files(const struct call *call)
+{
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || routes_forward_to_owner(call))
+        return;
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_array(&text, "files");
+    for (uint32_t i = 0; i < hunt->files.count; i++)
+        routes_write_file(&text, &hunt->files.list[i].info);
+    json_text_array_end(&text);
+    json_text_object_end(&text);
+    routes_reply(call->request, &text);
+}
+
+/* --- Responses -------------------------------------------------------------------------------- */
+
+static void share_content(void *context)
+{
+    blob_lend(context);
+}
+
+static void release_content(void *context)
+{
+    blob_return(context);
+}
+
+static size_t orphan_bytes(void *context)
+{
+    return blob_is_orphan(context) ? blob_size(context) : 0;
+}
+
+/* `blob` holds `data`. If it is NULL, the connection copies what it cannot send at once. */
+static void reply_file(struct http_request *request, const struct file_info *info, const void *data,
+                       struct blob *blob)
+{
+    /* Only the magic bytes were checked, so a browser must never run the rest. */
+    static const struct http_header headers[] = {
+        {"X-Content-Type-Options", "nosniff"},
+        {"Content-Security-Policy", "sandbox"},
+    };
+    const struct http_shared shared = {share_content, release_content, orphan_bytes, blob};
+    routes_reply_body(request, &(struct routes_body){
+                                   .type = file_type_name(info->type),
+                                   .cache_control = CACHE_CONTROL,
+                                   .data = data,
+                                   .bytes = info->bytes,
+                                   .tagged = true,
+                                   .digest = hash_bytes(info->hash.bytes, FILE_HASH_BYTES),
+                                   .incompressible = true,
+                                   .shared = blob != NULL ? &shared : NULL,
+                                   .headers = headers,
+                                   .headers_count = sizeof headers / sizeof headers[0],
+                               });
+}
+
+/* The file may be uploaded next, so the response must not be cached. */
+static void refuse_unknown(struct http_request *request)
+{
+    static const struct http_header no_store = {"Cache-Control", "no-store"};
+    http_reply_problem(request, &(struct http_problem){.status = 404,
+                                                       .code = "unknown_file",
+                                                       .field = "file",
+                                                       .detail = "the hunt has no such file",
+                                                       .headers = &no_store,
+                                                       .headers_count = 1});
+}
+
+/* Returns false if this node cannot answer by itself. */
+static bool reply_locally(const struct call *call, const struct name *name,
+                          const struct file_hash *hash)
+{
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    const struct hunt *hunt = system_state_find_hunt(cluster_system(cluster), name->text);
+    if (hunt == NULL || hunt_cancelled(hunt) || cluster_hunt_outdated(cluster, hunt))
+        return false;
+    const struct stored_file *file = hunt_files_find(&hunt->files, hash);
+    if (file == NULL)
+        return false;
+    struct blob *content = file->content != NULL
+                               ? file->content
+                               : file_cache_find(&call->routes->file_downloads->cache, hash);
+    if (content == NULL || blob_size(content) != file->info.bytes)
+        return false;
+    reply_file(call->request, &file->info, blob_data(content), content);
+    return true;
+}
+
+/* --- Fetching --------------------------------------------------------------------------------- */
+
+static void fetched(struct http_request *request, const struct http_answer *answer,
+                    const struct http_amendment *amendment)
+{
+    const struct routes *routes = amendment->context;
+    struct http_path path;
+    struct file_info info = {.bytes = (uint32_t)answer->body_bytes,
+                             .type = file_type_of(answer->body, answer->body_bytes)};
+    const bool parsed = http_path_segments(&path, http_request_path(request)) == STATUS_OK &&
+                        file_hash_parse(&info.hash, path.segments[4]);
+    CHECK(parsed); /* the handler has validated it */
+    if (info.type == FILE_TYPE_NONE || answer->body_bytes > FILE_BYTES_MAX) {
+        routes_refuse(request, 503, "unavailable", NULL,
+                      "another node sent something other than this file; retry shortly");
+        return;
+    }
+    struct blob *blob =
+        file_cache_add(&routes->file_downloads->cache, &info.hash, answer->body, info.bytes);
+    if (blob != NULL && blob_size(blob) == info.bytes)
+        reply_file(request, &info, blob_data(blob), blob);
+    else
+        reply_file(request, &info, answer->body, NULL);
+}
+
+static bool is_alive(const struct cluster_member *members, uint32_t count, uint64_t node)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (members[i].id == node)
+            return members[i].liveness == LIVENESS_ALIVE;
+    }
+    return false;
+}
+
+/* Any replica will do, even without a quorum. They take turns, which also sends a retry elsewhere.
+ */
+static bool fetch_from_replica(const struct call *call)
+{
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    const struct system_state *system = cluster_system(cluster);
+    const struct placed *placed =
+        &system_state_placement(system)->groups[system_state_settings(system)->ranges];
+    struct cluster_member members[NODES_MAX];
+    const uint32_t count = cluster_members(cluster, members);
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const uint64_t turn = call->routes->file_downloads->fetches + i;
+        const uint64_t node = placed->list[turn % placed->count].node;
+        if (node != node_id(call->routes->node) && is_alive(members, count, node) &&
+            routes_forward(call, node))
+            return true;
+    }
+    return false;
+}
+
+/* A file that is unknown here may just have been uploaded, so only the leader can deny it. */
+static void fetch(const struct call *call, const struct hunt *hunt, const struct file_hash *hash)
+{
+    const uint64_t leader = routes_system_node(call);
+    const bool known = hunt_files_find(&hunt->files, hash) != NULL;
+    if ((known && fetch_from_replica(call)) || routes_forward(call, leader))
+        call->routes->file_downloads->fetches++;
+    else if (known || leader != 0)
+        routes_refuse_leaderless(call->request);
+    else if (routes_confirm_system(call))
+        refuse_unknown(call->request);
+}
+
+void routes_get_file(const struct call *call)
+{
+    struct name name;
+    struct file_hash hash;
+    if (!routes_hunt_name(call, &name) || !routes_path_file(call, &hash) ||
+        reply_locally(call, &name, &hash))
+        return;
+    /* Trusted callers take the share too, since it bounds the memory of the responses. */
+    if (!http_request_is_inside(call->request) &&
+        !shares_take(call->routes->shares, call->request,
+                     &(struct share_need){.kind = SHARE_FILES}))
+        return;
+    struct call amended = *call;
+    amended.amendment =
+        (struct http_amendment){.query = "", .reply = fetched, .context = call->routes};
+    const struct hunt *hunt = routes_find_hunt(&amended, &name);
+    if (hunt != NULL)
+        fetch(&amended, hunt, &hash);
+}

@@ -1,0 +1,374 @@
+/* Hunt commands: pause, resume, set the message, and delete. They are proposed to the system group,
+ * so they may be forwarded to its leader. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "cluster/base/bytes.h"
+#include "cluster/base/check.h"
+#include "cluster/base/hlc.h"
+#include "node/base/log.h"
+#include "node/hunts/organiser_text.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+
+/* Limit for `reason` and `by`. */
+#define TEXT_BYTES_MAX 200
+
+bool routes_hunt_paused(const struct call *call, const struct hunt *hunt)
+{
+    const struct node *node = call->routes->node;
+    const struct settings *settings = system_state_settings(cluster_system(node_cluster(node)));
+    CHECK(settings != NULL);
+    return hunt_paused(hunt, routes_present_epoch(call->routes, settings));
+}
+
+/* --- Parsing */
+
+/* The reason for a pause and its author, both for the log. */
+struct pause_body {
+    const char *reason, *by; /* "" if absent */
+    json_t *body;
+};
+
+/* Validates `reason` and `by`. Replies and returns false on error. */
+static bool take_note(const struct call *call, struct pause_body *note)
+{
+    const char *key;
+    json_t *value;
+    json_object_foreach(note->body, key, value)
+    {
+        const bool reason = strcmp(key, "reason") == 0;
+        const char *text = json_string_value(value);
+        if (!reason && strcmp(key, "by") != 0)
+            routes_refuse(call->request, 400, "unknown_field", key,
+                          "unknown field; expected one of: reason, by");
+        else if (text == NULL)
+            routes_refuse(call->request, 400, "wrong_type", key, "must be a string");
+        else if (strlen(text) > TEXT_BYTES_MAX || strlen(text) != json_string_length(value))
+            routes_refuse(call->request, 422, "out_of_range", key, "must be at most 200 bytes");
+        else {
+            *(reason ? &note->reason : &note->by) = text;
+            continue;
+        }
+        return false;
+    }
+    return true;
+}
+
+/* Parses the optional body. The caller releases its `body`, even on failure. */
+static bool read_note(const struct call *call, struct pause_body *ret_note)
+{
+    *ret_note = (struct pause_body){.reason = "", .by = ""};
+    if (http_request_body_bytes(call->request) == 0)
+        return true;
+    ret_note->body = routes_take_object(call);
+    return ret_note->body != NULL && take_note(call, ret_note);
+}
+
+static void put_text(struct writer *writer, const char *text)
+{
+    const size_t length = strlen(text);
+    put_u8(writer, (uint8_t)length);
+    put_bytes(writer, text, length);
+}
+
+/* --- Responses */
+
+static void begin_reply(struct json_text *text, const struct hunt *hunt, bool paused)
+{
+    json_text_object(text);
+    json_text_add_string(text, "hunt", hunt->name.text);
+    json_text_add_string(text, "play", paused ? "paused" : "open");
+}
+
+/* Replies with the newest version, which resumes the hunt or has already done so. */
+static void reply_resumed(const struct call *call, const struct hunt *hunt, const uint32_t *missing,
+                          uint32_t missing_count)
+{
+    const struct settings *settings =
+        system_state_settings(cluster_system(node_cluster(call->routes->node)));
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    const uint64_t until = hunt->pause.until_epoch;
+    struct json_text text = {0};
+    CHECK(version != NULL);
+    begin_reply(&text, hunt, routes_hunt_paused(call, hunt));
+    if (hunt->pause.number != 0 && until != RECORD_NO_EPOCH)
+        json_text_add_number(&text, "resumes_ms",
+                             hlc_us(epoch_start(until, settings->epoch_ms)) / 1000);
+    json_text_add_quoted(&text, "active_from_epoch", version->active_from_epoch);
+    json_text_add_number(&text, "version", version->version);
+    routes_write_numbers(&text, "missing_ranges", missing, missing_count);
+    json_text_object_end(&text);
+    routes_reply(call->request, &text);
+}
+
+static void reply_paused(const struct waiting *waiting, const struct effect *defined)
+{
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    struct json_text text = {0};
+    begin_reply(&text, hunt, true);
+    json_text_add_number(&text, "since_ms", hunt->pause.since_us / 1000);
+    routes_write_numbers(&text, "missing_ranges", defined->defined.missing,
+                         defined->defined.missing_count);
+    json_text_object_end(&text);
+    routes_reply(waiting->request, &text);
+}
+
+/* A request to pause. Its note goes to the text log only if a new pause has begun. */
+struct pause_request {
+    struct waiting *waiting;
+    uint32_t before; /* the number of the hunt's previous pause */
+    enum author_role role;
+    char reason[TEXT_BYTES_MAX + 1], by[TEXT_BYTES_MAX + 1];
+};
+
+static void paused(void *context, const struct effect *defined)
+{
+    struct pause_request *pause = context;
+    struct waiting *waiting = pause->waiting;
+    if (defined->defined.version > pause->before)
+        log_write(LOG_LEVEL_INFO, "pausing a hunt",
+                  LOG_FIELDS(log_text("hunt", waiting->name.text),
+                             log_text("reason", pause->reason), log_text("by", pause->by),
+                             log_text("role", author_role_name(pause->role))));
+    free(pause);
+    if (waiting->request != NULL && defined->defined.status == STATUS_OK)
+        reply_paused(waiting, defined);
+    else if (waiting->request != NULL)
+        routes_refuse_failed_command(waiting, defined);
+    free(waiting);
+}
+
+/* STATUS_INVALID means that another request resumed or deleted the hunt first. */
+static void resumed(void *context, const struct effect *defined)
+{
+    struct waiting *waiting = context;
+    const struct call call = {.routes = waiting->routes, .request = waiting->request};
+    const enum status status = defined->defined.status;
+    const bool runs = status == STATUS_OK ||
+                      (status == STATUS_INVALID && routes_waiting_hunt(waiting)->ended_from == 0);
+    if (waiting->request != NULL && runs)
+        reply_resumed(&call, routes_waiting_hunt(waiting), defined->defined.missing,
+                      defined->defined.missing_count);
+    else if (waiting->request != NULL && status == STATUS_UNSUPPORTED)
+        routes_refuse(waiting->request, 501, "not_supported", "extend",
+                      "below cluster level 7, extending a frozen hunt would reveal its board; "
+                      "resume without extending, then publish the hunt with later times");
+    else if (waiting->request != NULL)
+        routes_refuse_failed_command(waiting, defined);
+    free(waiting);
+}
+
+/* --- Pausing and resuming */
+
+const struct hunt *routes_hunt_to_command(const struct call *call)
+{
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || routes_forward_to_owner(call))
+        return NULL;
+    if (hunt_newest_active(hunt) != NULL)
+        return routes_admit_growth(call) ? hunt : NULL;
+    /* A node that has just started may not have replayed that far. */
+    if (cluster_system_caught_up(node_cluster(call->routes->node)))
+        routes_refuse(call->request, 409, "conflict", NULL,
+                      "the hunt's first version is still being published; retry shortly");
+    else
+        routes_refuse_leaderless(call->request);
+    return NULL;
+}
+
+static void command(const struct call *call, const struct hunt *hunt,
+                    const struct hunt_command *given, node_defined_fn *fn)
+{
+    struct waiting *waiting = routes_wait(call);
+    if (waiting == NULL)
+        return;
+    struct hunt_command whole = *given;
+    whole.hunt = hunt->number;
+    whole.by_organiser = routes_has_organiser_token(call);
+    waiting->hunt = hunt->number;
+    node_hunt_command(call->routes->node, &whole, fn, waiting);
+}
+
+static void submit_pause(const struct call *call, const struct hunt *hunt,
+                         const struct pause_body *note)
+{
+    struct pause_request *pause = malloc(sizeof *pause);
+    if (pause == NULL) {
+        routes_refuse_memory(call->request);
+        return;
+    }
+    *pause = (struct pause_request){.waiting = routes_wait(call),
+                                    .before = hunt->pause.number,
+                                    .role = routes_author_role(call)};
+    if (pause->waiting == NULL) {
+        free(pause);
+        return;
+    }
+    pause->waiting->hunt = hunt->number;
+    pause->waiting->name = hunt->name;
+    (void)snprintf(pause->reason, sizeof pause->reason, "%s", note->reason);
+    (void)snprintf(pause->by, sizeof pause->by, "%s", note->by);
+    uint8_t logged[2 * (1 + TEXT_BYTES_MAX)];
+    struct writer writer;
+    writer_init(&writer, logged, sizeof logged);
+    put_text(&writer, note->reason);
+    put_text(&writer, note->by);
+    CHECK(writer_ok(&writer));
+    const struct hunt_command given = {.kind = HUNT_PAUSE,
+                                       .hunt = hunt->number,
+                                       .text = logged,
+                                       .text_bytes = writer.used,
+                                       .by_organiser = routes_has_organiser_token(call)};
+    node_hunt_command(call->routes->node, &given, paused, pause);
+}
+
+void routes_pause_hunt(const struct call *call)
+{
+    const struct hunt *hunt = routes_hunt_to_command(call);
+    struct pause_body note;
+    if (hunt == NULL)
+        return;
+    if (read_note(call, &note))
+        submit_pause(call, hunt, &note);
+    json_decref(note.body);
+}
+
+/* Idempotent: resuming a hunt that is not paused changes nothing. */
+void routes_resume_hunt(const struct call *call)
+{
+    struct hunt_command given = {.kind = HUNT_RESUME};
+    if (!routes_flag_parameter(call, "extend", &given.extends))
+        return;
+    const struct hunt *hunt = routes_hunt_to_command(call);
+    if (hunt == NULL)
+        return;
+    const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
+    if (!paused && !routes_confirm_system(call))
+        return;
+    if (!paused)
+        given.kind = HUNT_AWAIT_RANGES;
+    if (paused || !hunt_version_confirmed(hunt_newest_active(hunt)))
+        command(call, hunt, &given, resumed);
+    else
+        reply_resumed(call, hunt, NULL, 0);
+}
+
+/* --- Messages --------------------------------------------------------------------------------- */
+
+static void reply_message(const struct waiting *waiting)
+{
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "hunt", hunt->name.text);
+    routes_write_message(&text, hunt);
+    json_text_object_end(&text);
+    routes_reply(waiting->request, &text);
+}
+
+static void message_set(void *context, const struct effect *defined)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL && defined->defined.status == STATUS_OK)
+        reply_message(waiting);
+    else if (waiting->request != NULL)
+        routes_refuse_failed_command(waiting, defined);
+    free(waiting);
+}
+
+/* Returns the `text` member, which `body` owns, or replies with an error and returns NULL. */
+static const char *find_text(const struct call *call, const json_t *body)
+{
+    const json_t *value = json_object_get(body, "text");
+    const char *text = json_string_value(value);
+    if (json_object_size(body) > (value != NULL ? 1 : 0))
+        routes_refuse(call->request, 400, "unknown_field", NULL,
+                      "unknown field; expected only: text");
+    else if (value == NULL)
+        routes_refuse(call->request, 400, "missing_field", "text", "the field is required");
+    else if (text == NULL)
+        routes_refuse(call->request, 400, "wrong_type", "text", "must be a string");
+    else if (text[0] == '\0' || strlen(text) != json_string_length(value) ||
+             strlen(text) > MESSAGE_BYTES_MAX)
+        routes_refuse(call->request, 422, "out_of_range", "text", "must be 1 to 200 bytes");
+    else
+        return text;
+    return NULL;
+}
+
+static void set_message(const struct call *call, const struct hunt *hunt, const char *given)
+{
+    char text[MESSAGE_BYTES_MAX + 1];
+    memcpy(text, given, strlen(given) + 1);
+    if (routes_author_role(call) == AUTHOR_ORGANISER)
+        organiser_text_sanitise(text);
+    command(call, hunt,
+            &(struct hunt_command){
+                .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = strlen(text)},
+            message_set);
+}
+
+void routes_put_message(const struct call *call)
+{
+    const struct hunt *hunt = routes_hunt_to_command(call);
+    json_t *body = hunt != NULL ? routes_take_object(call) : NULL;
+    if (body == NULL)
+        return;
+    const char *text = find_text(call, body);
+    if (text != NULL)
+        set_message(call, hunt, text);
+    json_decref(body);
+}
+
+void routes_delete_message(const struct call *call)
+{
+    const struct hunt *hunt = routes_hunt_to_command(call);
+    if (hunt != NULL)
+        command(call, hunt, &(struct hunt_command){.kind = HUNT_TELL}, message_set);
+}
+
+/* --- Deleting --------------------------------------------------------------------------------- */
+
+static void deleted(void *context, const struct effect *defined)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL && defined->defined.status == STATUS_OK) {
+        const struct settings *settings =
+            system_state_settings(cluster_system(node_cluster(waiting->routes->node)));
+        const uint64_t from = defined->defined.active_from_epoch;
+        struct json_text text = {0};
+        json_text_object(&text);
+        json_text_add_string(&text, "hunt", routes_waiting_hunt(waiting)->name.text);
+        json_text_add_bool(&text, "deleted", true);
+        json_text_add_number(&text, "ends_ms",
+                             hlc_us(epoch_start(from, settings->epoch_ms)) / 1000);
+        routes_write_numbers(&text, "missing_ranges", defined->defined.missing,
+                             defined->defined.missing_count);
+        json_text_object_end(&text);
+        routes_reply(waiting->request, &text);
+    } else if (waiting->request != NULL && defined->defined.status == STATUS_INVALID) {
+        routes_refuse_failed_command(waiting, defined);
+    } else if (waiting->request != NULL) {
+        routes_refuse_failed_rollout(waiting, routes_waiting_hunt(waiting), defined);
+    }
+    free(waiting);
+}
+
+void routes_delete_hunt(const struct call *call)
+{
+    const struct hunt *hunt = system_state_find_hunt(
+        cluster_system(node_cluster(call->routes->node)), call->path->segments[2]);
+    if (hunt == NULL || !hunt_cancelled(hunt))
+        hunt = routes_hunt_to_command(call);
+    else if (routes_forward_to_owner(call) || !routes_admit_growth(call))
+        return;
+    if (hunt != NULL)
+        command(call, hunt, &(struct hunt_command){.kind = HUNT_DELETE}, deleted);
+}

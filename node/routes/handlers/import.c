@@ -1,0 +1,170 @@
+/* POST /v1/hunts/{hunt}/import: a file of places as treasures. Nothing is stored or forwarded. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <time.h>
+
+#include "node/http/gzip.h"
+#include "node/hunts/hunt_json.h"
+#include "node/import/import_json.h"
+#include "node/routes/request/hunt_queue.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+
+/* Far more than a real file takes. CPU time does not depend on the node's load. */
+#define CPU_MS_MAX 3000
+
+struct import_job {
+    struct reading reading; /* must be first */
+    const char *body;
+    size_t body_bytes;
+    bool gzipped, position;
+
+    /* Written by the thread. */
+    uint64_t began_ms; /* its CPU time */
+    enum status unpacked, read;
+    char *text;     /* the response, if there are treasures */
+    json_t *report; /* the members of the problem, if there are none */
+};
+
+/* --- On the thread ---------------------------------------------------------------------------- */
+
+static uint64_t cpu_ms(void)
+{
+    struct timespec used = {0};
+    (void)clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+    return (uint64_t)used.tv_sec * 1000 + (uint64_t)used.tv_nsec / 1000000;
+}
+
+static bool is_interrupted(void *context)
+{
+    const struct import_job *job = context;
+    return job->reading.queue->stopping || cpu_ms() - job->began_ms > CPU_MS_MAX;
+}
+
+/* Sets `text` or `report`, unless memory runs out. */
+static void write_result(struct import_job *job, struct import_places *places)
+{
+    struct import_hunt hunt = {0};
+    enum status status = STATUS_INVALID;
+    if (places->count > TREASURES_MAX) {
+        /* It must be listed, however many errors the places have. */
+        hunt_faults_fini(&places->faults);
+        hunt_fault(&places->faults, 0, "", IMPORT_TOO_MANY, (unsigned)places->count, TREASURES_MAX);
+    } else if (places->count > 0) {
+        status = import_write(&hunt, places, &job->reading.hunt, "");
+    }
+    if (status == STATUS_INVALID)
+        job->report = import_json(places, NULL);
+    if (status != STATUS_OK)
+        return;
+    json_t *result = import_json(places, hunt.definition);
+    job->text = json_dumps(result, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
+    json_decref(result);
+    import_hunt_fini(&hunt);
+}
+
+static void read_file(struct import_job *job, const char *bytes, size_t size)
+{
+    struct import_places places = {
+        .radius = IMPORT_RADIUS, .points = IMPORT_POINTS, .interrupt = {is_interrupted, job}};
+    job->read = job->position ? import_read_position(&places, bytes, size)
+                              : import_read(&places, bytes, size);
+    if (job->read == STATUS_TOO_LARGE) {
+        places_fini(&places);
+        hunt_fault(&places.faults, 0, "",
+                   "reading the file takes too long: export only the places");
+    }
+    if (job->read != STATUS_NO_MEMORY)
+        write_result(job, &places);
+    places_fini(&places);
+}
+
+static void work(struct reading *reading)
+{
+    struct import_job *job = (struct import_job *)reading;
+    void *bytes = NULL;
+    size_t size = job->body_bytes;
+    if (job->reading.queue->stopping)
+        return;
+    job->began_ms = cpu_ms();
+    if (job->gzipped)
+        job->unpacked = gzip_decode(&bytes, &size, job->body, size, IMPORT_TEXT_BYTES_MAX);
+    if (job->unpacked == STATUS_OK)
+        read_file(job, job->gzipped ? bytes : job->body, size);
+    free(bytes);
+}
+
+static void drop(struct reading *reading)
+{
+    struct import_job *job = (struct import_job *)reading;
+    json_decref(job->report);
+    free(job->text);
+    free(job);
+}
+
+/* --- On the event loop ------------------------------------------------------------------------ */
+
+static void reply(const struct call *call, struct reading *reading)
+{
+    const struct import_job *job = (const struct import_job *)reading;
+    struct http_request *request = call->request;
+    if (job->text != NULL)
+        routes_reply_body(request, &(struct routes_body){.type = "application/json",
+                                                         .cache_control = "no-store",
+                                                         .data = job->text,
+                                                         .bytes = strlen(job->text),
+                                                         .incompressible = true});
+    else if (job->reading.queue->stopping)
+        hunt_queue_refuse_stopping(request);
+    else if (job->unpacked == STATUS_TOO_LARGE)
+        routes_refuse(request, 413, "body_too_large", NULL,
+                      "the decompressed file exceeds 16 MiB: export only the places");
+    else if (job->unpacked == STATUS_INVALID)
+        routes_refuse(request, 400, "malformed", NULL,
+                      "the body is not a single valid gzip stream");
+    else if (job->report == NULL)
+        routes_refuse_memory(request);
+    else
+        http_reply_problem(request, &(struct http_problem){.status = 422,
+                                                           .code = "invalid_import",
+                                                           .detail = "no places can be imported",
+                                                           .members = job->report});
+}
+
+static bool take_coding(const struct call *call, bool *ret_gzipped)
+{
+    static const struct http_header accepted = {"Accept-Encoding", "gzip, identity"};
+    const char *coding = http_request_header(call->request, "Content-Encoding");
+    *ret_gzipped = coding != NULL && strcasecmp(coding, "gzip") == 0;
+    if (coding == NULL || *ret_gzipped || strcasecmp(coding, "identity") == 0)
+        return true;
+    http_reply_problem(call->request,
+                       &(struct http_problem){.status = 415,
+                                              .code = "unsupported_coding",
+                                              .detail = "Content-Encoding must be gzip or identity",
+                                              .headers = &accepted,
+                                              .headers_count = 1});
+    return false;
+}
+
+void routes_post_import(const struct call *call)
+{
+    struct name hunt;
+    struct import_job wanted = {.reading = {.read = work, .take = reply, .free = drop},
+                                .body = http_request_body(call->request),
+                                .body_bytes = http_request_body_bytes(call->request)};
+    if (!routes_hunt_name(call, &hunt) ||
+        !routes_flag_parameter(call, "position", &wanted.position) ||
+        !take_coding(call, &wanted.gzipped))
+        return;
+    struct import_job *job = malloc(sizeof *job);
+    if (job == NULL) {
+        routes_refuse_memory(call->request);
+        return;
+    }
+    *job = wanted;
+    hunt_queue_add(call->routes->imports, call, &hunt, &job->reading);
+}

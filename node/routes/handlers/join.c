@@ -1,0 +1,374 @@
+/* Joining, by players or by an administrator or organiser for them, and reissuing a player's token.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+#include <sodium.h>
+
+#include "cluster/base/bytes.h"
+#include "cluster/base/check.h"
+#include "cluster/hunt_numbers.h"
+#include "node/hunts/hunt_file_notes.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/request/join_budget.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+#include "proto/typed_code.h"
+
+/* --- Parsing */
+
+struct join_request {
+    char key[PLAYER_KEY_MAX + 1];
+    bool has_code;                /* only an administrator or organiser may omit it */
+    struct code code;             /* empty if it is malformed, which counts as a wrong code */
+    struct code_fault code_fault; /* set if so */
+    struct player_name name;
+};
+
+/* Returns a required string member, or replies 400 and returns NULL. */
+static const char *take_text(const struct call *call, const json_t *body, const char *key)
+{
+    const json_t *value = json_object_get(body, key);
+    if (value == NULL)
+        routes_refuse(call->request, 400, "missing_field", key, "the field is required");
+    else if (!json_is_string(value))
+        routes_refuse(call->request, 400, "wrong_type", key, "must be a string");
+    else
+        return json_string_value(value);
+    return NULL;
+}
+
+static bool take_known(const struct call *call, const json_t *body)
+{
+    static const char *const known[] = {"key", "name", "code"};
+    const char *key;
+    json_t *value;
+    json_object_foreach((json_t *)(uintptr_t)body, key, value)
+    {
+        size_t at = 0;
+        while (at < 3 && strcmp(known[at], key) != 0)
+            at++;
+        if (at < 3)
+            continue;
+        routes_refuse(call->request, 400, "unknown_field", key,
+                      "unknown field; expected one of: key, name, code");
+        return false;
+    }
+    return true;
+}
+
+/* Returns "" if the code is omitted by someone who may, or NULL once the request is dealt with. */
+static const char *take_code(const struct call *call, const json_t *body)
+{
+    if (json_object_get(body, "code") != NULL)
+        return take_text(call, body, "code");
+    if (routes_has_organiser_token(call))
+        return routes_authorize(call, ACCESS_ORGANISER) ? "" : NULL;
+    /* A node that is behind forwards the request without telling the admin token from a back
+     * end's. It soon catches up. */
+    if (http_request_is_inside(call->request) && routes_sees_all(call))
+        routes_refuse_stale(call->request);
+    else if (http_request_is_inside(call->request) || !routes_is_admin(call))
+        routes_refuse(call->request, 400, "missing_field", "code",
+                      "the field is required, unless the request has the admin token");
+    else
+        return "";
+    return NULL;
+}
+
+static bool take_members(const struct call *call, const json_t *body,
+                         struct join_request *ret_request)
+{
+    if (!take_known(call, body))
+        return false;
+    const char *key = take_text(call, body, "key");
+    const char *code = key != NULL ? take_code(call, body) : NULL;
+    const bool named = json_object_get(body, "name") != NULL;
+    const char *name = code != NULL && named ? take_text(call, body, "name") : "";
+    if (code == NULL || name == NULL)
+        return false;
+    if (!player_key_is_valid(key)) {
+        routes_refuse(call->request, 422, "invalid_key", "key",
+                      "must be 22 to 64 random characters of A-Z a-z 0-9 - _");
+        return false;
+    }
+    memcpy(ret_request->key, key, strlen(key) + 1);
+    ret_request->has_code = json_object_get(body, "code") != NULL;
+    if (typed_code_read(&ret_request->code, code, strlen(code), &ret_request->code_fault) !=
+        STATUS_OK)
+        ret_request->code = (struct code){""};
+    return routes_take_name(call, name, &ret_request->name);
+}
+
+static bool take_request(const struct call *call, struct join_request *ret_request)
+{
+    json_t *body = routes_take_object(call);
+    const bool taken = body != NULL && take_members(call, body, ret_request);
+    json_decref(body);
+    return taken;
+}
+
+/* --- Responses */
+
+/* Returns false if the hunt or the cluster's secret is gone. */
+static bool write_token(struct json_text *text, const struct waiting *waiting, uint16_t generation)
+{
+    const struct call call = {.routes = waiting->routes, .request = waiting->request};
+    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    const struct hunt *hunt = system_state_hunt(system, waiting->hunt);
+    const struct player_keys *keys = routes_player_keys(&call);
+    char written[PLAYER_TOKEN_BYTES];
+    if (hunt == NULL || keys == NULL)
+        return false;
+    const struct player_token token = {.player = waiting->player,
+                                       .hunt = waiting->hunt,
+                                       .generation = generation,
+                                       .instance = routes_token_instance(hunt)};
+    player_token_write(written, keys, &hunt->name, &token);
+    json_text_add_player(text, "player", &waiting->player);
+    json_text_add_string(text, "token", written);
+    return true;
+}
+
+static void reply_entered(const struct waiting *waiting, const struct player_command_result *done)
+{
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "hunt", waiting->name.text);
+    routes_write_name(&text, done->name.text);
+    const bool written = write_token(&text, waiting, done->generation);
+    json_text_add_quoted(&text, "last_seq", done->last_seq);
+    json_text_object_end(&text);
+    CHECK(written); /* neither can disappear within a turn */
+    routes_reply(waiting->request, &text);
+}
+
+static void refuse_entry(struct http_request *request, enum status done)
+{
+    switch (done) {
+    case STATUS_CONFLICT:
+        routes_challenge(request, "this key has been revoked; ask the organiser for the new token");
+        return;
+    case STATUS_TOO_LARGE:
+        routes_refuse(request, 422, "full", NULL,
+                      "the hunt has reached its player limit (join.max)");
+        return;
+    case STATUS_FORBIDDEN:
+        routes_refuse(request, 403, "join_closed", "hunt", "this hunt takes no more players");
+        return;
+    case STATUS_FULL:
+        routes_refuse(request, 422, "full", NULL,
+                      "the cluster has reached its player limit (cluster.players_max), or the rest "
+                      "is kept for other hunts; " ROUTES_CAPACITY_REMEDY);
+        return;
+    case STATUS_NOT_LEADER:
+        routes_refuse_stale(request);
+        return;
+    default:
+        routes_refuse(request, 503, "not_ready", NULL,
+                      "the hunt has not reached all ranges yet; retry shortly");
+    }
+}
+
+static void entered(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    struct http_request *request = waiting->request;
+    if (request != NULL && reply->status != STATUS_OK)
+        routes_refuse_player_command(request, reply->status);
+    else if (request != NULL && reply->done.status != STATUS_OK)
+        refuse_entry(request, reply->done.status);
+    else if (request != NULL)
+        reply_entered(waiting, &reply->done);
+    free(waiting);
+}
+
+/* A closed entrance stops the administrator only while older nodes may lead a range. */
+static void entered_below_level(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (waiting->request == NULL || reply->status != STATUS_OK ||
+        reply->done.status != STATUS_FORBIDDEN) {
+        entered(waiting, reply);
+        return;
+    }
+    routes_refuse_level(&(struct call){.routes = waiting->routes, .request = waiting->request},
+                        NULL, "adding a player while joining is closed", LEVEL_FIXED_NAMES);
+    free(waiting);
+}
+
+/* --- Joining */
+
+/* Returns the hunt's entrance, or NULL after replying with an error. */
+static const struct entrance *find_entrance(const struct call *call, const struct hunt *hunt)
+{
+    const struct entrance *entrance = hunt_entrance(hunt);
+    if (entrance == NULL && (hunt_undecided_entrance(hunt) != NULL ||
+                             !cluster_system_current(node_cluster(call->routes->node))))
+        routes_refuse_stale(call->request);
+    else if (entrance == NULL)
+        routes_refuse(call->request, 403, "no_join", "hunt",
+                      "this hunt does not allow joining; its players use the organiser's app");
+    return entrance;
+}
+
+static bool admit_attempt(const struct call *call, const struct join_attempt *attempt)
+{
+    const enum join_verdict verdict = join_budget_admit(call->routes->join_budget, attempt);
+    if (verdict != JOIN_ADMITTED)
+        routes_refuse(call->request, 429, "too_many_joins", NULL,
+                      verdict == JOIN_TOO_MANY_WRONG
+                          ? "too many wrong join codes were tried; retry shortly"
+                          : "too many players are joining on this node; retry shortly");
+    return verdict == JOIN_ADMITTED;
+}
+
+static bool is_code_of(const struct entrance *entrance, const struct code *code)
+{
+    return entrance != NULL &&
+           sodium_memcmp(entrance->code.text, code->text, sizeof code->text) == 0;
+}
+
+static void refuse_code(const struct call *call, const struct join_request *request)
+{
+    char detail[sizeof request->code_fault.text + 32] = "wrong join code";
+    if (!code_given(&request->code))
+        (void)snprintf(detail, sizeof detail, "wrong join code: it %s", request->code_fault.text);
+    routes_refuse(call->request, 403, "wrong_code", "code", detail);
+}
+
+/* A node with a stale view charges a wrong code too, because its 503 also tells it from the right
+ * one. */
+static bool check_code(const struct call *call, const struct join_attempt *attempt,
+                       const struct hunt *hunt, const struct join_request *request)
+{
+    if (is_code_of(hunt_entrance(hunt), &request->code)) {
+        join_budget_note_right(call->routes->join_budget, attempt);
+        return true;
+    }
+    join_budget_note_wrong(call->routes->join_budget, attempt);
+    if (cluster_system_current(node_cluster(call->routes->node)) &&
+        !is_code_of(hunt_undecided_entrance(hunt), &request->code))
+        refuse_code(call, request);
+    else
+        routes_refuse_stale(call->request);
+    return false;
+}
+
+/* Parses the request and implements ACCESS_JOIN_CODE. Returns the token keys, or NULL after
+ * replying with an error. */
+static const struct player_keys *open_entrance(const struct call *call, const struct hunt *hunt,
+                                               struct join_request *ret_request)
+{
+    const struct entrance *entrance = find_entrance(call, hunt);
+    if (entrance == NULL)
+        return NULL;
+    const struct join_attempt attempt = {
+        .caller = http_request_caller(call->request),
+        .privileged = http_request_is_privileged(call->request),
+        .guessable = strlen(entrance->code.text) < JOIN_CODE_SAFE_LENGTH,
+        .hunt = hunt->name.text,
+        .now_us = node_monotonic_us(call->routes->node),
+    };
+    if (!take_request(call, ret_request))
+        return NULL;
+    if (ret_request->has_code &&
+        !(admit_attempt(call, &attempt) && check_code(call, &attempt, hunt, ret_request)))
+        return NULL;
+    const struct player_keys *keys = routes_player_keys(call);
+    if (keys == NULL)
+        routes_refuse(call->request, 503, "not_ready", NULL,
+                      "the cluster has not generated its secret yet; retry shortly");
+    return keys;
+}
+
+/* Without an admin token every local browser is the administrator, so one that sends a code is
+ * treated as a player. */
+static bool is_by_admin(const struct call *call, const struct join_request *request)
+{
+    return !request->has_code || routes_is_organiser(call) ||
+           (routes_has_token(call) && routes_is_admin(call));
+}
+
+void routes_join_hunt(const struct call *call)
+{
+    struct join_request wanted = {.key = ""};
+    const struct hunt *hunt = routes_path_hunt(call);
+    const struct player_keys *keys = hunt != NULL ? open_entrance(call, hunt, &wanted) : NULL;
+    if (keys == NULL || !routes_admit_growth(call))
+        return;
+    const bool by_admin = is_by_admin(call, &wanted);
+    const bool supported = cluster_level(node_cluster(call->routes->node)) >= LEVEL_FIXED_NAMES;
+    struct player_command command = {
+        .kind = RECORD_ENTER, .hunt = hunt->number, .by_admin = by_admin && supported};
+    command.player = player_of_key(keys, &hunt->name, wanted.key);
+    sodium_memzero(wanted.key, sizeof wanted.key);
+    struct waiting *waiting = routes_admit_write(call, &command.player) ? routes_wait(call) : NULL;
+    if (waiting == NULL)
+        return;
+    command.bytes = ENTER_NAME_AT + (uint32_t)strlen(wanted.name.text);
+    memcpy(command.body + ENTER_NAME_AT, wanted.name.text, command.bytes - ENTER_NAME_AT);
+    waiting->hunt = hunt->number;
+    waiting->name = hunt->name;
+    waiting->player = command.player;
+    node_player_command(call->routes->node, &command,
+                        by_admin && !supported ? entered_below_level : entered, waiting);
+}
+
+/* --- Replacing a token */
+
+static void reply_renewed(const struct waiting *waiting, const struct player_command_result *done)
+{
+    struct json_text text = {0};
+    json_text_object(&text);
+    const bool written = write_token(&text, waiting, done->generation);
+    json_text_object_end(&text);
+    CHECK(written);
+    routes_reply(waiting->request, &text);
+}
+
+static void renewed(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    struct http_request *request = waiting->request;
+    if (request != NULL && reply->status != STATUS_OK)
+        routes_refuse_player_command(request, reply->status);
+    else if (request != NULL && reply->done.status == STATUS_NOT_FOUND)
+        routes_refuse(request, 404, "unknown_player", "player", "the hunt has no such player");
+    else if (request != NULL && reply->done.status != STATUS_OK)
+        routes_refuse_player_command(request, STATUS_NOT_LEADER);
+    else if (request != NULL)
+        reply_renewed(waiting, &reply->done);
+    free(waiting);
+}
+
+void routes_renew_token(const struct call *call)
+{
+    struct player_command command = {.kind = RECORD_RENEW, .bytes = RENEW_BYTES};
+    bool keep;
+    if (!routes_path_player(call, 4, &command.player) ||
+        !routes_flag_parameter(call, "keep", &keep) || routes_settings(call) == NULL)
+        return;
+    struct writer writer;
+    writer_init(&writer, command.body, RENEW_BYTES);
+    put_u16(&writer, keep ? 1 : 0);
+    if (routes_player_keys(call) == NULL) {
+        if (routes_admit_level(call))
+            routes_refuse(call->request, 503, "not_ready", NULL,
+                          "the cluster has not generated its secret yet; retry shortly");
+        return;
+    }
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || !routes_admit_growth(call) || !routes_admit_write(call, &command.player))
+        return;
+    struct waiting *waiting = routes_wait(call);
+    if (waiting == NULL)
+        return;
+    waiting->hunt = hunt->number;
+    waiting->player = command.player;
+    command.hunt = hunt->number;
+    node_player_command(call->routes->node, &command, renewed, waiting);
+}

@@ -1,0 +1,217 @@
+/* Paginated lists for organisers and back ends: a hunt's players, and a treasure's finders. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/hlc.h"
+#include "node/hunts/display_json.h"
+#include "node/routes/codec/cursor.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+
+/* Shared caches must not store these lists. */
+#define CACHE_PRIVATE "private, no-cache"
+
+static void write_player(struct json_text *text, const struct hunt *hunt,
+                         const struct list_line *line)
+{
+    json_text_object(text);
+    json_text_add_player(text, "player", &line->player);
+    routes_write_name(text, line->name.text);
+    routes_write_flag(text, "own_name", line->own_name);
+    json_text_add_quoted_signed(text, "score", line->score);
+    json_text_add_number(text, "rank", line->rank);
+    routes_write_treasures(text, "found", hunt, line->treasures, line->found);
+    routes_write_treasures(text, "won", hunt, line->treasures + line->found, line->won);
+    routes_write_flag(text, "banned", line->banned);
+    json_text_add_number(text, "joined_ms",
+                         hlc_us(line->counted ? line->joined : line->place.hlc) / 1000);
+    if (line->counted) {
+        json_text_add_number(text, "misses", line->misses);
+        json_text_add_number(text, "wrong_codes", line->wrong_codes);
+    }
+    json_text_object_end(text);
+}
+
+static void write_finder(struct json_text *text, const struct list_line *line)
+{
+    json_text_object(text);
+    json_text_add_player(text, "player", &line->player);
+    routes_write_name(text, line->name.text);
+    json_text_add_quoted(text, "seq", line->seq);
+    json_text_add_string(text, "outcome", outcome_name(line->outcome));
+    routes_write_flag(text, "voided", line->voided);
+    json_text_add_number(text, "points", line->points);
+    json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
+    json_text_add_quoted(text, "hlc", line->place.hlc);
+    json_text_add_number(text, "range", line->place.range);
+    json_text_add_quoted(text, "log_index", line->log_index);
+    json_text_object_end(text);
+}
+
+static void write_next(struct json_text *text, const struct waiting *waiting,
+                       const struct list_answer *list)
+{
+    char next[LIST_CURSOR_BYTES];
+    if (!list->more || waiting->one_page)
+        return;
+    list_cursor_format(next, &(struct list_cursor){.hunt = waiting->hunt,
+                                                   .treasure = waiting->treasure,
+                                                   .epoch = list->epoch,
+                                                   .place = list->next});
+    json_text_add_string(text, "next_cursor", next);
+}
+
+static void reply_players(const struct waiting *waiting, const struct query_reply *reply)
+{
+    const struct list_answer *list = &reply->list;
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "hunt", hunt->name.text);
+    json_text_add_quoted(&text, "epoch", list->epoch);
+    json_text_add_bool(&text, "final", list->final);
+    routes_write_behind(&text, reply->behind_since_ms);
+    json_text_add_array(&text, "players");
+    for (uint32_t i = 0; i < list->count; i++)
+        write_player(&text, hunt, &list->lines[i]);
+    json_text_array_end(&text);
+    write_next(&text, waiting, list);
+    json_text_object_end(&text);
+    routes_reply_cached(waiting->request, &text, CACHE_PRIVATE);
+}
+
+static void reply_finders(const struct waiting *waiting, const struct query_reply *reply)
+{
+    const struct list_answer *list = &reply->list;
+    struct json_text text = {0};
+    json_text_object(&text);
+    display_write_title(&text, display_definition(routes_waiting_hunt(waiting)), waiting->treasure);
+    routes_write_behind(&text, reply->behind_since_ms);
+    json_text_add_array(&text, "finders");
+    for (uint32_t i = 0; i < list->count; i++)
+        write_finder(&text, &list->lines[i]);
+    json_text_array_end(&text);
+    write_next(&text, waiting, list);
+    json_text_object_end(&text);
+    routes_reply_cached(waiting->request, &text, CACHE_PRIVATE);
+}
+
+static void list_read(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL && reply->status == STATUS_OK &&
+        waiting->treasure == LIST_CURSOR_PLAYERS)
+        reply_players(waiting, reply);
+    else if (waiting->request != NULL && reply->status == STATUS_OK)
+        reply_finders(waiting, reply);
+    else if (waiting->request != NULL && reply->status == STATUS_NOT_FOUND)
+        routes_refuse(waiting->request, 503, "no_board", NULL, "no epoch has been published yet");
+    else if (waiting->request != NULL)
+        routes_refuse_unanswered(waiting->request, reply);
+    free(waiting);
+}
+
+/* Parses the optional `cursor`. */
+static bool take_cursor(const struct call *call, uint16_t treasure, struct query *query)
+{
+    char text[HTTP_PARAMETER_VALUE_BYTES];
+    struct list_cursor cursor;
+    if (!routes_text_parameter(call, "cursor", text))
+        return true;
+    if (list_cursor_parse(&cursor, text) != STATUS_OK || cursor.hunt != query->hunt ||
+        cursor.treasure != treasure) {
+        routes_refuse(call->request, 400, "malformed", "cursor",
+                      "invalid cursor: use a next_cursor from this list");
+        return false;
+    }
+    query->pinned = true;
+    query->epoch = cursor.epoch;
+    query->beyond = cursor.place;
+    return true;
+}
+
+static void ask(const struct call *call, struct query *query, uint16_t treasure)
+{
+    if (!take_cursor(call, treasure, query) || routes_forward_to_owner(call))
+        return;
+    struct waiting *waiting = routes_wait(call);
+    if (waiting == NULL)
+        return;
+    waiting->hunt = query->hunt;
+    waiting->treasure = treasure;
+    waiting->one_page = query->order >= PLAYERS_MISSES;
+    node_query(call->routes->node, query, list_read, waiting);
+}
+
+/* Sets the query's limit and returns the path's hunt, or NULL once the request is answered. */
+static const struct hunt *take_request(const struct call *call, struct query *query)
+{
+    query->limit = ROUTES_LIMIT_DEFAULT;
+    if (!routes_admit_level_brief(call, NULL) || !routes_limit_parameter(call, &query->limit))
+        return NULL;
+    return routes_path_hunt(call);
+}
+
+static bool take_order(const struct call *call, enum players_order *ret_order)
+{
+    char text[HTTP_PARAMETER_VALUE_BYTES];
+    const bool counts = cluster_level(node_cluster(call->routes->node)) >= LEVEL_FAIR_PLAY;
+    *ret_order = counts ? PLAYERS_JOINED : PLAYERS_PLAIN;
+    if (!routes_text_parameter(call, "order", text) || strcmp(text, "joined") == 0)
+        return true;
+    *ret_order = strcmp(text, "misses") == 0 ? PLAYERS_MISSES : PLAYERS_WRONG_CODES;
+    if (*ret_order != PLAYERS_MISSES && strcmp(text, "wrong_codes") != 0)
+        routes_refuse(call->request, 400, "malformed", "order",
+                      "must be joined, misses or wrong_codes");
+    else if (routes_text_parameter(call, "cursor", text))
+        routes_refuse(call->request, 400, "malformed", "cursor",
+                      "this order has only one page; raise `limit` instead");
+    else if (!counts)
+        routes_refuse_level(call, "order", "ordering players by misses", LEVEL_FAIR_PLAY);
+    else
+        return true;
+    return false;
+}
+
+void routes_get_players(const struct call *call)
+{
+    struct query query = {.kind = QUERY_PLAYERS};
+    const struct hunt *hunt = take_request(call, &query);
+    if (hunt == NULL || !take_order(call, &query.order))
+        return;
+    query.hunt = hunt->number;
+    ask(call, &query, LIST_CURSOR_PLAYERS);
+}
+
+/* Looks up the path's treasure. Replies and returns false if no version of the hunt has it. */
+static bool find_treasure(const struct call *call, const struct hunt *hunt, uint16_t *ret_number)
+{
+    const char *text = call->path->segments[4];
+    struct name name;
+    if (name_set(&name, text, strlen(text)) != STATUS_OK) {
+        routes_refuse(call->request, 400, "malformed", "treasure",
+                      "a treasure id must be 1 to 63 characters of a-z 0-9 -");
+        return false;
+    }
+    for (uint16_t number = 0; number < hunt->names.count; number++) {
+        if (strcmp(hunt->names.names[number].text, name.text) == 0) {
+            *ret_number = number;
+            return true;
+        }
+    }
+    routes_refuse(call->request, 404, "unknown_treasure", "treasure",
+                  "no version of the hunt has this treasure");
+    return false;
+}
+
+void routes_get_finders(const struct call *call)
+{
+    struct query query = {.kind = QUERY_FINDERS};
+    const struct hunt *hunt = take_request(call, &query);
+    if (hunt == NULL || !find_treasure(call, hunt, &query.treasure))
+        return;
+    query.hunt = hunt->number;
+    ask(call, &query, query.treasure);
+}

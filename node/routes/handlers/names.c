@@ -1,0 +1,323 @@
+/* Naming and erasing players. Any node accepts these player commands, and the core routes them to
+ * the player's range. */
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+#include <sodium.h>
+
+#include "cluster/base/bytes.h"
+#include "cluster/base/hash.h"
+#include "node/base/loop.h"
+#include "node/hunts/player_name.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+#include "proto/proof_line.h"
+
+void routes_refuse_player_command(struct http_request *request, enum status status)
+{
+    switch (status) {
+    case STATUS_FULL:
+        routes_refuse(request, 503, "overloaded", NULL,
+                      "too many commands are waiting for other nodes; retry shortly");
+        return;
+    default:
+        routes_refuse(request, 503, "unavailable", NULL,
+                      "the outcome is unknown; it is safe to retry");
+    }
+}
+
+/* --- Parsing */
+
+static void refuse_name(struct http_request *request, const struct name_fault *fault)
+{
+    json_t *members = json_pack("{s:s}", "why", fault->why);
+    http_reply_problem(request, &(struct http_problem){.status = 422,
+                                                       .code = "invalid_name",
+                                                       .field = "name",
+                                                       .detail = fault->text,
+                                                       .members = members});
+    json_decref(members);
+}
+
+bool routes_take_name(const struct call *call, const char *text, struct player_name *ret_name)
+{
+    struct name_fault fault;
+    const enum status status = player_name_read(ret_name, text, &fault);
+    if (status == STATUS_NO_MEMORY)
+        routes_refuse_memory(call->request);
+    else if (status != STATUS_OK)
+        refuse_name(call->request, &fault);
+    return status == STATUS_OK;
+}
+
+/* Accepts exactly `{"name":"Anna"}`. */
+static bool take_member(const struct call *call, const json_t *body, struct player_name *ret_name)
+{
+    const char *key;
+    json_t *value;
+    json_object_foreach((json_t *)(uintptr_t)body, key, value)
+    {
+        if (strcmp(key, "name") == 0)
+            continue;
+        routes_refuse(call->request, 400, "unknown_field", key,
+                      "unknown field; expected only: name");
+        return false;
+    }
+    const json_t *name = json_object_get(body, "name");
+    if (name == NULL)
+        routes_refuse(call->request, 400, "missing_field", "name", "the field is required");
+    else if (!json_is_string(name))
+        routes_refuse(call->request, 400, "wrong_type", "name", "must be a string");
+    else
+        return routes_take_name(call, json_string_value(name), ret_name);
+    return false;
+}
+
+static bool take_name(const struct call *call, struct player_name *ret_name)
+{
+    json_t *body = routes_take_object(call);
+    const bool taken = body != NULL && take_member(call, body, ret_name);
+    json_decref(body);
+    return taken;
+}
+
+/* --- Naming */
+
+struct naming {
+    struct http_request *request; /* NULL once the server has closed */
+    const struct routes *routes;
+    struct player_command command;
+    struct player_name name;
+    struct loop_event *timer; /* a reply's callback may not submit the next command itself */
+    bool submitted;           /* a command is pending, and its callback frees this */
+};
+
+static void free_naming(struct naming *naming)
+{
+    loop_event_free(naming->timer);
+    free(naming);
+}
+
+static void on_released(void *state)
+{
+    struct naming *naming = state;
+    naming->request = NULL;
+    if (!naming->submitted)
+        free_naming(naming);
+}
+
+static void reply_named(const struct naming *naming)
+{
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_player(&text, "player", &naming->command.player);
+    json_text_add_string(&text, "name", naming->name.text);
+    json_text_object_end(&text);
+    routes_reply(naming->request, &text);
+}
+
+/* The player's range may not know a new hunt yet. */
+static void named(void *context, const struct query_reply *reply)
+{
+    struct naming *naming = context;
+    struct http_request *request = naming->request;
+    const enum status done = reply->status == STATUS_OK ? reply->done.status : STATUS_OK;
+    if (request != NULL && reply->status != STATUS_OK)
+        routes_refuse_player_command(request, reply->status);
+    else if (request != NULL && done == STATUS_NOT_LEADER)
+        routes_refuse_stale(request);
+    else if (request != NULL && done == STATUS_CONFLICT)
+        routes_refuse_token(request);
+    else if (request != NULL && done == STATUS_FULL)
+        routes_refuse(request, 422, "full", NULL,
+                      "the cluster has reached its player limit "
+                      "(cluster.players_max); " ROUTES_CAPACITY_REMEDY);
+    else if (request != NULL && done == STATUS_FORBIDDEN)
+        routes_refuse(request, 403, "banned", "player", "a banned player cannot change their name");
+    else if (request != NULL && done == STATUS_LOCKED)
+        routes_refuse(request, 403, "name_locked", "name",
+                      "the organiser removed this player's name; only they can set a new one");
+    else if (request != NULL && done == STATUS_INVALID)
+        routes_refuse(request, 404, "unknown_player", "player", "this player was erased");
+    else if (request != NULL && done != STATUS_OK)
+        routes_refuse(request, 503, "not_ready", NULL,
+                      "the hunt has not reached all ranges yet; retry shortly");
+    else if (request != NULL)
+        reply_named(naming);
+    free_naming(naming);
+}
+
+static void submit_name(void *context)
+{
+    struct naming *naming = context;
+    naming->submitted = true;
+    node_player_command(naming->routes->node, &naming->command, named, naming);
+}
+
+static void looked_up(void *context, const struct query_reply *reply)
+{
+    struct naming *naming = context;
+    if (naming->request == NULL || reply->status != STATUS_OK ||
+        (reply->done.status != STATUS_OK && reply->done.status != STATUS_NOT_FOUND)) {
+        named(naming, reply);
+    } else if (reply->done.status == STATUS_NOT_FOUND) {
+        routes_refuse(naming->request, 404, "unknown_player", "player",
+                      "the hunt has no such player");
+        free_naming(naming);
+    } else {
+        naming->submitted = false;
+        loop_timer_now(naming->timer);
+    }
+}
+
+/* NAME creates an unknown player outside join.max, which would defeat an organiser's quota. A RENEW
+ * to the first generation finds the player, and revokes no token. */
+static void look_up(struct naming *naming)
+{
+    struct player_command command = {.kind = RECORD_RENEW,
+                                     .hunt = naming->command.hunt,
+                                     .player = naming->command.player,
+                                     .bytes = RENEW_BYTES};
+    struct writer writer;
+    writer_init(&writer, command.body, RENEW_BYTES);
+    put_u16(&writer, 1);
+    naming->submitted = true;
+    node_player_command(naming->routes->node, &command, looked_up, naming);
+}
+
+static void start_naming(const struct call *call, const struct player_command *command,
+                         const struct player_name *name)
+{
+    const bool by_organiser = routes_has_organiser_token(call);
+    struct naming *naming = malloc(sizeof *naming);
+    struct loop_event *timer =
+        naming != NULL && by_organiser
+            ? loop_timer_new(node_base(call->routes->node), LOOP_REQUESTS, submit_name, naming)
+            : NULL;
+    if (naming == NULL || (by_organiser && timer == NULL)) {
+        free(naming);
+        routes_refuse_memory(call->request);
+        return;
+    }
+    *naming = (struct naming){.request = call->request,
+                              .routes = call->routes,
+                              .command = *command,
+                              .name = *name,
+                              .timer = timer};
+    http_request_hold(call->request, naming, on_released);
+    if (by_organiser)
+        look_up(naming);
+    else
+        submit_name(naming);
+}
+
+/* The hunt, where `what` can be done to a player of it; NULL: answered. */
+static const struct hunt *find_hunt(const struct call *call, const struct player_id *player)
+{
+    if (routes_settings(call) == NULL || !routes_admit_level(call))
+        return NULL;
+    const struct hunt *hunt = routes_path_hunt(call);
+    return hunt != NULL && routes_admit_growth(call) && routes_admit_write(call, player) ? hunt
+                                                                                         : NULL;
+}
+
+/* Checks that a player token is the named player's own, and that the hunt lets players rename. */
+static bool admit_own_name(const struct call *call, const struct hunt *hunt, uint16_t generation)
+{
+    const struct entrance *entrance = hunt_entrance(hunt);
+    if (generation == 0)
+        routes_refuse(call->request, 403, "other_player", "player",
+                      "the token belongs to another player");
+    else if (entrance != NULL && entrance->fixed_names)
+        routes_refuse(call->request, 403, "admin_only", NULL,
+                      "the organiser sets names in this hunt");
+    else
+        return true;
+    return false;
+}
+
+void routes_put_name(const struct call *call)
+{
+    struct player_command command = {.kind = RECORD_NAME};
+    struct player_name name;
+    if (!routes_path_player(call, 4, &command.player))
+        return;
+    const struct hunt *hunt = find_hunt(call, &command.player);
+    if (hunt == NULL ||
+        !routes_verify_player_token(call, hunt, &command.player, &command.generation))
+        return;
+    if (routes_is_player(call) && !admit_own_name(call, hunt, command.generation))
+        return;
+    if (!take_name(call, &name))
+        return;
+    command.hunt = hunt->number;
+    command.bytes = (uint32_t)strlen(name.text);
+    memcpy(command.body, name.text, command.bytes);
+    start_naming(call, &command, &name);
+}
+
+/* --- Erasing ---------------------------------------------------------------------------------- */
+
+/* An unknown player counts as erased, which makes the request idempotent. */
+static void erased(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    struct http_request *request = waiting->request;
+    const enum status done = reply->status == STATUS_OK ? reply->done.status : reply->status;
+    if (request != NULL && (done == STATUS_OK || done == STATUS_NOT_FOUND)) {
+        struct json_text text = {0};
+        json_text_object(&text);
+        json_text_add_player(&text, "player", &waiting->player);
+        json_text_add_bool(&text, "erased", true);
+        json_text_object_end(&text);
+        routes_reply(request, &text);
+    } else if (request != NULL && done == STATUS_CONFLICT) {
+        routes_refuse(request, 409, "conflict", "player",
+                      "the player has a pending claim; retry once its epoch is settled");
+    } else if (request != NULL && reply->status == STATUS_OK && done == STATUS_FULL) {
+        routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
+    } else if (request != NULL) {
+        routes_refuse_player_command(request, done);
+    }
+    free(waiting);
+}
+
+/* Draws a random version 4 UUID (RFC 9562) in the same range, so that lookups of the replacement id
+ * reach the player's data. Takes as many tries as there are ranges, on average. */
+static struct player_id draw_other(const struct player_id *player, uint32_t ranges)
+{
+    const uint32_t range = hash_range(hash_player(player), ranges);
+    struct player_id other;
+    do {
+        randombytes_buf(other.bytes, sizeof other.bytes);
+        other.bytes[6] = (uint8_t)(0x40 | (other.bytes[6] & 0x0f));
+        other.bytes[8] = (uint8_t)(0x80 | (other.bytes[8] & 0x3f));
+    } while (hash_range(hash_player(&other), ranges) != range);
+    return other;
+}
+
+void routes_erase_player(const struct call *call)
+{
+    struct player_command command = {.kind = RECORD_ERASE};
+    if (!routes_path_player(call, 4, &command.player))
+        return;
+    const struct hunt *hunt = find_hunt(call, &command.player);
+    uint8_t tag[PROOF_TAG_BYTES];
+    const bool tagged = hunt != NULL && routes_player_tag(call, hunt, &command.player, tag);
+    struct waiting *waiting = hunt != NULL ? routes_wait(call) : NULL;
+    if (waiting == NULL)
+        return;
+    const struct player_id other = draw_other(&command.player, routes_settings(call)->ranges);
+    waiting->player = command.player;
+    command.hunt = hunt->number;
+    command.bytes = sizeof other.bytes;
+    memcpy(command.body, other.bytes, sizeof other.bytes);
+    if (tagged) {
+        memcpy(command.body + command.bytes, tag, sizeof tag);
+        command.bytes += sizeof tag;
+    }
+    node_player_command(call->routes->node, &command, erased, waiting);
+}

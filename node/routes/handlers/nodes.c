@@ -1,0 +1,199 @@
+/* Node commands: drain, undrain, and remove a dead node. The system group's leader decides
+ * (cluster/step/nodes/member_states.c), and other nodes forward to it. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/routes/request/forward.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+
+static const struct system_state *system_of(const struct routes *routes)
+{
+    return cluster_system(node_cluster(routes->node));
+}
+
+const struct member *routes_find_member(const struct routes *routes, const struct name *name)
+{
+    const struct system_state *system = system_of(routes);
+    for (uint32_t i = 0; i < system_state_members(system); i++) {
+        if (name_equal(&system_state_member(system, i)->name, name))
+            return system_state_member(system, i);
+    }
+    return NULL;
+}
+
+static void refuse_unknown(struct http_request *request)
+{
+    routes_refuse(request, 404, "unknown_node", "name", "the cluster has no such node");
+}
+
+/* Parses the path's node name. Replies and returns false if it is invalid, if there is a body, or
+ * if this node is not in a cluster yet. */
+static bool take_node(const struct call *call, struct name *ret_name)
+{
+    const char *text = call->path->segments[3];
+    if (name_set(ret_name, text, strlen(text)) != STATUS_OK) {
+        routes_refuse(call->request, 400, "malformed", "name",
+                      "a node name must be 1 to 63 characters of a-z 0-9 -");
+        return false;
+    }
+    return routes_body_is_empty(call) && routes_settings(call) != NULL;
+}
+
+/* --- Responses */
+
+static void refuse_few(const struct waiting *waiting)
+{
+    const uint32_t replicas = system_state_settings(system_of(waiting->routes))->replicas;
+    const uint32_t members = system_state_members(system_of(waiting->routes));
+    char detail[320];
+    if (replicas == 1)
+        (void)snprintf(detail, sizeof detail,
+                       "cluster.replicas is 1: a range's only voter cannot be moved");
+    else if (members <= 2)
+        (void)snprintf(
+            detail, sizeof detail,
+            "only one other node is left, and a range never shrinks to one voter. To continue with "
+            "one node, take a backup (cairnctl backup) and restore it there (cairnd --restore). A "
+            "node that was never a voter needs no drain: stop it and remove it");
+    else if (waiting->forced)
+        (void)snprintf(detail, sizeof detail,
+                       "fewer than two other nodes are running and not drained, so no node could "
+                       "take over its leaders: start, undrain or add a node first");
+    else
+        (void)snprintf(
+            detail, sizeof detail,
+            "fewer than %u other nodes (cluster.replicas) are available to take over its replicas. "
+            "With at least two, ?force=true (cairnctl: --force) moves only its leaders: its "
+            "replicas stay, and while it is stopped, one more failure stops the claims",
+            replicas);
+    routes_refuse(waiting->request, 409, "too_few_nodes", "name", detail);
+}
+
+static void refuse_waited_for(const struct waiting *waiting)
+{
+    routes_refuse(waiting->request, 409, "too_few_nodes", "name",
+                  "without this node some ranges would lose their quorum permanently: start it, or "
+                  "their other missing voters, with their data directories; if those are lost, "
+                  "cairnd --recover creates a new cluster from the survivors");
+}
+
+static void refuse(const struct waiting *waiting, enum status status)
+{
+    switch (status) {
+    case STATUS_NOT_FOUND:
+    case STATUS_INVALID: /* removed a moment ago */
+        refuse_unknown(waiting->request);
+        return;
+    case STATUS_CONFLICT:
+        routes_refuse(
+            waiting->request, 409, "node_alive", "name",
+            "the node is running, and only a dead node can be removed: drain it, then stop it");
+        return;
+    case STATUS_FULL:
+        if (waiting->removes)
+            refuse_waited_for(waiting);
+        else
+            refuse_few(waiting);
+        return;
+    default:
+        routes_retry_leaderless(waiting);
+    }
+}
+
+static void reply_member_state(const struct waiting *waiting)
+{
+    const struct member *member = routes_find_member(waiting->routes, &waiting->name);
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "node", waiting->name.text);
+    json_text_add_bool(&text, "draining",
+                       member != NULL && member->member_state != MEMBER_STATE_FULL);
+    if (member != NULL && member->member_state == MEMBER_STATE_PASSIVE)
+        json_text_add_bool(&text, "copies_stay", true);
+    json_text_object_end(&text);
+    routes_reply(waiting->request, &text);
+}
+
+static void reply_removed(const struct waiting *waiting)
+{
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_string(&text, "node", waiting->name.text);
+    json_text_add_bool(&text, "removed", true);
+    json_text_object_end(&text);
+    routes_reply(waiting->request, &text);
+}
+
+static void decided(void *context, const struct effect *defined)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL && defined->defined.status != STATUS_OK)
+        refuse(waiting, defined->defined.status);
+    else if (waiting->request != NULL && waiting->removes)
+        reply_removed(waiting);
+    else if (waiting->request != NULL)
+        reply_member_state(waiting);
+    free(waiting);
+}
+
+/* --- Handlers */
+
+/* The only node cannot be drained, since no other can take over, or removed, since it is alive. */
+static bool refuse_only(const struct call *call, enum member_state member_state)
+{
+    if (member_state == MEMBER_STATE_FULL || system_state_members(system_of(call->routes)) > 1)
+        return false;
+    routes_refuse(call->request, 409, "only_node", "name",
+                  "it is the only node, so no other can take over its ranges");
+    return true;
+}
+
+static void command(const struct call *call, enum member_state member_state, bool forced)
+{
+    struct name name;
+    if (!take_node(call, &name))
+        return;
+    const struct member *member = routes_find_member(call->routes, &name);
+    if (member == NULL && routes_system_node(call) == 0) {
+        if (routes_confirm_system(call))
+            refuse_unknown(call->request);
+        return;
+    }
+    if (!routes_admit_level_brief(call, "name") || refuse_only(call, member_state) ||
+        routes_forward_to_owner(call))
+        return;
+    if (member == NULL) {
+        routes_refuse_leaderless(call->request); /* the leader could not be asked */
+        return;
+    }
+    const struct member_command given = {
+        .node = member->id, .member_state = member_state, .forced = forced};
+    struct waiting *waiting = routes_wait(call);
+    if (waiting == NULL)
+        return;
+    waiting->name = name;
+    waiting->forced = forced;
+    waiting->retry_until_ms = routes_retry_deadline_ms(call);
+    waiting->removes = member_state == MEMBER_STATE_REMOVED;
+    node_member_command(call->routes->node, &given, decided, waiting);
+}
+
+void routes_drain_node(const struct call *call)
+{
+    bool forced = false;
+    if (routes_flag_parameter(call, "force", &forced))
+        command(call, MEMBER_STATE_DRAINING, forced);
+}
+
+void routes_undrain_node(const struct call *call)
+{
+    command(call, MEMBER_STATE_FULL, false);
+}
+
+void routes_remove_node(const struct call *call)
+{
+    command(call, MEMBER_STATE_REMOVED, false);
+}

@@ -1,0 +1,223 @@
+/* A player's page: their score, their finds, and the treasures that are open to them. On request it
+ * includes the hunt's description and the player's neighbours, so that a poll is one request. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/hunt/stations.h"
+#include "cluster/hunt_numbers.h"
+#include "cluster/system/hunt_versions.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/views/player_page.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/handlers/around.h"
+#include "node/routes/views/hunt_info.h"
+#include "node/routes/handlers/players.h"
+#include "node/routes/table.h"
+
+/* Small, because the page is built for each request and is not limited by a client's share. */
+#define NEIGHBOURS_LIMIT_MAX 50
+
+/* --- Extras ----------------------------------------------------------------------------------- */
+
+/* The members that a request adds to the page. Any node can write them, from its own state. */
+struct page_extras {
+    bool info;
+    uint64_t neighbours; /* 0: none */
+};
+
+static bool take_extras(const struct call *call, struct page_extras *ret_extras)
+{
+    const struct number_rule rule = {"neighbours", 1, NEIGHBOURS_LIMIT_MAX};
+    *ret_extras = (struct page_extras){0};
+    return routes_flag_parameter(call, "info", &ret_extras->info) &&
+           routes_number_parameter(call, &rule, &ret_extras->neighbours, NULL);
+}
+
+/* Adds the extras to the open object in `text`, closes it and replies. */
+static void finish_page(const struct call *call, const struct hunt *hunt,
+                        const struct player_id *player, struct json_text *text)
+{
+    struct page_extras extras;
+    const bool valid = take_extras(call, &extras);
+    CHECK(valid); /* the handler has validated them */
+    if (extras.info && routes_has_info(hunt)) {
+        json_text_key(text, "info");
+        routes_write_info(text, call, hunt);
+    }
+    if (extras.neighbours > 0)
+        routes_write_neighbours(text, call, hunt, player, (uint32_t)extras.neighbours);
+    json_text_object_end(text);
+    routes_reply_cached(call->request, text, ROUTES_CACHE_CHECKED);
+}
+
+/* --- The page --------------------------------------------------------------------------------- */
+
+static void write_reactions(struct json_text *text, const struct player_answer *answer)
+{
+    json_text_add_object(text, "reactions");
+    for (uint32_t i = 0; i < answer->received_count; i++) {
+        json_text_key_text(text, answer->received[i].emoji.text);
+        json_text_number(text, answer->received[i].count);
+    }
+    json_text_object_end(text);
+}
+
+static void write_head(struct json_text *text, const struct player_id *player,
+                       const struct query_reply *reply)
+{
+    const struct player_answer *answer = &reply->player;
+    json_text_add_player(text, "player", player);
+    routes_write_name(text, reply->name.text);
+    json_text_add_quoted_signed(text, "score", answer->page.score);
+    if (answer->page.banned)
+        json_text_add_bool(text, "banned", true);
+    if (!answer->ranked)
+        return;
+    json_text_add_number(text, "rank", answer->rank);
+    json_text_add_quoted(text, "rank_epoch", answer->rank_epoch);
+}
+
+static void write_page(struct json_text *text, const struct hunt *hunt,
+                       const struct player_id *player, const struct query_reply *reply,
+                       bool hide_open)
+{
+    const struct player_answer *answer = &reply->player;
+    write_head(text, player, reply);
+    page_treasures_write(text, hunt, answer, hide_open);
+    json_text_add_quoted(text, "last_seq", answer->page.last_seq);
+    write_reactions(text, answer);
+    json_text_add_quoted(text, "epoch", answer->epoch);
+    routes_write_settled(text, answer->settled, answer->settled_through);
+    routes_write_behind(text, reply->behind_since_ms);
+}
+
+void routes_write_page(struct json_text *text, const struct hunt *hunt,
+                       const struct player_id *player, const struct query_reply *reply)
+{
+    write_page(text, hunt, player, reply, false);
+}
+
+/* Routes and groups follow from the player's id, so made-up ids would reveal every station. Without
+ * a back-end token, anyone can become such a player by claiming. */
+static bool hides_open(const struct call *call, const struct player_answer *answer)
+{
+    return !answer->page.known && answer->definition != NULL && call->routes->backend != NULL &&
+           stations_needed(answer->definition) && !routes_sees_hunt(call);
+}
+
+static void reply_page(const struct waiting *waiting, const struct query_reply *reply)
+{
+    const struct call call = {.routes = waiting->routes, .request = waiting->request};
+    const struct hunt *hunt = routes_waiting_hunt(waiting);
+    struct json_text text = {0};
+    json_text_object(&text);
+    if (waiting->brief) {
+        write_head(&text, &waiting->player, reply);
+        json_text_add_quoted(&text, "epoch", reply->player.epoch);
+    } else {
+        write_page(&text, hunt, &waiting->player, reply, hides_open(&call, &reply->player));
+    }
+    finish_page(&call, hunt, &waiting->player, &text);
+}
+
+static void page_read(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL) {
+        if (reply->status == STATUS_OK)
+            reply_page(waiting, reply);
+        else if (reply->status == STATUS_CONFLICT)
+            routes_refuse_generation(waiting->request, reply);
+        else
+            routes_retry_leaderless(waiting);
+    }
+    free(waiting);
+}
+
+static void get_page(const struct call *call, struct query query)
+{
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || !routes_verify_player_token(call, hunt, &query.player, &query.generation) ||
+        !routes_admit_read(call, &query) || routes_forward_to_owner(call))
+        return;
+    struct waiting *waiting = routes_wait(call);
+    if (waiting == NULL)
+        return;
+    query.hunt = hunt->number;
+    query.before = query.generation == 0 ? routes_frozen_since(call, hunt) : 0;
+    waiting->brief = query.generation == 0 && hunt_requires_tokens(hunt) && !routes_sees_hunt(call);
+    waiting->hunt = hunt->number;
+    waiting->player = query.player;
+    waiting->retry_until_ms = routes_retry_deadline_ms(call);
+    node_query(call->routes->node, &query, page_read, waiting);
+}
+
+/* --- Leaders below LEVEL_PAGE_EXTRAS, which may reject the parameters ------------------------- */
+
+/* Returns the hunt in the path, or NULL if this node does not know it or may be outdated. */
+static const struct hunt *known_hunt(const struct call *call)
+{
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    const struct hunt *hunt =
+        system_state_find_hunt(cluster_system(cluster), call->path->segments[2]);
+    return hunt != NULL && !hunt_cancelled(hunt) && !cluster_hunt_outdated(cluster, hunt) ? hunt
+                                                                                          : NULL;
+}
+
+/* Adds the extras to another node's page, unless they could be those of another hunt with the same
+ * id: `argument` is the hunt's number when the request was forwarded. */
+static void amend_page(struct http_request *request, const struct http_answer *answer,
+                       const struct http_amendment *amendment)
+{
+    struct http_path path;
+    struct player_id player;
+    const struct call call = {.routes = amendment->context, .request = request, .path = &path};
+    const bool valid = http_path_segments(&path, http_request_path(request)) == STATUS_OK &&
+                       routes_path_player(&call, 4, &player);
+    CHECK(valid); /* the handler has validated the path */
+    const struct hunt *hunt = known_hunt(&call);
+    const char *body = answer->body;
+    if (hunt == NULL || hunt->number != amendment->argument) {
+        routes_refuse_stale(request);
+        return;
+    }
+    if (answer->body_bytes == 0 || body[answer->body_bytes - 1] != '}') {
+        routes_refuse_leaderless(request);
+        return;
+    }
+    struct json_text text = {0};
+    char *open = strndup(body, answer->body_bytes - 1);
+    text.failed = open == NULL;
+    if (open != NULL)
+        json_text_json(&text, open);
+    free(open);
+    finish_page(&call, hunt, &player, &text);
+}
+
+static struct http_amendment make_amendment(const struct call *call, bool consistent)
+{
+    const struct hunt *hunt = known_hunt(call);
+    return (struct http_amendment){.query = consistent ? "consistent=true" : "",
+                                   .reply = amend_page,
+                                   .context = call->routes,
+                                   .argument = hunt != NULL ? hunt->number : UINT64_MAX};
+}
+
+void routes_get_player(const struct call *call)
+{
+    struct query query = {.kind = QUERY_PLAYER};
+    struct page_extras extras;
+    if (!routes_path_player(call, 4, &query.player) ||
+        !routes_flag_parameter(call, "consistent", &query.consistent) ||
+        !take_extras(call, &extras))
+        return;
+    char value[HTTP_PARAMETER_VALUE_BYTES];
+    struct call amended = *call;
+    if (cluster_level(node_cluster(call->routes->node)) < LEVEL_PAGE_EXTRAS &&
+        (extras.neighbours > 0 || routes_text_parameter(call, "info", value)))
+        amended.amendment = make_amendment(call, query.consistent);
+    get_page(&amended, query);
+}

@@ -1,0 +1,209 @@
+/* The web pages (/play/{hunt} and others), and their assets under /pages/.
+ *
+ * All files share one ETag, computed over all of them and the security policy. Browsers revalidate
+ * on each use, so an upgrade takes effect at once. The service worker (play-worker.js) uses the
+ * ETag to check that its cached files belong together, whichever nodes served them.
+ *
+ * The Content Security Policy (Level 3) lets a page run only our scripts, and connect only to its
+ * own node and to the origins of the members' `http.public` URLs. Images may also come from the
+ * origin of `http.map_tiles`.
+ *
+ * A proxy may serve the pages below a path that the node does not know, so all their URLs are
+ * relative (pages/base.js). */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "node/http/gzip.h"
+#include "node/routes/cache/origins.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+#include "node/routes/handlers/site_files.h"
+
+/* The only script that may control pages outside its own directory. The scope is relative to it. */
+#define WORKER       "play-worker.js"
+#define WORKER_SCOPE "../play/"
+
+struct packed {
+    void *data;
+    size_t bytes; /* 0 if compression ran out of memory */
+};
+
+struct site {
+    uint64_t digest; /* of all files */
+    struct packed packed[];
+};
+
+static struct site *site_new(void)
+{
+    struct site *site = calloc(1, sizeof *site + site_files_count * sizeof site->packed[0]);
+    if (site == NULL)
+        return NULL;
+    for (size_t i = 0; i < site_files_count; i++) {
+        const struct site_file *file = &site_files[i];
+        struct packed *packed = &site->packed[i];
+        const uint64_t digests[] = {site->digest, hash_bytes(file->path, strlen(file->path)),
+                                    hash_bytes(file->data, file->bytes)};
+        site->digest = hash_bytes(digests, sizeof digests);
+        if (gzip_encode_small(&packed->data, &packed->bytes, file->data, file->bytes) != STATUS_OK)
+            packed->bytes = 0;
+    }
+    return site;
+}
+
+const struct site *site_get(void)
+{
+    static const struct site *site;
+    if (site == NULL)
+        site = site_new();
+    return site;
+}
+
+/* --- File lookup */
+
+/* The entry pages. */
+static const struct site_page {
+    const char *name; /* the path's first segment; "" for the root */
+    bool of_hunt;     /* the second segment is a hunt id */
+    const char *file;
+} pages[] = {
+    {"", false, "index.html"},
+    {"admin", false, "admin.html"},
+    {"play", true, "play.html"},
+    {"screen", true, "screen.html"},
+};
+
+static const char *find_page(const struct http_path *path)
+{
+    const char *name = path->count > 0 ? path->segments[0] : "";
+    for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
+        const size_t count = (pages[i].name[0] != '\0') + (size_t)pages[i].of_hunt;
+        const bool named = !pages[i].of_hunt || (path->count == 2 && path->segments[1][0] != '\0');
+        if (path->count == count && named && strcmp(name, pages[i].name) == 0)
+            return pages[i].file;
+    }
+    return NULL;
+}
+
+/* Matches "vendor/preact.js" against the segments "pages", "vendor" and "preact.js". */
+static bool is_file(const struct http_path *path, const char *file)
+{
+    for (size_t i = 1; i < path->count; i++) {
+        const size_t length = strcspn(file, "/");
+        if (strlen(path->segments[i]) != length || memcmp(path->segments[i], file, length) != 0)
+            return false;
+        file += length;
+        if ((*file == '/') != (i + 1 < path->count))
+            return false;
+        file += *file == '/';
+    }
+    return path->count > 1;
+}
+
+/* Returns the file's index, or site_files_count if there is none. */
+static size_t find_file(const struct http_path *path)
+{
+    const char *page = find_page(path);
+    const bool part = page == NULL && path->count > 0 && strcmp(path->segments[0], "pages") == 0;
+    size_t at = 0;
+    while (at < site_files_count && !(page != NULL ? strcmp(page, site_files[at].path) == 0
+                                                   : part && is_file(path, site_files[at].path)))
+        at++;
+    return at;
+}
+
+bool site_has(const struct http_path *path)
+{
+    return find_file(path) < site_files_count;
+}
+
+static const char *type_of(const char *path)
+{
+    static const char *const types[][2] = {
+        {".html", "text/html; charset=utf-8"},         {".css", "text/css; charset=utf-8"},
+        {".js", "text/javascript; charset=utf-8"},     {".svg", "image/svg+xml"},
+        {".webmanifest", "application/manifest+json"},
+    };
+    const char *end = strrchr(path, '.');
+    for (size_t i = 0; end != NULL && i < sizeof types / sizeof types[0]; i++) {
+        if (strcmp(end, types[i][0]) == 0)
+            return types[i][1];
+    }
+    return "text/plain; charset=utf-8";
+}
+
+/* --- Content Security Policy */
+
+#define POLICY_TO_IMAGES                                                                           \
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:"
+#define POLICY_TO_NODES                                                                            \
+    "; manifest-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; "              \
+    "frame-ancestors 'none'; connect-src 'self'"
+#define POLICY_BYTES                                                                               \
+    (sizeof POLICY_TO_IMAGES + 1 + CONFIG_MAP_TEXT_MAX + sizeof POLICY_TO_NODES +                  \
+     (size_t)NODES_MAX * (1 + ADDRESS_LENGTH_MAX))
+
+/* The origin comes from another node, so it must not be able to inject a policy directive. */
+static bool is_plain(const char *origin, size_t length)
+{
+    return length > 0 && strspn(origin, "abcdefghijklmnopqrstuvwxyz0123456789:/.-_[]") >= length;
+}
+
+static void write_policy(const struct routes *routes, char text[POLICY_BYTES])
+{
+    const struct system_state *system = cluster_system(node_cluster(routes->node));
+    const char *tiles = node_config(routes->node)->http.map_tiles;
+    size_t used = (size_t)snprintf(text, POLICY_BYTES, POLICY_TO_IMAGES "%s%.*s" POLICY_TO_NODES,
+                                   tiles[0] != '\0' ? " " : "", (int)origins_length(tiles), tiles);
+    for (uint32_t i = 0; i < system_state_members(system); i++) {
+        const char *url = system_state_member(system, i)->public;
+        const size_t length = origins_length(url);
+        if (is_plain(url, length))
+            used += (size_t)snprintf(text + used, POLICY_BYTES - used, " %.*s", (int)length, url);
+    }
+    CHECK(used < POLICY_BYTES);
+}
+
+/* Scripts and style sheets run under the policy of their page. Only a worker has its own. */
+static bool needs_policy(const char *path)
+{
+    const char *end = strrchr(path, '.');
+    return strcmp(path, WORKER) == 0 || end == NULL ||
+           (strcmp(end, ".js") != 0 && strcmp(end, ".css") != 0);
+}
+
+/* --- Handler */
+
+void routes_get_site(const struct call *call)
+{
+    const size_t at = find_file(call->path);
+    CHECK(at < site_files_count);
+    const struct site_file *file = &site_files[at];
+    const struct site *site = call->routes->site;
+    char policy[POLICY_BYTES];
+    write_policy(call->routes, policy);
+    struct http_header headers[4] = {
+        {"X-Content-Type-Options", "nosniff"},
+        {"Referrer-Policy", "no-referrer"},
+    };
+    size_t count = 2;
+    if (needs_policy(file->path))
+        headers[count++] = (struct http_header){"Content-Security-Policy", policy};
+    if (strcmp(file->path, WORKER) == 0)
+        headers[count++] = (struct http_header){"Service-Worker-Allowed", WORKER_SCOPE};
+    routes_reply_body(call->request,
+                      &(struct routes_body){
+                          .type = type_of(file->path),
+                          .cache_control = ROUTES_CACHE_CHECKED,
+                          .data = file->data,
+                          .bytes = file->bytes,
+                          .tagged = true,
+                          .digest = site->digest ^ hash_bytes(policy, strlen(policy)),
+                          .gzip = site->packed[at].data,
+                          .gzip_bytes = site->packed[at].bytes,
+                          .headers = headers,
+                          .headers_count = count,
+                      });
+}

@@ -1,0 +1,17 @@
+/* node/routes/handlers/site_files.h -- The files of node/pages/, embedded at build time, sorted by
+ * path. */
+#ifndef CAIRN_NODE_ROUTES_HANDLERS_SITE_FILES_H
+#define CAIRN_NODE_ROUTES_HANDLERS_SITE_FILES_H
+
+#include <stddef.h>
+
+struct site_file {
+    const char *path; /* relative to node/pages: "play.html", "vendor/preact.js" */
+    const unsigned char *data;
+    size_t bytes;
+};
+
+extern const struct site_file site_files[];
+extern const size_t site_files_count;
+
+#endif

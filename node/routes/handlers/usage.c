@@ -1,0 +1,64 @@
+/* GET /v1/usage: what each hunt uses, for the administrator. It reports as much as it can learn,
+ * because it is needed most when something is wrong. */
+#include <stdlib.h>
+
+#include "node/routes/request/reply.h"
+#include "node/routes/views/hunt_info.h"
+#include "node/routes/table.h"
+#include "node/routes/cache/usage.h"
+
+static void write_hunt(struct json_text *text, const struct hunt *hunt,
+                       const struct usage_report *report)
+{
+    const struct hunt_usage *usage = &report->hunts[hunt->number];
+    json_text_object(text);
+    json_text_add_string(text, "hunt", hunt->name.text);
+    if (hunt->organiser.players_max != 0)
+        json_text_add_number(text, "players_max", hunt->organiser.players_max);
+    if (report->has_ranges) {
+        json_text_add_number(text, "players", usage->players);
+        json_text_add_number(text, "finds", usage->finds);
+        json_text_add_number(text, "corrections", usage->corrections);
+    }
+    json_text_add_number(text, "pictures", hunt->files.count);
+    json_text_add_number(text, "picture_bytes", hunt->files.bytes);
+    if (report->has_throttled)
+        json_text_add_number(text, "throttled_changes", usage->throttled);
+    json_text_object_end(text);
+}
+
+static void reply_usage(const struct waiting *waiting, const struct usage_report *report)
+{
+    const struct system_state *system = cluster_system(node_cluster(waiting->routes->node));
+    uint32_t missing[RANGES_MAX];
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_array(&text, "hunts");
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        if (routes_hunt_exists(system_state_hunt(system, i)))
+            write_hunt(&text, system_state_hunt(system, i), report);
+    }
+    json_text_array_end(&text);
+    routes_write_numbers(&text, "missing_ranges", missing,
+                         usage_missing_ranges(report, system_state_settings(system), missing));
+    routes_write_behind(&text, report->behind_since_ms);
+    json_text_object_end(&text);
+    routes_reply(waiting->request, &text);
+}
+
+static void on_usage(void *context, const struct query_reply *reply)
+{
+    struct waiting *waiting = context;
+    if (waiting->request != NULL) {
+        usage_cache_store(waiting->routes->usage, reply);
+        reply_usage(waiting, usage_cache_report(waiting->routes->usage));
+    }
+    free(waiting);
+}
+
+void routes_get_usage(const struct call *call)
+{
+    struct waiting *waiting = routes_wait(call);
+    if (waiting != NULL)
+        usage_query(call->routes->node, on_usage, waiting);
+}

@@ -1,0 +1,17 @@
+cairn_sources(cairn_node
+    auth.c
+    auth_organiser.c
+    body_reader.c
+    forward.c
+    frozen.c
+    held_responses.c
+    hunt_queue.c
+    join_budget.c
+    params.c
+    player_tokens.c
+    prepared_actions.c
+    reading.c
+    reply.c
+    shares.c
+    throttling.c
+    wire.c)

@@ -1,0 +1,700 @@
+/* Both ends of HTTP request forwarding between nodes.
+ *
+ * A request is forwarded once: a node that receives it because of a wrong hint replies 503. The
+ * exception is a follower of the system group, which forwards it to its leader (may_forward()).
+ * Requests travel as RPCs over the peer connections (rpc.h). Nodes of release 0.1.0 do not support
+ * RPCs, so while the cluster's level admits them, they are reached over HTTP (proxy.h).
+ *
+ * A read is retried once if the RPC or its response is lost. A write is not, even if it is
+ * idempotent: it may have taken effect, and a second copy could undo a later write. Its client gets
+ * 503 if repeating it is safe, and otherwise 504, after which they should check before retrying.
+ *
+ * The response to a write to the system group waits until this node has applied the write too
+ * (held_responses.h).
+ *
+ * The body of a request with an organiser token that this node does not know is forwarded only
+ * after the system group's leader has accepted the token. The check is an ordinary read, which
+ * every release with organisers answers.
+ *
+ * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
+ * The node that has the client's connection retries it with a backoff until RETRY_MS after the
+ * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. A request for a
+ * lost range (cluster_range_lost()) is not retried, and only a read of it is forwarded. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+
+#include <jansson.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "node/base/address.h"
+#include "node/base/loop.h"
+#include "node/http/http_head.h"
+#include "node/peers/rpc.h"
+#include "node/peers/rpc_http.h"
+#include "node/routes/routes.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/held_responses.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/table.h"
+#include "node/turn/metrics.h"
+
+/* Timeout of one idempotent attempt. Other writes get twice as long, because their leader gives up
+ * after one such period and then reports why. */
+#define READ_MS   5000
+#define CHANGE_MS (2 * READ_MS)
+
+/* Round trips in an attempt: two hops, a failover behind them, and the largest payload. */
+#define CALL_TRIPS (2 + TIMEOUTS_FAILOVER_TRIPS + RPC_TRANSFER_TRIPS)
+
+/* A read is retried for this long, which covers a failover. The backoff ends at the next tick after
+ * BACKOFF_MS. */
+#define RETRY_MS   1000
+#define BACKOFF_MS 10
+
+/* Peers are greeted and health-checked every LOOK_TICKS, and on each of the first NEW_TICKS. */
+#define LOOK_TICKS 5
+#define NEW_TICKS  60
+
+/* Maximum forwarded body, leaving space for the head. A valid hunt file is far smaller. */
+#define FORWARDED_BYTES_MAX (RPC_BYTES_MAX - (UINT32_C(128) << 10))
+
+/* A body uses one more unit of its client's share for each of these, so that one client's requests
+ * take at most a quarter of the RPC memory. */
+#define SHARE_UNIT_BYTES (RPC_HELD_BYTES_MAX / 4 / SHARE_FORWARDS_MAX)
+
+/* A request that has been forwarded, or waits for a retry. */
+struct forwarded_request {
+    TAILQ_ENTRY(forwarded_request)
+    entry; /* in forwarder->retries, until it is retried */
+    struct forwarder *forwarder;
+    struct http_request *request;
+    struct http_amendment amendment;
+    char *head;
+    uint64_t node;
+    uint64_t number; /* of the RPC; 0 while it waits for a retry */
+    uint64_t retry_at_ms, retry_until_ms;
+    uint64_t lost_by; /* the node that lost an earlier attempt, or 0 */
+    struct confirmation confirmation;
+    bool checks_token; /* the RPC carries only the token; a retry means that it was accepted */
+};
+TAILQ_HEAD(in_flight, forwarded_request);
+
+struct forwarder {
+    struct routes *routes;
+    struct http_server *server; /* handles forwarded requests; NULL until set */
+    struct rpc *rpc;
+    struct held_responses *held;
+    struct loop_event *tick, *work;
+    uint32_t ticks;
+    uint64_t round; /* the highest that a confirmation has yet to request from the core, or 0 */
+    struct in_flight retries;
+    const struct http_request *again; /* the request being retried */
+    uint64_t lost_by;                 /* the node that the retry should avoid */
+    uint64_t retry_until_ms;          /* of the request being retried */
+    struct confirmation confirmation; /* likewise */
+    bool token_accepted;              /* likewise */
+};
+
+/* --- Choosing the node */
+
+static const struct cluster *core_of(const struct call *call)
+{
+    return node_cluster(call->routes->node);
+}
+
+static uint64_t now_ms(const struct routes *routes)
+{
+    return node_monotonic_us(routes->node) / 1000;
+}
+
+static uint64_t unless_own(const struct call *call, uint64_t node)
+{
+    return node != node_id(call->routes->node) ? node : 0;
+}
+
+static bool is_read(const struct http_request *request)
+{
+    const enum http_verb verb = http_request_verb(request);
+    return verb == HTTP_VERB_GET || verb == HTTP_VERB_HEAD;
+}
+
+/* Gets the range of the path's player. Returns false if the id is malformed, or the number of
+ * ranges is not known yet. */
+static bool player_range(const struct call *call, uint32_t *ret_range)
+{
+    const char *text = call->path->segments[4];
+    const struct settings *settings = cluster_settings(core_of(call));
+    struct player_id player;
+    if (settings == NULL || player_id_parse(&player, text, strlen(text)) != STATUS_OK)
+        return false;
+    *ret_range = hash_range(hash_player(&player), settings->ranges);
+    return true;
+}
+
+static bool is_for_lost_range(const struct call *call)
+{
+    uint32_t range;
+    return call->method != NULL && call->method->owner == OWNER_PLAYER &&
+           player_range(call, &range) && cluster_range_lost(core_of(call), range);
+}
+
+static uint64_t player_node(const struct call *call)
+{
+    uint32_t range;
+    if (!player_range(call, &range) || (!is_read(call->request) && is_for_lost_range(call)))
+        return 0;
+    return unless_own(call, cluster_range_holder(core_of(call), range));
+}
+
+uint64_t routes_system_node(const struct call *call)
+{
+    return unless_own(call, cluster_system_leader(core_of(call)));
+}
+
+static uint64_t lost_by(const struct call *call)
+{
+    const struct forwarder *forwarder = call->routes->forwarder;
+    return forwarder->again == call->request ? forwarder->lost_by : 0;
+}
+
+static uint64_t whole_node(const struct call *call)
+{
+    return unless_own(call, cluster_scatter_node(core_of(call), lost_by(call)));
+}
+
+/* --- Retries */
+
+/* Returns true if the client can safely repeat the request. Writes to a whole hunt are excluded,
+ * because they can occupy the system group for the entire timeout. Forwarded POSTs are idempotent:
+ * claims are deduplicated by seq. Removing a node again only reports it as unknown. */
+static bool is_idempotent(const struct http_request *request)
+{
+    static const char hunts[] = "/v1/hunts/";
+    const enum http_verb verb = http_request_verb(request);
+    const char *path = http_request_path(request);
+    return (verb != HTTP_VERB_PUT && verb != HTTP_VERB_DELETE) ||
+           strncmp(path, hunts, sizeof hunts - 1) != 0 || strstr(path, "/players/") != NULL ||
+           strstr(path + sizeof hunts - 1, "/files/") != NULL;
+}
+
+static void free_forwarded(struct forwarded_request *forwarded)
+{
+    free(forwarded->head);
+    free(forwarded);
+}
+
+/* Called when the server closes. */
+static void on_released(void *state)
+{
+    struct forwarded_request *forwarded = state;
+    if (forwarded->number != 0)
+        rpc_cancel(forwarded->forwarder->rpc, forwarded->number);
+    else
+        TAILQ_REMOVE(&forwarded->forwarder->retries, forwarded, entry);
+    free_forwarded(forwarded);
+}
+
+uint64_t routes_retry_deadline_ms(const struct call *call)
+{
+    const struct forwarder *forwarder = call->routes->forwarder;
+    if (forwarder->again == call->request)
+        return forwarder->retry_until_ms;
+    const uint32_t write_ms = call->method != NULL ? call->method->retry_ms : 0;
+    const uint32_t retry_ms = is_read(call->request) ? RETRY_MS : write_ms;
+    if (retry_ms == 0 || http_request_is_inside(call->request) ||
+        proxy_was_forwarded(call->request) || is_for_lost_range(call))
+        return 0;
+    return now_ms(call->routes) +
+           timeouts_extend(cluster_timeouts(core_of(call)), retry_ms, TIMEOUTS_FAILOVER_TRIPS);
+}
+
+static void queue_retry(struct forwarded_request *forwarded, uint32_t backoff_ms)
+{
+    struct forwarder *forwarder = forwarded->forwarder;
+    forwarded->retry_at_ms = now_ms(forwarder->routes) + backoff_ms;
+    TAILQ_INSERT_TAIL(&forwarder->retries, forwarded, entry);
+    loop_timer_now(forwarder->work);
+}
+
+static void retry_later(const struct call *call, uint64_t retry_until_ms,
+                        struct confirmation confirmation)
+{
+    if (!routes_admit_share(call, &(struct share_need){.kind = SHARE_FORWARDS}))
+        return;
+    struct forwarded_request *forwarded = malloc(sizeof *forwarded);
+    if (forwarded == NULL) {
+        routes_refuse_memory(call->request);
+        return;
+    }
+    *forwarded = (struct forwarded_request){.forwarder = call->routes->forwarder,
+                                            .request = call->request,
+                                            .retry_until_ms = retry_until_ms,
+                                            .confirmation = confirmation};
+    http_request_hold(call->request, forwarded, on_released);
+    queue_retry(forwarded, BACKOFF_MS);
+}
+
+void routes_retry_leaderless(const struct waiting *waiting)
+{
+    const struct call call = {.routes = waiting->routes, .request = waiting->request};
+    if (now_ms(call.routes) >= waiting->retry_until_ms) {
+        routes_refuse_leaderless(call.request);
+        return;
+    }
+    http_request_detach(call.request);
+    retry_later(&call, waiting->retry_until_ms, (struct confirmation){0});
+}
+
+struct confirmation routes_confirmation(const struct call *call)
+{
+    const struct forwarder *forwarder = call->routes->forwarder;
+    if (call->confirmation != NULL)
+        return *call->confirmation;
+    return forwarder->again == call->request ? forwarder->confirmation : (struct confirmation){0};
+}
+
+bool routes_confirm_system(const struct call *call)
+{
+    struct forwarder *forwarder = call->routes->forwarder;
+    const struct cluster *cluster = core_of(call);
+    struct confirmation confirmation = routes_confirmation(call);
+    if (confirmation.until_ms == 0)
+        confirmation.until_ms = now_ms(call->routes) + cluster_timeouts(cluster)->request_ms;
+    const enum system_read_state state = cluster_system_read(cluster, &confirmation.read);
+    if (state == SYSTEM_READ_CONFIRMED)
+        return true;
+    if (state == SYSTEM_READ_NO_LEADER || now_ms(call->routes) >= confirmation.until_ms) {
+        routes_refuse_leaderless(call->request);
+        return false;
+    }
+    /* Stepping the core here could free the state that the handler points into. */
+    if (confirmation.read.round > forwarder->round)
+        forwarder->round = confirmation.read.round;
+    retry_later(call, routes_retry_deadline_ms(call), confirmation);
+    return false;
+}
+
+/* Dispatches a request from the start, as the leader may have changed, even to this node. Returns
+ * false if none is due. */
+static bool retry_next(struct forwarder *forwarder)
+{
+    struct forwarded_request *forwarded = TAILQ_FIRST(&forwarder->retries);
+    if (forwarded == NULL || now_ms(forwarder->routes) < forwarded->retry_at_ms)
+        return false;
+    struct http_request *request = forwarded->request;
+    forwarder->again = request;
+    forwarder->lost_by = forwarded->lost_by;
+    forwarder->retry_until_ms = forwarded->retry_until_ms;
+    forwarder->confirmation = forwarded->confirmation;
+    forwarder->token_accepted = forwarded->checks_token;
+    TAILQ_REMOVE(&forwarder->retries, forwarded, entry);
+    http_request_detach(request);
+    free_forwarded(forwarded);
+    http_request_handle_again(request);
+    forwarder->again = NULL;
+    return true;
+}
+
+/* --- Forwarding by RPC */
+
+static bool starts_with(const char *answer, size_t bytes, const char *text)
+{
+    return bytes >= strlen(text) && memcmp(answer, text, strlen(text)) == 0;
+}
+
+/* Returns true if another node's response is 503 `no_leader`. */
+static bool is_leaderless(const char *answer, size_t bytes)
+{
+    struct http_scan scan = {0};
+    size_t head_bytes = 0;
+    if (!starts_with(answer, bytes, "HTTP/1.1 503 ") ||
+        http_head_scan(&scan, answer, bytes, &head_bytes) != STATUS_OK)
+        return false;
+    json_t *problem = json_loadb(answer + head_bytes, bytes - head_bytes, 0, NULL);
+    const char *code = json_string_value(json_object_get(problem, "code"));
+    const bool leaderless = code != NULL && strcmp(code, "no_leader") == 0;
+    json_decref(problem);
+    return leaderless;
+}
+
+static void reject_overload(struct http_request *request)
+{
+    routes_refuse(request, 503, "overloaded", NULL,
+                  "too many forwarded requests are pending; retry shortly");
+}
+
+static void refuse_failed(const struct forwarded_request *forwarded, enum rpc_outcome end)
+{
+    struct http_request *request = forwarded->request;
+    if (end == RPC_REJECTED)
+        reject_overload(request);
+    else if (forwarded->checks_token || is_idempotent(request))
+        routes_refuse(request, 503, "no_leader", NULL,
+                      "the request was forwarded to another node, which did not respond");
+    else
+        routes_refuse(
+            request, 504, "unknown", NULL,
+            "the leader did not respond, and may have applied the change; check before you retry");
+}
+
+static void relay(struct forwarded_request *forwarded, enum rpc_outcome end, const char *answer,
+                  size_t bytes)
+{
+    struct http_request *request = forwarded->request;
+    http_request_detach(request);
+    const bool relayed =
+        end == RPC_ANSWERED &&
+        (held_responses_add(forwarded->forwarder->held, request, forwarded->node, answer, bytes) ||
+         rpc_reply(request, &forwarded->amendment, answer, bytes));
+    if (!relayed)
+        refuse_failed(forwarded, end);
+    free_forwarded(forwarded);
+}
+
+static void token_checked(void *context, enum rpc_outcome end, const char *answer, size_t bytes)
+{
+    struct forwarded_request *forwarded = context;
+    forwarded->number = 0;
+    if (end == RPC_ANSWERED && starts_with(answer, bytes, "HTTP/1.1 200 "))
+        queue_retry(forwarded, 0);
+    else
+        relay(forwarded, end, answer, bytes);
+}
+
+static void ended(void *context, enum rpc_outcome end, const char *answer, size_t bytes)
+{
+    struct forwarded_request *forwarded = context;
+    const struct forwarder *forwarder = forwarded->forwarder;
+    const struct http_request *request = forwarded->request;
+    forwarded->number = 0;
+    if (end == RPC_LOST && is_read(request) && forwarded->lost_by == 0) {
+        forwarded->lost_by = forwarded->node;
+        queue_retry(forwarded, 0);
+        return;
+    }
+    if ((end == RPC_LOST || (end == RPC_ANSWERED && is_leaderless(answer, bytes))) &&
+        now_ms(forwarder->routes) < forwarded->retry_until_ms) {
+        queue_retry(forwarded, BACKOFF_MS);
+        return;
+    }
+    relay(forwarded, end, answer, bytes);
+}
+
+static bool is_system_write(const struct call *call)
+{
+    return call->method != NULL && call->method->owner == OWNER_SYSTEM && !is_read(call->request);
+}
+
+/* These two functions return the head, which the caller frees, or NULL if out of memory. */
+static char *write_request(const struct call *call, struct rpc_payload *text)
+{
+    const struct rpc_marks marks = {.sees_all = routes_sees_all(call),
+                                    .wants_index = is_system_write(call)};
+    text->body = http_request_body(call->request);
+    text->body_bytes = http_request_body_bytes(call->request);
+    return rpc_write_head(call->request, &call->amendment, marks, &text->head_bytes);
+}
+
+static char *write_token_check(const struct call *call, struct rpc_payload *text)
+{
+    const struct http_request *request = call->request;
+    const char *path = http_request_path(request);
+    size_t hunt_end = 0;
+    for (int segment = 0; segment < 3; segment++) /* /v1/hunts/{hunt}, still encoded */
+        hunt_end += 1 + strcspn(path + hunt_end + 1, "/");
+    char *head;
+    const int bytes =
+        asprintf(&head, "GET %.*s/organiser HTTP/1.1\r\nHost: cairn\r\nAuthorization: %s\r\n%s\r\n",
+                 (int)hunt_end, path, http_request_header(request, "Authorization"),
+                 http_request_is_inside(request) ? RPC_SECOND_HOP ": 1\r\n" : "");
+    if (bytes < 0)
+        return NULL;
+    text->head_bytes = (size_t)bytes;
+    return head;
+}
+
+static void start_rpc(const struct call *call, uint64_t node, bool checks_token)
+{
+    struct forwarder *forwarder = call->routes->forwarder;
+    struct http_request *request = call->request;
+    struct rpc_call outgoing = {.node = node, .ended = checks_token ? token_checked : ended};
+    struct forwarded_request *forwarded = calloc(1, sizeof *forwarded);
+    char *head = checks_token ? write_token_check(call, &outgoing.text)
+                              : write_request(call, &outgoing.text);
+    if (forwarded == NULL || head == NULL) {
+        free(forwarded);
+        free(head);
+        routes_refuse_memory(request);
+        return;
+    }
+    *forwarded = (struct forwarded_request){.forwarder = forwarder,
+                                            .request = request,
+                                            .amendment = call->amendment,
+                                            .head = head,
+                                            .node = node,
+                                            .retry_until_ms = routes_retry_deadline_ms(call),
+                                            .lost_by = lost_by(call),
+                                            .checks_token = checks_token};
+    outgoing.text.head = head;
+    outgoing.until_ms =
+        now_ms(call->routes) +
+        timeouts_extend(cluster_timeouts(core_of(call)),
+                        checks_token || is_idempotent(request) ? READ_MS : CHANGE_MS, CALL_TRIPS);
+    outgoing.context = forwarded;
+    forwarded->number = rpc_start(forwarder->rpc, &outgoing);
+    if (forwarded->number != 0) {
+        http_request_hold(request, forwarded, on_released);
+        return;
+    }
+    free_forwarded(forwarded);
+    reject_overload(request);
+}
+
+/* --- Forwarding over HTTP */
+
+/* For a node that listens on a wildcard address, uses the host of its peer address. */
+static bool http_address(const struct member *member, char *text, size_t bytes)
+{
+    struct address http, peer;
+    if (address_parse(&http, member->http) != STATUS_OK ||
+        address_parse_peer(&peer, member->peer) != STATUS_OK)
+        return false;
+    const bool everywhere = strcmp(http.host, "0.0.0.0") == 0 || strcmp(http.host, "::") == 0;
+    const char *host = everywhere ? peer.host : http.host;
+    const bool brackets = strchr(host, ':') != NULL;
+    const int used = snprintf(text, bytes, "%s%s%s:%u", brackets ? "[" : "", host,
+                              brackets ? "]" : "", (unsigned)http.port);
+    return used > 0 && (size_t)used < bytes;
+}
+
+static bool forward_over_http(const struct call *call, uint64_t node)
+{
+    char address[ADDRESS_LENGTH_MAX + 1];
+    const struct member *member = system_state_find_member(cluster_system(core_of(call)), node);
+    if (cluster_level(core_of(call)) != RULES_FIRST || member == NULL ||
+        !http_address(member, address, sizeof address))
+        return false;
+    proxy_forward(call->routes->proxy, call->request, &call->amendment, address);
+    return true;
+}
+
+/* Allows a second hop to the system group's leader: a node without a replica of that group knows
+ * its holders, but not its leader. */
+static bool may_forward(const struct call *call, uint64_t node)
+{
+    if (!http_request_is_inside(call->request))
+        return !proxy_was_forwarded(call->request);
+    return node == routes_system_node(call) && cluster_voters(core_of(call), GROUP_SYSTEM) > 0 &&
+           http_request_header(call->request, RPC_SECOND_HOP) == NULL &&
+           rpc_supported(call->routes->forwarder->rpc, node);
+}
+
+static bool forward(const struct call *call, uint64_t node, bool checks_token)
+{
+    if (node == 0 || !may_forward(call, node))
+        return false;
+    const size_t units = 1 + http_request_body_bytes(call->request) / SHARE_UNIT_BYTES;
+    if (!routes_admit_share(call,
+                            &(struct share_need){.kind = SHARE_FORWARDS, .units = (uint32_t)units}))
+        return true;
+    if (!rpc_supported(call->routes->forwarder->rpc, node))
+        return forward_over_http(call, node);
+    if (http_request_body_bytes(call->request) > FORWARDED_BYTES_MAX) {
+        routes_refuse(call->request, 413, "body_too_large", NULL,
+                      "the body is too large to forward");
+        return true;
+    }
+    start_rpc(call, node, checks_token);
+    return true;
+}
+
+bool routes_forward(const struct call *call, uint64_t node)
+{
+    return forward(call, node, false);
+}
+
+bool routes_forward_unknown_token(const struct call *call, uint64_t node)
+{
+    const struct forwarder *forwarder = call->routes->forwarder;
+    const bool accepted = forwarder->again == call->request && forwarder->token_accepted;
+    return forward(call, node, !accepted && http_request_body_bytes(call->request) > 0);
+}
+
+bool routes_forward_to_owner(const struct call *call)
+{
+    switch (call->method->owner) {
+    case OWNER_ANY:
+        return false;
+    case OWNER_PLAYER:
+        return routes_forward(call, player_node(call));
+    case OWNER_SYSTEM:
+        return routes_forward(call, routes_system_node(call));
+    case OWNER_ALL_RANGES:
+        return routes_forward(call, whole_node(call));
+    }
+    UNREACHABLE();
+}
+
+bool routes_require_system_leader(const struct call *call)
+{
+    const uint64_t node = routes_system_node(call);
+    if (node == 0)
+        return routes_confirm_system(call);
+    if (!routes_forward(call, node))
+        routes_refuse_leaderless(call->request);
+    return false;
+}
+
+void routes_refuse_unknown_hunt(const struct call *call)
+{
+    /* Reads may be stale, and need not wait for a quorum. */
+    const bool at_once = is_read(call->request) && routes_system_node(call) == 0 &&
+                         cluster_system_caught_up(core_of(call));
+    if (at_once || routes_require_system_leader(call))
+        routes_refuse(call->request, 404, "unknown_hunt", "hunt", "there is no such hunt");
+}
+
+/* --- Serving forwarded requests */
+
+static void answered_inside(void *context, const void *head, size_t head_bytes, const void *body,
+                            size_t body_bytes)
+{
+    rpc_respond(context, &(struct rpc_payload){.head = head,
+                                               .head_bytes = head_bytes,
+                                               .body = body,
+                                               .body_bytes = body_bytes});
+}
+
+static void answered_with_index(void *context, const void *head, size_t head_bytes,
+                                const void *body, size_t body_bytes)
+{
+    const struct forwarder *forwarder = rpc_request_context(context);
+    const uint64_t index = cluster_system_index(node_cluster(forwarder->routes->node));
+    char *longer = rpc_head_with_index(head, head_bytes, index, &head_bytes);
+    answered_inside(context, longer != NULL ? longer : head, head_bytes, body, body_bytes);
+    free(longer);
+}
+
+/* Serves only one request, so as not to starve the event loop. Returns false if none is queued. */
+static bool answer_next(struct forwarder *forwarder)
+{
+    const char *text;
+    size_t bytes;
+    struct rpc_request *asked = rpc_next_request(forwarder->rpc, &text, &bytes);
+    if (asked == NULL)
+        return false;
+    http_inside_fn *answered = rpc_wants_index(text, bytes) ? answered_with_index : answered_inside;
+    if (http_server_take_inside(forwarder->server, text, bytes, answered, asked) != STATUS_OK)
+        rpc_reject(asked);
+    return true;
+}
+
+/* --- Peer connections */
+
+static void on_work(void *context)
+{
+    struct forwarder *forwarder = context;
+    if (forwarder->round != 0 && node_read_index(forwarder->routes->node, forwarder->round))
+        forwarder->round = 0;
+    const bool answered = answer_next(forwarder);
+    if (retry_next(forwarder) || answered)
+        loop_timer_now(forwarder->work);
+}
+
+static void on_asked(void *context)
+{
+    const struct forwarder *forwarder = context;
+    loop_timer_now(forwarder->work);
+}
+
+static bool on_send(void *context, uint64_t node, const struct peer_frame *frame)
+{
+    const struct forwarder *forwarder = context;
+    return node_send_frame(forwarder->routes->node, node, frame);
+}
+
+/* Accepts only frames addressed to this boot of the node; others cannot belong to a live RPC. */
+static void on_frame(void *context, const struct node_frame *frame)
+{
+    const struct forwarder *forwarder = context;
+    const struct peer_frame taken = {
+        .kind = frame->kind, .data = frame->data, .bytes = (uint32_t)frame->bytes};
+    const struct rpc_peer from = {frame->from, frame->boot};
+    struct node *node = forwarder->routes->node;
+    if (frame->to_us && !rpc_received(forwarder->rpc, from, &taken, node_monotonic_us(node) / 1000))
+        node_metrics(node)->messages_dropped++;
+}
+
+static void check_peers(struct forwarder *forwarder)
+{
+    struct cluster_member members[NODES_MAX];
+    const struct node *node = forwarder->routes->node;
+    const uint32_t count = cluster_members(node_cluster(node), members);
+    for (uint32_t i = 0; i < count; i++) {
+        if (members[i].id == node_id(node))
+            continue;
+        if (members[i].liveness == LIVENESS_FAILED || members[i].liveness == LIVENESS_LEFT)
+            rpc_peer_gone(forwarder->rpc, members[i].id);
+        else
+            rpc_greet(forwarder->rpc, members[i].id);
+    }
+}
+
+static void on_tick(void *context)
+{
+    struct forwarder *forwarder = context;
+    if (forwarder->ticks < NEW_TICKS || forwarder->ticks % LOOK_TICKS == 0)
+        check_peers(forwarder);
+    forwarder->ticks++;
+    rpc_set_timeouts(forwarder->rpc, cluster_timeouts(node_cluster(forwarder->routes->node)));
+    rpc_tick(forwarder->rpc, now_ms(forwarder->routes));
+    proxy_tick(forwarder->routes->proxy, now_ms(forwarder->routes));
+    if (!TAILQ_EMPTY(&forwarder->retries))
+        loop_timer_now(forwarder->work);
+    routes_update_origins(forwarder->routes);
+    loop_timer_aligned(forwarder->tick, RPC_TICK_MS * 1000);
+}
+
+struct forwarder *routes_forwarder_new(struct routes *routes)
+{
+    struct forwarder *forwarder = calloc(1, sizeof *forwarder);
+    if (forwarder == NULL)
+        return NULL;
+    const struct rpc_settings settings = {.send = on_send, .asked = on_asked, .context = forwarder};
+    struct event_base *base = node_base(routes->node);
+    forwarder->routes = routes;
+    TAILQ_INIT(&forwarder->retries);
+    forwarder->rpc = rpc_new(&settings);
+    forwarder->held = held_responses_new(routes->node);
+    forwarder->tick = loop_timer_new(base, LOOP_REQUESTS, on_tick, forwarder);
+    forwarder->work = loop_timer_new(base, LOOP_REQUESTS, on_work, forwarder);
+    if (forwarder->rpc != NULL && forwarder->held != NULL && forwarder->tick != NULL &&
+        forwarder->work != NULL)
+        return forwarder;
+    routes_forwarder_free(forwarder);
+    return NULL;
+}
+
+void routes_forwarder_free(struct forwarder *forwarder)
+{
+    if (forwarder == NULL)
+        return;
+    CHECK(TAILQ_EMPTY(&forwarder->retries)); /* closing the server released them */
+    loop_event_free(forwarder->tick);
+    loop_event_free(forwarder->work);
+    held_responses_free(forwarder->held);
+    rpc_free(forwarder->rpc);
+    free(forwarder);
+}
+
+void routes_forwarder_serve(struct forwarder *forwarder, struct http_server *server)
+{
+    forwarder->server = server;
+    for (unsigned kind = RPC_FRAME_HELLO; kind <= RPC_FRAME_LAST; kind++)
+        node_set_frame_handler(forwarder->routes->node, (uint8_t)kind, on_frame, forwarder);
+    loop_timer_after(forwarder->tick, 0);
+}

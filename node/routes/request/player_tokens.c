@@ -1,0 +1,170 @@
+/* Player tokens. Any node verifies that the cluster issued a token; the leader of the player's
+ * range checks that it has not been revoked. */
+#include <string.h>
+
+#include <stdio.h>
+
+#include "node/routes/request/auth.h"
+#include "node/routes/request/forward.h"
+#include "node/routes/request/prepared_actions.h"
+#include "node/routes/request/reply.h"
+
+const struct player_keys *routes_player_keys(const struct call *call)
+{
+    struct derived_keys *keys = call->routes->player_keys;
+    const uint8_t *secret = system_state_secret(cluster_system(node_cluster(call->routes->node)));
+    if (secret == NULL)
+        return NULL;
+    if (!keys->known) {
+        player_keys_derive(&keys->keys, secret); /* the secret never changes */
+        keys->known = true;
+    }
+    return &keys->keys;
+}
+
+uint64_t routes_token_instance(const struct hunt *hunt)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    const struct definition *definition = version != NULL ? version->definition : NULL;
+    return definition != NULL && definition->binds_tokens ? definition->instance : 0;
+}
+
+/* Returns the request's player token, or NULL. */
+static const char *token_of(const struct http_request *request)
+{
+    const char *text = http_request_bearer(request);
+    if (text == NULL)
+        return NULL;
+    return strncmp(text, PLAYER_TOKEN_PREFIX, sizeof PLAYER_TOKEN_PREFIX - 1) == 0 ? text : NULL;
+}
+
+bool routes_is_player(const struct call *call)
+{
+    return token_of(call->request) != NULL;
+}
+
+void routes_refuse_token(struct http_request *request)
+{
+    routes_challenge(request, "the player token is invalid or revoked");
+}
+
+void routes_refuse_generation(struct http_request *request, const struct query_reply *reply)
+{
+    if (reply->has_other_token)
+        routes_challenge_why(request,
+                             "the player token was replaced; ask the organiser for the current one",
+                             "replaced");
+    else
+        routes_challenge_why(request, "the token's player was erased, or is not known to this hunt",
+                             "unknown_player");
+}
+
+/* The token is for an earlier hunt with this id, or for a later one that this node does not know
+ * yet. The system group's leader can tell which. */
+static void refuse_other_hunt(const struct call *call)
+{
+    if (routes_require_system_leader(call))
+        routes_challenge_why(call->request,
+                             "the player token is for an earlier hunt with this id; join again",
+                             "other_hunt");
+}
+
+static bool verify(const struct http_request *request, const struct player_keys *keys,
+                   const struct name *hunt, struct player_token *ret_token)
+{
+    const char *text = token_of(request);
+    return text != NULL && keys != NULL && player_token_read(ret_token, text) == STATUS_OK &&
+           player_token_verify(keys, hunt, ret_token);
+}
+
+bool routes_verify_token_early(const struct call *call, const struct name *hunt,
+                               struct player_token *ret_token)
+{
+    const struct derived_keys *keys = call->routes->player_keys;
+    return keys->known && verify(call->request, &keys->keys, hunt, ret_token);
+}
+
+bool routes_has_forged_token(const struct call *call, const struct name *hunt)
+{
+    struct player_token token;
+    const struct player_keys *keys = routes_player_keys(call);
+    return call->routes->backend != NULL && keys != NULL && routes_is_player(call) &&
+           !routes_has_token(call) && !verify(call->request, keys, hunt, &token);
+}
+
+/* `hunt` is the one that the request names. */
+static bool was_issued(const struct call *call, const struct hunt *hunt,
+                       struct player_token *ret_token)
+{
+    const struct prepared_actions *prepared = prepared_actions_of(call->request);
+    if (prepared == NULL || !prepared->has_token)
+        return verify(call->request, routes_player_keys(call), &hunt->name, ret_token);
+    *ret_token = prepared->token;
+    return true;
+}
+
+/* Verifies that the request has a player token that this cluster issued for this hunt. */
+static bool take_token(const struct call *call, const struct hunt *hunt,
+                       struct player_token *ret_token)
+{
+    const bool issued = was_issued(call, hunt, ret_token);
+    if (issued && ret_token->hunt == hunt->number &&
+        ret_token->instance == routes_token_instance(hunt))
+        return true;
+    if (!routes_is_player(call))
+        routes_challenge(call->request, "this hunt requires a player token");
+    else if (issued)
+        refuse_other_hunt(call);
+    else
+        routes_refuse_token(call->request);
+    return false;
+}
+
+bool routes_verify_player_token(const struct call *call, const struct hunt *hunt,
+                                const struct player_id *player, uint16_t *ret_generation)
+{
+    struct player_token token;
+    *ret_generation = 0;
+    if (!routes_is_player(call))
+        return true;
+    if (!take_token(call, hunt, &token))
+        return false;
+    if (player_id_equal(&token.player, player))
+        *ret_generation = token.generation;
+    return true;
+}
+
+static void refuse_other(const struct call *call, const struct request_actions *actions,
+                         uint32_t at)
+{
+    uint32_t place = 0;
+    for (uint32_t i = 0; i < at; i++)
+        place += actions->list[i].kind == actions->list[at].kind;
+    char field[40];
+    (void)snprintf(field, sizeof field, "%s[%u].player",
+                   actions->list[at].kind == ACTION_CLAIM ? "claims" : "reactions",
+                   (unsigned)place);
+    routes_refuse(call->request, 403, "other_player", field, "the token belongs to another player");
+}
+
+bool routes_admit_actions(const struct call *call, const struct hunt *hunt,
+                          const struct request_actions *actions)
+{
+    const bool open = !hunt_requires_tokens(hunt);
+    if (open && call->routes->backend == NULL)
+        return true;
+    /* If a back-end token is set, the dispatcher has already checked it or the admin token. */
+    if (!routes_is_player(call) && (open || routes_sees_all(call)))
+        return true;
+    struct player_token token;
+    if (!take_token(call, hunt, &token))
+        return false;
+    for (uint32_t i = 0; i < actions->count; i++) {
+        if (!player_id_equal(&actions->list[i].player, &token.player)) {
+            refuse_other(call, actions, i);
+            return false;
+        }
+        actions->list[i].generation = token.generation;
+    }
+    return true;
+}

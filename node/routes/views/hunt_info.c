@@ -1,0 +1,238 @@
+#include "node/routes/views/hunt_info.h"
+
+#include <string.h>
+
+#include "cluster/hunt_numbers.h"
+#include "cluster/system/hunt_versions.h"
+#include "node/hunts/display_json.h"
+#include "node/routes/request/auth.h"
+#include "node/routes/request/params.h"
+#include "node/routes/request/reply.h"
+#include "node/routes/request/frozen.h"
+#include "node/routes/table.h"
+
+static bool is_listed(const struct routes *routes, const struct hunt *hunt)
+{
+    const struct settings *settings = cluster_settings(node_cluster(routes->node));
+    return hunt_versions_listed(hunt, routes_present_epoch(routes, settings));
+}
+
+bool routes_lists_hunt(const struct call *call, const struct hunt *hunt)
+{
+    return is_listed(call->routes, hunt) || routes_sees_all(call);
+}
+
+const char *routes_hunt_list_cache(const struct call *call)
+{
+    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        if (!is_listed(call->routes, system_state_hunt(system, i)))
+            return routes_sees_all(call) ? ROUTES_CACHE_PRIVATE : ROUTES_CACHE_CHECKED;
+    }
+    return ROUTES_CACHE_CHECKED;
+}
+
+/* The part of a hunt's description that depends on the cluster and the time. */
+struct hunt_status {
+    bool paused;
+    uint64_t frozen_epoch;
+};
+
+static struct hunt_status status_of(const struct call *call, const struct hunt *hunt)
+{
+    return (struct hunt_status){.paused = routes_hunt_paused(call, hunt),
+                                .frozen_epoch = routes_frozen_epoch(call->routes, hunt)};
+}
+
+/* Writes `play`, and `paused_since_ms` if the hunt is paused. */
+static void write_play(struct json_text *text, const struct hunt *hunt, bool paused)
+{
+    json_text_add_string(text, "play", paused ? "paused" : "open");
+    if (!paused)
+        return;
+    json_text_add_number(text, "paused_since_ms", hunt->pause.since_us / 1000);
+}
+
+void routes_write_message(struct json_text *text, const struct hunt *hunt)
+{
+    if (hunt->message[0] == '\0')
+        return;
+    json_text_add_string(text, "message", hunt->message);
+}
+
+/* Writes what the player's page needs before it can make other requests. */
+static void write_frame(struct json_text *text, const struct definition *definition)
+{
+    json_text_add_string(text, "plane", definition->plane == PLANE_GEO ? "geo" : "flat");
+    if (definition->has_opens_at)
+        json_text_add_signed(text, "opens_at_ms", definition->opens_at_ms);
+    if (definition->has_closes_at)
+        json_text_add_signed(text, "closes_at_ms", definition->closes_at_ms);
+    if (definition->late_ms > 0)
+        json_text_add_number(text, "late_ms", definition->late_ms);
+    if (definition->has_frozen_at)
+        json_text_add_signed(text, "frozen_at_ms", definition->frozen_at_ms);
+}
+
+static void write_entry(struct json_text *text, const struct hunt *hunt, struct hunt_status status)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    json_text_add_string(text, "hunt", hunt->name.text);
+    if (version->definition->title != NULL)
+        json_text_add_string(text, "title", version->definition->title);
+    write_frame(text, version->definition);
+    routes_write_frozen(text, status.frozen_epoch);
+    json_text_add_number(text, "version", version->version);
+    json_text_add_quoted(text, "active_from_epoch", version->active_from_epoch);
+    json_text_add_number(text, "treasures", version->definition->treasure_count);
+    routes_write_flag(text, "join", hunt_entrance(hunt) != NULL);
+    routes_write_flag(text, "join_closed",
+                      hunt_entrance(hunt) != NULL && hunt_entrance(hunt)->closed);
+    write_play(text, hunt, status.paused);
+    routes_write_message(text, hunt);
+    if (version->definition->unlisted)
+        json_text_add_bool(text, "listed", false);
+}
+
+bool routes_hunt_exists(const struct hunt *hunt)
+{
+    return hunt->ended_from == 0 && routes_has_info(hunt);
+}
+
+void routes_get_hunts(const struct call *call)
+{
+    const struct system_state *system = cluster_system(node_cluster(call->routes->node));
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_array(&text, "hunts");
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        const struct hunt *hunt = system_state_hunt(system, i);
+        if (!routes_hunt_exists(hunt) || !routes_lists_hunt(call, hunt))
+            continue;
+        json_text_object(&text);
+        write_entry(&text, hunt, status_of(call, hunt));
+        json_text_object_end(&text);
+    }
+    json_text_array_end(&text);
+    json_text_object_end(&text);
+    routes_reply_cached(call->request, &text, routes_hunt_list_cache(call));
+}
+
+static bool has_placed_code(const struct definition *definition)
+{
+    for (uint32_t i = 0; i < definition->treasure_count; i++) {
+        if (code_given(&definition->treasures[i].code) && !definition->treasures[i].placeless)
+            return true;
+    }
+    return false;
+}
+
+/* Writes the rules that a client must follow when it sends actions. */
+static void write_rules(struct json_text *text, const struct definition *definition)
+{
+    if (definition->emoji_count > 0) {
+        json_text_add_array(text, "reactions");
+        for (uint16_t i = 0; i < definition->emoji_count; i++)
+            json_text_string(text, definition->emoji[i].text);
+        json_text_array_end(text);
+    }
+    if (definition->rate_claims > 0) {
+        json_text_add_object(text, "rate");
+        json_text_add_number(text, "claims", definition->rate_claims);
+        json_text_add_number(text, "per_ms", definition->rate_per_ms);
+        json_text_object_end(text);
+    }
+    if (definition->player_timing)
+        json_text_add_string(text, "timing", "player");
+    if (definition->max_speed > 0)
+        json_text_add_number(text, "max_speed", definition->max_speed);
+    if (definition->join.fixed_names)
+        json_text_add_bool(text, "join_rename", false);
+    json_text_add_bool(text, "placed_codes", has_placed_code(definition));
+}
+
+/* Writes `tiles` if this node has a tile server. */
+static void write_tile_source(struct json_text *text, const struct config *config)
+{
+    if (config->http.map_tiles[0] == '\0')
+        return;
+    json_text_add_object(text, "tiles");
+    json_text_add_string(text, "url", config->http.map_tiles);
+    json_text_add_string(text, "attribution", config->http.map_attribution);
+    json_text_object_end(text);
+}
+
+void routes_get_tiles(const struct call *call)
+{
+    struct name name;
+    if (!routes_hunt_name(call, &name))
+        return;
+    struct json_text text = {0};
+    json_text_object(&text);
+    write_tile_source(&text, node_config(call->routes->node));
+    json_text_object_end(&text);
+    routes_reply(call->request, &text);
+}
+
+/* Writes `tiles` if both the hunt and this node enable them. Every poll comes here, so `display` is
+ * searched, not parsed: it is compact, only `map` has this key, and strings escape their quotes. */
+static void write_tiles(struct json_text *text, const struct config *config, const char *display)
+{
+    if (config->http.map_tiles[0] != '\0' && display != NULL &&
+        strstr(display, "\"tiles\":true") != NULL)
+        write_tile_source(text, config);
+}
+
+bool routes_has_info(const struct hunt *hunt)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    return version != NULL && version->definition != NULL;
+}
+
+static void write_description(struct json_text *text, const struct config *config,
+                              const struct hunt *hunt, struct hunt_status status)
+{
+    const struct definition *definition = hunt_newest_active(hunt)->definition;
+    write_entry(text, hunt, status);
+    write_rules(text, definition);
+    display_write(text, definition->display);
+    write_tiles(text, config, definition->display);
+}
+
+void routes_write_draft_info(struct json_text *text, const struct config *config,
+                             const struct hunt *hunt)
+{
+    json_text_object(text);
+    write_description(text, config, hunt, (struct hunt_status){.frozen_epoch = ROUTES_NOT_FROZEN});
+    json_text_object_end(text);
+}
+
+void routes_write_info(struct json_text *text, const struct call *call, const struct hunt *hunt)
+{
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    json_text_object(text);
+    write_description(text, node_config(call->routes->node), hunt, status_of(call, hunt));
+    if (hunt->began_plus_1 != 0)
+        json_text_add_quoted(text, "first_epoch", hunt->began_plus_1 - 1);
+    /* A node that is behind may describe an earlier hunt with this id. A client that already knows
+     * the later one would take that for a change, and discard its data. */
+    if (version->definition->instance != 0 &&
+        cluster_system_current(node_cluster(call->routes->node)))
+        json_text_add_hex(text, "instance", version->definition->instance);
+    json_text_object_end(text);
+}
+
+void routes_get_hunt_info(const struct call *call)
+{
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL)
+        return;
+    if (!routes_has_info(hunt)) {
+        routes_refuse(call->request, 503, "not_ready", NULL,
+                      "the hunt is being published; retry shortly");
+        return;
+    }
+    struct json_text text = {0};
+    routes_write_info(&text, call, hunt);
+    routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);
+}
