@@ -1,16 +1,47 @@
 # cmake -D FOLDER=folder -D OUT=file.c -P embed_site.cmake
 # Writes C that defines site_files[]: those files below the folder that browsers are given. What else
 # lies there, such as types for a checker, stays out.
+cmake_minimum_required(VERSION 3.25)
 set(given "\\.(html|css|js|svg|txt|webmanifest)$")
 file(GLOB_RECURSE paths RELATIVE "${FOLDER}" "${FOLDER}/*")
 list(FILTER paths INCLUDE REGEX "${given}")
 list(SORT paths)
 
+# URLs are flat and do not follow the folders: play/game.js is served as /pages/play-game.js. Cached
+# pages, open tabs and the other nodes of a rolling upgrade know a file only by its URL, so that must
+# not change when the file moves. The first pattern that matches a path gives its name.
+set(names
+    # Files whose URLs are older than their names. A new file needs no entry.
+    "admin/editor/(dialogs|forms|publish|state|summary|words|yaml)\\.js" "admin-editor-\\1.js"
+    "admin/editor/import/(faults|pack)\\.js" "admin-import-\\1.js"
+    "admin/editor/stations/(card|edits|links|places|words)\\.js" "admin-station-\\1.js"
+    "admin/.*(picture-(drafts|encode|hash)\\.js)" "\\1"
+    "play/preview/(.*)" "preview-\\1"
+    "shared/(event|join)-(feed|stream|link)\\.js" "screen-\\2.js"
+    "shared/hunt-model\\.js" "screen-state.js"
+    # All others.
+    ".*(vendor/.*|words/.*)" "\\1"
+    "[a-z]+/((admin|index|play|screen)\\.[a-z]+)" "\\1"
+    "shared/(.*/)?(.*)" "\\2"
+    "([a-z]+)/(.*/)?(.*)" "\\1-\\3")
+
+function(name_of path ret_name)
+    while(names)
+        list(POP_FRONT names pattern name)
+        if(path MATCHES "^${pattern}$")
+            string(REGEX REPLACE "^${pattern}$" "${name}" name "${path}")
+            set(${ret_name} "${name}" PARENT_SCOPE)
+            return()
+        endif()
+    endwhile()
+    message(FATAL_ERROR "${path} is in no page's folder")
+endfunction()
+
 # Comments are a third of our compressed scripts, and /play has a size budget. This blanks those that
 # have their lines to themselves, so line numbers stay as in the source. It does not know template
 # literals: tests/browser/test_look.js checks that every script keeps its tokens.
-function(read_without_comments path ret_hex)
-    file(READ "${path}" text)
+function(read_without_comments path ret_text)
+    file(READ "${FOLDER}/${path}" text)
     set(text "\n${text}")
     while(text MATCHES "\n *(//[^\n]*|/\\*([^*]|\\*+[^*/])*\\*+/)\n")
         set(comment "${CMAKE_MATCH_0}")
@@ -18,23 +49,50 @@ function(read_without_comments path ret_hex)
         string(REPLACE "${comment}" "${lines}" text "${text}")
     endwhile()
     string(SUBSTRING "${text}" 1 -1 text)
-    string(HEX "${text}" hex)
-    set(${ret_hex} "${hex}" PARENT_SCOPE)
+    set(${ret_text} "${text}" PARENT_SCOPE)
+endfunction()
+
+# Replaces the paths in a script's imports by the names under which those files are served.
+function(link_imports path text ret_text)
+    name_of("${path}" own)
+    set(root "./")
+    if(own MATCHES "/")
+        set(root "../")
+    endif()
+    string(REGEX MATCHALL "\"\\.\\.?/[^\"\n]*\\.js\"" imports "${text}")
+    foreach(import IN LISTS imports)
+        string(REPLACE "\"" "" target "${path}/../${import}")
+        cmake_path(NORMAL_PATH target)
+        if(NOT target IN_LIST paths)
+            message(FATAL_ERROR "${path} imports ${import}, which does not exist")
+        endif()
+        name_of("${target}" name)
+        string(REPLACE "${import}" "\"<root>${name}\"" text "${text}")
+    endforeach()
+    string(REPLACE "<root>" "${root}" text "${text}")
+    set(${ret_text} "${text}" PARENT_SCOPE)
 endfunction()
 
 set(arrays "")
 set(table "")
 set(number 0)
 foreach(path IN LISTS paths)
+    name_of("${path}" name)
+    if(DEFINED "source_of_${name}")
+        message(FATAL_ERROR "${path} and ${source_of_${name}} would both be served as ${name}; rename one")
+    endif()
+    set("source_of_${name}" "${path}")
     if(path MATCHES "\\.js$" AND NOT path MATCHES "^vendor/")
-        read_without_comments("${FOLDER}/${path}" hex)
+        read_without_comments("${path}" text)
+        link_imports("${path}" "${text}" text)
+        string(HEX "${text}" hex)
     else()
         file(READ "${FOLDER}/${path}" hex HEX)
     endif()
     string(REGEX REPLACE "(................................)" "\\1\n" hex "${hex}")
     string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," bytes "${hex}")
     string(APPEND arrays "static const unsigned char file_${number}[] = {\n${bytes}\n};\n")
-    string(APPEND table "    {\"${path}\", file_${number}, sizeof file_${number}},\n")
+    string(APPEND table "    {\"${name}\", file_${number}, sizeof file_${number}},\n")
     math(EXPR number "${number} + 1")
 endforeach()
 file(WRITE "${OUT}" "#include \"node/routes/handlers/site_files.h\"\n\n${arrays}\n"

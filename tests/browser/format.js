@@ -10,7 +10,7 @@ if (!existsSync(PRETTIER)) {
   process.exit(77);
 }
 const how = process.argv.includes("--write") ? "--write" : "--check";
-const files = ["node/pages/**/*.{js,css,html,ts}", "tests/browser/*.{js,json}"];
+const files = ["node/pages/**/*.{js,css,html,ts}", "tests/browser/**/*.{js,json}"];
 const not = ["!node/pages/vendor/*.{js,css}", "!tests/browser/package-lock.json"];
 try {
   execFileSync(process.execPath, [PRETTIER, how, "--no-config", "--print-width=120", ...files, ...not], {

@@ -17,7 +17,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { Cluster, makeCertificate } from "./nodes.js";
+import { Cluster, makeCertificate } from "./harness/nodes.js";
 
 const SKIPPED = 77;
 const HERE = fileURLToPath(new URL(".", import.meta.url));

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
-import { waitUntil } from "./nodes.js";
-import { huntOf, join, phoneIn, poll, said, scoreIs, sendCode, storedMe, visit } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { huntOf, join, phoneIn, poll, said, scoreIs, sendCode, storedMe, visit } from "./harness/steps.js";
 
 const claim = (page, treasure) => page.getByRole("button", { name: `Claim: ${treasure}`, exact: true }).tap();
 const waiting = (page, count) => page.getByText(new RegExp(`\\b${count} finds? to send`)).waitFor();

@@ -1,13 +1,10 @@
 /** Titles, languages, the hunt's look and late finds on /screen, /admin and the start page. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 
-import { publishIsland } from "./island.js";
-import { waitUntil } from "./nodes.js";
-import { huntOf, idOf, Player, recordFrames, visit, visitAdmin } from "./steps.js";
-
-const yamlSource = readFileSync(new URL("../../node/pages/admin-yaml.js", import.meta.url), "utf8");
-const { toYaml } = await import("data:text/javascript," + encodeURIComponent(yamlSource));
+import { toYaml } from "../../node/pages/admin/yaml.js";
+import { publishIsland } from "./harness/island.js";
+import { waitUntil } from "./harness/nodes.js";
+import { huntOf, idOf, Player, recordFrames, visit, visitAdmin } from "./harness/steps.js";
 
 const shows = (page, where, text) => page.locator(where, { hasText: text }).first().waitFor();
 const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);

@@ -1,9 +1,9 @@
 /** The organiser's editor: its example, its advice, and drafts. */
 import assert from "node:assert/strict";
 
-import { waitUntil } from "./nodes.js";
-import { servePlain } from "./plain_proxy.js";
-import { huntOf, join, said, visit, visitAdmin } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { servePlain } from "./harness/plain_proxy.js";
+import { huntOf, join, said, visit, visitAdmin } from "./harness/steps.js";
 
 const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const confirm = (page, name) => press(page.getByRole("dialog"), name);

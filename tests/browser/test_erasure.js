@@ -1,8 +1,8 @@
 /** The player's page after its token is rejected: erasure, a hunt that was created again, and a restore. */
 import assert from "node:assert/strict";
 
-import { waitUntil } from "./nodes.js";
-import { huntOf, join, poll, said, storedMe, visit } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { huntOf, join, poll, said, storedMe, visit } from "./harness/steps.js";
 
 const GONE = "Your data was erased, or the hunt was reset.";
 const RESTORED = "The hunt was restored from a backup";

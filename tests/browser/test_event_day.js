@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { createHash, randomUUID } from "node:crypto";
 
-import { cairnctl } from "./cairnctl.js";
-import { waitUntil } from "./nodes.js";
-import { assertPrints } from "./printing.js";
-import { huntOf, idOf, inviteOrganiser, Player, said, visitAdmin, visitOrganiser } from "./steps.js";
+import { cairnctl } from "./harness/cairnctl.js";
+import { waitUntil } from "./harness/nodes.js";
+import { assertPrints } from "./harness/printing.js";
+import { huntOf, idOf, inviteOrganiser, Player, said, visitAdmin, visitOrganiser } from "./harness/steps.js";
 
 const range = (length) => [...Array(length).keys()];
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });

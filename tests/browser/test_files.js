@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 
-import { Cluster } from "./nodes.js";
-import { huntOf } from "./steps.js";
+import { Cluster } from "./harness/nodes.js";
+import { huntOf } from "./harness/steps.js";
 
 function sample(name) {
   const content = readFileSync(new URL(`../../configs/hunts/island/${name}.webp`, import.meta.url));

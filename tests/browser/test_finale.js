@@ -1,9 +1,9 @@
 /** The end of an event from an organiser's phone: Reveal, the podium, Winners and Export. */
 import assert from "node:assert/strict";
 
-import { assertSameExport, codeHunt, Crowd, fits, past, phoneAt } from "./finale_steps.js";
-import { waitUntil } from "./nodes.js";
-import { inviteOrganiser, recordFrames, said, visit, visitOrganiser } from "./steps.js";
+import { assertSameExport, codeHunt, Crowd, fits, past, phoneAt } from "./harness/finale_steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { inviteOrganiser, recordFrames, said, visit, visitOrganiser } from "./harness/steps.js";
 
 const AWKWARD = [
   ...["=1+1", "+49 30", "-x", "@home", 'Say "hi"', "a,b;c", "<b>Ole</b>", "'quoted", "007", "Zoë 🦜", "王小明"],

@@ -1,9 +1,9 @@
 /** The editor's forms for the whole hunt: faults at their fields, drafts, YAML, and the steps of publishing. */
 import assert from "node:assert/strict";
 
-import { waitUntil } from "./nodes.js";
-import { gpsPhoto } from "./photos.js";
-import { huntOf, idOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { gpsPhoto } from "./harness/photos.js";
+import { huntOf, idOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./harness/steps.js";
 
 const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const open = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();

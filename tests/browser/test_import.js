@@ -4,8 +4,8 @@ import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 
-import { waitUntil } from "./nodes.js";
-import { inviteOrganiser, join, scoreIs, sendCode, visit, visitAdmin, visitOrganiser } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { inviteOrganiser, join, scoreIs, sendCode, visit, visitAdmin, visitOrganiser } from "./harness/steps.js";
 
 const RANDOM_ID = /^[a-z0-9]{8}$/;
 const PLACE = { at: { lat: 52.5, lon: 13.4 }, radius: 30, points: 10 };

@@ -1,7 +1,7 @@
 /** The start page, and how pages find a hunt. */
 import assert from "node:assert/strict";
 
-import { huntOf, join, visit } from "./steps.js";
+import { huntOf, join, visit } from "./harness/steps.js";
 
 /**
  * Calls `findHunt` in the page.

@@ -1,9 +1,9 @@
 /** The sample hunt, played to its end by tapping and typing. */
 import assert from "node:assert/strict";
 
-import { ISLAND_CODE, publishIsland } from "./island.js";
-import { waitUntil } from "./nodes.js";
-import { eventually, scoreIs, visit } from "./steps.js";
+import { ISLAND_CODE, publishIsland } from "./harness/island.js";
+import { waitUntil } from "./harness/nodes.js";
+import { eventually, scoreIs, visit } from "./harness/steps.js";
 
 /**
  * What a player makes of each riddle: a text as they would type it, or the landmark to tap. Landmarks are in

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
-import { Cluster } from "./nodes.js";
-import { huntOf, join, storedMe, visit } from "./steps.js";
+import { Cluster } from "./harness/nodes.js";
+import { huntOf, join, storedMe, visit } from "./harness/steps.js";
 
 const MAX = 8;
 const LEVEL_WITHOUT_RETURNS = 11;

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { waitUntil } from "./nodes.js";
-import { eventually, phoneIn, said, scoreIs, sendCode } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { eventually, phoneIn, said, scoreIs, sendCode } from "./harness/steps.js";
 
 const HOUR_MS = 3600000;
 const OWN_CLOCK = { timing: "player", claim_ttl_ms: HOUR_MS };

@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { basename, join } from "node:path";
 
-import { publishIsland } from "./island.js";
-import { waitUntil } from "./nodes.js";
-import { eventually, huntOf, phoneIn, said, visit } from "./steps.js";
+import { publishIsland } from "./harness/island.js";
+import { waitUntil } from "./harness/nodes.js";
+import { eventually, huntOf, phoneIn, said, visit } from "./harness/steps.js";
 
 const PAGE_BYTES_MAX = 100_000;
 const JOIN = { en: "Join the hunt", de: "Mitspielen", fr: "Participer", es: "Únete a la búsqueda" };
@@ -74,20 +75,33 @@ export const tests = {
     }
   },
 
-  async "the served scripts differ from their sources only by comments"(stage) {
+  /** Follows the imports of each source and of its served script side by side, which pairs files with their URLs. */
+  async "the served scripts differ from their sources only by comments and the paths of imports"(stage) {
     const { tokenize } = createRequire(new URL("../../build/browser/", import.meta.url))("espree");
-    const tokens = (text) =>
-      tokenize(text, { ecmaVersion: "latest", sourceType: "module", loc: true })
-        .map(({ value, loc }) => `${loc.start.line} ${value}`)
-        .join("\n");
+    const tokens = (text) => tokenize(text, { ecmaVersion: "latest", sourceType: "module", loc: true });
+    const isImport = ({ value }) => /^"\.\.?\/.*\.js"$/.test(value);
+    const code = (all) => all.map((token) => `${token.loc.start.line} ${isImport(token) || token.value}`).join("\n");
+    const imports = (all, from) => all.filter(isImport).map(({ value }) => join(from, "..", JSON.parse(value)));
     const folder = new URL("../../node/pages/", import.meta.url);
     const files = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith(".js"));
-    const page = await visit(stage, await stage.profile(), "/");
-    const fetchAll = (files) => Promise.all(files.map(async (file) => (await fetch(`/pages/${file}`)).text()));
-    for (const [at, served] of (await page.evaluate(fetchAll, files)).entries()) {
-      const source = readFileSync(new URL(files[at], folder), "utf8");
-      assert.ok(files[at].startsWith("vendor/") ? served === source : tokens(served) === tokens(source), files[at]);
+    const urls = new Map([
+      ...["index", "admin", "play", "screen"].map((page) => [`${page}/${page}.js`, `${page}.js`]),
+      ...files.filter((file) => file.includes("/words/")).map((file) => [file, `words/${basename(file)}`]),
+      ["play/worker.js", "play-worker.js"],
+      ["play/preview/frame.js", "preview-frame.js"],
+    ]);
+    for (const [file, url] of urls) {
+      const texts = [readFileSync(new URL(file, folder), "utf8"), await stage.cluster.nodes[0].read(`/pages/${url}`)];
+      if (file.startsWith("vendor/")) assert.ok(texts[0] === texts[1], file);
+      const [source, served] = texts.map(tokens);
+      assert.ok(code(source) === code(served), file);
+      const targets = imports(served, url);
+      for (const [at, target] of imports(source, file).entries()) {
+        assert.equal(targets[at], urls.get(target) ?? targets[at], `${file} imports ${target}`);
+        urls.set(target, targets[at]);
+      }
     }
+    assert.deepEqual([...urls.keys()].sort(), files.sort(), "every script is in use");
   },
 };
 

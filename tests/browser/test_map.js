@@ -14,9 +14,9 @@ import {
   upload,
   withCluster,
   withTiles,
-} from "./map_steps.js";
-import { waitUntil } from "./nodes.js";
-import { eventually, huntOf, join, phoneIn, recordFrames, said, scoreIs, sendCode, visit } from "./steps.js";
+} from "./harness/map_steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { eventually, huntOf, join, phoneIn, recordFrames, said, scoreIs, sendCode, visit } from "./harness/steps.js";
 
 const MARKUP = "<img src=x><b>Oak</b>";
 const PLAN = pictureOf("plan");

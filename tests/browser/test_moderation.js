@@ -1,8 +1,8 @@
 /** Bans, removed names and control of joining, on all three pages. */
 import assert from "node:assert/strict";
 
-import { waitUntil } from "./nodes.js";
-import { huntOf, join, Player, poll, recordFrames, storedMe, visit, visitAdmin } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { huntOf, join, Player, poll, recordFrames, storedMe, visit, visitAdmin } from "./harness/steps.js";
 
 const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { runCairnctl } from "./cairnctl.js";
-import { Cluster, waitUntil } from "./nodes.js";
-import { eventually, huntOf, phoneIn, Player, said, storedMe, visit, visitAdmin } from "./steps.js";
+import { runCairnctl } from "./harness/cairnctl.js";
+import { Cluster, waitUntil } from "./harness/nodes.js";
+import { eventually, huntOf, phoneIn, Player, said, storedMe, visit, visitAdmin } from "./harness/steps.js";
 
 const RANGES = 8;
 

@@ -1,7 +1,7 @@
 /** The pages beside nodes that are starting or shedding load. */
 import assert from "node:assert/strict";
 
-import { huntOf, join, Player, poll, recordFrames, said, visit } from "./steps.js";
+import { huntOf, join, Player, poll, recordFrames, said, visit } from "./harness/steps.js";
 
 const API = /\/v1\//;
 

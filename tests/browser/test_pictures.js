@@ -1,9 +1,9 @@
 /** Pictures on /play: failover, verification and the limits of their storage. test_map.js opens them offline. */
 import assert from "node:assert/strict";
 
-import { cachedPaths, pictureOf, upload } from "./map_steps.js";
-import { waitUntil } from "./nodes.js";
-import { eventually, huntOf, join, phoneIn, visit } from "./steps.js";
+import { cachedPaths, pictureOf, upload } from "./harness/map_steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { eventually, huntOf, join, phoneIn, visit } from "./harness/steps.js";
 
 const [SHIP, BEACH] = [pictureOf("ship"), pictureOf("beach")];
 

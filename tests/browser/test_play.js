@@ -4,8 +4,8 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join as pathOf } from "node:path";
 
-import { programOf, waitUntil } from "./nodes.js";
-import { join, said, sendCode } from "./steps.js";
+import { programOf, waitUntil } from "./harness/nodes.js";
+import { join, said, sendCode } from "./harness/steps.js";
 
 const PARK = `
 hunt: park

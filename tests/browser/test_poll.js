@@ -1,8 +1,8 @@
 /** The requests with which /play follows its player: one for each poll, and no query of all ranges. */
 import assert from "node:assert/strict";
 
-import { waitUntil } from "./nodes.js";
-import { eventually, huntOf, idOf, join, Player, poll, scoreIs, storedMe, visit } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { eventually, huntOf, idOf, join, Player, poll, scoreIs, storedMe, visit } from "./harness/steps.js";
 
 const POLL = /\/players\/[^/]+\?info=true/;
 const AROUND = /\/leaderboard\/around\//;

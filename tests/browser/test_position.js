@@ -1,7 +1,7 @@
 /** Positions on /play: distances, accuracy, permission, and codes that need a position. */
 import assert from "node:assert/strict";
 
-import { huntOf, join, phoneIn, said, scoreIs, sendCode, visit } from "./steps.js";
+import { huntOf, join, phoneIn, said, scoreIs, sendCode, visit } from "./harness/steps.js";
 
 const AT = { lat: 52.5, lon: 13.4 };
 const WELL = { id: "well", at: AT, radius: 30, points: 10, shown: true };

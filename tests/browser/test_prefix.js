@@ -4,8 +4,8 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer, request } from "node:https";
 
-import { Cluster, waitUntil } from "./nodes.js";
-import { huntOf, join, poll, scoreIs, sendCode } from "./steps.js";
+import { Cluster, waitUntil } from "./harness/nodes.js";
+import { huntOf, join, poll, scoreIs, sendCode } from "./harness/steps.js";
 
 const treasures = [
   { id: "gate", code: "K7QXM2PLRA", points: 10 },

@@ -1,8 +1,8 @@
 /** The editor's preview: /play in a frame, on a draft that is never published. */
 import assert from "node:assert/strict";
 
-import { cachedPaths, pictureOf, upload, withCluster } from "./map_steps.js";
-import { huntOf, inviteOrganiser, said, scoreIs, sendCode, visitOrganiser } from "./steps.js";
+import { cachedPaths, pictureOf, upload, withCluster } from "./harness/map_steps.js";
+import { huntOf, inviteOrganiser, said, scoreIs, sendCode, visitOrganiser } from "./harness/steps.js";
 
 const [SHIP, BEACH] = [pictureOf("ship"), pictureOf("beach")];
 

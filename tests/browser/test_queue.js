@@ -7,8 +7,8 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
-import { waitUntil } from "./nodes.js";
-import { visit } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { visit } from "./harness/steps.js";
 
 const STATIONS = 10;
 const EMOJI = "👏";

@@ -1,10 +1,10 @@
 /** A school rally in French, from the administrator's invitation to a team's first find, with forms only. */
 import assert from "node:assert/strict";
 
-import { cairnctl } from "./cairnctl.js";
-import { gpsPhoto, hasMetadata } from "./photos.js";
-import { assertPrints } from "./printing.js";
-import { scoreIs, visitAdmin, visitOrganiser } from "./steps.js";
+import { cairnctl } from "./harness/cairnctl.js";
+import { gpsPhoto, hasMetadata } from "./harness/photos.js";
+import { assertPrints } from "./harness/printing.js";
+import { scoreIs, visitAdmin, visitOrganiser } from "./harness/steps.js";
 
 const FRENCH = { locale: "fr-FR", timezoneId: "Europe/Paris" };
 

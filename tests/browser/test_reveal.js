@@ -1,8 +1,8 @@
 /** The end of a hunt on the big screen. Every state of the DOM is recorded, and none may show a wrong winner. */
 import assert from "node:assert/strict";
 
-import { waitUntil } from "./nodes.js";
-import { huntOf, Player, recordFrames, visit, visitAdmin } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { huntOf, Player, recordFrames, visit, visitAdmin } from "./harness/steps.js";
 
 const INFO = /\/info$/;
 const RESULTS = /\/(leaderboard|awards)\?/;

@@ -1,7 +1,7 @@
 /** Titles, questions and routes on /play. */
 import assert from "node:assert/strict";
 
-import { eventually, phoneIn, said, scoreIs } from "./steps.js";
+import { eventually, phoneIn, said, scoreIs } from "./harness/steps.js";
 
 const HERE = { lat: 52.5, lon: 13.4 };
 

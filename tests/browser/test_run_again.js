@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { createHash, randomUUID } from "node:crypto";
 
-import { assertSameExport, fits, past, phoneAt } from "./finale_steps.js";
-import { waitUntil } from "./nodes.js";
-import { drawing } from "./photos.js";
-import { eventually, huntOf, inviteOrganiser, join, phoneIn, said, scoreIs, storedMe } from "./steps.js";
-import { visit, visitAdmin } from "./steps.js";
+import { assertSameExport, fits, past, phoneAt } from "./harness/finale_steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { drawing } from "./harness/photos.js";
+import { eventually, huntOf, inviteOrganiser, join, phoneIn, said, scoreIs, storedMe } from "./harness/steps.js";
+import { visit, visitAdmin } from "./harness/steps.js";
 
 const RESET = "The organiser has started this hunt again.";
 

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
-import { waitUntil } from "./nodes.js";
-import { huntOf, idOf, Player, visit, visitAdmin } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { huntOf, idOf, Player, visit, visitAdmin } from "./harness/steps.js";
 
 const HUNT = `hunt: fair
 title: Summer Night in the Park

@@ -1,8 +1,8 @@
 /** What /play shows of the hunt and of other players: names, reactions, announcements, times and the result. */
 import assert from "node:assert/strict";
 
-import { waitUntil } from "./nodes.js";
-import { eventually, huntOf, join, phoneIn, Player, said, scoreIs, sendCode, visit } from "./steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { eventually, huntOf, join, phoneIn, Player, said, scoreIs, sendCode, visit } from "./harness/steps.js";
 
 const timestamp = (ms) => new Date(ms).toISOString();
 

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 
-import { canvasOf, markOf, pictureOf, pointOf, showMap, upload, withCluster, withTiles } from "./map_steps.js";
-import { waitUntil } from "./nodes.js";
-import { drawing, gpsPhoto, hasMetadata } from "./photos.js";
-import { servePlain } from "./plain_proxy.js";
-import { inviteOrganiser, visitOrganiser } from "./steps.js";
+import { canvasOf, markOf, pictureOf, pointOf, showMap, upload, withCluster, withTiles } from "./harness/map_steps.js";
+import { waitUntil } from "./harness/nodes.js";
+import { drawing, gpsPhoto, hasMetadata } from "./harness/photos.js";
+import { servePlain } from "./harness/plain_proxy.js";
+import { inviteOrganiser, visitOrganiser } from "./harness/steps.js";
 
 const DESK = { viewport: { width: 1400, height: 900 } };
 const CELLAR = { id: "cellar", title: "Cellar", code: "K7QXM2PLRA44", points: 5 };

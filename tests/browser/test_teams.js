@@ -1,9 +1,9 @@
 /** Teams on /play: one player on several phones, created by the organiser or formed by the players. */
 import assert from "node:assert/strict";
 
-import { cairnctl } from "./cairnctl.js";
-import { waitUntil } from "./nodes.js";
-import { poll, said, scoreIs, sendCode, storedMe, visit } from "./steps.js";
+import { cairnctl } from "./harness/cairnctl.js";
+import { waitUntil } from "./harness/nodes.js";
+import { poll, said, scoreIs, sendCode, storedMe, visit } from "./harness/steps.js";
 
 /** Four phones that draw every celebration would keep a small machine busy. */
 const PLAIN = { deviceScaleFactor: 1, reducedMotion: "reduce" };

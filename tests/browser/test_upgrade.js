@@ -1,8 +1,8 @@
 /** Phones that have cached /play of release 0.2.0, while their cluster is upgraded to this build. */
 import assert from "node:assert/strict";
 
-import { programOf, waitUntil } from "./nodes.js";
-import { huntOf, join, said, scoreIs, sendCode, storedMe, visit } from "./steps.js";
+import { programOf, waitUntil } from "./harness/nodes.js";
+import { huntOf, join, said, scoreIs, sendCode, storedMe, visit } from "./harness/steps.js";
 
 const OLD = {
   name: "Your name",

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 
-import { huntOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./steps.js";
+import { huntOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./harness/steps.js";
 
 const PHONE = { viewport: { width: 360, height: 740 } };
 const PICTURE = Buffer.concat([Buffer.from("\x89PNG\r\n\x1a\n", "latin1"), Buffer.alloc(300_000)]);

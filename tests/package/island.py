@@ -58,9 +58,11 @@ def check_import(url: str, token: str) -> None:
 
 def check_pages(url: str) -> None:
     for path, name in (("/", "index"), ("/admin", "admin"), ("/play/island", "play"), ("/screen/island", "screen")):
-        assert b"pages/%s.js" % name.encode() in request(url + path), path
-    for suffix in ("js", "css", "svg", "txt"):
-        files = list(PAGES.rglob("*." + suffix))
+        linked = re.findall(r'(pages/[^"]+)"', request(url + path).decode())
+        assert "pages/%s.js" % name in linked, path
+        assert all(request("%s/%s" % (url, file)) for file in linked), path
+    for suffix in ("js", "css", "txt"):
+        files = list(PAGES.glob("vendor/*." + suffix))
         assert files, suffix
         for file in files:
             assert request("%s/pages/%s" % (url, file.relative_to(PAGES))), file

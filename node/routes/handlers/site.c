@@ -1,7 +1,7 @@
 /* The web pages (/play/{hunt} and others), and their assets under /pages/.
  *
  * All files share one ETag, computed over all of them and the security policy. Browsers revalidate
- * on each use, so an upgrade takes effect at once. The service worker (play-worker.js) uses the
+ * on each use, so an upgrade takes effect at once. The service worker (play/worker.js) uses the
  * ETag to check that its cached files belong together, whichever nodes served them.
  *
  * The Content Security Policy (Level 3) lets a page run only our scripts, and connect only to its
@@ -9,7 +9,7 @@
  * origin of `http.map_tiles`.
  *
  * A proxy may serve the pages below a path that the node does not know, so all their URLs are
- * relative (pages/base.js). */
+ * relative (shared/base.js). */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,12 +1,11 @@
-/* node/routes/handlers/site_files.h -- The files of node/pages/, embedded at build time, sorted by
- * path. */
+/* node/routes/handlers/site_files.h -- The files of node/pages/, embedded at build time. */
 #ifndef CAIRN_NODE_ROUTES_HANDLERS_SITE_FILES_H
 #define CAIRN_NODE_ROUTES_HANDLERS_SITE_FILES_H
 
 #include <stddef.h>
 
 struct site_file {
-    const char *path; /* relative to node/pages: "play.html", "vendor/preact.js" */
+    const char *path; /* the URL below /pages/: "play-game.js", "vendor/preact.js" */
     const unsigned char *data;
     size_t bytes;
 };

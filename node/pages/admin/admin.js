@@ -1,0 +1,145 @@
+/** The frame of /admin: who is signed in, and which page the address names after its `#`. */
+import { html, render, useEffect, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
+import { checkAccess, isPlaceholder, isPlayerId } from "./api.js";
+import { ClusterPage } from "./cluster.js";
+import { countDrafts, discardAllDrafts } from "./editor/draft.js";
+import { Editor } from "./editor/editor.js";
+import { Hunts } from "./hunts.js";
+import { Dialog, Told, useDoer } from "./parts.js";
+import { PlayerPage } from "./day/player.js";
+import { Run } from "./day/run.js";
+import { dropLink, keepLink, openOrganiserLink, organiserOf, resumeOrganiser, signOut, token } from "./session.js";
+import { LinkRejected, SignIn } from "./sign-in.js";
+import { w } from "./words.js";
+import { BASE_PATH } from "../shared/base.js";
+import { learnNodes } from "../shared/cluster.js";
+import { Languages } from "../shared/languages.js";
+import { language, loadWords } from "../shared/words.js";
+
+/** @typedef {import("./parts.js").Doer} Doer */
+
+/** Ids and section names need no escapes, so nothing is decoded. */
+const readRoute = () => location.hash.replace(/^#?\/?/, "").split("/");
+
+/** An organiser has only the pages of their own hunt. */
+const isAllowed = (/** @type {string[]} */ [part, id]) =>
+  !organiserOf() || (id === organiserOf() && (part === "hunt" || part === "edit"));
+
+/** @param {{ doer: Doer, again: () => void }} props `again` signs in anew, and picks the first page. */
+function Page({ doer, again }) {
+  const [route, go] = useState(readRoute);
+  const main = useRef(/** @type {HTMLElement | null} */ (null));
+  useLayoutEffect(() => {
+    const turn = () => (isAllowed(readRoute()) ? go(readRoute()) : again());
+    if (!isAllowed(route)) again();
+    addEventListener("hashchange", turn);
+    return () => removeEventListener("hashchange", turn);
+  }, []);
+  const [part, id = "", last = ""] = route;
+  const [player, section] = isPlayerId(last) ? [last, ""] : ["", last];
+  useEffect(() => {
+    const heading = () => main.current?.querySelector("h1")?.textContent ?? "";
+    const update = () => (document.title = `${heading()} – Cairn`);
+    const observer = new MutationObserver(() => document.title.startsWith(`${heading()} –`) || update());
+    if (main.current) observer.observe(main.current, { subtree: true, childList: true, characterData: true });
+    update();
+    return () => observer.disconnect();
+  }, [language]);
+  // Between the sections of one page, the focus stays on their links.
+  const first = useRef(true);
+  useEffect(() => {
+    if (!first.current) {
+      scrollTo(0, 0);
+      main.current?.querySelector("h1")?.focus();
+    }
+    first.current = false;
+  }, [part, id, player]);
+  const pages = {
+    cluster: () => html`<${ClusterPage} />`,
+    edit: () => html`<${Editor} key=${id} ...${{ id, section, doer }} />`,
+    hunt: () =>
+      player
+        ? html`<${PlayerPage} key=${player} hunt=${id} id=${player} doer=${doer} />`
+        : html`<${Run} key=${id} ...${{ id, section, doer }} />`,
+    new: () => html`<${Editor} key="" id="" section=${id} doer=${doer} />`,
+  };
+  const page = Object.hasOwn(pages, part)
+    ? pages[/** @type {keyof typeof pages} */ (part)]
+    : () => html`<${Hunts} doer=${doer} />`;
+  return html`<main ref=${main}>${isAllowed(route) && page()}</main>`;
+}
+
+/** @param {{ signedIn: boolean, leave?: () => void }} props */
+function Header({ signedIn, leave }) {
+  const hunt = organiserOf();
+  const logo = html`<img src="${BASE_PATH}/pages/icon.svg" alt="" width="28" height="28" /> Cairn`;
+  return html`<header class="top">
+    ${hunt ? html`<span class="home">${logo}</span>` : html`<a class="home" href="${BASE_PATH}/">${logo}</a>`}
+    ${signedIn && !hunt && html`<nav aria-label=${w.parts}><a href="#/">${w.hunts}</a><a href="#/cluster">${w.cluster}</a></nav>`}
+    <span class="end"
+      >${leave && html`<button type="button" class="plain" onClick=${leave}>${w.signOut}</button>`}</span
+    >
+  </header>`;
+}
+
+/**
+ * Tries the token of a link that has just been opened, and then the stored one.
+ * @returns {ReturnType<checkAccess>}
+ */
+async function checkTokens() {
+  const tried = token();
+  const access = await checkAccess();
+  if (!access.refusal) keepLink(tried);
+  return access.refusal?.status === 401 && dropLink(tried) ? checkTokens() : access;
+}
+
+/** Resolves to the refusal, if any. An organiser is sent to the editor while their hunt is empty. */
+async function enter() {
+  const [part, id = ""] = readRoute();
+  if (!openOrganiserLink() && part !== "cluster" && part !== "new") resumeOrganiser(id);
+  const { refusal, hunt } = await checkTokens();
+  if (!refusal && !isAllowed(readRoute()))
+    history.replaceState(null, "", `#/${isPlaceholder(hunt) ? "edit" : "hunt"}/${organiserOf()}`);
+  return refusal;
+}
+
+function Admin() {
+  const [refusal, refuse] = useState(/** @type {import("./api.js").Refusal | undefined | null} */ (null));
+  const [, redraw] = useState({});
+  const doer = useDoer();
+  const again = () => {
+    // The page closes at once, so that the editor cannot store its draft under the next token.
+    refuse(null);
+    void enter().then(refuse);
+  };
+  useLayoutEffect(() => {
+    again();
+    learnNodes().catch(() => {});
+    const onLink = () => openOrganiserLink() && again();
+    addEventListener("hashchange", onLink);
+    return () => removeEventListener("hashchange", onLink);
+  }, []);
+  const [leaving, setLeaving] = useState(false);
+  const leave = async () => {
+    await discardAllDrafts();
+    signOut();
+    again();
+  };
+  const askToLeave = () => (countDrafts() > 0 ? setLeaving(true) : leave());
+  const signedIn = refusal === undefined;
+  const mayLeave = organiserOf() !== "" || (signedIn && token() !== "");
+  return html`<${Header} signedIn=${signedIn} leave=${mayLeave ? askToLeave : undefined} />
+    ${signedIn && html`<${Page} ...${{ doer, again }} />`}
+    ${refusal && html`<${organiserOf() ? LinkRejected : SignIn} ...${{ refusal, again }} />`}
+    ${
+      leaving &&
+      html`<${Dialog} title=${w.signOut} label=${w.signOut} danger close=${() => setLeaving(false)} act=${leave}>
+        <p>${w.signOutHelp(countDrafts())}</p>
+      <//>`
+    }
+    <footer><${Languages} onChange=${() => redraw({})} /></footer>
+    <${Told} doer=${doer} />`;
+}
+
+await loadWords();
+render(html`<${Admin} />`, document.body);

@@ -1,0 +1,120 @@
+/** The requests of /admin, with the token of the administrator or the organiser. */
+import { organiserOf, signature, token } from "./session.js";
+import { Problem, send as ask, sleep } from "../shared/cluster.js";
+import { language, wordsOf } from "../shared/words.js";
+
+export { organiserOf, privateStorage, signature, token } from "./session.js";
+
+/** @typedef {Error & { status?: number, code?: string, told?: Record<string, any> }} Refusal */
+
+/** A file's upload from a phone with a weak signal. */
+const UPLOAD_PATIENCE_MS = 120_000;
+
+/** A change to a hunt waits up to ten seconds for the ranges. */
+const CHANGE_PATIENCE_MS = 15_000;
+/** From this level on, a hunt can be changed while ranges are missing. Earlier nodes reject `allow_missing`. */
+const LEVEL_ALLOW_MISSING = 12;
+
+/** A change that exceeds the organiser's rate is repeated, if the wait is this short. */
+const THROTTLED_WAIT_S = 3;
+const THROTTLED_TRIES = 4;
+
+/** @type {typeof import("./words/organiser-en.js").default} */
+const w = wordsOf("organiser");
+
+/** The only treasure of a hunt that the administrator has created for an organiser to fill in. */
+export const PLACEHOLDER = "placeholder";
+
+/** @param {{ treasures?: { id: string }[] }} [hunt] */
+export const isPlaceholder = (hunt) => hunt?.treasures?.length === 1 && hunt.treasures[0].id === PLACEHOLDER;
+
+export const isPlayerId = (/** @type {string} */ text) => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text);
+
+/**
+ * The message of a 429 `too_many_changes` in the page's language.
+ *
+ * @param {{ why: keyof typeof w.throttled }} problem
+ * @param {number} seconds
+ */
+function explainThrottling({ why }, seconds) {
+  const times = new Intl.RelativeTimeFormat(language);
+  const when = seconds < 120 ? times.format(seconds, "second") : times.format(Math.ceil(seconds / 60), "minute");
+  return `${w.throttled[why] ?? w.throttled.changes} ${w.retry(when)}`;
+}
+
+/**
+ * @param {string} method
+ * @param {string} path
+ * @param {unknown} [body] A text is a hunt file, and a Blob is sent as it is.
+ * @param {Record<string, string>} [headers]
+ * @param {number} [patienceMs]
+ * @returns {Promise<{ value: any, etag: string }>}
+ */
+export async function send(method, path, body, headers = {}, patienceMs = undefined) {
+  const content =
+    typeof body === "string"
+      ? { text: body, headers: { "Content-Type": "application/yaml", ...headers } }
+      : body instanceof Blob
+        ? { text: body, headers, patienceMs: UPLOAD_PATIENCE_MS }
+        : { json: body, headers };
+  for (let tries = 1; ; tries++) {
+    const answer = await ask(path, { method, token: token(), patienceMs, ...content });
+    const value = answer.headers.get("Content-Type")?.includes("json") ? JSON.parse(answer.text) : {};
+    if (answer.status < 400) return { value, etag: answer.headers.get("ETag") ?? "" };
+    if (value.code !== "too_many_changes") throw new Problem(answer.status, value);
+    const seconds = Number(answer.headers.get("Retry-After")) || 1;
+    if (seconds > THROTTLED_WAIT_S || tries === THROTTLED_TRIES)
+      throw new Problem(answer.status, { ...value, detail: explainThrottling(value, seconds) });
+    await sleep(1000 * seconds);
+  }
+}
+
+/** @type {(method: string, path: string, file?: string, headers?: Record<string, string>) => ReturnType<send>} */
+export const changeHunt = (method, path, file, headers) => send(method, path, file, headers, CHANGE_PATIENCE_MS);
+
+export const canAllowMissing = async () => (await send("GET", "/v1/cluster/level")).value.level >= LEVEL_ALLOW_MISSING;
+
+/**
+ * A correction, signed, with its reason where there is one.
+ * @param {string} method
+ * @param {string} path
+ * @param {Record<string, unknown>} [body]
+ */
+export const correct = (method, path, body = {}) => {
+  const signed = { ...body, by: signature() || undefined, reason: body.reason || undefined };
+  return send(method, path, signed).catch((/** @type {Refusal} */ refusal) => {
+    if (refusal.told?.why === "organiser_limit") refusal.message = w.correctionsFull;
+    throw refusal;
+  });
+};
+
+/** @param {string} id */
+export const readInfo = async (id) => (await send("GET", `/v1/hunts/${id}/info`)).value;
+
+/**
+ * The most players that the hunt may admit while it has an organiser's link; undefined if it has none.
+ * @param {string} id
+ * @returns {Promise<number | undefined>}
+ */
+export async function readQuota(id) {
+  try {
+    return (await send("GET", `/v1/hunts/${id}/organiser`)).value.players_max;
+  } catch (refusal) {
+    const { status } = /** @type {Refusal} */ (refusal);
+    if (status === 404 || status === 501) return undefined;
+    throw refusal;
+  }
+}
+
+/**
+ * Tries the token. The administrator's is tried on a hunt that cannot exist.
+ * @returns {Promise<{ refusal?: Refusal, hunt?: any }>} `hunt` is the organiser's
+ */
+export async function checkAccess() {
+  try {
+    return { hunt: (await send("GET", `/v1/hunts/${organiserOf() || "-"}`)).value };
+  } catch (error) {
+    const refusal = /** @type {Refusal} */ (error);
+    return refusal.status === 404 && !organiserOf() ? {} : { refusal };
+  }
+}

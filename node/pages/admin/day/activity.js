@@ -1,0 +1,54 @@
+/** A hunt's latest events. They are polled, because the stream of a large hunt would flood a phone. */
+import { html, useRef } from "../../vendor/preact.js";
+import { send } from "../api.js";
+import { usePolled } from "../parts.js";
+import { clock, signed, w, whatHappened } from "../words.js";
+
+/** @typedef {import("../../shared/event-feed.js").HuntEvent} HuntEvent */
+
+const EVENTS = 50;
+const EVERY_MS = 3000;
+
+/**
+ * The newest events, newest first, at the cost of at most two requests per poll.
+ *
+ * @param {string} hunt
+ */
+export function useEvents(hunt) {
+  const held = useRef({ cursor: "", events: /** @type {HuntEvent[]} */ ([]) });
+  const readFrom = async (/** @type {string} */ cursor) =>
+    (await send("GET", `/v1/hunts/${hunt}/events?limit=${EVENTS}&cursor=${encodeURIComponent(cursor)}`)).value;
+  const read = async () => {
+    let { events } = held.current;
+    let page = held.current.cursor && (await readFrom(held.current.cursor).catch(() => undefined));
+    // The events that are held may name a player who has now been erased.
+    if (!page || page.more || page.events.some((/** @type {HuntEvent} */ one) => one.type === "erased")) {
+      page = await readFrom("latest");
+      events = [];
+    }
+    const byId = new Map([...events, ...page.events].map((one) => [one.id, one]));
+    events = [...byId.values()].sort((a, b) => b.time_ms - a.time_ms).slice(0, EVENTS);
+    held.current = { cursor: page.next_cursor, events };
+    return events;
+  };
+  return usePolled(read, EVERY_MS, [hunt]).value;
+}
+
+/** @param {{ hunt: string, events: HuntEvent[] }} props */
+export function Activity({ hunt, events }) {
+  return html`<section class="card" aria-labelledby="events">
+    <h2 id="events">${w.events}</h2>
+    ${events.length === 0 && html`<p class="quiet">${w.noEvents}</p>`}
+    <ol class="events latest" role="list">
+      ${events.map(
+        (event) =>
+          html`<li key=${event.id}>
+            <time>${clock(event.time_ms)}</time>
+            <a href=${`#/hunt/${hunt}/${event.player}`}>${event.name || event.player?.slice(0, 8)}</a>
+            <span>${whatHappened(event)}</span>
+            <b>${signed(event.points)}</b>
+          </li>`,
+      )}
+    </ol>
+  </section>`;
+}

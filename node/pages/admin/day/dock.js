@@ -1,0 +1,100 @@
+/** The controls that stay in view on event day: the hunt's state, Pause, the announcement, and the sections. */
+import { html, useState } from "../../vendor/preact.js";
+import { changeHunt, send } from "../api.js";
+import { State } from "../hunts.js";
+import { Dialog } from "../parts.js";
+import { t } from "../team-rules.js";
+import { w } from "../words.js";
+import { phaseOf } from "../../shared/hunt-model.js";
+
+/** @typedef {Pick<import("./day.js").Day, "hunt" | "again" | "doer">} Props */
+
+const SECTIONS = /** @type {const} */ (["invite", "progress", "reveal", "winners", "export"]);
+
+/**
+ * @param {Props} props
+ * @param {string} [text] None removes the announcement.
+ */
+function announce({ hunt, again }, text) {
+  const path = `/v1/hunts/${hunt.hunt}/message`;
+  return (text ? send("PUT", path, { text }) : send("DELETE", path)).then(again);
+}
+
+/** @param {Props} props */
+export function Announcement(props) {
+  const { message } = props.hunt;
+  const undo = () => announce(props, message);
+  return html`<section class="message announcement" aria-label=${w.message}>
+    <p><small>${w.messageLabel}</small><bdi>${message}</bdi></p>
+    <button class="plain" onClick=${() => props.doer.run(() => announce(props), w.isUntold, undo)}>${w.untell}</button>
+  </section>`;
+}
+
+/** @param {Props & { close: () => void }} props */
+function Announce(props) {
+  const act = async (/** @type {FormData} */ fields) => {
+    const before = props.hunt.message;
+    await announce(props, String(fields.get("text")).trim());
+    props.doer.tell(w.isTold, () => announce(props, before));
+  };
+  return html`<${Dialog} title=${w.message} label=${w.tell} close=${props.close} act=${act}>
+    <label>
+      ${w.messageLabel}
+      <input
+        name="text"
+        maxlength="200"
+        required
+        pattern=".*\\S.*"
+        autocomplete="off"
+        placeholder=${w.messageExample}
+      />
+    </label>
+  <//>`;
+}
+
+/** @param {Props & { close: () => void }} props */
+function Resume({ hunt, again, doer, close }) {
+  const act = async (/** @type {FormData} */ fields) => {
+    const path = `/v1/hunts/${hunt.hunt}/pause?extend=${fields.has("extend")}`;
+    doer.tell(w.goesOn, undefined, await changeHunt("DELETE", path).finally(again));
+  };
+  return html`<${Dialog} title=${w.resume} label=${w.resume} ...${{ close, act }}>
+    <p><${State} hunt=${hunt} /></p>
+    <p>${t.resumeHelp}</p>
+    <label class="tick"><input type="checkbox" name="extend" defaultChecked /> ${t.extend}</label>
+  <//>`;
+}
+
+/** @param {Props & { section: string, frozen: boolean }} props */
+export function Dock({ section, frozen, ...props }) {
+  const { hunt, again, doer } = props;
+  const [asked, ask] = useState("");
+  const close = () => ask("");
+  const path = `/v1/hunts/${hunt.hunt}/pause`;
+  const paused = hunt.play === "paused";
+  const undo = () => changeHunt("DELETE", `${path}?extend=true`).finally(again);
+  const pause = () => doer.run(() => send("PUT", path, {}).finally(again), t.isPaused, undo);
+  return html`<div class="dock">
+      <section class="controls" aria-label=${w.state}>
+        <p role="status"><${State} hunt=${hunt} frozen=${frozen} brief /></p>
+        <button onClick=${() => ask("announce")}>${t.announce}</button>
+        <button
+          class=${paused ? "main" : ""}
+          disabled=${!paused && phaseOf(hunt, Date.now()) === "over"}
+          onClick=${paused ? () => ask("resume") : pause}
+        >
+          ${paused ? w.resume : t.pause}
+        </button>
+      </section>
+      <nav aria-label=${t.sections}>
+        ${SECTIONS.map(
+          (name) =>
+            html`<a href=${`#/hunt/${hunt.hunt}/${name}`} aria-current=${name === section ? "page" : undefined}
+              >${t[name]}</a
+            >`,
+        )}
+      </nav>
+    </div>
+    ${asked === "announce" && html`<${Announce} ...${props} close=${close} />`}
+    ${asked === "resume" && html`<${Resume} ...${props} close=${close} />`}`;
+}

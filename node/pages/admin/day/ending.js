@@ -1,0 +1,61 @@
+/** The changes to a hunt that end an event: freeze the board, close the hunt, stop waiting for late finds, reveal. */
+import { canAllowMissing } from "../api.js";
+import { publish, read } from "../publish.js";
+import { w } from "../words.js";
+import { toYaml } from "../yaml.js";
+import { send, sleep } from "../../shared/cluster.js";
+
+/** @typedef {import("../yaml.js").Tree} Tree */
+
+/** Another version may be on its way, or the node that was read may lag. */
+const TRIES = 8;
+const RETRY_MS = 400;
+
+/**
+ * How far the cluster's clock is ahead of this device's, as far as a Date header tells. A phone that is a few minutes
+ * wrong would otherwise end the hunt at another time than "now".
+ *
+ * @param {string} id The hunt's.
+ */
+export async function readClockAhead(id) {
+  const before = Date.now();
+  const { headers } = await send(`/v1/hunts/${id}/info`, { personal: true });
+  const second = Date.parse(headers.get("Date") ?? "");
+  if (Number.isNaN(second)) return 0;
+  // The header bounds the difference. Its lower bound never puts "now" in the cluster's future.
+  const [least, most] = [second - Date.now(), second + 1000 - before];
+  return least <= 0 && most >= 0 ? 0 : least;
+}
+
+/**
+ * Publishes the newest version with some keys changed; `undefined` removes one. It keeps what another organiser changes
+ * meanwhile, and goes ahead while ranges are missing. Resolves to the response, and to the version that it replaced.
+ *
+ * @param {string} id
+ * @param {(file: Tree) => Tree} keysFor
+ * @returns {Promise<{ value: { missing_ranges?: number[] }, before: Tree }>}
+ */
+export async function amend(id, keysFor) {
+  const allowMissing = await canAllowMissing();
+  for (let tries = 1; ; tries++) {
+    const stored = await read(id);
+    if (!stored.hunt) throw new Error(w.noSuchHunt);
+    const members = Object.entries({ ...stored.hunt, ...keysFor(stored.hunt) });
+    try {
+      const file = toYaml(Object.fromEntries(members.filter(([, value]) => value !== undefined)));
+      return { value: await publish(file, stored, allowMissing), before: stored.hunt };
+    } catch (error) {
+      const { status } = /** @type {import("../api.js").Refusal} */ (error);
+      if ((status !== 409 && status !== 412) || tries === TRIES) throw error;
+      await sleep(RETRY_MS);
+    }
+  }
+}
+
+/**
+ * The present, unless `time` has passed already: moving a freeze or an end forward would show or allow more play.
+ *
+ * @param {string | undefined} time
+ * @param {number} now
+ */
+export const atLatest = (time, now) => (time && Date.parse(time) <= now ? time : new Date(now).toISOString());

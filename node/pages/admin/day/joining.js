@@ -1,0 +1,107 @@
+/** The Joining card: the link with which players join, or why they cannot and how to change that. */
+import { html, useState } from "../../vendor/preact.js";
+import { amend } from "./ending.js";
+import { SharedLink, playLink } from "../links.js";
+import { Dialog } from "../parts.js";
+import { t } from "../team-rules.js";
+import { randomCode } from "../tree.js";
+import { moment, w } from "../words.js";
+import { BASE_PATH } from "../../shared/base.js";
+import { readableCode, withJoinCode } from "../../shared/join-link.js";
+import { phaseOf } from "../../shared/hunt-model.js";
+
+/** @typedef {import("./day.js").Day} Day */
+
+/**
+ * Publishes the newest version with some members of `join` changed, and creates `join` if there is none.
+ *
+ * @param {Day} day
+ * @param {Record<string, unknown>} members
+ */
+const setJoin = ({ hunt, again }, members) =>
+  amend(hunt.hunt, (file) => ({ join: { code: randomCode(), ...file.join, ...members } })).finally(again);
+
+/** @param {Day & { close: () => void }} day */
+function RaiseLimit(day) {
+  const { file, quota, doer, close } = day;
+  const act = async (/** @type {FormData} */ fields) => {
+    doer.tell(t.isRaised, undefined, await setJoin(day, { max: Number(fields.get("max")) }));
+  };
+  const range = { min: file.join.max + 1, max: quota ?? 100_000_000 };
+  return html`<${Dialog} title=${t.raise} label=${t.raise} ...${{ close, act }}>
+    <label>
+      ${t.limit}
+      <input
+        name="max"
+        type="number"
+        inputmode="numeric"
+        required
+        ...${range}
+        defaultValue=${Math.min(2 * file.join.max, range.max)}
+      />
+    </label>
+    ${quota && html`<p class="quiet">${t.quota(quota)}</p>`}
+  <//>`;
+}
+
+/**
+ * Says so if the hunt is full. The places are divided among the ranges, so players may be turned away a little earlier.
+ *
+ * @param {Day} day
+ */
+export function Places(day) {
+  const { file, board, quota = Infinity } = day;
+  const [raising, setRaising] = useState(false);
+  const max = file.join?.max;
+  if (!max || !board) return null;
+  const tight = board.players >= max * 0.8;
+  return html`<div class=${board.players >= max && !file.join.closed ? "trouble obstacle" : "obstacle"}>
+    <p>
+      ${board.players >= max ? t.full(max) : t.placesTaken(board.players, max)} ${tight && max >= quota && t.askForMore}
+    </p>
+    ${tight && max < quota && html`<button onClick=${() => setRaising(true)}>${t.raise}…</button>`}
+    ${raising && html`<${RaiseLimit} ...${day} close=${() => setRaising(false)} />`}
+  </div>`;
+}
+
+/** @param {Day} day */
+function Link({ hunt, file }) {
+  const { code } = file.join;
+  const screen = withJoinCode(`${BASE_PATH}/screen/${hunt.hunt}`, code);
+  return html`<${SharedLink}
+      link=${playLink(hunt.hunt, "j", code)}
+      label=${w.playLink}
+      title=${hunt.title ?? hunt.hunt}
+    >
+      <a class="button" href=${`#/hunt/${hunt.hunt}/poster`}>${t.printPoster}</a>
+    <//>
+    <p>
+      ${t.huntCode} <b><code>${readableCode(code)}</code></b>
+    </p>
+    <p class="links">
+      <a href=${playLink(hunt.hunt, "j", code)} target="_blank" rel="noopener">${w.play}</a>
+      <a href=${screen} target="_blank" rel="noopener">${w.screenWithCode}</a>
+    </p>
+    ${phaseOf(hunt, Date.now()) === "early" && html`<p>${t.early(moment(hunt.opens_at_ms ?? 0))}</p>`}`;
+}
+
+/** @param {Day} day */
+export function Joining(day) {
+  const { file, quota, doer } = day;
+  const open = file.join && !file.join.closed;
+  const [text, label, act] = !file.join
+    ? [t.noJoin, t.turnOn, () => doer.run(() => setJoin(day, quota ? { max: quota } : {}), t.isOn)]
+    : open
+      ? [t.joinOpen, w.closeJoining, () => doer.run(() => setJoin(day, { closed: true }), w.isClosed)]
+      : [
+          file.look?.teams ? t.cardsOnly : w.joinClosedHelp,
+          w.reopenJoining,
+          () => doer.run(() => setJoin(day, { closed: false }), w.isReopened),
+        ];
+  return html`<section class="card" aria-labelledby="joining">
+    <h2 id="joining">${w.joining}</h2>
+    <p>${text}</p>
+    ${open && html`<${Places} ...${day} /><${Link} ...${day} />`}
+    <p class="buttons"><button class=${file.join ? "" : "main"} onClick=${act}>${label}</button></p>
+  </section>`;
+}

@@ -1,0 +1,374 @@
+/** A player's page: what they have found and are looking for, and the organiser's corrections. */
+import { html, useEffect, useState } from "../../vendor/preact.js";
+import { correct, send } from "../api.js";
+import { Frame } from "./day.js";
+import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
+import { tallyOf } from "./progress-rules.js";
+import { titlesOf } from "../publish.js";
+import { Card } from "./team-list.js";
+import { t } from "../team-rules.js";
+import { clock, signed, treasureName, w, whatHappened } from "../words.js";
+
+/**
+ * @typedef {import("../parts.js").Doer} Doer
+ * @typedef {{ player: string, name?: string, score: string, banned?: boolean, rank?: number, last_seq: string,
+ *             found: string[], pending: string[], won: string[], lost: string[], open?: { id: string }[],
+ *             titles?: Map<string, string | undefined> }} Player
+ * @typedef {Pick<Player, "player" | "name" | "score" | "titles"> & { won?: string[] }} Subject
+ * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number }} Claim
+ * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
+ *             treasure?: string, reason?: string, by?: string, role?: "administrator" | "organiser" }} Correction
+ * @typedef {{ hunt: string, player: Player, close: () => void, again: () => Promise<void>, doer: Doer }} Asked
+ */
+
+/** More open treasures are folded. */
+const OPEN_SHOWN = 4;
+
+/** @param {Subject} player */
+const nameOf = (player) => player.name || player.player.slice(0, 8);
+
+/**
+ * @param {Subject} player
+ * @param {string} treasure
+ */
+const nameFor = (player, treasure) => treasureName(treasure, player.titles?.get(treasure));
+
+/** The player whom a correction affects. Names are not unique. */
+const Whom = (/** @type {{ player: Subject }} */ { player }) =>
+  html`<p class="whom">
+    <b>${nameOf(player)}</b> ${w.hasPoints(Number(player.score))}
+    ${player.won !== undefined && player.won.length > 0 && html`<br />★ ${player.won.map((id) => nameFor(player, id)).join(", ")}`}
+    <br /><small>${player.player}</small>
+  </p>`;
+
+/** @param {string} path Of the ban. */
+async function liftBan(path) {
+  try {
+    await correct("DELETE", path);
+  } catch (error) {
+    const { status, code } = /** @type {import("../api.js").Refusal} */ (error);
+    throw status === 422 && code === "full" ? new Error(t.unbanFull) : error;
+  }
+}
+
+/** @param {Omit<Asked, "player"> & { player: Subject }} props */
+export function Ban({ hunt, player, close, again, doer }) {
+  const path = `/v1/hunts/${hunt}/players/${player.player}/ban`;
+  const act = async (/** @type {FormData} */ fields) => {
+    await correct("PUT", path, { reason: fields.get("reason") });
+    await again();
+    doer.tell(w.isBanned(nameOf(player)), () => liftBan(path).then(again));
+  };
+  return html`<${Dialog} title=${w.ban} label=${w.ban} danger ...${{ close, act }}>
+    <${Whom} player=${player} />
+    <p>${w.banHelp}</p>
+    <${Reason} />
+  <//>`;
+}
+
+/**
+ * The player's valid claim on a treasure, from the list of everyone's.
+ * @param {string} hunt
+ * @param {string} treasure
+ * @param {string} player
+ * @returns {Promise<Claim | undefined>}
+ */
+async function findClaim(hunt, treasure, player) {
+  let cursor = "";
+  do {
+    const after = cursor ? `&cursor=${encodeURIComponent(cursor)}` : "";
+    const { value } = await send("GET", `/v1/hunts/${hunt}/treasures/${treasure}/finders?limit=1000${after}`);
+    const claim = value.finders.find(
+      (/** @type {Claim} */ one) =>
+        one.player === player && !one.voided && (one.outcome === "found" || one.outcome === "won"),
+    );
+    if (claim) return claim;
+    cursor = value.next_cursor ?? "";
+  } while (cursor);
+  return undefined;
+}
+
+/** @param {Asked & { treasure: string }} props */
+function Void({ hunt, player, treasure, close, again, doer }) {
+  const [claim, setClaim] = useState(/** @type {Claim | undefined} */ (undefined));
+  const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
+  useEffect(() => {
+    findClaim(hunt, treasure, player.player).then(
+      (found) => (found ? setClaim(found) : setTrouble(new Error(w.noClaim))),
+      setTrouble,
+    );
+  }, [hunt, treasure, player.player]);
+  const act = async (/** @type {FormData} */ fields) => {
+    await correct("PUT", `/v1/hunts/${hunt}/players/${player.player}/actions/${claim?.seq}/void`, {
+      reason: fields.get("reason"),
+    });
+    await again();
+    doer.tell(w.isVoided(nameFor(player, treasure), nameOf(player)));
+  };
+  return html`<${Dialog}
+    title=${w.voidTitle(nameFor(player, treasure))}
+    label=${w.void}
+    danger
+    ready=${claim !== undefined}
+    ...${{ close, act }}
+  >
+    <${Whom} player=${player} />
+    <${Trouble} trouble=${trouble} />
+    ${claim && html`<p>${w.claimedAt(clock(claim.time_ms), claim.points)}</p>`}
+    <p><strong>${w.noWayBack}</strong> ${w.voidHelp}</p>
+    <${Reason} />
+  <//>`;
+}
+
+/** @param {Asked} props */
+function Erase({ hunt, player, close, doer }) {
+  const act = async () => {
+    await send("DELETE", `/v1/hunts/${hunt}/players/${player.player}`);
+    doer.tell(w.isErased);
+    location.hash = `#/hunt/${hunt}`;
+  };
+  return html`<${Dialog} title=${w.erase} label=${w.erase} danger ...${{ close, act }}>
+    <${Whom} player=${player} />
+    <p><strong>${w.noWayBack}</strong> ${w.eraseHelp}</p>
+  <//>`;
+}
+
+/** Each adjustment has its own key, so that a retry counts once. */
+const newKey = () => `hand-${Date.now().toString(36)}`;
+
+/** @param {Omit<Asked, "close">} props */
+function Points({ hunt, player, again, doer }) {
+  const [key, setKey] = useState(newKey);
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const form = /** @type {HTMLFormElement} */ (event.target);
+    const fields = new FormData(form);
+    const path = `/v1/hunts/${hunt}/players/${player.player}/adjustments/${key}`;
+    const points = Number(fields.get("points"));
+    const give = async () => {
+      await correct("PUT", path, { points, reason: fields.get("reason") });
+      setKey(newKey());
+      form.reset();
+      await again();
+    };
+    void doer.run(give, w.isAdjusted(nameOf(player), points), () => correct("DELETE", path).then(again));
+  };
+  return html`<section class="card" aria-labelledby="points">
+    <h2 id="points">${w.points}</h2>
+    <form onSubmit=${submit}>
+      <div class="row">
+        <label>${w.pointsLabel}<input name="points" type="number" min="-1000000" max="1000000" required /></label>
+        <label class="wide">${w.reason}<input name="reason" maxlength="200" /></label>
+      </div>
+      <p class="buttons"><button class="main">${w.adjust}</button></p>
+    </form>
+  </section>`;
+}
+
+/** @param {Omit<Asked, "close">} props */
+function Name({ hunt, player, again, doer }) {
+  const path = `/v1/hunts/${hunt}/players/${player.player}/name`;
+  const put = (/** @type {string} */ name) => send("PUT", path, { name }).then(again);
+  const before = player.name ?? "";
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get("name"));
+    void doer.run(
+      () => put(name),
+      w.isNamed(name),
+      () => put(before),
+    );
+  };
+  return html`<section class="card" aria-labelledby="name">
+    <h2 id="name">${w.name}</h2>
+    <form onSubmit=${submit}>
+      <label>${w.nameLabel}<input name="name" required defaultValue=${before} /></label>
+      <p class="buttons">
+        <button class="main">${w.rename}</button>
+        ${
+          before &&
+          html`<button
+            type="button"
+            onClick=${() =>
+              doer.run(
+                () => put(""),
+                w.isNameless,
+                () => put(before),
+              )}
+          >
+            ${w.unname}
+          </button>`
+        }
+      </p>
+    </form>
+  </section>`;
+}
+
+/** @param {{ player: Player, ask: (treasure: string) => void }} props */
+function Finds({ player, ask }) {
+  const lists = /** @type {const} */ (["won", "found", "pending", "lost"]);
+  return html`<section class="card" aria-labelledby="finds">
+    <h2 id="finds">${w.finds}</h2>
+    ${lists.every((list) => player[list].length === 0) && html`<p class="quiet">${w.noFinds}</p>`}
+    <ul class="finds" role="list">
+      ${lists.flatMap((list) =>
+        player[list].map(
+          (treasure) =>
+            html`<li key=${list + treasure}>
+              <span>${list === "won" ? "★ " : ""}${nameFor(player, treasure)}</span>
+              <span class="quiet">${w.has[list]}</span>
+              ${
+                (list === "found" || list === "won") &&
+                html`<button onClick=${() => ask(treasure)} aria-label=${w.voidTitle(nameFor(player, treasure))}>
+                  ${w.void}
+                </button>`
+              }
+            </li>`,
+        ),
+      )}
+    </ul>
+  </section>`;
+}
+
+/**
+ * The adjustments that count. The entry that follows a withdrawn one under the same key is its withdrawal.
+ * @param {Correction[]} list
+ * @returns {Correction[]}
+ */
+function standing(list) {
+  const adjusted = list.filter((one) => one.type === "adjusted");
+  return adjusted.filter((one, i) => {
+    const before = adjusted.slice(0, i).filter((other) => other.key === one.key);
+    return !one.withdrawn && !before[before.length - 1]?.withdrawn;
+  });
+}
+
+/** @param {Omit<Asked, "close">} props */
+function Corrections({ hunt, player, again, doer }) {
+  const path = `/v1/hunts/${hunt}/players/${player.player}`;
+  const readList = async () =>
+    /** @type {Correction[]} */ ((await send("GET", `${path}/corrections`)).value.corrections);
+  const { value: list, again: anew } = usePolled(readList, 4000, [path]);
+  if (!list || list.length === 0) return null;
+  const stand = standing(list);
+  const withdraw = (/** @type {Correction} */ one) =>
+    doer.run(() => correct("DELETE", `${path}/adjustments/${one.key}`).then(again).then(anew), w.undone);
+  return html`<section class="card" aria-labelledby="corrections">
+    <h2 id="corrections">${w.corrections}</h2>
+    <ol class="events" role="list">
+      ${[...list].reverse().map(
+        (one) =>
+          html`<li key=${`${one.range} ${one.hlc}`}>
+            <time>${clock(one.time_ms)}</time>
+            <span
+              ><bdi dir="ltr"
+                >${whatHappened({ ...one, title: player.titles?.get(one.treasure ?? "") })}${one.by ? `, ${one.by}` : ""}</bdi
+              >${one.role && html` <${Badge}>${w.roles[one.role]}<//>`}</span
+            >
+            <b>${signed(one.points)}</b>
+            ${stand.includes(one) && html`<button onClick=${() => withdraw(one)}>${w.undo}</button>`}
+          </li>`,
+      )}
+    </ol>
+  </section>`;
+}
+
+/**
+ * With hints and solutions, for helping a team that calls.
+ * @param {{ player: Player, file: import("../yaml.js").Tree }} props
+ */
+function Open({ player, file }) {
+  const ids = new Set(player.open?.map((one) => one.id));
+  /** @type {import("../yaml.js").Tree[]} */
+  const open = file.treasures.filter((/** @type {{ id: string }} */ one) => ids.has(one.id));
+  if (open.length === 0 || player.banned) return null;
+  const list = html`<ul class="sought" role="list">
+    ${open.map(
+      ({ id, hint, question, answers, code }) =>
+        html`<li key=${id}>
+          <b>${nameFor(player, id)}</b>
+          ${[hint, question].map((text) => text && html`<p class="quiet" dir="auto">${text}</p>`)}
+          ${
+            (answers || code) &&
+            html`<details>
+              <summary>${t.solution}</summary>
+              <bdi>${answers?.join(" · ") ?? code}</bdi>
+            </details>`
+          }
+        </li>`,
+    )}
+  </ul>`;
+  return html`<section class="card" aria-labelledby="open">
+    <h2 id="open">${t.sought}</h2>
+    ${
+      open.length > OPEN_SHOWN
+        ? html`<details>
+            <summary>${t.manyOpen(open.length)}</summary>
+            ${list}
+          </details>`
+        : list
+    }
+  </section>`;
+}
+
+/** @param {{ day: import("./day.js").Day, page: any, again: () => Promise<void> }} props */
+function Details({ day, page, again }) {
+  const { file, doer } = day;
+  const hunt = day.hunt.hunt;
+  const [asked, ask] = useState("");
+  const close = () => ask("");
+  // The page lacks the titles of voided finds, and the file those of removed treasures.
+  /** @type {Player} */
+  const player = { ...page, titles: new Map([...titlesOf(file), ...Object.entries(page.titles ?? {})]) };
+  const all = { hunt, player, close, again, doer };
+  const unban = () =>
+    doer.run(() => liftBan(`/v1/hunts/${hunt}/players/${player.player}/ban`).then(again), w.isUnbanned(nameOf(player)));
+  const { total, held } = tallyOf(file.treasures);
+  const facts = [
+    w.hasPoints(Number(player.score)),
+    player.rank && w.hasRank(player.rank),
+    t.foundOf(held(page), total),
+  ];
+  return html`<p>${facts.filter(Boolean).join(" · ")}</p>
+    <div class="columns">
+      <div>
+        <${Open} ...${{ player, file }} />
+        <${Points} ...${all} />
+        <${Finds} player=${player} ask=${(/** @type {string} */ treasure) => ask(`void ${treasure}`)} />
+      </div>
+      <div>
+        <${Corrections} ...${all} />
+        <${Name} key=${player.name} ...${all} />
+        <section class="card" aria-labelledby="hand">
+          <h2 id="hand">${w.hand}</h2>
+          <p class="buttons">
+            ${file.join && html`<button onClick=${() => ask("card")}>${t.cardOrPhone}…</button>`}
+            ${player.banned ? html`<button onClick=${unban}>${w.unban}</button>` : html`<button onClick=${() => ask("ban")}>${w.ban}…</button>`}
+            <button class="danger" onClick=${() => ask("erase")}>${w.erase}…</button>
+          </p>
+          <p><small class="quiet">${player.player}</small></p>
+        </section>
+      </div>
+    </div>
+    ${asked === "card" && html`<${Card} hunt=${day.hunt} team=${player} close=${close} />`}
+    ${asked === "ban" && html`<${Ban} ...${all} />`} ${asked === "erase" && html`<${Erase} ...${all} />`}
+    ${asked.startsWith("void ") && html`<${Void} ...${all} treasure=${asked.slice(5)} />`}`;
+}
+
+/** @param {{ hunt: string, id: string, doer: Doer }} props */
+export function PlayerPage({ hunt, id, doer }) {
+  const path = `/v1/hunts/${hunt}/players/${id}`;
+  const { value: page, trouble, again } = usePolled(async () => (await send("GET", path)).value, 4000, [path]);
+  const heading = (/** @type {import("./day.js").Hunt | undefined} */ info) =>
+    html`<p class="links">
+        <a href=${`#/hunt/${hunt}`}>← <bdi>${info?.title || hunt}</bdi></a>
+      </p>
+      <div class="title">
+        <h1 tabindex="-1">${page ? nameOf(page) : w.player}</h1>
+        ${page?.banned && html`<span class="badge over">${w.banned}</span>`}
+      </div>`;
+  // A token that has been revoked gets the public page, which has no finds.
+  const body = (/** @type {import("./day.js").Day} */ day) =>
+    html`<${Trouble} trouble=${trouble} />${page?.found && html`<${Details} ...${{ day, page, again }} />`}`;
+  return html`<${Frame} id=${hunt} section="progress" ...${{ doer, heading, body }} />`;
+}

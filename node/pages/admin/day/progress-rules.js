@@ -1,0 +1,68 @@
+/** How far a player has got, and since when they have been searching. No I/O. */
+
+/**
+ * @typedef {import("../yaml.js").Tree} Tree
+ * @typedef {import("./roster.js").Person} Person
+ * @typedef {Person & { lastFind?: number, since: number }} Row `since` is when the present search began, or NEVER.
+ */
+
+/** Without a find for this long, a player is marked as stuck. */
+export const STUCK_MINUTES = 15;
+const NEVER = Number.MAX_SAFE_INTEGER;
+const FINDS = ["found", "pending", "won", "lost"];
+
+/** The time of a stamp, which is 52 bits of microseconds and a 12-bit counter. */
+const timeOf = (/** @type {string} */ hlc) => Number(BigInt(hlc) >> 12n) / 1000;
+
+/**
+ * Counts stations, of which a `one_of` group is one. A treasure that has been removed does not count.
+ *
+ * @param {Tree[]} treasures
+ */
+export function tallyOf(treasures) {
+  const stations = new Map(treasures.map((one) => [one.id, one.one_of ?? one.id]));
+  const held = (/** @type {Person} */ { found = [], won = [] }) =>
+    new Set([...found, ...won].flatMap((id) => stations.get(id) ?? [])).size;
+  return { total: new Set(stations.values()).size, held };
+}
+
+/**
+ * Whether a player has something left to find. Prizes may have gone to others, so they count only in a hunt that has
+ * nothing else. A player without a name in a hunt with `join` has usually been erased.
+ *
+ * @param {Tree} file
+ * @returns {(person: Person) => boolean}
+ */
+function searchingIn(file) {
+  const unlimited = file.treasures.filter((/** @type {Tree} */ one) => !one.supply);
+  const { total, held } = tallyOf(unlimited.length > 0 ? unlimited : file.treasures);
+  return (one) => one.found !== undefined && !one.banned && !(file.join && !one.name) && held(one) < total;
+}
+
+/**
+ * Teams are often created days before the hunt, so a first search begins no earlier than the earliest known find.
+ *
+ * @param {Tree} file
+ * @param {Person[]} people
+ * @param {import("../../shared/event-feed.js").HuntEvent[]} events Newest first.
+ * @returns {Row[]}
+ */
+export function rowsOf(file, people, events) {
+  const finds = events.filter((one) => FINDS.includes(one.type));
+  const recent = new Map([...finds].reverse().map((one) => [one.player, one.time_ms]));
+  const times = people.map((one) => Math.max(one.hlc ? timeOf(one.hlc) : 0, recent.get(one.player) ?? 0) || undefined);
+  const began = Math.min(NEVER, ...times.flatMap((time) => time ?? []), ...finds.map((one) => one.time_ms));
+  const opens = file.opens_at ? Date.parse(file.opens_at) : 0;
+  const isSearching = searchingIn(file);
+  return people.map((one, i) => {
+    const hasFound = (one.found?.length ?? 0) + (one.won?.length ?? 0) > 0;
+    const since = times[i] ?? (hasFound ? NEVER : Math.max(began, one.joined_ms ?? 0));
+    return { ...one, lastFind: times[i], since: isSearching(one) ? Math.max(since, opens) : NEVER };
+  });
+}
+
+/**
+ * @param {Row} row
+ * @param {number} now
+ */
+export const isStuck = (row, now) => row.remaining !== 0 && now - row.since >= STUCK_MINUTES * 60_000;

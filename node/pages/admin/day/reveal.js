@@ -1,0 +1,188 @@
+/** The Reveal card: freeze the board, end the hunt, wait until the results are final, and reveal them. */
+import { html, useRef, useState } from "../../vendor/preact.js";
+import { changeHunt, send } from "../api.js";
+import { amend, atLatest, readClockAhead } from "./ending.js";
+import { finalityOf } from "./finality.js";
+import { Dialog, Trouble, usePolled } from "../parts.js";
+import { moment } from "../words.js";
+import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
+import { wordsOf } from "../../shared/words.js";
+
+/**
+ * @typedef {import("../../shared/hunt-model.js").Hunt} Hunt
+ * @typedef {import("../yaml.js").Tree} Tree
+ * @typedef {{ hunt: Hunt, file?: Tree, again: () => Promise<void>, doer: import("../parts.js").Doer }} Props
+ * @typedef {Props & { close: () => void, amendNow: (keysFor: (file: Tree, now: number) => Tree) => ReturnType<amend> }} Asked
+ */
+
+/** @type {typeof import("./words/finale-en.js").default} */
+const w = wordsOf("finale");
+
+const FINAL_MS = 2000;
+const CLOCK_MS = 60_000;
+
+/** @param {string} id */
+async function readFinal(id) {
+  const isFinal = await finalityOf(id);
+  const { value: page } = await send("GET", `/v1/hunts/${id}/players?limit=1`);
+  return { final: await isFinal(page), behind_since_ms: page.behind_since_ms };
+}
+
+/**
+ * Why the results are not final; "" if they are.
+ *
+ * @param {Pick<Props, "hunt" | "file">} props
+ * @param {{ value?: { final: boolean, behind_since_ms?: number }, trouble?: Error }} list The player list.
+ * @param {number} now
+ */
+function whyNotFinal({ hunt, file }, { value, trouble }, now) {
+  if (phaseOf(hunt, now) !== "over") return w.whyOpen;
+  if (isLate(hunt, now)) return w.whyLate(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)));
+  if (trouble || value?.behind_since_ms !== undefined) return w.whyBehind;
+  if (value?.final) return "";
+  return file?.treasures.some((/** @type {Tree} */ one) => one.supply) ? w.whyPrizes : w.whyCounting;
+}
+
+/**
+ * A paused hunt ends only once it is resumed, so this resumes it, and undoing that pauses it again.
+ * @param {Asked & { frozen: boolean }} props
+ */
+function End({ hunt, frozen, amendNow, again, close, doer }) {
+  const act = async (/** @type {FormData} */ fields) => {
+    const pause = hunt.play === "paused" && `/v1/hunts/${hunt.hunt}/pause`;
+    const ended = await amendNow((file, now) => ({
+      closes_at: atLatest(file.closes_at, now),
+      ...(fields.has("secret") && { frozen_at: atLatest(file.frozen_at, now) }),
+    }));
+    if (pause) await changeHunt("DELETE", pause).finally(again);
+    const { before } = ended;
+    const reopen = { closes_at: before.closes_at, ...(fields.has("secret") && { frozen_at: before.frozen_at }) };
+    const undo = async () => {
+      if (pause) await send("PUT", pause, {});
+      return amendNow(() => reopen);
+    };
+    doer.tell(w.isEnded, undo, ended);
+  };
+  return html`<${Dialog} title=${w.endTitle} label=${w.end} danger ...${{ close, act }}>
+    <p>${w.endHelp} ${hunt.late_ms ? w.endLate(Math.ceil(hunt.late_ms / 60_000)) : w.endNoLate}</p>
+    ${
+      !frozen &&
+      html`<label class="tick"><input type="checkbox" name="secret" defaultChecked /> ${w.keepSecret}</label>
+        <p class="quiet">${w.keepSecretHelp}</p>`
+    }
+  <//>`;
+}
+
+/** @param {Asked} props */
+function StopWaiting({ amendNow, close, doer }) {
+  const act = async () => {
+    const response = await amendNow(({ closes_at, late_ms }, now) => {
+      const waited = now - Date.parse(closes_at);
+      if (!(waited >= 0)) throw new Error(w.endChanged);
+      return { late_ms: late_ms && Math.max(1, Math.min(late_ms, waited)) };
+    });
+    doer.tell(w.isNotWaiting, undefined, response);
+  };
+  return html`<${Dialog} title=${w.stopWaitingTitle} label=${w.stopWaiting} danger ...${{ close, act }}>
+    <p>${w.stopWaitingHelp}</p>
+  <//>`;
+}
+
+/** @param {Asked & { why: string, over: boolean }} props */
+function Confirm({ hunt, why, over, amendNow, close, doer }) {
+  const act = async () => {
+    const response = await amendNow((file) => {
+      // The organiser has agreed to reveal a hunt with this end, and was warned accordingly.
+      const end = file.closes_at && Date.parse(file.closes_at);
+      if (end !== hunt.closes_at_ms || file.late_ms !== hunt.late_ms) throw new Error(w.endChanged);
+      return { frozen_at: undefined };
+    });
+    doer.tell(w.isRevealed, undefined, response);
+  };
+  const label = why ? w.revealAnyway : w.revealNow;
+  return html`<${Dialog} title=${w.revealTitle} danger=${why !== ""} ...${{ label, close, act }}>
+    ${why && html`<p class="caution"><strong>${w.notFinal}</strong> ${why}</p>`}
+    <p>${why === "" ? w.revealHelp : over ? w.revealEarly : w.revealOpen}</p>
+  <//>`;
+}
+
+/**
+ * Focus moves to the step when its button has done its job and disappears.
+ * @param {{ name: string, title: string, done: boolean, text: unknown, children?: unknown }} props
+ */
+const Step = ({ name, title, done, text, children }) =>
+  html`<li class=${done ? "done" : ""}>
+    <h3 tabindex="-1" data-step=${name}>${title}</h3>
+    <p role="status">${text}</p>
+    ${children && html`<p class="buttons">${children}</p>`}
+  </li>`;
+
+/** @param {Props} props */
+export function Reveal(props) {
+  const { hunt, again, doer } = props;
+  const id = hunt.hunt;
+  const card = useRef(/** @type {HTMLElement | null} */ (null));
+  const [asked, ask] = useState("");
+  const clock = usePolled(() => readClockAhead(id), CLOCK_MS, [id]);
+  const now = Date.now() + (clock.value ?? 0);
+  const phase = phaseOf(hunt, now);
+  const over = phase === "over";
+  const late = isLate(hunt, now);
+  const readList = async () => (over && !late ? readFinal(id) : { final: false });
+  const list = usePolled(readList, FINAL_MS, [id, over, late]);
+  const why = whyNotFinal(props, list, now);
+  const frozen = isFrozen(hunt, now);
+  // The description drops `frozen_at_ms` before the reveal takes effect.
+  const revealing = !frozen && hunt.frozen_epoch !== undefined;
+  const shown = !frozen && !revealing && over;
+
+  /** @type {Asked["amendNow"]} */
+  const amendNow = async (keysFor) => {
+    const time = Date.now() + (clock.value ?? (await readClockAhead(id)));
+    return amend(id, (file) => keysFor(file, time)).finally(again);
+  };
+  const focus = (/** @type {string} */ name) =>
+    /** @type {HTMLElement | null | undefined} */ (card.current?.querySelector(`[data-step=${name}]`))?.focus();
+  const close = () => {
+    ask("");
+    setTimeout(() => focus(asked));
+  };
+  const freeze = async () => {
+    await doer.run(() => amendNow((file, time) => ({ frozen_at: atLatest(file.frozen_at, time) })), w.isFrozen);
+    focus("freeze");
+  };
+  const button = (/** @type {string} */ label, /** @type {() => unknown} */ onClick, main = false) =>
+    html`<button class=${main ? "main" : ""} onClick=${onClick}>${label}</button>`;
+  const all = { ...props, amendNow, close };
+
+  const freezes = hunt.frozen_at_ms === undefined ? undefined : moment(hunt.frozen_at_ms);
+  const closes = hunt.closes_at_ms === undefined ? undefined : moment(hunt.closes_at_ms);
+  const texts = {
+    freeze: freezes ? (frozen ? w.frozenSince : w.freezesAt)(freezes) : over ? w.notFrozenOver : w.notFrozen,
+    end: phase === "paused" ? w.pausedNoEnd : closes ? (over ? w.endedAt : w.endsAt)(closes) : w.noEnd,
+    final: why ? `${w.notFinal} ${why}` : w.final,
+    reveal: frozen ? w.hidden : revealing ? w.revealing : over && !why ? w.onScreen : w.onScreenLater,
+  };
+  const hasBegun = now > (hunt.opens_at_ms ?? 0);
+  return html`<section class="card reveal" aria-labelledby="reveal-title" ref=${card}>
+    <h2 id="reveal-title">${w.reveal}</h2>
+    <ol role="list">
+      <${Step} name="freeze" title=${w.steps.freeze} done=${frozen} text=${texts.freeze}>
+        ${!frozen && button(w.freeze, freeze)}
+      <//>
+      <${Step} name="end" title=${w.steps.end} done=${over} text=${hasBegun ? texts.end : w.notBegun}>
+        ${!over && hasBegun && button(`${w.end}…`, () => ask("end"))}
+      <//>
+      <${Step} name="final" title=${w.steps.final} done=${!why} text=${texts.final}>
+        ${late && button(`${w.stopWaiting}…`, () => ask("final"))}
+      <//>
+      <${Step} name="reveal" title=${w.steps.reveal} done=${shown && !why} text=${texts.reveal}>
+        ${frozen && button(`${w.revealNow}…`, () => ask("reveal"), !why)}
+      <//>
+    </ol>
+    <${Trouble} trouble=${list.trouble} />
+    ${asked === "end" && html`<${End} ...${all} frozen=${frozen} />`}
+    ${asked === "final" && html`<${StopWaiting} ...${all} />`}
+    ${asked === "reveal" && html`<${Confirm} ...${{ ...all, why, over }} />`}
+  </section>`;
+}

@@ -1,0 +1,53 @@
+/** The event-day screen: the section of a hunt that the address names. */
+import { html, useEffect } from "../../vendor/preact.js";
+import { Frame } from "./day.js";
+import { Export } from "./export.js";
+import { Invite } from "./invite.js";
+import { Progress } from "./progress.js";
+import { reuseWords } from "../reuse-words.js";
+import { Reveal } from "./reveal.js";
+import { RunAgain } from "./run-again.js";
+import { CodeCards, Poster, TeamCards } from "./sheets.js";
+import { PageIdentity } from "../usage.js";
+import { Winners } from "./winners.js";
+import { w } from "../words.js";
+import { BASE_PATH } from "../../shared/base.js";
+
+const ExportAndRunAgain = (/** @type {import("./day.js").Day} */ day) =>
+  html`<${Export} ...${day} /><${RunAgain} ...${day} />`;
+
+/** Each section's component, and the dock's link that leads to it. */
+const SECTIONS = new Map(
+  /** @type {[string, [unknown, string]][]} */ ([
+    ["invite", [Invite, "invite"]],
+    ["poster", [Poster, "invite"]],
+    ["team-cards", [TeamCards, "invite"]],
+    ["code-cards", [CodeCards, "invite"]],
+    ["reveal", [Reveal, "reveal"]],
+    ["winners", [Winners, "winners"]],
+    ["export", [ExportAndRunAgain, "export"]],
+  ]),
+);
+
+/** @param {{ id: string, section?: string, doer: import("../parts.js").Doer }} props */
+export function Run({ id, section = "", doer }) {
+  // "team-cards=PLAYER" is the card of one team.
+  const [name, only] = section.split("=");
+  const [Section, link] = SECTIONS.get(name) ?? [Progress, "progress"];
+  useEffect(() => {
+    scrollTo(0, 0);
+  }, [section]);
+  const heading = (/** @type {import("./day.js").Hunt | undefined} */ hunt) =>
+    html`<div class="title">
+      <h1 tabindex="-1">${hunt?.title || id}</h1>
+      <p class="links">
+        <a href=${`#/edit/${id}`}>${w.edit}</a>
+        <a href=${`${BASE_PATH}/screen/${id}`} target="_blank" rel="noopener">${w.screen}</a>
+        <a href=${`#/hunt/${id}/export`}>${reuseWords.runAgain}</a>
+      </p>
+      <${PageIdentity} id=${id} />
+    </div>`;
+  const body = (/** @type {import("./day.js").Day} */ day) =>
+    html`<${Section} key=${`${section} ${day.hunt.first_epoch}`} ...${day} only=${only} />`;
+  return html`<${Frame} section=${link} ...${{ id, doer, heading, body }} />`;
+}

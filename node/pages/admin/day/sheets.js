@@ -1,0 +1,215 @@
+/** The sheets to print: the poster, the teams' cards and the stations' cards, in the hunt's language and look. */
+import { html, useEffect, useLayoutEffect, useRef, useState } from "../../vendor/preact.js";
+import { send } from "../api.js";
+import { Joining } from "./joining.js";
+import { OnlyThisMachine, playLink } from "../links.js";
+import { Trouble } from "../parts.js";
+import { TeamStatus, readToken, useTeams } from "./team-list.js";
+import { t } from "../team-rules.js";
+import { w } from "../words.js";
+import { paletteOf } from "../../shared/colour.js";
+import { Logo } from "../../shared/logo.js";
+import { titleOf } from "../../shared/names.js";
+import { usePicture } from "../../shared/picture.js";
+import { QrCode } from "../../shared/qr.js";
+import { readableCode } from "../../shared/join-link.js";
+import { LANGUAGES, language } from "../../shared/words.js";
+
+/**
+ * @typedef {import("./day.js").Day} Day
+ * @typedef {import("../yaml.js").Tree} Tree
+ * @typedef {typeof import("./words/sheets-en.js").default} Words
+ * @typedef {(words: Words, head: () => unknown) => unknown} Pages `head` draws the hunt's logo and title.
+ */
+
+const PAGE_CARDS = 6;
+/** Requests for tokens at a time. */
+const PARALLEL = 4;
+
+/**
+ * What `load` resolves to for the present inputs.
+ *
+ * @template T
+ * @param {(isStale: () => boolean) => Promise<T>} load
+ * @param {unknown[]} inputs
+ * @returns {{ value?: T, trouble?: Error }}
+ */
+function useLoaded(load, inputs) {
+  const key = JSON.stringify(inputs);
+  const [state, set] = useState(/** @type {{ key?: string, value?: T, trouble?: Error }} */ ({}));
+  useEffect(() => {
+    let stale = false;
+    load(() => stale).then(
+      (value) => stale || set({ key, value }),
+      (trouble) => stale || set({ key, trouble }),
+    );
+    return () => void (stale = true);
+  }, [key]);
+  return state.key === key ? state : {};
+}
+
+/**
+ * The preview, which is all that the page prints.
+ *
+ * @param {Day & { title: string, help: string, pages?: Pages, children?: unknown }} props No `pages`: not ready.
+ */
+function Sheet({ hunt, file, title, help, pages, children }) {
+  const wanted = String(file.language).toLowerCase().split("-")[0];
+  const lang = Object.hasOwn(LANGUAGES, wanted) ? wanted : language;
+  const { value: words, trouble } = useLoaded(async () => (await import(`./words/sheets-${lang}.js`)).default, [lang]);
+  const logo = usePicture(hunt.hunt, file.look?.logo);
+  const sheet = useRef(/** @type {HTMLElement | null} */ (null));
+  const heading = useRef(/** @type {HTMLElement | null} */ (null));
+  useEffect(() => heading.current?.focus(), []);
+  useLayoutEffect(() => {
+    const palette = paletteOf(file.look?.colour, "light");
+    for (const name of ["--brand", "--accent"]) sheet.current?.style.setProperty(name, palette[name] ?? "");
+  }, [file.look?.colour]);
+  const head = () =>
+    html`<header>
+      ${logo ? html`<img src=${logo} alt="" />` : html`<${Logo} />`}<bdi>${hunt.title || hunt.hunt}</bdi>
+    </header>`;
+  const ready = pages && words;
+  return html`<section class="card printing" aria-labelledby="sheet">
+      <h2 id="sheet" tabindex="-1" ref=${heading}>${title}</h2>
+      <p>${help}</p>
+      <${OnlyThisMachine} />
+      <${Trouble} trouble=${trouble} />
+      ${children}
+      <p class="buttons">
+        <button class="main" disabled=${!ready} onClick=${() => print()}>${t.print}</button>
+        <a class="button" href=${`#/hunt/${hunt.hunt}/invite`}>${t.back}</a>
+      </p>
+    </section>
+    <div class="sheet" lang=${lang} ref=${sheet}>${ready && pages(words, head)}</div>`;
+}
+
+/** @param {unknown[]} cards */
+const paginate = (cards) =>
+  Array.from(
+    { length: Math.ceil(cards.length / PAGE_CARDS) },
+    (_, page) => html`<div class="paper">${cards.slice(page * PAGE_CARDS, (page + 1) * PAGE_CARDS)}</div>`,
+  );
+
+const addressOf = (/** @type {string} */ hunt) => playLink(hunt).replace(/^https:\/\//, "");
+
+/** @param {Day} day */
+export function Poster(day) {
+  const { hunt, file } = day;
+  if (!file.join || file.join.closed) return html`<${Joining} ...${day} />`;
+  /** @type {Pages} */
+  const pages = (words, head) =>
+    html`<div class="paper">
+      <article class="poster">
+        ${head()}
+        <p class="welcome" dir="auto">${file.look?.welcome}</p>
+        <h3>${file.look?.teams ? words.joinAsTeam : words.join}</h3>
+        <${QrCode} text=${playLink(hunt.hunt, "j", file.join.code)} label=${words.qrCode} />
+        <p>${words.orOpen} <b>${addressOf(hunt.hunt)}</b></p>
+        <p>${words.andEnter} <code>${readableCode(file.join.code)}</code></p>
+      </article>
+    </div>`;
+  return html`<${Sheet} ...${day} title=${t.poster} help=${t.posterHelp} pages=${pages} />`;
+}
+
+/**
+ * @param {string} hunt
+ * @param {string[]} players
+ * @param {() => boolean} isStale
+ * @returns {Promise<Map<string, string>>}
+ */
+async function readTokens(hunt, players, isStale) {
+  const tokens = new Map();
+  const left = [...players];
+  const work = async () => {
+    for (let next; !isStale() && (next = left.pop());) tokens.set(next, await readToken(hunt, next));
+  };
+  await Promise.all(Array.from({ length: PARALLEL }, work)).finally(() => left.splice(0));
+  return tokens;
+}
+
+/** @param {Day & { only?: string }} day `only` is the id of the one team to print. */
+export function TeamCards(day) {
+  const { hunt, only } = day;
+  const id = hunt.hunt;
+  const state = useTeams(day);
+  const ready = only ? state.roster !== undefined && !state.waiting : state.ready;
+  const readOne = async () => (await send("GET", `/v1/hunts/${id}/players/${encodeURIComponent(only ?? "")}`)).value;
+  const one = useLoaded(async () => (only ? [await readOne()] : undefined), [only]);
+  /** @type {{ player: string, name?: string }[]} */
+  const teams = only ? (one.value ?? []) : state.teams;
+  const players = ready ? teams.map((team) => team.player) : [];
+  const { value: tokens, trouble } = useLoaded((isStale) => readTokens(id, players, isStale), players);
+  /** @type {Pages} */
+  const pages = (words, head) =>
+    paginate(
+      teams.map(
+        ({ player, name = player.slice(0, 4) }) =>
+          html`<article key=${player}>
+            ${head()}
+            <h3 class=${name.length > 22 ? "long" : ""} dir="auto">${name}</h3>
+            <${QrCode} text=${playLink(id, "t", tokens?.get(player))} label=${words.qrCode} />
+            <p>${words.scanTeam}</p>
+          </article>`,
+      ),
+    );
+  const failed = trouble ?? one.trouble;
+  const none = ready && !only && teams.length === 0;
+  return html`<${Sheet}
+    ...${day}
+    title=${t.teamCards}
+    help=${t.teamSheetHelp}
+    pages=${tokens?.size ? pages : undefined}
+  >
+    <${TeamStatus} hunt=${id} ...${state} trouble=${failed ?? state.trouble} />
+    <p role="status" class="quiet">${none ? w.nobodyFound : ready && !tokens && !failed && t.preparing}</p>
+  <//>`;
+}
+
+/**
+ * Whether every player sees the treasure's title from the start. Any passer-by can read a card, so it has no other.
+ *
+ * @param {Tree} file
+ * @param {Tree} treasure
+ */
+const isPublic = ({ route }, { id, one_of, requires = [] }) =>
+  !route?.stations.includes(id) && route?.last !== id && !one_of && requires.length === 0;
+
+/** @param {Day} day */
+export function CodeCards(day) {
+  const { hunt, file } = day;
+  /** @type {Tree[]} */
+  const coded = file.treasures.filter((/** @type {Tree} */ one) => one.code);
+  const titleOn = (/** @type {Tree} */ one) => (isPublic(file, one) ? one.title : undefined);
+  const grouped = (/** @type {string} */ code) => code.replace(/.{4}(?!$)/g, "$& ");
+  /** @type {Pages} */
+  const pages = (words, head) => [
+    paginate(
+      coded.map(
+        (one, i) =>
+          html`<article key=${one.id} class="coded">
+            ${head()}
+            <h3 class="long" dir="auto">${titleOn(one) ?? words.numbered(i + 1)}</h3>
+            <${QrCode} text=${playLink(hunt.hunt, "c", one.code)} label=${words.qrCode} level="Q" />
+            <code class=${one.code.length > 16 ? "long" : ""}>${grouped(one.code)}</code>
+            <p>${words.scanCode}</p>
+          </article>`,
+      ),
+    ),
+    !coded.every(titleOn) &&
+      html`<div class="paper key" lang=${language}>
+        <h3>${t.keyTitle}</h3>
+        <p>${t.keyHelp}</p>
+        <ol role="list">
+          ${coded.map(
+            (one, i) =>
+              html`<li>
+                <b>${i + 1}</b><bdi>${one.title ?? one.hint ?? titleOf(one.id)}</bdi><code>${grouped(one.code)}</code>
+              </li>`,
+          )}
+        </ol>
+      </div>`,
+  ];
+  const help = coded.length > 0 ? t.codeSheetHelp : t.codeCardsHelp(0);
+  return html`<${Sheet} ...${day} title=${t.codeCards} help=${help} pages=${coded.length > 0 ? pages : undefined} />`;
+}

@@ -1,0 +1,118 @@
+/** The editor's confirmations, and its notices about the draft. */
+import { html, useEffect, useState } from "../../vendor/preact.js";
+import { changeHunt, organiserOf } from "../api.js";
+import { discardDraft, isEdited } from "./draft.js";
+import { e } from "./words.js";
+import { kindOf } from "./faults.js";
+import { Dialog } from "../parts.js";
+import { reuseWords } from "../reuse-words.js";
+import { Changes } from "./verdict.js";
+import { w } from "../words.js";
+
+/**
+ * @typedef {import("./state.js").HuntFile} HuntFile
+ * @typedef {import("../parts.js").Doer} Doer
+ */
+
+/** @param {{ id: string, close: () => void, doer: Doer }} props */
+function Delete({ id, close, doer }) {
+  const [typed, type] = useState("");
+  const act = async () => {
+    const response = await changeHunt("DELETE", `/v1/hunts/${id}`);
+    discardDraft(id);
+    doer.tell(e.isDeleted(id), undefined, response);
+    location.hash = "#/";
+  };
+  return html`<${Dialog}
+    title=${e.deleteTitle(id)}
+    label=${e.delete}
+    danger
+    ready=${typed.trim() === id}
+    ...${{ close, act }}
+  >
+    <p><strong>${w.noWayBack}</strong> ${e.deleteHelp}</p>
+    <label
+      >${e.deleteLabel(id)}<input
+        value=${typed}
+        autocomplete="off"
+        onInput=${(/** @type {any} */ event) => type(event.target.value)}
+    /></label>
+  <//>`;
+}
+
+/** Whether the dry run says that publishing lets a hunt with a final result go on. */
+export const reopensResult = (/** @type {import("../publish.js").Checked} */ { notes }) =>
+  notes.some((note) => kindOf(note) === "reopensResult");
+
+/**
+ * @param {{ id: string, removed: string[], stale: boolean, reopens: boolean, close: () => void,
+ *           act: () => Promise<void> }} props
+ */
+export const Sure = ({ id, removed, stale, reopens, close, act }) =>
+  html`<${Dialog}
+    title=${stale ? e.replaceTitle : reopens ? reuseWords.reopenTitle : e.removesTitle}
+    label=${e.put}
+    danger
+    ...${{ close, act }}
+  >
+    ${stale && html`<p>${e.replaceHelp}</p>`}
+    ${
+      reopens &&
+      html`<p>${reuseWords.reopenHelp}</p>
+        <p><a href=${`#/hunt/${id}/export`}>${reuseWords.runAgainInstead}</a></p>`
+    }
+    ${
+      removed.length > 0 &&
+      html`<p>${e.removesHelp}</p>
+        <ul>
+          ${removed.map((label) => html`<li key=${label}>${label}</li>`)}
+        </ul>`
+    }
+  <//>`;
+
+/** @param {{ published: boolean, close: () => void, act: () => Promise<void> }} props */
+export const Missing = ({ published, close, act }) =>
+  html`<${Dialog} title=${e.missingTitle} label=${e.putAnyway} danger ...${{ close, act }}>
+    <p>${published ? e.missingUnconfirmed : e.missingUnchanged}</p>
+    <p>${e.missingHelp}</p>
+  <//>`;
+
+/**
+ * What the organiser must know before they go on.
+ *
+ * @param {{ huntFile: HuntFile, checked?: import("../publish.js").Checked, busy: boolean, retry: () => void }} props
+ */
+export function Alerts({ huntFile: { draft, stored, saved, stale }, checked, busy, retry }) {
+  const unfinished = busy ? undefined : draft?.unfinished;
+  // Publish can be pressed far down the page.
+  useEffect(() => void (unfinished?.failed && document.getElementById("retry")?.focus()), [unfinished?.failed]);
+  return html`${!saved && html`<p class="trouble" role="alert">${e.draftNotKept}</p>`}
+  ${
+    unfinished &&
+    html`<div class="trouble draft" role="alert">
+      <p>${unfinished.failed ? `${e.failed[unfinished.failed]} ${unfinished.reason}` : e.interrupted}</p>
+      <button type="button" id="retry" onClick=${retry}>${e.retry}</button>
+    </div>`
+  }
+  ${stale && html`<p class="trouble" role="alert">${stored.hunt ? e.draftStale(stored.hunt.version) : e.draftOrphaned}</p>`}
+  ${stale && stored.hunt && checked && html`<div class="card"><${Changes} ...${{ stored, checked }} /></div>`}`;
+}
+
+/** @param {{ huntFile: HuntFile, doer: Doer }} props */
+export function DraftActions({ huntFile: { id, draft, stored, saved, stale, discard }, doer }) {
+  const [asked, ask] = useState("");
+  const close = () => ask("");
+  const edited = stale || (draft && isEdited(draft));
+  return html`<div class="draft foot">
+    <p class="quiet">${edited && saved && (organiserOf() ? e.draftKeptHere : e.draftKept)}</p>
+    ${edited && html`<button type="button" onClick=${() => ask("discard")}>${e.discard}…</button>`}
+    ${stored.hunt && !organiserOf() && html`<button type="button" class="danger" onClick=${() => ask("delete")}>${e.deleteHunt}…</button>`}
+    ${asked === "delete" && html`<${Delete} ...${{ id, close, doer }} />`}
+    ${
+      asked === "discard" &&
+      html`<${Dialog} title=${e.discardTitle} label=${e.discard} danger close=${close} act=${discard}>
+        <p>${e.discardHelp} ${w.noWayBack}</p>
+      <//>`
+    }
+  </div>`;
+}

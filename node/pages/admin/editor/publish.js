@@ -1,0 +1,141 @@
+/** Publishing a draft: the hunt, then its pictures, then its teams. Each step is idempotent, so a retry repeats all. */
+import { useState } from "../../vendor/preact.js";
+import { canAllowMissing, isPlaceholder } from "../api.js";
+import { draftFile, saveDraft } from "./draft.js";
+import { rebase } from "./state.js";
+import { e } from "./words.js";
+import { deleteUnused, uploadPictures } from "./pictures.js";
+import { fileOf, publish, read, readAtLeast, UNPUBLISHED } from "../publish.js";
+import { sameButForStarts, withNewStarts } from "./starts.js";
+import { splitTeamNames } from "../team-rules.js";
+import { addTeams } from "../teams.js";
+import { toYaml } from "../yaml.js";
+import { isPartial } from "../../shared/hunt-model.js";
+
+/**
+ * @typedef {import("../api.js").Refusal} Refusal
+ * @typedef {import("./draft.js").Draft} Draft
+ * @typedef {import("./draft.js").Unfinished} Unfinished
+ * @typedef {import("./state.js").HuntFile} HuntFile
+ * @typedef {import("../publish.js").Stored} Stored
+ * @typedef {import("../yaml.js").Tree} Tree
+ * @typedef {"" | "hunt" | NonNullable<Unfinished["failed"]>} Step
+ */
+
+/**
+ * Publishes over the version that the organiser has seen. New starts, a changed placeholder, and this very file from an
+ * attempt whose response was lost are no conflicts.
+ *
+ * @param {Tree} tree
+ * @param {string} base
+ * @param {HuntFile} huntFile
+ * @param {boolean} allowMissing
+ */
+async function putHunt(tree, base, { id, stored, store }, allowMissing) {
+  const put = async (/** @type {Stored} */ over) => {
+    const merged = withNewStarts(tree, base, over.hunt);
+    return { ...(await publish(toYaml(merged), over, allowMissing)), merged };
+  };
+  // A file that names another hunt creates that hunt, and never replaces it.
+  const same = tree.hunt === id;
+  try {
+    return await put(same ? stored : UNPUBLISHED);
+  } catch (error) {
+    if (/** @type {Refusal} */ (error).status !== 412) throw error;
+  }
+  const present = await read(tree.hunt);
+  const isLike = (/** @type {string} */ file) => sameButForStarts(fileOf(present), file);
+  if (isLike(toYaml(tree)) || (same && (isLike(fileOf(stored)) || isPlaceholder(present.hunt)))) return put(present);
+  if (same) store(present);
+  throw new Error(same ? e.conflict : e.idTaken(tree.hunt));
+}
+
+/**
+ * The steps after the hunt's own. Resolves to what has failed, if anything.
+ *
+ * @param {Tree} tree
+ * @param {Unfinished} unfinished
+ * @param {string[]} teams
+ * @param {(step: Step) => void} report
+ * @returns {Promise<Unfinished | undefined>}
+ */
+async function finish(tree, unfinished, teams, report) {
+  const steps = /** @type {const} */ ([
+    ["pictures", () => uploadPictures(tree.hunt, tree)],
+    ["cleaning", () => deleteUnused(tree.hunt, unfinished.before, tree)],
+    ["teams", () => addTeams(tree.hunt, teams)],
+  ]);
+  for (const [step, act] of steps) {
+    try {
+      report(step);
+      await act();
+    } catch (error) {
+      return { ...unfinished, failed: step, reason: /** @type {Error} */ (error).message };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * `start` resolves once the hunt is published, and rejects if it is not. The other steps follow, and the draft records
+ * which of them failed. If ranges are missing, `start` resolves too, and `held` awaits the organiser's decision: the
+ * hunt, and whether the other ranges have it already.
+ *
+ * @param {HuntFile} huntFile
+ * @param {import("../parts.js").Doer} doer
+ */
+export function usePublishing(huntFile, doer) {
+  const { id, stored, store, draft, update, isOpen, placeholder } = huntFile;
+  const [step, setStep] = useState(/** @type {Step} */ (""));
+  const [held, hold] = useState(/** @type {{ tree: Tree, published: boolean } | undefined} */ (undefined));
+
+  /** @type {(now: Draft, hunt: string, first: boolean) => Draft} */
+  const leave = (now, hunt, first) => {
+    if (isOpen() && first && !now.unfinished) location.hash = `#/hunt/${hunt}/invite`;
+    else if (isOpen() && hunt !== id) location.hash = `#/edit/${hunt}`;
+    if (hunt === id) return now;
+    saveDraft(hunt, now);
+    return { base: "" };
+  };
+
+  const start = async (/** @type {Tree} */ tree, allowMissing = false) => {
+    if (!draft) return;
+    setStep("hunt");
+    const done = await putHunt(tree, draft.base, huntFile, allowMissing).catch(async (error) => {
+      setStep("");
+      if (allowMissing || !isPartial(error.told) || !(await canAllowMissing())) throw error;
+      hold({ tree, published: error.status === 504 });
+    });
+    if (!done) return;
+    // The next steps read the hunt at this node, and report it if that fails.
+    await readAtLeast(done.hunt, done.version).catch(() => {});
+    const before = done.hunt === id ? stored.hunt : undefined;
+    const unfinished = { first: !before || placeholder, before, ...draft.unfinished, failed: undefined };
+    const published = { hunt: { ...done.merged, version: done.version }, etag: stored.etag };
+    /** @type {(now: Draft) => Draft} Edits made since the click stay a draft. */
+    const advance = (now) => {
+      const kept = draftFile(now) === draftFile(draft) ? { tree: done.merged, text: undefined } : {};
+      return { ...now, ...kept, base: fileOf(published), unfinished };
+    };
+    if (done.hunt === id) {
+      store(published);
+      update(advance);
+    }
+    const rest = async () => {
+      const newest = (/** @type {Stored} */ found) => (found.hunt?.version >= done.version ? found : published);
+      const left = await finish(done.merged, unfinished, splitTeamNames(draft.teams ?? ""), setStep);
+      const found = await read(done.hunt).then(newest, () => published);
+      if (done.hunt === id) store(found);
+      update((now) => {
+        const teams = left || now.teams !== draft.teams ? now.teams : undefined;
+        const next = { ...(done.hunt === id ? now : advance(now)), teams, unfinished: left };
+        return leave(rebase(next, found), done.hunt, unfinished.first);
+      });
+      setStep("");
+      if (!left) doer.tell(e.isPut(done.version, draft.teams ? 0 : done.active_in_s), undefined, { value: done });
+      else if (!isOpen()) doer.fail(new Error(`${e.failed[left.failed ?? "teams"]} ${left.reason}`));
+    };
+    void rest();
+  };
+  return { step, start, held, drop: () => hold(undefined) };
+}

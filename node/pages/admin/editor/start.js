@@ -1,0 +1,116 @@
+/** The first screen of a new hunt: its name, and a template or a file of places to start from. */
+import { html, useEffect, useState } from "../../vendor/preact.js";
+import { ChooseFile, ImportDialog } from "./import/import.js";
+import { addStations } from "./stations/edits.js";
+import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES } from "./templates.js";
+import { wordsOf } from "../../shared/words.js";
+
+/** @typedef {import("../yaml.js").Tree} Tree */
+
+/** @type {typeof import("./words/import-en.js").default} */
+const w = wordsOf("import");
+
+/** A title has at most 200 bytes, and a UTF-16 unit takes up to three. */
+const TITLE_LENGTH_MAX = 66;
+
+/** Line drawings in a square of 48. */
+const DRAWINGS = {
+  walk: "M34 25c-5-6-8-10-8-13a8 8 0 0 1 16 0c0 3-3 7-8 13zM34 12h.01M34 31h-14a3.5 3.5 0 0 1 0-7M34 31a5 5 0 0 1 0 10H13M9 41h.01M20 24h2",
+  rally:
+    "M10 8h28a4 4 0 0 1 4 4v19a4 4 0 0 1-4 4H23l-9 8v-8h-4a4 4 0 0 1-4-4V12a4 4 0 0 1 4-4zM19 18c0-6 10-6 10 0 0 3-5 3-5 7M24 30h.01",
+  codes:
+    "M7 7h14v14H7zM27 7h14v14H27zM7 27h14v14H7zM14 14h.01M34 14h.01M14 34h.01M27 34v-7h7v7h7M41 27h.01M27 41h5M38 41h3",
+  prizes: "M15 7h18v12a9 9 0 0 1-18 0zM15 11H7c0 7 3 10 8 11M33 11h8c0 7-3 10-8 11M24 28v7M17 35h14l2 6H15z",
+  file: "M12 5h16l9 9v29H12zM28 5v9h9M24 36V23M18 28l6-6 6 6",
+};
+
+/** @param {{ name: keyof typeof DRAWINGS }} props */
+const Drawing = ({ name }) =>
+  html`<svg class="start-drawing ${name}" viewBox="0 0 48 48" aria-hidden="true"><path d=${DRAWINGS[name]} /></svg>`;
+
+/**
+ * Takes a file that is dropped anywhere on the page, which the browser would otherwise open in its place. Returns
+ * whether one is being dragged over it.
+ *
+ * @param {(file: File) => void} take
+ */
+function useDrop(take) {
+  const [dragging, setDragging] = useState(false);
+  useEffect(() => {
+    const handle = (/** @type {DragEvent} */ event) => {
+      if (!event.dataTransfer?.types.includes("Files")) return;
+      event.preventDefault();
+      setDragging(event.type === "dragover");
+      if (event.type === "drop" && event.dataTransfer.files[0]) take(event.dataTransfer.files[0]);
+    };
+    const types = /** @type {const} */ (["dragover", "dragleave", "drop"]);
+    types.forEach((type) => addEventListener(type, handle));
+    return () => types.forEach((type) => removeEventListener(type, handle));
+  }, [take]);
+  return dragging;
+}
+
+/** @param {{ name: keyof typeof w.templates, choose: () => void }} props */
+const TemplateCard = ({ name, choose }) =>
+  html`<li>
+    <button type="button" onClick=${choose}>
+      <${Drawing} name=${name} />
+      <strong>${w.templates[name].name}</strong>
+      <span>${w.templates[name].help} <small>${w.templates[name].next}</small></span>
+    </button>
+  </li>`;
+
+/**
+ * @param {{ id: string, base?: Tree, done: (tree: Tree, kind: string) => void }} props `base` is the placeholder that
+ *   the hunt replaces, and `kind` the kind of station to add first.
+ */
+export function Start({ id, base, done }) {
+  const [typed, type] = useState(/** @type {string} */ (base?.title ?? ""));
+  const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
+  const dragging = useDrop(setFile);
+  const title = typed.trim();
+  const importable = base?.plane !== "flat";
+
+  const fromFile = (/** @type {Tree[]} */ stations) => {
+    const stem = (file?.name ?? "").replace(/\.\w+$/, "");
+    const name = title || stem.slice(0, TITLE_LENGTH_MAX).replace(/\p{Surrogate}/u, "");
+    const settings = { ...(!stations.some((one) => one.answers) && OFFLINE_FINDS), map: { tiles: true } };
+    done(addStations(newHunt(name || w.untitled, settings, base), stations), "place");
+  };
+
+  return html`<div class="start">
+    <label class="start-name"
+      >${w.name}<input
+        value=${typed}
+        maxlength=${TITLE_LENGTH_MAX}
+        autocomplete="off"
+        aria-describedby="start-name-help"
+        onInput=${(/** @type {any} */ event) => type(event.target.value)}
+    /></label>
+    <p id="start-name-help" class="quiet">${w.nameHelp}</p>
+    <h2>${w.chooseTemplate}</h2>
+    <ul class="start-templates">
+      ${TEMPLATES.map(
+        (one) =>
+          html`<${TemplateCard}
+            key=${one.name}
+            name=${one.name}
+            choose=${() => done(fromTemplate(one, title, base), one.kind)}
+          />`,
+      )}
+    </ul>
+    ${
+      importable &&
+      html`<h2>${w.orFile}</h2>
+        <div class="start-file ${dragging ? "dragging" : ""}">
+          <${Drawing} name="file" />
+          <div>
+            <p>${w.fileHelp}</p>
+            <p class="quiet">${w.fileLimits}</p>
+          </div>
+          <${ChooseFile} label=${w.chooseFile} take=${setFile} />
+        </div>
+        ${file && html`<${ImportDialog} ...${{ id, file }} add=${fromFile} close=${() => setFile(undefined)} />`}`
+    }
+  </div>`;
+}

@@ -1,0 +1,113 @@
+/** The part of a station's form that ties it to other stations: the route, requirements and alternatives. */
+import { html, useRef, useState } from "../../../vendor/preact.js";
+import { Toggle } from "../choice.js";
+import { Field, randomId } from "../fields.js";
+import * as edits from "./edits.js";
+import { numberedName, sw } from "./words.js";
+
+/**
+ * @typedef {Record<string, any>} Tree
+ * @typedef {import("./card.js").Card} Card
+ */
+
+/**
+ * Some of the hunt's stations, and a menu to add one. Arrow keys change a menu's value, so a button confirms it.
+ *
+ * @param {{ card: Card, name: string, label: string, help: string, chosen: string[], offer: () => Tree[],
+ *           add: (id: string) => void, remove: (id: string) => void }} props
+ */
+function StationPicker({ card: { form, path }, name, label, help, chosen, offer, add, remove }) {
+  const menu = useRef(/** @type {HTMLSelectElement | null} */ (null));
+  const [value, setValue] = useState("");
+  const names = new Map(edits.stationsOf(form.hunt).map((one, index) => [one.id, numberedName(one, index)]));
+  const offered = offer().map(({ id }) => id);
+  const act = (/** @type {(id: string) => void} */ action, /** @type {string} */ id) => {
+    if (id) action(id);
+    setValue("");
+    menu.current?.focus();
+  };
+  const control = (/** @type {object} */ attributes) =>
+    html`<ul class="station-chips">
+        ${chosen.map(
+          (id) =>
+            html`<li key=${id}>
+              <span dir="auto">${names.get(id) ?? id}</span>
+              <button type="button" aria-label=${sw.unlink(names.get(id) ?? id)} onClick=${() => act(remove, id)}>
+                ×
+              </button>
+            </li>`,
+        )}
+      </ul>
+      <div class="beside">
+        <select
+          ref=${menu}
+          ...${attributes}
+          value=${value}
+          onChange=${(/** @type {any} */ event) => setValue(event.target.value)}
+        >
+          <option value="">${offered.length > 0 ? sw.chooseStation : sw.noStationFits}</option>
+          ${offered.map((id) => html`<option key=${id} value=${id}>${names.get(id)}</option>`)}
+        </select>
+        <button type="button" disabled=${!offered.includes(value)} onClick=${() => act(add, value)}>${sw.link}</button>
+      </div>`;
+  return html`<${Field} faults=${form.faults} path=${[...path, name]} ...${{ label, help, control }} />`;
+}
+
+/** @param {Card} card */
+function Requires(card) {
+  const { form, station, edit } = card;
+  const chosen = edits.requiresOf(station);
+  const set = (/** @type {string[]} */ ids) =>
+    edit((one) => edits.merged(one, { requires: ids.length > 0 ? ids : undefined }));
+  return html`<${StationPicker}
+    ...${{ card, chosen }}
+    name="requires"
+    label=${sw.requires}
+    help=${edits.orderOf(form.hunt) === "listed" ? sw.requiresListed : ""}
+    offer=${() => (chosen.length < edits.REQUIRES_MAX ? edits.requirableBy(form.hunt, station) : [])}
+    add=${(/** @type {string} */ id) => set([...chosen, id])}
+    remove=${(/** @type {string} */ id) => set(chosen.filter((one) => one !== id))}
+  />`;
+}
+
+/** @param {Card} card */
+function Alternatives(card) {
+  const { form, station } = card;
+  const others = edits.stationsOf(form.hunt).filter((one) => one !== station);
+  const chosen = others.filter((one) => edits.stopOf(one) === station.one_of).map(({ id }) => id);
+  const hasRoom = chosen.length + 1 < edits.GROUP_MAX && !("supply" in station);
+  const leave = (/** @type {Tree} */ one) => edits.merged(one, { one_of: undefined });
+  return html`<${StationPicker}
+    ...${{ card, chosen }}
+    name="one_of"
+    label=${sw.alternatives}
+    help=${sw.alternativesHelp}
+    offer=${() => others.filter((one) => hasRoom && !one.one_of && !("supply" in one))}
+    add=${(/** @type {string} */ id) => form.change((tree) => edits.groupStations(tree, id, station.id, randomId()))}
+    remove=${(/** @type {string} */ id) => form.change((tree) => edits.editStation(tree, id, leave))}
+  />`;
+}
+
+/** @param {Card} card */
+export function Links(card) {
+  const { form, station } = card;
+  const { hunt } = form;
+  const [stop, stops] = [edits.stopOf(station), edits.stopsOf(hunt)];
+  const onRoute = stops.includes(stop);
+  const isFull = !onRoute && stops.length >= edits.STOPS_MAX;
+  const setOnRoute = (/** @type {boolean} */ on) =>
+    form.change((tree) => edits.setStops(tree, on ? [...stops, stop] : stops.filter((one) => one !== stop)));
+  return html`${
+      hunt.route &&
+      edits.possibleStops(hunt).includes(stop) &&
+      html`<${Toggle}
+        label=${sw.onRoute}
+        help=${isFull ? sw.routeFull(edits.STOPS_MAX) : sw.onRouteHelp}
+        checked=${onRoute}
+        disabled=${isFull}
+        set=${setOnRoute}
+      />`
+    }
+    ${(!onRoute || edits.requiresOf(station).length > 0) && html`<${Requires} ...${card} />`}
+    <${Alternatives} ...${card} />`;
+}

@@ -1,0 +1,174 @@
+/** Edits of one station: how it is found, its place, and its search area. Also the alignment of a plan. */
+import { merged } from "./edits.js";
+import { placeOf, signed } from "../../../shared/map-places.js";
+import { distance } from "../../../shared/position.js";
+
+/**
+ * @typedef {Record<string, any>} Tree
+ * @typedef {import("../../../shared/map-places.js").Place} Place
+ * @typedef {"place" | "code" | "question"} Way
+ * @typedef {"shown" | "area" | "hidden"} Visibility
+ */
+
+/** In metres. Outdoors, a phone's position is off by 5 to 30 m. */
+export const RADIUS = 30;
+const RADIUS_MAX = 1_000_000;
+const METRES_PER_DEGREE = 111_195;
+
+/** @param {Tree} station @returns {Way} */
+export const wayOf = (station) => ("answers" in station ? "question" : "code" in station ? "code" : "place");
+
+/**
+ * Whether players must be at its place, which a draft may still lack.
+ *
+ * @param {Tree} station
+ */
+export const needsPlace = (station) => wayOf(station) === "place" || "at" in station || "radius" in station;
+
+/** @param {Tree} station @returns {Visibility} */
+export const visibilityOf = (station) => (station.shown ? "shown" : station.area ? "area" : "hidden");
+
+/** @param {Place} a @param {Place} b */
+const apart = (a, b) => ("x" in a && "x" in b ? Math.hypot(a.x - b.x, a.y - b.y) : distance(Object(a), Object(b)));
+
+/**
+ * A random point at this distance.
+ *
+ * @param {Place} from
+ * @param {number} length
+ * @returns {Place}
+ */
+function pointAround(from, length) {
+  const angle = 2 * Math.PI * Math.random();
+  if ("x" in from)
+    return { x: from.x + Math.trunc(length * Math.sin(angle)), y: from.y + Math.trunc(length * Math.cos(angle)) };
+  const [arc, start] = [length / METRES_PER_DEGREE, from.lat].map((degrees) => (degrees * Math.PI) / 180);
+  const end = Math.asin(Math.sin(start) * Math.cos(arc) + Math.cos(start) * Math.sin(arc) * Math.cos(angle));
+  const across = Math.atan2(
+    Math.sin(angle) * Math.sin(arc) * Math.cos(start),
+    Math.cos(arc) - Math.sin(start) * Math.sin(end),
+  );
+  const [lat, lon] = [(end * 180) / Math.PI, signed(from.lon + (across * 180) / Math.PI)];
+  return { lat: Number(lat.toFixed(7)), lon: Number(lon.toFixed(7)) };
+}
+
+/**
+ * Gives the search area a random centre: so near that the area contains the place, and so far that going to the centre
+ * does not find it. A centre that still fits is kept, because players could intersect the old circle with a new one.
+ *
+ * @param {Tree} station
+ */
+export function withFittingArea(station) {
+  const plane = station.at && "x" in station.at ? "flat" : "geo";
+  const [at, reach] = [placeOf(plane, station.at), station.area?.radius];
+  if (at === undefined || !(reach > 0 && reach <= RADIUS_MAX)) return station;
+  const far = 0.9 * reach;
+  const beyond = 1.05 * (Number(station.radius) || 0) + 2;
+  const near = beyond < far ? beyond : 0;
+  const centre = placeOf(plane, station.area.at);
+  const length = centre && apart(at, centre);
+  if (length !== undefined && length <= 0.99 * reach && (near === 0 || length > station.radius)) return station;
+  // Uniform over the ring, so that no part of the area is a better guess.
+  const chosen = Math.sqrt(near ** 2 + Math.random() * (far ** 2 - near ** 2));
+  return { ...station, area: { ...station.area, at: pointAround(at, chosen) } };
+}
+
+/** @param {Tree} station @param {Place} at */
+export const placed = (station, at) => withFittingArea({ ...station, at, radius: station.radius ?? RADIUS });
+
+/**
+ * An area that grows a lot gets a new centre, since the place would be in its middle.
+ *
+ * @param {Tree} station
+ * @param {number | undefined} radius
+ */
+export function withAreaRadius(station, radius) {
+  const centre = station.area?.at;
+  const isCentral = station.at && centre && apart(station.at, centre) < Number(radius) / 5;
+  return withFittingArea({ ...station, area: merged(station.area, { radius, at: isCentral ? undefined : centre }) });
+}
+
+/** @param {Tree} station @param {Visibility} visibility */
+export function withVisibility(station, visibility) {
+  const area = station.area ?? { radius: Math.min(RADIUS_MAX, 5 * (Number(station.radius) || RADIUS)) };
+  const shown = visibility === "shown" || undefined;
+  return withFittingArea(merged(station, { shown, area: visibility === "area" ? area : undefined }));
+}
+
+/** @param {Tree} station */
+export const withoutPlace = (station) =>
+  merged(station, { at: undefined, radius: undefined, shown: undefined, area: undefined });
+
+/**
+ * @param {Tree} station
+ * @param {Way} way
+ * @param {Tree} earlier members to use if the way needs them; at least `code`
+ */
+export function withWay(station, way, { code, question, answers = [], radius = RADIUS, shown, area }) {
+  const bare = merged(station, {
+    code: undefined,
+    answers: undefined,
+    ...(wayOf(station) === "question" && { question: undefined }),
+  });
+  if (way === "place") return "radius" in bare ? bare : merged(bare, { radius, shown, area: bare.area ?? area });
+  const next = merged(bare, way === "code" ? { code } : { question: station.question ?? question, answers });
+  return wayOf(station) === "place" && !station.at ? withoutPlace(next) : next;
+}
+
+/**
+ * A new station that is found in the same way as `model`, and is worth as much.
+ *
+ * @param {Tree} model
+ * @param {{ id: string, code: string }} fresh
+ */
+export function stationLike(model, { id, code }) {
+  const { points = 10, supply, shown, area } = model;
+  const way = wayOf(model);
+  return merged(
+    { id },
+    {
+      code: way === "code" ? code : undefined,
+      answers: way === "question" ? [] : undefined,
+      ...(needsPlace(model) && {
+        radius: model.radius ?? RADIUS,
+        shown: shown || undefined,
+        area: area && { radius: area.radius },
+      }),
+      points,
+      supply,
+    },
+  );
+}
+
+/** Two stations that are nearer than this share of the plan's height give too coarse a scale. */
+const ALIGN_APART_MIN = 0.1;
+/** The cosine of the greatest angle by which a plan may be turned from north: 20 degrees. */
+const ALIGN_COSINE_MIN = 0.94;
+
+/**
+ * The corners of an undistorted, north-up plan, from two places on it.
+ *
+ * @typedef {{ at: Place, right: number, down: number }} Spot as shares of the plan's width and height
+ * @param {Spot} a
+ * @param {Spot} b
+ * @param {number} aspect the plan's width over its height
+ * @returns {Place[] | undefined} undefined if the spots are too close, or do not lie as their places do
+ */
+export function planBounds(a, b, aspect) {
+  const [from, to] = /** @type {any[]} */ ([a.at, b.at]);
+  const isFlat = "x" in from;
+  const squeeze = isFlat ? 1 : Math.cos((from.lat * Math.PI) / 180);
+  const [east, north] = isFlat
+    ? [to.x - from.x, to.y - from.y]
+    : [signed(to.lon - from.lon) * squeeze, to.lat - from.lat];
+  const [right, up] = [(b.right - a.right) * aspect, a.down - b.down];
+  const [real, drawn] = [Math.hypot(east, north), Math.hypot(right, up)];
+  if (drawn < ALIGN_APART_MIN || !((east * right + north * up) / (real * drawn) > ALIGN_COSINE_MIN)) return undefined;
+  const height = real / drawn;
+  return [0, 1].map((corner) => {
+    const x = east / 2 + (corner - (a.right + b.right) / 2) * aspect * height;
+    const y = north / 2 + (corner - 1 + (a.down + b.down) / 2) * height;
+    if (isFlat) return { x: Math.round(from.x + x), y: Math.round(from.y + y) };
+    return { lat: Number((from.lat + y).toFixed(7)), lon: Number(signed(from.lon + x / squeeze).toFixed(7)) };
+  });
+}

@@ -1,0 +1,86 @@
+// All hunts, and what each is doing.
+import { html, useState } from "../vendor/preact.js";
+import { send } from "./api.js";
+import { hasDraft } from "./editor/draft.js";
+import { Duplicate } from "./duplicate.js";
+import { InviteOrganiser, OrganiserLink, organiserWords } from "./organiser.js";
+import { Badge, Trouble, usePolled } from "./parts.js";
+import { reuseWords } from "./reuse-words.js";
+import { Identity, UsageFigures, UsageNotice, usageOf, useUsage } from "./usage.js";
+import { moment, w } from "./words.js";
+import { BASE_PATH } from "../shared/base.js";
+import { isFrozen, isLate, phaseOf } from "../shared/hunt-model.js";
+
+/** @typedef {import("../shared/hunt-model.js").Hunt & { treasures: number, plane: string }} Hunt */
+
+/** @returns {Promise<Hunt[]>} */
+const readHunts = async () => (await send("GET", "/v1/hunts")).value.hunts;
+
+/** @param {{ hunt: import("../shared/hunt-model.js").Hunt, frozen?: boolean, brief?: boolean }} props */
+export function State({ hunt, frozen = isFrozen(hunt, Date.now()), brief = false }) {
+  const phase = phaseOf(hunt, Date.now());
+  const since = phase === "paused" && !brief && hunt.paused_since_ms ? ` ${w.since(moment(hunt.paused_since_ms))}` : "";
+  return html`<span class="badges">
+    <${Badge} kind=${phase}>${w.phases[phase]}${since}<//>
+    ${isLate(hunt, Date.now()) && html`<${Badge}>${w.lateUntil(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)))}<//>`}
+    ${frozen && html`<${Badge} kind="frozen">${w.frozen}<//>`}
+    ${hunt.join_closed && html`<${Badge}>${w.joinClosed}<//>`}
+    ${hunt.listed === false && html`<${Badge}>${w.unlisted}<//>`}
+  </span>`;
+}
+
+/** @param {{ hunt: Hunt }} props */
+function Times({ hunt }) {
+  const times = [];
+  if (hunt.opens_at_ms) times.push(w.opens(moment(hunt.opens_at_ms)));
+  if (hunt.frozen_at_ms) times.push(w.freezes(moment(hunt.frozen_at_ms)));
+  if (hunt.closes_at_ms) times.push(w.closes(moment(hunt.closes_at_ms)));
+  return html`<span>${times.join(" · ")}</span>`;
+}
+
+/** @param {{ doer: import("./parts.js").Doer }} props */
+export function Hunts({ doer }) {
+  const { value: hunts, trouble, again } = usePolled(readHunts, 4000, []);
+  const usage = useUsage();
+  // During an upgrade, an older node may answer, which does not have the route.
+  const usageTrouble = usage.trouble?.code === "unknown_path" ? undefined : usage.trouble;
+  const [asked, ask] = useState(/** @type {Hunt | "new" | undefined} */ (undefined));
+  const [original, duplicate] = useState(/** @type {Hunt | undefined} */ (undefined));
+  const close = () => {
+    ask(undefined);
+    duplicate(undefined);
+    void again();
+    void usage.again();
+  };
+  return html`<div class="title">
+      <h1 tabindex="-1">${w.hunts}</h1>
+      <button onClick=${() => ask("new")}>${organiserWords.invite}…</button>
+      <a class="button main" href="#/new">${hasDraft("") ? w.continueNewHunt : w.newHunt}</a>
+    </div>
+    <${Trouble} trouble=${trouble ?? usageTrouble} />
+    <${UsageNotice} usage=${usage.value} />
+    ${hunts && hunts.length === 0 && html`<p>${w.noHunts}</p>`}
+    <ul class="cards" role="list">
+      ${(hunts ?? []).map(
+        (hunt) =>
+          html`<li key=${hunt.hunt}>
+            <h2><a href=${`#/hunt/${hunt.hunt}`}>${hunt.title || hunt.hunt}</a></h2>
+            <${Identity} id=${hunt.hunt} used=${usageOf(usage.value, hunt.hunt)} />
+            <p><${State} hunt=${hunt} /> ${w.treasureCount(hunt.treasures)}</p>
+            <p class="quiet"><${Times} hunt=${hunt} /></p>
+            ${hunt.message && html`<p class="message">${hunt.message}</p>`}
+            <${UsageFigures} used=${usageOf(usage.value, hunt.hunt)} />
+            <p class="links">
+              <a href=${`#/edit/${hunt.hunt}`}>${hasDraft(hunt.hunt) ? w.continueDraft : w.edit}</a>
+              <a href=${`${BASE_PATH}/screen/${hunt.hunt}`} target="_blank" rel="noopener">${w.screen}</a>
+              ${hunt.join && html`<a href=${`${BASE_PATH}/play/${hunt.hunt}`} target="_blank" rel="noopener">${w.play}</a>`}
+              ${hunt.join && html`<button class="plain" onClick=${() => ask(hunt)}>${organiserWords.link}…</button>`}
+              <button class="plain" onClick=${() => duplicate(hunt)}>${reuseWords.duplicate}…</button>
+            </p>
+          </li>`,
+      )}
+    </ul>
+    ${original && html`<${Duplicate} id=${original.hunt} title=${original.title || original.hunt} ...${{ close, doer }} />`}
+    ${asked === "new" && html`<${InviteOrganiser} close=${close} />`}
+    ${typeof asked === "object" && html`<${OrganiserLink} id=${asked.hunt} title=${asked.title ? `\u2068${asked.title}\u2069 (${asked.hunt})` : asked.hunt} ...${{ close, doer }} />`}`;
+}

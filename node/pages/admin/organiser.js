@@ -1,0 +1,147 @@
+/** The administrator's dialogs for organiser links: invite somebody to a new hunt, or manage a hunt's link. */
+import { html, useEffect, useState } from "../vendor/preact.js";
+import { PLACEHOLDER, readQuota, send } from "./api.js";
+import { OnlyThisMachine, SharedLink } from "./links.js";
+import { Dialog, Trouble } from "./parts.js";
+import { read } from "./publish.js";
+import { huntId } from "./editor/templates.js";
+import { randomCode } from "./tree.js";
+import { number, w as admin } from "./words.js";
+import { BASE_URL } from "../shared/base.js";
+import { sleep } from "../shared/cluster.js";
+import { wordsOf } from "../shared/words.js";
+
+/** @typedef {import("./api.js").Refusal} Refusal */
+/** @typedef {{ url: string, needed?: number }} Link `needed` is the `players_max` that all quotas need, if it is lacking. */
+
+/** @type {typeof import("./words/organiser-en.js").default} */
+const w = wordsOf("organiser");
+
+const DEFAULT_QUOTA = 200;
+const QUOTA_MAX = 100_000_000;
+
+/** A new hunt takes a link once every range has received it. */
+const ROLLOUT_TRIES = 120;
+const ROLLOUT_MS = 250;
+
+/**
+ * @param {string} id
+ * @param {number} quota
+ * @returns {Promise<Link>}
+ */
+async function issue(id, quota) {
+  const { value } = await send("PUT", `/v1/hunts/${id}/organiser`, { players_max: quota });
+  return { url: `${BASE_URL}/admin#hunt=${id}&o=${value.token}`, needed: value.players_max_needed };
+}
+
+/**
+ * Creates a hunt that nobody can join or find, for the organiser to replace. Resolves to its link.
+ *
+ * @param {string} id
+ * @param {string} title
+ * @param {number} quota
+ */
+async function invite(id, title, quota) {
+  // Below the level of organiser links, this fails before a hunt has been created.
+  await send("GET", `/v1/hunts/${id}/organiser`).catch((/** @type {Refusal} */ refusal) => {
+    if (refusal.status !== 404) throw refusal;
+  });
+  await send("PUT", `/v1/hunts/${id}`, {
+    hunt: id,
+    title,
+    plane: "geo",
+    listed: false,
+    join: { code: randomCode(), max: quota, closed: true },
+    treasures: [{ id: PLACEHOLDER, code: randomCode(), points: 1 }],
+  });
+  for (let tries = 1; ; tries++) {
+    try {
+      return await issue(id, quota);
+    } catch (refusal) {
+      if (/** @type {Refusal} */ (refusal).status !== 404 || tries === ROLLOUT_TRIES) throw refusal;
+    }
+    await sleep(ROLLOUT_MS);
+  }
+}
+
+/** @param {{ value: number, min?: number }} props */
+const QuotaField = ({ value, min = 1 }) =>
+  html`<label
+      >${w.quota}<input
+        name="quota"
+        type="number"
+        min=${min}
+        max=${QUOTA_MAX}
+        required
+        defaultValue=${value}
+        aria-describedby="quota-help"
+    /></label>
+    <p id="quota-help" class="quiet">${w.quotaHelp}</p>`;
+
+/** @param {{ link: Link, close: () => void }} props */
+function IssuedLink({ link, close }) {
+  return html`<${Dialog} title=${w.link} label=${admin.close} close=${close}>
+    <p>${w.shownOnce}</p>
+    ${
+      link.needed &&
+      html`<p class="advice" role="alert">
+        ${w.overbooked(number(link.needed))} <code>cairnctl settings set players_max ${link.needed}</code>
+      </p>`
+    }
+    <${SharedLink} link=${link.url} label=${w.link} title=${w.link} />
+    <${OnlyThisMachine} />
+  <//>`;
+}
+
+/** @param {{ close: () => void }} props */
+export function InviteOrganiser({ close }) {
+  const [link, setLink] = useState(/** @type {Link | undefined} */ (undefined));
+  // A second attempt reuses the hunt of the first.
+  const [made] = useState({ id: "" });
+  const act = async (/** @type {FormData} */ fields) => {
+    const title = String(fields.get("title")).trim();
+    made.id ||= huntId(title);
+    setLink(await invite(made.id, title, Number(fields.get("quota"))));
+    return true;
+  };
+  if (link) return html`<${IssuedLink} ...${{ link, close }} />`;
+  return html`<${Dialog} title=${w.invite} label=${w.create} ...${{ close, act }}>
+    <p>${w.inviteHelp}</p>
+    <label>${w.title}<input name="title" required maxlength="60" pattern=".*\\S.*" autocomplete="off" /></label>
+    <${QuotaField} value=${DEFAULT_QUOTA} />
+  <//>`;
+}
+
+/** @param {{ id: string, title: string, close: () => void, doer: import("./parts.js").Doer }} props */
+export function OrganiserLink({ id, title, close, doer }) {
+  const [link, setLink] = useState(/** @type {Link | undefined} */ (undefined));
+  const [state, setState] = useState(/** @type {{ quota?: number, max?: number } | undefined} */ (undefined));
+  const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
+  useEffect(() => {
+    Promise.all([readQuota(id), read(id)]).then(
+      ([quota, { hunt }]) => setState({ quota, max: hunt?.join?.max }),
+      setTrouble,
+    );
+  }, [id]);
+  const act = async (/** @type {FormData} */ fields) => {
+    setLink(await issue(id, Number(fields.get("quota"))));
+    return true;
+  };
+  const revoke = () =>
+    send("DELETE", `/v1/hunts/${id}/organiser`).then(() => {
+      doer.tell(w.revoked);
+      close();
+    }, setTrouble);
+  if (link) return html`<${IssuedLink} ...${{ link, close }} />`;
+  const exists = state?.quota !== undefined;
+  const label = exists ? w.replace : w.create;
+  return html`<${Dialog} title=${w.linkOf(title)} ready=${Boolean(state?.max)} ...${{ label, close, act }}>
+    ${state && html`<p>${!state.max ? w.needsLimit : exists ? w.existsHelp : w.noneHelp}</p>`}
+    ${state?.max && html`<${QuotaField} value=${state.quota ?? state.max} min=${state.max} />`}
+    ${exists && html`<p><button type="button" class="danger" onClick=${revoke}>${w.revoke}</button></p>`}
+    <${Trouble} trouble=${trouble} />
+  <//>`;
+}
+
+/** The labels of the buttons that open these dialogs. */
+export const organiserWords = w;

@@ -1,0 +1,246 @@
+/**
+ * Creating the teams of a published hunt. A team is a player whose token is on several phones, so the list of teams is
+ * the list of players, as for `cairnctl teams`.
+ */
+import { useEffect, useState } from "../vendor/preact.js";
+import { send } from "./api.js";
+import { publish, read } from "./publish.js";
+import { checkTeamNames, nameKey, spreadStarts, t } from "./team-rules.js";
+import { toYaml } from "./yaml.js";
+import { Silence, sleep } from "../shared/cluster.js";
+
+/**
+ * @typedef {import("./api.js").Refusal} Refusal
+ * @typedef {import("./yaml.js").Tree} Tree
+ * @typedef {{ player: string, name?: string, score?: string, rank?: number, found: string[], won: string[],
+ *             banned?: true, own_name?: true, joined_ms?: number }} Team
+ * @typedef {{ step?: "listing" | "creating" | "starting", done?: number, of?: number, trouble?: Error }} Job
+ */
+
+const RETRY_MS = 500;
+const TRIES = 20;
+/** Three of the longest epochs. */
+const EPOCH_WAIT_MS = 1_800_000;
+/** Keys tried for one team: 16 for each range of a cluster with 32. */
+const KEYS_MAX = 512;
+/** The page of a player who does not exist still has the current epoch. */
+const NOBODY = "00000000-0000-4000-8000-000000000000";
+
+/**
+ * Repeats an idempotent step while the cluster is unavailable, or another version of the hunt gets in its way.
+ *
+ * @template T
+ * @param {() => Promise<T>} step
+ * @returns {Promise<T>}
+ */
+export async function persist(step) {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await step();
+    } catch (error) {
+      const { status = 0 } = /** @type {Refusal} */ (error);
+      if (tries === TRIES || !(error instanceof Silence || [409, 412, 429].includes(status))) throw error;
+      await sleep(RETRY_MS);
+    }
+  }
+}
+
+const get = async (/** @type {string} */ path) => (await persist(() => send("GET", path))).value;
+
+/**
+ * The epoch whose leaderboard shows that this version of the hunt is active.
+ *
+ * @param {{ active_from_epoch?: string }} version
+ */
+export const epochBefore = (version) => Number(version.active_from_epoch) - 1;
+
+/**
+ * Waits until the list of players has reached the epoch.
+ *
+ * @param {string} id
+ * @param {number} epoch
+ */
+async function awaitList(id, epoch) {
+  const until = Date.now() + EPOCH_WAIT_MS;
+  while (Number((await get(`/v1/hunts/${id}/players?limit=1`)).epoch) < epoch) {
+    if (Date.now() > until) throw new Error(t.noList);
+    await sleep(RETRY_MS);
+  }
+}
+
+const currentEpoch = async (/** @type {string} */ id) =>
+  Number((await get(`/v1/hunts/${id}/players/${NOBODY}?consistent=true`)).epoch);
+
+/**
+ * All players who have joined until now and are not banned. The list follows the leaderboards, so this waits for the
+ * next one: an earlier list would let a team be created twice.
+ *
+ * @param {string} id
+ * @param {number} earliest The list is of this epoch or a later one.
+ * @returns {Promise<Team[]>}
+ */
+async function listTeams(id, earliest) {
+  const epoch = Math.max(earliest, await currentEpoch(id));
+  await awaitList(id, epoch);
+  /** @type {Team[]} */
+  const teams = [];
+  let cursor = "";
+  do {
+    const page = await get(`/v1/hunts/${id}/players?limit=1000${cursor && `&cursor=${encodeURIComponent(cursor)}`}`);
+    // A failover may have reached a node that lags.
+    if (Number(page.epoch) < epoch) return listTeams(id, epoch);
+    teams.push(...page.players.filter((/** @type {Team} */ one) => !one.banned));
+    cursor = page.next_cursor ?? "";
+  } while (cursor);
+  return teams;
+}
+
+/** Nobody keeps the key: the card's token is the only way to play as the team. */
+const newKey = () =>
+  [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+
+/**
+ * Below level 12, places of `join.max` stay with their range, and the key decides the range. So while places are left,
+ * another key may reach one.
+ *
+ * @param {string} id
+ * @param {string} name
+ * @returns {Promise<Team>}
+ */
+async function createTeam(id, name) {
+  for (let keys = 0; keys < KEYS_MAX; keys++) {
+    const request = { key: newKey(), name };
+    try {
+      const { value } = await persist(() => send("POST", `/v1/hunts/${id}/join`, request));
+      return { player: value.player, name: value.name, found: [], won: [] };
+    } catch (error) {
+      const { code, message } = /** @type {Refusal} */ (error);
+      if (code === "invalid_name") throw new Error(`${name}: ${message}`);
+      if (code !== "full") throw error;
+    }
+  }
+  throw new Error(t.noPlace(name));
+}
+
+/**
+ * Publishes the hunt's newest version with a start for each of `teams` that needs one. Resolves to the version.
+ *
+ * @param {string} id
+ * @param {Team[]} teams
+ * @param {Team[]} all
+ * @returns {Promise<{ active_from_epoch?: string }>}
+ */
+async function publishStarts(id, teams, all) {
+  const stored = await read(id);
+  if (!stored.hunt) throw new Error(t.noHunt);
+  const starts = spreadStarts(stored.hunt.route, teams, all);
+  if (!starts) return stored.hunt;
+  return /** @type {Tree} */ (
+    await publish(toYaml({ ...stored.hunt, route: { ...stored.hunt.route, starts } }), stored)
+  );
+}
+
+/**
+ * The existing team of each name, if there is one. Anyone can take a name, so one that a player chose does not count.
+ *
+ * @param {Team[]} all
+ * @param {string[]} names
+ */
+function findTeams(all, names) {
+  /** @type {Map<string, Team | undefined>} */
+  const found = new Map(names.map((name) => [nameKey(name), undefined]));
+  for (const team of all.filter((one) => !one.own_name)) {
+    const key = nameKey(team.name ?? "");
+    if (found.get(key)) throw new Error(t.ambiguous(key));
+    if (found.has(key)) found.set(key, team);
+  }
+  return [...found.values()];
+}
+
+/**
+ * @param {string} id
+ * @param {string[] | undefined} names Undefined: all players who have a name.
+ * @param {(job: Job) => void} report
+ */
+async function run(id, names, report) {
+  report({ step: "listing" });
+  const { hunt } = await persist(() => read(id));
+  if (!hunt?.join) throw new Error(hunt ? t.needsJoin : t.noHunt);
+  const all = await listTeams(id, epochBefore(hunt));
+  const found = names ? findTeams(all, names) : all.filter((team) => team.name);
+  const needed = all.length + found.filter((team) => !team).length;
+  if (needed > all.length && needed > hunt.join.max) throw new Error(t.tooFewPlaces(hunt.join.max, needed));
+  /** @type {Team[]} */
+  const teams = [];
+  for (const [i, existing] of found.entries()) {
+    if (!existing) report({ step: "creating", done: i, of: found.length });
+    teams.push(existing ?? (await createTeam(id, names?.[i] ?? "")));
+  }
+  report({ step: "starting" });
+  const created = teams.filter((_, i) => !found[i]);
+  const listed = created.length > 0 ? await currentEpoch(id) : 0;
+  const version = await persist(() => publishStarts(id, teams, [...all, ...created]));
+  await awaitList(id, Math.max(listed, epochBefore(version)));
+  return teams;
+}
+
+/** @type {Map<string, Job>} */
+const jobs = new Map();
+/** @type {Set<() => void>} */
+const watchers = new Set();
+/** Jobs run one at a time, so that each sees the teams of the one before. */
+let queue = Promise.resolve();
+
+/**
+ * @param {string} id
+ * @param {string[] | undefined} names
+ */
+function enqueue(id, names) {
+  const report = (/** @type {Job} */ job) => {
+    jobs.set(id, job);
+    watchers.forEach((redraw) => redraw());
+  };
+  if (!jobs.get(id)?.step) report({ step: "listing" });
+  const result = queue.then(() => run(id, names, report));
+  queue = result.then(
+    () => report({}),
+    (trouble) => report({ trouble }),
+  );
+  return result;
+}
+
+/**
+ * Creates the teams that do not exist yet, and spreads them over the stations of a rotating route, for which it
+ * publishes a new version. Idempotent. Resolves to the teams of `names` once their cards can be used, which takes up to
+ * five epochs. Rejects with a message for the organiser.
+ *
+ * @param {string} id
+ * @param {string[]} names
+ * @returns {Promise<Team[]>}
+ */
+export async function addTeams(id, names) {
+  const fault = checkTeamNames(names);
+  if (fault) throw new Error(fault);
+  const trimmed = names.map((name) => name.trim());
+  return names.length === 0 ? [] : enqueue(id, trimmed);
+}
+
+/** Gives a start to every team that needs one, whoever created it. */
+export const spreadTeams = (/** @type {string} */ id) => enqueue(id, undefined);
+
+/**
+ * The progress of this page's `addTeams`, or why its last one failed.
+ *
+ * @param {string} id
+ * @returns {Job}
+ */
+export function useTeamJob(id) {
+  const [, setTick] = useState({});
+  useEffect(() => {
+    const redraw = () => setTick({});
+    watchers.add(redraw);
+    redraw();
+    return () => void watchers.delete(redraw);
+  }, []);
+  return jobs.get(id) ?? {};
+}

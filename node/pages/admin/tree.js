@@ -1,0 +1,58 @@
+/** Paths into a hunt's tree, changes that leave the original alone, and random ids and codes. */
+
+/**
+ * @typedef {import("./yaml.js").Tree} Tree
+ * @typedef {(string | number)[]} Path Such as ["treasures", 3, "at", "lat"].
+ */
+
+/** The server's name for a path: "treasures[3].at.lat". */
+export const fieldOf = (/** @type {Path} */ path) =>
+  path.map((key, i) => (typeof key === "number" ? `[${key}]` : i > 0 ? `.${key}` : key)).join("");
+
+/** @type {(field: string) => Path} */
+export const pathOf = (field) =>
+  (field.match(/\[\d+]|[^.[]+/g) ?? []).map((key) => (key.startsWith("[") ? Number(key.slice(1, -1)) : key));
+
+/** Whether a field is `outer` or a part of it. */
+export const isWithin = (/** @type {string} */ field, /** @type {string} */ outer) =>
+  field.startsWith(outer) && /^$|^[.[]/.test(field.slice(outer.length));
+
+/**
+ * @param {Tree} tree
+ * @param {Path} path
+ * @returns {any}
+ */
+export const getAt = (tree, path) => path.reduce((inner, key) => inner?.[key], tree);
+
+/**
+ * A copy with one value replaced. `undefined` removes the key or the list item, and the mappings that this empties.
+ *
+ * @param {any} tree
+ * @param {Path} path
+ * @param {unknown} value
+ * @returns {any}
+ */
+export function setAt(tree, [key, ...rest], value) {
+  let next = rest.length > 0 ? setAt(tree?.[key], rest, value) : value;
+  if (typeof key === "number") {
+    const list = [...(tree ?? [])];
+    list.splice(key, 1, ...(next === undefined ? [] : [next]));
+    return list;
+  }
+  if (value === undefined && next && !Array.isArray(next) && Object.keys(next).length === 0) next = undefined;
+  const copy = { ...tree, [key]: next };
+  if (next === undefined) delete copy[key];
+  return copy;
+}
+
+/** The alphabet of `cairnctl codes`: no vowels, and no characters that look alike. */
+const CHARACTERS = "CDFGHJKMNPRTWXY34679";
+
+const random = (/** @type {number} */ length) =>
+  Array.from(crypto.getRandomValues(new Uint32Array(length)), (n) => CHARACTERS[n % CHARACTERS.length]).join("");
+
+/** An id that gives no place away. The dry run takes a `y` for the vowel of a word. */
+export const randomId = () => random(8).toLowerCase().replaceAll("y", "z");
+
+/** Twelve characters, which is what a code needs to be safe from guessing. */
+export const randomCode = () => [random(4), random(4), random(4)].join("-");

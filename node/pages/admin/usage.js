@@ -1,0 +1,64 @@
+/** For the administrator: which hunt a title belongs to, whether it has an organiser, and what it uses. */
+import { html } from "../vendor/preact.js";
+import { organiserOf, send } from "./api.js";
+import { Badge, usePolled } from "./parts.js";
+import { number, w } from "./words.js";
+
+/**
+ * @typedef {{ hunt: string, players_max?: number, players?: number, finds?: number, corrections?: number,
+ *             pictures: number, picture_bytes: number, throttled_changes?: number }} HuntUsage
+ * @typedef {{ hunts: HuntUsage[], missing_ranges: number[], behind_since_ms?: number }} Usage
+ */
+
+const USAGE_MS = 5000;
+const MIB = 1 << 20;
+
+/** @returns {Promise<Usage>} */
+const readUsage = async () => (await send("GET", "/v1/usage")).value;
+
+export const useUsage = () => usePolled(readUsage, USAGE_MS, []);
+
+/** @type {(usage: Usage | undefined, id: string) => HuntUsage | undefined} */
+export const usageOf = (usage, id) => usage?.hunts.find((one) => one.hunt === id);
+
+/**
+ * An organiser chooses the title, which may be another hunt's, but not the id.
+ *
+ * @param {{ id: string, used?: HuntUsage }} props
+ */
+export const Identity = ({ id, used }) =>
+  html`<p class="identity"><code>${id}</code>${used?.players_max && html`<${Badge}>${w.hasOrganiser}<//>`}</p>`;
+
+/** @param {{ id: string }} props */
+const PolledIdentity = ({ id }) => html`<${Identity} id=${id} used=${usageOf(useUsage().value, id)} />`;
+
+/** @param {{ id: string }} props For the heading of one hunt's page. */
+export const PageIdentity = ({ id }) => !organiserOf() && html`<${PolledIdentity} id=${id} />`;
+
+/** @param {{ usage?: Usage }} props */
+export function UsageNotice({ usage }) {
+  if (!usage || usage.hunts.every((one) => one.players === undefined)) return null;
+  const missing = usage.missing_ranges.length;
+  const text = missing > 0 ? w.usage.missing(missing) : usage.behind_since_ms && w.usage.stale;
+  return text && html`<p class="trouble" role="status">${text}</p>`;
+}
+
+/** @param {{ used?: HuntUsage }} props */
+export function UsageFigures({ used }) {
+  if (!used) return null;
+  const { players, players_max: quota, finds, corrections, pictures, throttled_changes: throttled } = used;
+  /** @type {(label: string, value?: number, text?: string, warns?: boolean) => unknown} */
+  const figure = (label, value, text = number(value ?? 0), warns = false) =>
+    value !== undefined &&
+    html`<div class=${warns ? "warns" : ""}>
+      <dt>${label}</dt>
+      <dd>${text}</dd>
+    </div>`;
+  const size = number(Math.ceil((10 * used.picture_bytes) / MIB) / 10);
+  return html`<dl class="usage">
+    ${quota ? figure(w.players, players, w.usage.of(players ?? 0, quota), (players ?? 0) >= quota) : figure(w.players, players)}
+    ${figure(w.usage.finds, finds)} ${figure(w.corrections, corrections)}
+    ${figure(w.usage.pictures, pictures, pictures > 0 ? w.usage.sized(pictures, size) : undefined)}
+    ${quota && figure(w.usage.throttled, throttled, undefined, Boolean(throttled))}
+  </dl>`;
+}

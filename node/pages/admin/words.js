@@ -1,0 +1,49 @@
+/** The texts of /admin, and its formats for numbers, times and treasures. */
+import { organiserOf } from "./session.js";
+import { titleOf } from "../shared/names.js";
+import { count, language, wordsOf } from "../shared/words.js";
+
+/** @type {typeof import("./words/admin-en.js").default} */
+export const w = wordsOf("admin");
+
+export const number = (/** @type {number | string} */ value) => count(Number(value));
+
+/** To the second: two phones are told apart by it. */
+export const clock = (/** @type {number} */ time) => new Date(time).toLocaleTimeString(language, { hourCycle: "h23" });
+
+/** A time of today needs no date. */
+export function moment(/** @type {number | string} */ time) {
+  const date = new Date(time);
+  const today = date.toDateString() === new Date().toDateString();
+  return date.toLocaleString(language, {
+    dateStyle: today ? undefined : "medium",
+    timeStyle: "short",
+    hourCycle: "h23",
+  });
+}
+
+/** How long ago that was, in the largest unit that fits. */
+export function age(/** @type {number} */ time) {
+  const minutes = Math.round((time - Date.now()) / 60_000);
+  const words = new Intl.RelativeTimeFormat(language, { numeric: "auto" });
+  if (minutes > -60) return words.format(minutes, "minute");
+  return minutes > -48 * 60
+    ? words.format(Math.round(minutes / 60), "hour")
+    : words.format(Math.round(minutes / 1440), "day");
+}
+
+/**
+ * Players know a treasure by its title; the hunt file and cairnctl know it by its id, which an organiser never sees.
+ * @param {string} id
+ * @param {string} [title]
+ */
+export const treasureName = (id, title) => (title ? (organiserOf() ? title : `${title} (${id})`) : titleOf(id));
+
+/** @param {{ type: string, treasure?: string, title?: string, reason?: string }} event */
+export const whatHappened = ({ type, treasure, title, reason }) =>
+  [w.happened[type] ?? type, treasure && treasureName(treasure, title), reason && `(${reason})`]
+    .filter(Boolean)
+    .join(" ");
+
+/** Points that came or went. 0 is nothing to tell. */
+export const signed = (points = 0) => (points === 0 ? "" : `${points > 0 ? "+" : "−"}${number(Math.abs(points))}`);

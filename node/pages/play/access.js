@@ -1,0 +1,45 @@
+/**
+ * Diagnosis of a rejected player token. It only reads, because joining again to find out would bring an erased player
+ * back on a cluster below level 7.
+ */
+import { ask, findHunt, Problem } from "../shared/cluster.js";
+import { accessAfterRejection } from "./rules.js";
+
+/**
+ * @param {unknown} error
+ * @returns {error is Problem}
+ */
+export function isRejectedToken(error) {
+  return error instanceof Problem && error.code === "unauthorized"; // a proxy's 401 has no code
+}
+
+/**
+ * An older node does not say why it rejects a token. An unknown player's public page is blank.
+ *
+ * @param {string} path
+ */
+async function guessWhy(path) {
+  const page = await ask(path, { personal: true });
+  return page.name !== undefined || page.score !== "0" || page.banned ? "replaced" : "unknown_player";
+}
+
+/**
+ * Rejects if the cluster cannot tell at the moment. The reads are linearisable, because a stale leader may not know a
+ * new player yet, and what follows from "gone" cannot be undone.
+ *
+ * @param {string} hunt
+ * @param {import("./identity.js").Me} me
+ * @returns {Promise<import("./rules.js").Access>}
+ */
+export async function checkAccess(hunt, me) {
+  const path = `/v1/hunts/${hunt}/players/${me.player}?consistent=true`;
+  try {
+    await ask(path, { token: me.token });
+    return "granted";
+  } catch (error) {
+    if (!isRejectedToken(error)) throw error;
+    const why = /** @type {{ why?: string }} */ (error.told).why ?? (await guessWhy(path));
+    const cluster = (await ask("/v1/cluster")).cluster_id;
+    return accessAfterRejection(me, { why, cluster, instance: (await findHunt(hunt))?.instance });
+  }
+}

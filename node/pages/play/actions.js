@@ -1,0 +1,281 @@
+/** The player's actions on /play: claims by position, code or answer, and reactions. */
+import { storageName } from "../shared/base.js";
+import { sleep } from "../shared/cluster.js";
+import { placeOnMap } from "./map.js";
+import { distance, locate } from "../shared/position.js";
+import { isWaiting } from "./rules.js";
+import {
+  accuracyAdvice,
+  describe,
+  draw,
+  game,
+  hasClosed,
+  hunt,
+  isMiss,
+  onNews,
+  say,
+  sayResult,
+  view,
+  words,
+} from "./session.js";
+import { count } from "../shared/words.js";
+
+/** @typedef {import("./outbox.js").Reply} Reply */
+/** @typedef {import("../shared/position.js").Fix} Fix */
+
+/** A worse position would find a treasure by luck only, unless its radius is as large. */
+const USELESS_M = 500;
+/** For the result of a code alone, before the page fetches a position in case it needs one. */
+const CODE_ALONE_MS = 1500;
+const CODE_KEY = storageName(`cairn-play-${hunt}-code`);
+
+/**
+ * A code that is not in the queue yet: it came before the player joined, or waits for its place. It survives a reload
+ * of this tab.
+ */
+let codeAtHand = "";
+try {
+  codeAtHand = sessionStorage.getItem(CODE_KEY) ?? "";
+} catch {
+  // Storage is blocked.
+}
+
+/** @type {Promise<unknown> | undefined} the position or the tap for which that code waits */
+let placing;
+
+export function heldCode() {
+  return codeAtHand;
+}
+
+/** @param {string} code */
+function holdCode(code) {
+  codeAtHand = code;
+  try {
+    if (code === "") sessionStorage.removeItem(CODE_KEY);
+    else sessionStorage.setItem(CODE_KEY, code);
+  } catch {
+    // It then lasts only while the page is open.
+  }
+}
+
+function releaseCode() {
+  placing = undefined;
+  holdCode("");
+}
+
+/**
+ * Holds a code until its place is known. A later code takes over.
+ *
+ * @template T
+ * @param {string} code
+ * @param {Promise<T>} place
+ */
+async function holdCodeUntil(code, place) {
+  placing = place;
+  holdCode(code);
+  const known = await place;
+  if (placing === place) releaseCode();
+  return known;
+}
+
+// The next player must not send this one's code.
+onNews(({ kind }) => kind === "forgotten" && placing !== undefined && releaseCode());
+
+/**
+ * Never rejects.
+ *
+ * @param {(fix: Fix) => void} onFix
+ * @returns {Promise<{ fix: Fix, trouble?: undefined } | { fix?: undefined, trouble: string }>}
+ */
+async function usablePosition(onFix) {
+  try {
+    const fix = await locate(onFix);
+    view.located = true;
+    const radii = (game.page?.open ?? []).map(({ radius = 0 }) => radius);
+    return fix.accuracy <= Math.max(USELESS_M, ...radii) ? { fix } : { trouble: accuracyAdvice(fix.accuracy) };
+  } catch (why) {
+    return { trouble: words.noPosition[/** @type {import("../shared/position.js").Failure} */ (why)] };
+  }
+}
+
+/** The same, while the player watches. */
+async function findPosition() {
+  view.locating = true;
+  say(words.locating);
+  const position = await usablePosition(({ accuracy }) =>
+    say(`${words.locating} ${words.accurateTo(count(Math.ceil(accuracy)))}`),
+  );
+  view.locating = false;
+  return position;
+}
+
+/**
+ * @param {Reply} reply
+ * @param {string} [trouble] why a code has no position
+ */
+function sayReply(reply, trouble) {
+  const { outbox } = game;
+  if ("obstacle" in reply) {
+    const kept = outbox?.isVolatile() ? words.keptInMemory : words.kept[reply.obstacle];
+    if (outbox !== undefined) say(trouble === undefined ? kept : `${kept} ${trouble}`, trouble === undefined);
+    return;
+  }
+  const { entry } = reply;
+  const unplaced = entry.unplaced && entry.result?.outcome === "nothing";
+  if (unplaced || entry.rejection?.field?.endsWith(".code")) view.codeForm = entry.action.code;
+  if (unplaced && trouble !== undefined) say(`${describe(entry)} ${trouble}`);
+  else sayResult(entry);
+  if (!document.hidden) outbox?.acknowledge([entry]);
+}
+
+/**
+ * @param {import("./rules.js").Draft} draft
+ * @returns {Promise<number | undefined>} the entry's id; undefined if the player was told why it was not queued
+ */
+async function submit(draft) {
+  if (hasClosed()) return void say(words.closedNow);
+  const id = await game.submit(draft);
+  if (game.isIn()) say(id === undefined ? words.queueFull : words.sending);
+  return id;
+}
+
+/**
+ * @param {import("./rules.js").Draft} draft
+ * @param {string} [trouble] why a code has no position
+ */
+export async function claim(draft, trouble) {
+  const id = await submit(draft);
+  if (id !== undefined) sayReply(await game.follow(id), trouble);
+}
+
+export async function claimHere() {
+  const { fix, trouble } = await findPosition();
+  if (fix === undefined) say(trouble);
+  else await claim({ action: { lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy });
+}
+
+/** @param {string} code */
+async function claimCodeWithPosition(code) {
+  const { fix, trouble } = await holdCodeUntil(code, findPosition());
+  if (fix === undefined) await claim({ action: { code }, unplaced: true }, trouble);
+  else await claim({ action: { code, lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy });
+}
+
+/** @param {Reply} reply to a code without a position */
+function mayNeedPosition(reply) {
+  return "obstacle" in reply || (reply.entry.unplaced && reply.entry.result?.outcome === "nothing");
+}
+
+/**
+ * For a code that may or may not need a position: it is sent alone at once, and with a position if that finds nothing.
+ *
+ * @param {string} code
+ */
+async function claimCodeAloneFirst(code) {
+  const { outbox } = game;
+  const id = await submit({ action: { code }, unplaced: true });
+  if (id === undefined || outbox === undefined) return;
+  const first = game.follow(id);
+  const prompt = await Promise.race([first, sleep(CODE_ALONE_MS)]);
+  if (prompt !== undefined && !mayNeedPosition(prompt)) return sayReply(prompt);
+  const placed = usablePosition(() => {}).then(async ({ fix, trouble }) => {
+    if (fix !== undefined) await outbox.queue.addPlace(id, { lat: fix.lat, lon: fix.lon }, fix.accuracy);
+    return trouble;
+  });
+  const reply = await first;
+  if (!mayNeedPosition(reply)) return sayReply(reply);
+  if ("entry" in reply) {
+    say(words.locating);
+    const trouble = await placed;
+    return sayReply(trouble === undefined ? await game.follow(id) : reply, trouble);
+  }
+  say(words.addingPosition, true);
+  const trouble = await placed;
+  if (view.said.text === words.addingPosition) sayReply(reply, trouble);
+  game.deliver();
+}
+
+/** On a flat hunt, only the player's list tells whether a code needs a place. */
+function knowsEnoughForCode() {
+  const { info, page } = game;
+  return info !== undefined && (page !== undefined || info.plane !== "flat" || !info.placed_codes);
+}
+
+/** @param {string} code */
+export async function claimCode(code) {
+  view.codeForm = undefined;
+  if (!game.isIn() || !knowsEnoughForCode()) {
+    holdCode(code);
+    return draw();
+  }
+  holdCode("");
+  const coded = (game.page?.open ?? []).filter((open) => open.by_code);
+  if (game.info?.plane !== "geo") return claim({ action: { code, ...(await holdCodeUntil(code, placeOnMap(coded))) } });
+  if (game.info.placed_codes === false) return claim({ action: { code } });
+  // The list may be out of date, so it decides only the order of the attempts.
+  const allPlaced = coded.length > 0 && !coded.some((open) => open.placeless);
+  return allPlaced ? claimCodeWithPosition(code) : claimCodeAloneFirst(code);
+}
+
+/**
+ * The place to send with an answer. An answer at the wrong place is a miss, so none is sent from far away.
+ *
+ * @param {import("./game.js").Open} open
+ * @returns {Promise<{ place?: import("./rules.js").Place, accuracy?: number, trouble?: string }>}
+ */
+async function placeOfAnswer(open) {
+  const { lat, lon, radius = 0 } = open;
+  if (open.placeless) return {};
+  if (game.info?.plane === "flat") return { place: await placeOnMap([open]) };
+  const { fix, trouble } = await findPosition();
+  if (fix === undefined) return { trouble };
+  const metres = lat === undefined || lon === undefined ? 0 : distance(fix, { lat, lon });
+  if (metres > radius + fix.accuracy) return { trouble: words.tooFar(count(Math.round(metres))) };
+  return { place: { lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy };
+}
+
+/**
+ * The question's own form reports everything but a find, since the keyboard may cover the page's message.
+ *
+ * @param {import("./game.js").Open} open
+ * @param {string} answer
+ * @returns {Promise<string>} why it was not queued, or ""
+ */
+export async function claimAnswer(open, answer) {
+  const { place, accuracy, trouble } = await placeOfAnswer(open);
+  say("");
+  if (trouble !== undefined) return trouble;
+  if (hasClosed()) return words.closedNow;
+  const action = { treasure: open.id, answer, ...place };
+  // Each copy would use up one of the hunt's attempts.
+  const { outbox } = game;
+  if (outbox?.entries.some((one) => isWaiting(one) && JSON.stringify(one.action) === JSON.stringify(action))) return "";
+  const id = await game.submit({ action, accuracy });
+  if (id === undefined) return words.queueFull;
+  const reply = await game.follow(id);
+  if ("obstacle" in reply) return "";
+  if (isMiss(reply.entry)) await outbox?.acknowledge([reply.entry]);
+  else sayReply(reply);
+  return "";
+}
+
+/** Claims a code that came before its player did. */
+export function claimHeldCode() {
+  if (codeAtHand !== "" && placing === undefined && game.mayPlay() && knowsEnoughForCode()) claimCode(codeAtHand);
+}
+
+/**
+ * @param {string} to a player's id
+ * @param {string} name
+ * @param {string} emoji
+ */
+export async function react(to, name, emoji) {
+  const id = await submit({ action: { to, emoji } });
+  if (id === undefined) return;
+  const reply = await game.follow(id);
+  if ("obstacle" in reply) return sayReply(reply);
+  const outcome = reply.entry.result?.outcome;
+  if (outcome === "reacted") say(words.reactionSent(emoji, name), true);
+  else say(outcome === "rate_limited" ? words.said.rate_limited : words.reactionFailed);
+  await game.outbox?.acknowledge([reply.entry]);
+}

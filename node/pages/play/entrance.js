@@ -1,0 +1,120 @@
+/** The views of /play about who is playing: joining, and a token that no longer works. */
+import { Problem } from "../shared/cluster.js";
+import { heldCode } from "./actions.js";
+import { isBusy } from "./identity.js";
+import { Dropped, Notices } from "./notices.js";
+import { authored, game, isTeam, look, phase, textOf, view, wording, words } from "./session.js";
+import { html, useState } from "../vendor/preact.js";
+
+/** @param {unknown} error */
+function describeFailure(error) {
+  if (isBusy(error)) return words.tooMany;
+  if (!(error instanceof Problem)) return words.noNode;
+  if (error.code === "wrong_code" || error.field === "code") return words.wrongCode;
+  if (error.code === "invalid_name")
+    return words.badName[/** @type {{ why?: string }} */ (error.told).why ?? ""] ?? words.badName.other;
+  if (error.code === "join_closed") return words.joinClosed;
+  if (error.code === "full") return words.huntFull;
+  if (error.code === "no_join") return words.noJoin;
+  return words.refused(error.message);
+}
+
+/** @param {{ text: unknown }} props the organiser's welcome or farewell */
+export function Greeting({ text }) {
+  return textOf(text) !== undefined && html`<p class="greeting" ...${authored()}>${text}</p>`;
+}
+
+function JoinForm() {
+  const [trouble, setTrouble] = useState("");
+  const [asking, setAsking] = useState(false);
+  const onSubmit = async (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+    setAsking(true);
+    setTrouble("");
+    try {
+      await game.join(String(form.get("name")).trim(), String(form.get("code")).trim());
+    } catch (error) {
+      setTrouble(describeFailure(error));
+    }
+    setAsking(false);
+  };
+  // `maxlength` counts UTF-16 units and would cut an emoji in half, so the server judges the lengths.
+  return html`<section class="join card">
+    <form onSubmit=${onSubmit}>
+      <h2>${words.join}</h2>
+      <p>${view.joinCode === "" ? wording().joinIntro : wording().joinIntroWithCode}</p>
+      <label
+        >${wording().name}<input
+          name="name"
+          required
+          dir="auto"
+          autocomplete="nickname"
+          defaultValue=${game.me.name ?? ""}
+      /></label>
+      <label>${words.code}<${CodeInput} key=${view.joinCode} text=${view.joinCode || (game.me.code ?? "")} /></label>
+      <p role="alert">${trouble}</p>
+      <button class="main" disabled=${asking}>${asking ? words.joining : words.start}</button>
+    </form>
+  </section>`;
+}
+
+/** @param {{ text: string, inputRef?: (input: HTMLInputElement | null) => void }} props */
+export function CodeInput({ text, inputRef }) {
+  return html`<input
+    name="code"
+    required
+    autocomplete="off"
+    autocapitalize="characters"
+    spellcheck=${false}
+    defaultValue=${text}
+    ref=${inputRef}
+  />`;
+}
+
+/** A scanner or a chat app may open a link in a browser of its own, which does not know the phone's player. */
+function PlayingAlready() {
+  const code = heldCode();
+  if (code === "") return html`<p class="next quiet">${wording().playingAlready}</p>`;
+  return html`<div class="notice">
+    <p>${words.playingAlreadyCode}</p>
+    <p class="code">${code}</p>
+  </div>`;
+}
+
+export function Replaced() {
+  const waiting = game.outbox?.waiting().length ?? 0;
+  const mayJoin = !game.info?.join_closed;
+  return html`<main>
+    <p class="notice alarm">${isTeam() ? words.teamCardReplaced : words.tokenDead}</p>
+    ${waiting > 0 && html`<p class="next">${words.keptForNewLink} ${mayJoin && words.wouldDrop(waiting)}</p>`}
+    ${mayJoin && html`<p class="next"><button onClick=${() => game.forget()}>${wording().joinAnew}</button></p>`}
+  </main>`;
+}
+
+/** The player may have been erased as well, which the page cannot tell. So it is their choice. */
+export function Restored() {
+  return html`<main>
+    <p class="notice">${words.restored}</p>
+    <${JoinForm} />
+    <p class="next"><button onClick=${() => game.forget()}>${words.forgetMe}</button></p>
+  </main>`;
+}
+
+export function Entrance() {
+  const { info, me } = game;
+  const over = phase() === "over";
+  const obstacle = info !== undefined && (info.join ? info.join_closed && words.joinClosed : words.noJoin);
+  // A join whose response was lost can be retried after joining has closed.
+  const mayTry = !over && (!obstacle || (info?.join && me.key !== undefined));
+  const scanned = heldCode() !== "";
+  return html`<main>
+    ${me.gone && html`<p class="notice" role="status">${me.reset ? words.reset : words.gone}</p>`}
+    <${Dropped} />
+    <${Notices} />
+    <${Greeting} text=${over ? look().farewell : look().welcome} />
+    ${view.said.text !== "" && html`<p class="notice alarm" role="alert">${view.said.text}</p>`}
+    ${obstacle && html`<p class="notice">${obstacle}</p>`} ${scanned && !over && html`<${PlayingAlready} />`}
+    ${mayTry && html`<${JoinForm} />`} ${!scanned && !over && !me.gone && html`<${PlayingAlready} />`}
+  </main>`;
+}

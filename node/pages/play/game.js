@@ -1,0 +1,470 @@
+/**
+ * One hunt on one phone: its player, what the cluster says of them, and their queue. Three background tasks deliver the
+ * queue, poll the cluster and collect proofs.
+ */
+import { backoffMs, findHunt, learnNodes, Problem, Silence, sleep } from "../shared/cluster.js";
+import { clearPictures } from "../shared/picture-store.js";
+import { checkAccess, isRejectedToken } from "./access.js";
+import { Identity, isBusy, playerOf, runOf } from "./identity.js";
+import { Outbox } from "./outbox.js";
+import { poll, repeat } from "./poll.js";
+import { clearProof, Proof } from "./proof.js";
+import { isAccepted, isClaim, isWaiting } from "./rules.js";
+import { clearQueues, localKey, readLocal, writeLocal } from "./store.js";
+import { clockAhead } from "../shared/hunt-model.js";
+
+/** @typedef {import("./identity.js").Me} Me */
+/** @typedef {import("./rules.js").Entry} Entry */
+/** @typedef {import("./types").Around} Around */
+/** @typedef {import("./types").Hunt} Hunt */
+/** @typedef {import("./types").News} News */
+/** @typedef {import("./types").Open} Open */
+/** @typedef {import("./types").Page} Page */
+
+const QUIET_MS = 15000;
+/** While something is being decided. */
+const BUSY_MS = 2000;
+/** How long saving a proof waits for newer receipts. */
+const SAVE_MS = 3000;
+
+export class Game {
+  /**
+   * @param {string} hunt its id
+   * @param {() => void} changed something is to be shown
+   * @param {(news: News) => void} tell
+   */
+  constructor(hunt, changed, tell) {
+    this.hunt = hunt;
+    this.changed = changed;
+    this.tell = tell;
+    this.identity = new Identity(hunt);
+    /** @type {Hunt | undefined} */
+    this.info = readLocal(hunt, "info");
+    /** @type {Page | undefined} */
+    this.page = readLocal(hunt, "page");
+    /** @type {Around | undefined} */
+    this.around = readLocal(hunt, "around");
+    /**
+     * Places that were shown. The player's page omits those of found treasures.
+     *
+     * @type {Record<string, Open>}
+     */
+    this.places = readLocal(hunt, "places") ?? {};
+    /** @type {Outbox | undefined} */
+    this.outbox = undefined;
+    /** @type {Proof | undefined} */
+    this.proof = undefined;
+    /** Treasures whose winners are not known yet, as far as this phone's claims go. */
+    this.undecided = new Set();
+    this.online = true;
+    this.unknown = false; // there is no such hunt
+    /** @type {import("./rules.js").Access} */
+    this.access = "granted";
+    /** The cluster's id. */
+    this.cluster = "";
+    /** How far the cluster's clock is ahead of the phone's. */
+    this.aheadMs = Number(readLocal(hunt, "ahead") ?? 0);
+    /** When `info` was read; 0 after an outage. */
+    this.lookedAt = 0;
+    this.failedLooks = 0;
+    this.failedSends = 0;
+    this.deliver = () => {};
+    this.refresh = () => {};
+    this.prove = () => {};
+  }
+
+  get me() {
+    return this.identity.me;
+  }
+
+  /** The cluster's time. */
+  now() {
+    return Date.now() + this.aheadMs;
+  }
+
+  start() {
+    if (this.me.gone) this.clearStores(); // the page may have been closed halfway through
+    this.open();
+    this.refresh = repeat(() => this.lookAround());
+    this.deliver = repeat(() => this.sendWaiting(), true);
+    this.prove = repeat(() => this.keepProof());
+    addEventListener("online", () => {
+      this.deliver();
+      this.refresh();
+    });
+    addEventListener("offline", () => {
+      this.online = false;
+      this.lookedAt = 0;
+      this.changed();
+    });
+    addEventListener("storage", ({ key }) => key === localKey(this.hunt, "me") && this.followOtherTabs());
+    document.addEventListener("visibilitychange", () => {
+      this.followOtherTabs(); // a suspended tab gets no storage events
+      this.deliver();
+    });
+  }
+
+  /** @param {string} id of a treasure that is open or was claimed */
+  titleOf(id) {
+    const titles = this.page?.titles ?? {};
+    return Object.hasOwn(titles, id) ? titles[id] : this.page?.open.find((one) => one.id === id)?.title;
+  }
+
+  isIn() {
+    return this.me.player !== undefined && this.me.token !== undefined;
+  }
+
+  mayPlay() {
+    return this.isIn() && this.access === "granted";
+  }
+
+  /** Opens the present player's queue. */
+  open() {
+    const { player } = this.me;
+    if (player === undefined || this.outbox?.queue.player === player) return;
+    /** @type {Outbox} */
+    const outbox = new Outbox(this.hunt, player, (ended) => outbox === this.outbox && this.take(ended));
+    this.outbox = outbox;
+    this.proof = new Proof(outbox.queue);
+    outbox.reload();
+  }
+
+  // --- Joining
+
+  /** Takes over the player that another tab has stored or forgotten. Returns whether the token has changed. */
+  followOtherTabs() {
+    const { player, token } = this.me;
+    this.identity.reload();
+    if (token === this.me.token) return false;
+    if (player !== this.me.player) this.clearMemory();
+    this.begin();
+    return true;
+  }
+
+  /**
+   * Only the Start button calls this: the page never joins by itself.
+   *
+   * @param {string} name
+   * @param {string} code
+   */
+  async join(name, code) {
+    if (this.followOtherTabs() && this.isIn()) return;
+    const told = await this.identity.register(name, code).catch(async (error) => {
+      if (!isRejectedToken(error)) throw error;
+      // The key is an erased player's, or revoked. If the page still had the name, the player is told first.
+      const wasIn = this.isIn();
+      await this.forget(wasIn ? { gone: true } : {});
+      return wasIn ? undefined : this.identity.register(name, code);
+    });
+    if (told === undefined) return;
+    const { key, token } = this.me;
+    // After a restore the same player of the same hunt gets the same token. Anyone else must not inherit the claims.
+    const dropped = token !== undefined && token !== told.token ? await this.forget() : undefined;
+    this.doubtInstance();
+    this.identity.replace({ key, code, player: told.player, token: told.token, name: told.name, dropped });
+    this.begin();
+    await this.outbox?.queue.skipTo(Number(told.last_seq));
+  }
+
+  /**
+   * By a link from the organiser or from another phone. The previous player's queue stays stored.
+   *
+   * @param {string} token
+   */
+  comeWith(token) {
+    const player = playerOf(token);
+    if (token === this.me.token) return;
+    const instance = player === this.me.player ? this.me.instance : undefined;
+    if (player !== this.me.player) {
+      this.clearMemory();
+      this.clearCache();
+    }
+    this.doubtInstance();
+    this.identity.replace({ player, token, instance });
+    this.begin();
+  }
+
+  /** A new token may be for a later hunt than the phone knows, so the next finds belong to whichever is current. */
+  doubtInstance() {
+    if (this.info !== undefined) this.setInfo({ ...this.info, instance: undefined });
+    this.lookedAt = 0;
+  }
+
+  begin() {
+    this.access = "granted";
+    this.open();
+    this.refresh();
+    this.deliver();
+    this.changed();
+  }
+
+  // --- Leaving
+
+  /** Finds out why the token is rejected, and whether it still is. */
+  async reviewAccess() {
+    const { token } = this.me;
+    const access = await checkAccess(this.hunt, this.me);
+    if (this.followOtherTabs() || token !== this.me.token) return;
+    if (access === "gone") await this.forget({ gone: true });
+    else if (access === "reset") await this.forget({ gone: true, reset: true });
+    else this.access = access;
+  }
+
+  /**
+   * Deletes everything that this phone knows of the player.
+   *
+   * @param {Me} [me] what remains
+   * @returns {Promise<number>} how many finds were deleted unsent
+   */
+  async forget(me = {}) {
+    const unsent = (/** @type {Entry} */ entry) =>
+      isClaim(entry) && (isWaiting(entry) || (entry.untold && entry.rejection?.code === "other_hunt"));
+    const dropped = ((await this.outbox?.queue.list()) ?? []).filter(unsent).length;
+    this.clearMemory();
+    this.identity.replace(me.gone ? { ...me, dropped } : me);
+    this.clearCache();
+    this.changed();
+    await this.clearStores();
+    return dropped;
+  }
+
+  clearMemory() {
+    this.outbox?.stall("denied");
+    this.page = this.around = this.outbox = this.proof = undefined;
+    this.places = {};
+    this.undecided.clear();
+    this.access = "granted";
+    this.tell({ kind: "forgotten" });
+  }
+
+  clearCache() {
+    for (const what of ["page", "around", "places"]) writeLocal(this.hunt, what, undefined);
+  }
+
+  /** Storage that cannot be opened must not keep anyone from joining. */
+  clearStores() {
+    return Promise.allSettled([clearQueues(this.hunt), clearProof(this.hunt), clearPictures(this.hunt)]);
+  }
+
+  // --- Actions
+
+  /**
+   * Queues an action.
+   *
+   * @param {import("./rules.js").Draft} draft
+   * @returns {Promise<number | undefined>} its entry's id; undefined if the queue is full
+   */
+  async submit(draft) {
+    const origin = { instance: this.info?.instance, run: runOf(this.me.token) };
+    return this.outbox?.queue.add({ ...draft, ...origin, ahead_ms: this.aheadMs });
+  }
+
+  /**
+   * Sends the queue now, and resolves to the first news of one of its entries.
+   *
+   * @param {number} id
+   * @returns {Promise<import("./outbox.js").Reply>}
+   */
+  async follow(id) {
+    const { outbox } = this;
+    if (outbox === undefined) return { obstacle: "denied" };
+    const reply = outbox.expect(id);
+    await outbox.reload();
+    if (!this.online) outbox.stall("offline");
+    this.failedSends = 0;
+    this.deliver();
+    return reply;
+  }
+
+  /** @returns {Promise<number>} when to try again */
+  async sendWaiting() {
+    const { outbox } = this;
+    if (outbox === undefined) return QUIET_MS;
+    await outbox.reload();
+    const first = outbox.entries.find(isWaiting)?.id;
+    if (first === undefined) return QUIET_MS;
+    try {
+      // Claims must not be sent to another hunt that has taken this one's id meanwhile.
+      if (this.isOutOfTouch()) await this.lookAtHunt();
+      while (outbox === this.outbox && this.mayPlay() && this.info !== undefined) {
+        const sent = await outbox.queue.sendNext(this.me.token, { ...this.info, run: runOf(this.me.token) });
+        if (sent) this.online = true;
+        await outbox.reload();
+        if (sent) continue;
+        this.failedSends = 0;
+        if (outbox.entries.find(isWaiting)?.id !== first) {
+          this.refresh();
+          this.prove();
+        }
+        return outbox.dueInMs() ?? QUIET_MS;
+      }
+      outbox.stall("denied");
+      return QUIET_MS;
+    } catch (error) {
+      this.missed(error);
+      outbox.stall(isRejectedToken(error) ? "denied" : this.online ? "busy" : "offline");
+      if (error instanceof Problem) this.refresh();
+      this.changed();
+      return backoffMs(++this.failedSends);
+    }
+  }
+
+  /** @param {Entry[]} ended */
+  take(ended) {
+    for (const entry of ended.filter(isAccepted)) {
+      const { result = { outcome: "" } } = entry;
+      const { outcome, treasure = "", points = 0 } = result;
+      if (outcome === "pending") this.undecided.add(treasure);
+      this.addFind(result);
+      if (outcome !== "lost") this.tell({ kind: outcome === "pending" ? "pending" : "found", treasure, points, entry });
+    }
+    if (this.outbox?.late().length) this.tell({ kind: "late" });
+    this.changed();
+  }
+
+  /**
+   * Shows a find at once, since the network may be gone before the next poll.
+   *
+   * @param {import("./rules.js").Result} result of an accepted claim
+   */
+  addFind({ outcome, treasure = "", score }) {
+    const { page } = this;
+    const kind = /** @type {"found" | "pending" | "won" | "lost"} */ (outcome);
+    if (page === undefined || [page.found, page.pending, page.won, page.lost].flat().includes(treasure)) return;
+    const title = this.titleOf(treasure);
+    this.page = {
+      ...page,
+      titles: { ...page.titles, ...(title !== undefined && { [treasure]: title }) },
+      remaining: page.remaining && page.remaining - 1,
+      score: score ?? page.score,
+      open: page.open.filter(({ id }) => id !== treasure),
+      [kind]: [...page[kind], treasure],
+    };
+    writeLocal(this.hunt, "page", this.page);
+  }
+
+  // --- Proofs
+
+  /** @returns {Promise<number>} when to go on */
+  async keepProof() {
+    if (this.mayPlay()) await this.proof?.complete(this.me.token).catch(() => {});
+    this.changed();
+    return QUIET_MS;
+  }
+
+  /** @returns {Promise<string>} for a file */
+  async proofToSave() {
+    if (this.proof === undefined) return "";
+    this.proof.listAt = 0;
+    await Promise.race([this.keepProof(), sleep(SAVE_MS)]);
+    return this.proof.text();
+  }
+
+  // --- Polling
+
+  /** @param {unknown} error */
+  missed(error) {
+    if (error instanceof DOMException) return; // of the phone's storage
+    if (error instanceof Problem) return;
+    this.online = isBusy(error);
+    this.lookedAt = 0;
+  }
+
+  /** A hunt can be replaced, or the cluster restored, unnoticed only during an outage or a gap between polls. */
+  isOutOfTouch() {
+    return Math.abs(Date.now() - this.lookedAt) > 2 * QUIET_MS;
+  }
+
+  /** @param {Hunt | undefined} info */
+  setInfo(info) {
+    this.info = info;
+    writeLocal(this.hunt, "info", info);
+  }
+
+  /** @param {Hunt} [polled] the description, if a poll has brought it */
+  async lookAtHunt(polled) {
+    const info = polled ?? (await findHunt(this.hunt));
+    if (this.isOutOfTouch()) {
+      const cluster = await learnNodes();
+      this.cluster = cluster.cluster_id;
+      this.aheadMs = clockAhead(cluster, Date.now());
+      writeLocal(this.hunt, "ahead", this.aheadMs || undefined);
+    }
+    this.unknown = info === undefined;
+    this.setInfo(info);
+    this.lookedAt = Date.now();
+  }
+
+  /** @returns {Promise<number>} when to look again */
+  async lookAround() {
+    try {
+      if (this.mayPlay()) await this.lookAtMe();
+      else {
+        await this.lookAtHunt();
+        if (this.isIn()) await this.reviewAccess();
+      }
+      if (!this.online) this.deliver();
+      this.online = true;
+      this.failedLooks = 0;
+    } catch (error) {
+      this.missed(error);
+      this.failedLooks = error instanceof Silence ? this.failedLooks + 1 : 0;
+    }
+    this.changed();
+    if (this.failedLooks > 0) return backoffMs(this.failedLooks);
+    return this.undecided.size > 0 ? BUSY_MS : QUIET_MS;
+  }
+
+  async lookAtMe() {
+    const { token } = this.me;
+    let polled;
+    try {
+      polled = await poll(this.hunt, this.me);
+    } catch (error) {
+      // The description may explain the failure, and its message must arrive without the player's range.
+      if (error instanceof Problem || isBusy(error)) await this.lookAtHunt();
+      if (isRejectedToken(error)) return this.reviewAccess();
+      throw error;
+    }
+    // There may be no board yet, which must not keep the treasures from being shown.
+    const { info, neighbours: around = this.around, ...page } = polled;
+    await this.lookAtHunt(info);
+    if (this.followOtherTabs() || token !== this.me.token) return;
+    const instance = this.info?.instance ?? this.me.instance;
+    if (instance !== (this.me.instance ?? instance)) {
+      // The organiser has given the player the same id in the hunt that replaced theirs.
+      this.places = {};
+      clearProof(this.hunt).catch(() => {});
+    }
+    this.identity.update({ name: page.name, cluster: this.cluster, instance });
+    const before = this.page ?? page;
+    this.page = page;
+    this.tellChanges(before, page);
+    this.around = around;
+    for (const open of page.open) {
+      if (open.radius !== undefined) this.places[open.id] = open;
+    }
+    writeLocal(this.hunt, "page", page);
+    writeLocal(this.hunt, "around", around);
+    writeLocal(this.hunt, "places", this.places);
+    await this.outbox?.queue.skipTo(Number(page.last_seq));
+  }
+
+  /**
+   * @param {Page} before
+   * @param {Page} page
+   */
+  tellChanges(before, page) {
+    const known = new Set([...before.found, ...(this.outbox?.entries ?? []).map(({ result }) => result?.treasure)]);
+    const treasures = page.found.filter((id) => !known.has(id));
+    if (treasures.length > 0) this.tell({ kind: "elsewhere", treasures });
+    const emoji = Object.keys(page.reactions).filter((one) => page.reactions[one] > (before.reactions[one] ?? 0));
+    if (emoji.length > 0) this.tell({ kind: "reactions", emoji });
+    for (const treasure of this.undecided) {
+      if (page.won.includes(treasure)) this.tell({ kind: "won", treasure });
+      else if (page.lost.includes(treasure)) this.tell({ kind: "lost", treasure });
+    }
+    const decided = [...page.won, ...page.lost];
+    this.undecided = new Set([...this.undecided, ...page.pending].filter((treasure) => !decided.includes(treasure)));
+  }
+}

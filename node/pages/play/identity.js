@@ -1,0 +1,118 @@
+/** The player of a hunt on this phone. All tabs share it through local storage. */
+import { ask, backoffMs, Problem, Silence, sleep } from "../shared/cluster.js";
+import { readLocal, writeLocal } from "./store.js";
+
+/**
+ * @typedef {object} Me
+ * @property {string} [key] stored before joining, so that a retry yields the same player
+ * @property {string} [code]
+ * @property {string} [player]
+ * @property {string} [token]
+ * @property {string} [name]
+ * @property {string} [cluster] the id of the cluster that last accepted the token
+ * @property {string} [instance] of the hunt that last accepted the token
+ * @property {true} [gone] the previous player was forgotten, and nobody has joined since
+ * @property {true} [reset] with `gone`: because the hunt was run or created again
+ * @property {number} [dropped] finds of the previous player that were deleted unsent, until the player has seen that
+ */
+
+/** Of a join that the cluster is too busy for. */
+const JOIN_ATTEMPTS = 4;
+/** The key picks a range. Below level 12, its share of `join.max` can run out while other ranges have places. */
+const JOIN_KEYS = 24;
+
+/** @param {Uint8Array} bytes */
+function base64url(bytes) {
+  return btoa(String.fromCharCode(...bytes))
+    .replaceAll("+", "-")
+    .replaceAll("/", "_")
+    .replaceAll("=", "");
+}
+
+/** @param {unknown} error */
+export function isBusy(error) {
+  return error instanceof Silence ? error.busy : error instanceof Problem && error.status === 429;
+}
+
+/**
+ * The player id with which a token begins.
+ *
+ * @param {string} token
+ * @returns {string | undefined} undefined if it is not a token, for example because the link was cut short
+ */
+export function playerOf(token) {
+  if (!/^p1\.[\w-]{48}$/.test(token)) return undefined;
+  const bytes = atob(token.slice("p1.".length).replaceAll("-", "+").replaceAll("_", "/"));
+  const digits = [...bytes.slice(0, 16)].map((byte) => byte.charCodeAt(0).toString(16).padStart(2, "0"));
+  return digits.join("").replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+}
+
+/**
+ * The part of a token that holds the hunt's number. It is the same in all of a player's tokens for one run.
+ *
+ * @param {string} [token]
+ */
+export const runOf = (token) => token?.slice(24, 27);
+
+export class Identity {
+  /** @param {string} hunt */
+  constructor(hunt) {
+    this.hunt = hunt;
+    /** @type {Me} */
+    this.me = {};
+    /** What storage held when this page last looked. It differs from `me` if storage is full or blocked. */
+    this.seen = "{}";
+    this.reload();
+  }
+
+  /** Adopts what another tab has stored meanwhile. */
+  reload() {
+    const stored = readLocal(this.hunt, "me") ?? {};
+    if (JSON.stringify(stored) !== this.seen) this.me = stored;
+    this.seen = JSON.stringify(stored);
+  }
+
+  /** @param {Me} me */
+  replace(me) {
+    this.me = me;
+    writeLocal(this.hunt, "me", me);
+    this.seen = JSON.stringify(readLocal(this.hunt, "me") ?? {});
+  }
+
+  /** @param {Me} changes */
+  update(changes) {
+    this.replace({ ...this.me, ...changes });
+  }
+
+  /**
+   * Registers this phone's key. It does not store the response.
+   *
+   * @param {string} name
+   * @param {string} code
+   * @returns {Promise<{ player: string, token: string, name?: string, last_seq: string }>}
+   */
+  async register(name, code) {
+    for (let keys = 1; ; keys++) {
+      if (keys > 1 || this.me.key === undefined)
+        this.update({ key: base64url(crypto.getRandomValues(new Uint8Array(16))) });
+      try {
+        return await this.sendJoin({ key: this.me.key, code, ...(name !== "" && { name }) });
+      } catch (error) {
+        const full = error instanceof Problem && error.code === "full";
+        if (!full || this.me.player !== undefined || keys === JOIN_KEYS) throw error;
+      }
+    }
+  }
+
+  /** @param {object} json */
+  async sendJoin(json) {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await ask(`/v1/hunts/${this.hunt}/join`, { method: "POST", json });
+      } catch (error) {
+        if (!isBusy(error) || attempt === JOIN_ATTEMPTS) throw error;
+        await sleep(backoffMs(attempt));
+      }
+    }
+  }
+}

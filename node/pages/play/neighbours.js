@@ -1,0 +1,161 @@
+/** The player's standing on /play: score, rank, neighbours on the board, and reactions to and from them. */
+import { backoffMs, sleep } from "../shared/cluster.js";
+import { namesOf } from "../shared/names.js";
+import { react } from "./actions.js";
+import { fetchNeighbours } from "./poll.js";
+import { game, wording, words } from "./session.js";
+import { isFrozen, isPartial, phaseOf } from "../shared/hunt-model.js";
+import { html, useEffect, useState } from "../vendor/preact.js";
+import { count } from "../shared/words.js";
+
+/** @typedef {import("./game.js").Around} Around */
+
+/** How long neighbours that were fetched on request are shown. Polls do not update them. */
+const FETCHED_MS = 60000;
+
+/**
+ * The player's score is current, but the ranks are from the last board. Until the next one, this keeps a lower score
+ * from showing the same rank as a higher one.
+ *
+ * @param {Around | undefined} around
+ */
+function neighbours(around) {
+  const own = around?.frozen_epoch === undefined ? game.page?.score : undefined;
+  const entries = (around?.entries ?? [])
+    .map((entry) => ({ ...entry, score: (entry.player === game.me.player && own) || entry.score }))
+    .sort((a, b) => Number(b.score) - Number(a.score));
+  entries.forEach((entry, at) => {
+    const above = entries[at - 1];
+    if (entry.rank === undefined || above?.rank === undefined) return;
+    entry.rank = Math.max(entry.rank, entry.score === above.score ? above.rank : (entries[0].rank ?? 1) + at);
+  });
+  return entries;
+}
+
+function describeRank() {
+  const { info, around, page } = game;
+  const rank = neighbours(around).find(({ player }) => player === game.me.player)?.rank ?? page?.rank;
+  const frozen = around?.frozen_epoch !== undefined || (info !== undefined && isFrozen(info, game.now()));
+  if (rank === undefined) return frozen ? "" : words.unranked;
+  const standing = words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
+  if (frozen) return words.rankAtFreeze(standing);
+  if (info === undefined || phaseOf(info, game.now()) !== "over") return standing;
+  return around?.final ? words.finalRank(standing) : words.counting(standing);
+}
+
+/** How far the player has got. An older node does not say how many treasures remain. */
+function Progress() {
+  const { page } = game;
+  if (page?.remaining === undefined) return null;
+  const done = page.found.length + page.won.length + page.pending.length;
+  const all = done + page.remaining;
+  if (all === 0) return null;
+  return html`<p class="progress">
+    <progress max=${all} value=${done} aria-labelledby="progress" />
+    <span id="progress" class="number">${words.progress(done, all)}</span>
+  </p>`;
+}
+
+export function Score() {
+  const score = Number(game.page?.score ?? 0);
+  const name = game.page === undefined ? game.me.name : game.page.name;
+  const received = Object.entries(game.page?.reactions ?? {});
+  return html`<div class="standing card">
+    <div class="who">
+      ${name !== undefined && html`<p class="player"><bdi>${name}</bdi></p>`}
+      ${!game.page?.banned && html`<p class="quiet">${describeRank()}</p>`}
+    </div>
+    <p class="score"><strong class="number">${count(score)}</strong> ${words.points(score)}</p>
+    <${Progress} />
+    ${
+      received.length > 0 &&
+      html`<p class="received">
+        <span class="quiet">${words.received}</span>
+        ${received.map(([emoji, times]) => html` <span class="chip" key=${emoji}>${emoji} ${count(times)}</span>`)}
+      </p>`
+    }
+  </div>`;
+}
+
+/** @param {{ player: string, name: string, emoji: string[] }} props */
+function Reactions({ player, name, emoji }) {
+  const [open, setOpen] = useState(false);
+  const button = (/** @type {string} */ one) => {
+    const onClick = () => {
+      setOpen(false);
+      react(player, name, one);
+    };
+    return html`<button class="emoji" key=${one} aria-label=${words.sendEmoji(one, name)} onClick=${onClick}>
+      ${one}
+    </button>`;
+  };
+  if (emoji.length === 1) return button(emoji[0]);
+  return html`<button
+      class="emoji"
+      aria-label=${words.reactTo(name)}
+      aria-expanded=${open}
+      onClick=${() => setOpen(!open)}
+    >
+      ${open ? "×" : html`${emoji[0]}<small>+</small>`}
+    </button>
+    ${open && html`<div class="palette">${emoji.map(button)}</div>`}`;
+}
+
+/** @param {{ around: Around | undefined }} props */
+function List({ around }) {
+  const entries = neighbours(around);
+  const names = namesOf(entries);
+  const playing = game.info !== undefined && phaseOf(game.info, game.now()) === "open";
+  const emoji = (playing && game.info?.reactions) || [];
+  if (entries.length < 2) return null;
+  return html`<section>
+    <h2>${wording().neighbours}</h2>
+    ${isPartial(around) && html`<p class="quiet">${words.partial}</p>`}
+    <ol class="rows card neighbours ${emoji.length > 0 ? "with-emoji" : ""}">
+      ${entries.map(({ player, rank, score }, at) => {
+        const me = player === game.me.player;
+        return html`<li key=${player} class=${me ? "me" : ""}>
+          <span class="place number">${rank !== undefined ? count(rank) : "–"}</span>
+          <span class="what"><bdi>${names[at]}</bdi>${me && ` (${wording().you})`}</span>
+          <span class="number">${count(Number(score))}</span>
+          ${!me && emoji.length > 0 && html`<${Reactions} player=${player} name=${names[at]} emoji=${emoji} />`}
+        </li>`;
+      })}
+    </ol>
+  </section>`;
+}
+
+/** Neighbours that the board does not list are too costly to poll, so they are fetched when the player asks for them. */
+function ListOnRequest() {
+  const [around, setAround] = useState(/** @type {Around | undefined} */ (undefined));
+  const [waiting, setWaiting] = useState(false);
+  const [failures, setFailures] = useState(0);
+  useEffect(() => {
+    const timer = setTimeout(() => setAround(undefined), FETCHED_MS);
+    return () => clearTimeout(timer);
+  }, [around]);
+  const onClick = async () => {
+    setWaiting(true);
+    try {
+      setAround(await fetchNeighbours(game.hunt, game.me));
+      setFailures(0);
+    } catch {
+      setFailures(failures + 1);
+      await sleep(backoffMs(failures + 1));
+    }
+    setWaiting(false);
+  };
+  if (around !== undefined && around.entries.length > 1) return html`<${List} around=${around} />`;
+  return html`<section class="on-request">
+    <h2>${wording().neighbours}</h2>
+    <p class="quiet" aria-live="polite">${failures > 0 && words.noNeighbours}</p>
+    <button disabled=${waiting} onClick=${onClick}>${words.showNeighbours}</button>
+  </section>`;
+}
+
+export function Neighbours() {
+  const { around, me } = game;
+  // The board lists only the best 1000 with points. During a freeze nobody else can be identified.
+  const unlisted = around && around.entries.length < 2 && around.players > 1 && around.frozen_epoch === undefined;
+  return unlisted ? html`<${ListOnRequest} key=${me.token} />` : html`<${List} around=${around} />`;
+}

@@ -1,0 +1,79 @@
+/**
+ * The phone on which the preview runs /play. Importing this module replaces the frame's network, position and storage,
+ * so it must precede the page's modules. The page then behaves as it does where storage is blocked.
+ */
+
+/** @type {import("./types").Host} */
+export const host = /** @type {any} */ (frameElement).game;
+
+/** In metres. */
+const ACCURACY = 5;
+
+/**
+ * @param {object} owner
+ * @param {Record<string, unknown>} members
+ */
+function replace(owner, members) {
+  for (const [name, value] of Object.entries(members)) Object.defineProperty(owner, name, { value });
+}
+
+/**
+ * @param {string} url
+ * @param {{ body?: string }} request
+ */
+async function fetch(url, { body }) {
+  const path = new URL(url).pathname;
+  const [, file] = /\/files\/(\w+)$/.exec(path) ?? [];
+  if (file !== undefined) {
+    const picture = await host.picture(file);
+    return new Response(picture, { status: picture ? 200 : 404 });
+  }
+  const { status, value } = await host.respond(path, body && JSON.parse(body));
+  return new Response(JSON.stringify(value), { status });
+}
+
+// --- The position
+
+const { geolocation: real } = navigator;
+/** @type {Map<number, { start: () => () => void, stop: () => void }>} */
+const watches = new Map();
+let lastId = 0;
+
+/** @type {Geolocation["watchPosition"]} */
+function watchPosition(onFix, onFailure, options) {
+  const start = () => {
+    const { position } = host;
+    if (position === "real") {
+      const id = real.watchPosition(onFix, onFailure, options);
+      return () => real.clearWatch(id);
+    }
+    const coords = { latitude: position.lat, longitude: position.lon, accuracy: ACCURACY };
+    const timer = setTimeout(onFix, 0, { coords, timestamp: Date.now() });
+    return () => clearTimeout(timer);
+  };
+  watches.set(++lastId, { start, stop: start() });
+  return lastId;
+}
+
+/** @param {number} id */
+function clearWatch(id) {
+  watches.get(id)?.stop();
+  watches.delete(id);
+}
+
+export function moved() {
+  for (const watch of watches.values()) {
+    watch.stop();
+    watch.stop = watch.start();
+  }
+}
+
+// A pretended position needs no HTTPS.
+replace(window, { fetch, isSecureContext: true });
+replace(window, { localStorage: undefined, sessionStorage: undefined, indexedDB: undefined, caches: undefined });
+replace(navigator, {
+  serviceWorker: undefined,
+  storage: undefined,
+  geolocation: { watchPosition, clearWatch },
+  permissions: { query: async () => ({ state: "granted" }) },
+});

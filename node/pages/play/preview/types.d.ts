@@ -1,0 +1,25 @@
+/* The interface between the preview's dialog and its frame; for `tsc` only. */
+import type { Place } from "../rules.js";
+
+/** What the frame may use of the editor. It is the `game` property of the iframe element. */
+export interface Host {
+  player: string;
+  /** Where the phone is. "real": where the organiser is. */
+  position: { lat: number; lon: number } | "real";
+  /** The time in the preview. */
+  now(): number;
+  /** Responds like a node. Rejects if no node does. */
+  respond(path: string, body: any): Promise<{ status: number; value: unknown }>;
+  picture(file: string): Promise<Blob | undefined>;
+  close(): void;
+  /** Set by the frame once the page runs. */
+  phone?: Phone;
+}
+
+export interface Phone {
+  /** `position` has changed. */
+  moved(): void;
+  refresh(): void;
+  /** Claims as a scanned QR code does or, with a place, as a tap on a flat hunt's map. */
+  claim(action: Place & { code?: string }): void;
+}

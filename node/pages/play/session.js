@@ -1,0 +1,200 @@
+/** The state that the parts of /play share: the game, what the page is busy with, and what it said last. */
+import { huntOfPage } from "../shared/base.js";
+import { titleOf } from "../shared/names.js";
+import { Game } from "./game.js";
+import { isAccepted, isClosed } from "./rules.js";
+import { phaseOf } from "../shared/hunt-model.js";
+import { count, wordsOf } from "../shared/words.js";
+
+/** @typedef {import("./rules.js").Entry} Entry */
+
+/** A worse position may be the reason for a miss: the manual recommends this as the smallest radius. */
+const DOUBTFUL_M = 30;
+/** A worse position is probably not from GPS. */
+export const COARSE_M = 100;
+const READING_MS = 5000;
+
+/** @type {typeof import("./words/play-en.js").default} */
+export const words = wordsOf("play");
+export const hunt = huntOfPage();
+export const game = new Game(hunt, draw, tell);
+
+export const view = {
+  /** The last message; screen readers read it out. */
+  said: { text: "", good: false, at: 0 },
+  /** @type {Map<string, string>} what the player has typed as the answer, by treasure */
+  drafts: new Map(),
+  locating: false,
+  /** The browser has given this page a position. */
+  located: false,
+  /** @type {string | undefined} the text with which the form for a code opens, while it is open */
+  codeForm: undefined,
+  /** The join code from the link. */
+  joinCode: "",
+  render: () => {},
+};
+
+export function draw() {
+  view.render();
+}
+
+/**
+ * @param {string | (() => string)} message a function if it names a treasure, whose title may come with the next poll
+ * @param {boolean} [good]
+ */
+export function say(message, good = false) {
+  view.said = {
+    get text() {
+      return typeof message === "string" ? message : message();
+    },
+    good,
+    at: Date.now(),
+  };
+  draw();
+}
+
+/** Offline, the times may be out of date, so the page takes finds unless the hunt has set a limit for late ones. */
+export function phase() {
+  if (game.info === undefined) return "open";
+  return game.online || hasClosed() ? phaseOf(game.info, game.now()) : "open";
+}
+
+export const hasClosed = () => game.info !== undefined && isClosed(game.info, game.now());
+
+/** @param {unknown} value a member of `display`, which the cluster does not validate */
+export const textOf = (value) => (typeof value === "string" && value !== "" ? value : undefined);
+
+/** @returns {import("./types").Look} */
+export const look = () => game.info?.display?.look ?? {};
+
+export const huntLanguage = () => textOf(game.info?.display?.language);
+
+/** The attributes of an element with the organiser's text. */
+export const authored = () => ({ dir: "auto", lang: huntLanguage() });
+
+export const isTeam = () => look().teams === true;
+
+/** The texts that differ between a team and a single player. */
+export const wording = () => (isTeam() ? words.team : words);
+
+/**
+ * Keeps right-to-left text from reordering the sentence around it.
+ *
+ * @param {string} text
+ */
+const isolated = (text) =>
+  /[\u0590-\u08ff\u200f\u202a-\u202e\ufb1d-\ufefc]/.test(text) ? `\u2068${text}\u2069` : text;
+
+/**
+ * The organiser's title, or else the id in words.
+ *
+ * @param {string} id
+ */
+export function titleOfTreasure(id) {
+  return isolated(game.titleOf(id) ?? titleOf(id));
+}
+
+/** @param {number} accuracy in metres */
+export function accuracyAdvice(accuracy) {
+  const only = words.onlyAccurateTo(count(Math.ceil(accuracy)));
+  return accuracy > COARSE_M ? `${only} ${words.precise}` : only;
+}
+
+/** @param {import("./rules.js").Rejection} rejection */
+function describeRejection({ code, field, detail }) {
+  if (code === "other_hunt") return words.otherHunt;
+  if (field?.endsWith(".answer")) return words.badAnswer;
+  return field?.endsWith(".code") ? words.badCode : words.refused(detail ?? code);
+}
+
+/** @param {Entry} entry */
+function describeMiss({ action, accuracy = 0, unplaced }) {
+  if (unplaced) return words.codeWithoutPlace;
+  let miss = action.code === undefined ? words.said.nothing : words.nothingForCode;
+  if (action.answer !== undefined) {
+    const placed = (action.lat ?? action.x) !== undefined;
+    miss = (placed ? words.wrongAnswerOrPlace : words.wrongAnswer)(isolated(action.answer));
+  }
+  return accuracy > DOUBTFUL_M ? `${miss} ${accuracyAdvice(accuracy)}` : miss;
+}
+
+/**
+ * How a claim has ended, as a sentence.
+ *
+ * @param {Entry} entry
+ */
+export function describe(entry) {
+  if (entry.rejection !== undefined) return describeRejection(entry.rejection);
+  const { outcome = "", why, treasure = "", points = 0 } = entry.result ?? {};
+  if (outcome === "found") return words.saidFound(titleOfTreasure(treasure), points);
+  if (outcome === "pending") return words.saidPending(titleOfTreasure(treasure));
+  if (outcome === "won") return words.saidWon(titleOfTreasure(treasure));
+  if (outcome === "lost") return words.saidLost(titleOfTreasure(treasure));
+  if (outcome === "nothing") return describeMiss(entry);
+  if (outcome === "closed" && hasClosed()) return words.lateClosed;
+  if (why === "banned") return words.banned;
+  return words.said[outcome] ?? outcome;
+}
+
+/** @param {Entry} entry */
+export function isFind(entry) {
+  return isAccepted(entry) && entry.result?.outcome !== "lost";
+}
+
+/**
+ * Whether the claim has earned nothing, so that the player needs to know why.
+ *
+ * @param {Entry} entry
+ */
+export function isMiss(entry) {
+  return !isFind(entry) && !["tap", "already"].includes(entry.result?.outcome ?? "");
+}
+
+/** @param {Entry} entry */
+export function sayResult(entry) {
+  say(() => describe(entry), isFind(entry) || entry.result?.outcome === "tap");
+}
+
+/** The late results that were announced last. */
+let announced = "";
+
+/** Announces late results. Without a miss among them there is nothing to explain, and the player need not dismiss them. */
+function tellLate() {
+  const { outbox } = game;
+  const late = outbox?.late() ?? [];
+  const finds = late.filter(isFind).length;
+  const ids = late.map(({ id }) => id).join();
+  if (ids !== announced && late.length === 1) sayResult(late[0]);
+  else if (ids !== announced) say(words.lateSummary(finds, late.length), finds > 0);
+  announced = ids;
+  if (!late.some(isMiss) && outbox?.waiting().length === 0 && !document.hidden) outbox.acknowledge(late);
+}
+
+/** A poll often follows a claim, whose result the player must be able to read before the poll's news. */
+function mention(/** @type {string} */ text) {
+  if (Date.now() - view.said.at > READING_MS) say(text, true);
+}
+
+/** @type {((news: import("./game.js").News) => void)[]} */
+const listeners = [];
+
+/** @param {(typeof listeners)[number]} listener gets all news from now on */
+export function onNews(listener) {
+  listeners.push(listener);
+}
+
+/** @param {import("./game.js").News} news */
+function tell(news) {
+  for (const listener of listeners) listener(news);
+  if (news.kind === "late") tellLate();
+  else if (news.kind === "won") say(words.saidWon(titleOfTreasure(news.treasure)), true);
+  else if (news.kind === "lost") say(words.saidLost(titleOfTreasure(news.treasure)));
+  else if (news.kind === "reactions") mention(words.reactionReceived(news.emoji.join(" ")));
+  else if (news.kind === "elsewhere" && isTeam())
+    mention(words.teamFound(news.treasures.map(titleOfTreasure).join(", ")));
+  else if (news.kind === "forgotten") {
+    view.drafts.clear();
+    announced = "";
+    Object.assign(view, { said: { text: "", good: false, at: 0 }, locating: false, codeForm: undefined });
+  }
+}

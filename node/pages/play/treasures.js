@@ -1,0 +1,131 @@
+/** The treasures on /play: those to find, as cards, and those that were found. */
+import { Picture } from "../shared/picture.js";
+import { claim } from "./actions.js";
+import { usePosition } from "./place.js";
+import { distance } from "../shared/position.js";
+import { AnswerForm } from "./question.js";
+import { accuracyAdvice, authored, COARSE_M, game, hunt, textOf, titleOfTreasure, wording, words } from "./session.js";
+import { phaseOf } from "../shared/hunt-model.js";
+import { html } from "../vendor/preact.js";
+import { count } from "../shared/words.js";
+
+/** @typedef {import("./game.js").Open} Open */
+/** @typedef {import("../shared/position.js").Fix} Fix */
+
+/** The page lists a sold-out treasure as open. */
+export function findable() {
+  return (game.page?.open ?? []).filter((open) => open.supply_left !== 0);
+}
+
+/**
+ * An id often names the place ("old-mill"), so it stands in for a missing title only if the place is shown anyway.
+ *
+ * @param {Open} open
+ */
+function Texts(open) {
+  const { id, title, hint, radius } = open;
+  const question = textOf(open.display?.question);
+  const bare = title === undefined && hint === undefined && question === undefined;
+  const instead = radius !== undefined ? titleOfTreasure(id) : open.by_code ? words.noHintCode : words.noHint;
+  return html`${title !== undefined && html`<h3 ...${authored()}>${title}</h3>`}
+    ${bare && html`<p class="hint">${instead}</p>`}
+    ${hint !== undefined && html`<p class="hint" ...${authored()}>${hint}</p>`}
+    <${Picture}
+      hunt=${hunt}
+      file=${open.display?.picture}
+      alt=${words.picture}
+      labels=${{ enlarge: words.enlarge, close: words.close }}
+    />
+    ${question !== undefined && html`<p class="question" id="question-${id}" ...${authored()}>${question}</p>`}`;
+}
+
+/** @param {{ open: Open, fix?: Fix }} props */
+function Treasure({ open, fix }) {
+  const { id, x, y, lat, lon, points } = open;
+  const metres = lat !== undefined && lon !== undefined && fix !== undefined && distance(fix, { lat, lon });
+  const locked = open.reactions_missing !== undefined;
+  const facts = [
+    open.supply_left !== undefined && words.left(count(open.supply_left)),
+    locked && words.emojiMissing(open.reactions_missing ?? 0),
+    metres !== false && words.away(count(Math.round(metres))),
+  ].filter(Boolean);
+  const kind = open.by_answer ? "answer" : open.by_code ? "code" : "place";
+  const question = textOf(open.display?.question) && `question-${id}`;
+  return html`<li class="treasure card">
+    <p class="kind">
+      <span>${words.kinds[kind]}</span>
+      <span class="worth number">${count(points)} ${words.points(points)}</span>
+    </p>
+    <${Texts} ...${open} />
+    ${facts.length > 0 && html`<p class="quiet">${facts.join(" · ")}</p>`}
+    ${open.by_answer && !locked && html`<${AnswerForm} open=${open} describedBy=${question} />`}
+    ${
+      kind === "place" &&
+      x !== undefined &&
+      y !== undefined &&
+      html`<button aria-label="${words.claim}: ${titleOfTreasure(id)}" onClick=${() => claim({ action: { x, y } })}>
+        ${words.claim}
+      </button>`
+    }
+  </li>`;
+}
+
+/** @param {Fix} fix */
+function describeAccuracy({ accuracy }) {
+  return accuracy > COARSE_M ? accuracyAdvice(accuracy) : words.accurateTo(count(Math.ceil(accuracy)));
+}
+
+function whyNothing() {
+  const phase = game.info && phaseOf(game.info, game.now());
+  if (phase === "early") return words.notYetOpen;
+  if (phase === "paused") return words.notDuringPause;
+  return game.page === undefined ? words.loading : words.nothingOpen;
+}
+
+export function Treasures() {
+  const open = findable();
+  const soldOut = (game.page?.open.length ?? 0) - open.length;
+  const { fix, ask } = usePosition(open.some(({ lat }) => lat !== undefined));
+  const later = (game.page?.remaining ?? 0) - open.length;
+  return html`<section>
+    <h2 tabindex="-1">${words.open}</h2>
+    ${open.length === 0 && html`<p class="quiet">${whyNothing()}</p>`}
+    ${!game.online && (game.outbox?.waiting().length ?? 0) > 0 && html`<p class="quiet">${words.listIsOld}</p>`}
+    ${fix !== undefined && html`<p class="quiet">${describeAccuracy(fix)}</p>`}
+    ${ask !== undefined && html`<button class="plain" onClick=${ask}>${words.showDistances}</button>`}
+    <ul class="cards">
+      ${open.map((one) => html`<${Treasure} key=${one.id} open=${one} fix=${fix} />`)}
+    </ul>
+    ${later > 0 && open.length > 0 && html`<p class="later quiet">${words.later(later)}</p>`}
+    ${soldOut > 0 && html`<p class="quiet">${words.soldOut(soldOut)}</p>`}
+  </section>`;
+}
+
+async function saveProof() {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([await game.proofToSave()], { type: "text/plain" }));
+  link.download = `${hunt}-proof.txt`;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60000); // some browsers ask first whether to save it
+}
+
+export function Finds() {
+  const page = game.page;
+  if (page === undefined) return null;
+  const finds = /** @type {const} */ (["pending", "won", "found", "lost"]).flatMap((kind) =>
+    page[kind].map((id) => ({ id, kind })),
+  );
+  return html`<section>
+    <h2>${wording().finds}</h2>
+    ${finds.length === 0 && html`<p class="quiet">${words.noFinds}</p>`}
+    <ul class="rows card collected">
+      ${finds.map(
+        ({ id, kind }) =>
+          html`<li key=${id + kind} class=${kind}>
+            <span class="what" ...${authored()}>${titleOfTreasure(id)}</span><span class="quiet">${words[kind]}</span>
+          </li>`,
+      )}
+    </ul>
+    ${game.proof?.any && html`<button class="plain" onClick=${saveProof}>${words.saveProof}</button>`}
+  </section>`;
+}

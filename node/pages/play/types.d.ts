@@ -1,0 +1,90 @@
+/* What /play reads from the cluster, and the news that it derives from that; for `tsc` only. */
+import type { Entry, Limits, Place } from "./rules.js";
+import type { Hunt as Listed } from "../shared/hunt-model.js";
+
+export interface Look {
+  colour?: string;
+  logo?: string;
+  welcome?: string;
+  farewell?: string;
+  teams?: boolean;
+}
+
+export interface Display {
+  language?: string;
+  look?: Look;
+  map?: { picture?: string; bounds?: Place[]; tiles?: boolean };
+}
+
+export type Hunt = Listed &
+  Limits & {
+    plane: "flat" | "geo";
+    reactions?: string[];
+    placed_codes?: boolean;
+    display?: Display;
+    tiles?: { url: string; attribution: string };
+  };
+
+/** A treasure that this player may find now. It has a place and a radius if it is `shown`. */
+export interface Open extends Place {
+  id: string;
+  points: number;
+  title?: string;
+  hint?: string;
+  display?: { question?: string; picture?: string; area?: { at: Place; radius: number } };
+  supply_left?: number;
+  reactions_missing?: number;
+  by_code?: true;
+  by_answer?: true;
+  placeless?: true;
+  radius?: number;
+}
+
+export interface Page {
+  name?: string;
+  score: string;
+  rank?: number;
+  banned?: boolean;
+  found: string[];
+  pending: string[];
+  won: string[];
+  lost: string[];
+  open: Open[];
+  /** Of claimed treasures. */
+  titles?: Record<string, string>;
+  /** Of found treasures, if they were shown. */
+  places?: Record<string, Place>;
+  /** Treasures that the player can still find, now or later. */
+  remaining?: number;
+  reactions: Record<string, number>;
+  last_seq: string;
+}
+
+export interface Neighbour {
+  rank?: number;
+  player: string;
+  name?: string;
+  score: string;
+}
+
+export interface Around {
+  rank?: number;
+  players: number;
+  entries: Neighbour[];
+  final?: boolean;
+  frozen_epoch?: string;
+  missing_ranges?: number[];
+}
+
+export type News =
+  /** A claim of this phone was accepted. */
+  | { kind: "found" | "pending"; treasure: string; points: number; entry: Entry }
+  /** A pending prize was decided. */
+  | { kind: "won"; treasure: string }
+  | { kind: "lost"; treasure: string }
+  /** Finds that another phone of this player has made. */
+  | { kind: "elsewhere"; treasures: string[] }
+  | { kind: "reactions"; emoji: string[] }
+  /** Claims that had to wait have ended. */
+  | { kind: "late" }
+  | { kind: "forgotten" };

@@ -1,0 +1,326 @@
+// Keeps what a screen shows up to date: by events where the hunt tells them to everybody, else by
+// asking again when a new board is due.
+import { ask, findHunt, learnNodes, Problem, skipNode, sleep } from "../shared/cluster.js";
+import { follow } from "../shared/event-feed.js";
+import { isThisMachine } from "../shared/join-link.js";
+import {
+  addFind,
+  clockAhead,
+  isOverdue,
+  isPartial,
+  newWinners,
+  nextBoard,
+  reviseCheers,
+  reviseFinds,
+  sortAwards,
+  standingFinds,
+  standingOf,
+} from "../shared/hunt-model.js";
+
+/**
+ * @typedef {import("../shared/hunt-model.js").Award} Award
+ * @typedef {import("../shared/hunt-model.js").Entry} Entry
+ * @typedef {import("../shared/hunt-model.js").Hunt} Hunt
+ * @typedef {import("../shared/event-feed.js").HuntEvent} HuntEvent
+ *
+ * @typedef {object} View
+ * @property {Hunt} [hunt]
+ * @property {number} [frozenAt] The last `frozen_at_ms` that the hunt had.
+ * @property {boolean} missing There is no such hunt.
+ * @property {boolean} silent No node has answered for a while.
+ * @property {boolean} told The hunt tells finds to everybody.
+ * @property {import("../shared/hunt-model.js").Board} [board]
+ * @property {Map<string, Entry>} before The board before this one.
+ * @property {number} due When the next one comes, by `performance.now()`.
+ * @property {number} epochMs
+ * @property {number} ahead Of this machine's clock, how far the cluster's is.
+ * @property {Award[]} awards
+ * @property {boolean} awardsFrozen
+ * @property {HuntEvent[]} finds
+ * @property {import("../shared/hunt-model.js").Cheer[]} cheers Who has just won.
+ */
+
+/** @type {View} */
+export const NOTHING = {
+  missing: false,
+  silent: false,
+  told: true,
+  before: new Map(),
+  due: 0,
+  epochMs: 10_000,
+  ahead: 0,
+  awards: [],
+  awardsFrozen: false,
+  finds: [],
+  cheers: [],
+};
+
+/** More than any screen shows; who has risen to it was somewhere on it before. */
+const ENTRIES = 50;
+const EVENTS = 20;
+/** Without events: how soon a pause or a message is seen. */
+const ASK_MS = 2000;
+/** A board comes, or a win is told, a moment before all ranges have settled what was won with it. */
+const SETTLING = 3;
+/** With events: whatever they do not tell, such as a new title, a ban or a removed name. */
+const LOOK_MS = 5000;
+/** The audience is not told of a shorter outage. */
+const OUTAGE_MS = 8000;
+/** Until a stream that was denied is requested again: a later version may make the finds public. */
+const DENIED_MS = 15_000;
+const CHEER_MS = 10_000;
+
+const whenVisible = () =>
+  new Promise((resolve) => document.addEventListener("visibilitychange", resolve, { once: true }));
+
+class Watcher {
+  /**
+   * @param {string} id
+   * @param {AbortSignal} stop
+   * @param {(view: View) => void} change
+   */
+  constructor(id, stop, change) {
+    this.id = id;
+    this.stop = stop;
+    this.change = change;
+    this.view = NOTHING;
+    /** The cluster's id; "" until it is known. */
+    this.cluster = "";
+    /** Awards were read once: who is new in them has just won. */
+    this.seen = false;
+    /** The last epoch that those awards cover. */
+    this.settled = 0;
+    /** So often awards are asked for again. */
+    this.unsettled = 0;
+    /** The epoch of the newest board, as events tell it. */
+    this.newest = 0;
+    /** Finds before this time come from pages of events, which are fresher than what a stream replays. */
+    this.completeMs = 0;
+    /** Earlier wins are not cheered, by the cluster's clock. */
+    this.begun = Infinity;
+    this.lookedAt = -Infinity;
+    this.reachedAt = performance.now();
+    /** @type {Set<() => Promise<unknown>>} */
+    this.reading = new Set();
+  }
+
+  /** @param {Partial<View>} part */
+  set(part) {
+    const view = { ...this.view, ...part };
+    this.view = { ...view, cheers: reviseCheers(view.cheers, view.finds, view.awards) };
+    if (!this.stop.aborted) this.change(this.view);
+  }
+
+  now() {
+    return Date.now() + this.view.ahead;
+  }
+
+  standing() {
+    return this.view.hunt && standingOf(this.view.hunt, this.view.board, this.now());
+  }
+
+  /**
+   * A node without a token trusts its own machine, and tells it what boards hide from everybody until the winners are
+   * on the stage. What somebody has passed on it does not trust.
+   * @param {string} path Below the hunt's.
+   */
+  askAsEverybody(path) {
+    const hide = isThisMachine && this.standing() === "frozen";
+    return ask(`/v1/hunts/${this.id}/${path}`, hide ? { headers: { Forwarded: "for=_screen" } } : {});
+  }
+
+  /**
+   * One request of a kind at a time. What fails is read again at the next look.
+   * @param {() => Promise<unknown>} read A method.
+   */
+  async run(read) {
+    if (this.reading.has(read)) return;
+    this.reading.add(read);
+    await read.call(this).catch(() => {});
+    this.reading.delete(read);
+  }
+
+  /** Resolves to true if this is another cluster than before, such as a restored one. */
+  async readCluster() {
+    const cluster = await learnNodes(); // from then on this page outlives its node
+    const other = cluster.cluster_id !== this.cluster;
+    this.cluster = cluster.cluster_id;
+    this.set({ epochMs: cluster.epoch_ms, ahead: clockAhead(cluster, Date.now()) });
+    return other;
+  }
+
+  async readHunt() {
+    try {
+      if (this.cluster === "") await this.readCluster();
+      await this.takeHunt(await findHunt(this.id));
+      this.reachedAt = performance.now();
+    } catch {
+      this.set({ silent: performance.now() - this.reachedAt > OUTAGE_MS });
+    }
+  }
+
+  /** @param {Hunt | undefined} hunt */
+  async takeHunt(hunt) {
+    const { hunt: held, epochMs, ahead } = this.view;
+    const runAgain = Number(hunt?.first_epoch) > Number(held?.first_epoch);
+    if (hunt === undefined || runAgain) this.view = { ...NOTHING, epochMs, ahead };
+    if (hunt === undefined) return this.set({ missing: true });
+    const older = held !== undefined && Number(hunt.active_from_epoch) < Number(held.active_from_epoch);
+    if (older && !(await this.readCluster())) return skipNode();
+    this.set({ hunt, frozenAt: hunt.frozen_at_ms ?? this.view.frozenAt, missing: false, silent: false });
+    if (held === undefined || runAgain) this.readResults();
+  }
+
+  /**
+   * @param {{ behind_since_ms?: number }} answer
+   * @param {number} epoch The newest one that its node has.
+   */
+  isStale(answer, epoch) {
+    return answer.behind_since_ms !== undefined || isOverdue(epoch, this.view.epochMs, this.now());
+  }
+
+  async readBoard() {
+    const answer = await this.askAsEverybody(`leaderboard?limit=${ENTRIES}`);
+    const { hunt, board: held } = this.view;
+    if (hunt === undefined) return;
+    const stale = answer.final === true && this.isStale(answer, Number(answer.epoch));
+    const board = nextBoard(held, stale || document.hidden ? { ...answer, final: false } : answer, hunt, this.now());
+    if (stale) void this.run(this.readCluster); // this machine's clock may have been set
+    if (stale || board === held) skipNode();
+    if (board === held) return;
+    if (board.epoch === held?.epoch) return this.set({ board });
+    // Nobody rises because others are missing.
+    const before = new Map(isPartial(board) ? [] : held?.entries.map((entry) => [entry.player, entry]));
+    this.set({ board, before, due: performance.now() + this.view.epochMs });
+    this.unsettled = SETTLING;
+  }
+
+  /** A hidden page reads nothing, so it would come back with a podium that a correction has changed. */
+  forgetResult() {
+    const { board } = this.view;
+    if (!document.hidden || !board?.final) return;
+    this.seen = false;
+    this.lookedAt = -Infinity;
+    this.set({ board: { ...board, final: false }, awards: [] });
+  }
+
+  async readAwards() {
+    const page = await this.askAsEverybody("awards?limit=1000").catch((error) => {
+      if (!isPartial(this.view.board)) throw error;
+    });
+    if (page === undefined) {
+      // While a range is lost, erasures would not reach the winners.
+      this.seen = false;
+      return this.set({ awards: [] });
+    }
+    const { awards, frozen_epoch } = page;
+    const awardsFrozen = frozen_epoch !== undefined;
+    if (awardsFrozen && this.view.board !== undefined && this.standing() !== "frozen") return; // the node lags
+    const settled = awardsFrozen ? 0 : Number(page.settled_through_epoch ?? 0);
+    const isResult = this.standing() === "counting" || this.standing() === "final";
+    // An epoch is settled during the next one.
+    if (isResult && (settled < this.settled || this.isStale(page, settled + 1))) return;
+    this.settled = settled;
+    const won = this.seen && !this.view.told ? newWinners(this.view.awards, awards) : [];
+    const until = performance.now() + CHEER_MS;
+    const cheers = won.map(({ treasure, title, winner }) => ({ treasure, title, place: winner.place, until }));
+    this.seen = true;
+    this.set({ awards: sortAwards(awards), awardsFrozen, cheers: cheers.length > 0 ? cheers : this.view.cheers });
+  }
+
+  async readFinds() {
+    try {
+      const page = await this.askAsEverybody(`events?cursor=latest&limit=${EVENTS}&types=found,won,banned,unbanned`);
+      this.completeMs = (Number(page.told_through_epoch) + 1) * this.view.epochMs;
+      const streamed = this.standing() === "frozen" ? [] : this.view.finds;
+      this.set({ told: true, finds: reviseFinds(streamed, standingFinds(page.events), this.completeMs) });
+    } catch (error) {
+      if (error instanceof Problem && error.status !== 429) this.set({ told: false, finds: [] });
+      else if (isPartial(this.view.board)) this.set({ finds: [] }); // erasures would not reach them
+    }
+  }
+
+  readResults() {
+    void this.run(this.readBoard);
+    void this.run(this.readAwards);
+    if (this.view.told) void this.run(this.readFinds);
+  }
+
+  /** Runs once a second. */
+  look() {
+    const now = performance.now();
+    if (document.hidden) this.reachedAt = now;
+    if (this.stop.aborted || document.hidden) return;
+    const { hunt, told, due, board } = this.view;
+    const all = now - this.lookedAt >= (told && hunt ? LOOK_MS : ASK_MS);
+    if (all) {
+      this.lookedAt = now;
+      void this.run(this.readHunt);
+    }
+    // Whether its boards are frozen must be known first.
+    if (!hunt) return;
+    if (all) this.readResults();
+    if (this.standing() === "frozen") this.begun = this.now(); // a win that the reveal replays may be voided by now
+    if (now >= due || this.newest > Number(board?.epoch) || this.standing() === "counting")
+      void this.run(this.readBoard);
+    if (this.unsettled > 0) void this.run(this.readAwards);
+    this.unsettled -= 1;
+  }
+
+  /** @param {HuntEvent} event */
+  onEvent(event) {
+    if (this.standing() === "frozen") return;
+    const finds = event.time_ms < this.completeMs ? this.view.finds : addFind(this.view.finds, event);
+    const { treasure = "", title, name } = event;
+    const cheer = { treasure, title, name, event, until: performance.now() + CHEER_MS };
+    this.set({ finds, ...(event.type === "won" && event.time_ms >= this.begun && { cheers: [cheer] }) });
+    if (event.type === "won") this.unsettled = SETTLING;
+  }
+
+  /** @param {import("../shared/event-feed.js").HuntState} state */
+  onState({ play, paused_since_ms, message, epoch, version }) {
+    const { hunt, board } = this.view;
+    if (!hunt) return;
+    this.set({ told: true, hunt: { ...hunt, play, paused_since_ms, message } });
+    this.newest = Number(epoch ?? this.newest);
+    if (version !== undefined && version > hunt.version) void this.run(this.readHunt);
+    if (this.newest > Number(board?.epoch)) void this.run(this.readBoard);
+  }
+
+  /** Browsers allow few connections to a node: a page that nobody sees has none. */
+  async listen() {
+    const listener = { event: this.onEvent.bind(this), state: this.onState.bind(this) };
+    while (!this.stop.aborted) {
+      if (document.hidden) await whenVisible();
+      if (!this.view.hunt) {
+        await sleep(ASK_MS);
+        continue;
+      }
+      this.begun = Math.min(this.begun, this.now());
+      const hidden = new AbortController();
+      const { signal } = hidden;
+      document.addEventListener("visibilitychange", () => hidden.abort(), { signal });
+      this.stop.addEventListener("abort", () => hidden.abort(), { signal });
+      const denied = (await follow(this.id, { types: "found,won", limit: EVENTS, stop: signal }, listener)) !== 0;
+      hidden.abort();
+      if (denied) {
+        this.set({ told: false });
+        await sleep(DENIED_MS);
+      }
+    }
+  }
+}
+
+/**
+ * Tells `change` each new view until `stop` is aborted.
+ * @param {string} id The hunt's.
+ * @param {AbortSignal} stop
+ * @param {(view: View) => void} change
+ */
+export function watch(id, stop, change) {
+  const watcher = new Watcher(id, stop, change);
+  void watcher.run(watcher.readHunt).then(() => watcher.listen());
+  const timer = setInterval(() => watcher.look(), 1000);
+  stop.addEventListener("abort", () => clearInterval(timer));
+  document.addEventListener("visibilitychange", () => watcher.forgetResult(), { signal: stop });
+}

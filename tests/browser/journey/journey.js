@@ -1,0 +1,263 @@
+/**
+ * The player's main journey on /play, at real nodes, in the browsers that run.js cannot drive:
+ *
+ *     tests/browser/journey/isolate node tests/browser/journey/journey.js firefox|webkit
+ *
+ * CAIRN_SHOTS names a folder for screenshots. Nothing in the page is stubbed: the position comes through the browser's
+ * own Geolocation API, and the network is lost by cutting the browser's proxy.
+ */
+import assert from "node:assert/strict";
+import { mkdirSync, writeFileSync } from "node:fs";
+
+import { Program } from "./driver.js";
+import * as firefox from "./firefox.js";
+import { Page } from "./page.js";
+import { NodeProxy } from "./proxy.js";
+import * as webkit from "./webkit.js";
+import { Cluster, waitUntil } from "../harness/nodes.js";
+import { huntOf, join, said, scoreIs, sendCode } from "../harness/steps.js";
+
+/** @typedef {{ lat: number, lon: number }} Place */
+/** @typedef {{ url: string, ask: (method: string, path: string) => Promise<any> }} Node */
+
+const SKIPPED = 77;
+const FIX_INTERVAL_MS = 1000;
+
+/** @type {Record<string, import("./driver.js").Engine>} */
+const ENGINES = { firefox, webkit };
+
+const GATE = { lat: 52.498, lon: 13.4 };
+const FOUNTAIN = { lat: 52.5, lon: 13.4 };
+const BRIDGE = { lat: 52.502, lon: 13.4 };
+const OAK = { lat: 52.504, lon: 13.4 };
+const CODES = { cellar: "K7QXM2PLRA", tower: "WT4C93HNKX", chapel: "R8DN5VYEHB", stable: "M3FZ6TGJ9U" };
+
+/** The points are powers of two, so a score tells exactly which treasures were counted. */
+const HUNT = huntOf("park", {
+  plane: "geo",
+  treasures: [
+    { id: "fountain", at: FOUNTAIN, radius: 30, points: 1, hint: "Where the water dances", shown: true },
+    { id: "cellar", code: CODES.cellar, points: 2 },
+    { id: "tower", code: CODES.tower, points: 4 },
+    { id: "bridge", at: BRIDGE, radius: 30, points: 8, hint: "Three arches, one troll" },
+    { id: "oak", at: OAK, radius: 30, points: 16, hint: "Older than the town", shown: true },
+    { id: "chapel", code: CODES.chapel, points: 32 },
+    { id: "stable", code: CODES.stable, points: 64 },
+  ],
+});
+
+/** A browser with a satellite receiver, which reports a fix every second, and the player's actions on it. */
+class Phone {
+  /**
+   * @param {string} name
+   * @param {import("./driver.js").Driver} driver
+   */
+  constructor(name, driver) {
+    this.name = name;
+    this.driver = driver;
+    this.page = new Page(driver);
+    this.place = GATE;
+    // If this keeps failing, walkTo() times out.
+    setInterval(() => this.reportFix().catch(console.log), FIX_INTERVAL_MS);
+  }
+
+  reportFix() {
+    return this.driver.setPosition({ latitude: this.place.lat, longitude: this.place.lon, accuracy: 5 });
+  }
+
+  /**
+   * Resolves once the page's watches have received the new position.
+   *
+   * @param {Place} place
+   */
+  async walkTo(place) {
+    this.place = place;
+    await this.page.evaluate(
+      ({ lat, lon }) =>
+        new Promise((resolve, reject) => {
+          const watch = navigator.geolocation.watchPosition(
+            ({ coords }) => {
+              if (coords.latitude !== lat || coords.longitude !== lon) return;
+              navigator.geolocation.clearWatch(watch);
+              resolve(true);
+            },
+            (error) => reject(new Error(error.message)),
+          );
+        }),
+      place,
+    );
+  }
+
+  /** @param {Place} place */
+  async claimAt(place) {
+    await this.walkTo(place);
+    await this.page.getByRole("button", { name: "I am here" }).tap();
+  }
+
+  /** @param {string} name */
+  async screenshot(name) {
+    const folder = process.env.CAIRN_SHOTS;
+    if (folder === undefined) return;
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(`${folder}/journey-${this.name}-${name}.png`, await this.driver.screenshot(), "base64");
+  }
+}
+
+/**
+ * @param {Page} page
+ * @param {Node} node
+ * @param {number} score
+ */
+async function expectScore(page, node, score) {
+  await scoreIs(page, String(score));
+  const entries = await waitUntil(`the score ${score} on the leaderboard`, async () => {
+    const board = await node.ask("GET", `/v1/hunts/${HUNT.hunt}/leaderboard`);
+    return board.entries[0]?.score === String(score) && board.entries;
+  });
+  assert.equal(entries.length, 1);
+  assert.equal(entries[0].name, "Anna");
+}
+
+/**
+ * @param {Phone} phone
+ * @param {Node} node
+ * @param {NodeProxy} proxy
+ */
+function stepsOf(phone, node, proxy) {
+  const { driver, page } = phone;
+  const link = `${node.url}/play/${HUNT.hunt}`;
+  return {
+    async "open the link"() {
+      await driver.goto(link);
+      await page.getByLabel("Your name").waitFor();
+    },
+    async join() {
+      await join(page, "Anna", HUNT.join.code);
+    },
+    async "find by position"() {
+      await phone.claimAt(FOUNTAIN);
+      await said(page, "Found: Fountain");
+    },
+    async "find by typed code"() {
+      await sendCode(page, CODES.cellar);
+      await said(page, "Found: Cellar");
+    },
+    async "find by scanned card"() {
+      await driver.goto(`${link}#c=${CODES.tower}`);
+      await said(page, "Found: Tower");
+      await expectScore(page, node, 7);
+    },
+    async "find without a network"() {
+      await waitUntil("the service worker", () => page.evaluate(() => navigator.serviceWorker.controller !== null));
+      await proxy.stop();
+      await phone.claimAt(BRIDGE);
+      await page.getByText("1 find to send").waitFor();
+      await sendCode(page, CODES.chapel);
+      await page.getByText("2 finds to send").waitFor();
+    },
+    async "reload without a network"() {
+      await driver.reload();
+      await page.getByText("2 finds to send").waitFor();
+      await phone.claimAt(OAK);
+      await page.getByText("3 finds to send").waitFor();
+      await expectScore(page, node, 7);
+    },
+    async "deliver the finds"() {
+      await proxy.start();
+      await expectScore(page, node, 63);
+      await waitUntil("an empty queue", () => page.evaluate(() => !/finds? to send/.test(document.body.innerText)));
+    },
+    async "continue in a second tab"() {
+      await driver.openTab();
+      await driver.goto(`${link}#c=${CODES.stable}`);
+      await said(page, "Found: Stable");
+      await expectScore(page, node, 127);
+    },
+  };
+}
+
+/**
+ * The editor runs /play in a frame without a URL, which each engine must allow under the security policy.
+ *
+ * @param {Phone} phone
+ * @param {Node} node
+ * @param {string} token the administrator's
+ */
+async function previewInEditor({ driver, page }, node, token) {
+  const shows = (/** @type {string} */ text) =>
+    waitUntil(text, () =>
+      page.evaluate((text) => document.querySelector("iframe")?.contentDocument?.body?.innerText.includes(text), text),
+    );
+  await page.evaluate((token) => sessionStorage.setItem("cairn-admin-token", token), token);
+  await driver.goto(`${node.url}/admin#/edit/${HUNT.hunt}/times`);
+  await page.getByRole("button", { name: "Preview" }).tap();
+  await shows("0 of 7 found");
+  await page.evaluate(() => {
+    const select = /** @type {HTMLSelectElement} */ (document.querySelector("#preview-place"));
+    select.value = "bridge";
+    select.dispatchEvent(new Event("change"));
+    /** @type {any} */ (frames[0].document.querySelector(".deck .main")).click();
+  });
+  await shows("Found: Bridge");
+  const keys = await page.evaluate(() => Object.keys(localStorage));
+  assert.ok(!keys.some((/** @type {string} */ key) => key.includes("srcdoc")), `the frame has stored ${keys}`);
+}
+
+/**
+ * @param {Phone} phone
+ * @param {Record<string, () => Promise<void>>} steps
+ */
+async function runSteps(phone, steps) {
+  for (const [index, [name, step]] of Object.entries(steps).entries()) {
+    const began = Date.now();
+    try {
+      await step();
+      const errors = [...new Set(phone.driver.errors())];
+      assert.equal(errors.length, 0, `uncaught errors or policy violations:\n${errors.join("\n")}`);
+    } catch (error) {
+      console.log([`FAILED  ${name}`, ...new Set(phone.driver.errors())].join("\n"));
+      console.log("The page shows:", await phone.page.evaluate(() => document.body.innerText).catch(String));
+      await phone.screenshot("failed").catch(console.log);
+      throw error;
+    }
+    await phone.screenshot(`${index + 1}-${name.replaceAll(" ", "-")}`);
+    console.log(`ok      ${name} (${Date.now() - began} ms)`);
+  }
+}
+
+/**
+ * @param {string} name
+ * @returns {Promise<number>} the exit code
+ */
+async function main(name) {
+  const engine = ENGINES[name];
+  if (engine === undefined || process.env.CAIRN_ISOLATED === undefined) {
+    console.log("usage: tests/browser/journey/isolate node tests/browser/journey/journey.js firefox|webkit");
+    return 2;
+  }
+  const missing = engine.missing();
+  if (missing !== undefined) {
+    console.log(`skipped: ${missing} is missing (./dev soak browsers installs it)`);
+    return SKIPPED;
+  }
+  try {
+    const cluster = await Cluster.start();
+    await cluster.play(HUNT);
+    const proxy = new NodeProxy(cluster.nodes);
+    await proxy.start();
+    const phone = new Phone(name, await engine.launch(proxy.address));
+    await phone.reportFix();
+    console.log(name, phone.driver.version);
+    await runSteps(phone, {
+      ...stepsOf(phone, cluster.nodes[0], proxy),
+      "preview the hunt in the editor": () => previewInEditor(phone, cluster.nodes[0], cluster.token),
+    });
+    return 0;
+  } catch (error) {
+    for (const { path, output } of Program.all) console.log(`Output of ${path}:\n${output}`);
+    console.log(error instanceof Error ? error.stack : error);
+    return 1;
+  }
+}
+
+process.exit(await main(process.argv[2]));

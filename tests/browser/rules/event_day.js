@@ -1,0 +1,100 @@
+/** The rules of the event-day screen: teams' names, their starting stations, and who is stuck. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+const PAGES = new URL("../../../node/pages/", import.meta.url);
+
+Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } });
+globalThis.document = { documentElement: {} };
+const { checkTeamNames, nameKey, splitTeamNames, spreadStarts } = await import(new URL("admin/team-rules.js", PAGES));
+const { isStuck, rowsOf, tallyOf } = await import(new URL("admin/day/progress-rules.js", PAGES));
+const { wordsOf } = await import(new URL("shared/words.js", PAGES));
+Object.assign(wordsOf("invite"), (await import(new URL("admin/words/invite-en.js", PAGES))).default);
+
+const range = (length) => [...Array(length).keys()];
+const teamsOf = (count) => range(count).map((i) => ({ player: `team${i}`, found: [], won: [] }));
+const routeOf = (count, starts) => ({ order: "rotate", stations: range(count).map(String), starts });
+
+test("names are read as people paste them", () => {
+  const pasted = "\ufeffFoxes\t\r\n\r\n \u200b\n\u00a04b\tOwls \rÉlans\u2028";
+  assert.deepEqual(splitTeamNames(pasted), ["Foxes", "4b Owls", "Élans"]);
+  assert.equal(nameKey("\u200eE\u0301lans"), "Élans");
+});
+
+test("a name that a node would reject is named", () => {
+  assert.equal(checkTeamNames(["🦊".repeat(40), "e\u0301".repeat(40), "👨‍👩‍👧", "foxes", "Foxes"]), "");
+  assert.match(checkTeamNames(["ok", "x".repeat(41)]), /“x{41}” is too long/);
+  assert.match(checkTeamNames(["Élans", "E\u0301lans "]), /“Élans” is listed twice/);
+  for (const name of ["", "\u2800", "\u0301", "\u3164"]) assert.match(checkTeamNames([name]), /needs a name/);
+  for (const name of ["a\u0007b", "a\u202eb", "\uf8ff", "a\ud800"]) assert.match(checkTeamNames([name]), /character/);
+  assert.equal(checkTeamNames(range(1000).map(String)), "");
+  assert.match(checkTeamNames(range(1001).map(String)), /at most 1,000/);
+});
+
+test("teams start at equal distances", () => {
+  const teams = teamsOf(5);
+  assert.deepEqual(Object.values(spreadStarts(routeOf(10), teams, teams)), ["0", "2", "4", "6", "8"]);
+});
+
+test("teams that are added later move nobody, and no station has two more than another", () => {
+  for (const stations of [2, 7, 64]) {
+    let starts = {};
+    for (const count of [1, 3, 8, 9, 70, 256]) {
+      const teams = teamsOf(count);
+      const next = spreadStarts(routeOf(stations, starts), teams, teams);
+      assert.deepEqual({ ...next, ...starts }, next);
+      assert.equal(Object.keys(next).length, count);
+      const loads = range(stations).map((at) => Object.values(next).filter((one) => one === String(at)).length);
+      assert.ok(Math.max(...loads) - Math.min(...loads) <= 1, `${count} teams: ${loads}`);
+      starts = next;
+    }
+    assert.equal(spreadStarts(routeOf(stations, starts), teamsOf(257), teamsOf(257)), undefined);
+  }
+});
+
+test("a team on its way gets no start, and a banned team's station is free", () => {
+  const [playing, fresh] = teamsOf(2);
+  playing.found = ["1"];
+  const teams = [playing, fresh];
+  assert.deepEqual(spreadStarts(routeOf(2, { banned: "0" }), teams, teams), { banned: "0", team1: "0" });
+  assert.equal(spreadStarts({ ...routeOf(2), order: "shuffle" }, teams, teams), undefined);
+  assert.equal(spreadStarts(undefined, teams, teams), undefined);
+});
+
+test("a team with a hashed id keeps its start, and occupies that station", () => {
+  const starts = { "a11a5000-0000-3edb-9d74-c74fccb0d79a": "0" };
+  const teams = [{ player: "4be0643f-1d98-573b-97cd-ca98a65347dd", found: [], won: [] }, ...teamsOf(1)];
+  assert.deepEqual(spreadStarts(routeOf(2, starts), teams, teams), { ...starts, team0: "1" });
+});
+
+const MINUTE = 60_000;
+const treasures = [{ id: "a" }, { id: "oak", one_of: "tree" }, { id: "elm", one_of: "tree" }, { id: "cup", supply: 1 }];
+const stampAt = (minute) => String(BigInt(minute * MINUTE * 1000) << 12n);
+
+/** The names of those who are stuck at the minute. */
+function stuckAt(minute, people, events = [], file = {}) {
+  const listed = people.map((one) => ({ player: one.name, found: [], won: [], joined_ms: 0, ...one }));
+  const rows = rowsOf({ join: {}, treasures, ...file }, listed, events);
+  return rows.filter((row) => isStuck(row, minute * MINUTE)).map((row) => row.name);
+}
+
+test("a group is one station, and a removed treasure is none", () => {
+  const { total, held } = tallyOf(treasures);
+  assert.deepEqual([total, held({ found: ["oak", "elm", "gone"], won: ["cup"] })], [3, 2]);
+});
+
+test("nobody is stuck before the first find, however long ago they joined", () => {
+  const people = [{ name: "idle" }, { name: "late", joined_ms: 110 * MINUTE }];
+  assert.deepEqual(stuckAt(1000, people), []);
+  people.push({ name: "first", found: ["a"], hlc: stampAt(100) });
+  assert.deepEqual(stuckAt(114, people), []);
+  assert.deepEqual(stuckAt(115, people), ["idle", "first"]);
+  assert.deepEqual(stuckAt(115, people, [{ type: "found", player: "first", time_ms: 101 * MINUTE }]), []);
+  assert.deepEqual(stuckAt(115, people, [], { opens_at: new Date(105 * MINUTE).toISOString() }), []);
+});
+
+test("a player who has finished, is banned or was erased is not stuck", () => {
+  const hlc = stampAt(1);
+  const people = [{ name: "done", found: ["a", "elm"], hlc }, { name: "out", banned: true }, {}, { name: "idle" }];
+  assert.deepEqual(stuckAt(60, people), ["idle"]);
+});

@@ -1,0 +1,300 @@
+/** The state machine of a phone's queue, and the diagnosis of a rejected token: node/pages/play/rules.js. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import * as rules from "../../../node/pages/play/rules.js";
+
+const HERE = { x: 1, y: 2 };
+const REACTION = { to: "someone", emoji: "👏" };
+const RATE = { claims: 10, per_ms: 60000 };
+
+/** A queue with a clock. */
+class Phone {
+  constructor(hunt = {}) {
+    Object.assign(this, { hunt, state: rules.emptyState(), now: 1e6 });
+  }
+
+  add(action = HERE, more = {}) {
+    const id = rules.enqueue(this.state, { action, ...more }, this.now);
+    return this.state.entries.find((entry) => entry.id === id);
+  }
+
+  /** Waits until the next entry is due, and returns it as sent. */
+  send(random = 0) {
+    const next = this.state.entries.find(rules.isWaiting);
+    this.now += rules.heldMs(next, this.now);
+    return structuredClone(rules.prepare(this.state, this.hunt, this.now, random));
+  }
+
+  exchange(outcome, more = {}) {
+    const sent = this.send();
+    rules.record(this.state, sent, { outcome, ...more }, this.hunt, this.now);
+    return sent;
+  }
+}
+
+test("a judged claim ends, and stays untold until the player has seen it", () => {
+  const judged =
+    "found pending won lost tap nothing already sold_out closed not_open ended too_fast clock_skew expired";
+  for (const outcome of [...judged.split(" "), "full"]) {
+    const phone = new Phone();
+    const entry = phone.add();
+    phone.exchange(outcome);
+    assert.deepEqual([entry.result, entry.untold], [{ outcome }, true]);
+    rules.markTold(phone.state, [entry.id]);
+    assert.equal(entry.untold, undefined);
+  }
+});
+
+test("only the oldest action is numbered, by a step of 1 to 64", () => {
+  const phone = new Phone();
+  const [first, second] = [phone.add(), phone.add()];
+  assert.equal(phone.send(0).seq, 1);
+  assert.equal(second.seq, undefined);
+  phone.exchange("found");
+  assert.deepEqual([first.seq, phone.send(0.9999).seq], [1, 65]);
+});
+
+test("a claim that may have been judged is resent unchanged", () => {
+  const phone = new Phone();
+  phone.add();
+  const bytes = ({ seq, time_ms, action }) => ({ seq, time_ms, action });
+  const lost = bytes(phone.send(0.5));
+  assert.deepEqual(bytes(phone.exchange("unavailable")), lost);
+  assert.deepEqual(bytes(phone.exchange("not_open", { why: "paused" })), lost);
+  assert.deepEqual(bytes(phone.send()), lost);
+});
+
+test("a stale or conflicting claim is resent at once above last_seq, with its time", () => {
+  for (const outcome of ["stale", "conflict"]) {
+    const phone = new Phone();
+    const { time_ms } = phone.add();
+    phone.add();
+    phone.now += 5000;
+    phone.exchange(outcome, { last_seq: "700" });
+    const again = phone.send();
+    assert.deepEqual([again.id, again.seq, again.time_ms, phone.now], [1, 701, time_ms, time_ms + 5000]);
+  }
+});
+
+test("endless conflicts back off, and the highest seq wraps around", () => {
+  const phone = new Phone();
+  phone.add();
+  const began = phone.now;
+  for (let round = 0; round < 20; round++) phone.exchange("conflict", { last_seq: "4294967290" });
+  assert.ok(phone.now - began >= 10 * 2000);
+  assert.equal(phone.send(0.9).seq, 4294967295);
+  phone.exchange("conflict", { last_seq: "4293918719" });
+  assert.equal(phone.send().seq, 4293918720);
+});
+
+test("a response that another tab has already recorded changes nothing", () => {
+  const phone = new Phone({ rate: RATE });
+  phone.add();
+  const sent = phone.exchange("rate_limited");
+  phone.send();
+  const before = structuredClone(phone.state);
+  rules.record(phone.state, sent, { outcome: "rate_limited" }, phone.hunt, phone.now);
+  rules.reject(phone.state, sent, { code: "malformed" });
+  assert.deepEqual(phone.state, before);
+});
+
+test("a rate-limited claim stays first, and waits for one token under a new seq", () => {
+  const phone = new Phone({ rate: RATE });
+  phone.add();
+  phone.add();
+  const limited = phone.exchange("rate_limited");
+  const again = phone.send();
+  assert.deepEqual([again.id, again.time_ms, phone.now], [limited.id, limited.time_ms, limited.time_ms + 6000]);
+  assert.ok(again.seq > limited.seq);
+});
+
+test("a hold ends within a minute, or when the clock is set back", () => {
+  const phone = new Phone({ rate: { claims: 1, per_ms: 3600000 } });
+  const entry = phone.add();
+  phone.exchange("rate_limited");
+  assert.deepEqual([rules.heldMs(entry, phone.now), rules.heldMs(entry, phone.now - 1)], [60000, 0]);
+});
+
+test("with the player's timing, rate-limited claims move forward together, never into the future", () => {
+  const phone = new Phone({ rate: RATE, timing: "player" });
+  const made = phone.add().time_ms;
+  phone.now += 1000;
+  const second = phone.add();
+  phone.now += 600000;
+  const online = phone.now;
+  phone.exchange("rate_limited");
+  assert.deepEqual([phone.send().time_ms, second.time_ms, phone.now], [made + 6000, made + 7000, online]);
+  // Another phone has drained the bucket up to the present.
+  let rounds = 0;
+  while (phone.exchange("rate_limited").time_ms < online) rounds++;
+  assert.ok(rounds < 10, `${rounds} rounds`);
+  assert.ok(phone.send().time_ms <= phone.now);
+});
+
+/** A phone whose hunt closes in `inMs` and then accepts late claims. */
+function closingIn(inMs, hunt) {
+  const phone = new Phone();
+  phone.hunt = { closes_at_ms: phone.now + inMs, late_ms: 900000, ...hunt };
+  return phone;
+}
+
+test("only a hunt with late_ms closes the queue", () => {
+  const hunt = { closes_at_ms: 1000, late_ms: 500 };
+  assert.deepEqual(
+    [rules.isClosed(hunt, 999), rules.isClosed(hunt, 1000), rules.lateUntilMs(hunt)],
+    [false, true, 1500],
+  );
+  for (const late_ms of [0, undefined]) assert.equal(rules.isClosed({ ...hunt, late_ms }, 2000), false);
+});
+
+test("the limits never move a claim that was made in time past the end", () => {
+  for (const outcome of ["rate_limited", "too_fast"]) {
+    const phone = closingIn(10000, { rate: RATE, timing: "player" });
+    phone.add();
+    phone.state.entries[0].time_ms += 9000; // as if the limits had moved it
+    const entry = phone.add();
+    phone.now += 60000;
+    phone.exchange("found");
+    const times = [];
+    while (rules.isWaiting(entry) && times.length < 20) times.push(phone.exchange(outcome).time_ms);
+    assert.ok(Math.max(...times) < phone.hunt.closes_at_ms, outcome);
+    assert.equal(entry.result.outcome, outcome, "it must not hold up the queue for ever");
+    if (outcome === "rate_limited") assert.equal(times.at(-1), phone.hunt.closes_at_ms - 1);
+  }
+});
+
+test("with the cluster's timing, a late claim waits for the rate limit and keeps its time", () => {
+  const phone = closingIn(1, { rate: RATE });
+  const { made_ms } = phone.add();
+  phone.now += 60000;
+  for (let round = 0; round < 5; round++) assert.equal(phone.exchange("rate_limited").time_ms, made_ms);
+});
+
+test("a fast clock does not make a claim late, and a claim after the end is not backdated", () => {
+  const phone = closingIn(-60000, { rate: RATE, timing: "player" });
+  phone.add(HERE, { ahead_ms: -120000 });
+  const late = phone.add();
+  const began = phone.now;
+  assert.equal(phone.exchange("rate_limited").time_ms, phone.hunt.closes_at_ms - 1);
+  phone.exchange("found");
+  assert.ok(phone.now - began >= 6000, "the hunt is still open, so waiting helps");
+  assert.equal(phone.send().time_ms, late.made_ms);
+});
+
+test("an answer is sent, and resent, as it was typed", () => {
+  const phone = new Phone();
+  const action = { treasure: "zoo", answer: "L’Éléphant !" };
+  assert.ok(rules.isClaim(phone.add(action)));
+  assert.deepEqual([phone.exchange("stale", { last_seq: "9" }).action, phone.send().action], [action, action]);
+});
+
+test("a queue that was stored before late claims existed is sent", () => {
+  const phone = closingIn(5, {});
+  const entry = { id: 3, action: { code: "A" }, made_ms: phone.now, time_ms: phone.now, seq: 40, sends: 1 };
+  phone.state = { last_id: 4, last_seq: 40, entries: [entry, { id: 4, action: HERE, made_ms: 1e6, time_ms: 1e6 }] };
+  phone.now += 60000;
+  const sent = [phone.exchange("found"), phone.exchange("found")].map(({ seq, time_ms }) => `${seq} ${time_ms}`);
+  assert.deepEqual(sent, ["40 1000000", "41 1000000"]);
+});
+
+test("a claim that is too fast only because it waited is retried, until its original gap has passed", () => {
+  const phone = new Phone();
+  phone.add();
+  phone.now += 100000;
+  const second = phone.add();
+  phone.now += 500000;
+  phone.exchange("found");
+  const online = phone.now;
+  while (rules.isWaiting(second)) phone.exchange("too_fast");
+  assert.equal(phone.now - online, 100000);
+  assert.ok(second.retries < 10);
+});
+
+test("a reaction never holds up a find, and never counts twice", () => {
+  for (const outcome of ["rate_limited", "unavailable", "not_open"]) {
+    const phone = new Phone();
+    phone.add(REACTION);
+    phone.exchange(outcome, { why: "paused" });
+    assert.equal(phone.state.entries.some(rules.isWaiting), false, outcome);
+  }
+  const phone = new Phone();
+  const reaction = phone.add(REACTION);
+  phone.exchange("stale", { last_seq: "90" });
+  assert.equal(phone.send().seq, 91); // and its response is lost
+  phone.exchange("stale", { last_seq: "900" });
+  assert.equal(reaction.result.outcome, "stale");
+});
+
+test("a code gets its position only after it has found nothing alone", () => {
+  for (const early of [true, false]) {
+    const phone = new Phone();
+    const { id } = phone.add({ code: "A" }, { unplaced: true });
+    phone.send();
+    if (early) rules.addPlace(phone.state, id, HERE, 5);
+    assert.deepEqual(phone.exchange("nothing").action, { code: "A" });
+    if (!early) rules.addPlace(phone.state, id, HERE, 5);
+    assert.deepEqual(phone.exchange("nothing").action, { code: "A", ...HERE });
+    assert.equal(phone.state.entries.some(rules.isWaiting), false);
+  }
+  const phone = new Phone();
+  const found = phone.add({ code: "A" });
+  phone.exchange("found");
+  rules.addPlace(phone.state, found.id, HERE, 5);
+  assert.equal(found.result.outcome, "found");
+});
+
+test("actions for an earlier hunt with the same id are rejected unsent", () => {
+  const phone = new Phone({ instance: "real" });
+  const rehearsed = phone.add(HERE, { instance: "rehearsal" });
+  const current = phone.add(HERE, { instance: "real" });
+  assert.equal(phone.send().id, current.id);
+  assert.deepEqual([rehearsed.rejection, rehearsed.untold], [{ code: "other_hunt" }, true]);
+});
+
+test("actions that were made with an earlier run's token are rejected unsent, even without an instance", () => {
+  const phone = new Phone({ run: "second" });
+  const earlier = phone.add(HERE, { run: "first" });
+  const current = phone.add(HERE, { run: "second" });
+  assert.equal(phone.send().id, current.id);
+  assert.deepEqual(earlier.rejection, { code: "other_hunt" });
+});
+
+test("a full queue takes no more, and old results are pruned", () => {
+  const phone = new Phone();
+  for (let round = 0; round < 2; round++) {
+    for (let count = 0; count < rules.WAITING_MAX; count++) assert.ok(phone.add());
+    assert.equal(phone.add(), undefined);
+    for (const entry of phone.state.entries) rules.reject(phone.state, entry, { code: "malformed" });
+  }
+  phone.add();
+  assert.equal(phone.state.entries.length, rules.WAITING_MAX + 1);
+  rules.markTold(
+    phone.state,
+    phone.state.entries.map(({ id }) => id),
+  );
+  phone.add();
+  assert.equal(phone.state.entries.length, rules.TOLD_MAX + 2);
+});
+
+test("only Cairn's own verdict on the request ends an action", () => {
+  for (const status of [400, 403, 413, 422]) {
+    assert.equal(rules.isFinalError(status, "any"), true, status);
+    assert.equal(rules.isFinalError(status, ""), false, "a proxy's");
+  }
+  for (const status of [401, 404, 408, 429, 500, 503]) assert.equal(rules.isFinalError(status, "any"), false, status);
+});
+
+test("a rejected token is replaced, for an earlier hunt, missing from a restored cluster, or erased", () => {
+  const me = { key: "k", cluster: "a", instance: "1" };
+  const access = (who, why, cluster, instance) => rules.accessAfterRejection(who, { why, cluster, instance });
+  for (const cluster of ["a", "b"]) {
+    assert.equal(access(me, "replaced", cluster, "1"), "replaced");
+    assert.equal(access(me, "other_hunt", cluster, undefined), "reset");
+    assert.equal(access(me, "unknown_player", cluster, "2"), "reset");
+  }
+  assert.equal(access(me, "unknown_player", "a", "1"), "gone");
+  assert.equal(access(me, "unknown_player", "b", "1"), "restored");
+  assert.equal(access({ key: "k" }, "unknown_player", "b"), "gone", "no evidence of a restore");
+  assert.equal(access({ cluster: "a" }, "unknown_player", "b"), "gone", "no key to join with");
+});

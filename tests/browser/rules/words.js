@@ -1,0 +1,56 @@
+/** Checks every table of texts of the pages against its English one. */
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { test } from "node:test";
+
+const PAGES = new URL("../../../node/pages/", import.meta.url);
+
+Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } });
+globalThis.document = { documentElement: {} };
+const { chooseLanguage, counted, LANGUAGES } = await import(new URL("shared/words.js", PAGES));
+
+const files = readdirSync(PAGES, { recursive: true }).filter((file) => file.includes("/words/"));
+const names = [...new Set(files.map((file) => file.replace(/-[a-z]{2}\.js$/, "")))];
+
+/** A table's entries by their paths, such as "said.tap". */
+function flatten(table, prefix = "") {
+  return Object.entries(table).flatMap(([key, value]) =>
+    typeof value === "object" ? flatten(value, `${prefix}${key}.`) : [[prefix + key, value]],
+  );
+}
+
+async function entriesOf(name, language) {
+  return flatten((await import(new URL(`${name}-${language}.js`, PAGES))).default);
+}
+
+const shapes = (entries) => Object.fromEntries(entries.map(([key, value]) => [key, typeof value]));
+
+for (const name of names) {
+  for (const language of Object.keys(LANGUAGES).filter((one) => one !== "en")) {
+    test(`${name}-${language}.js has the keys of the English table`, async () => {
+      assert.deepEqual(shapes(await entriesOf(name, language)), shapes(await entriesOf(name, "en")));
+    });
+  }
+
+  test(`${name}-fr.js has French apostrophes, and no line break before a punctuation mark`, async () => {
+    for (const [key, value] of await entriesOf(name, "fr")) {
+      if (typeof value === "string") assert.doesNotMatch(value, /\p{L}'\p{L}| [:;!?»]|« |\p{L}[!?»]/u, key);
+    }
+  });
+}
+
+test("numbers and plurals follow the language", async () => {
+  const expected = {
+    en: ["0 many", "1 one", "-1 one", "12,000 many"],
+    de: ["0 many", "1 one", "-1 one", "12.000 many"],
+    fr: ["0 one", "1 one", "-1 one", "12\u202f000 many"],
+    es: ["0 many", "1 one", "-1 one", "12.000 many"],
+  };
+  for (const language of Object.keys(LANGUAGES)) {
+    await chooseLanguage(language);
+    assert.deepEqual(
+      [0, 1, -1, 12000].map((number) => counted(number, "one", "many")),
+      expected[language],
+    );
+  }
+});
