@@ -16,7 +16,6 @@ from dataclasses import asdict, dataclass
 from functools import partial
 from typing import Any
 
-import plot
 import shares
 from cluster import Spell
 from node import Failure, Node, check_report, load_command, run_json
@@ -98,12 +97,6 @@ class Found:
         """The middle one of them."""
         listed = sorted(self.counted(), key=lambda most: most.trial.rate)
         return listed[(len(listed) - 1) // 2]
-
-    def point(self) -> plot.Point:
-        rates = [most.trial.rate for most in self.counted()]
-        typical = self.typical()
-        return plot.Point(self.size, typical.trial.rate, min(rates), max(rates),
-                          at_least=typical.limit != "")
 
 
 def plan(cpus: int, sizes: tuple[int, ...]) -> tuple[float, tuple[int, ...]]:
@@ -298,17 +291,6 @@ class ScaleBench:
             lines.append("| " + " | ".join(words) + " |")
         return "\n".join(lines)
 
-    def picture(self) -> str:
-        """The same, with what twice the nodes would bring if nothing held them back."""
-        lines = [plot.Line(title, [self.found[size, way].point() for size in self.sizes])
-                 for way, title in WAYS.items()]
-        best = max(line.points[0].value for line in lines)
-        ideal = [(size, best * size / self.sizes[0]) for size in self.sizes]
-        lines.append(plot.Line("linear scaling", [plot.Point(size, rate, rate, rate)
-                                                 for size, rate in ideal], dashed=True))
-        title = f"Claims per second with p99 within {self.scale['p99_ms']} ms"
-        return plot.Plot(title, "nodes", lines).svg()
-
     def warnings(self) -> list[str]:
         said = []
         for one in self.found.values():
@@ -325,11 +307,11 @@ class ScaleBench:
 
 def run(mode: str, bin_folder: str, out_folder: str, about: dict[str, Any],
         say: Callable[[str], None]) -> int:
-    """Measures, prints the table, and leaves it, the plot and all trials in the folder."""
+    """Measures, prints the table, and leaves it and all trials in the folder."""
     began = time.monotonic()
     bench = ScaleBench(bin_folder, out_folder, SCALES[mode], say)
     bench.run()
-    texts = {"scale-table.md": bench.table() + "\n", "scale.svg": bench.picture(),
+    texts = {"scale-table.md": bench.table() + "\n",
              "scale-results.json": json.dumps(
                  {"mode": mode, "machine": about, "seconds": round(time.monotonic() - began),
                   "share": bench.share, "p99_ms": SCALES[mode]["p99_ms"], "leads": bench.leads,

@@ -1,38 +1,18 @@
-"""What ./dev bench scale is made of, without a cluster: the search for the highest rate, the plot,
+"""What ./dev bench scale is made of, without a cluster: the search for the highest rate,
 and the groups that hold processes to their share."""
 
 import contextlib
-import math
-import re
 import subprocess
 import sys
 import tempfile
 import time
 import unittest
-import xml.etree.ElementTree
 from pathlib import Path
 from typing import Any
 
-import plot
 import scale
 import shares
 from node import Failure
-
-# Of GitHub's pages.
-BACKGROUNDS = ("#ffffff", "#0d1117")
-
-
-def brightness(colour: str) -> float:
-    """Relative luminance, as WCAG 2 defines it."""
-    parts = [int(colour[i:i + 2], 16) / 255 for i in (1, 3, 5)]
-    red, green, blue = (part / 12.92 if part <= 0.03928 else math.pow((part + 0.055) / 1.055, 2.4)
-                        for part in parts)
-    return 0.2126 * red + 0.7152 * green + 0.0722 * blue
-
-
-def contrast(one: str, other: str) -> float:
-    dark, light = sorted((brightness(one), brightness(other)))
-    return (light + 0.05) / (dark + 0.05)
 
 
 class Search(unittest.TestCase):
@@ -93,37 +73,9 @@ class Limit(unittest.TestCase):
     def test_a_round_that_something_else_held_back_counts_only_where_all_were(self) -> None:
         held = [scale.Most(trial(rate), "the machine") for rate in (100, 300, 200)]
         found = scale.Found(3, "any", held)
-        self.assertEqual((found.point().value, found.point().at_least), (200, True))
+        self.assertEqual(found.typical(), held[2])
         found.rounds.append(scale.Most(trial(250), ""))
-        self.assertEqual(found.point(), plot.Point(3, 250, 250, 250))
-
-
-class Picture(unittest.TestCase):
-    def setUp(self) -> None:
-        line = plot.Line("a & b", [plot.Point(3, 900, 800, 1000),
-                                   plot.Point(6, 1700, 1650, 1730, at_least=True)])
-        ideal = plot.Line("ideal", [plot.Point(3, 900, 900, 900), plot.Point(6, 1800, 1800, 1800)],
-                          dashed=True)
-        self.text = plot.Plot('"<claims>"', "nodes", [line, ideal]).svg()
-
-    def test_can_be_read_on_light_and_on_dark_pages(self) -> None:
-        colours = set(re.findall("#[0-9a-f]{6}", self.text))
-        self.assertGreaterEqual(len(colours), 2)
-        for colour in colours:
-            for background in BACKGROUNDS:
-                self.assertGreater(contrast(colour, background), 4, (colour, background))
-
-    def test_higher_values_stand_higher_and_all_is_inside(self) -> None:
-        root = xml.etree.ElementTree.fromstring(self.text)
-        dots = [(float(dot.attrib["cx"]), float(dot.attrib["cy"]))
-                for dot in root.iter("{http://www.w3.org/2000/svg}circle")]
-        self.assertEqual(len(dots), 2)
-        self.assertEqual(self.text.count('r="4" fill="none"'), 1)
-        self.assertLess(dots[0][0], dots[1][0])
-        self.assertGreater(dots[0][1], dots[1][1])
-        for words in root.iter("{http://www.w3.org/2000/svg}text"):
-            self.assertTrue(0 <= float(words.attrib["x"]) <= plot.WIDTH)
-            self.assertTrue(0 <= float(words.attrib["y"]) <= plot.HEIGHT)
+        self.assertEqual(found.counted(), [scale.Most(trial(250), "")])
 
 
 class Groups(unittest.TestCase):

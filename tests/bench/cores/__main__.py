@@ -9,7 +9,7 @@ Each figure is the median of five pairs of runs, in alternating order, against h
   scaling  claims/s with 0, 1, 2 and 4 workers, and Valkey or Redis beside it if installed
   cluster  three nodes with default settings against an fsynced Valkey Cluster and Redis Cluster, if installed
 
-OUT/cores-table.md gets the tables, OUT/cores.svg the plot and OUT/cores-results.json every run.
+OUT/cores-table.md gets the tables, and OUT/cores-results.json every run.
 
 Exit code 1: a row could not be measured, or a node evicted or throttled a client. A missed target is only reported."""
 

@@ -9,7 +9,6 @@ from dataclasses import asdict, dataclass
 from functools import partial
 
 import bench
-import plot
 import redis_claims
 import scale
 import shares
@@ -134,17 +133,6 @@ class Results:
                             for key in ("rate", "p99_ms") if self.product)])
         return lines
 
-    def svg(self, title: str) -> str:
-        lines = [plot.Line("Cairn", [found.point() for found in self.cairn.values()])]
-        if self.product:
-            rates = {workers: self.rival_values(workers, "rate") for workers in self.rival}
-            lines.append(plot.Line(f"{self.product.title()}, at any p99", [
-                plot.Point(workers, statistics.median(some), min(some), max(some)) for workers, some in rates.items()]))
-        targets = {workers: target * lines[0].points[0].value for workers, (target, _) in TARGETS.items()}
-        lines.append(plot.Line("Cairn's target", [plot.Point(workers, rate, rate, rate)
-                                                  for workers, rate in targets.items()], dashed=True))
-        return plot.Plot(title, "worker threads", lines).svg()
-
 
 def collect(run: Run) -> Results:
     product = next(filter(redis_claims.is_there, ("valkey", "redis")), None)
@@ -170,8 +158,7 @@ def measure(run: Run) -> None:
     run.tables.append(results.table())
     limit = f"p99 within {p99_limit_ms(run)} ms"
     each = f"{100 * SHARE:.0f} % of a CPU per thread" if run.shares else f"{run.cpus} CPUs"
-    (run.out / "cores.svg").write_text(results.svg(f"Claims per second with {limit}, {each}"), encoding="utf-8")
-    run.notes.append(f"Throughput is the highest rate with {limit}, with {each}. Plot: {run.out / 'cores.svg'}")
+    run.notes.append(f"Throughput is the highest rate with {limit}, with {each}.")
     for workers, found in results.cairn.items():
         if found.typical().limit:
             run.notes.append(f"With http.threads {workers}, {found.typical().limit} may have been the limit, "
