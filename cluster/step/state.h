@@ -1,7 +1,7 @@
 /* cluster/step/state.h -- The core's state, and helpers shared by all of cluster/step.
  *
- * Each member is written only by the module that declares its type; others read it or call that
- * module. These headers are private to cluster/step, and share these conventions:
+ * By convention a member is written by the module that declares its type; `worklists` and the plain
+ * members have several writers. The headers of cluster/step are private, and share these rules:
  * - x_begin initialises, x_tick runs on EVENT_TICK, x_tick_range does so for a range led here,
  *   x_take accepts a request, x_received handles a peer's message, and x_applied a log entry.
  * - Capitals such as JOIN name a RECORD_, MESSAGE_ or EFFECT_ kind (values/). To "log" a record is
