@@ -76,12 +76,15 @@ install(FILES "${PROJECT_BINARY_DIR}/cairnd.service" DESTINATION lib/systemd/sys
 install(FILES packaging/cairn.sysusers DESTINATION lib/sysusers.d RENAME cairn.conf COMPONENT cairn)
 install(FILES packaging/completion/cairnctl
     DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions" COMPONENT cairn)
+
+# The manual and the files that it links to. As a component of its own, it installs without a build.
 install(FILES node/routes/openapi.yaml proto/cairn.proto
-    DESTINATION "${CMAKE_INSTALL_DATADIR}/cairn" COMPONENT cairn)
-install(FILES README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md
-    DESTINATION "${documents}" COMPONENT cairn)
-install(DIRECTORY docs DESTINATION "${documents}" COMPONENT cairn PATTERN clients EXCLUDE)
-install(DIRECTORY configs/ docs/clients DESTINATION "${documents}/examples" COMPONENT cairn)
+    DESTINATION "${CMAKE_INSTALL_DATADIR}/cairn" COMPONENT manual)
+install(FILES README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md packaging/debian/copyright
+    DESTINATION "${documents}" COMPONENT manual)
+install(DIRECTORY docs DESTINATION "${documents}" COMPONENT manual PATTERN clients EXCLUDE)
+install(DIRECTORY configs/ docs/clients DESTINATION "${documents}/examples" COMPONENT manual)
+install(CODE "set(documents \"${documents}\")" SCRIPT packaging/manual_links.cmake COMPONENT manual)
 
 # The Debian package has these elsewhere: the licence in its copyright file, the configuration in /etc.
 install(FILES LICENSE DESTINATION "${documents}" COMPONENT plain)

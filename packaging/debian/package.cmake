@@ -5,7 +5,7 @@ string(REPLACE "-" "~" CPACK_PACKAGE_VERSION "${CAIRN_VERSION}")
 set(CPACK_PACKAGE_CONTACT "Cairn <cairn@cairn.example>")
 set(CPACK_STRIP_FILES ON)
 set(CPACK_INSTALL_CMAKE_PROJECTS
-    "${PROJECT_BINARY_DIR};cairn;cairn;/;${PROJECT_BINARY_DIR};cairn;debian;/")
+    "${PROJECT_BINARY_DIR};cairn;cairn;/;${PROJECT_BINARY_DIR};cairn;manual;/;${PROJECT_BINARY_DIR};cairn;debian;/")
 # Files under /etc are outside the prefix.
 set(CPACK_SET_DESTDIR ON)
 set(CPACK_INSTALL_PREFIX /usr)
@@ -38,7 +38,6 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA
 install(FILES "${configuration}" DESTINATION "${CMAKE_INSTALL_DATADIR}/cairn" COMPONENT debian EXCLUDE_FROM_ALL)
 install(FILES packaging/debian/needrestart.conf DESTINATION /etc/needrestart/conf.d RENAME cairn.conf
     COMPONENT debian EXCLUDE_FROM_ALL)
-install(FILES packaging/debian/copyright DESTINATION "${documents}" COMPONENT debian EXCLUDE_FROM_ALL)
 install(FILES packaging/debian/README.Debian DESTINATION "${documents}" COMPONENT debian EXCLUDE_FROM_ALL)
 install(FILES "${PROJECT_BINARY_DIR}/changelog.gz" DESTINATION "${documents}"
     COMPONENT debian EXCLUDE_FROM_ALL)
