@@ -94,10 +94,12 @@ function(cairn_test name kind timeout_s)
         ENVIRONMENT "${environment}")
 endfunction()
 
-# cairn_cmocka_test(KIND NAME TIMEOUT_S LIBS...): test_NAME.c of the current folder, as KIND_NAME.
-function(cairn_cmocka_test kind name timeout_s)
+# cairn_cmocka_test(KIND [FOLDER/]NAME TIMEOUT_S LIBS...): [FOLDER/]test_NAME.c, as KIND_NAME.
+function(cairn_cmocka_test kind path timeout_s)
+    cmake_path(GET path FILENAME name)
+    cmake_path(REPLACE_FILENAME path test_${name}.c)
     set(test "${kind}_${name}")
-    cairn_test_program(${test} test_${name}.c ${ARGN} cairn_test)
+    cairn_test_program(${test} ${path} ${ARGN} cairn_test)
     set_target_properties(${test} PROPERTIES OUTPUT_NAME "test_${test}")
     cairn_test(${test} ${kind} ${timeout_s} COMMAND ${test} NEEDS ${test})
 endfunction()

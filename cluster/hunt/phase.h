@@ -5,7 +5,8 @@
  * A pause that began before the end holds the hunt until it is resumed, whatever the time, because
  * the resume may extend it. A pause that began later has no effect.
  *
- * `phaseOf` in node/pages/shared/hunt-model.js mirrors this; tests/unit/phases.txt tests both. */
+ * `phaseOf` in node/pages/shared/hunt-model.js mirrors this; tests/unit/cluster/hunt/phases.txt
+ * tests both. */
 #ifndef CAIRN_CLUSTER_HUNT_PHASE_H
 #define CAIRN_CLUSTER_HUNT_PHASE_H
 

@@ -22,7 +22,7 @@ from node import Node, send, wait_until
 
 SKIPPED = 77
 PLAYERS, TREASURES = 250, 8
-OLD = "lua5.1 docs/clients/against.lua tests/unit/against/old.lua judge"
+OLD = "lua5.1 docs/clients/against.lua tests/unit/node/replay/against/old.lua judge"
 
 
 Claim = tuple[str, int, int, int]  # player, seq, and in milliseconds: when it was made, and when it was stamped

@@ -25,10 +25,10 @@
 
 #include "node/store/store.h"
 #include "tests/lib/exit_code.h"
+#include "tests/lib/metrics_page.h"
 #include "tests/lib/process_compare.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_single.h"
-#include "tests/unit/metrics_page.h"
 
 #define DISK_OPTIONS  "size=192m"
 #define RESERVE_BYTES (UINT64_C(48) << 20)

@@ -9,11 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/lib/metrics_page.h"
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_load.h"
 #include "tests/lib/process_players.h"
-#include "tests/unit/metrics_page.h"
 
 #define CLAIMS 40 /* of each player, one request each */
 #define ASKING 4  /* players */

@@ -19,11 +19,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tests/lib/metrics_page.h"
 #include "tests/lib/process.h"
 #include "tests/lib/process_http.h"
 #include "tests/lib/process_load.h"
 #include "tests/lib/process_players.h"
-#include "tests/unit/metrics_page.h"
 
 /* Enough players that hardly any exceeds the retry window (16), so all actions can be resent. */
 #define PLAYERS      "300"

@@ -16,9 +16,9 @@
 #include "cluster/base/rng.h"
 #include "cluster/base/hlc.h"
 #include "tests/mixed/actor.h"
-#include "tests/sim/disk.h"
-#include "tests/sim/disk_snapshot.h"
-#include "tests/sim/generate.h"
+#include "tests/sim/lib/disk.h"
+#include "tests/sim/lib/disk_snapshot.h"
+#include "tests/sim/lib/generate.h"
 
 #define START_US     UINT64_C(1790000000000000)
 #define ROUGH_MS     20000 /* simulated time with restarts */

@@ -14,7 +14,7 @@
 #include "node/base/option.h"
 #include "tests/sim/exchange.h"
 #include "tests/sim/members_report.h"
-#include "tests/sim/world.h"
+#include "tests/sim/world/world.h"
 
 #define WORKERS_MAX 64
 

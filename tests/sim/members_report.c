@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "cluster/base/check.h"
-#include "tests/sim/members_world.h"
+#include "tests/sim/lib/members_world.h"
 
 #define MS     UINT64_C(1000)
 #define SECOND UINT64_C(1000000)

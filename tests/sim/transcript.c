@@ -15,7 +15,7 @@
 #include "cluster/values/levels.h"
 #include "node/base/json_text.h"
 #include "node/hunts/hunt_json.h"
-#include "tests/sim/generate_routes.h"
+#include "tests/sim/lib/generate_routes.h"
 
 #define START_MS  INT64_C(1790000000000)
 #define LENGTH_MS 60000

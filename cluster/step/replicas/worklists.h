@@ -3,7 +3,7 @@
  *
  * A range is touched when its group is called with a turn (raft/group.h), or by worklists_touch().
  * At the end of each step, the entries of the touched ranges are derived again from their state. No
- * other range can have changed, which the simulator verifies (tests/sim/worklists_check.h).
+ * other range can have changed, which the simulator verifies (tests/sim/lib/worklists_check.h).
  *
  * The system group is on no list: every step looks at it. A list may name a dropped replica. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_WORKLISTS_H

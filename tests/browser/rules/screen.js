@@ -19,7 +19,7 @@ for (let size = 1; size <= stream.length; size++) {
 }
 
 // The phases are those of the core's table.
-const table = readFileSync(new URL("../../unit/phases.txt", import.meta.url), "utf8");
+const table = readFileSync(new URL("../../unit/cluster/hunt/phases.txt", import.meta.url), "utf8");
 for (const row of table.match(/^[^#\n].*/gm)) {
   const cells = row.split(/ +/);
   const [opens_at_ms, closes_at_ms, late_ms, paused_since_ms] = cells.map((cell) => Number(cell) || undefined);

@@ -10,21 +10,21 @@ from asking import SOURCE, expect
 from mutants import mutants
 
 CODES_NOT_PROVOKED = {
-    "list_too_long": "needs a million winners: tests/unit/test_routes_proof.c",
+    "list_too_long": "needs a million winners: tests/unit/node/routes/test_routes_proof.c",
     "no_leader": "a sole node leads from its start to its end",
     "disk_full": "the disk has room: tests/integration/test_disk_full.c",
     "no_memory": "memory does not run out here",
     "not_ready": "a node that says ready is",
-    "not_settled": "an epoch is settled soon: tests/unit/test_routes_pages.c",
-    "overloaded": "50 000 actions waiting: tests/unit/test_routes.c",
+    "not_settled": "an epoch is settled soon: tests/unit/node/routes/test_routes_pages.c",
+    "overloaded": "50 000 actions waiting: tests/unit/node/routes/test_routes.c",
     "ranges_unavailable": "a sole node has all ranges",
-    "unavailable": "a request that is not known to be judged: tests/unit/test_routes.c",
-    "unknown": "a node that falls silent during a change: tests/unit/test_routes_forward.c",
+    "unavailable": "a request that is not known to be judged: tests/unit/node/routes/test_routes.c",
+    "unknown": "a node that falls silent during a change: tests/unit/node/routes/test_routes_forward.c",
 }
 OUTCOMES_NOT_PROVOKED = {
     "unavailable": "as above",
 }
-# Of `unknown`, and of a cluster with older nodes (tests/unit/test_routes_versions.c).
+# Of `unknown`, and of a cluster with older nodes (tests/unit/node/routes/test_routes_versions.c).
 STATUSES_NOT_PROVOKED = {(name, status, *media)
                          for name, status in (("putHunt", "504"), ("putHunt", "501"), ("putName", "504"))
                          for media in ((), ("application/problem+json",))}
@@ -32,7 +32,7 @@ STATUSES_NOT_PROVOKED |= {(name, "504", *media) for name in ("pauseHunt", "resum
                                                         "deleteMessage", "deleteHunt", "changeSettings",
                                                         "putOrganiser", "deleteOrganiser", "postRun")
                           for media in ((), ("application/problem+json",))}
-# These are served even by a crowded node: tests/unit/test_http_limits.c has `overloaded`.
+# These are served even by a crowded node: tests/unit/node/http/test_http_limits.c has `overloaded`.
 STATUSES_NOT_PROVOKED |= {(name, "503", *media) for name in ("getHealth", "getReady", "getMetrics")
                           for media in ((), ("application/problem+json",))}
 # Of `list_too_long`.

@@ -1,0 +1,497 @@
+/* tests/sim/cluster/recovery/test_recover.c -- Recovery: a quorum is permanently lost, and a new
+ * cluster is built from the surviving disks. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/recover_disks.h"
+
+#define RANGES   4
+#define EPOCH_MS 1000
+#define NODES    5
+#define SUPPLY   3
+
+#define OLD_CLUSTER UINT64_C(1)
+#define NEW_CLUSTER UINT64_C(77)
+
+/* The surviving nodes. The new cluster starts on the first. */
+#define FIRST  3
+#define SECOND 4
+
+static struct play play;
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static void lose(uint32_t nodes)
+{
+    for (uint32_t node = 0; node < nodes; node++)
+        rig_off(&play.rig, node);
+}
+
+/* Removes a group from a disk, as if it had never been placed there. */
+static void drop(uint32_t node, uint32_t group)
+{
+    play_forge(&play, node, &(struct effect){.kind = EFFECT_DROP, .group = group});
+}
+
+/* Stops both survivors, and starts the first on the recovered disk. */
+static enum recovery_verdict recover(void)
+{
+    const struct recover_disk left[] = {
+        {.disk = &play.rig.nodes[FIRST].disk,
+         .cluster = OLD_CLUSTER,
+         .node = play.rig.members[FIRST].id},
+        {.disk = &play.rig.nodes[SECOND].disk,
+         .cluster = OLD_CLUSTER,
+         .node = play.rig.members[SECOND].id},
+    };
+    const struct recovery_config config = {
+        .cluster = NEW_CLUSTER, .self = play.rig.members[FIRST], .index_secret = 5};
+    struct disk disk;
+    disk_init(&disk);
+    rig_off(&play.rig, FIRST);
+    rig_off(&play.rig, SECOND);
+    const enum recovery_verdict verdict = recover_disks(left, 2, &config, &disk);
+    if (verdict == RECOVERY_POSSIBLE)
+        rig_put_back(&play.rig, FIRST, &disk);
+    disk_fini(&disk);
+    return verdict;
+}
+
+static void recover_and_start(void)
+{
+    assert_int_equal(RECOVERY_POSSIBLE, recover());
+    rig_restart(&play.rig, FIRST);
+    rig_settle(&play.rig);
+    assert_true(cluster_settings(core(FIRST))->cluster_id == NEW_CLUSTER);
+    assert_int_equal(1, system_state_members(cluster_system(core(FIRST))));
+}
+
+/* How far one of the two survivors' logs of a range went. */
+static uint64_t was_left(uint32_t range)
+{
+    const uint64_t first = play_log_end(&play, FIRST, range);
+    const uint64_t second = play_log_end(&play, SECOND, range);
+    return first > second ? first : second;
+}
+
+/* --- Before ----------------------------------------------------------------------------------- */
+
+static const struct query_reply *ask_about(uint32_t node, enum query_kind kind, uint32_t seq)
+{
+    const struct query query = {
+        .kind = kind,
+        .token = ++play.token,
+        .hunt = PLAY_HUNT,
+        .player = play.players[0][0],
+        .seq = seq,
+        .limit = 10,
+    };
+    rig_ask(&play.rig, node, &query);
+    assert_true(play.rig.answer_token == query.token);
+    return &play.rig.answer;
+}
+
+static const struct query_reply *ask(uint32_t node, enum query_kind kind)
+{
+    return ask_about(node, kind, 1);
+}
+
+static void survivors_serve_stale_reads(void **state)
+{
+    (void)state;
+    static const enum query_kind kinds[] = {QUERY_PLAYER, QUERY_RECEIPT, QUERY_AWARDS};
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    play_claim_everywhere(&play, 0, 4, PLAY_OWN);
+    rig_run(&play.rig, 5000);
+    const struct query_reply *reply = ask(rig_leader(&play.rig, 0), QUERY_PLAYER);
+    assert_int_equal(STATUS_OK, reply->status);
+    assert_true(reply->behind_since_ms == 0);
+    const uint64_t lost_ms = (RIG_START_US + play.rig.now_us) / 1000;
+    lose(3);
+    rig_run(&play.rig, 1500);
+    assert_int_equal(STATUS_NOT_LEADER, ask(FIRST, QUERY_PLAYER)->status);
+    rig_run(&play.rig, 3500);
+    for (uint32_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        for (uint32_t node = FIRST; node <= SECOND; node++) {
+            reply = ask(node, kinds[i]);
+            assert_int_equal(STATUS_OK, reply->status);
+            assert_true(reply->behind_since_ms <= lost_ms);
+            assert_true(reply->behind_since_ms + 1500 > lost_ms);
+        }
+    }
+    /* The action may have been judged without this node knowing. */
+    assert_int_equal(STATUS_NOT_LEADER, ask_about(SECOND, QUERY_RECEIPT, 2)->status);
+    rig_restart(&play.rig, 0);
+    rig_run(&play.rig, 3000);
+    assert_true(ask(rig_leader(&play.rig, 0), QUERY_PLAYER)->behind_since_ms == 0);
+    play_fini(&play);
+}
+
+/* --- A new cluster ---------------------------------------------------------------------------- */
+
+static void recovery_keeps_everything_that_the_survivors_had(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    play_claim_everywhere(&play, 0, 20, PLAY_OWN);
+    rig_run(&play.rig, 100);
+    /* The last claims are in flight when the nodes die. */
+    play_claim_everywhere(&play, 20, 10, PLAY_OWN);
+    rig_run(&play.rig, 2);
+    lose(3);
+    rig_run(&play.rig, 3000);
+    rig_off(&play.rig, FIRST);
+    rig_off(&play.rig, SECOND);
+    uint64_t ends[RANGES];
+    for (uint32_t range = 0; range < RANGES; range++)
+        ends[range] = was_left(range);
+    recover_and_start();
+    uint32_t acknowledged = 0;
+    for (uint32_t i = 0; i < play.sent_count; i++) {
+        const struct play_sent *sent = &play.sent[i];
+        const struct result *result = rig_result(&play.rig, sent->token, sent->place);
+        if (result == NULL || !outcome_accepted(result->outcome) ||
+            result->log_index > ends[sent->range])
+            continue;
+        const struct result receipt = play_receipt(&play, sent);
+        assert_int_equal(OUTCOME_FOUND, receipt.outcome);
+        assert_true(receipt.hlc == result->hlc);
+        acknowledged++;
+    }
+    assert_true(acknowledged >= 20 * RANGES);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_int_equal(OUTCOME_FOUND, play_now(&play, range, 40, PLAY_OWN).outcome);
+    play_fini(&play);
+}
+
+/* Runs until the new cluster has settled an epoch that is open now. */
+static void settle_here(void)
+{
+    const uint64_t epoch = rig_epoch(&play.rig);
+    for (uint32_t ms = 0; !play_settles(&play, epoch); ms++) {
+        assert_true(ms < 20000);
+        rig_run(&play.rig, 1);
+    }
+}
+
+/* Asserts that no place is awarded twice and that the supply is not exceeded. */
+static uint32_t assert_awards_are_sound(uint16_t treasure, uint32_t supply)
+{
+    const uint32_t awards = play_awards(&play, FIRST, treasure);
+    struct engine_award award;
+    uint32_t places = 0;
+    for (uint32_t place = 1; place <= supply; place++)
+        places += play_award(&play, FIRST, treasure, place, &award);
+    assert_int_equal(places, awards);
+    return awards;
+}
+
+/* The nodes die at one moment after another around the end of an epoch, so that some ranges have
+ * settled it, or closed it, and others have not. */
+static void limited_treasures_still_go_to_the_earliest(void **state)
+{
+    (void)state;
+    for (uint32_t after = 0; after < 60; after += 3) {
+        play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+        play_run_before_end(&play, 100);
+        play_claim_everywhere(&play, 0, 4, PLAY_RARE);
+        rig_run(&play.rig, 70);
+        const uint64_t epoch = rig_epoch(&play.rig);
+        play_run_to_epoch(&play, epoch + 1);
+        rig_run(&play.rig, after);
+        lose(3);
+        recover_and_start();
+        settle_here();
+        assert_int_equal(SUPPLY, assert_awards_are_sound(PLAY_RARE, SUPPLY));
+        struct play_pending *list;
+        const uint32_t count = play_list_pending(&play, PLAY_RARE, &list);
+        assert_int_equal(4 * RANGES, count);
+        for (uint32_t i = 0; i < count; i++)
+            assert_int_equal(i < SUPPLY ? OUTCOME_WON : OUTCOME_LOST,
+                             play_receipt(&play, list[i].sent).outcome);
+        free(list);
+        play_fini(&play);
+    }
+}
+
+/* The tail of a range's log is lost with its nodes, but other ranges know of its awards. */
+static void what_a_lost_claim_has_won_is_not_given_away_again(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const struct play_sent *kept = play_claim(&play, 0, 0, PLAY_RARE);
+    rig_run(&play.rig, 10);
+    const struct play_sent *lost = play_claim(&play, 1, 0, PLAY_RARE);
+    rig_run(&play.rig, 50);
+    play_settle(&play, rig_epoch(&play.rig));
+    const uint64_t end = play_answer(&play, lost)->log_index;
+    play_claim_everywhere(&play, 1, 2, PLAY_RARE);
+    rig_run(&play.rig, 70);
+    lose(3);
+    for (uint32_t node = FIRST; node <= SECOND; node++) {
+        rig_off(&play.rig, node);
+        play_forge(
+            &play, node,
+            &(struct effect){.kind = EFFECT_TRUNCATE, .group = 1, .truncate = {.from = end}});
+    }
+    recover_and_start();
+    struct engine_award award;
+    assert_int_equal(OUTCOME_WON, play_receipt(&play, kept).outcome);
+    assert_true(play_award(&play, FIRST, PLAY_RARE, 1, &award));
+    assert_false(play_award(&play, FIRST, PLAY_RARE, 2, &award));
+    assert_true(play_award(&play, FIRST, PLAY_RARE, 3, &award));
+    assert_int_equal(SUPPLY - 1, play_awards(&play, FIRST, PLAY_RARE));
+    assert_int_equal(SUPPLY, engine_awarded(play_engine(&play, FIRST, 1), PLAY_HUNT, PLAY_RARE));
+    play_fini(&play);
+}
+
+/* Awards that were published are unchanged afterwards, in place, player and claim. */
+static void final_awards_survive_recovery(void **state)
+{
+    (void)state;
+    struct engine_award before[SUPPLY], after;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    play_claim_everywhere(&play, 0, 4, PLAY_RARE);
+    rig_run(&play.rig, 70);
+    play_settle(&play, rig_epoch(&play.rig));
+    for (uint32_t i = 0; i < SUPPLY; i++)
+        assert_true(play_award(&play, FIRST, PLAY_RARE, i + 1, &before[i]));
+    lose(3);
+    recover_and_start();
+    /* Also before the new cluster has settled anything. */
+    const struct query_reply *reply = ask(FIRST, QUERY_AWARDS);
+    assert_int_equal(STATUS_OK, reply->status);
+    assert_false(reply->awards.settled);
+    assert_int_equal(SUPPLY, reply->awards.winner_count);
+    settle_here();
+    for (uint32_t i = 0; i < SUPPLY; i++) {
+        assert_true(play_award(&play, FIRST, PLAY_RARE, i + 1, &after));
+        assert_true(player_id_equal(&before[i].player, &after.player));
+        assert_int_equal(before[i].seq, after.seq);
+        assert_true(before[i].hlc == after.hlc && before[i].epoch == after.epoch);
+    }
+    assert_int_equal(OUTCOME_SOLD_OUT, play_now(&play, 0, 40, PLAY_RARE).outcome);
+    play_fini(&play);
+}
+
+static void undelivered_reactions_arrive_once(void **state)
+{
+    (void)state;
+    for (uint32_t after = 0; after < 60; after += 6) {
+        play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+        const struct player_id *to = &play.players[1][0];
+        play_claim_everywhere(&play, 0, 1, PLAY_OWN);
+        play_run_before_end(&play, 100);
+        for (uint32_t range = 0; range < RANGES; range++)
+            (void)play_react(&play, range, 1, to, &PLAY_FIRE);
+        rig_run(&play.rig, 70);
+        play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+        rig_run(&play.rig, after);
+        lose(3);
+        recover_and_start();
+        settle_here();
+        assert_int_equal(RANGES, play_page(&play, 1, 0)->reactions);
+        play_fini(&play);
+    }
+}
+
+static void a_completely_lost_range_starts_empty(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    play_claim_everywhere(&play, 0, 4, PLAY_OWN);
+    play_claim_everywhere(&play, 4, 1, PLAY_RARE);
+    rig_run(&play.rig, 2500);
+    lose(3);
+    rig_off(&play.rig, FIRST);
+    rig_off(&play.rig, SECOND);
+    drop(FIRST, 2);
+    drop(SECOND, 2);
+    recover_and_start();
+    assert_int_equal(0, engine_players(play_engine(&play, FIRST, 2)));
+    assert_int_equal(5, engine_players(play_engine(&play, FIRST, 1)));
+    for (uint32_t range = 0; range < RANGES; range++) {
+        assert_int_equal(OUTCOME_FOUND, play_now(&play, range, 40, PLAY_OWN).outcome);
+        assert_int_equal(SUPPLY,
+                         engine_awarded(play_engine(&play, FIRST, range), PLAY_HUNT, PLAY_RARE));
+    }
+    settle_here();
+    assert_int_equal(0, play.rig.error_count);
+    play_fini(&play);
+}
+
+static uint64_t instance_at(uint32_t node)
+{
+    const struct hunt *hunt = system_state_find_hunt(cluster_system(core(node)), "harbour");
+    return hunt_newest_active(hunt)->definition->instance;
+}
+
+static void without_the_system_group_hunts_are_as_ranges_know_them(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    play_claim_everywhere(&play, 0, 4, PLAY_OWN);
+    rig_run(&play.rig, 100);
+    const uint64_t instance = instance_at(FIRST);
+    assert_int_not_equal(0, instance);
+    lose(3);
+    /* The settings are then available only from a snapshot. */
+    for (uint32_t node = FIRST; node <= SECOND; node++)
+        rig_off(&play.rig, node);
+    recover_and_start();
+    rig_off(&play.rig, FIRST);
+    drop(FIRST, GROUP_SYSTEM);
+    const struct recover_disk left = {.disk = &play.rig.nodes[FIRST].disk,
+                                      .cluster = NEW_CLUSTER,
+                                      .node = play.rig.members[FIRST].id};
+    const struct recovery_config config = {
+        .cluster = NEW_CLUSTER + 1, .self = play.rig.members[FIRST], .index_secret = 5};
+    struct disk disk;
+    disk_init(&disk);
+    assert_int_equal(RECOVERY_POSSIBLE, recover_disks(&left, 1, &config, &disk));
+    rig_put_back(&play.rig, FIRST, &disk);
+    disk_fini(&disk);
+    rig_restart(&play.rig, FIRST);
+    rig_settle(&play.rig);
+    const struct hunt *hunt = system_state_find_hunt(cluster_system(core(FIRST)), "harbour");
+    assert_non_null(hunt);
+    assert_int_equal(1, hunt->newest);
+    assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 40, PLAY_OWN).outcome);
+    play_define(&play, play_hunt(SUPPLY + 1));
+    assert_int_equal(2, play.rig.defined.version);
+    assert_int_equal(instance, instance_at(FIRST));
+    play_fini(&play);
+}
+
+/* Nothing is written that a level 1 node does not support, so such a node can run the result. */
+/* The pause is recovered from whichever survives: the system group or the ranges. */
+static void a_paused_hunt_is_paused_in_the_new_cluster(void **state)
+{
+    (void)state;
+    const struct hunt_command pause = {.kind = HUNT_PAUSE, .hunt = PLAY_HUNT};
+    const struct hunt_command resume = {.kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true};
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    assert_int_equal(STATUS_OK, play_ordered(&play, &pause)->status);
+    lose(3);
+    recover_and_start();
+    assert_int_equal(WHY_PAUSED, play_now(&play, 0, 0, PLAY_OWN).why);
+    assert_int_equal(WHY_PAUSED, play_now(&play, 1, 0, PLAY_OWN).why);
+    const struct rig_defined *resumed = play_ordered(&play, &resume);
+    assert_int_equal(STATUS_OK, resumed->status);
+    play_run_to_epoch(&play, resumed->active_from_epoch);
+    rig_run(&play.rig, 20);
+    assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 0, PLAY_OWN).outcome);
+    play_fini(&play);
+}
+
+static void a_level_1_cluster_is_recovered_at_level_1(void **state)
+{
+    (void)state;
+    rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(SUPPLY));
+    play_claim_everywhere(&play, 0, 4, PLAY_RARE);
+    play_claim_everywhere(&play, 4, 4, PLAY_OWN);
+    rig_run(&play.rig, 70);
+    lose(3);
+    recover_and_start();
+    assert_int_equal(1, play.rig.nodes[FIRST].disk.level);
+    assert_int_equal(1, cluster_level(core(FIRST)));
+    settle_here();
+    assert_int_equal(SUPPLY, assert_awards_are_sound(PLAY_RARE, SUPPLY));
+
+    play.rig.level_wait_ms = 2000;
+    play.rig.nodes[FIRST].knows = 0;
+    rig_restart(&play.rig, FIRST);
+    rig_settle(&play.rig);
+    for (uint32_t ms = 0; cluster_level(core(FIRST)) < RULES_NEWEST; ms++) {
+        assert_true(ms < 10000);
+        rig_run(&play.rig, 1);
+    }
+    assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 40, PLAY_OWN).outcome);
+    assert_int_equal(0, play.rig.error_count);
+    play_fini(&play);
+}
+
+/* Old nodes that form a quorum among themselves would keep running beside the new cluster. */
+static void old_nodes_are_notified_and_stay_out(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    play_claim_everywhere(&play, 0, 4, PLAY_OWN);
+    rig_run(&play.rig, 100);
+    lose(3);
+    recover_and_start();
+    const struct cluster_event speaks = {
+        .kind = EVENT_FORMER,
+        .former = {.node = play.rig.members[0].id, .address = play.rig.members[0].peer},
+    };
+    rig_off(&play.rig, FIRST);
+    for (uint32_t node = 0; node < 3; node++)
+        rig_restart(&play.rig, node);
+    rig_run(&play.rig, 3000);
+    assert_true(cluster_may_use_id(core(0)));
+    play.rig.nodes[FIRST].off = false;
+    play.rig.nodes[FIRST].deaf = true; /* their messages belong to another cluster */
+    struct cluster_event again = speaks;
+    again.former.boot = play.rig.nodes[0].boot;
+    /* Without the others there is no leader, so a query waits for one. */
+    rig_off(&play.rig, 1);
+    rig_off(&play.rig, 2);
+    rig_run(&play.rig, 1500);
+    const struct query waits = {
+        .kind = QUERY_AWARDS, .token = ++play.token, .hunt = PLAY_HUNT, .limit = 10};
+    rig_ask(&play.rig, 0, &waits);
+    assert_true(play.rig.answer_token != waits.token);
+    /* Notifications are limited, but one for another node in the same instant is no obstacle. */
+    const struct cluster_event other = {
+        .kind = EVENT_FORMER,
+        .former = {.node = play.rig.members[1].id, .address = play.rig.members[1].peer},
+    };
+    for (uint32_t i = 0; i < NODES_MAX; i++)
+        rig_event(&play.rig, FIRST, &other);
+    rig_event(&play.rig, FIRST, &again);
+    rig_run(&play.rig, 200);
+    assert_true(play.rig.answer_token != waits.token);
+    rig_event(&play.rig, FIRST, &other);
+    rig_event(&play.rig, FIRST, &again);
+    rig_run(&play.rig, 100);
+    assert_true(play.rig.answer_token == waits.token);
+    assert_int_equal(STATUS_NOT_LEADER, play.rig.answer.status);
+    const char *reason;
+    assert_false(cluster_may_use_id(core(0)));
+    assert_false(cluster_ready(core(0), &reason));
+    assert_non_null(strstr(reason, "was recovered from it without this node"));
+    /* Its state is permanently out of date. */
+    rig_run(&play.rig, 4000);
+    assert_int_equal(STATUS_NOT_LEADER, ask(0, QUERY_PLAYER)->status);
+    assert_int_equal(STATUS_NOT_LEADER, ask(0, QUERY_AWARDS)->status);
+    rig_restart(&play.rig, 0);
+    rig_run(&play.rig, 1000);
+    assert_false(cluster_may_use_id(core(0)));
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(survivors_serve_stale_reads),
+        cmocka_unit_test(recovery_keeps_everything_that_the_survivors_had),
+        cmocka_unit_test(limited_treasures_still_go_to_the_earliest),
+        cmocka_unit_test(what_a_lost_claim_has_won_is_not_given_away_again),
+        cmocka_unit_test(final_awards_survive_recovery),
+        cmocka_unit_test(undelivered_reactions_arrive_once),
+        cmocka_unit_test(a_completely_lost_range_starts_empty),
+        cmocka_unit_test(without_the_system_group_hunts_are_as_ranges_know_them),
+        cmocka_unit_test(a_paused_hunt_is_paused_in_the_new_cluster),
+        cmocka_unit_test(a_level_1_cluster_is_recovered_at_level_1),
+        cmocka_unit_test(old_nodes_are_notified_and_stay_out),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,295 @@
+/* tests/sim/cluster/recovery/test_recover_hunts.c -- Deleted and frozen hunts in a recovery. A hunt
+ * stays deleted if any survivor knows of its deletion, and a frozen board is unchanged. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/values/record.h"
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/recover_disks.h"
+
+#define RANGES   3
+#define EPOCH_MS 1000
+#define PLAYERS  4 /* per range */
+#define LEFT     2 /* the node that survives */
+
+static struct play play;
+
+static const struct system_state *system_left(void)
+{
+    return cluster_system(play.rig.nodes[LEFT].core);
+}
+
+static uint64_t delete_hunt(void)
+{
+    const struct hunt_command order = {.kind = HUNT_DELETE, .hunt = PLAY_HUNT};
+    const struct rig_defined *deleted = play_ordered(&play, &order);
+    assert_int_equal(deleted->status, STATUS_OK);
+    return deleted->active_from_epoch;
+}
+
+/* Drops the tail of the group's log, as if only the lost nodes had it. */
+static void cut_log(uint32_t group, uint64_t from)
+{
+    play_forge(
+        &play, LEFT,
+        &(struct effect){.kind = EFFECT_TRUNCATE, .group = group, .truncate = {.from = from}});
+}
+
+static void lose_all(void)
+{
+    for (uint32_t node = 0; node < play.rig.count; node++)
+        rig_off(&play.rig, node);
+}
+
+static void recover(void)
+{
+    const struct recover_disk left = {
+        .disk = &play.rig.nodes[LEFT].disk, .cluster = 1, .node = play.rig.members[LEFT].id};
+    const struct recovery_config config = {
+        .cluster = 77, .self = play.rig.members[LEFT], .index_secret = 5};
+    struct disk disk;
+    disk_init(&disk);
+    assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
+    rig_put_back(&play.rig, LEFT, &disk);
+    disk_fini(&disk);
+    rig_restart(&play.rig, LEFT);
+    rig_settle(&play.rig);
+}
+
+static void begin_at(uint32_t level)
+{
+    rig_init_at(&play.rig, level, 3, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(2));
+    play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
+    rig_run(&play.rig, 50);
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+}
+
+static uint32_t players_left(void)
+{
+    uint32_t players = 0;
+    for (uint32_t range = 0; range < RANGES; range++)
+        players += engine_players(play_engine(&play, LEFT, range));
+    return players;
+}
+
+/* Only ranges have heard of it. */
+static void a_pending_deletion_completes(void **state)
+{
+    (void)state;
+    begin_at(0);
+    const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
+    (void)delete_hunt();
+    rig_run(&play.rig, 50);
+    lose_all();
+    cut_log(GROUP_SYSTEM, end + 1);
+    recover();
+    assert_null(system_state_find_hunt(system_left(), "harbour"));
+    assert_int_equal(players_left(), PLAYERS * RANGES);
+    for (uint32_t ms = 0; players_left() > 0; ms++) {
+        assert_true(ms < 10000);
+        rig_run(&play.rig, 1);
+    }
+    assert_int_equal(play.rig.error_count, 0);
+    play_fini(&play);
+}
+
+/* Recovers after `change`, which the survivor's logs of the ranges lack. */
+static void recover_with_late_ranges(void (*change)(void))
+{
+    uint64_t ends[RANGES];
+    for (uint32_t range = 0; range < RANGES; range++)
+        ends[range] = play_log_end(&play, LEFT, range);
+    change();
+    rig_run(&play.rig, 50);
+    lose_all();
+    for (uint32_t range = 0; range < RANGES; range++)
+        cut_log(range, ends[range] + 1);
+    recover();
+    rig_run(&play.rig, 5 * EPOCH_MS);
+    assert_int_equal(play.rig.error_count, 0);
+}
+
+static void order_deletion(void)
+{
+    (void)delete_hunt();
+}
+
+static void a_deletion_known_only_to_the_system_group_completes(void **state)
+{
+    (void)state;
+    begin_at(0);
+    recover_with_late_ranges(order_deletion);
+    assert_null(system_state_find_hunt(system_left(), "harbour"));
+    assert_int_equal(players_left(), 0);
+    play_fini(&play);
+}
+
+static void raise_supply(void)
+{
+    play_define(&play, play_hunt(3));
+}
+
+static void a_version_known_only_to_the_system_group_reaches_every_range(void **state)
+{
+    (void)state;
+    begin_at(0);
+    recover_with_late_ranges(raise_supply);
+    for (uint32_t range = 0; range < RANGES; range++) {
+        uint32_t version;
+        assert_non_null(engine_definition(play_engine(&play, LEFT, range), PLAY_HUNT, &version));
+        assert_int_equal(version, 2);
+    }
+    assert_int_equal(players_left(), PLAYERS * RANGES);
+    play_fini(&play);
+}
+
+/* Returns the index of the RESOLVE for this epoch in the survivor's log of a range. */
+static uint64_t resolve_index(uint32_t range, uint64_t epoch)
+{
+    const struct disk_group *group = disk_find(&play.rig.nodes[LEFT].disk, range);
+    for (uint64_t index = group->count;; index--) {
+        assert_true(index > group->compacted);
+        const struct log_entry *entry = &group->entries[index - 1];
+        struct record record;
+        if (entry->type == ENTRY_COMMAND &&
+            record_decode(&record, entry->data, entry->bytes) == STATUS_OK &&
+            record.kind == RECORD_RESOLVE && record.epoch == epoch)
+            return index;
+    }
+}
+
+/* The ranges have learned the deletion, but only the lost logs say whether it was cancelled. */
+static void an_undecided_deletion_is_cancelled(void **state)
+{
+    (void)state;
+    begin_at(RIG_TWO_PHASE);
+    const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
+    const uint64_t from = delete_hunt();
+    play_run_to_epoch(&play, from);
+    lose_all();
+    for (uint32_t range = 0; range < RANGES; range++)
+        cut_log(range, resolve_index(range, from));
+    cut_log(GROUP_SYSTEM, end + 1);
+    recover();
+    rig_run(&play.rig, 3 * EPOCH_MS);
+    assert_non_null(system_state_find_hunt(system_left(), "harbour"));
+    assert_int_equal(players_left(), PLAYERS * RANGES);
+    /* It can be repeated. */
+    play_run_to_epoch(&play, delete_hunt() + 3);
+    assert_int_equal(players_left(), 0);
+    assert_int_equal(play.rig.error_count, 0);
+    play_fini(&play);
+}
+
+/* A range that missed the deletion still runs the hunt, and no other group knows its versions. */
+static void a_purged_hunt_does_not_reappear(void **state)
+{
+    (void)state;
+    begin_at(0);
+    const uint64_t end = play_log_end(&play, LEFT, 1);
+    (void)delete_hunt();
+    for (uint32_t ms = 0; !system_state_hunt(system_left(), PLAY_HUNT)->freed; ms++) {
+        assert_true(ms < (BOARDS_KEPT + 5) * EPOCH_MS);
+        rig_run(&play.rig, 1);
+    }
+    lose_all();
+    cut_log(1, end + 1);
+    recover();
+    assert_null(system_state_find_hunt(system_left(), "harbour"));
+    assert_true(system_state_hunt(system_left(), PLAY_HUNT)->freed);
+    /* A hunt created under its name is a new hunt. */
+    play_define(&play, play_hunt(2));
+    assert_int_equal(system_state_find_hunt(system_left(), "harbour")->number, PLAY_HUNT + 1);
+    rig_restart(&play.rig, LEFT);
+    rig_settle(&play.rig);
+    assert_int_equal(play.rig.error_count, 0);
+    play_fini(&play);
+}
+
+static bool all_have_ended(void)
+{
+    for (uint32_t range = 0; range < RANGES; range++) {
+        uint32_t version;
+        if (engine_definition(play_engine(&play, LEFT, range), PLAY_HUNT, &version) != NULL)
+            return false;
+    }
+    return true;
+}
+
+/* The system group has lost the delete command, and the ranges have not purged the hunt yet. */
+static void a_hunt_deleted_only_in_the_ranges_stays_deleted(void **state)
+{
+    (void)state;
+    begin_at(0);
+    const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
+    play_run_to_epoch(&play, delete_hunt());
+    for (uint32_t ms = 0; !all_have_ended(); ms++) {
+        assert_true(ms < EPOCH_MS);
+        rig_run(&play.rig, 1);
+    }
+    assert_int_equal(players_left(), PLAYERS * RANGES);
+    lose_all();
+    cut_log(GROUP_SYSTEM, end + 1);
+    recover();
+    assert_null(system_state_find_hunt(system_left(), "harbour"));
+    assert_int_equal(players_left(), 0);
+    play_fini(&play);
+}
+
+/* Returns the board of the epoch before the freeze, or NULL if the node has none. */
+static struct global_board *frozen_board(void)
+{
+    const struct hunt *hunt = system_state_find_hunt(system_left(), "harbour");
+    uint64_t last;
+    assert_non_null(hunt);
+    assert_true(cluster_frozen(play.rig.nodes[LEFT].core, hunt, rig_epoch(&play.rig), &last));
+    return cluster_frozen_board(play.rig.nodes[LEFT].core, hunt->number, last);
+}
+
+static uint64_t players_seen(void)
+{
+    struct global_board *board = frozen_board();
+    const uint64_t players =
+        board != NULL ? global_board_hunt(board, PLAY_HUNT)->players : UINT64_MAX;
+    global_board_release(board);
+    return players;
+}
+
+static void a_frozen_board_is_unchanged_by_recovery(void **state)
+{
+    (void)state;
+    struct definition *definition = play_hunt(2);
+    definition->has_frozen_at = true;
+    definition->frozen_at_ms = (int64_t)(RIG_START_US / 1000) + 8 * EPOCH_MS;
+    play_init_with(&play, 3, RANGES, EPOCH_MS, definition);
+    play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
+    while (play.rig.now_us < UINT64_C(9000) * EPOCH_MS)
+        rig_run(&play.rig, 1);
+    play_claim_everywhere(&play, PLAYERS, PLAYERS, PLAY_OWN);
+    rig_run(&play.rig, 3 * EPOCH_MS);
+    assert_int_equal(players_seen(), PLAYERS * RANGES);
+    lose_all();
+    recover();
+    rig_run(&play.rig, 4 * EPOCH_MS);
+    assert_int_equal(players_seen(), PLAYERS * RANGES);
+    assert_int_equal(players_left(), 2 * PLAYERS * RANGES);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_pending_deletion_completes),
+        cmocka_unit_test(a_deletion_known_only_to_the_system_group_completes),
+        cmocka_unit_test(a_version_known_only_to_the_system_group_reaches_every_range),
+        cmocka_unit_test(an_undecided_deletion_is_cancelled),
+        cmocka_unit_test(a_purged_hunt_does_not_reappear),
+        cmocka_unit_test(a_hunt_deleted_only_in_the_ranges_stays_deleted),
+        cmocka_unit_test(a_frozen_board_is_unchanged_by_recovery),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

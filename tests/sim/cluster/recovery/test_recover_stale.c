@@ -1,0 +1,495 @@
+/* tests/sim/cluster/recovery/test_recover_stale.c -- Recoveries in which some groups are older than
+ * others, or lost. test_recover_random.c combines these cases at random. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/recover_disks.h"
+
+#define NODES    3
+#define RANGES   3
+#define EPOCH_MS 200
+#define LEFT     0 /* the node that survives */
+
+static struct play play;
+static uint64_t old_ends[RANGES + 1]; /* of the logs; the system group's is the last */
+
+static uint32_t group_at(uint32_t at)
+{
+    return at < RANGES ? at : GROUP_SYSTEM;
+}
+
+static const struct hunt *harbour(void)
+{
+    return system_state_find_hunt(cluster_system(play.rig.nodes[LEFT].core), "harbour");
+}
+
+static void await_active(void)
+{
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    rig_run(&play.rig, 50);
+}
+
+static void upload(uint32_t supply)
+{
+    play_define(&play, play_hunt(supply));
+    await_active();
+}
+
+static void order(enum hunt_command_kind kind)
+{
+    const struct hunt_command order = {.kind = kind, .hunt = harbour()->number};
+    assert_int_equal(play_ordered(&play, &order)->status, STATUS_OK);
+    await_active();
+}
+
+/* A stale group ends here. */
+static void note_old_ends(void)
+{
+    for (uint32_t i = 0; i <= RANGES; i++)
+        old_ends[i] = play_log_end(&play, LEFT, group_at(i));
+}
+
+static void make_stale(uint32_t group)
+{
+    const uint64_t from = old_ends[group == GROUP_SYSTEM ? RANGES : group] + 1;
+    play_power_off(&play);
+    play_forge(
+        &play, LEFT,
+        &(struct effect){.kind = EFFECT_TRUNCATE, .group = group, .truncate = {.from = from}});
+}
+
+static void lose_system_group(void)
+{
+    play_power_off(&play);
+    play_forge(&play, LEFT, &(struct effect){.kind = EFFECT_DROP, .group = GROUP_SYSTEM});
+}
+
+/* Builds a recovery from the disks of the first nodes. The caller owns it. */
+static struct recovery *recover_from(uint32_t count)
+{
+    struct recover_disk left[RIG_NODES_MAX];
+    for (uint32_t i = 0; i < count; i++)
+        left[i] = (struct recover_disk){.disk = &play.rig.nodes[i].disk,
+                                        .cluster = 1,
+                                        .node = play.rig.members[i].id,
+                                        .settings = &play.rig.settings};
+    const struct recovery_config config = {
+        .cluster = 77, .self = play.rig.members[LEFT], .index_secret = 5};
+    assert_false(recover_is_needless(left, count, &config));
+    struct recovery *recovery = recover_build(left, count, &config);
+    struct disk disk;
+    disk_init(&disk);
+    recover_write(recovery, &disk);
+    rig_put_back(&play.rig, LEFT, &disk);
+    disk_fini(&disk);
+    rig_run(&play.rig, EPOCH_MS);
+    rig_restart(&play.rig, LEFT);
+    rig_settle(&play.rig);
+    return recovery;
+}
+
+static void recover(void)
+{
+    recovery_free(recover_from(1));
+}
+
+/* A new player claims in every range. */
+static void assert_everywhere(enum outcome outcome)
+{
+    static uint32_t number;
+    number = (number + 1) % 30;
+    for (uint32_t range = 0; range < play.rig.settings.ranges; range++) {
+        struct play_sent *sent = play_next_claim(&play, range, 30 + number, PLAY_OWN);
+        sent->action.hunt = harbour()->number;
+        (void)play_send(&play, sent);
+        rig_run(&play.rig, 50);
+        assert_int_equal(play_answer(&play, sent)->outcome, outcome);
+    }
+}
+
+static bool has_three_voters(uint32_t group)
+{
+    const uint32_t leader = rig_leader(&play.rig, group);
+    return leader != RIG_NO_NODE && cluster_voters(play.rig.nodes[leader].core, group) == 3;
+}
+
+static void await_three_voters(void)
+{
+    const uint32_t ranges = play.rig.settings.ranges;
+    for (uint32_t i = 0; i <= ranges; i++) {
+        for (uint32_t ms = 0; !has_three_voters(i < ranges ? i : GROUP_SYSTEM); ms++) {
+            assert_true(ms < 20000);
+            rig_run(&play.rig, 1);
+        }
+    }
+}
+
+static void grow(void)
+{
+    for (uint32_t node = LEFT + 1; node < play.rig.count; node++) {
+        rig_replace_disk(&play.rig, node);
+        rig_join(&play.rig, node, LEFT);
+    }
+    await_three_voters();
+    rig_run(&play.rig, 5000); /* replicas move to a fourth node */
+    rig_settle(&play.rig);
+}
+
+static int end(void **state)
+{
+    (void)state;
+    const uint32_t errors = play.rig.error_count;
+    play_fini(&play);
+    return (int)errors;
+}
+
+static void a_stale_system_group_gives_way_to_a_recreated_hunt(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, 1);
+    assert_everywhere(OUTCOME_FOUND);
+    note_old_ends();
+    order(HUNT_DELETE);
+    upload(1);
+    assert_everywhere(OUTCOME_FOUND);
+    make_stale(GROUP_SYSTEM);
+    make_stale(1);
+    recover();
+    assert_int_equal(harbour()->number, PLAY_HUNT + 1);
+    assert_int_equal(engine_players(play_engine(&play, LEFT, 0)), 1);
+    assert_int_equal(engine_players(play_engine(&play, LEFT, 1)), 0);
+    assert_everywhere(OUTCOME_FOUND);
+}
+
+/* As far as the system group knows it never became active, so no range can report its deletion. */
+static void a_hunt_without_a_version_gives_way_to_its_namesake(void **state)
+{
+    (void)state;
+    rig_init(&play.rig, NODES, RANGES, EPOCH_MS);
+    play_find_players(&play);
+    rig_settle(&play.rig);
+    struct definition *definition = play_hunt(1);
+    rig_define(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), ++play.token, definition);
+    definition_free(definition);
+    while (harbour() == NULL)
+        rig_run(&play.rig, 1);
+    note_old_ends();
+    rig_run(&play.rig, 3 * EPOCH_MS);
+    order(HUNT_DELETE);
+    upload(1);
+    make_stale(GROUP_SYSTEM);
+    recover();
+    assert_int_equal(harbour()->number, PLAY_HUNT + 1);
+    assert_everywhere(OUTCOME_FOUND);
+}
+
+static void void_claim(uint32_t range)
+{
+    const struct correction correction = {
+        .kind = CORRECTION_VOID, .hunt = PLAY_HUNT, .player = play.players[range][0], .seq = 1};
+    const struct cluster_event event = {
+        .kind = EVENT_CORRECT, .correct = {.token = ++play.token, .correction = &correction}};
+    rig_event(&play.rig, rig_leader(&play.rig, range), &event);
+    play_settle(&play, rig_epoch(&play.rig) + 1);
+    assert_int_equal(play.rig.answer_token, play.token);
+    assert_int_equal(play.rig.answer.status, STATUS_OK);
+}
+
+static void win(uint32_t range)
+{
+    const struct play_sent *sent = play_claim(&play, range, 0, PLAY_RARE);
+    play_settle(&play, rig_epoch(&play.rig) + 1);
+    assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_WON);
+}
+
+/* The freed place has not been won yet, and cannot be until the void is repeated. */
+static void a_lost_void_does_not_free_a_place(void **state)
+{
+    (void)state;
+    uint32_t count;
+    play_init(&play, NODES, RANGES, EPOCH_MS, 1);
+    win(1);
+    note_old_ends();
+    void_claim(1);
+    make_stale(1);
+    struct recovery *recovery = recover_from(1);
+    const struct recovery_conflict *conflict = recovery_conflicts(recovery, &count);
+    assert_int_equal(count, 1);
+    assert_string_equal(conflict->treasure_id.text, "t0");
+    assert_int_equal(conflict->lost_voids, 1);
+    assert_int_equal(conflict->winner_count, 1);
+    assert_true(player_id_equal(&conflict->winners[0].player, &play.players[1][0]));
+    recovery_free(recovery);
+    assert_int_equal(play_now(&play, 0, 1, PLAY_RARE).outcome, OUTCOME_SOLD_OUT);
+    void_claim(1);
+    win(2);
+}
+
+/* The treasure may come back, and all ranges must agree on how much of it is left. */
+static void a_lost_range_counts_awards_of_a_removed_treasure(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, 1);
+    win(0);
+    struct definition *without = play_hunt(1);
+    without->treasures[PLAY_RARE] = without->treasures[--without->treasure_count];
+    play_define(&play, without);
+    await_active();
+    lose_system_group();
+    play_forge(&play, LEFT, &(struct effect){.kind = EFFECT_DROP, .group = 1});
+    recover();
+    assert_int_equal(engine_awarded(play_engine(&play, LEFT, 1), PLAY_HUNT, PLAY_RARE), 1);
+}
+
+/* Hunts with other ids take all numbers but the first. */
+static void use_other_numbers(void)
+{
+    for (uint32_t i = 1; i < HUNTS_MAX; i++) {
+        struct definition *definition = play_hunt(1);
+        (void)snprintf(definition->hunt.text, sizeof definition->hunt.text, "h%u", (unsigned)i);
+        play_define(&play, definition);
+    }
+}
+
+static void a_hunt_inherits_nothing_from_an_earlier_one_with_its_number(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, 1);
+    use_other_numbers();
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    assert_int_equal(play_now(&play, 1, 0, PLAY_RARE).outcome, OUTCOME_PENDING);
+    /* The claim is in a ledger, and not settled yet. */
+    const uint64_t epoch = rig_epoch(&play.rig);
+    while (range_state_open_epoch(cluster_range_state(play.rig.nodes[LEFT].core, 1)) <= epoch)
+        rig_run(&play.rig, 1);
+    note_old_ends();
+    old_ends[1] = cluster_applied(play.rig.nodes[LEFT].core, 1);
+    order(HUNT_DELETE);
+    rig_run(&play.rig, (BOARDS_KEPT + 3) * EPOCH_MS);
+    upload(1);
+    assert_int_equal(harbour()->number, PLAY_HUNT);
+    make_stale(1);
+    make_stale(GROUP_SYSTEM);
+    recover();
+    assert_int_equal(engine_players(play_engine(&play, LEFT, 1)), 0);
+    win(2);
+}
+
+static void a_resumed_hunt_stays_open(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, 1);
+    order(HUNT_PAUSE);
+    note_old_ends();
+    order(HUNT_RESUME);
+    upload(2);
+    make_stale(1);
+    lose_system_group();
+    recover();
+    assert_false(hunt_paused(harbour(), rig_epoch(&play.rig)));
+    assert_everywhere(OUTCOME_FOUND);
+}
+
+static void a_new_hunt_does_not_inherit_pauses(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, 1);
+    order(HUNT_PAUSE);
+    order(HUNT_DELETE);
+    lose_system_group();
+    recover();
+    upload(1);
+    order(HUNT_PAUSE);
+    assert_everywhere(OUTCOME_NOT_OPEN);
+}
+
+static uint32_t enter_some(uint32_t range, uint32_t count)
+{
+    uint32_t entered = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        play_ask_player_command(&play, LEFT,
+                                &(struct player_command){.kind = RECORD_ENTER,
+                                                         .player = play.players[range][i],
+                                                         .bytes = ENTER_NAME_AT});
+        rig_run(&play.rig, 150);
+        assert_int_equal(play.rig.answer_token, play.token);
+        entered += play.rig.answer.done.status == STATUS_OK;
+    }
+    return entered;
+}
+
+static struct definition *limited_to(uint32_t max)
+{
+    struct definition *definition = play_hunt(1);
+    assert_int_equal(code_set(&definition->join.code, "OPEN", 4), STATUS_OK);
+    definition->join.max = max;
+    return definition;
+}
+
+static void players_who_joined_still_count(void **state)
+{
+    (void)state;
+    play_init_with(&play, NODES, RANGES, EPOCH_MS, limited_to(5));
+    assert_int_equal(enter_some(0, 3), 3);
+    lose_system_group();
+    recover();
+    assert_int_equal(enter_some(1, 5), 2);
+}
+
+/* The range forgets that it returned its places, or the system group does. */
+static void places_that_were_returned_count_once(void **state)
+{
+    (void)state;
+    const uint32_t stale[] = {2, GROUP_SYSTEM};
+    for (uint32_t i = 0; i < 2; i++) {
+        if (i > 0)
+            play_fini(&play);
+        play_init_with(&play, NODES, RANGES, EPOCH_MS, limited_to(120));
+        note_old_ends();
+        play_define(&play, limited_to(5));
+        await_active();
+        assert_int_equal(enter_some(0, 3), 3);
+        make_stale(stale[i]);
+        recover();
+        rig_run(&play.rig, 3 * EPOCH_MS);
+        assert_int_equal(enter_some(2, 1) + enter_some(1, 5), 2);
+        assert_int_equal(enter_some(2, 5), 1);
+    }
+}
+
+static void a_lost_system_group_is_replicated_again(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, 1);
+    lose_system_group();
+    recover();
+    grow();
+    assert_everywhere(OUTCOME_FOUND);
+}
+
+static void raise_level(void)
+{
+    for (uint32_t node = 0; node < play.rig.count; node++)
+        play.rig.nodes[node].knows = 0;
+    play.rig.level_wait_ms = 500;
+    play_power_on(&play);
+    for (uint32_t ms = 0; cluster_level(play.rig.nodes[LEFT].core) < RULES_NEWEST; ms++) {
+        assert_true(ms < 20000);
+        rig_run(&play.rig, 1);
+    }
+}
+
+/* Snapshots of the earlier level cannot represent a pause. */
+static void a_stale_system_group_takes_the_level_of_the_ranges(void **state)
+{
+    (void)state;
+    rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(1));
+    note_old_ends();
+    raise_level();
+    order(HUNT_PAUSE);
+    make_stale(GROUP_SYSTEM);
+    recover();
+    assert_true(hunt_paused(harbour(), rig_epoch(&play.rig)));
+    order(HUNT_RESUME);
+    assert_everywhere(OUTCOME_FOUND);
+}
+
+/* A snapshot can hold a member without a name, but a node would reject it. */
+static void a_state_that_a_node_could_not_read_is_rejected(void **state)
+{
+    (void)state;
+    static const struct recovery_log above[RECOVERY_PLACES];
+    rig_init_empty(&play.rig, NODES, RANGES, EPOCH_MS);
+    struct recovery *recovery =
+        recovery_new(&(struct recovery_config){.cluster = 77, .self = {.id = 1, .boot = 1}});
+    assert_non_null(recovery);
+    assert_int_equal(recovery_stored_settings(recovery, &play.rig.settings), STATUS_OK);
+    assert_int_equal(recovery_finish(recovery, above), STATUS_CORRUPT);
+    assert_int_equal(recovery_invalid_group(recovery), RECOVERY_SYSTEM);
+    recovery_free(recovery);
+}
+
+/* Earlier releases logged `level raise --without` without checking whether a quorum needed those
+ * nodes. */
+static void exclude(uint32_t node, const struct left_out *left_out)
+{
+    uint8_t body[LEFT_OUT_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    left_out_encode(left_out, &writer);
+    play_forge(&play, node, &(struct effect){.kind = EFFECT_MARK, .mark = {.level = 5}});
+    play_forge_record(
+        &play, node, GROUP_SYSTEM,
+        &(struct record){
+            .kind = RECORD_LEVEL, .rules = 5, .body = body, .body_bytes = writer.used});
+}
+
+static uint32_t ranges_without_leader(void)
+{
+    uint32_t count = 0;
+    for (uint32_t range = 0; range < play.rig.settings.ranges; range++)
+        count += rig_leader(&play.rig, range) == RIG_NO_NODE;
+    return count;
+}
+
+static void a_cluster_that_has_excluded_a_quorum_is_recovered(void **state)
+{
+    (void)state;
+    struct rig *rig = &play.rig;
+    rig_init_empty(rig, 4, 4, EPOCH_MS);
+    rig->settings.replicas = 3;
+    for (uint32_t node = 0; node < 4; node++)
+        rig->nodes[node].knows = 4;
+    rig_found(rig, 1);
+    grow();
+    play_begin(&play, play_hunt(1));
+    assert_everywhere(OUTCOME_FOUND);
+    play_power_off(&play);
+    /* The first two keep the system group going. */
+    assert_null(disk_find(&rig->nodes[3].disk, GROUP_SYSTEM));
+    const struct left_out left_out = {2, {rig->members[2].id, rig->members[3].id}};
+    for (uint32_t node = 0; node < 4; node++) {
+        if (node < 2)
+            exclude(node, &left_out);
+        rig->nodes[node].knows = 0;
+    }
+    for (uint32_t node = 0; node < 4; node++) {
+        rig_restart(rig, node);
+        rig_run(rig, node == 1 ? 5000 : 0);
+    }
+    rig_run(rig, 5000);
+    assert_true(ranges_without_leader() > 0);
+    rig->error_count = 0; /* the excluded nodes have logged errors */
+
+    play_power_off(&play);
+    recovery_free(recover_from(4));
+    for (uint32_t i = 0; i < play.sent_count; i++)
+        assert_int_equal(play_receipt(&play, &play.sent[i]).outcome, OUTCOME_FOUND);
+    grow();
+    assert_everywhere(OUTCOME_FOUND);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(a_stale_system_group_gives_way_to_a_recreated_hunt, end),
+        cmocka_unit_test_teardown(a_hunt_without_a_version_gives_way_to_its_namesake, end),
+        cmocka_unit_test_teardown(a_lost_void_does_not_free_a_place, end),
+        cmocka_unit_test_teardown(a_lost_range_counts_awards_of_a_removed_treasure, end),
+        cmocka_unit_test_teardown(a_hunt_inherits_nothing_from_an_earlier_one_with_its_number, end),
+        cmocka_unit_test_teardown(a_resumed_hunt_stays_open, end),
+        cmocka_unit_test_teardown(a_new_hunt_does_not_inherit_pauses, end),
+        cmocka_unit_test_teardown(players_who_joined_still_count, end),
+        cmocka_unit_test_teardown(places_that_were_returned_count_once, end),
+        cmocka_unit_test_teardown(a_lost_system_group_is_replicated_again, end),
+        cmocka_unit_test_teardown(a_stale_system_group_takes_the_level_of_the_ranges, end),
+        cmocka_unit_test_teardown(a_state_that_a_node_could_not_read_is_rejected, end),
+        cmocka_unit_test_teardown(a_cluster_that_has_excluded_a_quorum_is_recovered, end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,94 @@
+/* tests/sim/cluster/replay/test_what_if.c -- Runs whole worlds, and replays their logs with changed
+ * definitions (world_what_if.c). */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdlib.h>
+
+#include "tests/lib/environment.h"
+#include "tests/sim/world/world.h"
+
+#define SEEDS 12
+
+/* Returns the number of changed results. CAIRN_WHAT_IF_SEED sets the first seed (default 1), and
+ * CAIRN_WHAT_IF_SEEDS the number of seeds. */
+static uint64_t run(bool single, bool codes)
+{
+    const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
+    const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS);
+    uint64_t changed = 0;
+    for (uint64_t seed = first; seed < first + seeds; seed++) {
+        const struct world_options options = {
+            .seed = seed,
+            .nodes = seed % 3 == 0 ? 3 : 1,
+            .seconds = 8,
+            .codes = codes,
+            .single = single,
+            .what_if = true,
+        };
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        changed += report.changed_answers;
+    }
+    return changed;
+}
+
+static void the_rules_that_were_in_force_change_nothing(void **state)
+{
+    (void)state;
+    assert_in_range(run(true, false), 100, UINT64_MAX); /* changed definitions are checked too */
+}
+
+static void changed_rules_match_the_model_for_any_hunt(void **state)
+{
+    (void)state;
+    assert_in_range(run(false, true), 100, UINT64_MAX);
+}
+
+static void changed_routes_answers_and_late_claims_match_the_model(void **state)
+{
+    (void)state;
+    const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
+    const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS);
+    struct model_paths played = {0}, changed = {0};
+    /* Which worlds take the rarer paths changes with the core. */
+    for (uint64_t i = 0; i < seeds || model_paths_missed(&played, 1) != NULL ||
+                         model_paths_missed(&changed, 1) != NULL;
+         i++) {
+        const uint64_t seed = first + i;
+        const bool all_played = model_paths_missed(&played, 1) == NULL;
+        if (i == seeds + 200)
+            fail_msg("never %s: %s", all_played ? "replayed" : "played",
+                     model_paths_missed(all_played ? &changed : &played, 1));
+        const struct world_options options = {
+            .seed = seed,
+            .nodes = seed % 3 == 0 ? 3 : 1,
+            .seconds = 10,
+            .codes = true,
+            .routes = true,
+            .single = seed % 4 < 2,
+            .what_if = true,
+        };
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        model_paths_add(&played, &report.paths);
+        model_paths_add(&changed, &report.changed_paths);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_rules_that_were_in_force_change_nothing),
+        cmocka_unit_test(changed_rules_match_the_model_for_any_hunt),
+        cmocka_unit_test(changed_routes_answers_and_late_claims_match_the_model),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

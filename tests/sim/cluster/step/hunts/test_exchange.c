@@ -1,0 +1,683 @@
+/* tests/sim/cluster/step/hunts/test_exchange.c -- Summary exchange when no node holds all ranges.
+ * Five nodes with three replicas per range must build the same boards and settle the same winners
+ * despite lost, late or wrong summaries and node failures. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/system/placement.h"
+#include "tests/lib/summary_bytes.h"
+#include "tests/sim/lib/play.h"
+
+#define NODES    5
+#define RANGES   6
+#define EPOCH_MS 1000
+#define SUPPLY   3
+
+#define GROWN_MS  20000
+#define REST_MS   6000 /* longer than the leader rebalancing delay */
+#define PUSHED_MS 100  /* after the boundary: closed, pushed, merged */
+#define PULLED_MS 900  /* likewise if all pushes are lost */
+#define QUIET_MS  8000 /* after a disturbance: elections, catching up, settling */
+
+static struct play play;
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static bool holds(uint32_t node, uint32_t range)
+{
+    return cluster_range_state(core(node), range) != NULL;
+}
+
+/* Some node without a replica of the range. */
+static uint32_t stranger_to(uint32_t range)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (!holds(node, range))
+            return node;
+    }
+    fail_msg("every node holds range %u", range);
+    return RIG_NO_NODE;
+}
+
+/* ---- A cluster of five. */
+
+static bool grown(void)
+{
+    for (uint32_t range = 0; range < play.rig.settings.ranges; range++) {
+        uint32_t holders = 0;
+        for (uint32_t node = 0; node < NODES; node++) {
+            const uint32_t voters = cluster_voters(core(node), range);
+            if (voters != 0 && voters != 3)
+                return false;
+            holders += voters == 3;
+        }
+        if (holders != 3)
+            return false;
+    }
+    return true;
+}
+
+/* Runs until leadership is stable. */
+static void wait_for_rest(void)
+{
+    uint32_t leaders[PLAY_RANGES_MAX] = {0};
+    uint32_t quiet_ms = 0;
+    for (uint32_t ms = 0; quiet_ms < REST_MS; ms += 10) {
+        assert_true(ms < GROWN_MS);
+        rig_run(&play.rig, 10);
+        quiet_ms += 10;
+        for (uint32_t range = 0; range < play.rig.settings.ranges; range++) {
+            const uint32_t leader = rig_leader(&play.rig, range);
+            if (leader == RIG_NO_NODE || leader != leaders[range])
+                quiet_ms = 0;
+            leaders[range] = leader;
+        }
+    }
+}
+
+/* The founder's log has all others as members before any replica is placed, so that replicas are
+ * placed on all of them. */
+static void enter_all(void)
+{
+    rig_off(&play.rig, 0);
+    for (uint32_t node = 1; node < NODES; node++) {
+        uint8_t body[MEMBER_BYTES_MAX];
+        struct writer writer;
+        writer_init(&writer, body, sizeof body);
+        member_encode(&play.rig.members[node], &writer);
+        const struct record record = {
+            .kind = RECORD_JOIN,
+            .stamp = hlc_from_us(RIG_START_US + play.rig.now_us),
+            .body = body,
+            .body_bytes = writer.used,
+        };
+        play_forge_record(&play, 0, GROUP_SYSTEM, &record);
+    }
+    rig_restart(&play.rig, 0);
+    rig_settle(&play.rig);
+}
+
+static void begin_with(uint32_t ranges, uint32_t epoch_ms)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(&play.rig, NODES, 3, ranges, epoch_ms);
+    rig_settle(&play.rig);
+    play_find_players(&play);
+    enter_all();
+    for (uint32_t node = 1; node < NODES; node++)
+        rig_join(&play.rig, node, 0);
+    for (uint32_t ms = 0; !grown(); ms += 10) {
+        assert_true(ms < GROWN_MS);
+        rig_run(&play.rig, 10);
+    }
+    wait_for_rest();
+    play_define(&play, play_hunt(SUPPLY));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    rig_run(&play.rig, 20);
+}
+
+static void begin(void)
+{
+    begin_with(RANGES, EPOCH_MS);
+}
+
+/* Asserts that no divergence was reported. */
+static void end(void)
+{
+    if (play.rig.error_count > 0)
+        fail_msg("an alarm: %s", play.rig.error);
+    rig_fini(&play.rig);
+}
+
+/* ---- Boards. */
+
+/* Returns the digest of the node's board for the epoch, or 0 if it is missing or partial. */
+static uint64_t board_digest(uint32_t node, uint64_t epoch)
+{
+    struct global_board *board = cluster_board(core(node), epoch);
+    if (board == NULL)
+        return 0;
+    const uint64_t digest = board->complete ? board->digest : 0;
+    global_board_release(board);
+    return digest;
+}
+
+static bool have_board(uint64_t epoch)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (!play.rig.nodes[node].off && board_digest(node, epoch) == 0)
+            return false;
+    }
+    return true;
+}
+
+static void assert_same_board(uint64_t epoch)
+{
+    uint64_t digest = 0;
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (play.rig.nodes[node].off)
+            continue;
+        const uint64_t own = board_digest(node, epoch);
+        assert_int_not_equal(0, own);
+        if (digest == 0)
+            digest = own;
+        assert_true(digest == own);
+    }
+}
+
+static void wait_for_board(uint64_t epoch)
+{
+    for (uint32_t ms = 0; !have_board(epoch); ms += 10) {
+        assert_true(ms < QUIET_MS);
+        rig_run(&play.rig, 10);
+    }
+    assert_same_board(epoch);
+}
+
+/* Runs until the epoch is over and this much later, when it must be complete everywhere. */
+static void run_through(uint64_t epoch, uint32_t bound_ms)
+{
+    play_run_to_epoch(&play, epoch + 1);
+    for (uint32_t ms = 0; ms < bound_ms && !have_board(epoch); ms++)
+        rig_run(&play.rig, 1);
+    assert_same_board(epoch);
+}
+
+static uint64_t players_of(uint32_t node, uint64_t epoch)
+{
+    struct global_board *board = cluster_board(core(node), epoch);
+    assert_non_null(board);
+    const struct global_hunt *hunt = global_board_hunt(board, PLAY_HUNT);
+    const uint64_t players = hunt != NULL ? hunt->players : 0;
+    global_board_release(board);
+    return players;
+}
+
+/* ---- Settling. */
+
+/* Checks that every running replica has settled the epoch. */
+static bool settled(uint64_t epoch)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        for (uint32_t range = 0; range < play.rig.settings.ranges; range++) {
+            const struct range_state *state = cluster_range_state(core(node), range);
+            if (!play.rig.nodes[node].off && state != NULL &&
+                range_state_settle_next(state) <= epoch)
+                return false;
+        }
+    }
+    return true;
+}
+
+static void run_until_settled(uint64_t epoch, uint32_t ms_max)
+{
+    for (uint32_t ms = 0; !settled(epoch); ms += 10) {
+        if (ms >= ms_max)
+            fail_msg("epoch %llu is not settled after %u ms", (unsigned long long)epoch, ms_max);
+        rig_run(&play.rig, 10);
+    }
+}
+
+/* Asserts, from the leaders' receipts, that exactly the earliest claims won. */
+static void assert_earliest_won(uint16_t treasure, uint32_t supply)
+{
+    struct play_pending *list;
+    const uint32_t count = play_list_pending(&play, treasure, &list);
+    assert_true(count > supply);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct result receipt = play_receipt(&play, list[i].sent);
+        assert_int_equal(i < supply ? OUTCOME_WON : OUTCOME_LOST, receipt.outcome);
+    }
+    free(list);
+}
+
+/* ---- Scenarios. */
+
+static void a_node_without_all_ranges_builds_the_same_boards(void **state)
+{
+    (void)state;
+    begin();
+    /* The founder keeps all its replicas. */
+    for (uint32_t node = 1; node < NODES; node++) {
+        uint32_t held = 0;
+        for (uint32_t range = 0; range < RANGES; range++)
+            held += holds(node, range);
+        assert_in_range(held, 1, RANGES - 1);
+    }
+    for (uint32_t i = 0; i < 8; i++) {
+        const uint64_t epoch = rig_epoch(&play.rig);
+        play_claim_everywhere(&play, i, 1, PLAY_OWN);
+        run_through(epoch, PUSHED_MS);
+        assert_int_equal((i + 1) * RANGES, players_of(i % NODES, epoch));
+    }
+    end();
+}
+
+static void lost_pushes_are_pulled(void **state)
+{
+    (void)state;
+    begin();
+    play.rig.pushes_lost = true;
+    for (uint32_t i = 0; i < 8; i++) {
+        const uint64_t epoch = rig_epoch(&play.rig);
+        play_claim_everywhere(&play, i, 1, PLAY_OWN);
+        run_through(epoch, PULLED_MS);
+        assert_int_equal((i + 1) * RANGES, players_of(i % NODES, epoch));
+    }
+    end();
+}
+
+/* The last known leader of a range may be dead, but other replicas also have the summary. */
+static void summaries_are_pulled_from_others_when_the_leader_is_dead(void **state)
+{
+    (void)state;
+    begin();
+    const uint32_t range = 2;
+    const uint32_t stranger = stranger_to(range);
+    struct play_sent *sent = play_next_claim(&play, range, 1, PLAY_OWN);
+    sent->token = ++play.token;
+    rig_send(&play.rig, stranger, sent->token, &sent->action, 1);
+    rig_run(&play.rig, 50);
+    assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
+    const uint32_t leader = rig_leader(&play.rig, range);
+    assert_int_equal(play.rig.members[leader].id, cluster_range_leader(core(stranger), range));
+
+    play.rig.pushes_lost = true;
+    rig_off(&play.rig, leader);
+    rig_run(&play.rig, 3000);
+    rig_settle(&play.rig);
+    run_through(rig_epoch(&play.rig), PULLED_MS);
+    rig_restart(&play.rig, leader);
+    rig_settle(&play.rig);
+    end();
+}
+
+/* A node that received nothing fetches every epoch whose boards are retained, not only the
+ * newest. */
+static void a_node_that_was_deaf_completes_what_it_missed(void **state)
+{
+    (void)state;
+    begin_with(1, EPOCH_MS);
+    const uint32_t deaf = stranger_to(0);
+    const uint64_t first = rig_epoch(&play.rig);
+    play.rig.nodes[deaf].deaf = true;
+    for (uint32_t i = 0; i < 5; i++) {
+        play_claim_everywhere(&play, i, 1, PLAY_OWN);
+        play_run_to_epoch(&play, first + i + 1);
+        rig_run(&play.rig, 50);
+    }
+    assert_int_equal(0, board_digest(deaf, first + 2));
+    play.rig.nodes[deaf].deaf = false;
+    rig_run(&play.rig, 3000);
+    for (uint32_t i = 0; i < 5; i++)
+        assert_same_board(first + i);
+    end();
+}
+
+/* Chooses two nodes without which some ranges lose their quorum, while the others and the system
+ * group keep theirs. */
+static bool splits(uint32_t a, uint32_t b, bool *ret_dead)
+{
+    uint32_t dead = 0;
+    for (uint32_t range = 0; range < RANGES; range++) {
+        ret_dead[range] = holds(a, range) && holds(b, range);
+        dead += ret_dead[range];
+    }
+    const bool system =
+        cluster_voters(core(a), GROUP_SYSTEM) == 0 || cluster_voters(core(b), GROUP_SYSTEM) == 0;
+    return system && dead > 0 && dead < RANGES;
+}
+
+static void find_split(uint32_t *ret_a, uint32_t *ret_b, bool *ret_dead)
+{
+    for (*ret_a = 0; *ret_a < NODES; ++*ret_a) {
+        for (*ret_b = *ret_a + 1; *ret_b < NODES; ++*ret_b) {
+            if (splits(*ret_a, *ret_b, ret_dead))
+                return;
+        }
+    }
+    fail_msg("no two nodes split the ranges");
+}
+
+static void wait_for_other_leaders(const bool *dead)
+{
+    for (uint32_t ms = 0; ms < QUIET_MS; ms += 10) {
+        bool all = rig_leader(&play.rig, GROUP_SYSTEM) != RIG_NO_NODE;
+        for (uint32_t range = 0; range < RANGES; range++)
+            all = all && (dead[range] || rig_leader(&play.rig, range) != RIG_NO_NODE);
+        if (all)
+            return;
+        rig_run(&play.rig, 10);
+    }
+    fail_msg("a range with a quorum has no leader");
+}
+
+/* Asserts that each running node's board lists exactly these ranges as missing. */
+static void assert_names_missing(uint64_t epoch, const bool *dead)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (play.rig.nodes[node].off)
+            continue;
+        struct global_board *board = cluster_board(core(node), epoch);
+        assert_non_null(board);
+        assert_false(board->complete);
+        uint32_t named = 0;
+        for (uint32_t range = 0; range < RANGES; range++) {
+            if (!dead[range])
+                continue;
+            assert_true(named < board->ranges - board->ranges_in);
+            assert_int_equal(range, board->missing[named++]);
+        }
+        assert_int_equal(named, board->ranges - board->ranges_in);
+        global_board_release(board);
+    }
+}
+
+static void claim_where_it_lives(const bool *dead, uint32_t number, uint16_t treasure)
+{
+    for (uint32_t range = 0; range < RANGES; range++) {
+        if (!dead[range] && rig_leader(&play.rig, range) != RIG_NO_NODE)
+            play_claim(&play, range, number, treasure);
+    }
+    rig_run(&play.rig, 50);
+}
+
+/* Two nodes fail, leaving some ranges without a quorum for `epochs`. Boards report that, limited
+ * claims stay pending, reactions stay undelivered, and everything else continues. When the nodes
+ * return, everything is settled. */
+static void go_without_a_quorum(uint32_t epochs)
+{
+    begin();
+    uint32_t a, b;
+    bool dead[RANGES];
+    find_split(&a, &b, dead);
+    uint32_t alive = 0;
+    while (dead[alive])
+        alive++;
+    play_claim_everywhere(&play, 20, 1, PLAY_OWN);
+    play_claim_everywhere(&play, 0, 1, PLAY_RARE);
+    rig_run(&play.rig, 30);
+    rig_off(&play.rig, a);
+    rig_off(&play.rig, b);
+    wait_for_other_leaders(dead);
+
+    const uint64_t first = rig_epoch(&play.rig);
+    play_run_to_epoch(&play, first + 2);
+    claim_where_it_lives(dead, 1, PLAY_RARE);
+    const uint32_t claimed = play.sent_count - 1;
+    for (uint32_t i = 0; i < 3; i++)
+        play_react(&play, alive, 10 + i, &play.players[alive][20], &PLAY_FIRE);
+    claim_where_it_lives(dead, 2, PLAY_OWN);
+    assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[play.sent_count - 1])->outcome);
+    play_run_to_epoch(&play, first + 4);
+    rig_run(&play.rig, 700);
+    assert_names_missing(first + 3, dead);
+
+    play_run_to_epoch(&play, first + epochs);
+    assert_int_equal(OUTCOME_PENDING, play_receipt(&play, &play.sent[claimed]).outcome);
+    assert_int_equal(0, play_page(&play, alive, 20)->reactions);
+    claim_where_it_lives(dead, 3, PLAY_OWN);
+    assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[play.sent_count - 1])->outcome);
+
+    rig_restart(&play.rig, a);
+    rig_restart(&play.rig, b);
+    rig_settle(&play.rig);
+    const uint64_t back = rig_epoch(&play.rig);
+    run_until_settled(back, QUIET_MS);
+    assert_same_board(back);
+    assert_earliest_won(PLAY_RARE, SUPPLY);
+    assert_int_equal(3, play_page(&play, alive, 20)->reactions);
+    end();
+}
+
+static void a_range_without_a_quorum_delays_settling_and_nothing_else(void **state)
+{
+    (void)state;
+    go_without_a_quorum(8);
+}
+
+static void settling_goes_on_after_360_epochs_without_a_quorum(void **state)
+{
+    (void)state;
+    go_without_a_quorum(360);
+}
+
+static void a_node_that_was_away_for_360_epochs_comes_back(void **state)
+{
+    (void)state;
+    begin();
+    const uint32_t away = rig_leader(&play.rig, 0);
+    play_claim_everywhere(&play, 20, 1, PLAY_OWN);
+    play_claim_everywhere(&play, 0, 1, PLAY_RARE);
+    play_claim_everywhere(&play, 6, 1, PLAY_OWN);
+    rig_run(&play.rig, 30);
+    rig_off(&play.rig, away);
+    rig_run(&play.rig, 3000);
+    rig_settle(&play.rig);
+    play_claim_everywhere(&play, 1, 1, PLAY_RARE);
+    play_react(&play, 0, 5, &play.players[3][6], &PLAY_CLAP);
+    const uint64_t left = rig_epoch(&play.rig);
+    for (uint64_t epoch = left; epoch < left + 360; epoch += 40) {
+        play_claim_everywhere(&play, 10 + (uint32_t)(epoch - left) / 40, 1, PLAY_OWN);
+        play_run_to_epoch(&play, epoch + 40);
+        /* The others do not wait for it. */
+        assert_true(settled(epoch + 37));
+    }
+    rig_restart(&play.rig, away);
+    rig_settle(&play.rig);
+    const uint64_t back = rig_epoch(&play.rig);
+    run_until_settled(back, QUIET_MS);
+    for (uint64_t epoch = back - 2; epoch <= back; epoch++)
+        assert_same_board(epoch);
+    assert_earliest_won(PLAY_RARE, SUPPLY);
+    assert_int_equal(1, play_page(&play, 3, 6)->reactions);
+    end();
+}
+
+static void a_new_leader_closes_what_the_one_before_left_open(void **state)
+{
+    (void)state;
+    begin();
+    const uint32_t range = 4;
+    const uint32_t leader = rig_leader(&play.rig, range);
+    const uint64_t epoch = rig_epoch(&play.rig);
+    play_claim_everywhere(&play, 0, 1, PLAY_OWN);
+    play_run_before_end(&play, 30);
+    rig_off(&play.rig, leader);
+    play_run_to_epoch(&play, epoch + 1);
+    assert_false(have_board(epoch));
+    wait_for_board(epoch);
+    assert_int_equal(RANGES, players_of((leader + 1) % NODES, epoch));
+    rig_restart(&play.rig, leader);
+    rig_settle(&play.rig);
+    run_until_settled(epoch, QUIET_MS);
+    wait_for_board(epoch);
+    end();
+}
+
+/* Whatever a node knows, the leader and the term that it reports must belong together. */
+static void a_term_has_one_leader_in_all_that_nodes_say(void **state)
+{
+    (void)state;
+    enum { TERMS = 32 };
+    static uint64_t leaders[RANGES][TERMS];
+    memset(leaders, 0, sizeof leaders);
+    begin();
+    play_claim_everywhere(&play, 0, 1, PLAY_OWN);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    for (uint32_t ms = 0; ms < 3000; ms++) {
+        if (ms == 100)
+            rig_off(&play.rig, leader);
+        if (ms == 1500)
+            rig_restart(&play.rig, leader);
+        if (ms % 300 == 0)
+            play_claim_everywhere(&play, 1 + ms / 300, 1, PLAY_OWN);
+        rig_run(&play.rig, 1);
+        for (uint32_t i = 0; i < NODES * RANGES; i++) {
+            const uint32_t node = i / RANGES, range = i % RANGES;
+            if (core(node) == NULL)
+                continue;
+            const uint64_t term = cluster_range_term(core(node), range);
+            const uint64_t named = cluster_range_leader(core(node), range);
+            assert_true(term < TERMS);
+            if (named == 0 || term == 0)
+                continue;
+            if (leaders[range][term] == 0)
+                leaders[range][term] = named;
+            assert_int_equal(leaders[range][term], named);
+        }
+    }
+    end();
+}
+
+static void a_new_version_begins_in_the_same_epoch_everywhere(void **state)
+{
+    (void)state;
+    begin();
+    struct definition *second = play_hunt(SUPPLY);
+    second->treasures[PLAY_OWN].points = 99;
+    play_define(&play, second);
+    const uint64_t from = play.rig.defined.active_from_epoch;
+    rig_run(&play.rig, 500); /* nodes outside the system group poll it */
+    uint32_t without = 0;
+    for (uint32_t node = 0; node < NODES; node++) {
+        without += cluster_voters(core(node), GROUP_SYSTEM) == 0;
+        const struct hunt *hunt = system_state_find_hunt(cluster_system(core(node)), "harbour");
+        assert_non_null(hunt);
+        const struct hunt_version *active = hunt_newest_active(hunt);
+        assert_non_null(active);
+        assert_int_equal(2, active->version);
+        assert_int_equal(from, active->active_from_epoch);
+    }
+    assert_int_equal(2, without);
+    uint32_t number = 0;
+    while (rig_epoch(&play.rig) <= from + 1) {
+        play_claim_everywhere(&play, number++, 1, PLAY_OWN);
+        rig_run(&play.rig, EPOCH_MS / 5);
+    }
+    for (uint32_t i = 0; i < play.sent_count; i++) {
+        const struct result *result = play_answer(&play, &play.sent[i]);
+        assert_int_equal(result->epoch >= from ? 2 : 1, result->definition_version);
+        assert_int_equal(result->epoch >= from ? 99 : PLAY_OWN_POINTS, result->points);
+    }
+    end();
+}
+
+/* A node without replicas receives all ledgers, and drops them once they are settled. */
+static void a_node_without_replicas_keeps_only_unsettled_ledgers(void **state)
+{
+    (void)state;
+    begin_with(1, EPOCH_MS);
+    const uint32_t router = stranger_to(0);
+    uint64_t most = 0;
+    for (uint32_t i = 0; i < 50; i++) {
+        play_react(&play, 0, i, &play.players[0][(i + 1) % PLAY_EACH], &PLAY_FIRE);
+        play_claim(&play, 0, i, PLAY_RARE);
+        run_through(rig_epoch(&play.rig), PUSHED_MS);
+        struct cluster_memory memory;
+        cluster_memory(core(router), &memory);
+        most = memory.ledgers_bytes > most ? memory.ledgers_bytes : most;
+    }
+    assert_in_range(most, 1, 4000);
+    run_until_settled(rig_epoch(&play.rig) - 1, QUIET_MS);
+    assert_earliest_won(PLAY_RARE, SUPPLY);
+    end();
+}
+
+/* Returns a forgery of the range's newest summary, in which its only player has one point more. The
+ * caller frees it. */
+static uint8_t *altered_summary(uint32_t node, uint32_t range, uint32_t *ret_bytes)
+{
+    uint32_t count, whole;
+    struct summary *const *kept =
+        range_state_kept(cluster_range_state(core(node), range), &count, &whole);
+    assert_true(count > 0);
+    const struct summary *right = kept[count - 1];
+    const struct summary_section *hunt = summary_hunt(right, PLAY_HUNT);
+    assert_non_null(hunt);
+    uint8_t *bytes = summary_bytes(right, NULL);
+    uint8_t *section = bytes + SUMMARY_HEADER_BYTES + right->ledger_bytes;
+    assert_int_equal(PLAY_OWN_POINTS, section[hunt->entries_at]);
+    assert_int_equal(PLAY_OWN_POINTS, section[hunt->buckets_at]);
+    section[hunt->entries_at]++;
+    section[hunt->buckets_at]++;
+    struct summary *wrong;
+    assert_int_equal(STATUS_OK, summary_decode(&wrong, NULL, bytes, right->size));
+    summary_release(wrong);
+    *ret_bytes = (uint32_t)right->size;
+    return bytes;
+}
+
+static void deliver_summary(uint32_t node, uint32_t sender, const uint8_t *data, uint32_t bytes)
+{
+    const struct message message = {.kind = MESSAGE_SUMMARY,
+                                    .summary = {.whole = true, .data = data, .bytes = bytes}};
+    const struct cluster_event event = {
+        .kind = EVENT_MESSAGE,
+        .received = {.node = play.rig.members[sender].id,
+                     .boot = play.rig.nodes[sender].boot,
+                     .message = &message},
+    };
+    rig_event(&play.rig, node, &event);
+}
+
+static void a_summary_with_another_score_is_noticed_and_settling_stops(void **state)
+{
+    (void)state;
+    begin();
+    const uint32_t range = 3;
+    const uint32_t leader = rig_leader(&play.rig, range);
+    play_claim_everywhere(&play, 0, 1, PLAY_OWN);
+    run_through(rig_epoch(&play.rig), PUSHED_MS);
+    assert_int_equal(0, play.rig.error_count);
+    uint32_t bytes;
+    uint8_t *data = altered_summary(leader, range, &bytes);
+    /* Detected by nodes with a replica, and by those that already received the real summary. */
+    for (uint32_t node = 0; node < NODES; node++) {
+        const uint32_t before = play.rig.error_count;
+        deliver_summary(node, (node + 1) % NODES, data, bytes);
+        assert_true(play.rig.error_count > before);
+        assert_non_null(strstr(play.rig.error, "range 3 has diverged"));
+    }
+    free(data);
+    const uint32_t errors = play.rig.error_count;
+    const uint64_t epoch = rig_epoch(&play.rig);
+    play_claim_everywhere(&play, 1, 1, PLAY_RARE);
+    play_run_to_epoch(&play, epoch + 3);
+    /* It is logged once and settlement stops, while everything else continues. */
+    assert_int_equal(errors, play.rig.error_count);
+    assert_same_board(epoch + 1);
+    for (uint32_t node = 0; node < NODES; node++) {
+        for (uint32_t each = 0; each < RANGES; each++) {
+            if (holds(node, each))
+                assert_true(range_state_settle_next(cluster_range_state(core(node), each)) <=
+                            epoch);
+        }
+    }
+    rig_fini(&play.rig);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_node_without_all_ranges_builds_the_same_boards),
+        cmocka_unit_test(lost_pushes_are_pulled),
+        cmocka_unit_test(summaries_are_pulled_from_others_when_the_leader_is_dead),
+        cmocka_unit_test(a_node_that_was_deaf_completes_what_it_missed),
+        cmocka_unit_test(a_range_without_a_quorum_delays_settling_and_nothing_else),
+        cmocka_unit_test(settling_goes_on_after_360_epochs_without_a_quorum),
+        cmocka_unit_test(a_node_that_was_away_for_360_epochs_comes_back),
+        cmocka_unit_test(a_new_leader_closes_what_the_one_before_left_open),
+        cmocka_unit_test(a_term_has_one_leader_in_all_that_nodes_say),
+        cmocka_unit_test(a_new_version_begins_in_the_same_epoch_everywhere),
+        cmocka_unit_test(a_node_without_replicas_keeps_only_unsettled_ledgers),
+        cmocka_unit_test(a_summary_with_another_score_is_noticed_and_settling_stops),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

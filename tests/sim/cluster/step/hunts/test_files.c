@@ -1,0 +1,308 @@
+/* tests/sim/cluster/step/hunts/test_files.c -- Files in whole clusters: replicas have their
+ * contents and other nodes only a list, through restarts, moves, upgrades, purges and recovery.
+ * With --long, more worlds run. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/purge.h"
+#include "cluster/step/nodes/system.h"
+#include "proto/peer_message.h"
+#include "tests/lib/sample_files.h"
+#include "tests/sim/lib/disk_snapshot.h"
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/recover_disks.h"
+#include "tests/sim/world/world.h"
+
+/* The first three nodes hold the system group. */
+#define NODES       5
+#define FILES       6
+#define PATIENCE_MS 60000
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+static uint64_t worlds = 6;
+static size_t copied_bytes; /* of copies and changes */
+
+static enum rig_fate fate(const struct message *message)
+{
+    if ((message->kind == MESSAGE_SNAPSHOT && message->snapshot.to == 0) ||
+        message->kind == MESSAGE_SYSTEM_CHANGES)
+        copied_bytes += peer_message_bytes_max(message);
+    return RIG_ARRIVES;
+}
+
+static const struct system_state *state_of(uint32_t node)
+{
+    return cluster_system(rig->nodes[node].core);
+}
+
+#define AWAIT(condition)                                                                           \
+    for (uint32_t ms = 0; !(condition); ms += 10) {                                                \
+        assert_true(ms < PATIENCE_MS);                                                             \
+        rig_run(rig, 10);                                                                          \
+    }
+
+static bool all_agree(void)
+{
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    bool agree = leader != RIG_NO_NODE;
+    for (uint32_t node = 0; agree && node < NODES; node++)
+        agree = rig->nodes[node].off ||
+                system_state_digest(state_of(node)) == system_state_digest(state_of(leader));
+    return agree;
+}
+
+static enum status put(uint32_t number)
+{
+    const struct file_info info = sample_file(number, FILE_BYTES_MAX - number);
+    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE)
+    const struct hunt_command command = {
+        .kind = HUNT_PUT_FILE, .hunt = PLAY_HUNT, .file = info, .content = sample_content(&info)};
+    return play_ordered(&play, &command)->status;
+}
+
+static void put_files(uint32_t from, uint32_t to)
+{
+    for (uint32_t number = from; number < to; number++)
+        AWAIT(put(number) == STATUS_OK)
+}
+
+/* Returns the number of running nodes that have the contents. */
+static uint32_t assert_files(uint32_t count)
+{
+    uint32_t holders = 0;
+    AWAIT(all_agree())
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (rig->nodes[node].off)
+            continue;
+        const struct hunt_files *files = &system_state_hunt(state_of(node), PLAY_HUNT)->files;
+        const bool holds = system_is_ours(rig->nodes[node].core);
+        assert_int_equal(files->count, count);
+        for (uint32_t i = 0; i < count; i++)
+            assert_true(holds ? sample_is_intact(&files->list[i]) : files->list[i].content == NULL);
+        holders += holds;
+    }
+    return holders;
+}
+
+static void set_state(uint32_t node, enum member_state member_state)
+{
+    const struct cluster_event event = {.kind = EVENT_MEMBER_STATE,
+                                        .member_state = {.token = ++play.token,
+                                                         .node = rig->members[node].id,
+                                                         .member_state = member_state}};
+    const uint32_t before = rig->defined_count;
+    AWAIT(all_agree())
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
+    AWAIT(rig->defined_count > before)
+    assert_int_equal(rig->defined.status, STATUS_OK);
+}
+
+/* The nodes support this level; 0: the newest. */
+static void found(uint32_t level, uint32_t snapshot_bytes)
+{
+    rig_init_empty(rig, NODES, 2, 1000);
+    rig->settings.replicas = 3;
+    rig->settings.replace_after_ms = 600000;
+    rig->snapshot_bytes = snapshot_bytes;
+    rig->fate = fate;
+    for (uint32_t node = 0; node < NODES; node++)
+        rig->nodes[node].knows = level;
+    rig_found(rig, 3);
+    rig_settle(rig);
+    rig_join(rig, 3, 0);
+    rig_join(rig, 4, 0);
+    rig_run(rig, 5000);
+    play_define(&play, play_hunt(1));
+    AWAIT(all_agree())
+    copied_bytes = 0;
+}
+
+static int end(void **state)
+{
+    (void)state;
+    rig_fini(rig);
+    return 0;
+}
+
+static void contents_are_in_neither_changes_nor_copies(void **state)
+{
+    (void)state;
+    found(0, 100000);
+    put_files(0, FILES);
+    assert_int_equal(assert_files(FILES), 3);
+    assert_in_range(copied_bytes, 1, 5000);
+    play_power_off(&play);
+    play_power_on(&play);
+    assert_int_equal(assert_files(FILES), 3);
+    assert_in_range(copied_bytes, 1, 50000);
+    assert_true(disk_find(&rig->nodes[0].disk, GROUP_SYSTEM)->snapshot_index > 0);
+}
+
+/* Every node loses its replica in turn, so each gets one again. */
+static void move_the_group_round(void)
+{
+    put_files(0, FILES);
+    for (uint32_t node = 0; node < NODES; node++) {
+        set_state(node, MEMBER_STATE_DRAINING);
+        put_files(FILES + node, FILES + node + 1);
+        AWAIT(cluster_voters(rig->nodes[node].core, GROUP_SYSTEM) == 0 &&
+              !system_is_ours(rig->nodes[node].core))
+        assert_true(assert_files(FILES + node + 1) >= 3);
+        set_state(node, MEMBER_STATE_FULL);
+    }
+    assert_true(system_is_ours(rig->nodes[0].core) || system_is_ours(rig->nodes[1].core));
+    assert_in_range(copied_bytes, 1, 100000);
+    assert_int_equal(rig->oversized, 0);
+}
+
+static void contents_follow_the_replicas_through_the_log(void **state)
+{
+    (void)state;
+    found(0, 0);
+    move_the_group_round();
+}
+
+static void contents_follow_the_replicas_through_snapshots(void **state)
+{
+    (void)state;
+    found(0, 100000);
+    move_the_group_round();
+    assert_true(rig->chunks > 2 * FILES);
+}
+
+static void files_wait_for_the_level(void **state)
+{
+    (void)state;
+    found(LEVEL_FILES - 1, 500);
+    for (uint32_t node = 0; node < NODES; node++) {
+        assert_int_equal(put(0), STATUS_UNSUPPORTED);
+        rig->nodes[node].knows = 0;
+        rig_restart(rig, node);
+        rig_settle(rig);
+    }
+    AWAIT(all_agree() && cluster_level(rig->nodes[0].core) >= LEVEL_FILES)
+    put_files(0, 2);
+    assert_int_equal(assert_files(2), 3);
+}
+
+static bool disk_has_content(uint32_t node)
+{
+    const struct file_info info = sample_file(0, 256);
+    const uint8_t *needle = sample_content(&info);
+    const struct disk *disk = &rig->nodes[node].disk;
+    const struct disk_group *log = disk_find(disk, GROUP_SYSTEM);
+    bool found = false;
+    for (uint64_t at = log->compacted; at < log->count; at++)
+        found |= log->entries[at].bytes > 0 &&
+                 memmem(log->entries[at].data, log->entries[at].bytes, needle, info.bytes) != NULL;
+    for (const struct disk_snapshot *file = disk->snapshots; file != NULL; file = file->next) {
+        for (uint32_t i = 0; i < file->count; i++)
+            found |=
+                memmem(file->chunks[i].data, file->chunks[i].bytes, needle, info.bytes) != NULL;
+    }
+    return found;
+}
+
+static void the_files_of_a_deleted_hunt_are_purged(void **state)
+{
+    (void)state;
+    found(0, 100000);
+    put_files(0, 1);
+    rig_run(rig, 500);
+    assert_true(disk_has_content(0) && disk_has_content(1) && disk_has_content(2));
+    assert_int_equal(play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE})->status,
+                     STATUS_OK);
+    (void)assert_files(0);
+    for (uint32_t node = 0; node < 3; node++)
+        AWAIT(cluster_purge(rig->nodes[node].core).replicas == 0)
+    rig_run(rig, 100);
+    assert_false(disk_has_content(0) || disk_has_content(1) || disk_has_content(2));
+}
+
+/* Of three nodes, each has every range. */
+static void recover_from_the_first(void)
+{
+    const struct recover_disk left = {
+        .disk = &rig->nodes[0].disk, .cluster = 1, .node = rig->members[0].id};
+    const struct recovery_config config = {
+        .cluster = 77, .self = rig->members[0], .index_secret = 5};
+    struct disk disk;
+    disk_init(&disk);
+    assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
+    rig_put_back(rig, 0, &disk);
+    disk_fini(&disk);
+    rig_restart(rig, 0);
+    rig_settle(rig);
+}
+
+static void a_recovery_keeps_the_files(void **state)
+{
+    (void)state;
+    play_init(&play, 3, 2, 1000, 1);
+    put_files(0, 2);
+    rig_run(rig, 100);
+    play_power_off(&play);
+    recover_from_the_first();
+    const struct hunt_files *files = &system_state_hunt(state_of(0), PLAY_HUNT)->files;
+    assert_int_equal(files->count, 2);
+    assert_true(sample_is_intact(&files->list[0]) && sample_is_intact(&files->list[1]));
+}
+
+static void a_recovery_drops_the_files_of_a_hunt_that_the_ranges_know_is_deleted(void **state)
+{
+    (void)state;
+    play_init(&play, 3, 2, 1000, 1);
+    put_files(0, 2);
+    rig_run(rig, 100);
+    const uint64_t from = play_log_end(&play, 0, GROUP_SYSTEM) + 1;
+    assert_int_equal(play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE})->status,
+                     STATUS_OK);
+    rig_run(rig, 100);
+    play_power_off(&play);
+    play_forge(
+        &play, 0,
+        &(struct effect){.kind = EFFECT_TRUNCATE, .group = GROUP_SYSTEM, .truncate.from = from});
+    recover_from_the_first();
+    assert_int_equal(system_files_bytes(state_of(0)), 0);
+}
+
+static void files_survive_random_faults(void **state)
+{
+    (void)state;
+    uint64_t files = 0, adopted = 0;
+    for (uint64_t seed = 1; seed <= worlds; seed++) {
+        const struct world_options options = {
+            .seed = seed, .nodes = seed % 2 == 0 ? 4 : 6, .seconds = 15, .files = true};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu nodes=%u: %s", (unsigned long long)seed, options.nodes,
+                     report.failure);
+        files += report.files;
+        adopted += report.adopted;
+    }
+    assert_true(files > 0 && adopted > 0);
+}
+
+#define TEST(name) cmocka_unit_test_teardown(name, end)
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(contents_are_in_neither_changes_nor_copies),
+        TEST(contents_follow_the_replicas_through_the_log),
+        TEST(contents_follow_the_replicas_through_snapshots),
+        TEST(files_wait_for_the_level),
+        TEST(the_files_of_a_deleted_hunt_are_purged),
+        TEST(a_recovery_keeps_the_files),
+        TEST(a_recovery_drops_the_files_of_a_hunt_that_the_ranges_know_is_deleted),
+        cmocka_unit_test(files_survive_random_faults),
+    };
+    if (argc > 1 && strcmp(argv[1], "--long") == 0)
+        worlds = 150;
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,757 @@
+/* tests/sim/cluster/step/hunts/test_following.c -- Hunt changes that wait for no range: ranges that
+ * are lost, leaders that have not heard, and a system group that fails halfway. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/ranges/version_record.h"
+#include "cluster/step/state.h"
+#include "cluster/system/hunt_versions.h"
+#include "tests/sim/lib/play.h"
+
+#define EPOCH_MS 1000
+#define RANGES   6
+#define OTHER    1 /* the number of the second hunt */
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+
+/* The node that hears nothing from the system group, a range that it leads, and one that it does
+ * not. */
+static uint32_t late_node, late_range, prompt_range;
+
+static const struct cluster *core(uint32_t node)
+{
+    return rig->nodes[node].core;
+}
+
+static const struct hunt *system_hunt(uint16_t number)
+{
+    return system_state_hunt(core(rig_leader(rig, GROUP_SYSTEM))->system, number);
+}
+
+static struct range_state *leading(uint32_t range)
+{
+    return cluster_range_state(core(rig_leader(rig, range)), range);
+}
+
+static struct definition *other_hunt(uint32_t supply)
+{
+    struct definition *hunt = play_hunt(supply);
+    hunt->hunt = (struct name){"other"};
+    return hunt;
+}
+
+/* Frees the definition. */
+static void start_publishing(struct definition *hunt, bool allow_missing)
+{
+    const struct cluster_event event = {
+        .kind = EVENT_DEFINE,
+        .define = {.token = ++play.token, .definition = hunt, .allow_missing = allow_missing}};
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
+    definition_free(hunt);
+}
+
+static const struct rig_defined *await_reply(uint32_t count_before)
+{
+    for (uint32_t ms = 0; rig->defined_count == count_before; ms++) {
+        assert_true(ms <= ROLLOUT_ANSWER_MS + 100);
+        rig_run(rig, 1);
+    }
+    return &rig->defined;
+}
+
+static const struct rig_defined *publish(struct definition *hunt, bool allow_missing)
+{
+    const uint32_t before = rig->defined_count;
+    start_publishing(hunt, allow_missing);
+    return await_reply(before);
+}
+
+static const struct rig_defined *command(enum hunt_command_kind kind, bool extends)
+{
+    return play_ordered(&play, &(struct hunt_command){.kind = kind, .extends = extends});
+}
+
+/* Runs to just after the start of the newest version's epoch. */
+static void run_until_in_force(uint16_t hunt)
+{
+    rig_run(rig, 100);
+    play_run_to_epoch(&play, hunt_newest_active(system_hunt(hunt))->active_from_epoch);
+    rig_run(rig, 50);
+}
+
+static void run_until_confirmed(uint16_t hunt)
+{
+    for (uint32_t ms = 0; !hunt_version_confirmed(hunt_newest_active(system_hunt(hunt))); ms++) {
+        assert_true(ms < 2 * FOLLOWING_REPORT_MS_MAX);
+        rig_run(rig, 1);
+    }
+}
+
+static struct result claim_in(uint16_t hunt, uint32_t range, uint32_t player, uint16_t treasure)
+{
+    struct play_sent *sent = play_next_claim(&play, range, player, treasure);
+    sent->action.hunt = hunt;
+    (void)play_send(&play, sent);
+    rig_run(rig, 30);
+    return *play_answer(&play, sent);
+}
+
+static bool is_missing(const struct rig_defined *reply, uint32_t range)
+{
+    for (uint32_t i = 0; i < reply->missing_count; i++) {
+        if (reply->missing[i] == range)
+            return true;
+    }
+    return false;
+}
+
+static int finish(void **state)
+{
+    (void)state;
+    play_fini(&play);
+    return 0;
+}
+
+/* --- A lost range ----------------------------------------------------------------------------- */
+
+static uint32_t down[2];
+
+static bool loses_quorum(uint32_t group)
+{
+    return (replicas_group(core(down[0]), group) != NULL) &&
+           (replicas_group(core(down[1]), group) != NULL);
+}
+
+/* Stops two of five nodes so that some ranges lose their quorum, and the system group does not. */
+static void lose_a_range(struct definition *hunt)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(rig, 5, 3, RANGES, EPOCH_MS);
+    play_begin(&play, hunt);
+    play_grow(&play, 5);
+    rig_run(rig, 20000);
+    for (uint32_t pair = 0;; pair++) {
+        assert_true(pair < 25);
+        down[0] = pair / 5;
+        down[1] = pair % 5;
+        late_range = prompt_range = RANGES;
+        for (uint32_t range = 0; range < RANGES; range++)
+            *(loses_quorum(range) ? &late_range : &prompt_range) = range;
+        if (down[0] != down[1] && !loses_quorum(GROUP_SYSTEM) && late_range < RANGES &&
+            prompt_range < RANGES)
+            break;
+    }
+    rig_off(rig, down[0]);
+    rig_off(rig, down[1]);
+    rig_run(rig, 5000);
+}
+
+/* Returns as soon as the range has a leader. */
+static void regain_the_range(void)
+{
+    rig_restart(rig, down[0]);
+    rig_restart(rig, down[1]);
+    for (uint32_t ms = 0; rig_leader(rig, late_range) == RIG_NO_NODE; ms++) {
+        assert_true(ms < 10000);
+        rig_run(rig, 1);
+    }
+}
+
+/* Claims in the returned range as a client would, until the claim is judged. */
+static struct result claim_until_judged(uint32_t player, uint16_t treasure)
+{
+    struct play_sent *sent = play_next_claim(&play, late_range, player, treasure);
+    for (uint32_t tries = 0; tries < 100; tries++) {
+        (void)play_send(&play, sent);
+        while (rig_result(rig, sent->token, 0) == NULL)
+            rig_run(rig, 1);
+        if (play_answer(&play, sent)->outcome != OUTCOME_UNAVAILABLE)
+            break;
+        rig_run(rig, 20);
+    }
+    return *play_answer(&play, sent);
+}
+
+static void a_publication_that_needs_every_range_changes_nothing_while_one_is_lost(void **state)
+{
+    (void)state;
+    lose_a_range(play_hunt(1));
+    const uint64_t began_us = rig->now_us;
+    const struct rig_defined *reply = publish(play_hunt(2), false);
+    assert_int_equal(STATUS_NOT_FOUND, reply->status);
+    assert_int_equal(began_us, rig->now_us);
+    assert_true(is_missing(reply, late_range) && !is_missing(reply, prompt_range));
+    rig_run(rig, 100);
+    assert_int_equal(1, system_hunt(PLAY_HUNT)->newest);
+}
+
+static void a_hunt_is_published_paused_and_resumed_while_a_range_is_lost(void **state)
+{
+    (void)state;
+    lose_a_range(play_hunt(1));
+    const uint64_t began_us = rig->now_us;
+    assert_int_equal(STATUS_OK, publish(play_hunt(2), true)->status);
+    assert_true(is_missing(&rig->defined, late_range) && !is_missing(&rig->defined, prompt_range));
+    assert_int_equal(STATUS_OK, command(HUNT_PAUSE, false)->status);
+    assert_int_equal(WHY_PAUSED, claim_in(PLAY_HUNT, prompt_range, 0, PLAY_OWN).why);
+    assert_int_equal(STATUS_OK, command(HUNT_RESUME, false)->status);
+    assert_true(is_missing(&rig->defined, late_range) && !is_missing(&rig->defined, prompt_range));
+    assert_true(rig->now_us - began_us < 1000000);
+    run_until_in_force(PLAY_HUNT);
+    const struct result result = claim_in(PLAY_HUNT, prompt_range, 1, PLAY_OWN);
+    assert_int_equal(OUTCOME_FOUND, result.outcome);
+    assert_int_equal(3, result.definition_version);
+
+    assert_true(is_missing(command(HUNT_AWAIT_RANGES, false), late_range));
+    assert_false(hunt_version_confirmed(hunt_newest_active(system_hunt(PLAY_HUNT))));
+    regain_the_range();
+    assert_int_equal(3, claim_until_judged(0, PLAY_OWN).definition_version);
+    run_until_confirmed(PLAY_HUNT);
+    assert_int_equal(0, command(HUNT_AWAIT_RANGES, false)->missing_count);
+}
+
+static void a_returning_range_takes_no_claim_during_a_pause_that_it_missed(void **state)
+{
+    (void)state;
+    lose_a_range(play_hunt(1));
+    assert_int_equal(STATUS_OK, command(HUNT_PAUSE, false)->status);
+    regain_the_range();
+    assert_int_equal(WHY_PAUSED, claim_until_judged(0, PLAY_OWN).why);
+}
+
+static struct definition *decaying_hunt(uint32_t supply)
+{
+    struct definition *hunt = play_hunt(supply);
+    hunt->treasures[PLAY_OWN].id = (struct name){"added"};
+    hunt->treasures[PLAY_OWN].points = 1000;
+    hunt->treasures[PLAY_OWN].decay_per_ms = EPOCH_MS;
+    hunt->treasures[PLAY_OWN].decay_points = 1;
+    return hunt;
+}
+
+/* More versions follow than the system group keeps. */
+static void a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures(void **state)
+{
+    (void)state;
+    lose_a_range(play_hunt(1));
+    regain_the_range();
+    rig_run(rig, 5000);
+    assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
+    rig_off(rig, down[0]);
+    rig_off(rig, down[1]);
+    rig_run(rig, 5000);
+    assert_int_equal(STATUS_OK, publish(decaying_hunt(1), true)->status);
+    assert_int_equal(STATUS_OK, command(HUNT_RESUME, false)->status);
+    for (uint32_t supply = 2; supply < HUNT_VERSIONS_KEPT + 4; supply++) {
+        assert_int_equal(STATUS_OK, publish(decaying_hunt(supply), true)->status);
+        rig_run(rig, EPOCH_MS / 2);
+    }
+    run_until_in_force(PLAY_HUNT);
+    regain_the_range();
+    assert_int_equal(OUTCOME_FOUND, claim_until_judged(0, PLAY_OWN + 1).outcome);
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    const uint32_t points = claim_in(PLAY_HUNT, prompt_range, 0, PLAY_OWN).points;
+    assert_in_range(points, 900, 995);
+    assert_int_equal(points, claim_in(PLAY_HUNT, late_range, 0, PLAY_OWN).points);
+    assert_int_equal(
+        2, play_count_records(&play, rig_leader(rig, late_range), late_range, 1, RECORD_VERSION));
+}
+
+/* --- A leader that has not heard -------------------------------------------------------------- */
+
+static enum rig_fate lose_system_copies(const struct message *message)
+{
+    return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
+}
+
+static void cut_a_leader_off_from_the_system(void)
+{
+    late_range = prompt_range = RANGES;
+    for (uint32_t range = 0; range < RANGES; range++)
+        *(rig_leader(rig, range) != rig_leader(rig, GROUP_SYSTEM) ? &late_range : &prompt_range) =
+            range;
+    assert_true(late_range < RANGES && prompt_range < RANGES);
+    late_node = rig_leader(rig, late_range);
+    rig->nodes[late_node].deaf_to = GROUP_SYSTEM;
+    rig->fate = lose_system_copies;
+}
+
+static void let_the_leader_hear(void)
+{
+    rig->nodes[late_node].deaf_to = RIG_NO_GROUP;
+    rig->fate = NULL;
+    rig_run(rig, 200);
+}
+
+/* `level` is the highest that the nodes support; 0: the newest. */
+static void begin_at(uint32_t level, struct definition *hunt)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, 3, RANGES, EPOCH_MS);
+    rig->spread_after_ms = 100;
+    for (uint32_t node = 0; node < 3; node++)
+        rig->nodes[node].knows = level;
+    rig_found(rig, 3);
+    play_begin(&play, hunt);
+    rig_run(rig, 3 * EPOCH_MS);
+}
+
+static void a_late_range_is_reported_and_the_lowest_supply_counts(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(3));
+    cut_a_leader_off_from_the_system();
+    const uint32_t before = rig->defined_count;
+    start_publishing(play_hunt(1), false);
+    run_until_in_force(PLAY_HUNT);
+    assert_int_equal(2, claim_in(PLAY_HUNT, prompt_range, 0, PLAY_RARE).definition_version);
+    assert_int_equal(1, claim_in(PLAY_HUNT, late_range, 0, PLAY_RARE).definition_version);
+    assert_int_equal(1, claim_in(PLAY_HUNT, late_range, 1, PLAY_RARE).definition_version);
+    const uint64_t epoch = rig_epoch(rig);
+    play_settle(&play, epoch);
+    assert_int_equal(1, play_assert_earliest_won(&play, PLAY_RARE, 1));
+
+    let_the_leader_hear();
+    const struct rig_defined *reply = await_reply(before);
+    assert_int_equal(STATUS_OK, reply->status);
+    assert_int_equal(1, reply->missing_count);
+    assert_int_equal(late_range, reply->missing[0]);
+    run_until_confirmed(PLAY_HUNT);
+    assert_int_equal(epoch + 1, hunt_version_takeover(hunt_newest_active(system_hunt(PLAY_HUNT))));
+    play_assert_replicas_agree(&play);
+}
+
+static void a_silent_leader_delays_the_reply_only_until_the_deadline(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(1));
+    cut_a_leader_off_from_the_system();
+    const struct rig_defined *reply = publish(play_hunt(2), false);
+    assert_int_equal(STATUS_OK, reply->status);
+    assert_true(is_missing(reply, late_range) && !is_missing(reply, prompt_range));
+}
+
+static void a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(1));
+    struct definition *hunt = other_hunt(1);
+    hunt->join.max = 1;
+    assert_int_equal(STATUS_OK, code_set(&hunt->join.code, "HAFEN", 5));
+    start_publishing(hunt, true);
+    const uint32_t deaf = (rig_leader(rig, GROUP_SYSTEM) + 1) % 3;
+    while (system_state_hunt(core(deaf)->system, OTHER) == NULL)
+        rig_run(rig, 1);
+    rig->nodes[deaf].deaf_to = GROUP_SYSTEM;
+    rig->fate = lose_system_copies;
+    rig_run(rig, 2 * EPOCH_MS);
+    assert_null(hunt_newest_active(system_state_hunt(core(deaf)->system, OTHER)));
+
+    /* It takes over a range whose former leader has logged the hunt. */
+    uint32_t range = 0;
+    while (rig_leader(rig, range) == deaf)
+        assert_true(++range < RANGES);
+    for (uint32_t tries = 0; rig_leader(rig, range) != deaf; tries++) {
+        assert_true(tries < 20);
+        const uint32_t leader = rig_leader(rig, range);
+        rig_off(rig, leader);
+        rig_restart(rig, leader);
+        do
+            rig_run(rig, 1);
+        while (rig_leader(rig, range) == RIG_NO_NODE);
+    }
+    assert_int_equal(1, range_state_learned(leading(range), OTHER));
+    for (uint32_t i = 0; i < 2; i++)
+        play_ask_player_command(&play, deaf,
+                                &(struct player_command){.kind = RECORD_ENTER,
+                                                         .hunt = OTHER,
+                                                         .player = play.players[range][i],
+                                                         .bytes = ENTER_NAME_AT});
+    late_node = deaf;
+    let_the_leader_hear();
+    rig_run(rig, EPOCH_MS);
+    assert_int_equal(1, engine_join_counts(play_engine(&play, deaf, range), OTHER).entered);
+}
+
+static void a_repeated_pause_names_exactly_the_ranges_that_lack_it(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(1));
+    cut_a_leader_off_from_the_system();
+    assert_true(is_missing(command(HUNT_PAUSE, false), late_range));
+    rig_run(rig, 20000);
+    assert_true(is_missing(command(HUNT_PAUSE, false), late_range));
+    assert_false(is_missing(&rig->defined, prompt_range));
+    rig_run(rig, 20000);
+    let_the_leader_hear();
+    assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
+}
+
+static void a_late_removal_of_a_prize_waits_for_the_epoch_of_its_pending_claims(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(1));
+    play_define(&play, other_hunt(1));
+    cut_a_leader_off_from_the_system();
+    struct definition *without = play_hunt(1);
+    without->treasures[PLAY_RARE].id = (struct name){"plain"};
+    without->treasures[PLAY_RARE].supply = 0;
+    start_publishing(without, true);
+    run_until_in_force(PLAY_HUNT);
+    const uint64_t epoch = rig_epoch(rig);
+    assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, late_range, 0, PLAY_RARE).outcome);
+    let_the_leader_hear();
+    assert_int_equal(OUTCOME_UNAVAILABLE, claim_in(PLAY_HUNT, late_range, 1, PLAY_OWN).outcome);
+    assert_int_equal(OUTCOME_FOUND, claim_in(OTHER, late_range, 2, PLAY_OWN).outcome);
+    assert_int_equal(epoch, rig_epoch(rig));
+    play_run_to_epoch(&play, epoch + 1);
+    assert_int_equal(2, claim_in(PLAY_HUNT, late_range, 3, PLAY_OWN).definition_version);
+    play_settle(&play, epoch);
+    assert_int_equal(1, play_assert_earliest_won(&play, PLAY_RARE, 1));
+}
+
+/* Awards one of the other hunt's two prizes while the late range knows nothing of that hunt. */
+static void award_behind_the_late_range(void)
+{
+    start_publishing(other_hunt(2), true);
+    run_until_in_force(OTHER);
+    assert_int_equal(OUTCOME_PENDING, claim_in(OTHER, prompt_range, 0, PLAY_RARE).outcome);
+    rig_run(rig, 3 * EPOCH_MS);
+    assert_null(range_state_hunt_id(leading(late_range), OTHER));
+}
+
+static void assert_that_the_late_range_awards_the_last_prize(void)
+{
+    run_until_confirmed(OTHER);
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    assert_int_equal(OUTCOME_PENDING, claim_in(OTHER, late_range, 0, PLAY_RARE).outcome);
+    assert_int_equal(OUTCOME_PENDING, claim_in(OTHER, late_range, 1, PLAY_RARE).outcome);
+    play_settle(&play, rig_epoch(rig) + 2);
+    struct engine_award awards[2];
+    assert_int_equal(1, engine_awards(play_leading(&play, late_range), OTHER,
+                                      (struct engine_award_position){0}, awards, 2));
+    assert_int_equal(2, awards[0].place);
+    assert_int_equal(0, rig->error_count);
+    play_assert_replicas_agree(&play);
+}
+
+static void a_range_counts_the_awards_of_a_hunt_that_it_lacks(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(1));
+    cut_a_leader_off_from_the_system();
+    award_behind_the_late_range();
+    assert_int_equal(1, engine_awarded(play_leading(&play, late_range), OTHER, PLAY_RARE));
+    let_the_leader_hear();
+    assert_that_the_late_range_awards_the_last_prize();
+}
+
+static void a_deleted_hunt_keeps_its_totals_until_the_late_range_has_stopped(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(1));
+    assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, 0, 0, PLAY_BELL).outcome);
+    cut_a_leader_off_from_the_system();
+    assert_true(is_missing(command(HUNT_DELETE, false), late_range));
+    rig_run(rig, 2 * BOARDS_KEPT * EPOCH_MS);
+    assert_false(system_hunt(PLAY_HUNT)->freed);
+    assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, late_range, 1, PLAY_BELL).outcome);
+    assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, late_range, 2, PLAY_BELL).outcome);
+    play_settle(&play, rig_epoch(rig) + 2);
+    assert_int_equal(2, play_assert_earliest_won(&play, PLAY_BELL, 2));
+
+    let_the_leader_hear();
+    rig_run(rig, BOARDS_KEPT * EPOCH_MS);
+    assert_false(system_hunt(PLAY_HUNT)->freed);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_null(engine_board(play_leading(&play, range), PLAY_HUNT));
+    rig_run(rig, 6 * EPOCH_MS);
+    assert_true(system_hunt(PLAY_HUNT)->freed);
+    assert_int_equal(0, rig->error_count);
+}
+
+static bool is_final(void)
+{
+    uint64_t settled;
+    return cluster_settled(core(rig_leader(rig, GROUP_SYSTEM)), &settled) &&
+           hunt_is_final(system_hunt(PLAY_HUNT), EPOCH_MS, settled + 1);
+}
+
+static struct definition *ended_hunt(bool frozen)
+{
+    struct definition *hunt = play_hunt(1);
+    hunt->has_closes_at = true;
+    hunt->closes_at_ms = (int64_t)(RIG_START_US / 1000) + 1;
+    hunt->has_frozen_at = frozen;
+    hunt->frozen_at_ms = frozen ? hunt->closes_at_ms - 1 : 0;
+    return hunt;
+}
+
+static void a_hunt_is_not_final_while_a_range_may_not_know_of_its_end(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(1));
+    cut_a_leader_off_from_the_system();
+    assert_int_equal(STATUS_OK, publish(ended_hunt(true), true)->status);
+    assert_false(is_final());
+    assert_int_equal(OUTCOME_FOUND, claim_in(PLAY_HUNT, late_range, 0, PLAY_OWN).outcome);
+    let_the_leader_hear();
+    rig_run(rig, 4 * EPOCH_MS);
+    assert_true(is_final());
+
+    cut_a_leader_off_from_the_system();
+    assert_true(is_missing(publish(ended_hunt(false), true), late_range));
+    assert_true(is_final());
+}
+
+static void a_new_system_leader_confirms_what_its_predecessor_could_not(void **state)
+{
+    (void)state;
+    begin_at(0, play_hunt(1));
+    cut_a_leader_off_from_the_system();
+    assert_true(is_missing(publish(play_hunt(2), true), late_range));
+    rig_run(rig, 10 * FOLLOWING_REPORT_MS_MAX);
+    rig_restart(rig, rig_leader(rig, GROUP_SYSTEM));
+    let_the_leader_hear();
+    rig_settle(rig);
+    run_until_confirmed(PLAY_HUNT);
+}
+
+/* --- The system group fails ------------------------------------------------------------------- */
+
+static void no_claim_waits_wherever_the_system_group_fails_in_a_publication(void **state)
+{
+    (void)state;
+    for (uint32_t ms = 0; ms < 60; ms += 4) {
+        if (ms > 0)
+            play_fini(&play);
+        begin_at(0, play_hunt(1));
+        start_publishing(other_hunt(1), false);
+        rig_run(rig, ms);
+        rig->silent_group = GROUP_SYSTEM;
+        for (uint32_t player = 0; player < 5; player++) {
+            rig_run(rig, EPOCH_MS);
+            for (uint32_t range = 0; range < RANGES; range++)
+                assert_int_equal(OUTCOME_FOUND,
+                                 claim_in(PLAY_HUNT, range, player, PLAY_OWN).outcome);
+        }
+    }
+}
+
+/* --- The cost of a change --------------------------------------------------------------------- */
+
+static struct definition *large_hunt(const char *name)
+{
+    char hint[HINT_BYTES_MAX];
+    memset(hint, 'h', sizeof hint);
+    struct definition *hunt = definition_new(1000);
+    assert_non_null(hunt);
+    assert_int_equal(STATUS_OK, name_set(&hunt->hunt, name, strlen(name)));
+    assert_int_equal(STATUS_OK, code_set(&hunt->join.code, "OPEN", 4));
+    hunt->has_closes_at = hunt->has_frozen_at = true;
+    hunt->closes_at_ms = hunt->frozen_at_ms = (int64_t)(RIG_START_US / 1000) + 3600000;
+    for (uint16_t i = 0; i < hunt->treasure_count; i++) {
+        struct treasure *treasure = &hunt->treasures[i];
+        *treasure = (struct treasure){.x = 100 * i, .radius = 10, .points = 1};
+        (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)i);
+        treasure->hint = definition_text(hunt, hint, sizeof hint);
+    }
+    return hunt;
+}
+
+static size_t logged_bytes(uint32_t number)
+{
+    const struct disk_group *group = disk_find(&rig->nodes[0].disk, number);
+    size_t bytes = 0;
+    for (uint64_t i = 0; i < group->count; i++)
+        bytes += group->entries[i].bytes;
+    return bytes;
+}
+
+static void assert_that_the_ranges_have_the_newest_definition(void)
+{
+    assert_int_equal(STATUS_OK, rig->defined.status);
+    run_until_in_force(PLAY_HUNT);
+    size_t bytes, own_bytes;
+    uint32_t version;
+    const struct definition *own = engine_definition(play_engine(&play, 0, 0), PLAY_HUNT, &version);
+    uint8_t *system = definition_encoded(hunt_newest_active(system_hunt(0))->definition, &bytes);
+    uint8_t *range = definition_encoded(own, &own_bytes);
+    assert_int_equal(bytes, own_bytes);
+    assert_memory_equal(system, range, bytes);
+    assert_ptr_equal(own, engine_definition(play_engine(&play, 0, 1), PLAY_HUNT, &version));
+    assert_true(core(0)->hunt_pool.bytes < 2 * bytes);
+    free(system);
+    free(range);
+}
+
+static void resuming_revealing_closing_and_deleting_log_small_records(void **state)
+{
+    (void)state;
+    begin_at(0, large_hunt("harbour"));
+    const size_t in_range = logged_bytes(0), in_system = logged_bytes(GROUP_SYSTEM);
+    assert_true(in_range > 500000);
+    struct definition *hunt = large_hunt("harbour");
+    hunt->has_frozen_at = false;
+    hunt->join.closed = true;
+    hunt->closes_at_ms++;
+    const int64_t closes_at_ms = hunt->closes_at_ms;
+    (void)publish(hunt, false);
+    assert_that_the_ranges_have_the_newest_definition();
+    (void)command(HUNT_PAUSE, false);
+    (void)command(HUNT_RESUME, true);
+    assert_that_the_ranges_have_the_newest_definition();
+    const struct definition *newest = hunt_newest_active(system_hunt(0))->definition;
+    assert_true(newest->join.closed && !newest->has_frozen_at);
+    assert_true(newest->closes_at_ms > closes_at_ms);
+    assert_int_equal(STATUS_OK, command(HUNT_DELETE, false)->status);
+    assert_in_range(logged_bytes(0) - in_range, 3 * VERSION_AMENDED_BYTES, 2000);
+    assert_in_range(logged_bytes(GROUP_SYSTEM) - in_system, AMENDMENT_BYTES, 1000);
+}
+
+static void a_small_hunt_does_not_wait_for_a_large_one(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init(rig, 1, 64, EPOCH_MS);
+    rig_settle(rig);
+    start_publishing(large_hunt("large"), false);
+    rig_run(rig, 50);
+    const uint64_t large_token = play.token;
+    assert_int_not_equal(large_token, publish(other_hunt(1), false)->token);
+    assert_int_equal(STATUS_OK, rig->defined.status);
+    assert_true(range_state_learned(leading(63), 0) == 0);
+    assert_int_equal(0, await_reply(1)->missing_count);
+}
+
+static void a_burst_of_versions_never_displaces_the_one_in_force(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    play_init(&play, 3, RANGES, EPOCH_MS_MIN, 1);
+    for (uint32_t round = 0; round < 4 * HUNT_VERSIONS_KEPT; round++) {
+        assert_int_equal(0, publish(play_hunt(2 + round), false)->missing_count);
+        assert_int_equal(STATUS_OK, rig->defined.status);
+        const struct hunt *hunt = system_hunt(PLAY_HUNT);
+        uint32_t scheduled = 0;
+        uint64_t last = rig_epoch(rig);
+        for (uint32_t i = 0; i < hunt->version_count; i++) {
+            scheduled += hunt->versions[i].active_from_epoch > last;
+            last = scheduled > 0 ? hunt->versions[i].active_from_epoch : last;
+        }
+        assert_in_range(scheduled, 1, HUNT_VERSIONS_SCHEDULED_MAX);
+        const struct result result = claim_in(PLAY_HUNT, 0, round % PLAY_EACH, PLAY_OWN);
+        assert_int_equal(hunt_active_in(hunt, result.epoch)->version, result.definition_version);
+    }
+}
+
+/* `cairnctl backup` waits for the removals of the next three epochs, and the lead is longer. */
+static void a_backup_that_follows_a_deletion_sees_its_purge_pending(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    play_init(&play, 3, RANGES, EPOCH_MS_MIN, 1);
+    assert_true(command(HUNT_DELETE, false)->active_from_epoch > rig_epoch(rig) + 3);
+    struct cluster_backup backup;
+    while (!cluster_backup(core(rig_leader(rig, GROUP_SYSTEM)), GROUP_SYSTEM, 0, &backup))
+        rig_run(rig, 1);
+    assert_in_range(backup.purge_epoch, 1, rig_epoch(rig));
+}
+
+/* --- The rise to LEVEL_VERSIONS --------------------------------------------------------------- */
+
+static enum rig_fate lose_promises(const struct message *message)
+{
+    return message->kind == MESSAGE_LEARNED ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* Restarts the nodes with the newest program. The level rises some seconds later. */
+static void upgrade(void)
+{
+    rig->level_wait_ms = 5000;
+    for (uint32_t node = 0; node < 3; node++) {
+        rig->nodes[node].knows = 0;
+        rig_restart(rig, node);
+    }
+    rig_settle(rig);
+    rig_run(rig, 2000);
+    assert_true(cluster_level(core(0)) < LEVEL_VERSIONS);
+}
+
+static void the_rise_cancels_an_undecided_version_and_releases_its_promises(void **state)
+{
+    (void)state;
+    begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
+    upgrade();
+    rig->fate = lose_promises;
+    assert_int_equal(STATUS_NOT_FOUND, publish(play_hunt(2), false)->status);
+    assert_int_equal(LEVEL_VERSIONS, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
+    rig->fate = NULL;
+    rig_run(rig, 100);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_int_equal(1, claim_in(PLAY_HUNT, range, 0, PLAY_OWN).definition_version);
+    assert_int_equal(0, publish(play_hunt(2), false)->missing_count);
+    run_until_in_force(PLAY_HUNT);
+    assert_int_equal(3, claim_in(PLAY_HUNT, 0, 1, PLAY_OWN).definition_version);
+}
+
+/* A range never activates a version that is replaced before its epoch. */
+static void the_rise_dates_the_treasures_of_earlier_versions(void **state)
+{
+    (void)state;
+    begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
+    const uint64_t first = hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch;
+    upgrade();
+    rig_run(rig, 6000);
+    assert_int_equal(LEVEL_VERSIONS, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
+    assert_int_equal(STATUS_OK, publish(play_hunt(2), false)->status);
+    assert_int_equal(first, system_hunt(PLAY_HUNT)->first_epochs[PLAY_OWN]);
+}
+
+static void a_range_that_has_not_risen_settles_no_award_that_it_would_forget(void **state)
+{
+    (void)state;
+    begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
+    upgrade();
+    cut_a_leader_off_from_the_system();
+    rig_run(rig, 6000);
+    assert_int_equal(LEVEL_VERSIONS, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
+    award_behind_the_late_range();
+    assert_true(range_state_rules(leading(late_range)) < LEVEL_VERSIONS);
+    let_the_leader_hear();
+    assert_that_the_late_range_awards_the_last_prize();
+}
+
+#define TEST(name) cmocka_unit_test_teardown(name, finish)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(a_publication_that_needs_every_range_changes_nothing_while_one_is_lost),
+        TEST(a_hunt_is_published_paused_and_resumed_while_a_range_is_lost),
+        TEST(a_returning_range_takes_no_claim_during_a_pause_that_it_missed),
+        TEST(a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures),
+        TEST(a_late_range_is_reported_and_the_lowest_supply_counts),
+        TEST(a_silent_leader_delays_the_reply_only_until_the_deadline),
+        TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max),
+        TEST(a_repeated_pause_names_exactly_the_ranges_that_lack_it),
+        TEST(a_late_removal_of_a_prize_waits_for_the_epoch_of_its_pending_claims),
+        TEST(a_range_counts_the_awards_of_a_hunt_that_it_lacks),
+        TEST(a_deleted_hunt_keeps_its_totals_until_the_late_range_has_stopped),
+        TEST(a_hunt_is_not_final_while_a_range_may_not_know_of_its_end),
+        TEST(a_new_system_leader_confirms_what_its_predecessor_could_not),
+        TEST(no_claim_waits_wherever_the_system_group_fails_in_a_publication),
+        TEST(resuming_revealing_closing_and_deleting_log_small_records),
+        TEST(a_small_hunt_does_not_wait_for_a_large_one),
+        TEST(a_burst_of_versions_never_displaces_the_one_in_force),
+        TEST(a_backup_that_follows_a_deletion_sees_its_purge_pending),
+        TEST(the_rise_cancels_an_undecided_version_and_releases_its_promises),
+        TEST(the_rise_dates_the_treasures_of_earlier_versions),
+        TEST(a_range_that_has_not_risen_settles_no_award_that_it_would_forget),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,395 @@
+/* tests/sim/cluster/step/hunts/test_frozen.c -- Frozen boards on nodes that lag or restart, across
+ * an upgrade, while a range is lost, and with more players than a board lists. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/play.h"
+
+#define EPOCH_MS 200
+#define PLAYERS  3 /* per range, before the freeze and again after it */
+
+static struct play play;
+
+static const struct cluster *core_of(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static const struct hunt *hunt_on(uint32_t node)
+{
+    return system_state_hunt(cluster_system(core_of(node)), PLAY_HUNT);
+}
+
+static void pass_epochs(uint32_t epochs)
+{
+    rig_run(&play.rig, epochs * EPOCH_MS);
+}
+
+/* Publishes a freeze a few epochs ahead, and returns its time. */
+static uint64_t publish_freeze(void)
+{
+    struct definition *definition = play_hunt(2);
+    const uint64_t at_ms = (rig_epoch(&play.rig) + 4) * EPOCH_MS + EPOCH_MS / 2;
+    definition->has_frozen_at = true;
+    definition->frozen_at_ms = (int64_t)at_ms;
+    play_define(&play, definition);
+    return at_ms;
+}
+
+static void play_through_freeze(void)
+{
+    play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
+    (void)publish_freeze();
+    pass_epochs(5);
+    play_claim_everywhere(&play, PLAYERS, PLAYERS, PLAY_OWN);
+    pass_epochs(3);
+}
+
+static struct global_board *public_board(uint32_t node)
+{
+    uint64_t epoch;
+    struct global_board *board =
+        cluster_public_board(core_of(node), hunt_on(node), rig_epoch(&play.rig), &epoch);
+    assert_non_null(board);
+    return board;
+}
+
+static void assert_frozen_on(uint32_t node)
+{
+    struct global_board *board = public_board(node);
+    assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players,
+                     PLAYERS * play.rig.settings.ranges);
+    global_board_release(board);
+    assert_true(
+        cluster_frozen_since(core_of(node), hunt_on(node), RIG_START_US + play.rig.now_us) != 0);
+}
+
+static void begin(uint32_t ranges, uint32_t level)
+{
+    rig_init_empty(&play.rig, 3, ranges, EPOCH_MS);
+    for (uint32_t node = 0; node < 3; node++)
+        play.rig.nodes[node].knows = level;
+    rig_found(&play.rig, 3);
+    play_begin(&play, play_hunt(2));
+}
+
+/* Returns a node that leads no group. */
+static uint32_t find_follower(void)
+{
+    for (uint32_t node = 0;; node++) {
+        uint64_t term;
+        assert_true(node < play.rig.count);
+        bool leads = cluster_leads(core_of(node), GROUP_SYSTEM, &term);
+        for (uint32_t range = 0; range < play.rig.settings.ranges; range++)
+            leads = leads || cluster_leads(core_of(node), range, &term);
+        if (!leads)
+            return node;
+    }
+}
+
+static void a_node_that_missed_the_freeze_learns_it_from_its_replicas(void **state)
+{
+    (void)state;
+    begin(1, LEVEL_FROZEN_FIXED - 1);
+    const uint32_t node = find_follower();
+    play.rig.nodes[node].deaf_to = GROUP_SYSTEM;
+    play_through_freeze();
+    assert_int_equal(hunt_on(node)->newest, 1);
+    assert_frozen_on(node);
+    play_fini(&play);
+}
+
+static enum rig_fate lose_system_pulls(const struct message *message)
+{
+    return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
+}
+
+static void a_node_without_replicas_learns_it_from_the_summaries(void **state)
+{
+    (void)state;
+    rig_init_alone(&play.rig, 3, 1, 1, EPOCH_MS);
+    rig_settle(&play.rig);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    rig_run(&play.rig, 5000);
+    play_begin(&play, play_hunt(2));
+    rig_run(&play.rig, 2000);
+    const uint32_t node = find_follower();
+    assert_null(cluster_range_state(core_of(node), 0));
+    play.rig.fate = lose_system_pulls;
+    play_through_freeze();
+    assert_int_equal(hunt_on(node)->newest, 1);
+    assert_frozen_on(node);
+    play_fini(&play);
+}
+
+/* The node's own range, which never hears of the freeze, closes each epoch before the other one. */
+static void a_range_that_is_late_for_the_freeze_reveals_no_other(void **state)
+{
+    (void)state;
+    const uint32_t node = 3;
+    rig_init_alone(&play.rig, 4, 3, 2, EPOCH_MS);
+    rig_settle(&play.rig);
+    play_grow(&play, 3);
+    rig_join(&play.rig, node, 0);
+    rig_run(&play.rig, 20000);
+    play_begin(&play, play_hunt(2));
+    const uint32_t late = cluster_range_state(core_of(node), 0) != NULL ? 0 : 1;
+    assert_null(cluster_range_state(core_of(node), 1 - late));
+    const uint32_t leader = rig_leader(&play.rig, late);
+    assert_int_not_equal(leader, rig_leader(&play.rig, GROUP_SYSTEM));
+    assert_int_not_equal(leader, rig_leader(&play.rig, 1 - late));
+    play.rig.nodes[leader].deaf_to = GROUP_SYSTEM;
+    play.rig.nodes[leader].offset_us = 20000;
+    play.rig.fate = lose_system_pulls;
+    play_through_freeze();
+    assert_int_equal(hunt_on(node)->newest, 1);
+    for (uint32_t ms = 0; ms < 2 * EPOCH_MS; ms++) {
+        struct global_board *board = public_board(node);
+        assert_false(board->complete);
+        assert_int_equal(board->missing[0], late);
+        assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, PLAYERS);
+        global_board_release(board);
+        rig_run(&play.rig, 1);
+    }
+    play_fini(&play);
+}
+
+static void a_slow_clock_does_not_delay_the_freeze(void **state)
+{
+    (void)state;
+    begin(1, 0);
+    const uint32_t node = find_follower();
+    const uint64_t at_ms = publish_freeze(), slow_us = UINT64_C(1000) * (at_ms - 150);
+    while (RIG_START_US + play.rig.now_us < slow_us)
+        rig_run(&play.rig, 1);
+    assert_int_equal(cluster_frozen_since(core_of(node), hunt_on(node), slow_us), 0);
+    rig_run(&play.rig, 151);
+    (void)play_claim(&play, 0, 0, PLAY_OWN);
+    rig_run(&play.rig, 90);
+    assert_true(cluster_frozen_since(core_of(node), hunt_on(node), slow_us) != 0);
+    play_fini(&play);
+}
+
+static void a_restarted_node_knows_that_it_may_have_missed_a_freeze(void **state)
+{
+    (void)state;
+    rig_init_taking(&play.rig, 3, 1, EPOCH_MS, 200);
+    play_begin(&play, play_hunt(2));
+    pass_epochs(5);
+    const uint32_t node = find_follower();
+    rig_off(&play.rig, node);
+    play_through_freeze();
+    rig_restart(&play.rig, node);
+    assert_non_null(cluster_settings(core_of(node)));
+    for (uint32_t ms = 0; !cluster_freezes_known(core_of(node)); ms++) {
+        assert_in_range(ms, 0, 2000);
+        rig_run(&play.rig, 1);
+    }
+    assert_true(
+        cluster_frozen_since(core_of(node), hunt_on(node), RIG_START_US + play.rig.now_us) != 0);
+    play_fini(&play);
+}
+
+static void an_upgrade_keeps_the_board_and_drops_the_retained_summary(void **state)
+{
+    (void)state;
+    uint64_t last;
+    begin(2, LEVEL_FROZEN_FIXED - 1);
+    play_through_freeze();
+    pass_epochs(2 * BOARDS_KEPT);
+    assert_true(cluster_frozen(core_of(0), hunt_on(0), rig_epoch(&play.rig), &last));
+    assert_non_null(range_state_frozen(cluster_range_state(core_of(0), 0), last));
+    for (uint32_t node = 0; node < 3; node++) {
+        rig_off(&play.rig, node);
+        play.rig.nodes[node].knows = 0;
+        rig_restart(&play.rig, node);
+        rig_run(&play.rig, 2000);
+    }
+    for (uint32_t ms = 0; ms < 2000 || cluster_level(core_of(0)) < LEVEL_FROZEN_FIXED; ms++) {
+        assert_in_range(ms, 0, 60000);
+        assert_frozen_on(0);
+        rig_run(&play.rig, 1);
+    }
+    pass_epochs(3);
+    for (uint32_t node = 0; node < 3; node++) {
+        assert_frozen_on(node);
+        assert_null(range_state_frozen(cluster_range_state(core_of(node), 0), last));
+    }
+    play_fini(&play);
+}
+
+#define LOST 1
+
+static void lose_range(void)
+{
+    play.rig.silent_group = LOST;
+    pass_epochs(2 * BOARDS_KEPT);
+}
+
+static void assert_partial_on(uint32_t node, uint32_t players)
+{
+    struct global_board *board = public_board(node);
+    assert_false(board->complete);
+    assert_int_equal(board->ranges - board->ranges_in, 1);
+    assert_int_equal(board->missing[0], LOST);
+    assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, players);
+    global_board_release(board);
+}
+
+static bool is_listed(uint32_t node, const struct player_id *player)
+{
+    struct global_board *board = public_board(node);
+    const bool listed = global_hunt_entry(global_board_hunt(board, PLAY_HUNT), player) != NULL;
+    global_board_release(board);
+    return listed;
+}
+
+static void bans_and_erasures_reach_the_board_while_a_range_is_lost(void **state)
+{
+    (void)state;
+    begin(3, 0);
+    play_through_freeze();
+    lose_range();
+    const struct correction ban = {.kind = CORRECTION_BAN, .player = play.players[0][0]};
+    const struct player_command erasure =
+        play_erasure(&play.players[2][0], &play.players[2][2 * PLAYERS]);
+    assert_true(is_listed(0, &ban.player) && is_listed(0, &erasure.player));
+    rig_event(&play.rig, rig_leader(&play.rig, 0),
+              &(struct cluster_event){.kind = EVENT_CORRECT,
+                                      .correct = {.token = ++play.token, .correction = &ban}});
+    play_ask_player_command(&play, 0, &erasure);
+    pass_epochs(3);
+    rig_off(&play.rig, 2);
+    rig_restart(&play.rig, 2);
+    rig_run(&play.rig, 4000);
+    for (uint32_t node = 0; node < 3; node++) {
+        assert_partial_on(node, 2 * PLAYERS - 1);
+        assert_false(is_listed(node, &ban.player) || is_listed(node, &erasure.player));
+    }
+    play.rig.silent_group = RIG_NO_GROUP;
+    rig_settle(&play.rig);
+    pass_epochs(5);
+    struct global_board *board = public_board(0);
+    assert_true(board->complete);
+    assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, 3 * PLAYERS - 1);
+    global_board_release(board);
+    play_fini(&play);
+}
+
+static void a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks(void **state)
+{
+    (void)state;
+    begin(3, 0);
+    play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
+    const uint64_t at_ms = publish_freeze();
+    play.rig.silent_group = LOST;
+    for (uint32_t epochs = 6; epochs <= 2 * BOARDS_KEPT; epochs += BOARDS_KEPT) {
+        pass_epochs(epochs);
+        assert_partial_on(0, 2 * PLAYERS);
+        rig_ask(&play.rig, rig_leader(&play.rig, 0),
+                &(struct query){.kind = QUERY_PLAYER,
+                                .token = ++play.token,
+                                .hunt = PLAY_HUNT,
+                                .player = play.players[0][0],
+                                .before = epoch_start(at_ms / EPOCH_MS, EPOCH_MS)});
+        assert_int_equal(play.rig.answer.player.page.score, PLAY_OWN_POINTS);
+        assert_false(play.rig.answer.player.ranked);
+    }
+    assert_int_equal(play_now(&play, 0, PLAYERS, PLAY_OWN).outcome, OUTCOME_FOUND);
+    pass_epochs(3);
+    assert_partial_on(0, 2 * PLAYERS);
+    play_fini(&play);
+}
+
+static void a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal(void **state)
+{
+    (void)state;
+    const uint32_t epoch_ms = 5000;
+    struct definition *frozen = play_hunt(2);
+    frozen->has_frozen_at = true;
+    frozen->frozen_at_ms = (int64_t)(RIG_START_US / 1000);
+    play_init_with(&play, 3, 1, epoch_ms, definition_copy(frozen));
+    const uint32_t node = find_follower();
+    play_define(&play, play_hunt(2));
+    const uint64_t reveals = play.rig.defined.active_from_epoch;
+    rig_run(&play.rig, 100);
+    play.rig.nodes[node].deaf = play.rig.nodes[node].mute = true;
+    play_define(&play, frozen);
+    assert_int_equal(play.rig.defined.active_from_epoch, reveals);
+    assert_int_equal(hunt_on(node)->newest, 2);
+    play_run_to_epoch(&play, reveals + 1);
+    uint64_t last;
+    assert_true(cluster_frozen(core_of(node), hunt_on(node), rig_epoch(&play.rig), &last));
+    play_fini(&play);
+}
+
+static struct player_id numbered(uint32_t number)
+{
+    return (struct player_id){.bytes = {9, (uint8_t)number, (uint8_t)(number >> 8)}};
+}
+
+static void claim_as(uint32_t number, uint32_t seq, uint16_t treasure)
+{
+    const struct action action = {.kind = ACTION_CLAIM,
+                                  .seq = seq,
+                                  .player = numbered(number),
+                                  .time_ms = (int64_t)(RIG_START_US / 1000),
+                                  .x = 100 * treasure};
+    rig_send(&play.rig, 0, ++play.token, &action, 1);
+}
+
+/* The player who moves up was on no list at the freeze, and has taken the lead since. */
+static void a_ban_moves_the_next_player_onto_a_full_board(void **state)
+{
+    (void)state;
+    rig_init_empty(&play.rig, 1, 1, EPOCH_MS);
+    play.rig.settings.players_max = 2 * BOARD_TOP;
+    rig_found(&play.rig, 1);
+    play_begin(&play, play_hunt(2));
+    for (uint32_t number = 0; number < BOARD_TOP + 2; number++) {
+        claim_as(number, 1, PLAY_OWN);
+        rig_run(&play.rig, 1);
+    }
+    (void)publish_freeze();
+    pass_epochs(5);
+    claim_as(BOARD_TOP, 2, PLAY_OWN + 1);
+    pass_epochs(2);
+    const struct correction ban = {.kind = CORRECTION_BAN, .player = numbered(0)};
+    rig_event(&play.rig, 0,
+              &(struct cluster_event){.kind = EVENT_CORRECT,
+                                      .correct = {.token = ++play.token, .correction = &ban}});
+    pass_epochs(2);
+    struct global_board *board = public_board(0);
+    const struct global_hunt *hunt = global_board_hunt(board, PLAY_HUNT);
+    assert_int_equal(hunt->players, BOARD_TOP + 1);
+    assert_int_equal(hunt->entry_count, BOARD_TOP);
+    for (uint32_t i = 0; i < BOARD_TOP; i++) {
+        const struct player_id player = numbered(i + 1);
+        assert_true(player_id_equal(&hunt->entries[i].entry.player, &player));
+        assert_int_equal(hunt->entries[i].entry.score, PLAY_OWN_POINTS);
+        assert_int_equal(hunt->entries[i].rank, i + 1);
+    }
+    global_board_release(board);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_node_that_missed_the_freeze_learns_it_from_its_replicas),
+        cmocka_unit_test(a_node_without_replicas_learns_it_from_the_summaries),
+        cmocka_unit_test(a_range_that_is_late_for_the_freeze_reveals_no_other),
+        cmocka_unit_test(a_slow_clock_does_not_delay_the_freeze),
+        cmocka_unit_test(a_restarted_node_knows_that_it_may_have_missed_a_freeze),
+        cmocka_unit_test(an_upgrade_keeps_the_board_and_drops_the_retained_summary),
+        cmocka_unit_test(bans_and_erasures_reach_the_board_while_a_range_is_lost),
+        cmocka_unit_test(a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks),
+        cmocka_unit_test(a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal),
+        cmocka_unit_test(a_ban_moves_the_next_player_onto_a_full_board),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,228 @@
+/* tests/sim/cluster/step/hunts/test_large_hunt.c -- A hunt with tens of thousands of players: its
+ * rank indexes are built in the background, and its deletion is paced and releases the disk space.
+ */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/hunt/engine_rank.h"
+#include "cluster/purge.h"
+#include "cluster/step/replicas/rank_upkeep.h"
+#include "cluster/step/snapshots/purge.h"
+#include "tests/sim/lib/disk_snapshot.h"
+#include "tests/sim/lib/play.h"
+
+#define EPOCH_MS 1000
+#define PLAYERS  20000
+#define BATCH    500
+#define NEVER    UINT32_MAX /* a snapshot threshold that no log reaches */
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+
+static void check_found(const struct reply *reply)
+{
+    assert_int_equal(OUTCOME_FOUND, reply->result.outcome);
+}
+
+static void begin(uint32_t nodes, uint32_t replicas, uint32_t ranges, uint32_t snapshot_bytes)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, nodes, ranges, EPOCH_MS);
+    rig->settings.replicas = replicas;
+    rig->settings.players_max = 4 * PLAYERS;
+    rig->snapshot_bytes = snapshot_bytes;
+    rig->replied = check_found;
+    rig_found(rig, nodes);
+    rig_settle(rig);
+    play_define(&play, play_hunt(3));
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+}
+
+/* Each of the first `players` makes their find number `seq`, in one batch per millisecond. */
+static void load(uint16_t hunt, uint32_t players, uint32_t seq)
+{
+    static struct action actions[BATCH];
+    for (uint32_t number = 0; number < players; number++) {
+        struct action *action = &actions[number % BATCH];
+        *action = (struct action){
+            .kind = ACTION_CLAIM, .hunt = hunt, .seq = seq, .x = 100 * (int32_t)(PLAY_OWN + seq)};
+        memcpy(action->player.bytes, &number, sizeof number);
+        if (number % BATCH == BATCH - 1) {
+            rig_send(rig, 0, ++play.token, actions, BATCH);
+            rig_run(rig, 1);
+        }
+    }
+}
+
+static uint32_t sum(uint32_t node, uint32_t (*of)(const struct engine *))
+{
+    uint32_t total = 0;
+    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+        total += of(play_engine(&play, node, range));
+    return total;
+}
+
+/* --- Rank indexes ----------------------------------------------------------------------------- */
+
+/* Asserts that the first query of each range on the node examines only the neighbours. */
+static void assert_queries_are_cheap(uint32_t node)
+{
+    enum { LIMIT = 5 };
+    assert_int_equal(PLAYERS, sum(node, engine_players));
+    for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+        struct board_entry above[LIMIT], below[LIMIT];
+        struct nearest nearest = {
+            .place = {.score = PLAY_OWN_POINTS},
+            .above = {.entries = above, .limit = LIMIT},
+            .below = {.entries = below, .limit = LIMIT},
+        };
+        assert_in_range(engine_rank_offer(play_engine(&play, node, range), PLAY_HUNT, &nearest),
+                        LIMIT, 2 * (LIMIT + 1));
+    }
+}
+
+static void the_first_query_is_cheap_after_loading_a_restart_or_a_snapshot_transfer(void **state)
+{
+    (void)state;
+    begin(3, 3, 2, 100000);
+    rig_off(rig, 2);
+    rig_settle(rig);
+    for (uint32_t seq = 1; seq <= 8; seq++) {
+        load(PLAY_HUNT, PLAYERS, seq);
+        rig_run(rig, 300);
+        assert_queries_are_cheap(0);
+        assert_queries_are_cheap(1);
+    }
+    rig_restart(rig, 1);
+    rig_run(rig, 2000);
+    assert_queries_are_cheap(1);
+    rig_restart(rig, 2);
+    rig_run(rig, 2000);
+    assert_true(rig->nodes[2].disk.adopted >= 2);
+    assert_queries_are_cheap(2);
+    play_fini(&play);
+}
+
+static void indexing_waits_for_a_busy_node_and_is_limited_per_tick(void **state)
+{
+    (void)state;
+    begin(1, 1, 2 * RANK_UPKEEP_RANGES + 1, 0);
+    load(PLAY_HUNT, PLAYERS, 1);
+    assert_true(sum(0, engine_rank_backlog) > PLAYERS - 2 * RANK_UPKEEP_BUSY_ACTIONS);
+    for (uint32_t ms = 0; ms < 150; ms++) {
+        const uint32_t before = sum(0, engine_rank_backlog);
+        rig_run(rig, 1);
+        assert_true(sum(0, engine_rank_backlog) + RANK_UPKEEP_PLAYERS >= before);
+    }
+    assert_queries_are_cheap(0);
+    play_fini(&play);
+}
+
+/* --- Deletion --------------------------------------------------------------------------------- */
+
+static void delete_hunt(uint16_t hunt)
+{
+    const struct hunt_command command = {.kind = HUNT_DELETE, .hunt = hunt};
+    assert_int_equal(STATUS_OK, play_ordered(&play, &command)->status);
+}
+
+static size_t stored_bytes(uint32_t node)
+{
+    const struct disk *disk = &rig->nodes[node].disk;
+    size_t bytes = 0;
+    for (const struct disk_snapshot *file = disk->snapshots; file != NULL; file = file->next) {
+        for (uint32_t i = 0; i < file->count; i++)
+            bytes += file->chunks[i].bytes;
+    }
+    for (uint32_t i = 0; i < disk->group_count; i++) {
+        for (uint64_t at = disk->groups[i].compacted; at < disk->groups[i].count; at++)
+            bytes += disk->groups[i].entries[at].bytes;
+    }
+    return bytes;
+}
+
+static void the_disk_space_is_released_before_the_boards_expire(void **state)
+{
+    (void)state;
+    static const uint32_t thresholds[] = {100000, NEVER};
+    for (uint32_t i = 0; i < 2; i++) {
+        begin(3, 3, 2, thresholds[i]);
+        load(PLAY_HUNT, PLAYERS, 1);
+        rig_run(rig, 300);
+        const size_t before = stored_bytes(1);
+        delete_hunt(PLAY_HUNT);
+        rig_run(rig, 4 * EPOCH_MS);
+        for (uint32_t node = 0; node < 3; node++) {
+            const struct cluster_purge purge = cluster_purge(rig->nodes[node].core);
+            assert_true(stored_bytes(node) < before / 3);
+            assert_true(purge.deletions >= 2); /* makes the node rewrite its log store */
+            assert_int_equal(3, purge.replicas);
+        }
+        rig_run(rig, (BOARDS_KEPT + 2) * EPOCH_MS);
+        for (uint32_t node = 0; node < 3; node++)
+            assert_int_equal(0, cluster_purge(rig->nodes[node].core).replicas);
+        play_fini(&play);
+    }
+}
+
+static void deleting_a_small_hunt_takes_no_early_snapshot(void **state)
+{
+    (void)state;
+    begin(1, 1, 1, NEVER);
+    struct definition *other = play_hunt(3);
+    other->hunt = (struct name){"other"};
+    play_define(&play, other);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    load(PLAY_HUNT, PURGE_SHRINK_PART * BATCH, 1);
+    load(1, BATCH, 1);
+    delete_hunt(1);
+    rig_run(rig, 4 * EPOCH_MS);
+    assert_int_equal(PURGE_SHRINK_PART * BATCH, sum(0, engine_players));
+    assert_int_equal(0, disk_find(&rig->nodes[0].disk, 0)->snapshot_index);
+    play_fini(&play);
+}
+
+static void delete_a_few_at_a_time(uint32_t sync_every_ms, uint32_t epochs)
+{
+    enum { RANGES = 16, BURST = PURGE_BURST_MS * PURGE_PLAYERS_PER_MS / REPLICAS_MAX };
+    begin(1, REPLICAS_MAX, RANGES, 0);
+    load(PLAY_HUNT, PLAYERS, 1);
+    delete_hunt(PLAY_HUNT);
+    for (uint32_t ms = 0; ms < epochs * EPOCH_MS; ms++) {
+        const uint32_t before = sum(0, engine_players);
+        rig->nodes[0].stuck = ms % sync_every_ms != 0;
+        rig_run(rig, 1);
+        assert_true(sum(0, engine_players) + BURST + 2 * PLAYERS / RANGES >= before);
+    }
+    assert_int_equal(0, sum(0, engine_players));
+    play_fini(&play);
+}
+
+static void the_ranges_delete_a_hunt_a_few_at_a_time(void **state)
+{
+    (void)state;
+    delete_a_few_at_a_time(1, 3);
+}
+
+/* Each burst of deletions waits for the last to be applied, and so for a sync. */
+static void the_ranges_delete_a_hunt_a_few_at_a_time_even_on_a_slow_disk(void **state)
+{
+    (void)state;
+    delete_a_few_at_a_time(250, 5);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_first_query_is_cheap_after_loading_a_restart_or_a_snapshot_transfer),
+        cmocka_unit_test(indexing_waits_for_a_busy_node_and_is_limited_per_tick),
+        cmocka_unit_test(the_disk_space_is_released_before_the_boards_expire),
+        cmocka_unit_test(deleting_a_small_hunt_takes_no_early_snapshot),
+        cmocka_unit_test(the_ranges_delete_a_hunt_a_few_at_a_time),
+        cmocka_unit_test(the_ranges_delete_a_hunt_a_few_at_a_time_even_on_a_slow_disk),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,277 @@
+/* tests/sim/cluster/step/hunts/test_organisers.c -- Organisers in whole clusters: every node knows
+ * the same one, through restarts, upgrades, changes of leader, deletion and recovery. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/nodes/system.h"
+#include "tests/lib/sample_organiser.h"
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/recover_disks.h"
+
+/* The first three nodes hold the system group, and the others a copy. */
+#define NODES       5
+#define QUOTA       30
+#define PATIENCE_MS 60000
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+
+#define AWAIT(condition)                                                                           \
+    for (uint32_t waited_ms = 0; !(condition); waited_ms += 10) {                                  \
+        assert_true(waited_ms < PATIENCE_MS);                                                      \
+        rig_run(rig, 10);                                                                          \
+    }
+
+static const struct hunt *hunt_on(uint32_t node)
+{
+    return system_state_find_hunt(cluster_system(rig->nodes[node].core), "harbour");
+}
+
+static uint64_t digest_on(uint32_t node)
+{
+    return system_state_digest(cluster_system(rig->nodes[node].core));
+}
+
+static uint32_t await_leader(void)
+{
+    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE)
+    return rig_leader(rig, GROUP_SYSTEM);
+}
+
+static bool all_agree(void)
+{
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    bool agree = leader != RIG_NO_NODE;
+    for (uint32_t node = 0; agree && node < rig->count; node++)
+        agree = rig->nodes[node].off || digest_on(node) == digest_on(leader);
+    return agree;
+}
+
+/* Organiser n has a quota of QUOTA + n. 0 stands for none. */
+static struct hunt_command command_for(uint8_t number)
+{
+    return (struct hunt_command){.kind = number != 0 ? HUNT_SET_ORGANISER : HUNT_REVOKE_ORGANISER,
+                                 .organiser = sample_organiser(number, QUOTA + number)};
+}
+
+static enum status appoint(uint8_t number)
+{
+    const struct hunt_command command = command_for(number);
+    (void)await_leader();
+    return play_ordered(&play, &command)->status;
+}
+
+/* Does not wait for the reply. */
+static void submit(uint32_t node, struct hunt_command command)
+{
+    command.token = ++play.token;
+    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
+}
+
+static void assert_organiser(uint8_t number)
+{
+    AWAIT(all_agree())
+    for (uint32_t node = 0; node < rig->count; node++) {
+        if (rig->nodes[node].off)
+            continue;
+        assert_int_equal(hunt_on(node)->organiser.players_max, number != 0 ? QUOTA + number : 0);
+        assert_int_equal(sample_organises(number, hunt_on(node)), number != 0);
+    }
+}
+
+static struct definition *hunt_for(uint32_t max)
+{
+    struct definition *definition = play_hunt(1);
+    definition->join = (struct entrance){.code = {"A"}, .max = max};
+    return definition;
+}
+
+static void submit_hunt(uint32_t node, uint32_t max)
+{
+    struct definition *definition = hunt_for(max);
+    rig_define(rig, node, ++play.token, definition);
+    definition_free(definition);
+}
+
+/* The nodes support this level; 0: the newest. */
+static void found(uint32_t level)
+{
+    rig_init_empty(rig, NODES, 2, 1000);
+    rig->settings.replicas = 3;
+    rig->settings.replace_after_ms = 600000;
+    rig->snapshot_bytes = 500;
+    for (uint32_t node = 0; node < NODES; node++)
+        rig->nodes[node].knows = level;
+    rig_found(rig, 3);
+    rig_settle(rig);
+    rig_join(rig, 3, 0);
+    rig_join(rig, 4, 0);
+    rig_run(rig, 5000);
+    play_define(&play, hunt_for(QUOTA));
+    AWAIT(all_agree())
+    assert_false(system_is_ours(rig->nodes[NODES - 1].core));
+}
+
+static int end(void **state)
+{
+    (void)state;
+    rig_fini(rig);
+    return 0;
+}
+
+/* Pushes the earlier records out of the log, so that only snapshots have the organiser. */
+static void compact(uint32_t node)
+{
+    const uint64_t index = play_log_end(&play, node, GROUP_SYSTEM);
+    for (int time = 0; disk_find(&rig->nodes[node].disk, GROUP_SYSTEM)->compacted < index; time++) {
+        assert_true(time < 50);
+        struct definition *changed = hunt_for(QUOTA);
+        changed->treasures[PLAY_OWN].points += (uint32_t)time;
+        play_define(&play, changed);
+        rig_run(rig, 200);
+    }
+}
+
+static void replicas_and_copies_get_the_organiser_from_logs_and_snapshots(void **state)
+{
+    (void)state;
+    found(0);
+    assert_int_equal(appoint(1), STATUS_OK);
+    assert_organiser(1);
+    const uint32_t leader = await_leader(), follower = (leader + 1) % 3;
+    rig_off(rig, follower);
+    rig_off(rig, NODES - 1);
+    AWAIT(appoint(2) == STATUS_OK)
+    rig_settle(rig);
+    compact(leader);
+    rig_restart(rig, follower);
+    rig_restart(rig, NODES - 1);
+    assert_organiser(2);
+    play_power_off(&play);
+    play_power_on(&play);
+    assert_organiser(2);
+    assert_int_equal(appoint(0), STATUS_OK);
+    assert_organiser(0);
+}
+
+static void organisers_wait_for_the_level(void **state)
+{
+    (void)state;
+    found(LEVEL_ORGANISERS - 1);
+    for (uint32_t node = 0; node < NODES; node++) {
+        assert_int_equal(appoint(1), STATUS_UNSUPPORTED);
+        assert_int_equal(appoint(0), STATUS_UNSUPPORTED);
+        rig->nodes[node].knows = 0;
+        rig_restart(rig, node);
+        rig_settle(rig);
+    }
+    AWAIT(appoint(1) == STATUS_OK)
+    assert_organiser(1);
+}
+
+/* The leader fails at each stage of a proposal, and the administrator retries with a new token. */
+static void a_retry_after_a_change_of_leader_wins(void **state)
+{
+    (void)state;
+    found(0);
+    for (uint8_t ms = 0; ms < 6; ms++) {
+        const uint32_t leader = await_leader();
+        const uint8_t retried = ms % 3 == 2 ? 0 : 100 + ms;
+        submit(leader, command_for(1 + ms));
+        rig_run(rig, ms);
+        rig_off(rig, leader);
+        AWAIT(appoint(retried) == STATUS_OK)
+        rig_restart(rig, leader);
+        rig_run(rig, 1000);
+        assert_organiser(retried);
+    }
+}
+
+/* Both pass the checks of the node that proposes them. */
+static void of_a_token_and_a_larger_limit_only_the_first_applies(void **state)
+{
+    (void)state;
+    found(0);
+    submit(await_leader(), command_for(1));
+    submit_hunt(await_leader(), 1000);
+    AWAIT(rig->defined.token == play.token)
+    assert_int_equal(rig->defined.status, STATUS_INVALID);
+    assert_organiser(1);
+    assert_int_equal(appoint(0), STATUS_OK);
+    submit_hunt(await_leader(), 1000);
+    assert_int_equal(appoint(1), STATUS_CONFLICT);
+    assert_organiser(0);
+}
+
+/* The organiser uploads at every moment at which the leader accepts the token. */
+static void an_upload_during_the_deletion_does_not_create_the_hunt_again(void **state)
+{
+    (void)state;
+    found(0);
+    assert_int_equal(appoint(1), STATUS_OK);
+    const uint32_t leader = await_leader();
+    uint32_t uploads = 0;
+    submit(leader, (struct hunt_command){.kind = HUNT_DELETE});
+    for (uint32_t ms = 0; ms < 1000; ms++) {
+        if (sample_organises(1, hunt_on(leader))) {
+            submit_hunt(leader, QUOTA);
+            uploads++;
+        }
+        rig_run(rig, 1);
+    }
+    assert_true(uploads > 0);
+    assert_null(hunt_on(leader));
+    play_define(&play, play_hunt(1));
+    assert_organiser(0);
+}
+
+/* Of three nodes, each has every range. */
+static void recover_from_the_first(uint64_t from, uint64_t to)
+{
+    const struct recover_disk left = {
+        .disk = &rig->nodes[0].disk, .cluster = from, .node = rig->members[0].id};
+    const struct recovery_config config = {
+        .cluster = to, .self = rig->members[0], .index_secret = 5};
+    struct disk disk;
+    disk_init(&disk);
+    assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
+    rig_put_back(rig, 0, &disk);
+    disk_fini(&disk);
+    rig_restart(rig, 0);
+    rig_settle(rig);
+}
+
+static void a_recovery_keeps_the_organiser_only_with_the_system_group(void **state)
+{
+    (void)state;
+    play_init_with(&play, 3, 2, 1000, hunt_for(QUOTA));
+    assert_int_equal(appoint(1), STATUS_OK);
+    rig_run(rig, 100);
+    play_power_off(&play);
+    recover_from_the_first(1, 77);
+    assert_organiser(1);
+    rig_off(rig, 0);
+    play_forge(&play, 0, &(struct effect){.kind = EFFECT_DROP, .group = GROUP_SYSTEM});
+    recover_from_the_first(77, 78);
+    assert_organiser(0);
+    assert_int_equal(appoint(2), STATUS_OK);
+    assert_organiser(2);
+}
+
+#define TEST(name) cmocka_unit_test_teardown(name, end)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(replicas_and_copies_get_the_organiser_from_logs_and_snapshots),
+        TEST(organisers_wait_for_the_level),
+        TEST(a_retry_after_a_change_of_leader_wins),
+        TEST(of_a_token_and_a_larger_limit_only_the_first_applies),
+        TEST(an_upload_during_the_deletion_does_not_create_the_hunt_again),
+        TEST(a_recovery_keeps_the_organiser_only_with_the_system_group),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,379 @@
+/* tests/sim/cluster/step/hunts/test_rollout.c -- Large hunts and many ranges: the pace of a
+ * rollout, its deadlines, and the memory that it leaves in use. The tests of the two-phase commit
+ * run at its level. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/raft/group_internal.h"
+#include "cluster/step/hunts/learning.h"
+#include "cluster/step/state.h"
+#include "tests/sim/lib/play.h"
+
+#define EPOCH_MS 1000
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+
+static uint32_t level; /* that the nodes support; 0: the newest */
+
+static int two_phase(void **state)
+{
+    (void)state;
+    level = RIG_TWO_PHASE;
+    return 0;
+}
+
+static void set_level(void)
+{
+    for (uint32_t node = 0; node < rig->count; node++)
+        rig->nodes[node].knows = level;
+}
+
+static const struct cluster *core(uint32_t node)
+{
+    return rig->nodes[node].core;
+}
+
+/* Every treasure has a hint of the maximum length. */
+static struct definition *hunt_new(uint32_t number, uint16_t treasures)
+{
+    char hint[HINT_BYTES_MAX];
+    memset(hint, 'h', sizeof hint);
+    struct definition *hunt = definition_new(treasures);
+    assert_non_null(hunt);
+    (void)snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "h%u", (unsigned)number);
+    for (uint16_t i = 0; i < treasures; i++) {
+        struct treasure *treasure = &hunt->treasures[i];
+        *treasure = (struct treasure){.x = 100 * i, .radius = 10, .points = 1};
+        (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)i);
+        treasure->hint = definition_text(hunt, hint, sizeof hint);
+    }
+    return hunt;
+}
+
+/* Returns the size of the definition. */
+static size_t start_rollout(uint32_t number, uint16_t treasures)
+{
+    struct definition *hunt = hunt_new(number, treasures);
+    const size_t bytes = definition_bytes(hunt);
+    rig_define(rig, rig_leader(rig, GROUP_SYSTEM), ++play.token, hunt);
+    definition_free(hunt);
+    return bytes;
+}
+
+static void begin(uint32_t nodes, uint32_t ranges, uint32_t learn_bytes)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, nodes, ranges, EPOCH_MS);
+    rig->caps.learn_bytes = learn_bytes;
+    set_level();
+    rig_found(rig, nodes);
+    rig_settle(rig);
+}
+
+static const struct definition *active(uint32_t node, uint32_t range, uint16_t hunt)
+{
+    uint32_t version;
+    return engine_definition(play_engine(&play, node, range), hunt, &version);
+}
+
+/* Asserts that the node's ranges have one copy of the hunt, and their logs' caches none. */
+static void assert_one_copy(uint32_t node, size_t bytes)
+{
+    assert_non_null(active(node, 0, 0));
+    assert_in_range(core(node)->hunt_pool.bytes, bytes, 2 * bytes);
+    for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+        const struct group *group = replicas_group(core(node), range);
+        assert_ptr_equal(active(node, 0, 0), active(node, range, 0));
+        assert_true(tail_bytes(&group->tail) < bytes);
+        assert_null(group->kept_block);
+        assert_int_equal(0, group->tail.released_count);
+    }
+}
+
+static void a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders(void **state)
+{
+    (void)state;
+    begin(3, 6, 0);
+    const uint32_t away = (rig_leader(rig, GROUP_SYSTEM) + 1) % 3, other = (away + 1) % 3;
+    rig_off(rig, away);
+    rig_settle(rig);
+    const size_t bytes = start_rollout(0, 100);
+    rig_run(rig, 3 * EPOCH_MS);
+    assert_one_copy(other, bytes);
+
+    rig_restart(rig, other);
+    rig_run(rig, 3 * EPOCH_MS);
+    assert_one_copy(other, bytes);
+
+    /* Two snapshots strand the replicas that are away. */
+    for (uint32_t round = 0; round < 3; round++) {
+        rig_restart_taking(rig, other, 100);
+        rig_restart_taking(rig, 3 - away - other, 100);
+        rig_settle(rig);
+        struct definition *changed = hunt_new(0, 100);
+        changed->treasures[0].points += round + 1;
+        play_define(&play, changed);
+        rig_run(rig, 2 * EPOCH_MS);
+    }
+    assert_true(disk_find(&rig->nodes[other].disk, 0)->snapshot_index > 0);
+    assert_one_copy(other, bytes);
+
+    rig_restart(rig, away);
+    rig_run(rig, 3 * EPOCH_MS);
+    assert_true(rig->nodes[away].disk.adopted >= rig->settings.ranges);
+    assert_one_copy(away, bytes);
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static uint32_t count_learning(void)
+{
+    uint32_t count = 0;
+    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+        count += cluster_range_replica(core(0), range)->logged.learning.index != 0;
+    return count;
+}
+
+static void a_rollout_waits_for_the_disk_with_one_window_in_flight(void **state)
+{
+    (void)state;
+    begin(1, 32, 0);
+    const size_t bytes = start_rollout(0, 200);
+    while (count_learning() == 0)
+        rig_run(rig, 1);
+    rig->nodes[0].stuck = true;
+    rig_run(rig, 500);
+    assert_int_equal(LEARN_WINDOW_BYTES / bytes + 1, count_learning());
+    rig->nodes[0].stuck = false;
+    rig_run(rig, 500);
+    assert_int_equal(1, rig->defined_count);
+    assert_int_equal(STATUS_OK, rig->defined.status);
+    play_fini(&play);
+}
+
+/* Starts a rollout to 16 ranges, one at a time, on a disk that completes a write every `write_ms`.
+ * A claim arrives after `claim_ms`. Returns the time until the reply. */
+static uint32_t roll_out_slowly(uint32_t write_ms, uint32_t claim_ms)
+{
+    begin(1, 16, 1);
+    play_define(&play, hunt_new(0, 1));
+    rig_run(rig, 2 * EPOCH_MS);
+    start_rollout(1, 1);
+    while (count_learning() == 0)
+        rig_run(rig, 1);
+    struct action claim = {.kind = ACTION_CLAIM, .seq = 1};
+    while (hash_range(hash_player(&claim.player), 16) != 0)
+        claim.player.bytes[0]++;
+    uint32_t ms = 1;
+    for (; rig->defined_count == 1; ms++) {
+        assert_true(ms < 2 * PROMISES_MS_MAX);
+        rig->nodes[0].stuck = ms % write_ms != 0;
+        if (ms == claim_ms)
+            rig_send(rig, 0, 1000, &claim, 1);
+        rig_run(rig, 1);
+    }
+    rig->nodes[0].stuck = false;
+    return ms;
+}
+
+static void a_slow_rollout_gets_more_time_while_it_makes_progress(void **state)
+{
+    (void)state;
+    assert_true(roll_out_slowly(500, 0) > PROMISES_PATIENCE_MS + 2000);
+    assert_int_equal(STATUS_OK, rig->defined.status);
+    play_fini(&play);
+}
+
+static void a_slow_rollout_is_cancelled_when_it_holds_up_a_claim(void **state)
+{
+    (void)state;
+    assert_in_range(roll_out_slowly(500, 5200), 5200, 6200);
+    assert_int_equal(STATUS_NOT_FOUND, rig->defined.status);
+    assert_in_range(rig->defined.missing_count, 1, 15);
+    assert_non_null(strstr(rig->warning, "cancelled version 1 of hunt h1"));
+    assert_non_null(strstr(rig->warning, "it delays claims"));
+    rig_run(rig, 200);
+    assert_int_equal(OUTCOME_FOUND, rig_result(rig, 1000, 0)->outcome);
+    play_fini(&play);
+}
+
+static void a_slow_rollout_is_cancelled_after_a_minute(void **state)
+{
+    (void)state;
+    assert_in_range(roll_out_slowly(4500, 0), PROMISES_MS_MAX, PROMISES_MS_MAX + 4600);
+    assert_int_equal(STATUS_NOT_FOUND, rig->defined.status);
+    assert_non_null(strstr(rig->warning, "it takes too long"));
+    play_fini(&play);
+}
+
+static void the_most_hunts_can_be_published_at_once_to_the_most_ranges(void **state)
+{
+    (void)state;
+    begin(1, RANGES_MAX, 0);
+    for (uint32_t i = 0; i < HUNTS_MAX; i++)
+        start_rollout(i, 1);
+    while (rig->defined_count < HUNTS_MAX)
+        rig_run(rig, 1);
+    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    rig_run(rig, 100);
+    for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        assert_non_null(active(0, 0, hunt));
+        assert_ptr_equal(active(0, 0, hunt), active(0, RANGES_MAX - 1, hunt));
+    }
+    assert_in_range(core(0)->hunt_pool.count, HUNTS_MAX, 2 * HUNTS_MAX);
+    play_fini(&play);
+}
+
+static void move_a_range_leader_away(uint32_t trip_ms)
+{
+    uint32_t range = 0;
+    while (rig_leader(rig, range) == rig_leader(rig, GROUP_SYSTEM)) {
+        range++;
+        assert_true(range < rig->settings.ranges);
+    }
+    const uint32_t far = rig_leader(rig, range);
+    for (uint32_t node = 0; node < rig->count; node++)
+        rig->trips_ms[node][far] = rig->trips_ms[far][node] = node != far ? trip_ms : 0;
+}
+
+/* One leader is two epochs away, so its promises are out of date once they are applied.
+ * Each hunt gets its next version as soon as the last is decided. */
+static void claim_during_endless_rollouts(uint32_t hunts)
+{
+    enum { RANGES = 6, TRIP_MS = 200, ROUNDS = 5, WAIT_MS_MAX = 4000 };
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, 3, RANGES, TRIP_MS / 2);
+    rig->round_trip_ms = TRIP_MS;
+    set_level();
+    rig_found(rig, 3);
+    play_begin(&play, play_hunt(1));
+    for (uint32_t i = 1; i <= hunts; i++)
+        play_define(&play, hunt_new(i, 1));
+    move_a_range_leader_away(TRIP_MS);
+    const struct system_state *system = core(rig_leader(rig, GROUP_SYSTEM))->system;
+    for (uint32_t round = 0; round < ROUNDS; round++) {
+        const struct play_sent *sent[RANGES];
+        for (uint32_t range = 0; range < RANGES; range++)
+            sent[range] = play_claim(&play, range, round, PLAY_OWN);
+        for (uint32_t ms = 0; ms < WAIT_MS_MAX; ms += 10) {
+            for (uint32_t i = 1; i <= hunts; i++) {
+                if (hunt_undecided(system_state_hunt(system, i)) == NULL)
+                    start_rollout(i, 1);
+            }
+            rig_run(rig, 10);
+        }
+        for (uint32_t range = 0; range < RANGES; range++) {
+            assert_non_null(rig_result(rig, sent[range]->token, 0));
+            assert_int_equal(OUTCOME_FOUND, rig_result(rig, sent[range]->token, 0)->outcome);
+        }
+    }
+    for (uint32_t i = 1; i <= hunts; i++)
+        assert_true(hunt_newest_active(system_state_hunt(system, i))->version > ROUNDS);
+    assert_null(strstr(rig->warning, "cancelled"));
+    play_fini(&play);
+}
+
+static void consecutive_rollouts_do_not_starve_claims(void **state)
+{
+    (void)state;
+    claim_during_endless_rollouts(1);
+}
+
+static void overlapping_rollouts_starve_neither_claims_nor_each_other(void **state)
+{
+    (void)state;
+    claim_during_endless_rollouts(5);
+}
+
+static enum rig_fate lose_promises(const struct message *message)
+{
+    return message->kind == MESSAGE_LEARNED ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* Runs until a range is led by a node with, or without, a replica of the system group, other than
+ * that group's leader. Returns the range. */
+static uint32_t await_range_leader(bool has_system_replica)
+{
+    for (uint32_t ms = 0;; ms += 1000) {
+        assert_true(ms < PLAY_GROWN_MS);
+        rig_run(rig, 1000);
+        for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+            const uint32_t node = rig_leader(rig, range);
+            if (node != RIG_NO_NODE && node != rig_leader(rig, GROUP_SYSTEM) &&
+                (core(node)->system_replica != NULL) == has_system_replica)
+                return range;
+        }
+    }
+}
+
+/* Stops a range's leader while an undecided version holds up a claim there. Asserts that it hands
+ * over and finishes within two seconds, and returns the claim's outcome. */
+static enum outcome stop_during_rollout(bool has_system_replica, bool gets_decided)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, 5, PLAY_RANGES_MAX, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig->spread_after_ms = SPREAD_AFTER_MS;
+    set_level();
+    rig_found(rig, 1);
+    play_begin(&play, play_hunt(1));
+    play_grow(&play, 5);
+    rig_run(rig, 10000);
+    const uint32_t range = await_range_leader(has_system_replica), node = rig_leader(rig, range);
+    rig->fate = lose_promises;
+    start_rollout(1, 1);
+    rig_run(rig, 5 * EPOCH_MS / 2);
+    const struct play_sent *sent = play_claim(&play, range, 0, PLAY_OWN);
+    rig_run(rig, 100);
+    assert_null(rig_result(rig, sent->token, 0));
+
+    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_STOP});
+    if (gets_decided)
+        rig->fate = NULL;
+    rig_run(rig, 2000);
+    assert_false(cluster_busy(core(node)));
+    assert_int_not_equal(node, rig_leader(rig, range));
+    assert_int_not_equal(RIG_NO_NODE, rig_leader(rig, range));
+    const enum outcome outcome = play_answer(&play, sent)->outcome;
+    play_fini(&play);
+    return outcome;
+}
+
+static void a_stopping_leader_answers_held_claims_once_the_version_is_decided(void **state)
+{
+    (void)state;
+    assert_int_equal(OUTCOME_FOUND, stop_during_rollout(true, true));
+    assert_int_equal(OUTCOME_FOUND, stop_during_rollout(false, true));
+}
+
+static void a_stopping_leader_hands_over_although_the_version_stays_undecided(void **state)
+{
+    (void)state;
+    assert_int_equal(OUTCOME_UNAVAILABLE, stop_during_rollout(true, false));
+    assert_int_equal(OUTCOME_UNAVAILABLE, stop_during_rollout(false, false));
+}
+
+int main(void)
+{
+    const struct CMUnitTest any_level[] = {
+        cmocka_unit_test(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders),
+        cmocka_unit_test(a_rollout_waits_for_the_disk_with_one_window_in_flight),
+        cmocka_unit_test(the_most_hunts_can_be_published_at_once_to_the_most_ranges),
+        cmocka_unit_test(consecutive_rollouts_do_not_starve_claims),
+        cmocka_unit_test(overlapping_rollouts_starve_neither_claims_nor_each_other),
+    };
+    const struct CMUnitTest promises[] = {
+        cmocka_unit_test(a_slow_rollout_gets_more_time_while_it_makes_progress),
+        cmocka_unit_test(a_slow_rollout_is_cancelled_when_it_holds_up_a_claim),
+        cmocka_unit_test(a_slow_rollout_is_cancelled_after_a_minute),
+        cmocka_unit_test(a_stopping_leader_answers_held_claims_once_the_version_is_decided),
+        cmocka_unit_test(a_stopping_leader_hands_over_although_the_version_stays_undecided),
+    };
+    int failed = cmocka_run_group_tests(any_level, NULL, NULL);
+    failed += cmocka_run_group_tests(any_level, two_phase, NULL);
+    return failed + cmocka_run_group_tests(promises, two_phase, NULL);
+}

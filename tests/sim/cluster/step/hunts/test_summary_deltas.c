@@ -1,0 +1,710 @@
+/* tests/sim/cluster/step/hunts/test_summary_deltas.c -- The cost of hunts that do not change, in
+ * bytes sent, bytes encoded, merges and memory. After every epoch, each node's board must equal one
+ * that is computed from the engines without any sharing. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/epochs/summary_codec.h"
+#include "tests/sim/lib/roster.h"
+
+#define NODES    5 /* three founders, one that joins at the start, and LATE */
+#define LATE     4
+#define RANGES   4
+#define HUNTS    6
+#define PLAYERS  200 /* of each hunt; a section takes about 1.3 kB */
+#define EPOCH_MS 1000
+
+#define UNCHANGED_BYTES_MAX 100 /* the summary of a range without changes */
+#define SECTION_BYTES_MAX   2500
+
+static struct play play;
+static uint32_t seq;
+
+/* The exchange since the start of the last epoch. */
+static struct traffic {
+    uint64_t bytes;
+    uint32_t summaries, deltas, parts, pulls, pulls_with_base;
+} traffic;
+static uint32_t loss_period, counted; /* every so many messages are lost; 0: none */
+
+static enum rig_fate count(const struct message *message)
+{
+    if (message->kind == MESSAGE_SUMMARY) {
+        traffic.summaries++;
+        traffic.deltas += message->summary.data[0] == SUMMARY_DELTA;
+        traffic.bytes += message->summary.bytes;
+    } else if (message->kind == MESSAGE_SUMMARY_PART) {
+        traffic.parts++;
+        traffic.bytes += message->summary_part.bytes;
+    } else if (message->kind == MESSAGE_PULL) {
+        traffic.pulls++;
+        traffic.pulls_with_base += message->pull.has_base;
+    } else {
+        return RIG_ARRIVES;
+    }
+    if (loss_period == 0)
+        return RIG_ARRIVES;
+    return ++counted % loss_period == 0 ? RIG_LOST : counted % 2 == 0 ? RIG_TWICE : RIG_LATE;
+}
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static bool runs(uint32_t node)
+{
+    return !play.rig.nodes[node].off && !play.rig.nodes[node].deaf;
+}
+
+/* --- Playing ---------------------------------------------------------------------------------- */
+
+static struct definition *hunt_named(uint16_t hunt)
+{
+    struct definition *definition = play_hunt(2);
+    char id[16];
+    const int length = snprintf(id, sizeof id, "hunt-%u", hunt);
+    assert_int_equal(name_set(&definition->hunt, id, (size_t)length), STATUS_OK);
+    return definition;
+}
+
+static void publish(struct definition *definition)
+{
+    play_define(&play, definition);
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    rig_run(&play.rig, 300);
+}
+
+static struct player_id player_of(uint32_t number)
+{
+    return (struct player_id){.bytes = {9, (uint8_t)number, (uint8_t)(number >> 8)}};
+}
+
+static void ignore(const struct reply *reply)
+{
+    (void)reply;
+}
+
+/* Players `first` and up claim a treasure. */
+static void claim(uint16_t hunt, uint32_t first, uint32_t players, uint16_t treasure)
+{
+    struct action *actions = calloc(players, sizeof *actions);
+    assert_non_null(actions);
+    seq++;
+    for (uint32_t i = 0; i < players; i++)
+        actions[i] = (struct action){.kind = ACTION_CLAIM,
+                                     .hunt = hunt,
+                                     .seq = seq,
+                                     .player = player_of(first + i),
+                                     .time_ms = (int64_t)(RIG_START_US / 1000),
+                                     .x = 100 * treasure};
+    for (uint32_t at = 0; at < players; at += ACTIONS_PER_REQUEST_MAX) {
+        const uint32_t left = players - at;
+        rig_send(&play.rig, rig_leader(&play.rig, 0), ++play.token, actions + at,
+                 left < ACTIONS_PER_REQUEST_MAX ? left : ACTIONS_PER_REQUEST_MAX);
+        rig_run(&play.rig, 8);
+    }
+    free(actions);
+}
+
+static void command(uint16_t hunt, struct player_command what)
+{
+    what.hunt = hunt;
+    play_ask_player_command(&play, rig_leader(&play.rig, 0), &what);
+    rig_run(&play.rig, 20);
+}
+
+static void name(uint16_t hunt, uint32_t number, const char *text)
+{
+    const struct player_id player = player_of(number);
+    command(hunt, play_naming(&player, text));
+}
+
+/* --- Checking --------------------------------------------------------------------------------- */
+
+static struct summary *summarise_afresh(uint32_t range)
+{
+    struct engine *engine = play_leading(&play, range);
+    struct summary_source sources[HUNTS_MAX];
+    struct summary_input input = {.range = range, .sources = sources, .engine = engine};
+    for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
+        uint32_t version;
+        const struct definition *definition = engine_definition(engine, hunt, &version);
+        if (engine_board(engine, hunt) != NULL)
+            sources[input.count++] =
+                (struct summary_source){.hunt = hunt,
+                                        .ties = definition != NULL ? definition->ties : TIES_FIRST,
+                                        .board = engine_board(engine, hunt)};
+    }
+    return summary_build(&input);
+}
+
+static uint64_t digest_afresh(void)
+{
+    struct summary *summaries[RANGES];
+    const uint32_t ranges = play.rig.settings.ranges;
+    for (uint32_t range = 0; range < ranges; range++)
+        summaries[range] = summarise_afresh(range);
+    struct global_board *board;
+    const struct global_input input = {.ranges = ranges, .summaries = summaries};
+    assert_int_equal(global_board_new(&input, &board), STATUS_OK);
+    const uint64_t digest = board->digest;
+    global_board_release(board);
+    for (uint32_t range = 0; range < ranges; range++)
+        summary_release(summaries[range]);
+    return digest;
+}
+
+static bool completed(uint32_t node, uint64_t epoch)
+{
+    uint64_t complete;
+    return merge_complete(cluster_merge(core(node)), &complete) && complete >= epoch;
+}
+
+static void await_board(uint64_t epoch, uint64_t digest)
+{
+    for (uint32_t node = 0, ms = 0; node < play.rig.count; node++) {
+        if (!runs(node))
+            continue;
+        for (; !completed(node, epoch); ms++) {
+            assert_in_range(ms, 0, 3 * EPOCH_MS);
+            rig_run(&play.rig, 1);
+        }
+        struct global_board *board = cluster_board(core(node), epoch);
+        assert_true(board != NULL && board->complete && board->digest == digest);
+        global_board_release(board);
+    }
+}
+
+/* Ends the epoch, checks its board on every running node, and returns it. */
+static uint64_t close_epoch(void)
+{
+    play_run_before_end(&play, 2);
+    const uint64_t epoch = rig_epoch(&play.rig), digest = digest_afresh();
+    traffic = (struct traffic){0};
+    await_board(epoch, digest);
+    rig_run(&play.rig, 100);
+    return epoch;
+}
+
+static uint32_t count_unshared(const struct global_board *board, const struct global_board *before)
+{
+    uint32_t unshared = 0;
+    for (uint32_t i = 0; board != NULL && i < board->hunt_count; i++)
+        unshared +=
+            before == NULL || board->hunts[i] != global_board_hunt(before, board->hunts[i]->hunt);
+    return unshared;
+}
+
+/* Asserts how many live and frozen boards each node merged for the epoch. */
+static void assert_merged(uint64_t epoch, uint32_t live, uint32_t frozen)
+{
+    for (uint32_t node = 0; node < play.rig.count; node++) {
+        if (!runs(node))
+            continue;
+        struct global_board *board = cluster_board(core(node), epoch);
+        struct global_board *before = cluster_board(core(node), epoch - 1);
+        assert_int_equal(count_unshared(board, before), live);
+        assert_int_equal(count_unshared(board->frozen, before->frozen), frozen);
+        global_board_release(before);
+        global_board_release(board);
+    }
+}
+
+/* Returns the most that any replica encoded when it last closed an epoch. */
+static size_t most_encoded(void)
+{
+    size_t most = 0;
+    for (uint32_t i = 0; i < play.rig.count * RANGES; i++) {
+        const struct range_state *state =
+            runs(i / RANGES) ? cluster_range_state(core(i / RANGES), i % RANGES) : NULL;
+        if (state == NULL)
+            continue;
+        uint32_t kept, whole;
+        struct summary *const *list = range_state_kept(state, &kept, &whole);
+        if (list[kept - 1]->encoded_bytes > most)
+            most = list[kept - 1]->encoded_bytes;
+    }
+    return most;
+}
+
+static void assert_idle_epoch_is_free(void)
+{
+    assert_merged(close_epoch(), 0, 0);
+    assert_int_equal(most_encoded(), 0);
+    assert_int_equal(traffic.pulls + traffic.parts, 0);
+    assert_true(traffic.summaries >= play.rig.settings.ranges);
+    assert_in_range(traffic.bytes, 1, traffic.summaries * UNCHANGED_BYTES_MAX);
+}
+
+/* --- Clusters --------------------------------------------------------------------------------- */
+
+struct cluster_shape {
+    uint32_t ranges, hunts, players;
+    uint32_t level; /* 0: the newest */
+    uint32_t snapshot_bytes;
+    uint32_t epoch_work;
+};
+
+static void begin_with(struct cluster_shape shape)
+{
+    memset(&play, 0, sizeof play);
+    loss_period = 0;
+    rig_init_empty(&play.rig, NODES, shape.ranges, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    play.rig.settings.players_max = 4 * shape.hunts * shape.players;
+    play.rig.snapshot_bytes = shape.snapshot_bytes;
+    play.rig.caps.epoch_work = shape.epoch_work;
+    play.rig.replied = ignore;
+    play.rig.fate = count;
+    for (uint32_t node = 0; node < NODES; node++)
+        play.rig.nodes[node].knows = shape.level;
+    rig_found(&play.rig, 3);
+    rig_settle(&play.rig);
+    roster_add(&play, 3, 0);
+    roster_await_stable(&play);
+    for (uint16_t hunt = 0; hunt + 1U < shape.hunts; hunt++)
+        play_define(&play, hunt_named(hunt));
+    publish(hunt_named((uint16_t)(shape.hunts - 1)));
+    for (uint16_t hunt = 0; hunt < (uint16_t)shape.hunts; hunt++)
+        claim(hunt, 0, shape.players, PLAY_OWN);
+    rig_run(&play.rig, 50);
+    (void)close_epoch();
+}
+
+static const struct cluster_shape SMALL = {.ranges = RANGES, .hunts = HUNTS, .players = PLAYERS};
+
+static void end(void)
+{
+    if (play.rig.error_count > 0)
+        fail_msg("an alarm: %s", play.rig.error);
+    play_fini(&play);
+}
+
+/* --- Costs ------------------------------------------------------------------------------------ */
+
+static void unchanged_hunts_are_not_encoded_sent_merged_or_stored_again(void **state)
+{
+    (void)state;
+    begin_with(SMALL);
+    for (uint32_t i = 0; i < BOARDS_KEPT; i++)
+        assert_idle_epoch_is_free();
+    struct global_board *board = cluster_newest_board(core(3));
+    size_t once = global_board_memory(board, NULL);
+    for (uint32_t range = 0; range < RANGES; range++)
+        once += summary_memory(board->summaries[range], NULL);
+    global_board_release(board);
+    assert_in_range(merge_bytes(cluster_merge(core(3))), once, once + once / 4);
+    end();
+}
+
+static void claims_in_one_hunt_cost_only_that_hunt(void **state)
+{
+    (void)state;
+    begin_with(SMALL);
+    for (uint16_t hunt = 0; hunt < HUNTS; hunt++) {
+        claim(hunt, 0, PLAYERS, PLAY_OWN + 1);
+        assert_merged(close_epoch(), 1, 0);
+        assert_in_range(most_encoded(), 1, SECTION_BYTES_MAX);
+        assert_in_range(traffic.bytes, 1, traffic.summaries * SECTION_BYTES_MAX);
+    }
+    claim(0, 0, 1, PLAY_OWN + 2);
+    assert_merged(close_epoch(), 1, 0);
+    assert_in_range(traffic.bytes, 1,
+                    traffic.summaries * UNCHANGED_BYTES_MAX + 3 * SECTION_BYTES_MAX);
+    end();
+}
+
+static void every_kind_of_change_reaches_the_board(void **state)
+{
+    (void)state;
+    begin_with(SMALL);
+    name(1, 7, "first"); /* changes the layout of all its range's sections */
+    (void)close_epoch();
+    name(1, 7, "second");
+    assert_merged(close_epoch(), 1, 0);
+    name(2, 7, "other hunt");
+    assert_merged(close_epoch(), 1, 0);
+    const struct player_id erased = player_of(8), other = player_of(9999);
+    struct player_id substitute = other;
+    while (hash_range(hash_player(&substitute), RANGES) != hash_range(hash_player(&erased), RANGES))
+        substitute.bytes[3]++;
+    command(3, play_erasure(&erased, &substitute));
+    assert_merged(close_epoch(), 1, 0);
+    claim(4, PLAYERS, 1, PLAY_TREASURES + 5); /* a new player who finds nothing */
+    assert_merged(close_epoch(), 1, 0);
+    claim(5, 0, 3, PLAY_RARE);
+    assert_merged(close_epoch(), 0, 0);
+    assert_merged(close_epoch(), 1, 0); /* settled */
+    struct definition *shared = hunt_named(0);
+    shared->ties = TIES_SHARED;
+    publish(shared);
+    assert_merged(close_epoch(), 1, 0);
+    assert_idle_epoch_is_free();
+    end();
+}
+
+static void a_deleted_hunt_leaves_and_its_number_is_used_again(void **state)
+{
+    (void)state;
+    begin_with(SMALL);
+    const struct hunt_command deletion = {.kind = HUNT_DELETE, .hunt = 2};
+    assert_int_equal(play_ordered(&play, &deletion)->status, STATUS_OK);
+    for (uint32_t i = 0; i < 4; i++)
+        (void)close_epoch();
+    struct global_board *board = cluster_newest_board(core(3));
+    assert_int_equal(board->hunt_count, HUNTS - 1);
+    global_board_release(board);
+    assert_idle_epoch_is_free();
+
+    publish(hunt_named(2));
+    const uint16_t number = system_state_find_hunt(cluster_system(core(0)), "hunt-2")->number;
+    claim(number, PLAYERS, 5, PLAY_OWN);
+    assert_merged(close_epoch(), 1, 0);
+    board = cluster_newest_board(core(3));
+    assert_int_equal(global_board_hunt(board, number)->players, 5);
+    global_board_release(board);
+    assert_idle_epoch_is_free();
+    end();
+}
+
+static void assert_frozen_entry(uint32_t number, const char *text)
+{
+    const struct player_id player = player_of(number);
+    for (uint32_t node = 0; node < LATE; node++) {
+        struct global_board *board = cluster_newest_board(core(node));
+        const struct global_hunt *frozen = global_board_hunt(board->frozen, 1);
+        const struct global_entry *entry = global_hunt_entry(frozen, &player);
+        if (text == NULL) {
+            assert_null(entry);
+        } else {
+            assert_int_equal(entry->entry.score, PLAY_OWN_POINTS);
+            assert_string_equal(global_entry_name(frozen, entry), text);
+        }
+        global_board_release(board);
+    }
+}
+
+static void a_frozen_board_is_free_until_a_name_or_a_ban_changes_it(void **state)
+{
+    (void)state;
+    begin_with(SMALL);
+    name(1, 7, "first");
+    struct definition *freezing = hunt_named(1);
+    freezing->has_frozen_at = true;
+    freezing->frozen_at_ms = (int64_t)(rig_epoch(&play.rig) + 3) * EPOCH_MS;
+    publish(freezing);
+    for (uint32_t i = 0; i < 3; i++)
+        (void)close_epoch();
+    assert_idle_epoch_is_free();
+    claim(1, 0, PLAYERS, PLAY_OWN + 1);
+    assert_merged(close_epoch(), 1, 0);
+    assert_in_range(most_encoded(), 1, SECTION_BYTES_MAX);
+    assert_frozen_entry(7, "first");
+    name(1, 7, "second");
+    assert_merged(close_epoch(), 1, 1);
+    assert_frozen_entry(7, "second");
+    const struct correction ban = {.kind = CORRECTION_BAN, .hunt = 1, .player = player_of(7)};
+    rig_event(&play.rig, rig_leader(&play.rig, hash_range(hash_player(&ban.player), RANGES)),
+              &(struct cluster_event){.kind = EVENT_CORRECT,
+                                      .correct = {.token = ++play.token, .correction = &ban}});
+    assert_merged(close_epoch(), 1, 1);
+    assert_frozen_entry(7, NULL);
+    assert_idle_epoch_is_free();
+    end();
+}
+
+/* --- Faults ----------------------------------------------------------------------------------- */
+
+static void play_epochs(uint32_t epochs)
+{
+    for (uint32_t i = 0; i < epochs; i++) {
+        claim((uint16_t)(i % 2), PLAYERS + seq, 8, PLAY_OWN);
+        (void)close_epoch();
+    }
+}
+
+static void lost_late_and_repeated_deltas_are_made_up_for_by_deltas(void **state)
+{
+    (void)state;
+    begin_with(SMALL);
+    uint32_t pulls = 0;
+    for (loss_period = 3; loss_period < 13; loss_period++) {
+        play_epochs(1);
+        pulls += traffic.pulls;
+        assert_int_equal(traffic.deltas, traffic.summaries);
+    }
+    assert_true(pulls > 0);
+    end();
+}
+
+/* The periodic pull would come later than this. */
+static void a_node_that_lacks_the_base_pulls_at_once(void **state)
+{
+    (void)state;
+    begin_with(SMALL);
+    loss_period = 1;
+    claim(0, 0, PLAYERS, PLAY_OWN + 1);
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    play_run_before_end(&play, 1);
+    loss_period = 0;
+    const uint64_t epoch = close_epoch();
+    assert_in_range(RIG_START_US + play.rig.now_us, 0, (epoch + 1) * EPOCH_MS * 1000 + 200000);
+    assert_true(traffic.pulls_with_base > 0);
+    assert_int_equal(traffic.deltas, traffic.summaries);
+    end();
+}
+
+static void restart_each_node(uint32_t snapshot_bytes)
+{
+    struct cluster_shape shape = SMALL;
+    shape.snapshot_bytes = snapshot_bytes;
+    begin_with(shape);
+    for (uint32_t node = 0; node < LATE; node++) {
+        rig_off(&play.rig, node);
+        rig_run(&play.rig, 1500);
+        rig_settle(&play.rig);
+        /* The first node stays away for longer than boards are kept. */
+        play_epochs(node == 0 ? BOARDS_KEPT + 2 : 2);
+        rig_restart(&play.rig, node);
+        roster_await_ready(&play, node);
+        play_epochs(1);
+    }
+    roster_await_stable(&play);
+    play_epochs(BOARDS_KEPT / 2);
+    assert_idle_epoch_is_free();
+    end();
+}
+
+static void nodes_restart_from_their_logs_and_leaders_change(void **state)
+{
+    (void)state;
+    restart_each_node(0);
+}
+
+static void nodes_restart_from_snapshots(void **state)
+{
+    (void)state;
+    restart_each_node(4000);
+}
+
+static void a_node_that_joins_late_gets_each_range_in_full_at_most_twice(void **state)
+{
+    (void)state;
+    begin_with(SMALL);
+    play_epochs(BOARDS_KEPT);
+    traffic = (struct traffic){0};
+    roster_add(&play, LATE, 0);
+    rig_run(&play.rig, 6 * EPOCH_MS);
+    assert_in_range(traffic.summaries - traffic.deltas, 1, 2 * RANGES);
+    roster_await_stable(&play);
+    play_epochs(2);
+    assert_idle_epoch_is_free();
+    end();
+}
+
+static void deltas_start_when_the_level_rises(void **state)
+{
+    (void)state;
+    struct cluster_shape shape = SMALL;
+    shape.level = LEVEL_SUMMARY_DIGESTS - 1;
+    begin_with(shape);
+    play.rig.level_wait_ms = 5 * EPOCH_MS;
+    for (uint32_t node = 0; node < LATE; node++) {
+        play.rig.nodes[node].knows = 0;
+        rig_restart(&play.rig, node);
+        rig_run(&play.rig, 1500);
+        rig_settle(&play.rig);
+        assert_int_equal(cluster_level(core(node)), shape.level);
+        play_epochs(1);
+        assert_true(traffic.summaries > 0);
+        assert_int_equal(traffic.deltas + traffic.pulls_with_base, 0);
+        assert_in_range(most_encoded(), 1, SECTION_BYTES_MAX);
+    }
+    play_epochs(8);
+    assert_idle_epoch_is_free();
+    end();
+}
+
+/* --- Caps ------------------------------------------------------------------------------------- */
+
+/* Returns the number of ranges that have closed the epoch on the node. */
+static uint32_t count_closed(uint32_t node, uint64_t epoch)
+{
+    uint32_t closed = 0;
+    for (uint32_t range = 0; range < RANGES; range++) {
+        const struct range_state *state = cluster_range_state(core(node), range);
+        closed += state != NULL && range_state_open_epoch(state) > epoch;
+    }
+    return closed;
+}
+
+static void closing_and_merging_beyond_the_work_of_a_tick_are_spread(void **state)
+{
+    (void)state;
+    struct cluster_shape shape = SMALL;
+    shape.epoch_work = 1000;
+    begin_with(shape);
+    for (uint16_t hunt = 0; hunt < HUNTS; hunt++)
+        claim(hunt, 0, PLAYERS, PLAY_OWN + 1);
+    play_run_before_end(&play, 2);
+    const uint64_t epoch = rig_epoch(&play.rig), digest = digest_afresh();
+    uint32_t merging_ms = 0, missing[RANGES_MAX];
+    for (uint32_t ms = 0; !completed(0, epoch); ms++) {
+        assert_in_range(ms, 0, EPOCH_MS / 2);
+        const uint32_t before = count_closed(0, epoch);
+        rig_run(&play.rig, 1);
+        assert_in_range(count_closed(0, epoch), before, before + 1);
+        merging_ms += merge_missing(cluster_merge(core(0)), epoch, missing) == 0;
+    }
+    assert_true(merging_ms > 10 * (HUNTS - 2));
+    await_board(epoch, digest);
+    assert_idle_epoch_is_free();
+    end();
+}
+
+static bool shows_partial(uint32_t node, uint64_t epoch, uint32_t ranges_in)
+{
+    struct global_board *board = cluster_newest_board(core(node));
+    const bool shown = board->from == epoch && board->ranges_in == ranges_in;
+    global_board_release(board);
+    return shown;
+}
+
+static void a_partial_board_is_built_in_steps_and_shared_by_the_next(void **state)
+{
+    (void)state;
+    struct cluster_shape shape = SMALL;
+    shape.epoch_work = 1000;
+    begin_with(shape);
+    const uint64_t epoch = rig_epoch(&play.rig);
+    play.rig.silent_group = 1;
+    play_run_to_epoch(&play, epoch + 1);
+    rig_run(&play.rig, EPOCH_MS / 2 + 10 * (HUNTS - 3));
+    assert_false(shows_partial(0, epoch, RANGES - 1));
+    play_run_before_end(&play, 1);
+    assert_true(shows_partial(0, epoch, RANGES - 1));
+    struct global_board *first = cluster_newest_board(core(0));
+    rig_run(&play.rig, EPOCH_MS);
+    assert_true(shows_partial(0, epoch + 1, RANGES - 1));
+    struct global_board *second = cluster_newest_board(core(0));
+    assert_int_equal(count_unshared(second, first), 0);
+    global_board_release(second);
+    global_board_release(first);
+    play.rig.silent_group = RIG_NO_GROUP;
+    rig_run(&play.rig, 2 * EPOCH_MS);
+    (void)close_epoch();
+    assert_idle_epoch_is_free();
+    end();
+}
+
+/* One range with full top lists, whose delta exceeds a part if all hunts change. */
+static const struct cluster_shape LARGE = {.ranges = 1, .hunts = 48, .players = BOARD_TOP};
+
+static void change_all_of_large(uint16_t treasure)
+{
+    for (uint32_t hunt = 0; hunt < LARGE.hunts; hunt++)
+        claim((uint16_t)hunt, 0, 1, treasure);
+}
+
+static void a_large_delta_is_sent_in_parts_and_only_announced_to_replicas(void **state)
+{
+    (void)state;
+    begin_with(LARGE);
+    (void)close_epoch();
+    change_all_of_large(PLAY_OWN + 1);
+    assert_merged(close_epoch(), LARGE.hunts, 0);
+    assert_int_equal(traffic.summaries, 2);
+    assert_int_equal(traffic.parts, 2);
+    assert_int_equal(traffic.pulls, 0);
+    assert_in_range(traffic.bytes, SUMMARY_PART_BYTES, most_encoded() + 3 * UNCHANGED_BYTES_MAX);
+    assert_idle_epoch_is_free();
+    end();
+}
+
+/* Changes enough for the open epoch's summary to be announced. Returns a follower. */
+static uint32_t begin_announcing(void)
+{
+    struct cluster_shape shape = LARGE;
+    shape.hunts = 4;
+    begin_with(shape);
+    uint32_t follower = 0;
+    while (follower == rig_leader(&play.rig, 0) || !roster_holds(&play, follower, 0))
+        follower++;
+    for (uint16_t hunt = 0; hunt < (uint16_t)shape.hunts; hunt++)
+        claim(hunt, 0, 1, PLAY_OWN + 1);
+    return follower;
+}
+
+static void a_lagging_replica_pulls_an_announced_summary_only_after_a_second(void **state)
+{
+    (void)state;
+    const uint32_t follower = begin_announcing();
+    play_run_before_end(&play, 1);
+    const uint64_t epoch = rig_epoch(&play.rig), digest = digest_afresh();
+    play.rig.nodes[follower].deaf_to = 0;
+    traffic = (struct traffic){0};
+    rig_run(&play.rig, 950);
+    assert_int_equal(traffic.pulls, 0);
+    rig_run(&play.rig, 700);
+    await_board(epoch, digest);
+    assert_int_equal(range_state_open_epoch(cluster_range_state(core(follower), 0)), epoch);
+    end();
+}
+
+/* Changes a replica's state behind the log's back. Its followers hear nothing of the range until
+ * the leader's summary has arrived, or else no summary until they have closed the epoch. */
+static void diverge(bool announced_first)
+{
+    const uint32_t follower = begin_announcing();
+    board_join(engine_board(play_engine(&play, follower, 0), 0));
+    play_run_before_end(&play, 1);
+    play.rig.nodes[follower].deaf_to = announced_first ? 0 : RIG_NO_GROUP;
+    play.rig.pushes_lost = !announced_first;
+    rig_run(&play.rig, 100);
+    assert_int_equal(play.rig.error_count, 0);
+    play.rig.nodes[follower].deaf_to = RIG_NO_GROUP;
+    play.rig.pushes_lost = false;
+    rig_run(&play.rig, announced_first ? 150 : EPOCH_MS);
+    assert_non_null(strstr(play.rig.error, "range 0 has diverged"));
+    play_fini(&play);
+}
+
+static void a_replica_that_diverges_from_an_announcement_raises_the_alarm(void **state)
+{
+    (void)state;
+    diverge(true);
+}
+
+static void a_replica_that_has_another_base_raises_the_alarm(void **state)
+{
+    (void)state;
+    diverge(false);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(unchanged_hunts_are_not_encoded_sent_merged_or_stored_again),
+        cmocka_unit_test(claims_in_one_hunt_cost_only_that_hunt),
+        cmocka_unit_test(every_kind_of_change_reaches_the_board),
+        cmocka_unit_test(a_deleted_hunt_leaves_and_its_number_is_used_again),
+        cmocka_unit_test(a_frozen_board_is_free_until_a_name_or_a_ban_changes_it),
+        cmocka_unit_test(lost_late_and_repeated_deltas_are_made_up_for_by_deltas),
+        cmocka_unit_test(a_node_that_lacks_the_base_pulls_at_once),
+        cmocka_unit_test(nodes_restart_from_their_logs_and_leaders_change),
+        cmocka_unit_test(nodes_restart_from_snapshots),
+        cmocka_unit_test(a_node_that_joins_late_gets_each_range_in_full_at_most_twice),
+        cmocka_unit_test(deltas_start_when_the_level_rises),
+        cmocka_unit_test(closing_and_merging_beyond_the_work_of_a_tick_are_spread),
+        cmocka_unit_test(a_partial_board_is_built_in_steps_and_shared_by_the_next),
+        cmocka_unit_test(a_lagging_replica_pulls_an_announced_summary_only_after_a_second),
+        cmocka_unit_test(a_large_delta_is_sent_in_parts_and_only_announced_to_replicas),
+        cmocka_unit_test(a_replica_that_diverges_from_an_announcement_raises_the_alarm),
+        cmocka_unit_test(a_replica_that_has_another_base_raises_the_alarm),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,252 @@
+/* tests/sim/cluster/step/nodes/test_churn.c -- Clusters that have had more members than they can
+ * have at a time. Node ids are never reused, so every table that is keyed by one must forget
+ * removed members. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/nodes/links.h"
+#include "tests/sim/lib/roster.h"
+
+#define EPOCH_MS 1000
+
+/* The node that comes and goes. With one range it is never given a replica. */
+#define GUEST 3
+
+/* Watermarks are sent to all members once a second. */
+#define WATERMARK_MS 1500
+
+static struct play play;
+
+static void begin(void)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_beside(&play.rig, 3, 1, EPOCH_MS);
+    play_begin(&play, play_hunt(3));
+}
+
+static void churn(uint32_t members)
+{
+    for (uint32_t i = 0; i < members; i++) {
+        roster_add(&play, GUEST, 0);
+        roster_remove(&play, GUEST);
+        rig_replace_disk(&play.rig, GUEST);
+    }
+}
+
+static void replace_disk(uint32_t node)
+{
+    roster_remove(&play, node);
+    rig_replace_disk(&play.rig, node);
+    roster_add(&play, node, (node + 1) % 3);
+    roster_await_stable(&play);
+}
+
+static void claim(uint32_t player)
+{
+    const struct play_sent *sent = play_claim(&play, 0, player, PLAY_OWN);
+    rig_run(&play.rig, WATERMARK_MS);
+    assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
+}
+
+static void restart_all(void)
+{
+    for (uint32_t node = 0; node < 3; node++)
+        rig_off(&play.rig, node);
+    for (uint32_t node = 0; node < 3; node++)
+        rig_restart(&play.rig, node);
+    rig_settle(&play.rig);
+}
+
+static void assert_only_members_are_linked(void)
+{
+    rig_run(&play.rig, LINKS_LINGER_MS + 2000);
+    for (uint32_t node = 0; node < 3; node++)
+        assert_int_equal(2, play.rig.nodes[node].link_count);
+}
+
+static void assert_says(uint32_t node, const char *part)
+{
+    const char *reason = "";
+    if (cluster_ready(play.rig.nodes[node].core, &reason) || strstr(reason, part) == NULL)
+        fail_msg("node %u says \"%s\", not \"%s\"", (unsigned)node, reason, part);
+}
+
+static void assert_old_copy_is_detected(uint32_t node)
+{
+    struct disk copy;
+    disk_init(&copy);
+    disk_copy(&copy, &play.rig.nodes[node].disk);
+    claim(1);
+    claim(2);
+    rig_off(&play.rig, node);
+    rig_put_back(&play.rig, node, &copy);
+    disk_fini(&copy);
+    rig_restart(&play.rig, node);
+    rig_run(&play.rig, 1000);
+    assert_says(node, "this directory is older");
+}
+
+static void a_cluster_restarts_when_its_log_names_more_members_than_fit(void **state)
+{
+    (void)state;
+    begin();
+    claim(0);
+    churn(NODES_MAX);
+    for (uint32_t node = 0; node < 3; node++)
+        replace_disk(node);
+    restart_all();
+    assert_int_equal(OUTCOME_FOUND, play_receipt(&play, &play.sent[0]).outcome);
+    claim(1);
+    assert_only_members_are_linked();
+    play_fini(&play);
+}
+
+static void links_and_the_old_copy_guard_outlast_any_number_of_members(void **state)
+{
+    (void)state;
+    begin();
+    churn(LINKS_MAX + 1);
+    assert_only_members_are_linked();
+    replace_disk(2);
+    assert_old_copy_is_detected(2);
+    play_fini(&play);
+}
+
+/* The table as left by a release before level 6, which never dropped a member. */
+static void a_stored_table_full_of_removed_members_is_pruned(void **state)
+{
+    (void)state;
+    begin();
+    for (uint32_t node = 0; node < 3; node++) {
+        struct cluster_directory *marks = &play.rig.nodes[node].disk.marks;
+        rig_off(&play.rig, node);
+        marks->heard_count = NODES_MAX - 1;
+        for (uint32_t i = 0; i < marks->heard_count; i++)
+            marks->heard[i] = (struct heard_write){.node = 9000 + i, .write = 5};
+    }
+    restart_all();
+    replace_disk(2);
+    claim(0);
+    rig_restart(&play.rig, 0);
+    rig_restart(&play.rig, 1);
+    rig_settle(&play.rig);
+    assert_old_copy_is_detected(2);
+    play_fini(&play);
+}
+
+static void ask_to_join(uint32_t node, const struct member *member)
+{
+    uint8_t body[MEMBER_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    member_encode(member, &writer);
+    const struct message message = {.kind = MESSAGE_JOIN,
+                                    .join = {.member = body, .bytes = (uint32_t)writer.used}};
+    const struct cluster_event event = {
+        .kind = EVENT_MESSAGE,
+        .received = {.node = member->id, .boot = member->boot, .message = &message}};
+    rig_event(&play.rig, node, &event);
+}
+
+static void updates_of_members_are_proposed_many_at_a_time_up_to_a_limit(void **state)
+{
+    (void)state;
+    begin();
+    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
+    const uint64_t before = play_log_end(&play, leader, GROUP_SYSTEM);
+    struct member moved = play.rig.members[(leader + 1) % 3];
+    moved.http[0] = 'h';
+    for (uint32_t i = 0; i < 2 * NODES_MAX; i++)
+        ask_to_join(leader, &moved);
+    rig_run(&play.rig, 2);
+    assert_int_equal(before + NODES_MAX, play_log_end(&play, leader, GROUP_SYSTEM));
+    play_fini(&play);
+}
+
+static void rejected_joiners_do_not_displace_links_to_members(void **state)
+{
+    (void)state;
+    begin();
+    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
+    struct member joiner = play.rig.members[1]; /* its name is taken */
+    for (joiner.id = 9000; joiner.id < 9000 + 2 * LINKS_MAX; joiner.id++)
+        ask_to_join(leader, &joiner);
+    assert_int_equal(LINKS_MAX, play.rig.nodes[leader].link_count);
+    for (uint32_t node = 0; node < 3; node++) {
+        if (node != leader)
+            assert_string_equal(play.rig.members[node].peer, play.rig.nodes[leader].dialled[node]);
+    }
+    assert_only_members_are_linked();
+    roster_add(&play, GUEST, leader);
+    play_fini(&play);
+}
+
+static void a_removed_node_is_notified_after_its_links_were_closed(void **state)
+{
+    (void)state;
+    begin();
+    roster_add(&play, GUEST, 0);
+    rig_run(&play.rig, WATERMARK_MS);
+    roster_remove(&play, GUEST);
+    assert_only_members_are_linked();
+    rig_restart(&play.rig, GUEST);
+    rig_run(&play.rig, 3000);
+    assert_says(GUEST, "this node was removed");
+    play_fini(&play);
+}
+
+/* Heartbeats arrive, so a new replica stores its term. */
+static enum rig_fate lose_system_snapshots(const struct message *message)
+{
+    const bool lost = message->kind == MESSAGE_SNAPSHOT &&
+                      message->snapshot.group == GROUP_SYSTEM && message->snapshot.to != 0;
+    return lost ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* It needs a snapshot, whose chunks it must acknowledge, and it knows no member's address. */
+static void a_node_restarts_with_a_system_replica_that_is_still_empty(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, 3, 2, 1000);
+    play.rig.settings.replicas = 3;
+    play.rig.snapshot_bytes = 200;
+    for (uint32_t node = 0; node < 3; node++)
+        play.rig.nodes[node].knows = LEVEL_MOVES - 1;
+    rig_found(&play.rig, 1);
+    play_begin(&play, play_hunt(1));
+    for (uint32_t i = 0; i < 5; i++)
+        play_define(&play, play_hunt(2 + i));
+    play.rig.fate = lose_system_snapshots;
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 1000);
+    rig_join(&play.rig, 2, 0);
+    for (uint32_t ms = 0; disk_find(&play.rig.nodes[1].disk, GROUP_SYSTEM) == NULL; ms += 10) {
+        assert_true(ms < ROSTER_WAIT_MS);
+        rig_run(&play.rig, 10);
+    }
+    assert_int_equal(0, disk_find(&play.rig.nodes[1].disk, GROUP_SYSTEM)->count);
+
+    rig_restart(&play.rig, 1);
+    play.rig.fate = NULL;
+    roster_await_ready(&play, 1);
+    roster_await_stable(&play);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_cluster_restarts_when_its_log_names_more_members_than_fit),
+        cmocka_unit_test(links_and_the_old_copy_guard_outlast_any_number_of_members),
+        cmocka_unit_test(a_stored_table_full_of_removed_members_is_pruned),
+        cmocka_unit_test(updates_of_members_are_proposed_many_at_a_time_up_to_a_limit),
+        cmocka_unit_test(rejected_joiners_do_not_displace_links_to_members),
+        cmocka_unit_test(a_removed_node_is_notified_after_its_links_were_closed),
+        cmocka_unit_test(a_node_restarts_with_a_system_replica_that_is_still_empty),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

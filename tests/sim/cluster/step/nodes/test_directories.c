@@ -1,0 +1,473 @@
+/* tests/sim/cluster/step/nodes/test_directories.c -- Nodes that start from data directories that
+ * were rolled back, copied or lost. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/nodes/start.h"
+#include "tests/sim/lib/play.h"
+
+#define RANGES   4
+#define EPOCH_MS 10000
+
+#define WATERMARK_MS 1200 /* time for all nodes to exchange watermarks */
+
+static struct play play;
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static const char *why_not_ready(uint32_t node)
+{
+    const char *reason = "";
+    return cluster_ready(core(node), &reason) ? "ready" : reason;
+}
+
+static void assert_says(uint32_t node, const char *part)
+{
+    if (strstr(why_not_ready(node), part) == NULL)
+        fail_msg("node %u says \"%s\", not \"%s\"", (unsigned)node, why_not_ready(node), part);
+}
+
+/* Three nodes play; the fourth is off. */
+static void begin(void)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_beside(&play.rig, 3, RANGES, EPOCH_MS);
+    rig_settle(&play.rig);
+    play_find_players(&play);
+    play_define(&play, play_hunt(3));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_claim_everywhere(&play, 0, 3, PLAY_OWN);
+    rig_run(&play.rig, WATERMARK_MS);
+}
+
+static void assert_all_found(void)
+{
+    for (uint32_t i = 0; i < play.sent_count; i++)
+        assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
+}
+
+static uint32_t led_by(uint32_t node)
+{
+    uint32_t led = 0;
+    for (uint32_t range = 0; range < RANGES; range++)
+        led += rig_leader(&play.rig, range) == node;
+    return led;
+}
+
+/* --- Rollback --------------------------------------------------------------------------------- */
+
+/* Copies a disk, and then sends claims that its node acknowledges to the leaders. */
+static void go_back_in_time(uint32_t node)
+{
+    struct disk backup;
+    disk_init(&backup);
+    disk_copy(&backup, &play.rig.nodes[node].disk);
+    play_claim_everywhere(&play, 3, 3, PLAY_OWN);
+    rig_run(&play.rig, WATERMARK_MS);
+    rig_off(&play.rig, node);
+    rig_put_back(&play.rig, node, &backup);
+    disk_fini(&backup);
+    rig_restart(&play.rig, node);
+}
+
+static void a_rolled_back_directory_does_not_participate(void **state)
+{
+    (void)state;
+    begin();
+    go_back_in_time(1);
+    rig_run(&play.rig, 1000);
+    assert_says(1, "this directory is older than what the cluster has heard of this node (write ");
+    assert_false(cluster_may_use_id(core(1)));
+    assert_int_equal(1, play.rig.error_count);
+    play_claim_everywhere(&play, 6, 2, PLAY_OWN);
+    rig_run(&play.rig, 100);
+    assert_all_found();
+    assert_int_equal(0, led_by(1));
+    rig_run(&play.rig, 4000);
+    assert_true(cluster_rejoins(core(1)));
+    play_fini(&play);
+}
+
+static void an_old_copy_is_detected_although_all_others_have_restarted(void **state)
+{
+    (void)state;
+    for (uint32_t phase_ms = 0; phase_ms < 10000; phase_ms += 2500) {
+        struct disk backup;
+        begin();
+        rig_run(&play.rig, phase_ms);
+        disk_init(&backup);
+        disk_copy(&backup, &play.rig.nodes[1].disk);
+        play_claim_everywhere(&play, 3, 3, PLAY_OWN);
+        rig_run(&play.rig, 2 * WATERMARK_MS);
+        play_power_off(&play);
+        rig_put_back(&play.rig, 1, &backup);
+        disk_fini(&backup);
+        rig_restart(&play.rig, 0);
+        rig_restart(&play.rig, 1);
+        rig_run(&play.rig, 1000);
+        assert_says(1, "this directory is older");
+        play_fini(&play);
+    }
+}
+
+/* Each queries the other before that one has learned that it was rolled back. */
+static void of_two_nodes_rolled_back_together_neither_rejoins_empty(void **state)
+{
+    (void)state;
+    begin();
+    struct disk backups[2];
+    for (uint32_t i = 0; i < 2; i++) {
+        disk_init(&backups[i]);
+        disk_copy(&backups[i], &play.rig.nodes[1 + i].disk);
+    }
+    play_claim_everywhere(&play, 3, 3, PLAY_OWN);
+    rig_run(&play.rig, WATERMARK_MS);
+    for (uint32_t i = 0; i < 2; i++) {
+        rig_off(&play.rig, 1 + i);
+        rig_put_back(&play.rig, 1 + i, &backups[i]);
+        disk_fini(&backups[i]);
+    }
+    rig_restart(&play.rig, 1);
+    rig_restart(&play.rig, 2);
+    for (uint32_t i = 0; i < 100; i++) {
+        rig_run(&play.rig, 100);
+        assert_false(cluster_rejoins(core(1)));
+        assert_false(cluster_rejoins(core(2)));
+    }
+    assert_true(cluster_stays_out(core(1)) && cluster_stays_out(core(2)));
+    play_fini(&play);
+}
+
+/* Two of three nodes have rolled-back directories, which hold the only remaining copies of some
+ * claims. */
+static void an_old_directory_is_kept_while_it_may_be_needed(void **state)
+{
+    (void)state;
+    begin();
+    rig_off(&play.rig, 2);
+    play_claim_everywhere(&play, 9, 1, PLAY_OWN);
+    rig_restart(&play.rig, 2);
+    rig_run(&play.rig, 1000);
+    go_back_in_time(1);
+    rig_off(&play.rig, 0);
+    rig_restart(&play.rig, 1);
+    rig_run(&play.rig, 3000);
+    assert_false(cluster_may_use_id(core(1)));
+    assert_false(cluster_rejoins(core(1)));
+    rig_restart(&play.rig, 0);
+    rig_run(&play.rig, 3000);
+    assert_true(cluster_rejoins(core(1)));
+    play_fini(&play);
+}
+
+/* With its vote, a node that lacks acknowledged claims could lead. */
+static void nothing_is_lost_when_the_others_lack_a_quorum(void **state)
+{
+    (void)state;
+    begin();
+    go_back_in_time(1);
+    rig_run(&play.rig, 500);
+    rig_off(&play.rig, 0);
+    rig_run(&play.rig, 5000);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_int_equal(RIG_NO_NODE, rig_leader(&play.rig, range));
+    rig_restart(&play.rig, 0);
+    rig_run(&play.rig, 3000);
+    assert_int_equal(RANGES, led_by(0) + led_by(2));
+    assert_all_found();
+    for (uint32_t i = 0; i < play.sent_count; i++)
+        assert_int_equal(OUTCOME_FOUND, play_receipt(&play, &play.sent[i]).outcome);
+    play_fini(&play);
+}
+
+static void a_detected_rollback_is_remembered_without_peers(void **state)
+{
+    (void)state;
+    begin();
+    go_back_in_time(1);
+    rig_run(&play.rig, 500);
+    rig_off(&play.rig, 0);
+    rig_off(&play.rig, 2);
+    rig_restart(&play.rig, 1);
+    rig_run(&play.rig, 3000);
+    assert_says(1, "this directory was found to be older");
+    assert_false(cluster_may_use_id(core(1)));
+    play_fini(&play);
+}
+
+static uint64_t silenced; /* its answers get lost */
+
+static enum rig_fate without_its_answers(const struct message *message)
+{
+    return message->kind == MESSAGE_WATERMARK && message->watermark.kind == WATERMARK_RESPONSE &&
+                   message->watermark.from == silenced
+               ? RIG_LOST
+               : RIG_ARRIVES;
+}
+
+/* The first node was down, knows nothing of the latest writes, and replies at once. The third
+ * node's reply arrives later, after the second has begun to write. Returns whether the second was
+ * detected as rolled back. */
+static bool lacks_writes(uint64_t count)
+{
+    begin();
+    rig_off(&play.rig, 0);
+    play_claim_everywhere(&play, 3, 3, PLAY_OWN);
+    rig_run(&play.rig, WATERMARK_MS);
+    rig_off(&play.rig, 1);
+    struct disk backup;
+    disk_init(&backup);
+    disk_copy(&backup, &play.rig.nodes[1].disk);
+    backup.writes -= count;
+    rig_put_back(&play.rig, 1, &backup);
+    disk_fini(&backup);
+    silenced = play.rig.members[2].id;
+    play.rig.fate = without_its_answers;
+    rig_restart(&play.rig, 0);
+    rig_restart(&play.rig, 1);
+    rig_run(&play.rig, 20);
+    play.rig.fate = NULL;
+    bool old = false;
+    for (uint32_t i = 0; i < 200; i++) {
+        rig_run(&play.rig, 10);
+        assert_true(!old || !cluster_may_use_id(core(1)));
+        old = cluster_stays_out(core(1));
+    }
+    play_fini(&play);
+    return old;
+}
+
+static void an_old_directory_does_not_become_new_by_writing(void **state)
+{
+    (void)state;
+    uint32_t old = 0;
+    for (uint64_t count = 1; count <= 20; count++)
+        old += lacks_writes(count);
+    assert_int_not_equal(0, old);
+}
+
+/* Unverified starts also write, which must not make the directory look newer. */
+static void starts_do_not_make_a_directory_newer(void **state)
+{
+    (void)state;
+    begin();
+    struct disk backup;
+    disk_init(&backup);
+    disk_copy(&backup, &play.rig.nodes[1].disk);
+    play_claim_everywhere(&play, 3, 1, PLAY_OWN);
+    rig_run(&play.rig, WATERMARK_MS);
+    const uint64_t written = play.rig.nodes[1].disk.writes - backup.writes;
+    rig_off(&play.rig, 1);
+    rig_put_back(&play.rig, 1, &backup);
+    disk_fini(&backup);
+    play.rig.nodes[1].deaf = true;
+    for (uint64_t i = 0; i <= written; i++) {
+        rig_restart(&play.rig, 1);
+        rig_run(&play.rig, 1);
+    }
+    play.rig.nodes[1].deaf = false;
+    rig_run(&play.rig, 1500);
+    assert_says(1, "this directory is older");
+    play_fini(&play);
+}
+
+/* --- Ordinary starts -------------------------------------------------------------------------- */
+
+static void a_restarted_node_needs_only_a_reply_to_start(void **state)
+{
+    (void)state;
+    begin();
+    for (uint32_t i = 0; i < 6; i++) {
+        rig_restart(&play.rig, i % 3);
+        rig_run(&play.rig, 10);
+        assert_true(cluster_may_use_id(core(i % 3)));
+        play_claim_everywhere(&play, 3 + i, 1, PLAY_OWN);
+        rig_run(&play.rig, 2000);
+        assert_string_equal("ready", why_not_ready(i % 3));
+    }
+    assert_int_equal(0, play.rig.error_count);
+    play_fini(&play);
+}
+
+static void all_nodes_can_restart_at_once(void **state)
+{
+    (void)state;
+    begin();
+    for (uint32_t i = 0; i < 3; i++)
+        rig_off(&play.rig, i);
+    for (uint32_t i = 0; i < 3; i++)
+        rig_restart(&play.rig, i);
+    rig_run(&play.rig, 10);
+    for (uint32_t i = 0; i < 3; i++)
+        assert_true(cluster_may_use_id(core(i)));
+    rig_settle(&play.rig);
+    assert_int_equal(0, play.rig.error_count);
+    play_fini(&play);
+}
+
+static void a_lone_restarted_node_waits_and_reports_why(void **state)
+{
+    (void)state;
+    begin();
+    for (uint32_t i = 0; i < 3; i++)
+        rig_off(&play.rig, i);
+    rig_restart(&play.rig, 2);
+    rig_run(&play.rig, 5000);
+    assert_false(cluster_may_use_id(core(2)));
+    assert_says(2, "waiting for a peer to confirm that the data directory is current");
+    rig_restart(&play.rig, 0);
+    rig_run(&play.rig, 2000);
+    assert_string_equal("ready", why_not_ready(2));
+    play_fini(&play);
+}
+
+static enum rig_fate without_watermark(const struct message *message)
+{
+    return message->kind == MESSAGE_WATERMARK ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* Members that do not reply are addressing the last boot that they heard from. */
+static void restart_unanswered(void)
+{
+    play.rig.fate = without_watermark;
+    rig_restart(&play.rig, 1);
+    for (uint32_t ms = 0; ms < START_MUTE_MS + 200; ms += 100) {
+        assert_true(ms >= START_MUTE_MS || !cluster_may_use_id(core(1)));
+        const struct cluster_event event = {
+            .kind = EVENT_OVERHEARD,
+            .overheard = {.node = play.rig.members[0].id, .cluster = 1},
+        };
+        rig_event(&play.rig, 1, &event);
+        rig_run(&play.rig, 100);
+    }
+    rig_run(&play.rig, 1000);
+}
+
+static void older_versions_count_as_having_heard_nothing(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_old(&play.rig, 3, RANGES, EPOCH_MS);
+    rig_settle(&play.rig);
+    restart_unanswered();
+    assert_string_equal("ready", why_not_ready(1));
+    rig_fini(&play.rig);
+}
+
+/* The request may reach a node that has taken over the member's address. */
+static void silence_is_no_answer_once_the_level_has_risen(void **state)
+{
+    (void)state;
+    begin();
+    restart_unanswered();
+    assert_false(cluster_may_use_id(core(1)));
+    play_fini(&play);
+}
+
+/* --- Copies ----------------------------------------------------------------------------------- */
+
+/* The third node's directory, started a second time under another address. */
+static void start_copy(void)
+{
+    struct rig *rig = &play.rig;
+    const struct member elsewhere = rig->members[3];
+    rig->members[3] = rig->members[2];
+    memcpy(rig->members[3].peer, elsewhere.peer, sizeof elsewhere.peer);
+    rig->nodes[3].boot = rig->nodes[2].boot;
+    rig_put_back(rig, 3, &rig->nodes[2].disk);
+    rig_restart(rig, 3);
+}
+
+static void of_two_processes_with_one_directory_the_running_one_stays(void **state)
+{
+    (void)state;
+    begin();
+    start_copy();
+    play_claim_everywhere(&play, 3, 3, PLAY_OWN);
+    for (uint32_t i = 0; i < 30; i++) {
+        rig_run(&play.rig, 100);
+        assert_false(cluster_may_use_id(core(3)));
+        assert_false(cluster_rejoins(core(3)));
+    }
+    assert_string_equal("ready", why_not_ready(2));
+    assert_all_found();
+    play_fini(&play);
+}
+
+static void an_up_to_date_copy_takes_over_when_the_original_stops(void **state)
+{
+    (void)state;
+    begin();
+    rig_run(&play.rig, 2 * WATERMARK_MS); /* until nothing is written any more */
+    start_copy();
+    rig_run(&play.rig, 300);
+    assert_false(cluster_may_use_id(core(3)));
+    rig_off(&play.rig, 2);
+    rig_run(&play.rig, 2 * START_SILENT_MS + 500);
+    assert_true(cluster_may_use_id(core(3)));
+    play_fini(&play);
+}
+
+/* --- Founding --------------------------------------------------------------------------------- */
+
+static void three_empty_nodes_with_one_configuration_make_one_cluster(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, 3, RANGES, EPOCH_MS);
+    rig_start_founder(&play.rig, 2);
+    rig_start_founder(&play.rig, 1);
+    rig_run(&play.rig, 5000);
+    assert_int_equal(0, play.rig.founded);
+    assert_says(2, "tcp://n1:1 does not answer");
+    rig_start_founder(&play.rig, 0);
+    rig_run(&play.rig, 5000);
+    assert_int_equal(1, play.rig.founded);
+    for (uint32_t i = 0; i < 3; i++) {
+        assert_string_equal("ready", why_not_ready(i));
+        assert_int_equal(3, system_state_members(cluster_system(core(i))));
+    }
+    rig_fini(&play.rig);
+}
+
+static void a_founder_that_lost_its_disk_founds_no_second_cluster(void **state)
+{
+    (void)state;
+    begin();
+    rig_off(&play.rig, 0);
+    rig_start_founder(&play.rig, 3);
+    rig_run(&play.rig, 5000);
+    assert_int_equal(0, play.rig.founded);
+    assert_int_equal(4, system_state_members(cluster_system(core(3))));
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_rolled_back_directory_does_not_participate),
+        cmocka_unit_test(an_old_copy_is_detected_although_all_others_have_restarted),
+        cmocka_unit_test(of_two_nodes_rolled_back_together_neither_rejoins_empty),
+        cmocka_unit_test(an_old_directory_is_kept_while_it_may_be_needed),
+        cmocka_unit_test(nothing_is_lost_when_the_others_lack_a_quorum),
+        cmocka_unit_test(a_detected_rollback_is_remembered_without_peers),
+        cmocka_unit_test(an_old_directory_does_not_become_new_by_writing),
+        cmocka_unit_test(starts_do_not_make_a_directory_newer),
+        cmocka_unit_test(a_restarted_node_needs_only_a_reply_to_start),
+        cmocka_unit_test(all_nodes_can_restart_at_once),
+        cmocka_unit_test(a_lone_restarted_node_waits_and_reports_why),
+        cmocka_unit_test(older_versions_count_as_having_heard_nothing),
+        cmocka_unit_test(silence_is_no_answer_once_the_level_has_risen),
+        cmocka_unit_test(of_two_processes_with_one_directory_the_running_one_stays),
+        cmocka_unit_test(an_up_to_date_copy_takes_over_when_the_original_stops),
+        cmocka_unit_test(three_empty_nodes_with_one_configuration_make_one_cluster),
+        cmocka_unit_test(a_founder_that_lost_its_disk_founds_no_second_cluster),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

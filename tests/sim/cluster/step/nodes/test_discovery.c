@@ -1,0 +1,331 @@
+/* tests/sim/cluster/step/nodes/test_discovery.c -- Founding a cluster through one host name, and
+ * reconnecting through cluster.join. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/nodes/inquiry.h"
+#include "tests/sim/lib/roster.h"
+
+#define EPOCH_MS       1000
+#define SNAPSHOT_BYTES 256
+
+/* For rig_resolve. Ids rise with the nodes' numbers. */
+enum { N0 = 1, N1 = 2, N2 = 4, N3 = 8 };
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+
+static const struct cluster *core(uint32_t node)
+{
+    return rig->nodes[node].core;
+}
+
+static void assert_says(uint32_t node, const char *part)
+{
+    const char *reason = "";
+    if (cluster_ready(core(node), &reason) || strstr(reason, part) == NULL)
+        fail_msg("node %u says \"%s\", not \"%s\"", (unsigned)node, reason, part);
+}
+
+/* --- Founding --------------------------------------------------------------------------------- */
+
+static int set_up_empty(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, 4, 1, EPOCH_MS);
+    rig->settings.replicas = 3;
+    return 0;
+}
+
+static int tear_down_empty(void **state)
+{
+    (void)state;
+    rig_fini(rig);
+    return 0;
+}
+
+/* The first `count` nodes. */
+static void resolve_all(uint32_t count, uint32_t expect)
+{
+    for (uint32_t node = 0; node < count; node++)
+        rig_resolve(rig, node, (1U << count) - 1, expect);
+}
+
+static void assert_one_cluster(uint32_t count)
+{
+    rig_run(rig, 6000);
+    assert_int_equal(1, rig->founded);
+    for (uint32_t node = 0; node < count; node++)
+        assert_int_equal(count, system_state_members(cluster_system(core(node))));
+}
+
+static void nodes_that_resolve_only_to_themselves_wait_for_each_other(void **state)
+{
+    (void)state;
+    for (uint32_t node = 0; node < 3; node++)
+        rig_resolve(rig, node, 1U << node, 0);
+    rig_run(rig, 5000);
+    assert_int_equal(0, rig->founded);
+    assert_says(0, "set cluster.expect to 1");
+    resolve_all(3, 0);
+    assert_one_cluster(3);
+}
+
+static void a_node_that_expects_one_founds_alone(void **state)
+{
+    (void)state;
+    resolve_all(1, 1);
+    assert_one_cluster(1);
+}
+
+static void founding_waits_for_the_expected_number(void **state)
+{
+    (void)state;
+    resolve_all(2, 3);
+    rig_run(rig, 5000);
+    assert_int_equal(0, rig->founded);
+    assert_says(0, "cluster.expect is 3, and the number of empty nodes is 2");
+    resolve_all(3, 3);
+    assert_one_cluster(3);
+    resolve_all(4, 3); /* a later node joins, with the same configuration */
+    assert_one_cluster(4);
+}
+
+static void more_nodes_than_expected_do_not_found(void **state)
+{
+    (void)state;
+    resolve_all(4, 3);
+    rig_run(rig, 5000);
+    assert_int_equal(0, rig->founded);
+    assert_says(0, "the number of empty nodes is 4");
+}
+
+static void a_silent_address_is_awaited_until_dns_drops_it(void **state)
+{
+    (void)state;
+    for (uint32_t node = 0; node < 3; node++)
+        rig_resolve(rig, node, N0 | N1 | N2 | N3, 3);
+    rig_run(rig, 5000);
+    assert_int_equal(0, rig->founded);
+    assert_says(0, "tcp://n4:1 does not answer");
+    resolve_all(3, 3);
+    assert_one_cluster(3);
+}
+
+/* Nodes 0 and 1 each have the smallest id of those that they know. */
+static void a_stale_answer_of_the_name_server_makes_no_second_founder(void **state)
+{
+    (void)state;
+    rig_resolve(rig, 0, N0 | N1 | N2, 0);
+    rig_resolve(rig, 1, N1 | N2, 0);
+    rig_resolve(rig, 2, N1 | N2, 0);
+    rig_run(rig, 2 * INQUIRY_COMPETITOR_MS);
+    assert_int_equal(1, rig->founded);
+    resolve_all(3, 0);
+    assert_one_cluster(3);
+}
+
+/* Node 1 knows of the cluster and cannot join it yet; node 0 knows only node 1. */
+static void a_node_that_is_about_to_join_does_not_count_as_empty(void **state)
+{
+    (void)state;
+    rig_resolve(rig, 1, N1, 0);
+    rig_event(
+        rig, 1,
+        &(struct cluster_event){.kind = EVENT_OVERHEARD, .overheard = {.node = 99, .cluster = 1}});
+    rig_resolve(rig, 0, N0 | N1, 0);
+    rig_run(rig, 5000);
+    assert_int_equal(0, rig->founded);
+}
+
+static void waiting_for_a_vanished_candidate_times_out(void **state)
+{
+    (void)state;
+    rig_resolve(rig, 0, N0 | N1 | N2 | N3, 0);
+    rig_resolve(rig, 1, N1 | N2, 0);
+    rig_resolve(rig, 2, N1 | N2, 0);
+    rig_run(rig, 3000);
+    rig_off(rig, 0);
+    rig_run(rig, INQUIRY_COMPETITOR_MS - 1000);
+    assert_int_equal(0, rig->founded);
+    rig_run(rig, 2000);
+    assert_int_equal(1, rig->founded);
+}
+
+static bool answers_competitor(uint32_t node, uint64_t competitor)
+{
+    const struct message message = {
+        .kind = MESSAGE_WATERMARK,
+        .watermark = {.kind = WATERMARK_REQUEST,
+                      .node = competitor,
+                      .boot = 1,
+                      .founds = true,
+                      .address = "tcp://x:1"},
+    };
+    rig_event(
+        rig, node,
+        &(struct cluster_event){.kind = EVENT_MESSAGE,
+                                .received = {.node = competitor, .boot = 1, .message = &message}});
+    return rig->effects.count > 0 && rig->effects.list[0].kind == EFFECT_SEND &&
+           rig->effects.list[0].send.message->watermark.kind == WATERMARK_RESPONSE;
+}
+
+static void a_candidate_beyond_the_cap_is_not_answered(void **state)
+{
+    (void)state;
+    rig->members[0].id = 1000;
+    resolve_all(1, 0);
+    for (uint32_t i = 0; i <= NODES_MAX; i++)
+        assert_int_equal(i < NODES_MAX, answers_competitor(0, 500 + i));
+    assert_true(answers_competitor(0, 500));
+}
+
+/* --- Reconnecting ----------------------------------------------------------------------------- */
+
+static void begin(uint32_t ranges, uint32_t snapshot_bytes, uint32_t replace_after_ms)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, RIG_NODES_MAX, ranges, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig->settings.replace_after_ms = replace_after_ms;
+    rig->snapshot_bytes = snapshot_bytes;
+    rig_found(rig, 3);
+    play_begin(&play, play_hunt(3));
+    rig_run(rig, 2000);
+}
+
+static void restart_from_snapshot(uint32_t node)
+{
+    rig_restart(rig, node);
+    assert_non_null(cluster_settings(core(node)));
+}
+
+static void nodes_with_snapshots_find_each_other_when_all_have_moved(void **state)
+{
+    (void)state;
+    begin(2, SNAPSHOT_BYTES, 600000);
+    for (uint32_t node = 0; node < 3; node++) {
+        rig_off(rig, node);
+        rig_move(rig, node);
+    }
+    for (uint32_t node = 0; node < 3; node++)
+        restart_from_snapshot(node);
+    for (uint32_t node = 0; node < 3; node++)
+        roster_await_ready(&play, node);
+    for (uint32_t node = 0; node < 3; node++)
+        assert_false(cluster_needs_contacts(core(node)));
+    play_fini(&play);
+}
+
+/* The log that is applied after the election names the old addresses. */
+static void the_old_member_list_does_not_undo_what_moved_nodes_have_said(void **state)
+{
+    (void)state;
+    begin(1, 0, 600000);
+    for (uint32_t round = 0; round < 3; round++) {
+        for (uint32_t node = 0; node < 3; node++) {
+            rig_off(rig, node);
+            rig_move(rig, node);
+        }
+        for (uint32_t node = 0; node < 3; node++) {
+            rig_restart(rig, node);
+            rig_run(rig, 7 * round);
+        }
+        for (uint32_t ms = 0; ms < 3000; ms++) {
+            const bool found = strcmp(rig->nodes[0].dialled[1], rig->members[1].peer) == 0;
+            rig_run(rig, 1);
+            assert_true(!found || strcmp(rig->nodes[0].dialled[1], rig->members[1].peer) == 0);
+        }
+        rig_settle(rig);
+    }
+    play_fini(&play);
+}
+
+static void a_node_whose_snapshot_names_only_former_members_goes_by_its_contacts(void **state)
+{
+    (void)state;
+    begin(1, SNAPSHOT_BYTES, 3000);
+    rig_off(rig, 0);
+    for (uint32_t node = 3; node < RIG_NODES_MAX; node++)
+        roster_add(&play, node, 1);
+    rig_run(rig, 10000);
+    for (uint32_t node = 1; node < 3; node++) {
+        assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
+        rig_run(rig, 10000);
+        roster_remove(&play, node);
+    }
+    restart_from_snapshot(0);
+    roster_await_ready(&play, 0);
+    rig_run(rig, 5000);
+    assert_int_equal(4, system_state_members(cluster_system(core(0))));
+    play_fini(&play);
+}
+
+/* Returns a node that holds ranges only, restarted with an old copy of its directory. */
+static uint32_t put_back_without_system_replica(bool moved)
+{
+    begin(4, 0, 600000);
+    for (uint32_t node = 3; node < 5; node++)
+        roster_add(&play, node, 0);
+    roster_await_stable(&play);
+    uint32_t node = 0;
+    while (roster_holds(&play, node, GROUP_SYSTEM))
+        node++;
+    struct disk backup;
+    disk_init(&backup);
+    disk_copy(&backup, &rig->nodes[node].disk);
+    play_claim_everywhere(&play, 0, 3, PLAY_OWN);
+    rig_run(rig, 3000);
+    rig_off(rig, node);
+    rig_put_back(rig, node, &backup);
+    disk_fini(&backup);
+    if (moved)
+        rig_move(rig, node);
+    rig_restart(rig, node);
+    rig_run(rig, 6000);
+    assert_true(cluster_stays_out(core(node)));
+    return node;
+}
+
+static void an_old_directory_without_a_system_replica_rejoins_empty(void **state)
+{
+    (void)state;
+    const uint32_t node = put_back_without_system_replica(false);
+    assert_true(cluster_rejoins(core(node)));
+    play_fini(&play);
+}
+
+static void an_old_directory_at_another_address_is_kept_as_a_possible_copy(void **state)
+{
+    (void)state;
+    const uint32_t node = put_back_without_system_replica(true);
+    assert_false(cluster_rejoins(core(node)));
+    play_fini(&play);
+}
+
+#define EMPTY_TEST(test) cmocka_unit_test_setup_teardown(test, set_up_empty, tear_down_empty)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        EMPTY_TEST(nodes_that_resolve_only_to_themselves_wait_for_each_other),
+        EMPTY_TEST(a_node_that_expects_one_founds_alone),
+        EMPTY_TEST(founding_waits_for_the_expected_number),
+        EMPTY_TEST(more_nodes_than_expected_do_not_found),
+        EMPTY_TEST(a_silent_address_is_awaited_until_dns_drops_it),
+        EMPTY_TEST(a_stale_answer_of_the_name_server_makes_no_second_founder),
+        EMPTY_TEST(a_node_that_is_about_to_join_does_not_count_as_empty),
+        EMPTY_TEST(waiting_for_a_vanished_candidate_times_out),
+        EMPTY_TEST(a_candidate_beyond_the_cap_is_not_answered),
+        cmocka_unit_test(nodes_with_snapshots_find_each_other_when_all_have_moved),
+        cmocka_unit_test(the_old_member_list_does_not_undo_what_moved_nodes_have_said),
+        cmocka_unit_test(a_node_whose_snapshot_names_only_former_members_goes_by_its_contacts),
+        cmocka_unit_test(an_old_directory_without_a_system_replica_rejoins_empty),
+        cmocka_unit_test(an_old_directory_at_another_address_is_kept_as_a_possible_copy),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

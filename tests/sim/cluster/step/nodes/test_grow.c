@@ -1,0 +1,634 @@
+/* tests/sim/cluster/step/nodes/test_grow.c -- Growing a cluster from one node: new nodes join, get
+ * replicas, vote and lead their share, and acknowledged claims survive the loss of the founder. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/system/placement.h"
+#include "tests/sim/lib/play.h"
+
+#define RANGES   6
+#define EPOCH_MS 10000
+
+#define GROWN_MS 10000 /* joined, caught up, voting, spread */
+
+static struct play play;
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static uint32_t members_of(uint32_t node)
+{
+    return system_state_members(cluster_system(core(node)));
+}
+
+/* Checks that every replica of the group has this number of voters. */
+static bool have_voters(uint32_t group, uint32_t voters)
+{
+    uint32_t holders = 0;
+    for (uint32_t node = 0; node < play.rig.count; node++) {
+        const uint32_t known = play.rig.nodes[node].off ? 0 : cluster_voters(core(node), group);
+        if (known != 0 && known != voters)
+            return false;
+        holders += known != 0;
+    }
+    return holders >= voters;
+}
+
+static bool all_have_voters(uint32_t voters)
+{
+    for (uint32_t range = 0; range < RANGES; range++) {
+        if (!have_voters(range, voters))
+            return false;
+    }
+    return have_voters(GROUP_SYSTEM, voters);
+}
+
+/* Each of the first `nodes` leads an equal share. */
+static bool is_spread(uint32_t nodes)
+{
+    uint32_t leads[RIG_NODES_MAX] = {0};
+    for (uint32_t range = 0; range < RANGES; range++) {
+        const uint32_t leader = rig_leader(&play.rig, range);
+        if (leader == RIG_NO_NODE || ++leads[leader] > RANGES / nodes)
+            return false;
+    }
+    return true;
+}
+
+static void run_until(bool (*holds)(void), const char *what)
+{
+    for (uint32_t ms = 0; !holds(); ms += 10) {
+        if (ms >= GROWN_MS)
+            fail_msg("not in %u ms: %s", (unsigned)GROWN_MS, what);
+        rig_run(&play.rig, 10);
+    }
+}
+
+static bool three_voters(void)
+{
+    return all_have_voters(3);
+}
+
+static bool five_voters(void)
+{
+    return all_have_voters(5);
+}
+
+static bool spread_over_three(void)
+{
+    return is_spread(3);
+}
+
+/* A hunt is played on one node, with claims by players of all ranges. */
+static void begin(uint32_t nodes, uint32_t replicas)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(&play.rig, nodes, replicas, RANGES, EPOCH_MS);
+    rig_settle(&play.rig);
+    play_find_players(&play);
+    play_define(&play, play_hunt(3));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_claim_everywhere(&play, 0, 5, PLAY_OWN);
+    rig_run(&play.rig, 20);
+    for (uint32_t i = 0; i < play.sent_count; i++)
+        assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
+}
+
+static void a_node_that_joins_knows_the_cluster_soon(void **state)
+{
+    (void)state;
+    begin(2, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 500);
+    assert_int_equal(2, members_of(0));
+    assert_int_equal(2, members_of(1));
+    assert_non_null(system_state_find_hunt(cluster_system(core(1)), "harbour"));
+    const char *reason = "";
+    assert_true(cluster_ready(core(1), &reason));
+    /* Two nodes cannot have more than one voter. The second accepts claims and forwards them. */
+    assert_true(all_have_voters(1));
+    struct play_sent *sent = play_next_claim(&play, 2, 7, PLAY_OWN);
+    sent->token = ++play.token;
+    rig_send(&play.rig, 1, sent->token, &sent->action, 1);
+    rig_run(&play.rig, 50);
+    assert_int_equal(OUTCOME_FOUND, rig_result(&play.rig, sent->token, 0)->outcome);
+    play_fini(&play);
+}
+
+/* The system state then does not fit into one response. */
+static void a_cluster_with_many_hunts_takes_a_node_in(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    char name[] = "hunt-a";
+    for (uint32_t i = 0; i < 20; i++) {
+        struct definition *definition = play_hunt(3);
+        name[5] = (char)('a' + (int)i);
+        assert_int_equal(STATUS_OK, name_set(&definition->hunt, name, 6));
+        play_define(&play, definition);
+    }
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 2000);
+    const char *reason = "";
+    assert_true(cluster_ready(core(1), &reason));
+    assert_non_null(system_state_find_hunt(cluster_system(core(1)), name));
+    /* The next node learns the state from this one, while the founder may be restarting. */
+    rig_join(&play.rig, 2, 1);
+    rig_run(&play.rig, 100);
+    rig_restart(&play.rig, 0);
+    rig_run(&play.rig, 5000);
+    assert_true(cluster_ready(core(2), &reason));
+    assert_non_null(system_state_find_hunt(cluster_system(core(2)), name));
+    play_fini(&play);
+}
+
+/* With two voters, neither could make progress alone. A non-voting copy still survives the loss of
+ * the first node's disk. */
+static void of_two_nodes_the_second_keeps_a_copy_without_a_vote(void **state)
+{
+    (void)state;
+    begin(2, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 2000);
+    play_claim_everywhere(&play, 10, 5, PLAY_OWN);
+    rig_run(&play.rig, 500);
+    assert_true(all_have_voters(1));
+    for (uint32_t range = 0; range < RANGES; range++) {
+        assert_true(cluster_applied(core(1), range) > 0);
+        assert_int_equal(cluster_applied(core(0), range), cluster_applied(core(1), range));
+    }
+    struct cluster_health health;
+    cluster_health(core(0), &health);
+    assert_int_equal(3, health.copies_wanted);
+    assert_int_equal(1, health.copies_least);
+    assert_int_equal(RANGES, health.ranges_short);
+    assert_int_equal(0, health.ranges_stalled);
+    play_fini(&play);
+}
+
+static bool all_copies_there(void)
+{
+    struct cluster_health health;
+    cluster_health(core(0), &health);
+    return health.ranges_short == 0 && health.copies_least == 3;
+}
+
+/* The second node is permanently gone when others join. Its replicas must not count. */
+static void a_node_that_joins_after_a_loss_replaces_the_lost_one(void **state)
+{
+    (void)state;
+    begin(4, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 2000);
+    rig_off(&play.rig, 1);
+    rig_join(&play.rig, 2, 0);
+    rig_join(&play.rig, 3, 0);
+    rig_run(&play.rig, play.rig.settings.replace_after_ms);
+    run_until(three_voters, "three voters among those who are there");
+    run_until(all_copies_there, "three copies of each range");
+    rig_off(&play.rig, 0);
+    rig_settle(&play.rig);
+    for (uint32_t i = 0; i < RANGES * 5; i++)
+        assert_int_equal(OUTCOME_FOUND, play_receipt(&play, &play.sent[i]).outcome);
+    play_fini(&play);
+}
+
+/* With two voters either one's death would stop the range. */
+static void one_voter_stays_alone_while_one_of_two_new_replicas_is_away(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    for (uint32_t ms = 0; members_of(0) < 3 || members_of(2) < 3; ms++) {
+        assert_true(ms < GROWN_MS);
+        rig_run(&play.rig, 1);
+    }
+    play.rig.nodes[2].mute = play.rig.nodes[2].deaf = true;
+    for (uint32_t ms = 0; ms < 5000; ms += 10) {
+        rig_run(&play.rig, 10);
+        for (uint32_t range = 0; range < RANGES; range++)
+            assert_int_equal(1, cluster_voters(core(0), range));
+    }
+    play.rig.nodes[2].mute = play.rig.nodes[2].deaf = false;
+    run_until(three_voters, "three voters in every group");
+    play_fini(&play);
+}
+
+static void a_founder_that_gains_two_others_has_three_voters_everywhere(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    run_until(three_voters, "three voters in every group");
+    run_until(spread_over_three, "leaders spread");
+    for (uint32_t node = 0; node < 3; node++)
+        assert_int_equal(3, members_of(node));
+    rig_run(&play.rig, 500);
+    assert_int_equal(system_state_digest(cluster_system(core(0))),
+                     system_state_digest(cluster_system(core(1))));
+    assert_int_equal(system_state_digest(cluster_system(core(0))),
+                     system_state_digest(cluster_system(core(2))));
+    play_fini(&play);
+}
+
+static void claims_acknowledged_by_the_founder_survive_its_loss(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 1); /* by another member */
+    run_until(three_voters, "three voters in every group");
+    rig_off(&play.rig, 0);
+    rig_settle(&play.rig);
+    for (uint32_t i = 0; i < RANGES * 5; i++) {
+        const struct result receipt = play_receipt(&play, &play.sent[i]);
+        assert_int_equal(OUTCOME_FOUND, receipt.outcome);
+        assert_int_equal(play_answer(&play, &play.sent[i])->hlc, receipt.hlc);
+    }
+    play_claim_everywhere(&play, 10, 5, PLAY_OWN);
+    rig_run(&play.rig, 100);
+    for (uint32_t i = RANGES * 5; i < play.sent_count; i++)
+        assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
+    play_fini(&play);
+}
+
+static void no_claim_is_refused_while_the_cluster_grows(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    uint32_t number = 6;
+    for (uint32_t ms = 0; ms < 4000; ms += 100) {
+        for (uint32_t range = 0; range < RANGES; range++) {
+            struct play_sent *sent = play_next_claim(&play, range, number, PLAY_OWN);
+            sent->token = ++play.token;
+            rig_send(&play.rig, ms / 100 % 3, sent->token, &sent->action, 1);
+        }
+        number++;
+        rig_run(&play.rig, 100);
+    }
+    rig_run(&play.rig, 3000);
+    assert_true(all_have_voters(3));
+    for (uint32_t i = RANGES * 5; i < play.sent_count; i++) {
+        const struct result *result = rig_result(&play.rig, play.sent[i].token, 0);
+        assert_non_null(result);
+        /* A claim that reached a node before it was a member. */
+        if (result->outcome == OUTCOME_UNAVAILABLE && i < RANGES * 12)
+            continue;
+        assert_int_equal(OUTCOME_FOUND, result->outcome);
+    }
+    play_fini(&play);
+}
+
+static void five_nodes_hold_three_replicas_of_each_range(void **state)
+{
+    (void)state;
+    begin(5, 3);
+    for (uint32_t node = 1; node < 5; node++) {
+        rig_join(&play.rig, node, node - 1);
+        rig_run(&play.rig, 500);
+    }
+    run_until(three_voters, "three voters in every group");
+    /* Nodes beyond the first three only forward. */
+    for (uint32_t node = 0; node < 5; node++) {
+        struct play_sent *sent = play_next_claim(&play, node, 20, PLAY_OWN);
+        sent->token = ++play.token;
+        rig_send(&play.rig, node, sent->token, &sent->action, 1);
+        rig_run(&play.rig, 100);
+        assert_int_equal(OUTCOME_FOUND, rig_result(&play.rig, sent->token, 0)->outcome);
+    }
+    play_fini(&play);
+}
+
+/* It knows the leader only from other nodes, and none reports that the leader hangs. */
+static void a_node_without_replicas_does_not_wait_for_a_leader_that_hangs(void **state)
+{
+    (void)state;
+    begin(5, 3);
+    for (uint32_t node = 1; node < 5; node++) {
+        rig_join(&play.rig, node, node - 1);
+        rig_run(&play.rig, 500);
+    }
+    run_until(three_voters, "three voters in every group");
+    rig_run(&play.rig, 5000);
+    uint32_t router = 0;
+    while (cluster_voters(core(router), 0) > 0)
+        router++;
+    struct play_sent *first = play_next_claim(&play, 0, 20, PLAY_OWN);
+    first->token = ++play.token;
+    rig_send(&play.rig, router, first->token, &first->action, 1);
+    rig_run(&play.rig, 100);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    play.rig.nodes[leader].mute = play.rig.nodes[leader].deaf = true;
+    struct play_sent *sent = play_next_claim(&play, 0, 21, PLAY_OWN);
+    sent->token = ++play.token;
+    rig_send(&play.rig, router, sent->token, &sent->action, 1);
+    uint32_t ms = 0;
+    for (; rig_result(&play.rig, sent->token, 0) == NULL; ms++)
+        rig_run(&play.rig, 1);
+    assert_int_equal(OUTCOME_FOUND, rig_result(&play.rig, sent->token, 0)->outcome);
+    /* After a second it asks others, who may have to find out themselves. */
+    assert_true(ms < 2000);
+    play_fini(&play);
+}
+
+static void five_replicas_are_reached_by_way_of_three(void **state)
+{
+    (void)state;
+    begin(5, 5);
+    for (uint32_t node = 1; node < 5; node++)
+        rig_join(&play.rig, node, 0);
+    run_until(five_voters, "five voters in every group");
+    play_fini(&play);
+}
+
+static void a_duplicate_name_is_rejected_and_logged(void **state)
+{
+    (void)state;
+    begin(2, 3);
+    play.rig.members[1].name = play.rig.members[0].name;
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 1000);
+    assert_int_equal(1, members_of(0));
+    assert_non_null(strstr(play.rig.error, "name"));
+    play_fini(&play);
+}
+
+static void a_restarted_member_keeps_its_identity(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    run_until(three_voters, "three voters in every group");
+    rig_restart(&play.rig, 1);
+    rig_settle(&play.rig);
+    rig_run(&play.rig, 1000);
+    for (uint32_t node = 0; node < 3; node++) {
+        assert_int_equal(3, members_of(node));
+        const struct member *member =
+            system_state_find_member(cluster_system(core(node)), play.rig.members[1].id);
+        assert_int_equal(2, member->boot);
+    }
+    assert_true(all_have_voters(3));
+    play_fini(&play);
+}
+
+static void a_node_that_is_left_alone_knows_whom_its_ranges_wait_for(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    run_until(three_voters, "three voters in every group");
+    rig_off(&play.rig, 1);
+    rig_run(&play.rig, 2000);
+    struct cluster_health health;
+    cluster_health(core(0), &health);
+    assert_int_equal(2, health.copies_least);
+    assert_int_equal(0, health.ranges_stalled);
+    rig_off(&play.rig, 2);
+    rig_run(&play.rig, 10000);
+    cluster_health(core(0), &health);
+    assert_int_equal(1, health.copies_least);
+    assert_int_equal(RANGES, health.ranges_stalled);
+    assert_true(health.stalled[0] && health.stalled[RANGES - 1]);
+    assert_int_equal(2, health.missing_count);
+    assert_int_equal(play.rig.members[1].id, health.missing[0]);
+    play_fini(&play);
+}
+
+/* All nodes lose power at any moment while the cluster grows. Growth must then resume. */
+static void growing_survives_power_loss(void **state)
+{
+    (void)state;
+    for (uint32_t after_ms = 0; after_ms < 600; after_ms += 60) {
+        begin(3, 3);
+        rig_join(&play.rig, 1, 0);
+        rig_join(&play.rig, 2, 0);
+        rig_run(&play.rig, after_ms);
+        for (uint32_t node = 0; node < 3; node++) {
+            if (play.rig.nodes[node].disk.group_count > 0) {
+                rig_restart(&play.rig, node);
+                continue;
+            }
+            rig_off(&play.rig, node);
+            rig_join(&play.rig, node, 0);
+        }
+        run_until(three_voters, "three voters in every group");
+        rig_settle(&play.rig);
+        for (uint32_t i = 0; i < RANGES * 5; i++)
+            assert_int_equal(OUTCOME_FOUND, play_receipt(&play, &play.sent[i]).outcome);
+        play_fini(&play);
+    }
+}
+
+static void a_node_that_stops_hands_over_what_it_leads(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    run_until(three_voters, "three voters in every group");
+    run_until(spread_over_three, "leaders spread");
+    const struct cluster_event stop = {.kind = EVENT_STOP};
+    rig_event(&play.rig, 0, &stop);
+    assert_true(cluster_busy(core(0)));
+    uint32_t ms = 0;
+    for (; cluster_busy(core(0)) && ms < 1000; ms++)
+        rig_run(&play.rig, 1);
+    assert_true(ms < 500);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_int_not_equal(0, rig_leader(&play.rig, range));
+    assert_int_not_equal(0, rig_leader(&play.rig, GROUP_SYSTEM));
+    play_fini(&play);
+}
+
+/* A node whose clock was recently off still responds, but would ignore the transfer, leaving the
+ * ranges to wait for an election. */
+static void a_stopping_node_transfers_leadership_to_an_eligible_node(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    run_until(three_voters, "three voters in every group");
+    run_until(spread_over_three, "leaders spread");
+    play.rig.nodes[1].offset_us = -1000000;
+    rig_run(&play.rig, 5000);
+    play.rig.nodes[1].offset_us = 0;
+    rig_run(&play.rig, 5000);
+    const struct cluster_event stop = {.kind = EVENT_STOP};
+    rig_event(&play.rig, 0, &stop);
+    uint32_t ms = 0;
+    for (; cluster_busy(core(0)) && ms < 1000; ms++)
+        rig_run(&play.rig, 1);
+    assert_true(ms < 500);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_int_equal(2, rig_leader(&play.rig, range));
+    assert_int_equal(2, rig_leader(&play.rig, GROUP_SYSTEM));
+    play_fini(&play);
+}
+
+static void a_sole_node_stops_without_waiting(void **state)
+{
+    (void)state;
+    begin(1, 3);
+    const struct cluster_event stop = {.kind = EVENT_STOP};
+    rig_event(&play.rig, 0, &stop);
+    assert_false(cluster_busy(core(0)));
+    play_fini(&play);
+}
+
+/* Their addresses are in the log, and can be committed only after they have connected. */
+static void nodes_that_lost_power_at_once_find_each_other(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    rig_join(&play.rig, 1, 0);
+    rig_join(&play.rig, 2, 0);
+    run_until(three_voters, "three voters everywhere");
+    for (uint32_t node = 0; node < 3; node++)
+        rig_off(&play.rig, node);
+    for (uint32_t node = 0; node < 3; node++)
+        rig_restart(&play.rig, node);
+    rig_settle(&play.rig);
+    play_fini(&play);
+}
+
+/* Their new addresses cannot be logged until they are reachable. */
+static void two_of_three_that_come_back_elsewhere_are_found(void **state)
+{
+    (void)state;
+    for (uint32_t stays = 0; stays < 3; stays++) {
+        begin(3, 3);
+        rig_join(&play.rig, 1, 0);
+        rig_join(&play.rig, 2, 0);
+        run_until(three_voters, "three voters everywhere");
+        for (uint32_t node = 0; node < 3; node++) {
+            if (node != stays)
+                rig_off(&play.rig, node);
+        }
+        rig_run(&play.rig, 2000);
+        for (uint32_t node = 0; node < 3; node++) {
+            if (node == stays)
+                continue;
+            rig_move(&play.rig, node);
+            rig_restart(&play.rig, node);
+        }
+        rig_settle(&play.rig);
+        play_fini(&play);
+    }
+}
+
+static void move_others(uint32_t away, uint32_t moved)
+{
+    for (uint32_t node = 0; node < 3; node++) {
+        if (node == away || (moved >> node & 1) == 0)
+            continue;
+        rig_move(&play.rig, node);
+        rig_restart(&play.rig, node);
+        rig_settle(&play.rig);
+        rig_run(&play.rig, 1000);
+    }
+}
+
+/* Its addresses of the moved nodes are stale, and their messages are addressed to its previous
+ * boot. */
+static void one_that_was_away_while_others_moved_is_found(void **state)
+{
+    (void)state;
+    for (uint32_t away = 0; away < 3; away++) {
+        for (uint32_t moved = 1; moved < 8; moved++) {
+            begin(3, 3);
+            rig_join(&play.rig, 1, 0);
+            rig_join(&play.rig, 2, 0);
+            run_until(three_voters, "three voters everywhere");
+            rig_off(&play.rig, away);
+            move_others(away, moved);
+            rig_restart(&play.rig, away);
+            rig_settle(&play.rig);
+            play_fini(&play);
+        }
+    }
+}
+
+static bool second_knows_all(void)
+{
+    return members_of(1) == 5;
+}
+
+static bool newcomer_leads_system(void)
+{
+    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
+    return leader != RIG_NO_NODE && leader > 1;
+}
+
+/* At this level a system replica does not fetch the state from a peer. */
+static void at_level_1_a_node_reaches_a_leader_whose_join_it_missed(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, 5, RANGES, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    for (uint32_t node = 0; node < 5; node++)
+        play.rig.nodes[node].knows = 1;
+    rig_found(&play.rig, 1);
+    rig_settle(&play.rig);
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 1000);
+    assert_int_equal(2, members_of(1));
+
+    play.rig.nodes[1].deaf = true;
+    for (uint32_t node = 2; node < 5; node++)
+        rig_join(&play.rig, node, 0);
+    rig_run(&play.rig, GROWN_MS);
+    rig_off(&play.rig, 0);
+    run_until(newcomer_leads_system, "a new node leads the system group");
+    rig_restart(&play.rig, 0);
+    rig_run(&play.rig, 1000);
+    assert_true(newcomer_leads_system());
+    assert_int_equal(2, members_of(1));
+
+    play.rig.nodes[1].deaf = false;
+    run_until(second_knows_all, "the second node catches up");
+    assert_int_equal(1, cluster_level(core(1)));
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_node_that_joins_knows_the_cluster_soon),
+        cmocka_unit_test(a_cluster_with_many_hunts_takes_a_node_in),
+        cmocka_unit_test(of_two_nodes_the_second_keeps_a_copy_without_a_vote),
+        cmocka_unit_test(a_node_that_joins_after_a_loss_replaces_the_lost_one),
+        cmocka_unit_test(one_voter_stays_alone_while_one_of_two_new_replicas_is_away),
+        cmocka_unit_test(a_founder_that_gains_two_others_has_three_voters_everywhere),
+        cmocka_unit_test(claims_acknowledged_by_the_founder_survive_its_loss),
+        cmocka_unit_test(no_claim_is_refused_while_the_cluster_grows),
+        cmocka_unit_test(five_nodes_hold_three_replicas_of_each_range),
+        cmocka_unit_test(a_node_without_replicas_does_not_wait_for_a_leader_that_hangs),
+        cmocka_unit_test(five_replicas_are_reached_by_way_of_three),
+        cmocka_unit_test(a_duplicate_name_is_rejected_and_logged),
+        cmocka_unit_test(a_restarted_member_keeps_its_identity),
+        cmocka_unit_test(a_node_that_is_left_alone_knows_whom_its_ranges_wait_for),
+        cmocka_unit_test(growing_survives_power_loss),
+        cmocka_unit_test(a_node_that_stops_hands_over_what_it_leads),
+        cmocka_unit_test(a_stopping_node_transfers_leadership_to_an_eligible_node),
+        cmocka_unit_test(a_sole_node_stops_without_waiting),
+        cmocka_unit_test(nodes_that_lost_power_at_once_find_each_other),
+        cmocka_unit_test(two_of_three_that_come_back_elsewhere_are_found),
+        cmocka_unit_test(one_that_was_away_while_others_moved_is_found),
+        cmocka_unit_test(at_level_1_a_node_reaches_a_leader_whose_join_it_missed),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,632 @@
+/* tests/sim/cluster/step/nodes/test_level.c -- Rolling upgrades: the cluster's level rises only
+ * when no node is left that would skip newer records. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/nodes/level.h"
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/recover_disks.h"
+
+#define NODES    3
+#define RANGES   2
+#define EPOCH_MS 1000
+#define WAIT_MS  3000
+
+/* A few entries. */
+#define SNAPSHOT_BYTES 2000
+
+/* Long enough for a node to start without any reply from its peers. */
+#define START_MS 4000
+
+static uint32_t level_of(const struct play *play, uint32_t node)
+{
+    return cluster_level(play->rig.nodes[node].core);
+}
+
+static struct cluster_level_view view_of(const struct play *play, uint32_t node)
+{
+    struct cluster_level_view view;
+    cluster_level_view(play->rig.nodes[node].core, &view);
+    return view;
+}
+
+/* Starts a hunt on nodes of the first release. */
+static void begin(struct play *play)
+{
+    rig_init_old(&play->rig, NODES, RANGES, EPOCH_MS);
+    play->rig.level_wait_ms = WAIT_MS;
+    play_begin(play, play_hunt(2));
+}
+
+static void run_program(struct play *play, uint32_t node, uint32_t knows)
+{
+    play->rig.nodes[node].knows = knows;
+    rig_restart(&play->rig, node);
+    rig_settle(&play->rig);
+}
+
+/* A new player makes a find in each range. */
+static void play_on(struct play *play)
+{
+    for (uint32_t range = 0; range < RANGES; range++) {
+        const uint32_t number = play->seqs[range][0]; /* claims so far, each by a new player */
+        const struct play_sent *sent = play_claim(play, range, 0, (uint16_t)(PLAY_OWN + number));
+        for (uint32_t ms = 0; rig_result(&play->rig, sent->token, 0) == NULL; ms++) {
+            assert_true(ms < 1000);
+            rig_run(&play->rig, 1);
+        }
+        assert_int_equal(play_answer(play, sent)->outcome, OUTCOME_FOUND);
+    }
+}
+
+static void upgrade_all(struct play *play)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        run_program(play, node, 0);
+        play_on(play);
+    }
+}
+
+static void run_until_level(struct play *play, uint32_t level)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        for (uint32_t ms = 0; !play->rig.nodes[node].off && level_of(play, node) < level; ms++) {
+            assert_true(ms < 2 * WAIT_MS);
+            rig_run(&play->rig, 1);
+        }
+    }
+}
+
+static void command(struct play *play, uint32_t node, const struct level_command *command)
+{
+    rig_event(&play->rig, node,
+              &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = command});
+}
+
+static void raise_without(struct play *play, uint32_t node)
+{
+    command(play, 0,
+            &(struct level_command){.mode = LEVEL_RAISE,
+                                    .level = 2,
+                                    .without_count = 1,
+                                    .without = {play->rig.members[node].id}});
+}
+
+static void the_level_rises_when_the_last_node_has_been_upgraded_for_a_while(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    for (uint32_t node = 0; node < NODES; node++) {
+        play_on(&play);
+        rig_run(&play.rig, WAIT_MS + 1000);
+        assert_int_equal(level_of(&play, 0), 1);
+        run_program(&play, node, 0);
+    }
+    rig_run(&play.rig, WAIT_MS / 2);
+    for (uint32_t node = 0; node < NODES; node++) {
+        assert_int_equal(level_of(&play, node), 1);
+        assert_int_equal(play.rig.nodes[node].disk.level, 0);
+        assert_int_equal(view_of(&play, node).waits, LEVEL_WAITS_FOR_REST);
+    }
+    run_until_level(&play, RULES_NEWEST);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_int_equal(play.rig.nodes[node].disk.level, RULES_NEWEST);
+
+    /* From now on the ranges' logs say so, and the same log gives the same state. */
+    play_on(&play);
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 2);
+    play_assert_replicas_agree(&play);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_int_equal(range_state_rules(cluster_range_state(play.rig.nodes[1].core, range)),
+                         RULES_NEWEST);
+    for (uint32_t node = 0; node < NODES; node++)
+        run_program(&play, node, 0);
+    play_on(&play);
+    assert_int_equal(play.rig.error_count, 0);
+    play_fini(&play);
+}
+
+/* Players of the first range. */
+enum { SUBJECT = 7, FRIEND, BYSTANDER };
+
+/* The same action once more. */
+static struct result ask_again(struct play *play, const struct play_sent *sent)
+{
+    const uint64_t token = ++play->token;
+    rig_send(&play->rig, rig_leader(&play->rig, sent->range), token, &sent->action, 1);
+    rig_run(&play->rig, 50);
+    assert_non_null(rig_result(&play->rig, token, 0));
+    return *rig_result(&play->rig, token, 0);
+}
+
+/* Under the first release a player could jump to the last seq. Later releases allow it only in
+ * steps. */
+static void use_all_seqs(struct play *play, uint32_t player)
+{
+    play->seqs[0][player] = SEQ_FREE_MAX - 1;
+    for (uint32_t i = 0; i <= WINDOW_SEQS; i++) {
+        assert_int_equal(play_now(play, 0, player, PLAY_TREASURES).outcome, OUTCOME_NOTHING);
+        play->seqs[0][player] += SEQ_STEP_MAX - 1;
+    }
+    assert_int_equal(play_page(play, 0, player)->last_seq, SEQ_MAX);
+    play->seqs[0][player] = 2;
+    assert_int_equal(play_now(play, 0, player, PLAY_OWN + 1).outcome, OUTCOME_STALE);
+}
+
+/* Each node takes a snapshot of the range at or after its current state, and restarts from it. */
+static void restart_from_snapshots(struct play *play)
+{
+    const uint64_t now = cluster_applied(play->rig.nodes[0].core, 0);
+    for (uint32_t node = 0; node < NODES; node++) {
+        while (disk_find(&play->rig.nodes[node].disk, 0)->snapshot_index < now)
+            assert_int_equal(play_now(play, 0, BYSTANDER, PLAY_TREASURES).outcome, OUTCOME_NOTHING);
+        run_program(play, node, 0);
+    }
+}
+
+static void a_player_without_seqs_can_continue_once_the_level_has_risen(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    play.rig.snapshot_bytes = SNAPSHOT_BYTES;
+    upgrade_all(&play);
+    assert_int_equal(play_now(&play, 0, FRIEND, PLAY_OWN).outcome, OUTCOME_FOUND);
+    const struct play_sent *find = play_claim(&play, 0, SUBJECT, PLAY_OWN);
+    const struct play_sent *fire =
+        play_react(&play, 0, SUBJECT, &play.players[0][FRIEND], &PLAY_FIRE);
+    use_all_seqs(&play, SUBJECT);
+    restart_from_snapshots(&play);
+    assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 1).outcome, OUTCOME_STALE);
+    assert_int_equal(level_of(&play, 0), 1);
+
+    run_until_level(&play, 2);
+    play_on(&play);
+    const struct result stale = play_now(&play, 0, SUBJECT, PLAY_OWN + 1);
+    assert_int_equal(stale.outcome, OUTCOME_STALE);
+    play.seqs[0][SUBJECT] = stale.remark.last_seq;
+    assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 1).outcome, OUTCOME_FOUND);
+    for (uint32_t starts = 0; starts < 2; starts++) {
+        assert_true(ask_again(&play, find).replayed);
+        assert_int_equal(ask_again(&play, fire).outcome, OUTCOME_STALE);
+        restart_from_snapshots(&play);
+    }
+    assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 2).outcome, OUTCOME_FOUND);
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
+    assert_true(play_page(&play, 0, SUBJECT)->score == 3 * PLAY_OWN_POINTS);
+    assert_int_equal(play_page(&play, 0, FRIEND)->reactions, 1);
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static void a_node_can_be_downgraded_until_its_directory_is_marked(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    upgrade_all(&play);
+    run_program(&play, 1, 1);
+    rig_run(&play.rig, 3 * WAIT_MS);
+    play_on(&play);
+    const struct cluster_level_view view = view_of(&play, 0);
+    assert_int_equal(view.level, 1);
+    assert_int_equal(view.next, 2);
+    assert_int_equal(view.waits, LEVEL_WAITS_FOR_NODES);
+    assert_int_equal(view.count, 1);
+    assert_int_equal(view.nodes[0], play.rig.members[1].id);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_int_equal(play.rig.nodes[node].disk.level, 0);
+    run_program(&play, 1, 0);
+    run_until_level(&play, 2);
+    play_on(&play);
+    play_fini(&play);
+}
+
+static void a_level_hold_survives_leader_changes(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    upgrade_all(&play);
+    const uint64_t until_us = RIG_START_US + play.rig.now_us + UINT64_C(20000000);
+    command(&play, 2, &(struct level_command){.mode = LEVEL_HOLD, .until_us = until_us});
+    rig_run(&play.rig, 2 * WAIT_MS);
+    for (uint32_t node = 0; node < NODES; node++) {
+        assert_int_equal(view_of(&play, node).waits, LEVEL_WAITS_FOR_OPERATOR);
+        assert_true(view_of(&play, node).held_until_us == until_us);
+        rig_restart(&play.rig, node);
+        rig_settle(&play.rig);
+        rig_run(&play.rig, 1100);
+    }
+    rig_run(&play.rig, WAIT_MS);
+    assert_int_equal(level_of(&play, 0), 1);
+    /* The hold expires by itself. */
+    while (RIG_START_US + play.rig.now_us < until_us)
+        rig_run(&play.rig, 1);
+    run_until_level(&play, 2);
+    play_fini(&play);
+}
+
+static void an_operator_can_raise_the_level_at_once(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    play.rig.level_wait_ms = 100 * WAIT_MS;
+    upgrade_all(&play);
+    command(&play, 0, &(struct level_command){.mode = LEVEL_HOLD, .until_us = LEVEL_HELD_FOREVER});
+    rig_run(&play.rig, WAIT_MS);
+    assert_int_equal(level_of(&play, 0), 1);
+    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
+    run_until_level(&play, 2);
+    play_fini(&play);
+}
+
+/* What a node has applied of the ranges. */
+static uint64_t applied(const struct play *play, uint32_t node)
+{
+    uint64_t sum = 0;
+    for (uint32_t range = 0; range < RANGES; range++)
+        sum += cluster_applied(play->rig.nodes[node].core, range);
+    return sum;
+}
+
+static void a_dead_member_can_be_excluded_and_is_then_ignored(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    rig_off(&play.rig, 2);
+    run_program(&play, 0, 0);
+    run_program(&play, 1, 0);
+    rig_run(&play.rig, 2 * WAIT_MS);
+    assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
+    assert_int_equal(view_of(&play, 0).nodes[0], play.rig.members[2].id);
+    raise_without(&play, 2);
+    run_until_level(&play, 2);
+    play_on(&play);
+
+    /* The old release on its old data would skip new records, and report a different state. */
+    rig_restart(&play.rig, 2);
+    rig_run(&play.rig, START_MS);
+    const uint64_t before = applied(&play, 2);
+    for (uint32_t i = 0; i < 5; i++) {
+        rig_run(&play.rig, 1000);
+        play_on(&play);
+    }
+    assert_int_equal(level_of(&play, 2), 1);
+    assert_true(applied(&play, 2) == before);
+    assert_non_null(strstr(play.rig.error, "does not take this node in"));
+
+    /* A newer release on the same data learns that the node is excluded. */
+    play.rig.nodes[2].knows = 0;
+    rig_restart(&play.rig, 2);
+    rig_run(&play.rig, START_MS);
+    assert_true(view_of(&play, 2).left_out);
+    assert_non_null(strstr(play.rig.error, "empty data directory"));
+    assert_true(applied(&play, 2) == before);
+    play_on(&play);
+    play_fini(&play);
+}
+
+/* The operator wanted to exclude this member, but it returned in time with a newer release. */
+static void a_member_that_is_back_in_time_counts(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    rig_off(&play.rig, 2);
+    run_program(&play, 0, 0);
+    raise_without(&play, 2);
+    rig_run(&play.rig, 100);
+    run_program(&play, 2, 0);
+    run_program(&play, 1, 0);
+    run_until_level(&play, 2);
+    assert_false(view_of(&play, 2).left_out);
+    assert_false(
+        system_state_left_out(cluster_system(play.rig.nodes[0].core), play.rig.members[2].id));
+    play_on(&play);
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 2);
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+/* The directory was marked, but was then replaced by an earlier copy. */
+static void an_older_release_on_an_older_copy_is_ignored(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    upgrade_all(&play);
+    run_until_level(&play, 2);
+    rig_off(&play.rig, 1);
+    play.rig.nodes[1].disk.level = 0;
+    play.rig.nodes[1].knows = 1;
+    rig_restart(&play.rig, 1);
+    rig_run(&play.rig, START_MS);
+    const uint64_t before = applied(&play, 1);
+    for (uint32_t i = 0; i < 5; i++) {
+        rig_run(&play.rig, 1000);
+        play_on(&play);
+    }
+    assert_true(applied(&play, 1) == before);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_true(rig_leader(&play.rig, range) != 1);
+    play_fini(&play);
+}
+
+static void the_leader_may_die_while_directories_are_marked(void **state)
+{
+    (void)state;
+    for (uint32_t when_ms = 0; when_ms < 12; when_ms++) {
+        struct play play;
+        begin(&play);
+        upgrade_all(&play);
+        command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
+        rig_run(&play.rig, when_ms);
+        rig_restart(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM));
+        rig_settle(&play.rig);
+        run_until_level(&play, 2);
+        play_on(&play);
+        play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+        play_assert_replicas_agree(&play);
+        play_fini(&play);
+    }
+}
+
+static void a_new_node_must_know_the_level(void **state)
+{
+    (void)state;
+    struct rig rig;
+    rig_init_alone(&rig, 3, 3, 1, EPOCH_MS);
+    rig_settle(&rig);
+    assert_int_equal(cluster_level(rig.nodes[0].core), RULES_NEWEST);
+    rig.nodes[1].knows = 1;
+    rig_join(&rig, 1, 0);
+    rig_run(&rig, 5000);
+    assert_int_equal(system_state_members(cluster_system(rig.nodes[0].core)), 1);
+    assert_non_null(strstr(rig.error, "does not take this node in"));
+
+    rig_join(&rig, 2, 0);
+    rig_run(&rig, 2000);
+    assert_int_equal(system_state_members(cluster_system(rig.nodes[0].core)), 2);
+    assert_int_equal(cluster_level(rig.nodes[2].core), RULES_NEWEST);
+    assert_int_equal(rig.nodes[2].disk.level, RULES_NEWEST);
+    rig_fini(&rig);
+}
+
+/* The command was valid when it was issued, or came from a release that did not validate it. */
+static void a_node_that_a_quorum_needs_is_not_excluded(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    run_program(&play, 0, 0);
+    const uint64_t named[] = {play.rig.members[1].id, play.rig.members[2].id};
+    assert_int_equal(cluster_check_spare(play.rig.nodes[0].core, named, 1), STATUS_OK);
+    assert_int_equal(cluster_check_spare(play.rig.nodes[0].core, named, 2), STATUS_FULL);
+    command(
+        &play, 0,
+        &(struct level_command){
+            .mode = LEVEL_RAISE, .level = 2, .without_count = 2, .without = {named[0], named[1]}});
+    rig_run(&play.rig, 2 * WAIT_MS);
+    assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
+    assert_int_equal(view_of(&play, 0).count, 2);
+    assert_int_equal(play.rig.nodes[0].disk.level, 0);
+    play_on(&play);
+    play_fini(&play);
+}
+
+static void the_only_copy_is_not_excluded_in_favour_of_empty_replicas(void **state)
+{
+    (void)state;
+    struct play play;
+    rig_init_alone_old(&play.rig, NODES, NODES, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(2));
+    play.rig.silent_group = 0;
+    for (uint32_t node = 1; node < NODES; node++) {
+        play.rig.nodes[node].knows = 0;
+        rig_join(&play.rig, node, 0);
+    }
+    rig_run(&play.rig, WAIT_MS);
+    rig_off(&play.rig, 0);
+    play.rig.silent_group = RIG_NO_GROUP;
+    command(&play, 1,
+            &(struct level_command){.mode = LEVEL_RAISE,
+                                    .level = 3,
+                                    .without_count = 1,
+                                    .without = {play.rig.members[0].id}});
+    rig_run(&play.rig, 2 * WAIT_MS);
+    assert_int_not_equal(rig_leader(&play.rig, GROUP_SYSTEM), RIG_NO_NODE);
+    assert_int_equal(level_of(&play, 1), 2);
+    play_fini(&play);
+}
+
+static bool needs_no_recovery(const struct play *play, uint32_t first, uint32_t second)
+{
+    const struct recover_disk disks[] = {
+        {.disk = &play->rig.nodes[first].disk, .cluster = 1, .node = play->rig.members[first].id},
+        {.disk = &play->rig.nodes[second].disk, .cluster = 1, .node = play->rig.members[second].id},
+    };
+    const struct recovery_config config = {.cluster = 2, .self = play->rig.members[first]};
+    return recover_is_needless(disks, 2, &config);
+}
+
+static void an_excluded_node_is_no_reason_to_refuse_a_recovery(void **state)
+{
+    (void)state;
+    struct play play;
+    begin(&play);
+    rig_off(&play.rig, 2);
+    run_program(&play, 0, 0);
+    run_program(&play, 1, 0);
+    raise_without(&play, 2);
+    run_until_level(&play, 2);
+    play_on(&play);
+    play_power_off(&play);
+    assert_true(needs_no_recovery(&play, 0, 1));
+    assert_false(needs_no_recovery(&play, 0, 2));
+    play_fini(&play);
+}
+
+static bool is_left_out(const struct play *play, uint32_t node)
+{
+    return system_state_left_out(cluster_system(play->rig.nodes[0].core),
+                                 play->rig.members[node].id);
+}
+
+/* All nodes are upgraded, and the level would not rise by itself within a test. */
+static void begin_upgraded(struct play *play)
+{
+    begin(play);
+    play->rig.level_wait_ms = 100 * WAIT_MS;
+    upgrade_all(play);
+    rig_run(&play->rig, 1100);
+}
+
+static void one_command_raises_the_level_as_far_as_all_nodes_support(void **state)
+{
+    (void)state;
+    struct play play;
+    begin_upgraded(&play);
+    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
+    run_until_level(&play, RULES_NEWEST);
+    play_on(&play);
+    play_fini(&play);
+}
+
+static void a_command_does_not_raise_the_level_after_a_later_upgrade(void **state)
+{
+    (void)state;
+    struct play play;
+    begin_upgraded(&play);
+    run_program(&play, 2, 4);
+    command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
+    run_until_level(&play, 4);
+    rig_run(&play.rig, 100);
+    run_program(&play, 2, 0);
+    rig_run(&play.rig, WAIT_MS);
+    assert_int_equal(level_of(&play, 1), 4);
+    assert_int_equal(view_of(&play, 1).waits, LEVEL_WAITS_FOR_REST);
+    play_fini(&play);
+}
+
+static void a_member_that_died_after_its_upgrade_is_excluded_on_request(void **state)
+{
+    (void)state;
+    struct play play;
+    begin_upgraded(&play);
+    rig_off(&play.rig, 2);
+    rig_run(&play.rig, WAIT_MS);
+    command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
+    rig_run(&play.rig, WAIT_MS);
+    assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_MARKS);
+    raise_without(&play, 2);
+    run_until_level(&play, RULES_NEWEST);
+    assert_true(is_left_out(&play, 2));
+    play_on(&play);
+    play_fini(&play);
+}
+
+static void an_upgraded_member_that_a_quorum_needs_is_not_excluded(void **state)
+{
+    (void)state;
+    struct play play;
+    begin_upgraded(&play);
+    rig_off(&play.rig, 1);
+    rig_off(&play.rig, 2);
+    rig_run(&play.rig, 2 * WAIT_MS);
+    raise_without(&play, 2);
+    rig_run(&play.rig, 100);
+    assert_int_equal(view_of(&play, 0).count, NODES);
+    play_fini(&play);
+}
+
+static enum rig_fate lose_levels(const struct message *message)
+{
+    return message->kind == MESSAGE_LEVEL ? RIG_LOST : RIG_ARRIVES;
+}
+
+static void a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program(void **state)
+{
+    (void)state;
+    struct rig rig;
+    rig_init_alone(&rig, 2, 3, 1, EPOCH_MS);
+    rig_settle(&rig);
+    rig.fate = lose_levels;
+    rig_join(&rig, 1, 0);
+    rig_run(&rig, 700);
+    rig.nodes[1].mute = true;
+    rig_run(&rig, 3000);
+    /* Its first JOIN after the pause arrives before it has announced its level. */
+    rig.nodes[1].mute = false;
+    rig_run(&rig, 300);
+    rig.fate = NULL;
+    rig_run(&rig, 2000);
+    assert_int_equal(system_state_members(cluster_system(rig.nodes[0].core)), 2);
+    assert_string_equal(rig.error, "");
+    assert_null(strstr(rig.warning, "is not listened to"));
+    rig_fini(&rig);
+}
+
+/* A non-member announces its level, as a joining node does. */
+static void hear_stranger(struct rig *rig, uint64_t id)
+{
+    const struct level_command none = {0};
+    const struct message message = {
+        .kind = MESSAGE_LEVEL,
+        .level = {.node = id, .boot = 1, .known = RULES_NEWEST, .marked = 1, .command = &none}};
+    rig_event(rig, 0,
+              &(struct cluster_event){.kind = EVENT_MESSAGE,
+                                      .received = {.node = id, .boot = 1, .message = &message}});
+}
+
+static void a_full_table_of_peers_keeps_the_members_and_the_latest_joiners(void **state)
+{
+    (void)state;
+    struct play play;
+    play_init(&play, NODES, RANGES, EPOCH_MS, 2);
+    const struct cluster *core = play.rig.nodes[0].core;
+    const uint64_t first = 9000, end = first + 2 * LEVEL_PEERS_MAX;
+    for (uint64_t id = first; id < end; id++) {
+        hear_stranger(&play.rig, id);
+        rig_run(&play.rig, 1);
+        for (uint32_t node = 1; node < NODES; node++)
+            assert_int_equal(level_shared(core, play.rig.members[node].id), RULES_NEWEST);
+    }
+    assert_int_equal(level_shared(core, first), RULES_FIRST);
+    for (uint64_t id = end - NODES_MAX; id < end; id++)
+        assert_int_equal(level_shared(core, id), RULES_NEWEST);
+    play_on(&play);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while),
+        cmocka_unit_test(a_player_without_seqs_can_continue_once_the_level_has_risen),
+        cmocka_unit_test(a_node_can_be_downgraded_until_its_directory_is_marked),
+        cmocka_unit_test(a_level_hold_survives_leader_changes),
+        cmocka_unit_test(an_operator_can_raise_the_level_at_once),
+        cmocka_unit_test(a_dead_member_can_be_excluded_and_is_then_ignored),
+        cmocka_unit_test(a_member_that_is_back_in_time_counts),
+        cmocka_unit_test(an_older_release_on_an_older_copy_is_ignored),
+        cmocka_unit_test(the_leader_may_die_while_directories_are_marked),
+        cmocka_unit_test(a_new_node_must_know_the_level),
+        cmocka_unit_test(a_node_that_a_quorum_needs_is_not_excluded),
+        cmocka_unit_test(the_only_copy_is_not_excluded_in_favour_of_empty_replicas),
+        cmocka_unit_test(an_excluded_node_is_no_reason_to_refuse_a_recovery),
+        cmocka_unit_test(one_command_raises_the_level_as_far_as_all_nodes_support),
+        cmocka_unit_test(a_command_does_not_raise_the_level_after_a_later_upgrade),
+        cmocka_unit_test(a_member_that_died_after_its_upgrade_is_excluded_on_request),
+        cmocka_unit_test(an_upgraded_member_that_a_quorum_needs_is_not_excluded),
+        cmocka_unit_test(a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program),
+        cmocka_unit_test(a_full_table_of_peers_keeps_the_members_and_the_latest_joiners),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

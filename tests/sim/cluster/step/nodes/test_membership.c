@@ -1,0 +1,418 @@
+/* tests/sim/cluster/step/nodes/test_membership.c -- Membership in the core: dead nodes are detected
+ * quickly and get no requests, returning nodes are found, and a node with a bad clock does not
+ * lead. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/raft/group.h"
+#include "tests/sim/lib/play.h"
+
+#define NODES    3
+#define RANGES   6
+#define EPOCH_MS 10000
+
+#define KNOWN_MS   1000  /* from founding until nodes know each other */
+#define KILLED_MS  500   /* until all detect a kill -9 */
+#define SILENT_MS  8000  /* ... silence, with an unconfirmed suspicion */
+#define MISSING_MS 12000 /* ... a node that died before they started */
+#define SKEWED_MS  2000  /* until a node knows that its clock is off */
+
+static struct play play;
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static struct cluster_member member_of(uint32_t at, uint32_t whom)
+{
+    struct cluster_member list[NODES_MAX];
+    const uint32_t count = cluster_members(core(at), list);
+    for (uint32_t i = 0; i < count; i++) {
+        if (list[i].id == play.rig.members[whom].id)
+            return list[i];
+    }
+    fail_msg("node %u does not list node %u", at, whom);
+    return list[0];
+}
+
+/* Checks that all other running nodes report this state for the node. */
+static bool all_say(uint32_t whom, enum liveness liveness)
+{
+    for (uint32_t at = 0; at < play.rig.count; at++) {
+        if (at != whom && !play.rig.nodes[at].off && member_of(at, whom).liveness != liveness)
+            return false;
+    }
+    return true;
+}
+
+/* Returns the time until they do. */
+static uint32_t run_until_all_say(uint32_t whom, enum liveness liveness, uint32_t ms_max)
+{
+    uint32_t ms = 0;
+    for (; !all_say(whom, liveness); ms++) {
+        if (ms == ms_max)
+            fail_msg("node %u is not %s to all in %u ms", whom, liveness_name(liveness), ms_max);
+        rig_run(&play.rig, 1);
+    }
+    return ms;
+}
+
+static void begin(uint32_t nodes)
+{
+    play_init(&play, nodes, RANGES, EPOCH_MS, 3);
+    for (uint32_t node = 0; node < nodes; node++)
+        (void)run_until_all_say(node, LIVENESS_ALIVE, KNOWN_MS);
+}
+
+static enum skew_verdict verdict_of(uint32_t node)
+{
+    struct cluster_membership membership;
+    cluster_membership(core(node), &membership);
+    return membership.skew;
+}
+
+static uint32_t led_by(uint32_t node)
+{
+    uint32_t led = 0;
+    uint64_t term;
+    for (uint32_t range = 0; range < RANGES; range++)
+        led += cluster_leads(core(node), range, &term);
+    return led + cluster_leads(core(node), GROUP_SYSTEM, &term);
+}
+
+static void members_are_reported_with_their_announced_details(void **state)
+{
+    (void)state;
+    begin(NODES);
+    rig_run(&play.rig, 3000);
+    uint32_t leads = 0;
+    for (uint32_t whom = 0; whom < NODES; whom++) {
+        const struct cluster_member member = member_of(0, whom);
+        assert_string_equal(play.rig.members[whom].name.text, member.name);
+        assert_string_equal(play.rig.members[whom].peer, member.peer);
+        assert_int_equal(1, member.boot);
+        assert_int_equal(led_by(whom) - (whom == rig_leader(&play.rig, GROUP_SYSTEM)),
+                         member.leads);
+        assert_true(member.measured);
+        assert_in_range(member.clock_offset_us + 2000, 0, 4000);
+        leads += member.leads;
+    }
+    assert_int_equal(RANGES, leads);
+    play_fini(&play);
+}
+
+static void a_kill_is_known_to_all_in_half_a_second(void **state)
+{
+    (void)state;
+    for (uint32_t killed = 0; killed < NODES; killed++) {
+        begin(NODES);
+        rig_off(&play.rig, killed);
+        assert_in_range(run_until_all_say(killed, LIVENESS_FAILED, KILLED_MS), 1, KILLED_MS);
+        play_fini(&play);
+    }
+}
+
+static void silence_is_detected_in_bounded_time_and_can_be_refuted(void **state)
+{
+    (void)state;
+    begin(NODES);
+    play.rig.nodes[1].deaf = play.rig.nodes[1].mute = true;
+    (void)run_until_all_say(1, LIVENESS_FAILED, SILENT_MS);
+    play.rig.nodes[1].deaf = play.rig.nodes[1].mute = false;
+    (void)run_until_all_say(1, LIVENESS_ALIVE, KNOWN_MS);
+    assert_int_equal(1, member_of(0, 1).boot);
+    play_fini(&play);
+}
+
+/* No running node saw it die, and none will hear from it. */
+static void a_node_that_died_before_the_others_started_is_detected(void **state)
+{
+    (void)state;
+    begin(NODES);
+    rig_off(&play.rig, 2);
+    (void)run_until_all_say(2, LIVENESS_FAILED, KILLED_MS);
+    rig_off(&play.rig, 0);
+    rig_off(&play.rig, 1);
+    rig_restart(&play.rig, 0);
+    rig_restart(&play.rig, 1);
+    rig_run(&play.rig, KNOWN_MS); /* until they know the list again */
+    (void)run_until_all_say(2, LIVENESS_FAILED, MISSING_MS);
+    rig_restart(&play.rig, 2);
+    (void)run_until_all_say(2, LIVENESS_ALIVE, KNOWN_MS);
+    struct cluster_membership membership;
+    cluster_membership(core(0), &membership);
+    assert_int_equal(0, membership.gone);
+    play_fini(&play);
+}
+
+static void a_node_that_starts_again_is_known_at_its_new_address(void **state)
+{
+    (void)state;
+    begin(NODES);
+    rig_off(&play.rig, 2);
+    (void)run_until_all_say(2, LIVENESS_FAILED, KILLED_MS);
+    (void)snprintf(play.rig.members[2].peer, sizeof play.rig.members[2].peer, "tcp://n3:2");
+    rig_restart(&play.rig, 2);
+    (void)run_until_all_say(2, LIVENESS_ALIVE, KNOWN_MS);
+    rig_run(&play.rig, 50);
+    for (uint32_t at = 0; at < 2; at++) {
+        assert_int_equal(2, member_of(at, 2).boot);
+        assert_string_equal("tcp://n3:2", member_of(at, 2).peer);
+        assert_string_equal("tcp://n3:2", play.rig.nodes[at].dialled[2]);
+    }
+    play_fini(&play);
+}
+
+/* Another member relayed the message, and it was delayed. */
+static void an_announcement_from_before_a_move_is_ignored(void **state)
+{
+    (void)state;
+    begin(NODES);
+    const struct member old = play.rig.members[2];
+    rig_move(&play.rig, 2);
+    rig_restart(&play.rig, 2);
+    rig_settle(&play.rig);
+    rig_run(&play.rig, 1000);
+    uint8_t body[MEMBER_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    member_encode(&old, &writer);
+    const struct message message = {
+        .kind = MESSAGE_JOIN,
+        .join = {.member = body, .bytes = (uint32_t)writer.used},
+    };
+    for (uint32_t at = 0; at < 2; at++) {
+        const uint32_t other = 1 - at;
+        const struct cluster_event event = {
+            .kind = EVENT_MESSAGE,
+            .received = {.node = play.rig.members[other].id,
+                         .boot = play.rig.nodes[other].boot,
+                         .stamp = hlc_from_us(RIG_START_US + play.rig.now_us),
+                         .message = &message},
+        };
+        rig_event(&play.rig, at, &event);
+        assert_string_equal(play.rig.members[2].peer, play.rig.nodes[at].dialled[2]);
+        rig_run(&play.rig, 100);
+        const struct member *listed = system_state_find_member(cluster_system(core(at)), old.id);
+        assert_int_equal(2, listed->boot);
+        assert_string_equal(play.rig.members[2].peer, listed->peer);
+    }
+    play_fini(&play);
+}
+
+static void
+claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer(void **state)
+{
+    (void)state;
+    begin(NODES);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint32_t other = (leader + 1) % NODES;
+    /* It goes to the leader, whose answer never comes. */
+    play.rig.nodes[leader].mute = true;
+    struct play_sent *sent = play_next_claim(&play, 0, 1, PLAY_OWN);
+    sent->token = ++play.token;
+    rig_send(&play.rig, other, sent->token, &sent->action, 1);
+    rig_run(&play.rig, 2);
+    play.rig.nodes[leader].mute = false;
+    rig_off(&play.rig, leader);
+    uint32_t ms = 0;
+    for (; rig_result(&play.rig, sent->token, 0) == NULL; ms++) {
+        assert_true(ms < 2000);
+        rig_run(&play.rig, 1);
+    }
+    assert_int_equal(OUTCOME_FOUND, rig_result(&play.rig, sent->token, 0)->outcome);
+    play_fini(&play);
+}
+
+static void a_node_that_stops_is_not_taken_for_dead(void **state)
+{
+    (void)state;
+    begin(NODES);
+    const struct cluster_event stop = {.kind = EVENT_STOP};
+    rig_event(&play.rig, 1, &stop);
+    uint32_t ms = 0;
+    for (; cluster_busy(core(1)); ms++) {
+        assert_true(ms < 1000);
+        rig_run(&play.rig, 1);
+    }
+    rig_off(&play.rig, 1);
+    assert_true(all_say(1, LIVENESS_LEFT));
+    rig_run(&play.rig, 3000);
+    assert_true(all_say(1, LIVENESS_LEFT));
+    rig_restart(&play.rig, 1);
+    (void)run_until_all_say(1, LIVENESS_ALIVE, KNOWN_MS);
+    play_fini(&play);
+}
+
+/* Skews one node's clock. The others lead and accept claims, and the node leads again once its
+ * clock is correct. */
+static void stand_aside(int64_t offset_us, enum skew_verdict verdict)
+{
+    begin(NODES);
+    const uint32_t bad = rig_leader(&play.rig, 0);
+    play.rig.nodes[bad].offset_us = offset_us;
+    uint32_t ms = 0;
+    for (; verdict_of(bad) == SKEW_NONE || led_by(bad) > 0; ms++) {
+        assert_true(ms < SKEWED_MS);
+        rig_run(&play.rig, 1);
+    }
+    assert_int_equal(verdict, verdict_of(bad));
+    const char *reason = "";
+    assert_false(cluster_ready(core(bad), &reason));
+    assert_non_null(strstr(reason, "clock is off by"));
+    for (uint32_t s = 0; s < 20; s++) {
+        rig_run(&play.rig, 1000);
+        assert_int_equal(0, led_by(bad));
+        assert_int_equal(verdict, verdict_of(bad));
+        for (uint32_t node = 0; node < NODES; node++) {
+            if (node != bad)
+                assert_int_equal(SKEW_NONE, verdict_of(node));
+        }
+        assert_true(member_of((bad + 1) % NODES, bad).skewed);
+        assert_int_equal(LIVENESS_ALIVE, member_of((bad + 1) % NODES, bad).liveness);
+    }
+    play_claim_everywhere(&play, 30, 1, PLAY_OWN);
+    rig_run(&play.rig, 100);
+    for (uint32_t i = play.sent_count - RANGES; i < play.sent_count; i++) {
+        assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
+        /* No other node has adopted its time. */
+        const uint64_t now_us = RIG_START_US + play.rig.now_us;
+        assert_in_range(play_answer(&play, &play.sent[i])->hlc >> 12, now_us - 200000, now_us + 1);
+    }
+    play.rig.nodes[bad].offset_us = 0;
+    rig_run(&play.rig, 9000);
+    assert_int_equal(verdict, verdict_of(bad));
+    rig_run(&play.rig, 3000);
+    assert_int_equal(SKEW_NONE, verdict_of(bad));
+    rig_settle(&play.rig); /* it is ready, too */
+    play_fini(&play);
+}
+
+static void a_node_with_a_fast_clock_steps_down(void **state)
+{
+    (void)state;
+    stand_aside(2000000, SKEW_AHEAD);
+}
+
+static void a_node_with_a_slow_clock_steps_down(void **state)
+{
+    (void)state;
+    stand_aside(-2000000, SKEW_BEHIND);
+}
+
+static void skew_within_the_bound_is_tolerated(void **state)
+{
+    (void)state;
+    begin(NODES);
+    const uint32_t node = rig_leader(&play.rig, 0);
+    play.rig.nodes[node].offset_us = 245000;
+    rig_run(&play.rig, 5000);
+    assert_int_equal(SKEW_NONE, verdict_of(node));
+    assert_int_equal(node, rig_leader(&play.rig, 0));
+    play_fini(&play);
+}
+
+/* Until its clock has been correct for long enough, it does not campaign although it could win. */
+static void a_node_with_a_bad_clock_starts_no_elections(void **state)
+{
+    (void)state;
+    begin(NODES);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint32_t bad = (leader + 1) % NODES, third = (leader + 2) % NODES;
+    play.rig.nodes[bad].offset_us = -1000000;
+    rig_run(&play.rig, SKEWED_MS);
+    assert_int_equal(SKEW_BEHIND, verdict_of(bad));
+    play.rig.nodes[bad].offset_us = 0;
+    rig_run(&play.rig, SKEWED_MS);
+    rig_off(&play.rig, leader);
+    rig_run(&play.rig, 3000);
+    assert_int_equal(SKEW_BEHIND, verdict_of(bad));
+    assert_int_equal(0, led_by(bad));
+    assert_int_equal(RANGES + 1, led_by(third));
+    /* Afterwards it campaigns when necessary. */
+    rig_run(&play.rig, 10000);
+    assert_int_equal(SKEW_NONE, verdict_of(bad));
+    rig_restart(&play.rig, leader);
+    rig_settle(&play.rig);
+    rig_off(&play.rig, third);
+    rig_off(&play.rig, leader);
+    rig_restart(&play.rig, leader);
+    rig_settle(&play.rig);
+    assert_true(led_by(bad) > 0);
+    play_fini(&play);
+}
+
+static void two_nodes_whose_clocks_differ_both_report(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_alone(&play.rig, 2, 3, RANGES, EPOCH_MS);
+    rig_settle(&play.rig);
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 500);
+    for (uint32_t node = 0; node < 2; node++)
+        (void)run_until_all_say(node, LIVENESS_ALIVE, KNOWN_MS);
+    play.rig.nodes[1].offset_us = 2000000;
+    rig_run(&play.rig, SKEWED_MS);
+    for (uint32_t node = 0; node < 2; node++) {
+        struct cluster_membership membership;
+        cluster_membership(core(node), &membership);
+        assert_int_equal(SKEW_NONE, membership.skew);
+        assert_int_equal(1, membership.clocks_apart);
+        assert_int_equal(1, play.rig.nodes[node].clock_notes);
+    }
+    assert_int_equal(RANGES + 1, led_by(0));
+    play_fini(&play);
+}
+
+/* With two nodes left it is impossible to tell whose clock is wrong, so neither leads. */
+static void a_stall_caused_by_skew_is_reported_at_both_nodes(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init(&play.rig, 3, RANGES, EPOCH_MS);
+    rig_settle(&play.rig);
+    (void)run_until_all_say(1, LIVENESS_ALIVE, KNOWN_MS);
+    rig_off(&play.rig, 0);
+    play.rig.nodes[2].offset_us = 5000000;
+    rig_run(&play.rig, 5000);
+    for (uint32_t node = 1; node < 3; node++) {
+        const char *reason = "";
+        assert_int_equal(0, led_by(node));
+        assert_false(cluster_ready(core(node), &reason));
+        if (strstr(reason, node == 1 ? "the clock of node n3 is" : "the clock of node n2 is") ==
+            NULL)
+            fail_msg("node %u says: %s", (unsigned)node, reason);
+        assert_true(play.rig.nodes[node].clock_notes >= 2);
+    }
+    play.rig.nodes[2].offset_us = 0;
+    rig_run(&play.rig, 5000); /* its stamps go on from where they were */
+    rig_settle(&play.rig);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(members_are_reported_with_their_announced_details),
+        cmocka_unit_test(a_kill_is_known_to_all_in_half_a_second),
+        cmocka_unit_test(silence_is_detected_in_bounded_time_and_can_be_refuted),
+        cmocka_unit_test(a_node_that_died_before_the_others_started_is_detected),
+        cmocka_unit_test(a_node_that_starts_again_is_known_at_its_new_address),
+        cmocka_unit_test(an_announcement_from_before_a_move_is_ignored),
+        cmocka_unit_test(
+            claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer),
+        cmocka_unit_test(a_node_that_stops_is_not_taken_for_dead),
+        cmocka_unit_test(a_node_with_a_fast_clock_steps_down),
+        cmocka_unit_test(a_node_with_a_slow_clock_steps_down),
+        cmocka_unit_test(skew_within_the_bound_is_tolerated),
+        cmocka_unit_test(a_node_with_a_bad_clock_starts_no_elections),
+        cmocka_unit_test(two_nodes_whose_clocks_differ_both_report),
+        cmocka_unit_test(a_stall_caused_by_skew_is_reported_at_both_nodes),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,249 @@
+/* tests/sim/cluster/step/nodes/test_rejoin.c -- Nodes that return to a cluster that has more nodes
+ * than a group has replicas, and that may have changed meanwhile. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/roster.h"
+
+#define EPOCH_MS 1000
+
+/* Each hunt is at least two chunks of the system group's state, and one answer carries eight. */
+#define HUNTS 12
+
+static struct play play;
+
+static void define_hunts(uint32_t count)
+{
+    char name[] = "hunt-a";
+    for (uint32_t i = 0; i < count; i++) {
+        struct definition *definition = play_hunt(3);
+        name[5] = (char)('a' + (int)i);
+        assert_int_equal(STATUS_OK, name_set(&definition->hunt, name, 6));
+        play_define(&play, definition);
+    }
+}
+
+/* Three nodes found the cluster; the others are off. */
+static void begin(uint32_t ranges, uint32_t replace_after_ms)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, RIG_NODES_MAX, ranges, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    play.rig.settings.replace_after_ms = replace_after_ms;
+    rig_found(&play.rig, 3);
+    play_begin(&play, play_hunt(3));
+}
+
+static void grow(void)
+{
+    for (uint32_t node = 3; node < RIG_NODES_MAX; node++)
+        roster_add(&play, node, node - 1);
+    roster_await_stable(&play);
+}
+
+static void assert_all_ranges_take_claims(uint32_t player)
+{
+    const uint32_t first = play.sent_count;
+    rig_settle(&play.rig);
+    play_claim_everywhere(&play, player, 1, PLAY_OWN);
+    rig_run(&play.rig, 200);
+    assert_int_equal(first + play.rig.settings.ranges, play.sent_count);
+    for (uint32_t i = first; i < play.sent_count; i++)
+        assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
+}
+
+static void assert_knows_what_the_leader_knows(uint32_t node)
+{
+    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
+    assert_true(system_state_digest(cluster_system(play.rig.nodes[node].core)) ==
+                system_state_digest(cluster_system(play.rig.nodes[leader].core)));
+}
+
+static void nodes_join_and_restart_when_the_state_takes_several_answers(void **state)
+{
+    (void)state;
+    begin(8, 60000);
+    define_hunts(HUNTS);
+    grow();
+    play_power_off(&play);
+    play_power_on(&play);
+    assert_all_ranges_take_claims(0);
+    for (uint32_t node = 0; node < RIG_NODES_MAX; node++) {
+        rig_restart(&play.rig, node);
+        assert_all_ranges_take_claims(1 + node);
+    }
+    play_fini(&play);
+}
+
+static void forget_all_but(uint32_t node, uint32_t contact)
+{
+    for (uint32_t other = 0; other < RIG_NODES_MAX; other++)
+        play.rig.nodes[node].forgot[other] = other != contact;
+}
+
+/* A node without the system group, and a contact that has no replica of one of its ranges. */
+static void find_stranger(uint32_t *ret_node, uint32_t *ret_contact)
+{
+    for (uint32_t i = 0; i < RIG_NODES_MAX * RIG_NODES_MAX * play.rig.settings.ranges; i++) {
+        const uint32_t node = i % RIG_NODES_MAX, contact = i / RIG_NODES_MAX % RIG_NODES_MAX;
+        const uint32_t range = i / RIG_NODES_MAX / RIG_NODES_MAX;
+        *ret_node = node;
+        *ret_contact = contact;
+        if (!roster_holds(&play, node, GROUP_SYSTEM) && roster_holds(&play, node, range) &&
+            !roster_holds(&play, contact, range))
+            return;
+    }
+    fail_msg("every node shares all its ranges with all others");
+}
+
+static void a_replica_starts_although_its_fellow_voters_are_no_contacts(void **state)
+{
+    (void)state;
+    uint32_t node = 0, contact = 0;
+    begin(8, 60000);
+    grow();
+    find_stranger(&node, &contact);
+    forget_all_but(node, contact);
+    rig_restart(&play.rig, node);
+    assert_all_ranges_take_claims(0);
+    play_fini(&play);
+}
+
+/* A node's links to its contacts are closed by the time its fellow voters start. */
+static void nodes_start_in_any_order_and_far_apart(void **state)
+{
+    (void)state;
+    begin(8, 60000);
+    grow();
+    for (uint32_t first = 0; first < RIG_NODES_MAX; first++) {
+        play_power_off(&play);
+        for (uint32_t i = 0; i < RIG_NODES_MAX; i++) {
+            rig_restart(&play.rig, (first + 5 * i) % RIG_NODES_MAX);
+            rig_run(&play.rig, 1500);
+        }
+        assert_all_ranges_take_claims(first);
+    }
+    play_fini(&play);
+}
+
+static void drain(uint32_t node)
+{
+    assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
+    for (uint32_t ms = 0; roster_holds(&play, node, 0) || roster_holds(&play, node, GROUP_SYSTEM);
+         ms += 10) {
+        assert_true(ms < ROSTER_WAIT_MS);
+        rig_run(&play.rig, 10);
+    }
+}
+
+/* Of the five voters that node 0 remembers, only it and node 4 are left. */
+static void a_replica_starts_although_its_fellow_voters_were_replaced(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, 5, 1, EPOCH_MS);
+    play.rig.settings.replace_after_ms = 600000;
+    rig_found(&play.rig, 5);
+    play_begin(&play, play_hunt(3));
+    rig_off(&play.rig, 0);
+    for (uint32_t node = 1; node <= 3; node++) {
+        roster_remove(&play, node);
+        rig_replace_disk(&play.rig, node);
+        roster_add(&play, node, 4);
+        rig_run(&play.rig, 5000);
+    }
+    rig_restart(&play.rig, 0);
+    roster_await_ready(&play, 0);
+    rig_off(&play.rig, 1);
+    rig_off(&play.rig, 2); /* node 0 is needed for the quorum */
+    rig_run(&play.rig, 2000);
+    assert_all_ranges_take_claims(0);
+    play_fini(&play);
+}
+
+static void cut_off(uint32_t node, bool cut)
+{
+    play.rig.nodes[node].deaf = cut;
+    play.rig.nodes[node].mute = cut;
+}
+
+/* Node 0 is cut off while the system group moves to nodes that joined later. */
+static void a_node_finds_the_system_group_on_members_that_it_never_knew(void **state)
+{
+    (void)state;
+    begin(1, 3000);
+    define_hunts(HUNTS);
+    cut_off(0, true);
+    rig_run(&play.rig, 2000);
+    for (uint32_t node = 3; node < RIG_NODES_MAX; node++)
+        roster_add(&play, node, 1);
+    rig_run(&play.rig, 10000);
+    drain(1);
+    drain(2);
+    cut_off(0, false);
+    rig_run(&play.rig, 10000);
+    roster_await_ready(&play, 0);
+    assert_knows_what_the_leader_knows(0);
+    play_fini(&play);
+}
+
+/* Node 3 has only a copy of the state, and every replica that the copy names is removed. */
+static void a_node_asks_any_member_when_the_holders_that_it_knows_are_gone(void **state)
+{
+    (void)state;
+    begin(1, 3000);
+    roster_add(&play, 3, 0);
+    roster_add(&play, 4, 0);
+    roster_await_stable(&play);
+    cut_off(3, true);
+    rig_run(&play.rig, 5000);
+    for (uint32_t node = 0; node < 3; node++) {
+        roster_remove(&play, node);
+        rig_replace_disk(&play.rig, node);
+        roster_add(&play, node, 4);
+        roster_await_stable(&play);
+    }
+    cut_off(3, false);
+    rig_run(&play.rig, 15000);
+    assert_knows_what_the_leader_knows(3);
+    play_fini(&play);
+}
+
+static enum rig_fate lose_pulls(const struct message *message)
+{
+    return message->kind == MESSAGE_SYSTEM_PULL ? RIG_LOST : RIG_ARRIVES;
+}
+
+static void a_transfer_that_stalls_is_logged_and_retried(void **state)
+{
+    (void)state;
+    begin(1, 60000);
+    define_hunts(HUNTS);
+    play.rig.fate = lose_pulls;
+    rig_join(&play.rig, 3, 0);
+    for (uint32_t ms = 0; strstr(play.rig.warning, "state stalled after 8 chunks") == NULL; ms++) {
+        assert_true(ms < 5000);
+        rig_run(&play.rig, 1);
+    }
+    assert_non_null(strstr(play.rig.warning, "can reach tcp://n"));
+    play.rig.fate = NULL;
+    roster_await_ready(&play, 3);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(nodes_join_and_restart_when_the_state_takes_several_answers),
+        cmocka_unit_test(a_replica_starts_although_its_fellow_voters_are_no_contacts),
+        cmocka_unit_test(nodes_start_in_any_order_and_far_apart),
+        cmocka_unit_test(a_replica_starts_although_its_fellow_voters_were_replaced),
+        cmocka_unit_test(a_node_finds_the_system_group_on_members_that_it_never_knew),
+        cmocka_unit_test(a_node_asks_any_member_when_the_holders_that_it_knows_are_gone),
+        cmocka_unit_test(a_transfer_that_stalls_is_logged_and_retried),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

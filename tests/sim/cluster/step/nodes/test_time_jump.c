@@ -1,0 +1,185 @@
+/* tests/sim/cluster/step/nodes/test_time_jump.c -- Nodes that start with a clock far ahead of their
+ * logs, because they were off for a year or because the clock is wrong. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/nodes/time_jump.h"
+#include "tests/sim/lib/play.h"
+
+#define RANGES   4
+#define EPOCH_MS 1000
+#define DAY_US   (INT64_C(86400) * 1000000)
+#define YEAR_US  (365 * DAY_US)
+
+static struct play play;
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static void play_a_while(void)
+{
+    play_claim_everywhere(&play, 0, 3, PLAY_OWN);
+    rig_run(&play.rig, 2 * EPOCH_MS);
+}
+
+static void switch_off(void)
+{
+    for (uint32_t i = 0; i < play.rig.count; i++)
+        rig_off(&play.rig, i);
+}
+
+static void begin_and_switch_off(uint32_t nodes)
+{
+    play_init(&play, nodes, RANGES, EPOCH_MS, 3);
+    play_a_while();
+    switch_off();
+}
+
+static void start(uint32_t node, int64_t offset_us, bool synchronised)
+{
+    play.rig.nodes[node].offset_us = offset_us;
+    play.rig.nodes[node].unsynchronised = !synchronised;
+    rig_restart(&play.rig, node);
+}
+
+static void assert_waits(uint32_t node, const char *awaited)
+{
+    const char *reason;
+    rig_run(&play.rig, 3000);
+    assert_false(cluster_ready(core(node), &reason));
+    assert_false(cluster_may_use_id(core(node)));
+    if (strstr(reason, awaited) == NULL || strstr(reason, "--allow-clock-jump") == NULL)
+        fail_msg("node %u says \"%s\"", (unsigned)node, reason);
+}
+
+/* Asserts that a claim is stamped, and its epoch settled, at the time of this clock. */
+static void assert_plays_at(int64_t offset_us)
+{
+    uint64_t settled = 0;
+    rig_run(&play.rig, 4000); /* rig_settle() would wait for nodes with wrong clocks too */
+    const struct result result = play_now(&play, 0, 5, PLAY_OWN);
+    const uint64_t now_us = RIG_START_US + play.rig.now_us + (uint64_t)offset_us;
+    assert_int_equal(OUTCOME_FOUND, result.outcome);
+    assert_in_range(hlc_us(result.hlc), now_us - 1000000, now_us + 1000000);
+    rig_run(&play.rig, 5 * EPOCH_MS);
+    assert_true(cluster_settled(core(rig_leader(&play.rig, 0)), &settled));
+    assert_true(settled >= epoch_of(result.hlc, EPOCH_MS));
+}
+
+static int finish(void **state)
+{
+    (void)state;
+    play_fini(&play);
+    return 0;
+}
+
+static void a_lone_node_waits_until_its_clock_is_synchronised(void **state)
+{
+    (void)state;
+    begin_and_switch_off(1);
+    start(0, YEAR_US, false);
+    assert_waits(0, "365 days ahead of the log: waiting for NTP synchronisation.");
+    start(0, YEAR_US, false); /* waiting has not made the log any newer */
+    assert_waits(0, "365 days");
+    play.rig.nodes[0].unsynchronised = false;
+    assert_plays_at(YEAR_US);
+}
+
+static void a_jump_within_the_limit_needs_no_evidence(void **state)
+{
+    (void)state;
+    begin_and_switch_off(1);
+    start(0, TIME_JUMP_DAYS * DAY_US + 60000000, false);
+    assert_waits(0, "30 days");
+    start(0, TIME_JUMP_DAYS * DAY_US - 60000000, false);
+    assert_plays_at(TIME_JUMP_DAYS * DAY_US - 60000000);
+}
+
+static void a_corrected_clock_leaves_no_trace_in_the_stamps(void **state)
+{
+    (void)state;
+    begin_and_switch_off(1);
+    start(0, YEAR_US, false);
+    assert_waits(0, "NTP");
+    play.rig.nodes[0].offset_us = 0;
+    assert_plays_at(0);
+}
+
+static void a_majority_with_the_same_time_starts_without_the_outlier(void **state)
+{
+    (void)state;
+    begin_and_switch_off(3);
+    start(0, YEAR_US, false);
+    start(1, YEAR_US + TIME_JUMP_AGREE_US + 1000000, false);
+    assert_waits(0, "most members");
+    assert_waits(1, "most members");
+    start(2, YEAR_US - 100000, false);
+    assert_plays_at(YEAR_US);
+    assert_waits(1, "the running nodes");
+}
+
+/* With three replicas, the two could be a quorum of some range. */
+static void two_wrong_clocks_of_five_are_no_evidence(void **state)
+{
+    (void)state;
+    begin_and_switch_off(5);
+    start(0, YEAR_US, false);
+    start(1, YEAR_US, false);
+    assert_waits(0, "most members");
+    assert_waits(1, "most members");
+}
+
+static void a_peer_that_has_stopped_no_longer_counts(void **state)
+{
+    (void)state;
+    begin_and_switch_off(5);
+    start(0, YEAR_US, false);
+    start(1, YEAR_US, false);
+    assert_waits(0, "most members");
+    rig_off(&play.rig, 1);
+    rig_run(&play.rig, TIME_JUMP_FRESH_MS);
+    start(2, YEAR_US, false);
+    assert_waits(0, "most members");
+}
+
+static void nodes_without_a_system_replica_follow_the_others(void **state)
+{
+    (void)state;
+    const char *reason;
+    begin_and_switch_off(5);
+    for (uint32_t i = 0; i < 5; i++)
+        start(i, YEAR_US, false);
+    assert_plays_at(YEAR_US);
+    for (uint32_t i = 0; i < 5; i++)
+        assert_true(cluster_ready(core(i), &reason));
+}
+
+static void running_nodes_overrule_a_wrong_time_server(void **state)
+{
+    (void)state;
+    play_init(&play, 3, RANGES, EPOCH_MS, 3);
+    play_a_while();
+    start(2, YEAR_US, true);
+    assert_waits(2, "the running nodes");
+    assert_plays_at(0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(a_lone_node_waits_until_its_clock_is_synchronised, finish),
+        cmocka_unit_test_teardown(a_jump_within_the_limit_needs_no_evidence, finish),
+        cmocka_unit_test_teardown(a_corrected_clock_leaves_no_trace_in_the_stamps, finish),
+        cmocka_unit_test_teardown(a_majority_with_the_same_time_starts_without_the_outlier, finish),
+        cmocka_unit_test_teardown(two_wrong_clocks_of_five_are_no_evidence, finish),
+        cmocka_unit_test_teardown(a_peer_that_has_stopped_no_longer_counts, finish),
+        cmocka_unit_test_teardown(nodes_without_a_system_replica_follow_the_others, finish),
+        cmocka_unit_test_teardown(running_nodes_overrule_a_wrong_time_server, finish),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

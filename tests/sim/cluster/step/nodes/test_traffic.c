@@ -1,0 +1,245 @@
+/* tests/sim/cluster/step/nodes/test_traffic.c -- Readiness for traffic while groups have no quorum:
+ * the nodes that can serve stay in service, and those that a rolling update or an eviction must
+ * wait for do not. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/replicas/planning.h"
+#include "tests/sim/lib/rig.h"
+
+#define NODES    5
+#define RANGES   8
+#define EPOCH_MS 10000
+
+#define MOVES_MS  15000 /* enough for the nodes to take their shares */
+#define DETECT_MS 5000  /* from the start of a fault until the checks reflect it */
+#define LOOK_MS   10
+
+static struct rig rig;
+
+/* The voters of a group: two that the test takes away, and one that survives. */
+static struct voters {
+    uint32_t lost[2], survivor;
+} voters;
+
+static bool takes_traffic(uint32_t node)
+{
+    const char *reason;
+    return cluster_takes_traffic(rig.nodes[node].core, &reason);
+}
+
+static bool stays_ready(uint32_t node)
+{
+    const char *reason;
+    return cluster_stays_ready(rig.nodes[node].core, &reason);
+}
+
+static void choose_voters(uint32_t group)
+{
+    uint32_t count = 0;
+    voters.survivor = rig_leader(&rig, group);
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (node == voters.survivor || cluster_voters(rig.nodes[node].core, group) == 0)
+            continue;
+        assert_true(count < 2);
+        voters.lost[count++] = node;
+    }
+    assert_int_equal(2, count);
+}
+
+static bool is_lost(uint32_t node)
+{
+    return node == voters.lost[0] || node == voters.lost[1];
+}
+
+static void run_while_the_others_take_traffic(uint32_t ms)
+{
+    for (uint32_t i = 0; i < ms; i += LOOK_MS) {
+        rig_run(&rig, LOOK_MS);
+        for (uint32_t node = 0; node < NODES; node++)
+            assert_true(is_lost(node) || takes_traffic(node));
+    }
+}
+
+static void lose_quorum(uint32_t group)
+{
+    choose_voters(group);
+    rig_off(&rig, voters.lost[0]);
+    rig_off(&rig, voters.lost[1]);
+    run_while_the_others_take_traffic(3 * GROUP_LAGGING_MS);
+    assert_false(stays_ready(voters.survivor));
+}
+
+static void cut(uint32_t node, bool deaf, bool mute)
+{
+    rig.nodes[node].deaf = deaf;
+    rig.nodes[node].mute = mute;
+}
+
+static int begin(void **state)
+{
+    (void)state;
+    rig_init_empty(&rig, NODES, RANGES, EPOCH_MS);
+    rig.settings.replicas = 3;
+    rig.spread_after_ms = SPREAD_AFTER_MS;
+    rig_found(&rig, 1);
+    rig_settle(&rig);
+    for (uint32_t node = 1; node < NODES; node++)
+        rig_join(&rig, node, 0);
+    rig_run(&rig, MOVES_MS);
+    return 0;
+}
+
+static int end(void **state)
+{
+    (void)state;
+    rig_fini(&rig);
+    return 0;
+}
+
+static void check_outage_and_recovery(uint32_t group)
+{
+    lose_quorum(group);
+    rig_restart(&rig, voters.lost[0]);
+    rig_restart(&rig, voters.lost[1]);
+    run_while_the_others_take_traffic(2 * GROUP_LAGGING_MS);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_true(stays_ready(node) && takes_traffic(node));
+}
+
+static void the_survivors_take_traffic_throughout_the_outage_of_a_range(void **state)
+{
+    (void)state;
+    check_outage_and_recovery(0);
+}
+
+static void the_survivors_take_traffic_throughout_the_outage_of_the_system_group(void **state)
+{
+    (void)state;
+    check_outage_and_recovery(GROUP_SYSTEM);
+}
+
+static void a_node_that_restarts_with_a_lost_range_stays_out(void **state)
+{
+    (void)state;
+    lose_quorum(0);
+    rig_off(&rig, voters.survivor);
+    rig_restart(&rig, voters.survivor);
+    for (uint32_t ms = 0; ms < 20000; ms += LOOK_MS) {
+        rig_run(&rig, LOOK_MS);
+        assert_false(takes_traffic(voters.survivor));
+    }
+    rig_restart(&rig, voters.lost[0]);
+    rig_restart(&rig, voters.lost[1]);
+    rig_run(&rig, DETECT_MS);
+    assert_true(takes_traffic(voters.survivor));
+}
+
+static void a_group_with_a_quorum_but_no_leader_is_not_overlooked(void **state)
+{
+    (void)state;
+    choose_voters(0);
+    rig.silent_group = 0;
+    rig_run(&rig, DETECT_MS);
+    assert_false(takes_traffic(voters.survivor));
+}
+
+static void a_stopping_node_takes_no_traffic_during_an_outage(void **state)
+{
+    (void)state;
+    lose_quorum(0);
+    rig_event(&rig, voters.survivor, &(struct cluster_event){.kind = EVENT_STOP});
+    assert_false(takes_traffic(voters.survivor));
+}
+
+static void the_nodes_of_a_minority_take_no_traffic(void **state)
+{
+    (void)state;
+    lose_quorum(0);
+    rig_off(&rig, voters.survivor);
+    rig_run(&rig, DETECT_MS);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_true(rig.nodes[node].off || !takes_traffic(node));
+}
+
+static void a_node_without_replicas_takes_no_traffic_while_it_is_cut_off(void **state)
+{
+    (void)state;
+    const uint32_t node = NODES - 1;
+    rig_event(&rig, rig_leader(&rig, GROUP_SYSTEM),
+              &(struct cluster_event){.kind = EVENT_MEMBER_STATE,
+                                      .member_state = {.token = 1,
+                                                       .node = rig.members[node].id,
+                                                       .member_state = MEMBER_STATE_DRAINING}});
+    rig_run(&rig, MOVES_MS);
+    assert_true(takes_traffic(node));
+    cut(node, true, true);
+    rig_run(&rig, 4 * DETECT_MS);
+    assert_true(stays_ready(node));
+    assert_false(takes_traffic(node));
+}
+
+/* The two nodes spend the disruption budget, so that no survivor is evicted. */
+static void check_partition(bool deaf, bool mute)
+{
+    choose_voters(0);
+    cut(voters.lost[0], deaf, mute);
+    cut(voters.lost[1], deaf, mute);
+    rig_run(&rig, DETECT_MS);
+    for (uint32_t ms = 0; ms < 30000; ms += LOOK_MS) {
+        run_while_the_others_take_traffic(LOOK_MS);
+        assert_false(takes_traffic(voters.lost[0]) || takes_traffic(voters.lost[1]));
+    }
+    assert_false(stays_ready(voters.survivor));
+}
+
+static void the_nodes_that_cost_a_quorum_fail_if_they_are_cut_off(void **state)
+{
+    (void)state;
+    check_partition(true, true);
+}
+
+static void the_nodes_that_cost_a_quorum_fail_if_they_only_send(void **state)
+{
+    (void)state;
+    check_partition(true, false);
+}
+
+static void the_nodes_that_cost_a_quorum_fail_if_they_only_receive(void **state)
+{
+    (void)state;
+    check_partition(false, true);
+}
+
+/* It still gets heartbeats, so on an idle cluster only its own failure detector can tell. */
+static void a_single_node_that_only_receives_fails_within_ten_seconds(void **state)
+{
+    (void)state;
+    choose_voters(0);
+    cut(voters.lost[0], false, true);
+    run_while_the_others_take_traffic(10000);
+    assert_false(takes_traffic(voters.lost[0]));
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(the_survivors_take_traffic_throughout_the_outage_of_a_range),
+        TEST(the_survivors_take_traffic_throughout_the_outage_of_the_system_group),
+        TEST(a_node_that_restarts_with_a_lost_range_stays_out),
+        TEST(a_group_with_a_quorum_but_no_leader_is_not_overlooked),
+        TEST(a_stopping_node_takes_no_traffic_during_an_outage),
+        TEST(the_nodes_of_a_minority_take_no_traffic),
+        TEST(a_node_without_replicas_takes_no_traffic_while_it_is_cut_off),
+        TEST(the_nodes_that_cost_a_quorum_fail_if_they_are_cut_off),
+        TEST(the_nodes_that_cost_a_quorum_fail_if_they_only_send),
+        TEST(the_nodes_that_cost_a_quorum_fail_if_they_only_receive),
+        TEST(a_single_node_that_only_receives_fails_within_ten_seconds),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,563 @@
+/* tests/sim/cluster/step/reads/test_queries.c -- Scatter queries when no node holds all ranges: six
+ * nodes with three replicas per range. Replies are compared with the state of the ranges' leaders.
+ */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/state.h"
+#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/play.h"
+
+#define NODES    6
+#define RANGES   8
+#define EPOCH_MS 1000
+
+#define QUIET_MS 5000 /* time for replicas and leaders to rebalance */
+
+static struct play play;
+
+/* ---- The cluster. */
+
+static void begin_with(uint32_t ranges)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(&play.rig, NODES, 3, ranges, EPOCH_MS);
+    asking_begin(&play.rig);
+    rig_settle(&play.rig);
+    play_find_players(&play);
+    play_grow(&play, NODES);
+    rig_run(&play.rig, QUIET_MS);
+    rig_settle(&play.rig);
+    play_define(&play, play_hunt(5));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+}
+
+static void begin(void)
+{
+    begin_with(RANGES);
+}
+
+static bool have_settled(uint64_t epoch)
+{
+    for (uint32_t range = 0; range < RANGES; range++) {
+        const uint32_t leader = rig_leader(&play.rig, range);
+        if (leader == RIG_NO_NODE || range_state_settle_next(cluster_range_state(
+                                         play.rig.nodes[leader].core, range)) <= epoch)
+            return false;
+    }
+    return true;
+}
+
+static void settle(uint64_t epoch)
+{
+    for (uint32_t ms = 0; !have_settled(epoch); ms += 10) {
+        assert_true(ms < PLAY_GROWN_MS);
+        rig_run(&play.rig, 10);
+    }
+}
+
+/* ---- Queries. */
+
+/* Returns how long it took. */
+static uint32_t ask(uint32_t node, const struct query *query)
+{
+    return asking_ask(&play.rig, node, query);
+}
+
+static struct query awards_query(uint32_t limit)
+{
+    return (struct query){.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = limit};
+}
+
+static struct query around_query(uint32_t range, uint32_t number, uint32_t limit)
+{
+    return (struct query){.kind = QUERY_AROUND,
+                          .hunt = PLAY_HUNT,
+                          .player = play.players[range][number],
+                          .limit = limit};
+}
+
+/* ---- The leaders' state. */
+
+static int by_place(const void *left, const void *right)
+{
+    const struct engine_award *a = &((const struct award_winner *)left)->award;
+    const struct engine_award *b = &((const struct award_winner *)right)->award;
+    return a->treasure != b->treasure ? a->treasure - b->treasure : (int)(a->place - b->place);
+}
+
+/* All winners with claims up to an epoch. */
+static uint32_t list_winners(uint64_t through, struct award_winner list[ASKING_WINNERS_MAX])
+{
+    uint32_t count = 0;
+    for (uint32_t range = 0; range < RANGES; range++) {
+        struct engine_award own[ASKING_WINNERS_MAX];
+        const uint32_t all =
+            engine_awards(play_leading(&play, range), PLAY_HUNT, (struct engine_award_position){0},
+                          own, ASKING_WINNERS_MAX);
+        for (uint32_t i = 0; i < all; i++) {
+            assert_true(count < ASKING_WINNERS_MAX);
+            if (own[i].epoch <= through)
+                list[count++] = (struct award_winner){.range = range, .award = own[i]};
+        }
+    }
+    if (count > 0)
+        qsort(list, count, sizeof *list, by_place);
+    return count;
+}
+
+static void assert_same_winner(const struct award_winner *a, const struct award_winner *b)
+{
+    assert_int_equal(a->range, b->range);
+    assert_int_equal(a->award.treasure, b->award.treasure);
+    assert_int_equal(a->award.place, b->award.place);
+    assert_int_equal(a->award.seq, b->award.seq);
+    assert_true(a->award.hlc == b->award.hlc);
+    assert_true(a->award.log_index == b->award.log_index);
+    assert_true(player_id_equal(&a->award.player, &b->award.player));
+}
+
+/* Asserts that the reply lists exactly the winners settled by the epoch that it names. */
+static void assert_awards_are_right(void)
+{
+    const struct awards_answer *awards = &heard.reply.awards;
+    struct award_winner list[ASKING_WINNERS_MAX];
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_true(awards->settled);
+    const uint32_t count = list_winners(awards->settled_through, list);
+    assert_int_equal(awards->winner_count, count);
+    for (uint32_t i = 0; i < count; i++)
+        assert_same_winner(&heard.winners[i], &list[i]);
+    assert_int_equal(awards->treasure_count, 2);
+    for (uint32_t i = 0; i < 2; i++) {
+        assert_int_equal(heard.treasures[i].treasure, i);
+        assert_int_equal(heard.treasures[i].supply, i == PLAY_RARE ? 5 : 2);
+        assert_int_equal(heard.treasures[i].awarded, heard.treasures[i].winners);
+    }
+}
+
+static int by_board(const void *left, const void *right)
+{
+    return board_entry_compare(left, right);
+}
+
+/* Lists all players by their current scores. */
+static uint32_t list_players(struct board_entry list[RANGES * PLAY_EACH])
+{
+    uint32_t count = 0;
+    for (uint32_t range = 0; range < RANGES; range++) {
+        for (uint32_t i = 0; i < PLAY_EACH; i++)
+            count += engine_place(play_leading(&play, range), PLAY_HUNT, &play.players[range][i],
+                                  &list[count]);
+    }
+    if (count > 0)
+        qsort(list, count, sizeof *list, by_board);
+    return count;
+}
+
+/* Asserts that the player's neighbours are those in the full list, with the board's ranks. */
+static void assert_around_is_right(const struct global_board *board, const struct query *query)
+{
+    static struct board_entry all[RANGES * PLAY_EACH];
+    const struct around_answer *around = &heard.reply.around;
+    const uint32_t count = list_players(all);
+    uint32_t at = 0;
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_int_equal(around->epoch, board->through);
+    assert_int_equal(around->count, query->limit);
+    while (at < count && !player_id_equal(&all[at].player, &heard.entries[0].entry.player))
+        at++;
+    bool includes_player = false;
+    for (uint32_t i = 0; i < around->count; i++) {
+        const struct board_entry *entry = &heard.entries[i].entry;
+        assert_true(at + i < count);
+        assert_int_equal(by_board(entry, &all[at + i]), 0);
+        assert_true(entry->score == all[at + i].score);
+        assert_int_equal(heard.entries[i].rank,
+                         global_board_rank(board, PLAY_HUNT, entry->score, &entry->player));
+        if (!player_id_equal(&entry->player, &query->player))
+            continue;
+        includes_player = true;
+        assert_int_equal(around->rank, heard.entries[i].rank);
+    }
+    assert_true(includes_player);
+}
+
+/* ---- Awards. */
+
+/* Two of each range, and more than are needed. */
+static uint64_t claim_rare(uint32_t first, uint16_t treasure)
+{
+    const uint64_t epoch = rig_epoch(&play.rig);
+    play_claim_everywhere(&play, first, 2, treasure);
+    rig_run(&play.rig, 50);
+    return epoch;
+}
+
+static void every_node_names_all_winners(void **state)
+{
+    (void)state;
+    begin();
+    settle(claim_rare(0, PLAY_RARE));
+    settle(claim_rare(2, PLAY_BELL));
+    const struct query query = awards_query(50);
+    bool lacks = false;
+    for (uint32_t node = 0; node < NODES; node++) {
+        ask(node, &query);
+        assert_awards_are_right();
+        assert_int_equal(heard.reply.awards.winner_count, 7);
+        assert_false(heard.reply.awards.more);
+        for (uint32_t range = 0; range < RANGES; range++)
+            lacks |= cluster_range_state(play.rig.nodes[node].core, range) == NULL;
+    }
+    assert_true(lacks); /* some node had to query others */
+    play_fini(&play);
+}
+
+static void awards_of_an_earlier_epoch_leave_out_what_came_later(void **state)
+{
+    (void)state;
+    begin();
+    const uint64_t first = claim_rare(0, PLAY_BELL);
+    settle(first);
+    const uint64_t second = claim_rare(2, PLAY_RARE);
+    settle(second);
+    struct query query = awards_query(50);
+    query.pinned = true;
+    for (uint32_t node = 0; node < NODES; node++) {
+        query.epoch = first;
+        ask(node, &query);
+        assert_awards_are_right();
+        assert_int_equal(heard.reply.awards.winner_count, 2);
+        assert_true(heard.reply.awards.settled_through == first);
+        query.epoch = second;
+        ask(node, &query);
+        assert_int_equal(heard.reply.awards.winner_count, 7);
+        /* The query does not wait for unsettled epochs. */
+        query.epoch = UINT64_MAX;
+        assert_true(ask(node, &query) < 100);
+        assert_int_equal(heard.reply.status, STATUS_NOT_FOUND);
+    }
+    play_fini(&play);
+}
+
+static void pages_put_together_are_the_whole_list(void **state)
+{
+    (void)state;
+    begin();
+    settle(claim_rare(0, PLAY_RARE));
+    settle(claim_rare(2, PLAY_BELL));
+    for (uint32_t limit = 1; limit <= 7; limit++) {
+        struct award_winner list[ASKING_WINNERS_MAX];
+        struct query query = awards_query(limit);
+        uint32_t count = 0;
+        ask(NODES - 1, &query);
+        const uint64_t through = heard.reply.awards.settled_through;
+        const uint32_t all = list_winners(through, list);
+        for (;;) {
+            for (uint32_t i = 0; i < heard.reply.awards.winner_count; i++)
+                assert_same_winner(&heard.winners[i], &list[count++]);
+            if (!heard.reply.awards.more)
+                break;
+            assert_int_equal(heard.reply.awards.winner_count, limit);
+            const struct engine_award *last = &heard.winners[limit - 1].award;
+            query.after = (struct engine_award_position){last->treasure, last->place};
+            query.pinned = true;
+            query.epoch = through;
+            ask(count % NODES, &query);
+        }
+        assert_int_equal(count, all);
+    }
+    play_fini(&play);
+}
+
+/* ---- Neighbours. */
+
+/* Player i of each range finds i treasures. */
+static void score(uint16_t players)
+{
+    for (uint16_t i = 1; i < players; i++) {
+        for (uint16_t treasure = 0; treasure < i; treasure++) {
+            play_claim_everywhere(&play, i, 1, PLAY_OWN + treasure);
+            rig_run(&play.rig, 5);
+        }
+    }
+    const uint64_t epoch = rig_epoch(&play.rig);
+    play_run_to_epoch(&play, epoch + 1);
+    rig_run(&play.rig, EPOCH_MS / 2);
+}
+
+static void every_node_shows_the_same_neighbours(void **state)
+{
+    (void)state;
+    begin();
+    score(NODES + 1);
+    for (uint32_t node = 0; node < NODES; node++) {
+        for (uint32_t limit = 1; limit <= 40; limit += 13) {
+            const struct query query = around_query(node, 1 + node, limit);
+            struct global_board *board = cluster_newest_board(play.rig.nodes[node].core);
+            assert_true(board->complete);
+            ask(node, &query);
+            assert_around_is_right(board, &query);
+            global_board_release(board);
+        }
+    }
+    const struct query unknown_player = around_query(0, PLAY_EACH - 1, 10);
+    ask(NODES - 1, &unknown_player);
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_int_equal(heard.reply.around.count, 0);
+    play_fini(&play);
+}
+
+/* ---- Faults. */
+
+/* The range is reported as missing until its replicas serve stale reads. The reply is then
+ * complete, never partial. */
+static void a_range_without_a_leader_is_named_or_answers_late(void **state)
+{
+    (void)state;
+    begin();
+    settle(claim_rare(0, PLAY_RARE));
+    const struct query query = awards_query(10);
+    ask(0, &query);
+    const uint32_t winners = heard.reply.awards.winner_count;
+    play.rig.silent_group = 3;
+    for (uint32_t node = 0; node < NODES; node++) {
+        ask(node, &query);
+        if (heard.reply.status == STATUS_OK) {
+            assert_int_equal(heard.reply.awards.winner_count, winners);
+            continue;
+        }
+        assert_int_equal(heard.reply.status, STATUS_NOT_LEADER);
+        assert_int_equal(heard.reply.missing.count, 1);
+        assert_int_equal(heard.missing[0], 3);
+    }
+    play.rig.silent_group = RIG_NO_GROUP;
+    rig_settle(&play.rig);
+    ask(NODES - 1, &query);
+    assert_awards_are_right();
+    play_fini(&play);
+}
+
+static uint64_t reported_since_ms;
+
+static enum rig_fate note_since(const struct message *message)
+{
+    if (message->kind == MESSAGE_QUERY_REPLY && message->query_reply->behind_since_ms != 0)
+        reported_since_ms = message->query_reply->behind_since_ms;
+    return RIG_ARRIVES;
+}
+
+/* The querying node has no replica of the range, and learned its leader long ago from a claim's
+ * result. */
+static void replicas_without_a_leader_report_their_staleness(void **state)
+{
+    (void)state;
+    begin();
+    settle(claim_rare(0, PLAY_RARE));
+    uint32_t requester = 0;
+    while (disk_find(&play.rig.nodes[requester].disk, 3) != NULL)
+        requester++;
+    struct cluster *core = play.rig.nodes[requester].core;
+    router_learn(&core->router, 3, play.rig.members[rig_leader(&play.rig, 3)].id,
+                 router_term(&core->router, 3) + 1);
+    assert_true(cluster_all_behind_since_ms(core) == 0);
+    play.rig.silent_group = 3;
+    rig_run(&play.rig, 2 * ASKING_MS);
+    assert_true(cluster_all_behind_since_ms(core) != 0);
+    const struct query query = awards_query(10);
+    play.rig.fate = note_since;
+    ask(requester, &query);
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_true(reported_since_ms != 0);
+    assert_true(heard.reply.behind_since_ms == reported_since_ms);
+    play_fini(&play);
+}
+
+static bool is_held(uint32_t range)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (!play.rig.nodes[node].off && disk_find(&play.rig.nodes[node].disk, range) != NULL)
+            return true;
+    }
+    return false;
+}
+
+static void ranges_without_a_live_replica_are_named(void **state)
+{
+    (void)state;
+    begin();
+    settle(claim_rare(0, PLAY_RARE));
+    uint32_t left = 0;
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (disk_find(&play.rig.nodes[node].disk, 3) != NULL)
+            rig_off(&play.rig, node);
+        else
+            left = node;
+    }
+    assert_false(is_held(3));
+    rig_run(&play.rig, 2 * ASKING_MS);
+    const struct query queries[] = {
+        awards_query(10),
+        around_query(3, 0, 10),
+        {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = 10},
+        {.kind = QUERY_FINDERS, .hunt = PLAY_HUNT, .limit = 10},
+    };
+    for (uint32_t i = 0; i < sizeof queries / sizeof queries[0]; i++) {
+        const uint32_t ms = ask(left, &queries[i]);
+        assert_in_range(ms, 0, 50);
+        assert_int_equal(heard.reply.status, STATUS_NOT_LEADER);
+        assert_true(heard.reply.missing.count > 0);
+        bool named = false;
+        for (uint32_t k = 0; k < heard.reply.missing.count; k++) {
+            assert_false(is_held(heard.missing[k]));
+            named |= heard.missing[k] == 3;
+        }
+        assert_true(named);
+    }
+    play_fini(&play);
+}
+
+/* The query waits for the next leader. */
+static void a_query_survives_the_death_of_a_leader(void **state)
+{
+    (void)state;
+    begin();
+    settle(claim_rare(0, PLAY_RARE));
+    for (uint32_t dead = 0; dead < NODES; dead++) {
+        const uint32_t node = (dead + 1) % NODES;
+        const struct query query = awards_query(10);
+        rig_off(&play.rig, dead);
+        ask(node, &query);
+        assert_awards_are_right();
+        const struct query around = around_query(dead, 1, 5);
+        ask(node, &around);
+        assert_int_equal(heard.reply.status, STATUS_OK);
+        assert_int_equal(heard.reply.around.count, 5);
+        rig_restart(&play.rig, dead);
+        rig_settle(&play.rig);
+        rig_run(&play.rig, QUIET_MS);
+    }
+    play_fini(&play);
+}
+
+static uint32_t left_to_lose;
+
+static enum rig_fate lose_some(const struct message *message)
+{
+    if ((message->kind != MESSAGE_QUERY && message->kind != MESSAGE_QUERY_REPLY) ||
+        left_to_lose == 0)
+        return RIG_ARRIVES;
+    left_to_lose--;
+    return left_to_lose % 2 == 0 ? RIG_LOST : RIG_TWICE;
+}
+
+static void lost_query_messages_are_retried(void **state)
+{
+    (void)state;
+    begin();
+    settle(claim_rare(0, PLAY_RARE));
+    play.rig.fate = lose_some;
+    for (uint32_t lost = 1; lost < 8; lost++) {
+        const struct query query = awards_query(10);
+        left_to_lose = lost;
+        ask(NODES - 1, &query);
+        assert_awards_are_right();
+    }
+    play_fini(&play);
+}
+
+/* ---- Usage. */
+
+static const struct query usage_query = {.kind = QUERY_USAGE, .hunt = HUNTS_MAX, .limit = 1};
+
+/* After score(4), each range has three players with six finds. */
+static void assert_usage_of(uint32_t ranges)
+{
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_int_equal(heard.usage.players, 3 * ranges);
+    assert_int_equal(heard.usage.finds, 6 * ranges);
+}
+
+static void every_node_counts_each_range_once(void **state)
+{
+    (void)state;
+    begin();
+    score(4);
+    play.rig.fate = lose_some;
+    for (uint32_t node = 0; node < NODES; node++) {
+        left_to_lose = node;
+        ask(node, &usage_query);
+        assert_usage_of(RANGES);
+        assert_true(range_set_empty(&heard.reply.usage.missing));
+    }
+    play_fini(&play);
+}
+
+static void the_usage_leaves_out_and_names_ranges_without_a_live_replica(void **state)
+{
+    (void)state;
+    begin();
+    score(4);
+    uint32_t left = 0, held = 0;
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (disk_find(&play.rig.nodes[node].disk, 3) != NULL)
+            rig_off(&play.rig, node);
+        else
+            left = node;
+    }
+    rig_run(&play.rig, 2 * ASKING_MS);
+    ask(left, &usage_query);
+    for (uint32_t range = 0; range < RANGES; range++) {
+        assert_true(range_set_has(&heard.reply.usage.missing, range) == !is_held(range));
+        held += is_held(range);
+    }
+    assert_in_range(held, 1, RANGES - 1);
+    assert_usage_of(held);
+    play_fini(&play);
+}
+
+static void a_system_leader_without_a_range_reports_throttled_changes(void **state)
+{
+    (void)state;
+    begin_with(1);
+    score(4);
+    for (uint32_t tries = 0; rig_leader(&play.rig, GROUP_SYSTEM) == rig_leader(&play.rig, 0);
+         tries++) {
+        assert_true(tries < 20);
+        const uint32_t both = rig_leader(&play.rig, 0);
+        rig_off(&play.rig, both);
+        rig_run(&play.rig, ASKING_MS);
+        rig_restart(&play.rig, both);
+        rig_run(&play.rig, QUIET_MS);
+        rig_settle(&play.rig);
+    }
+    for (uint32_t node = 0; node < NODES; node++) {
+        ask(node, &usage_query);
+        assert_usage_of(1);
+        assert_true(heard.reply.usage.has_throttled);
+    }
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(every_node_names_all_winners),
+        cmocka_unit_test(awards_of_an_earlier_epoch_leave_out_what_came_later),
+        cmocka_unit_test(pages_put_together_are_the_whole_list),
+        cmocka_unit_test(every_node_shows_the_same_neighbours),
+        cmocka_unit_test(a_range_without_a_leader_is_named_or_answers_late),
+        cmocka_unit_test(replicas_without_a_leader_report_their_staleness),
+        cmocka_unit_test(ranges_without_a_live_replica_are_named),
+        cmocka_unit_test(a_query_survives_the_death_of_a_leader),
+        cmocka_unit_test(lost_query_messages_are_retried),
+        cmocka_unit_test(every_node_counts_each_range_once),
+        cmocka_unit_test(the_usage_leaves_out_and_names_ranges_without_a_live_replica),
+        cmocka_unit_test(a_system_leader_without_a_range_reports_throttled_changes),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,403 @@
+/* tests/sim/cluster/step/reads/test_queries_lists.c -- Lists of a hunt's players and of a
+ * treasure's claimants, when no node holds all ranges. The lists are compared with the results that
+ * the players received. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/play.h"
+
+#define NODES    5
+#define RANGES   8
+#define EPOCH_MS 1000
+
+#define LISTS_MAX ASKING_LINES_MAX
+
+static struct play play;
+
+/* All tests share one cluster, and each builds on the previous one. */
+static int begin(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_alone(&play.rig, NODES, 3, RANGES, EPOCH_MS);
+    asking_begin(&play.rig);
+    rig_settle(&play.rig);
+    play_find_players(&play);
+    play_grow(&play, NODES);
+    rig_settle(&play.rig);
+    play_define(&play, play_hunt(5));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    return 0;
+}
+
+static int end(void **state)
+{
+    (void)state;
+    play_fini(&play);
+    return 0;
+}
+
+/* ---- Expected values, from the results. */
+
+static int by_place(const void *left, const void *right)
+{
+    const struct list_place *a = &((const struct list_line *)left)->place;
+    const struct list_place *b = &((const struct list_line *)right)->place;
+    return list_place_before(a, b) ? -1 : list_place_before(b, a);
+}
+
+/* The accepted claims on a treasure, in the published order. */
+static uint32_t expect_finders(uint16_t treasure, struct list_line list[LISTS_MAX])
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < play.sent_count; i++) {
+        const struct play_sent *sent = &play.sent[i];
+        const struct result *result = rig_result(&play.rig, sent->token, sent->place);
+        if (sent->treasure != treasure || result == NULL || !outcome_accepted(result->outcome))
+            continue;
+        const struct result receipt = play_receipt(&play, sent);
+        assert_true(count < LISTS_MAX);
+        list[count++] = (struct list_line){
+            .place = {result->hlc, result->range},
+            .player = sent->action.player,
+            .seq = sent->action.seq,
+            .points = receipt.points,
+            .outcome = receipt.outcome,
+            .log_index = result->log_index,
+        };
+    }
+    if (count > 0)
+        qsort(list, count, sizeof *list, by_place);
+    return count;
+}
+
+static void assert_same_finder(const struct list_line *actual, const struct list_line *expected)
+{
+    assert_int_equal(by_place(actual, expected), 0);
+    assert_true(player_id_equal(&actual->player, &expected->player));
+    assert_int_equal(actual->seq, expected->seq);
+    assert_int_equal(actual->points, expected->points);
+    assert_int_equal(actual->outcome, expected->outcome);
+    assert_true(actual->log_index == expected->log_index);
+}
+
+/* Computes a player's entry on an epoch's board from the receipts of all their actions. */
+static void assert_player_is_right(uint32_t at, uint64_t epoch)
+{
+    const struct list_line *line = &heard.lines[at];
+    uint32_t found = 0, won = 0;
+    int64_t score = 0;
+    uint64_t first = UINT64_MAX;
+    for (uint32_t i = 0; i < play.sent_count; i++) {
+        const struct play_sent *sent = &play.sent[i];
+        if (!player_id_equal(&sent->action.player, &line->player))
+            continue;
+        const struct result receipt = play_receipt(&play, sent);
+        const bool is_found = receipt.outcome == OUTCOME_FOUND && receipt.epoch <= epoch;
+        const bool is_won = receipt.outcome == OUTCOME_WON && receipt.final_epoch <= epoch;
+        first = receipt.hlc < first ? receipt.hlc : first;
+        found += is_found;
+        won += is_won;
+        score += is_found || is_won ? receipt.points : 0;
+        bool named = false;
+        for (uint32_t k = 0; k < line->found + (uint32_t)line->won; k++)
+            named |= heard.named[at][k] == sent->treasure && (k < line->found) == is_found;
+        assert_int_equal(named, is_found || is_won);
+    }
+    assert_true(line->place.hlc == first);
+    assert_int_equal(line->found, found);
+    assert_int_equal(line->won, won);
+    assert_true(line->score == score);
+}
+
+/* ---- All nodes return the same, correct lists. */
+
+/* Two of each range claim the rare treasure, others find their own. */
+static void play_some(void)
+{
+    play_claim_everywhere(&play, 0, 2, PLAY_RARE);
+    rig_run(&play.rig, 30);
+    for (uint16_t i = 0; i < 5; i++) {
+        play_claim_everywhere(&play, i, 3, PLAY_OWN + i);
+        rig_run(&play.rig, 30);
+    }
+}
+
+static void every_node_lists_what_was_answered(void **state)
+{
+    (void)state;
+    static struct list_line expected[LISTS_MAX];
+    play_some();
+    for (uint32_t round = 0; round < 2; round++) {
+        /* At first the rare ones are pending. */
+        for (uint32_t node = 0; node < NODES; node++) {
+            const struct query query = {
+                .kind = QUERY_FINDERS, .hunt = PLAY_HUNT, .limit = 100, .treasure = PLAY_RARE};
+            (void)asking_ask(&play.rig, node, &query);
+            assert_int_equal(heard.reply.status, STATUS_OK);
+            assert_int_equal(heard.reply.list.count, expect_finders(PLAY_RARE, expected));
+            assert_int_equal(heard.reply.list.count, 2 * RANGES);
+            assert_false(heard.reply.list.more);
+            for (uint32_t i = 0; i < 2 * RANGES; i++)
+                assert_same_finder(&heard.lines[i], &expected[i]);
+            const enum outcome first = round == 0 ? OUTCOME_PENDING : OUTCOME_WON;
+            assert_int_equal(heard.lines[0].outcome, first);
+        }
+        play_run_to_epoch(&play, rig_epoch(&play.rig) + 5);
+    }
+    for (uint32_t node = 0; node < NODES; node++) {
+        const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = 100};
+        struct global_board *board = cluster_newest_board(play.rig.nodes[node].core);
+        (void)asking_ask(&play.rig, node, &query);
+        assert_int_equal(heard.reply.status, STATUS_OK);
+        assert_int_equal(heard.reply.list.count, 7 * RANGES);
+        assert_true(heard.reply.list.epoch == board->through);
+        for (uint32_t i = 0; i < heard.reply.list.count; i++) {
+            const struct list_line *line = &heard.lines[i];
+            assert_true(i == 0 || by_place(line - 1, line) < 0);
+            assert_player_is_right(i, board->through);
+            assert_int_equal(line->rank,
+                             global_board_rank(board, PLAY_HUNT, line->score, &line->player));
+        }
+        global_board_release(board);
+    }
+}
+
+/* ---- Pages. */
+
+/* Reads all pages, each from a different node. `meanwhile` may send more actions between pages. */
+static uint32_t read_pages(struct query query, void (*meanwhile)(void),
+                           struct list_line list[LISTS_MAX])
+{
+    uint32_t count = 0;
+    for (uint32_t page = 0;; page++) {
+        (void)asking_ask(&play.rig, page % NODES, &query);
+        assert_int_equal(heard.reply.status, STATUS_OK);
+        assert_true(heard.reply.list.count <= query.limit);
+        for (uint32_t i = 0; i < heard.reply.list.count; i++) {
+            assert_true(count < LISTS_MAX);
+            list[count++] = heard.lines[i];
+        }
+        if (!heard.reply.list.more)
+            return count;
+        assert_true(list_place_before(&query.beyond, &heard.reply.list.next));
+        query.beyond = heard.reply.list.next;
+        query.pinned = true;
+        query.epoch = heard.reply.list.epoch;
+        if (meanwhile != NULL)
+            meanwhile();
+    }
+}
+
+static void pages_put_together_are_the_whole_list(void **state)
+{
+    (void)state;
+    static struct list_line expected[LISTS_MAX], list[LISTS_MAX];
+    for (uint32_t limit = 1; limit <= 33; limit += 8) {
+        const uint32_t found = expect_finders(PLAY_OWN, expected);
+        const struct query finders = {
+            .kind = QUERY_FINDERS, .hunt = PLAY_HUNT, .limit = limit, .treasure = PLAY_OWN};
+        assert_int_equal(read_pages(finders, NULL, list), found);
+        for (uint32_t i = 0; i < found; i++)
+            assert_same_finder(&list[i], &expected[i]);
+        const struct query players = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = limit};
+        const uint32_t count = read_pages(players, NULL, list);
+        assert_int_equal(count, 7 * RANGES);
+        for (uint32_t i = 1; i < count; i++)
+            assert_true(by_place(&list[i - 1], &list[i]) < 0);
+    }
+}
+
+static uint32_t newcomer;
+
+/* Adds a new player to each range, and changes leaders. */
+static void play_on(void)
+{
+    if (newcomer < PLAY_EACH)
+        play_claim_everywhere(&play, newcomer++, 1, PLAY_OWN);
+    rig_run(&play.rig, 200);
+    if (newcomer % 8 != 0)
+        return;
+    const uint32_t node = newcomer / 8 % NODES;
+    rig_off(&play.rig, node);
+    rig_run(&play.rig, 50);
+    rig_restart(&play.rig, node);
+    rig_settle(&play.rig);
+}
+
+static bool is_listed(const struct list_line *list, uint32_t count, const struct list_line *wanted)
+{
+    uint32_t times = 0;
+    for (uint32_t i = 0; i < count; i++)
+        times += player_id_equal(&list[i].player, &wanted->player);
+    assert_true(times <= 1);
+    return times == 1;
+}
+
+/* Every player who existed before the first page is listed exactly once, even if others join
+ * meanwhile. */
+static void paging_skips_and_repeats_no_player_while_others_join(void **state)
+{
+    (void)state;
+    static struct list_line before[LISTS_MAX], list[LISTS_MAX];
+    newcomer = 7;
+    for (enum query_kind kind = QUERY_PLAYERS; kind <= QUERY_FINDERS; kind++) {
+        const struct query query = {
+            .kind = kind, .hunt = PLAY_HUNT, .limit = 3, .treasure = PLAY_OWN};
+        play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
+        const uint32_t there = expect_finders(PLAY_OWN, before);
+        const uint32_t count = read_pages(query, play_on, list);
+        assert_true(there >= 3 * RANGES);
+        assert_true(count >= there);
+        for (uint32_t i = 0; i < there; i++)
+            assert_true(is_listed(list, count, &before[i]));
+        for (uint32_t i = 1; i < count; i++)
+            assert_true(by_place(&list[i - 1], &list[i]) < 0);
+    }
+}
+
+/* ---- Events. */
+
+/* Reads the events after the given positions, and returns their number. */
+static uint32_t ask_events(uint32_t node, const struct event_positions *cursor)
+{
+    const struct query query = {.kind = QUERY_EVENTS,
+                                .hunt = PLAY_HUNT,
+                                .limit = QUERY_LIMIT_MAX,
+                                .types = HUNT_EVENTS_ALL,
+                                .cursor = cursor};
+    const uint32_t ms = asking_ask(&play.rig, node, &query);
+    assert_true(ms < 400);
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_false(heard.reply.events.more);
+    for (uint32_t i = 0; i < heard.reply.events.count; i++)
+        assert_true(heard.events[i].hlc > cursor->through[heard.events[i].range]);
+    return heard.reply.events.count;
+}
+
+static void events_wait_for_no_range(void **state)
+{
+    (void)state;
+    static struct event_positions cursor;
+    bool holds[NODES];
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
+    const uint32_t all = ask_events(0, &cursor);
+    assert_true(range_set_empty(&heard.reply.events.silent));
+    assert_true(all > 2 * 7 * RANGES);
+    for (uint32_t node = 0; node < NODES; node++)
+        holds[node] = cluster_range_state(play.rig.nodes[node].core, 0) != NULL;
+    uint32_t asked = 0;
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (holds[node])
+            rig_off(&play.rig, node);
+        else
+            asked = node;
+    }
+    const uint32_t some = ask_events(asked, &cursor);
+    assert_true(range_set_has(&heard.reply.events.silent, 0));
+    assert_true(heard.reply.events.complete == 0);
+    assert_in_range(some, 1, all - 1);
+    cursor = heard.cursor;
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (holds[node])
+            rig_restart(&play.rig, node);
+    }
+    rig_settle(&play.rig);
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
+    assert_int_equal(ask_events(asked, &cursor), all - some);
+    assert_true(heard.reply.events.complete > 0);
+}
+
+/* ---- Final lists. */
+
+static bool is_final(uint32_t node)
+{
+    const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = LISTS_MAX};
+    (void)asking_ask(&play.rig, node, &query);
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    return heard.reply.list.final;
+}
+
+static void a_list_is_final_when_all_is_counted(void **state)
+{
+    (void)state;
+    struct definition *definition = play_hunt(5);
+    definition->has_closes_at = true;
+    definition->closes_at_ms = (int64_t)((RIG_START_US + play.rig.now_us) / 1000) + 6 * EPOCH_MS;
+    const uint64_t last =
+        epoch_of(hlc_from_us((uint64_t)definition->closes_at_ms * 1000), EPOCH_MS);
+    play_define(&play, definition);
+    play_run_to_epoch(&play, last - 1);
+    play_claim_everywhere(&play, 0, 1, PLAY_BELL);
+    for (uint32_t asked = 0; !is_final(asked % NODES); asked++) {
+        assert_true(asked < 1000);
+        rig_run(&play.rig, 50);
+    }
+    assert_true(rig_epoch(&play.rig) > last);
+    int64_t scores = 0, points = 0;
+    for (uint32_t i = 0; i < heard.reply.list.count; i++)
+        scores += heard.lines[i].score;
+    for (uint32_t treasure = 0; treasure < PLAY_TREASURES; treasure++) {
+        static struct list_line claims[LISTS_MAX];
+        for (uint32_t i = expect_finders((uint16_t)treasure, claims); i-- > 0;) {
+            assert_int_not_equal(claims[i].outcome, OUTCOME_PENDING);
+            points += claims[i].points;
+        }
+    }
+    assert_true(scores == points);
+}
+
+static void a_list_is_not_final_once_a_reopening_is_published(void **state)
+{
+    (void)state;
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    assert_true(is_final(0));
+    play_define(&play, play_hunt(5));
+    rig_run(&play.rig, EPOCH_MS / 2);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_false(is_final(node));
+    assert_true(rig_epoch(&play.rig) < play.rig.defined.active_from_epoch);
+}
+
+static enum rig_fate lose_summaries(const struct message *message)
+{
+    return message->kind == MESSAGE_SUMMARY ? RIG_LOST : RIG_ARRIVES;
+}
+
+static void an_end_in_the_past_waits_for_the_claims_since(void **state)
+{
+    (void)state;
+    const int64_t past_ms = (int64_t)((RIG_START_US + play.rig.now_us) / 1000);
+    play_define(&play, play_hunt(100));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 3);
+    struct definition *definition = play_hunt(100);
+    definition->has_closes_at = true;
+    definition->closes_at_ms = past_ms;
+    play_define(&play, definition);
+    const struct play_sent *sent = play_claim(&play, 0, PLAY_EACH - 1, PLAY_RARE);
+    play.rig.fate = lose_summaries;
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 1);
+    assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_PENDING);
+    assert_false(is_final(0));
+    play.rig.fate = NULL;
+    rig_run(&play.rig, 5 * EPOCH_MS);
+    assert_true(is_final(0));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(every_node_lists_what_was_answered),
+        cmocka_unit_test(pages_put_together_are_the_whole_list),
+        cmocka_unit_test(paging_skips_and_repeats_no_player_while_others_join),
+        cmocka_unit_test(events_wait_for_no_range),
+        cmocka_unit_test(a_list_is_final_when_all_is_counted),
+        cmocka_unit_test(a_list_is_not_final_once_a_reopening_is_published),
+        cmocka_unit_test(an_end_in_the_past_waits_for_the_claims_since),
+    };
+    return cmocka_run_group_tests(tests, begin, end);
+}

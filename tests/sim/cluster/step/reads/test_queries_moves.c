@@ -1,0 +1,280 @@
+/* tests/sim/cluster/step/reads/test_queries_moves.c -- Scatter queries while replicas move. Nodes
+ * join, die, are replaced and return. No actions are sent meanwhile, so every node must keep
+ * returning the same replies. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/base/hlc.h"
+#include "cluster/query_message.h"
+#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/play.h"
+
+#define NODES    6
+#define FIRST    3 /* nodes present while players play */
+#define RANGES   8
+#define EPOCH_MS 1000
+
+#define JOINED_MS   4000
+#define REPLACED_MS 8000 /* until a dead node's replicas have moved */
+#define PAUSE_MS    60
+
+#define ASKED_FOR 3 /* players */
+
+static struct play play;
+
+/* The replies from before any move. */
+static struct asking awards, arounds[ASKED_FOR], lists[2];
+
+static struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+/* ---- The cluster. */
+
+static const struct query awards_query = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 50};
+
+static const struct query list_queries[2] = {
+    {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = 100},
+    {.kind = QUERY_FINDERS, .hunt = PLAY_HUNT, .limit = 100, .treasure = PLAY_RARE},
+};
+
+/* Of ranges that are led by different nodes. */
+static struct query around_query(uint32_t number)
+{
+    return (struct query){.kind = QUERY_AROUND,
+                          .hunt = PLAY_HUNT,
+                          .player = play.players[number * RANGES / ASKED_FOR][number],
+                          .limit = 9};
+}
+
+/* Plays until there are wins and finds, and all boards include them. */
+static void begin(void)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(&play.rig, NODES, 3, RANGES, EPOCH_MS);
+    asking_begin(&play.rig);
+    rig_settle(&play.rig);
+    play_find_players(&play);
+    play_grow(&play, FIRST);
+    play_define(&play, play_hunt(5));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    play_claim_everywhere(&play, 0, 2, PLAY_RARE);
+    rig_run(&play.rig, 50);
+    for (uint16_t i = 0; i < 4; i++) {
+        play_claim_everywhere(&play, i, 4, PLAY_OWN + i);
+        rig_run(&play.rig, 50);
+    }
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 5);
+    (void)asking_ask(&play.rig, 0, &awards_query);
+    awards = heard;
+    assert_int_equal(awards.reply.status, STATUS_OK);
+    assert_int_equal(awards.reply.awards.winner_count, 5);
+    for (uint32_t i = 0; i < 2; i++) {
+        (void)asking_ask(&play.rig, 0, &list_queries[i]);
+        lists[i] = heard;
+        assert_int_equal(lists[i].reply.status, STATUS_OK);
+        /* In each range seven players have a find, and two of them claimed the rare treasure. */
+        assert_int_equal(lists[i].reply.list.count, RANGES * (i == 0 ? 7 : 2));
+    }
+    for (uint32_t i = 0; i < ASKED_FOR; i++) {
+        const struct query query = around_query(i);
+        (void)asking_ask(&play.rig, 0, &query);
+        arounds[i] = heard;
+        assert_int_equal(arounds[i].reply.status, STATUS_OK);
+        assert_int_equal(arounds[i].reply.around.count, query.limit);
+        assert_true(arounds[i].reply.around.rank > 0);
+    }
+}
+
+/* ---- Queries. */
+
+static void assert_same_awards(void)
+{
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_int_equal(heard.reply.awards.winner_count, awards.reply.awards.winner_count);
+    assert_int_equal(heard.reply.awards.treasure_count, awards.reply.awards.treasure_count);
+    for (uint32_t i = 0; i < awards.reply.awards.treasure_count; i++)
+        assert_int_equal(heard.treasures[i].awarded, awards.treasures[i].awarded);
+    for (uint32_t i = 0; i < awards.reply.awards.winner_count; i++) {
+        const struct engine_award *actual = &heard.winners[i].award;
+        const struct engine_award *before = &awards.winners[i].award;
+        assert_int_equal(actual->place, before->place);
+        assert_true(actual->hlc == before->hlc);
+        assert_true(player_id_equal(&actual->player, &before->player));
+    }
+}
+
+static void assert_same_around(const struct asking *before)
+{
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_int_equal(heard.reply.around.count, before->reply.around.count);
+    assert_int_equal(heard.reply.around.rank, before->reply.around.rank);
+    assert_int_equal(heard.reply.around.players, before->reply.around.players);
+    for (uint32_t i = 0; i < before->reply.around.count; i++) {
+        assert_int_equal(heard.entries[i].rank, before->entries[i].rank);
+        assert_true(heard.entries[i].entry.score == before->entries[i].entry.score);
+        assert_true(
+            player_id_equal(&heard.entries[i].entry.player, &before->entries[i].entry.player));
+    }
+}
+
+static void assert_same_list(const struct asking *before)
+{
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_int_equal(heard.reply.list.count, before->reply.list.count);
+    assert_false(heard.reply.list.more);
+    assert_memory_equal(heard.named, before->named, sizeof heard.named);
+    for (uint32_t i = 0; i < before->reply.list.count; i++) {
+        const struct list_line *actual = &heard.lines[i], *line = &before->lines[i];
+        assert_true(actual->place.hlc == line->place.hlc &&
+                    actual->place.range == line->place.range);
+        assert_true(player_id_equal(&actual->player, &line->player));
+        assert_true(actual->score == line->score && actual->rank == line->rank);
+        assert_int_equal(actual->outcome, line->outcome);
+        assert_int_equal(actual->seq, line->seq);
+    }
+}
+
+/* A node that has just joined has no board yet. */
+static bool has_board(uint32_t node)
+{
+    struct global_board *board = cluster_newest_board(core(node));
+    const bool complete = board != NULL && board->complete;
+    if (board != NULL)
+        global_board_release(board);
+    return complete;
+}
+
+static bool is_ready(uint32_t node)
+{
+    const char *reason;
+    return !play.rig.nodes[node].off && cluster_ready(core(node), &reason) && has_board(node);
+}
+
+/* Repeatedly queries every ready node. */
+static void keep_asking(uint32_t ms)
+{
+    const uint64_t until_us = play.rig.now_us + UINT64_C(1000) * ms;
+    for (uint32_t round = 0; play.rig.now_us < until_us; round++) {
+        const struct query around = around_query(round % ASKED_FOR);
+        for (uint32_t node = 0; node < NODES; node++) {
+            if (!is_ready(node))
+                continue;
+            (void)asking_ask(&play.rig, node, &awards_query);
+            assert_same_awards();
+            (void)asking_ask(&play.rig, node, &around);
+            assert_same_around(&arounds[round % ASKED_FOR]);
+            (void)asking_ask(&play.rig, node, &list_queries[round % 2]);
+            assert_same_list(&lists[round % 2]);
+        }
+        rig_run(&play.rig, PAUSE_MS);
+    }
+}
+
+static void ask_until_all_are_ready(void)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        for (uint32_t ms = 0; !is_ready(node); ms += PAUSE_MS) {
+            assert_true(ms < PLAY_GROWN_MS);
+            keep_asking(PAUSE_MS);
+        }
+    }
+}
+
+static void replies_are_stable_while_nodes_join(void **state)
+{
+    (void)state;
+    begin();
+    for (uint32_t node = FIRST; node < NODES; node++) {
+        rig_join(&play.rig, node, 0);
+        keep_asking(JOINED_MS);
+    }
+    ask_until_all_are_ready();
+    play_fini(&play);
+}
+
+static void replies_are_stable_while_dead_nodes_are_replaced(void **state)
+{
+    (void)state;
+    begin();
+    for (uint32_t node = FIRST; node < NODES; node++)
+        rig_join(&play.rig, node, 0);
+    keep_asking(JOINED_MS);
+    for (uint32_t dead = 0; dead < NODES; dead += 3) {
+        rig_off(&play.rig, dead);
+        keep_asking(REPLACED_MS);
+        rig_restart(&play.rig, dead);
+        ask_until_all_are_ready();
+    }
+    play_fini(&play);
+}
+
+/* ---- One range's part of a query. */
+
+static struct range_set told;
+static uint32_t reply_count;
+
+static enum rig_fate note_reply(const struct message *message)
+{
+    if (message->kind == MESSAGE_QUERY_REPLY) {
+        told = message->query_reply->ranges;
+        reply_count++;
+    }
+    return RIG_ARRIVES;
+}
+
+/* Returns true if the range's leader answers this query from another node. */
+static bool speaks(uint32_t range, struct query_message ask)
+{
+    const uint32_t leader = rig_leader(&play.rig, range);
+    const uint32_t requester = (leader + 1) % FIRST;
+    const uint32_t before = reply_count;
+    ask.limit = 1;
+    range_set_add(&ask.ranges, range);
+    const struct message message = {.kind = MESSAGE_QUERY, .query = &ask};
+    const struct cluster_event event = {
+        .kind = EVENT_MESSAGE,
+        .received = {.node = play.rig.members[requester].id,
+                     .boot = play.rig.nodes[requester].boot,
+                     .stamp = hlc_from_us(RIG_START_US + play.rig.now_us),
+                     .message = &message},
+    };
+    rig_event(&play.rig, leader, &event);
+    assert_int_equal(reply_count, before + 1);
+    return range_set_has(&told, range);
+}
+
+/* Like a deposed leader that is cut off from its group but not from the querying node. */
+static void a_lagging_range_does_not_answer(void **state)
+{
+    (void)state;
+    begin();
+    play.rig.fate = note_reply;
+    const struct range_state *range = cluster_range_state(core(rig_leader(&play.rig, 0)), 0);
+    const uint64_t settled = range_state_settle_next(range), open = range_state_open_epoch(range);
+    assert_true(speaks(0, (struct query_message){.kind = ASK_SETTLED}));
+    assert_true(speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled}));
+    assert_false(
+        speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled + 1}));
+    for (enum ask_kind kind = ASK_PLACE; kind <= ASK_FINDERS; kind++) {
+        struct query_message ask = {.kind = kind, .before = epoch_start(open, EPOCH_MS)};
+        assert_true(speaks(0, ask));
+        ask.before = epoch_start(open + 1, EPOCH_MS);
+        assert_false(speaks(0, ask));
+    }
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(replies_are_stable_while_nodes_join),
+        cmocka_unit_test(replies_are_stable_while_dead_nodes_are_replaced),
+        cmocka_unit_test(a_lagging_range_does_not_answer),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

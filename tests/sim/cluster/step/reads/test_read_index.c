@@ -1,0 +1,253 @@
+/* tests/sim/cluster/step/reads/test_read_index.c -- Confirmed reads of the system state. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/rig.h"
+
+#define NODES    3
+#define RANGES   2
+#define EPOCH_MS 1000
+
+#define TRIP_MS 2 /* in the rig */
+
+static struct rig rig;
+static uint32_t leader, follower;
+
+static struct network {
+    bool loses_echoes;
+    uint32_t requests;      /* READ_INDEX messages sent */
+    struct message request; /* the last of each kind, to or from `follower` */
+    struct message echo, heartbeat_reply;
+    uint64_t replica; /* the follower's number */
+    uint32_t echoes;
+    struct message first_echoes[RIG_NODES_MAX]; /* from any voter */
+} network;
+
+static enum rig_fate watch(const struct message *message)
+{
+    if (message->kind == MESSAGE_GROUP && message->group.group == GROUP_SYSTEM &&
+        message->group.type == GROUP_APPEND_RESULT &&
+        message->group.from_node == rig.members[follower].id) {
+        network.heartbeat_reply = *message;
+        network.replica = message->group.from;
+    }
+    network.requests += message->kind == MESSAGE_READ_INDEX;
+    if (message->kind == MESSAGE_READ_INDEX && message->read_index.replica == network.replica)
+        network.request = *message;
+    if (message->kind != MESSAGE_READ_INDEX_ECHO)
+        return RIG_ARRIVES;
+    if (network.echoes < RIG_NODES_MAX)
+        network.first_echoes[network.echoes] = *message;
+    network.echoes++;
+    if (message->read_index.replica == network.replica)
+        network.echo = *message;
+    return network.loses_echoes ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* Delivers a message that was held up, even to a node that is deaf. */
+static void deliver(uint32_t from, uint32_t to, struct message message)
+{
+    const struct cluster_event event = {.kind = EVENT_MESSAGE,
+                                        .received = {.node = rig.members[from].id,
+                                                     .boot = rig.nodes[from].boot,
+                                                     .message = &message}};
+    rig_event(&rig, to, &event);
+}
+
+/* As routes_confirm_system() does. */
+static enum system_read_state poll_read(uint32_t node, struct system_read *read)
+{
+    const enum system_read_state state = cluster_system_read(rig.nodes[node].core, read);
+    if (state == SYSTEM_READ_PENDING)
+        rig_event(&rig, node,
+                  &(struct cluster_event){.kind = EVENT_READ_INDEX, .round = read->round});
+    return state;
+}
+
+static void start(uint32_t nodes, uint32_t level)
+{
+    rig_init_empty(&rig, nodes, RANGES, EPOCH_MS);
+    rig.settings.replicas = nodes;
+    for (uint32_t node = 0; node < nodes; node++)
+        rig.nodes[node].knows = level;
+    rig_found(&rig, nodes);
+    rig_settle(&rig);
+    leader = rig_leader(&rig, GROUP_SYSTEM);
+    follower = (leader + 1) % nodes;
+    network = (struct network){0};
+    rig.fate = watch;
+    rig_run(&rig, 10 * GROUP_HEARTBEAT_MS);
+}
+
+static int end(void **state)
+{
+    (void)state;
+    rig_fini(&rig);
+    return 0;
+}
+
+/* Cuts the leader off, and keeps it in office with delayed replies until its successor has
+ * acknowledged a write. */
+static void depose(void)
+{
+    const struct message reply = network.heartbeat_reply;
+    uint32_t successor = leader;
+    uint64_t term;
+    rig.nodes[leader].deaf_to = GROUP_SYSTEM;
+    rig.nodes[leader].mute = true;
+    for (uint32_t ms = 0; rig.defined_count == 0; ms++) {
+        assert_true(ms < 10 * GROUP_ELECTION_MS);
+        deliver(follower, leader, reply);
+        rig_run(&rig, 1);
+        for (uint32_t node = 0; node < rig.count && successor == leader; node++) {
+            if (node == leader || !cluster_leads(rig.nodes[node].core, GROUP_SYSTEM, &term))
+                continue;
+            successor = node;
+            rig_run(&rig, 5 * TRIP_MS);
+            rig_event(&rig, node,
+                      &(struct cluster_event){.kind = EVENT_SETTINGS, .settings_command.token = 1});
+        }
+    }
+    assert_int_equal(STATUS_OK, rig.defined.status);
+    assert_true(cluster_leads(rig.nodes[leader].core, GROUP_SYSTEM, &term));
+    assert_true(cluster_system_index(rig.nodes[leader].core) <
+                cluster_system_index(rig.nodes[successor].core));
+    network.heartbeat_reply = reply;
+}
+
+static void a_read_takes_one_round_trip_and_logs_nothing(void **state)
+{
+    (void)state;
+    struct system_read read = {0};
+    start(NODES, 0);
+    const uint64_t index = cluster_system_index(rig.nodes[leader].core);
+    assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
+    rig_run(&rig, TRIP_MS);
+    assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
+    rig_run(&rig, 10 * GROUP_HEARTBEAT_MS);
+    assert_int_equal(NODES - 1, network.requests);
+    assert_int_equal(index, cluster_system_index(rig.nodes[leader].core));
+}
+
+static void a_sole_voter_confirms_at_once(void **state)
+{
+    (void)state;
+    start(1, 0);
+    assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &(struct system_read){0}));
+}
+
+static void a_follower_confirms_nothing(void **state)
+{
+    (void)state;
+    start(NODES, 0);
+    assert_int_equal(SYSTEM_READ_NO_LEADER, poll_read(follower, &(struct system_read){0}));
+}
+
+static void reads_that_arrive_during_a_round_share_the_next(void **state)
+{
+    (void)state;
+    struct system_read first = {0}, later[100] = {0};
+    start(NODES, 0);
+    (void)poll_read(leader, &first);
+    for (size_t i = 0; i < 100; i++)
+        (void)poll_read(leader, &later[i]);
+    rig_run(&rig, TRIP_MS);
+    assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &first));
+    assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &later[0]));
+    rig_run(&rig, TRIP_MS);
+    for (size_t i = 0; i < 100; i++)
+        assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &later[i]));
+    assert_int_equal(2 * (NODES - 1), network.requests);
+}
+
+static void a_lost_round_is_sent_again(void **state)
+{
+    (void)state;
+    struct system_read read = {0};
+    start(NODES, 0);
+    network.loses_echoes = true;
+    (void)poll_read(leader, &read);
+    rig_run(&rig, TRIP_MS);
+    network.loses_echoes = false;
+    rig_run(&rig, 2 * GROUP_HEARTBEAT_MS + TRIP_MS);
+    assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
+}
+
+static void a_voter_counts_once_and_only_in_the_rounds_term(void **state)
+{
+    (void)state;
+    struct system_read read = {0};
+    start(5, 0);
+    network.loses_echoes = true;
+    (void)poll_read(leader, &read);
+    rig_run(&rig, TRIP_MS);
+    const uint32_t other = (follower + 1) % 5;
+    assert_int_equal(4, network.echoes);
+    for (uint32_t i = 0; i < 4; i++) {
+        struct message outdated = network.first_echoes[i];
+        outdated.read_index.term--;
+        deliver(other, leader, outdated);
+        deliver(follower, leader, network.first_echoes[i]);
+        deliver(follower, leader, network.echo);
+    }
+    assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
+    for (uint32_t i = 0; i < 4; i++)
+        deliver(other, leader, network.first_echoes[i]);
+    assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
+}
+
+static void a_deposed_leader_is_not_misled_by_delayed_replies(void **state)
+{
+    (void)state;
+    struct system_read earlier = {0}, read = {0};
+    start(NODES, 0);
+    network.loses_echoes = true;
+    (void)poll_read(leader, &earlier);
+    rig_run(&rig, TRIP_MS);
+    const struct message echo = network.echo, request = network.request;
+    depose();
+    assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
+    rig_run(&rig, 1);
+    deliver(follower, leader, network.heartbeat_reply);
+    deliver(follower, leader, echo);
+    deliver(follower, leader, echo);
+    assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &earlier));
+    assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
+
+    const uint32_t echoes = network.echoes;
+    deliver(leader, follower, request);
+    assert_int_equal(echoes, network.echoes);
+    rig_run(&rig, 3 * GROUP_ELECTION_MS);
+    assert_int_equal(SYSTEM_READ_NO_LEADER, poll_read(leader, &read));
+}
+
+static void below_its_level_a_read_waits_for_heartbeat_replies(void **state)
+{
+    (void)state;
+    struct system_read read = {0};
+    start(NODES, LEVEL_READ_INDEX - 1);
+    assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
+    rig_run(&rig, GROUP_HEARTBEAT_MS + 2 * TRIP_MS);
+    assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
+    assert_int_equal(0, network.requests);
+}
+
+#define TEST(name) cmocka_unit_test_teardown(name, end)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(a_read_takes_one_round_trip_and_logs_nothing),
+        TEST(a_sole_voter_confirms_at_once),
+        TEST(a_follower_confirms_nothing),
+        TEST(reads_that_arrive_during_a_round_share_the_next),
+        TEST(a_lost_round_is_sent_again),
+        TEST(a_voter_counts_once_and_only_in_the_rounds_term),
+        TEST(a_deposed_leader_is_not_misled_by_delayed_replies),
+        TEST(below_its_level_a_read_waits_for_heartbeat_replies),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

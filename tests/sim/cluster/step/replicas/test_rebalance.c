@@ -1,0 +1,244 @@
+/* tests/sim/cluster/step/replicas/test_rebalance.c -- The pace of rebalancing: small ranges move
+ * together, large ones and those of unknown size four at a time. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/system/plan.h"
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/wide_hunt.h"
+
+#define NODES       6
+#define EPOCH_MS    10000
+#define PATIENCE_MS 120000
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+
+static struct {
+    uint32_t moving_max;          /* ranges at once */
+    uint32_t sizes, left;         /* RANGE_SIZES and LEFT messages */
+    uint32_t snapshots, declined; /* sent to replicas */
+    uint32_t messages;            /* that may be lost */
+    uint32_t loses;               /* one in so many; 0: none */
+} seen;
+
+static enum rig_fate fate(const struct message *message)
+{
+    seen.snapshots +=
+        message->kind == MESSAGE_SNAPSHOT && message->snapshot.to != 0 && message->snapshot.last;
+    seen.declined += message->kind == MESSAGE_SNAPSHOT_TAKEN && message->snapshot_taken.chunks == 0;
+    seen.left += message->kind == MESSAGE_LEFT;
+    seen.sizes += message->kind == MESSAGE_RANGE_SIZES;
+    if (seen.loses == 0 || (message->kind != MESSAGE_RANGE_SIZES && message->kind != MESSAGE_LEFT &&
+                            message->kind != MESSAGE_SYSTEM_CHANGES))
+        return RIG_ARRIVES;
+    return ++seen.messages % seen.loses == 0 ? RIG_LOST : RIG_ARRIVES;
+}
+
+/* Node 1 has a replica of the system group throughout. */
+static const struct placement *placement(void)
+{
+    return system_state_placement(cluster_system(rig->nodes[1].core));
+}
+
+static uint32_t count_moving(void)
+{
+    uint32_t moving = 0;
+    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+        moving += placement_staying(placement(), range) < placement()->groups[range].count;
+    return moving;
+}
+
+static bool is_balanced(void)
+{
+    const uint32_t ranges = rig->settings.ranges;
+    for (uint32_t node = 0; node < NODES; node++) {
+        uint32_t held = 0, led = 0;
+        for (uint32_t range = 0; range < ranges; range++) {
+            held += cluster_range_state(rig->nodes[node].core, range) != NULL;
+            led += cluster_serves(rig->nodes[node].core, range);
+        }
+        if (held != 3 * ranges / NODES || led != ranges / NODES)
+            return false;
+    }
+    return count_moving() == 0;
+}
+
+static void run_a_little(void)
+{
+    rig_run(rig, 10);
+    const uint32_t moving = count_moving();
+    seen.moving_max = moving > seen.moving_max ? moving : seen.moving_max;
+}
+
+static void await_balance(void)
+{
+    for (uint32_t ms = 0; !is_balanced(); ms += 10) {
+        assert_true(ms < PATIENCE_MS);
+        run_a_little();
+    }
+}
+
+/* Founds a cluster on three nodes that support this level; 0: the newest. */
+static void begin(uint32_t ranges, uint32_t level)
+{
+    memset(&seen, 0, sizeof seen);
+    rig_init_empty(rig, NODES, ranges, EPOCH_MS);
+    rig->settings.replicas = 3;
+    rig->settings.replace_after_ms = 600000;
+    rig->spread_after_ms = SPREAD_AFTER_MS;
+    rig->fate = fate;
+    for (uint32_t node = 0; node < NODES; node++)
+        rig->nodes[node].knows = level;
+    rig_found(rig, 3);
+    rig_settle(rig);
+}
+
+static void grow(void)
+{
+    for (uint32_t node = 3; node < NODES; node++)
+        rig_join(rig, node, 1);
+}
+
+static int end(void **state)
+{
+    (void)state;
+    rig_fini(rig);
+    return 0;
+}
+
+static void small_ranges_move_together_up_to_the_limit(void **state)
+{
+    (void)state;
+    enum { RANGES = 150 };
+    _Static_assert(RANGES > PLAN_MOVES_MAX, "the limit is reached");
+    begin(RANGES, 0);
+    const uint64_t before = placement()->next_number;
+    grow();
+    await_balance();
+    assert_int_equal(PLAN_MOVES_MAX, seen.moving_max);
+    assert_int_equal(3 * RANGES / 2, placement()->next_number - before);
+    /* A cluster at rest exchanges no sizes. */
+    rig_run(rig, 100);
+    seen.sizes = 0;
+    rig_run(rig, 2000);
+    assert_int_equal(0, seen.sizes);
+}
+
+static void ranges_with_large_hunts_move_fewer_at_a_time(void **state)
+{
+    (void)state;
+    begin(18, 0);
+    size_t bytes = 0;
+    for (uint32_t hunt = 0; hunt < 8; hunt++) {
+        struct definition *definition = wide_hunt(hunt, 0);
+        bytes += definition_bytes(definition);
+        play_define(&play, definition);
+    }
+    grow();
+    for (uint32_t ms = 0; ms < 3000; ms += 10)
+        run_a_little();
+    const uint32_t fitting = (uint32_t)(PLAN_MOVING_BYTES_MAX / bytes);
+    assert_in_range(fitting, PLAN_LARGE_MOVES_MAX + 1, 16);
+    assert_in_range(seen.moving_max, fitting, fitting + 1);
+}
+
+static void senders_of_snapshots_back_off_and_send_each_once(void **state)
+{
+    (void)state;
+    enum { RANGES = 24, SENDERS = 3 };
+    begin(RANGES, 0);
+    play_define(&play, wide_hunt(0, 0));
+    for (uint32_t node = SENDERS; node < NODES; node++)
+        rig->nodes[node].full = true;
+    grow();
+    rig_run(rig, 3000);
+    /* After a failed write, a node declines for some seconds. */
+    seen.declined = 0;
+    rig_run(rig, 1000);
+    assert_in_range(seen.declined, SENDERS * 3, SENDERS * 5);
+    for (uint32_t node = SENDERS; node < NODES; node++)
+        rig->nodes[node].full = false;
+    seen.snapshots = 0;
+    await_balance();
+    assert_int_equal(3 * RANGES / 2, seen.snapshots);
+}
+
+static void a_follower_passes_on_the_report_of_a_removed_replica(void **state)
+{
+    (void)state;
+    begin(1, 0);
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const struct message left = {.kind = MESSAGE_LEFT, .left = {.replica = 1000}};
+    const struct cluster_event event = {
+        .kind = EVENT_MESSAGE,
+        .received = {.node = rig->members[leader].id, .boot = 1, .message = &left}};
+    rig_event(rig, (leader + 1) % 3, &event);
+    rig_run(rig, 100);
+    assert_int_equal(1, seen.left);
+}
+
+/* A new leader of an idle range needs an entry of its term before it can transfer leadership. */
+static void idle_ranges_return_to_a_restarted_node_at_the_first_chance(void **state)
+{
+    (void)state;
+    begin(6, 0);
+    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    rig_run(rig, 500);
+    rig_off(rig, 1);
+    rig_run(rig, 1000);
+    rig_restart(rig, 1);
+    rig_run(rig, SPREAD_AFTER_MS);
+    uint32_t led = 0;
+    for (uint32_t range = 0; range < 6; range++)
+        led += rig_leader(rig, range) == 1;
+    assert_int_equal(2, led);
+}
+
+static void four_ranges_move_at_a_time_below_the_level(void **state)
+{
+    (void)state;
+    begin(12, LEVEL_RANGE_SIZES - 1);
+    grow();
+    await_balance();
+    assert_int_equal(PLAN_LARGE_MOVES_MAX, seen.moving_max);
+    assert_int_equal(0, seen.sizes);
+}
+
+static void many_moves_finish_despite_losses_and_restarts(void **state)
+{
+    (void)state;
+    begin(48, 0);
+    seen.loses = 3;
+    grow();
+    for (uint32_t ms = 0; count_moving() < 24; ms += 10) {
+        assert_true(ms < PATIENCE_MS);
+        run_a_little();
+    }
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    rig_off(rig, leader);
+    rig_off(rig, 4);
+    rig_run(rig, 2000);
+    rig_restart(rig, leader);
+    rig_restart(rig, 4);
+    rig_settle(rig);
+    await_balance();
+    assert_int_equal(0, rig->error_count);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(small_ranges_move_together_up_to_the_limit, end),
+        cmocka_unit_test_teardown(ranges_with_large_hunts_move_fewer_at_a_time, end),
+        cmocka_unit_test_teardown(senders_of_snapshots_back_off_and_send_each_once, end),
+        cmocka_unit_test_teardown(a_follower_passes_on_the_report_of_a_removed_replica, end),
+        cmocka_unit_test_teardown(idle_ranges_return_to_a_restarted_node_at_the_first_chance, end),
+        cmocka_unit_test_teardown(four_ranges_move_at_a_time_below_the_level, end),
+        cmocka_unit_test_teardown(many_moves_finish_despite_losses_and_restarts, end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,209 @@
+/* tests/sim/cluster/step/replicas/test_worklists.c -- Many ranges: an event visits only the groups
+ * that it concerns, and a stall of the node causes no elections. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/base/hash.h"
+#include "cluster/raft/group_internal.h"
+#include "cluster/step/state.h"
+#include "tests/sim/lib/rig.h"
+#include "tests/sim/lib/worklists_check.h"
+
+#define NODES    3
+#define EPOCH_MS 10000
+
+/* More than FULL_TICK_RANGES, and than one word of a set. */
+#define MANY_RANGES (FULL_TICK_RANGES + 44)
+#define FEW_RANGES  8
+
+#define HEARTBEAT_US 50000
+
+static struct rig rig;
+
+static struct cluster *core(uint32_t node)
+{
+    return rig.nodes[node].core;
+}
+
+/* Runs until the cluster is idle, and stops just after a round of heartbeats. */
+static void begin(uint32_t ranges)
+{
+    rig_init(&rig, NODES, ranges, EPOCH_MS);
+    rig_settle(&rig);
+    rig_run(&rig, 200);
+    while (rig.now_us % HEARTBEAT_US != 5000)
+        rig_run(&rig, 1);
+}
+
+/* Counts the node's ranges whose group has been called in this turn or a later one. */
+static uint32_t visited_since(uint32_t node, uint64_t ticket)
+{
+    uint32_t count = 0;
+    for (uint32_t range = 0; range < rig.settings.ranges; range++)
+        count += replicas_group(core(node), range)->turn_ticket >= ticket;
+    return count;
+}
+
+static uint64_t sum_of_terms(void)
+{
+    uint64_t sum = 0;
+    for (uint32_t node = 0; node < NODES; node++) {
+        for (uint32_t range = 0; range < rig.settings.ranges; range++)
+            sum += group_term(replicas_group(core(node), range));
+    }
+    return sum;
+}
+
+static const struct action CLAIM = {.kind = ACTION_CLAIM, .seq = 1, .player = {{0xc1, 0x57}}};
+
+static uint32_t claim_range(void)
+{
+    return hash_range(hash_player(&CLAIM.player), rig.settings.ranges);
+}
+
+static void a_claim_visits_only_its_range(void **state)
+{
+    (void)state;
+    begin(MANY_RANGES);
+    const uint32_t leader = rig_leader(&rig, claim_range());
+    const uint64_t applied = cluster_applied(core(leader), claim_range());
+    uint64_t tickets[NODES], ticks[NODES];
+    for (uint32_t node = 0; node < NODES; node++) {
+        tickets[node] = cluster_ticket(core(node));
+        ticks[node] = rig.nodes[node].ticks;
+    }
+    rig_send(&rig, (leader + 1) % NODES, 1, &CLAIM, 1);
+    rig_run(&rig, 35);
+    assert_non_null(rig_result(&rig, 1, 0));
+    assert_int_equal(cluster_applied(core(leader), claim_range()), applied + 1);
+    for (uint32_t node = 0; node < NODES; node++) {
+        assert_true(rig.nodes[node].ticks >= ticks[node] + 2);
+        assert_int_equal(visited_since(node, tickets[node]), 1);
+    }
+    rig_fini(&rig);
+}
+
+static void many_idle_ranges_close_their_epoch_at_once(void **state)
+{
+    (void)state;
+    rig_init(&rig, NODES, MANY_RANGES, 1030); /* its end is no time for a full tick */
+    rig_settle(&rig);
+    rig_run(&rig, 100);
+    const uint64_t next = rig_epoch(&rig) + 1;
+    while (rig_epoch(&rig) < next)
+        rig_run(&rig, 1);
+    rig_run(&rig, 15);
+    for (uint32_t range = 0; range < MANY_RANGES; range++) {
+        const struct cluster *leader = core(rig_leader(&rig, range));
+        assert_int_equal(range_state_open_epoch(cluster_range_state(leader, range)), next);
+    }
+    rig_fini(&rig);
+}
+
+static uint32_t heartbeats;
+
+static enum rig_fate count_heartbeats(const struct message *message)
+{
+    heartbeats += message->kind == MESSAGE_GROUP && message->group.group == 0 &&
+                  message->group.type == GROUP_APPEND;
+    return RIG_ARRIVES;
+}
+
+/* Returns how many heartbeats one follower gets in a second. */
+static uint32_t heartbeats_per_s(uint32_t ranges)
+{
+    begin(ranges);
+    const uint64_t terms = sum_of_terms();
+    heartbeats = 0;
+    rig.fate = count_heartbeats;
+    rig_run(&rig, 1000);
+    assert_int_equal(sum_of_terms(), terms);
+    rig_fini(&rig);
+    return heartbeats / (NODES - 1);
+}
+
+static void many_ranges_get_half_as_many_heartbeats(void **state)
+{
+    (void)state;
+    assert_int_equal(heartbeats_per_s(FEW_RANGES), 20);
+    assert_int_equal(heartbeats_per_s(MANY_RANGES), 10);
+}
+
+static void the_check_finds_a_missed_wake_up(void **state)
+{
+    (void)state;
+    begin(FEW_RANGES);
+    const uint32_t leader = rig_leader(&rig, claim_range());
+    rig_send(&rig, leader, 1, &CLAIM, 1);
+    assert_null(worklists_check(core(leader)));
+    range_set_drop(&core(leader)->worklists.unsynced, claim_range());
+    assert_non_null(worklists_check(core(leader)));
+    rig_fini(&rig);
+}
+
+/* Stalls all nodes just after their heartbeats, and lets each tick before it reads the replies. */
+static void stall(uint32_t ms)
+{
+    rig_run(&rig, 1);
+    while (cluster_raft_ms(core(0)) * 1000 % HEARTBEAT_US != 0)
+        rig_run(&rig, 1);
+    rig.now_us += UINT64_C(1000) * ms;
+    for (uint32_t node = 0; node < NODES; node++)
+        rig_event(&rig, node, &(struct cluster_event){.kind = EVENT_TICK});
+}
+
+static void stalls_cause_no_elections(void **state)
+{
+    (void)state;
+    begin(FEW_RANGES);
+    const uint64_t terms = sum_of_terms();
+    for (uint32_t i = 0; i < 10; i++) {
+        stall(700 + 100 * i);
+        for (uint32_t range = 0; range < FEW_RANGES; range++)
+            assert_int_not_equal(rig_leader(&rig, range), RIG_NO_NODE);
+    }
+    rig_run(&rig, 1000);
+    assert_int_equal(sum_of_terms(), terms);
+    rig_fini(&rig);
+}
+
+static void a_leader_steps_down_after_a_long_stall(void **state)
+{
+    (void)state;
+    begin(FEW_RANGES);
+    stall(RAFT_CLOCK_STALL_MS_MAX + 1000);
+    for (uint32_t range = 0; range < FEW_RANGES; range++)
+        assert_int_equal(rig_leader(&rig, range), RIG_NO_NODE);
+    rig_settle(&rig);
+    rig_fini(&rig);
+}
+
+static void a_silent_leader_is_replaced_on_time_after_a_stall(void **state)
+{
+    (void)state;
+    begin(FEW_RANGES);
+    stall(1500);
+    const uint32_t old = rig_leader(&rig, 0);
+    rig.nodes[old].mute = true;
+    rig_run(&rig, 1000);
+    assert_int_not_equal(rig_leader(&rig, 0), RIG_NO_NODE);
+    assert_int_not_equal(rig_leader(&rig, 0), old);
+    rig_fini(&rig);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_claim_visits_only_its_range),
+        cmocka_unit_test(many_idle_ranges_close_their_epoch_at_once),
+        cmocka_unit_test(many_ranges_get_half_as_many_heartbeats),
+        cmocka_unit_test(the_check_finds_a_missed_wake_up),
+        cmocka_unit_test(stalls_cause_no_elections),
+        cmocka_unit_test(a_leader_steps_down_after_a_long_stall),
+        cmocka_unit_test(a_silent_leader_is_replaced_on_time_after_a_stall),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

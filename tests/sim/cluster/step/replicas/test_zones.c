@@ -1,0 +1,229 @@
+/* tests/sim/cluster/step/replicas/test_zones.c -- The preferred zone: leaders gather there, leave
+ * while it cannot lead, and return once. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <string.h>
+
+#include "cluster/step/replicas/planning.h"
+#include "tests/sim/lib/rig.h"
+
+#define RANGES   12
+#define EPOCH_MS 10000
+
+#define PATIENCE_MS 40000
+#define REST_MS     10000 /* longer than any delay before a leadership transfer */
+
+static struct rig rig;
+
+static const struct cluster *system_leader(void)
+{
+    for (uint32_t ms = 0; rig_leader(&rig, GROUP_SYSTEM) == RIG_NO_NODE; ms++) {
+        assert_true(ms < PATIENCE_MS);
+        rig_run(&rig, 1);
+    }
+    return rig.nodes[rig_leader(&rig, GROUP_SYSTEM)].core;
+}
+
+static void command(const struct cluster_event *event)
+{
+    (void)system_leader();
+    rig_event(&rig, rig_leader(&rig, GROUP_SYSTEM), event);
+    rig_run(&rig, 100);
+}
+
+static void prefer(const char *zone)
+{
+    struct settings_change change = {.which = SETTING_PREFERRED_ZONE};
+    memcpy(change.values.preferred_zone.text, zone, strlen(zone));
+    command(&(struct cluster_event){.kind = EVENT_SETTINGS,
+                                    .settings_command = {.token = 1, .change = change}});
+    assert_string_equal(zone, cluster_live_settings(system_leader())->preferred_zone.text);
+}
+
+static void set_state(uint32_t node, enum member_state member_state)
+{
+    command(&(struct cluster_event){
+        .kind = EVENT_MEMBER_STATE,
+        .member_state = {.token = 1, .node = rig.members[node].id, .member_state = member_state}});
+}
+
+/* Returns a hexadecimal digit for each node: the number of ranges that it leads. */
+static const char *leaders(void)
+{
+    static char text[RIG_NODES_MAX + 1];
+    memset(text, 0, sizeof text);
+    for (uint32_t node = 0; node < rig.count; node++) {
+        uint32_t led = 0;
+        for (uint32_t range = 0; range < RANGES; range++)
+            led += rig_leader(&rig, range) == node;
+        text[node] = "0123456789abc"[led];
+    }
+    return text;
+}
+
+static uint64_t elections(void)
+{
+    uint64_t sum = 0, term;
+    for (uint32_t i = 0; i <= RANGES; i++) {
+        const uint32_t group = i == RANGES ? GROUP_SYSTEM : i;
+        const uint32_t leader = rig_leader(&rig, group);
+        sum +=
+            leader != RIG_NO_NODE && cluster_leads(rig.nodes[leader].core, group, &term) ? term : 0;
+    }
+    return sum;
+}
+
+/* Waits until the leaders are spread like this, and stay where they are. */
+static void await_leaders(const char *leads)
+{
+    for (uint32_t ms = 0, rest_ms = 0; rest_ms < REST_MS; ms += 100) {
+        if (ms >= PATIENCE_MS + REST_MS)
+            fail_msg("the leaders are %s, not at rest as %s", leaders(), leads);
+        const uint64_t before = elections();
+        rig_run(&rig, 100);
+        rest_ms = strcmp(leaders(), leads) == 0 && elections() == before ? rest_ms + 100 : 0;
+    }
+}
+
+static const char *system_zone(void)
+{
+    return rig.members[rig_leader(&rig, GROUP_SYSTEM)].zone.text;
+}
+
+static uint64_t replicas_placed(void)
+{
+    return system_state_placement(cluster_system(system_leader()))->next_number;
+}
+
+/* `zones` has a letter for each node. */
+static void begin(const char *zones, uint32_t replace_after_ms)
+{
+    rig_init_empty(&rig, (uint32_t)strlen(zones), RANGES, EPOCH_MS);
+    rig.settings.replicas = 3;
+    rig.settings.replace_after_ms = replace_after_ms;
+    rig.spread_after_ms = SPREAD_AFTER_MS;
+    for (uint32_t node = 0; node < rig.count; node++)
+        rig.members[node].zone.text[0] = zones[node];
+    rig_found(&rig, 1);
+    rig_settle(&rig);
+    for (uint32_t node = 1; node < rig.count; node++)
+        rig_join(&rig, node, 0);
+}
+
+static int end(void **state)
+{
+    (void)state;
+    rig_fini(&rig);
+    return 0;
+}
+
+static void leaders_follow_the_setting(void **state)
+{
+    (void)state;
+    begin("abcabc", 600000);
+    await_leaders("222222");
+    const uint64_t placed = replicas_placed();
+    prefer("b");
+    await_leaders("060060");
+    assert_string_equal("b", system_zone());
+    prefer("c");
+    await_leaders("006006");
+    assert_string_equal("c", system_zone());
+    prefer("nowhere");
+    await_leaders("222222");
+    prefer("a");
+    await_leaders("600600");
+    prefer("");
+    await_leaders("222222");
+    assert_int_equal(placed, replicas_placed());
+}
+
+static void replicas_move_to_the_zone_if_there_are_more_zones_than_replicas(void **state)
+{
+    (void)state;
+    begin("abcdee", 600000);
+    await_leaders("222222");
+    prefer("e");
+    await_leaders("000066");
+    assert_string_equal("e", system_zone());
+    set_state(4, MEMBER_STATE_PASSIVE);
+    await_leaders("00000c");
+    assert_int_equal(5, rig_leader(&rig, GROUP_SYSTEM));
+    set_state(5, MEMBER_STATE_DRAINING);
+    await_leaders("333300");
+}
+
+static void leaders_return_once_to_a_zone_that_keeps_failing(void **state)
+{
+    (void)state;
+    begin("abc", 600000);
+    prefer("b");
+    await_leaders("0c0");
+    rig_off(&rig, 1);
+    await_leaders("606");
+    const uint64_t before = elections();
+    for (uint32_t round = 0; round < 3; round++) {
+        rig_restart(&rig, 1);
+        rig_run(&rig, PLANNING_STEADY_MS - 2000);
+        rig_off(&rig, 1);
+        rig_run(&rig, 3000);
+    }
+    assert_int_equal(before, elections());
+    rig_restart(&rig, 1);
+    await_leaders("0c0");
+    assert_string_equal("b", system_zone());
+    assert_int_equal(before + RANGES + 1, elections());
+}
+
+static void a_node_with_a_wrong_clock_gives_way_to_its_neighbour(void **state)
+{
+    (void)state;
+    begin("abcb", 5000);
+    prefer("b");
+    await_leaders("0606");
+    rig.nodes[1].offset_us = -2000000;
+    await_leaders("000c");
+    assert_int_equal(3, rig_leader(&rig, GROUP_SYSTEM));
+    rig.nodes[1].offset_us = 0;
+    await_leaders("0606");
+}
+
+/* A joining node sends its zone only once it knows the cluster's level. */
+static void the_zone_of_a_ready_node_is_known(void **state)
+{
+    (void)state;
+    const char *reason;
+    begin("abcdef", 30000);
+    for (uint32_t ms = 0, ready = 0; ready < rig.count; ms++) {
+        assert_true(ms < PATIENCE_MS);
+        rig_run(&rig, 1);
+        ready = 0;
+        for (uint32_t node = 0; node < rig.count; node++) {
+            const struct cluster *core = rig.nodes[node].core;
+            if (!cluster_ready(core, &reason))
+                continue;
+            const struct member *listed =
+                system_state_find_member(cluster_system(core), rig.members[node].id);
+            assert_non_null(listed);
+            assert_string_equal(rig.members[node].zone.text, listed->zone.text);
+            ready++;
+        }
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(leaders_follow_the_setting, end),
+        cmocka_unit_test_teardown(the_zone_of_a_ready_node_is_known, end),
+        cmocka_unit_test_teardown(replicas_move_to_the_zone_if_there_are_more_zones_than_replicas,
+                                  end),
+        cmocka_unit_test_teardown(leaders_return_once_to_a_zone_that_keeps_failing, end),
+        cmocka_unit_test_teardown(a_node_with_a_wrong_clock_gives_way_to_its_neighbour, end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,494 @@
+/* tests/sim/cluster/step/requests/test_effect_once.c -- Requests in doubt: when a reply is lost or
+ * late, a request takes effect at most once, and no refusal is returned that another copy of it
+ * could contradict. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/requests/leaders.h"
+#include "tests/sim/lib/mail.h"
+#include "tests/sim/lib/roster.h"
+
+#define REPLICAS 3
+#define OUTSIDER 3 /* has no replica */
+#define RANGE    0
+#define EPOCH_MS 60000
+
+#define SOON_MS    50   /* a round trip and two disk writes */
+#define RESENT_MS  1100 /* until an unanswered request has been resent */
+#define HELD_MS    3100 /* until it has failed */
+#define DETECT_MS  1500 /* until a dead leader is known and replaced */
+#define KEPT_SEQS  16
+#define QUEUE_FULL 256
+
+static struct play play;
+
+/* The network's script: it counts the messages of one kind, and withholds the first of them. */
+static struct {
+    enum message_kind kind;
+    uint32_t count;
+    bool withholds;
+    struct mail withheld;
+    struct group_message ack; /* the last acknowledgement that the range's leader was sent */
+} net;
+
+static enum rig_fate intercept(const struct message *message)
+{
+    if (message->kind == MESSAGE_GROUP && message->group.group == RANGE &&
+        message->group.type == GROUP_APPEND_RESULT)
+        net.ack = message->group;
+    if (message->kind != net.kind || ++net.count > 1 || !net.withholds)
+        return RIG_ARRIVES;
+    mail_init(&net.withheld, message);
+    return RIG_LOST;
+}
+
+static void count_messages(enum message_kind kind)
+{
+    net.kind = kind;
+    net.count = 0;
+}
+
+static void withhold_first(enum message_kind kind)
+{
+    count_messages(kind);
+    net.withholds = true;
+}
+
+static void deliver(uint32_t from, uint32_t to, const struct message *message)
+{
+    rig_event(&play.rig, to,
+              &(struct cluster_event){.kind = EVENT_MESSAGE,
+                                      .received = {.node = play.rig.members[from].id,
+                                                   .boot = play.rig.nodes[from].boot,
+                                                   .message = message}});
+}
+
+static uint32_t leader(void)
+{
+    const uint32_t node = rig_leader(&play.rig, RANGE);
+    assert_int_not_equal(node, RIG_NO_NODE);
+    return node;
+}
+
+static uint32_t follower(void)
+{
+    return (leader() + 1) % REPLICAS;
+}
+
+static const struct player_id *player(void)
+{
+    return &play.players[RANGE][0];
+}
+
+/* Makes the leader see a later term, as if it had missed an election. */
+static void depose(uint32_t node)
+{
+    struct message message = {.kind = MESSAGE_GROUP, .group = net.ack};
+    message.group.term++;
+    deliver((node + 1) % REPLICAS, node, &message);
+    assert_false(cluster_serves(play.rig.nodes[node].core, RANGE));
+}
+
+/* --- Clients ---------------------------------------------------------------------------------- */
+
+static const struct play_sent *send_claim(uint32_t node, uint32_t number)
+{
+    struct play_sent *sent = play_next_claim(&play, RANGE, number, PLAY_OWN);
+    sent->token = ++play.token;
+    rig_send(&play.rig, node, sent->token, &sent->action, 1);
+    return sent;
+}
+
+static enum outcome await_outcome(const struct play_sent *sent)
+{
+    for (uint32_t ms = 0; rig_result(&play.rig, sent->token, 0) == NULL; ms++) {
+        assert_true(ms < HELD_MS);
+        rig_run(&play.rig, 1);
+    }
+    return play_answer(&play, sent)->outcome;
+}
+
+static uint64_t send_command(uint32_t node, const struct player_command *command)
+{
+    play_ask_player_command(&play, node, command);
+    return play.token;
+}
+
+static uint64_t send_name(uint32_t node, const char *name)
+{
+    const struct player_command command = play_naming(player(), name);
+    return send_command(node, &command);
+}
+
+/* Returns STATUS_NOT_LEADER if the outcome is unknown, and otherwise the command's own status. */
+static enum status await_status(uint64_t token)
+{
+    for (uint32_t ms = 0; play.rig.answer_token != token; ms++) {
+        assert_true(ms < HELD_MS);
+        rig_run(&play.rig, 1);
+    }
+    const struct query_reply *reply = &play.rig.answer;
+    return reply->status == STATUS_OK ? reply->done.status : reply->status;
+}
+
+static void correct(enum correction_kind kind)
+{
+    const struct correction correction = {.kind = kind, .hunt = PLAY_HUNT, .player = *player()};
+    rig_event(
+        &play.rig, leader(),
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.token = ++play.token, .correction = &correction}});
+    assert_int_equal(await_status(play.token), STATUS_OK);
+}
+
+static void assert_called(const char *expected)
+{
+    struct player_name name = {""};
+    (void)engine_name(play_leading(&play, RANGE), PLAY_HUNT, player(), &name);
+    assert_string_equal(name.text, expected);
+}
+
+static uint32_t count_logged(enum record_kind kind)
+{
+    return play_count_records(&play, leader(), RANGE, 1, kind);
+}
+
+/* One range on three nodes, and an outsider that knows its leader. The player has played. */
+static void begin(uint32_t snapshot_bytes)
+{
+    memset(&play, 0, sizeof play);
+    memset(&net, 0, sizeof net);
+    rig_init_empty(&play.rig, REPLICAS + 1, 1, EPOCH_MS);
+    play.rig.settings.replicas = REPLICAS;
+    play.rig.snapshot_bytes = snapshot_bytes;
+    play.rig.fate = intercept;
+    rig_found(&play.rig, REPLICAS);
+    roster_add(&play, OUTSIDER, 0);
+    play_begin(&play, play_hunt(1));
+    assert_false(roster_holds(&play, OUTSIDER, RANGE));
+    for (uint32_t i = 0; cluster_range_leader(play.rig.nodes[OUTSIDER].core, RANGE) == 0; i++) {
+        assert_true(i < PLAY_EACH);
+        assert_int_equal(await_outcome(send_claim(OUTSIDER, i)), OUTCOME_FOUND);
+        rig_run(&play.rig, LEADERS_TURN_MS);
+    }
+}
+
+static int set_up(void **state)
+{
+    (void)state;
+    begin(0);
+    return 0;
+}
+
+static int set_up_with_snapshots(void **state)
+{
+    (void)state;
+    begin(1000);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    if (net.withholds && net.count > 0)
+        mail_fini(&net.withheld);
+    play_fini(&play);
+    return 0;
+}
+
+/* --- Player commands -------------------------------------------------------------------------- */
+
+static void a_name_whose_reply_is_lost_does_not_undo_a_later_one(void **state)
+{
+    (void)state;
+    withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
+    const uint64_t first = send_name(follower(), "Rude");
+    rig_run(&play.rig, SOON_MS);
+    assert_called("Rude");
+    assert_int_equal(await_status(send_name(leader(), "Kind")), STATUS_OK);
+    assert_int_equal(await_status(first), STATUS_NOT_LEADER);
+    assert_called("Kind");
+}
+
+static void a_name_whose_reply_is_late_is_acknowledged(void **state)
+{
+    (void)state;
+    withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
+    const uint64_t token = send_name(follower(), "Anna");
+    rig_run(&play.rig, RESENT_MS);
+    deliver(leader(), follower(), &net.withheld.message);
+    assert_int_equal(await_status(token), STATUS_OK);
+    assert_int_equal(count_logged(RECORD_NAME), 1);
+}
+
+static void a_batch_of_bans_is_not_resent(void **state)
+{
+    (void)state;
+    struct player_command command = {
+        .kind = RECORD_BAN_JOINED, .hunt = PLAY_HUNT, .player = *player()};
+    command.bytes = ban_joined_write(&(struct ban_joined){.before = UINT64_MAX}, command.body);
+    withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
+    assert_int_equal(await_status(send_command(follower(), &command)), STATUS_NOT_LEADER);
+    assert_int_equal(count_logged(RECORD_BAN_JOINED), 1);
+}
+
+static void a_name_that_outlives_its_leaders_term_is_applied_once(void **state)
+{
+    (void)state;
+    const uint32_t deposed = leader();
+    const uint64_t token = send_name(follower(), "Anna");
+    while (play_count_records(&play, deposed, RANGE, 1, RECORD_NAME) == 0)
+        rig_run(&play.rig, 1);
+    depose(deposed);
+    assert_int_equal(await_status(token), STATUS_OK);
+    rig_run(&play.rig, HELD_MS);
+    assert_int_equal(count_logged(RECORD_NAME), 1);
+}
+
+static void await_successor(uint32_t deposed)
+{
+    for (uint32_t ms = 0, node = deposed; node == deposed || node == RIG_NO_NODE; ms++) {
+        assert_true(ms < DETECT_MS);
+        rig_run(&play.rig, 1);
+        node = rig_leader(&play.rig, RANGE);
+    }
+    rig_run(&play.rig, SOON_MS);
+}
+
+/* A leader that nobody hears proposes that many claims, and then a name. */
+static void assert_unreplicated_name_is_retried(uint32_t claims)
+{
+    const uint32_t deposed = leader(), asked = follower();
+    play.rig.nodes[deposed].mute = true;
+    for (uint32_t i = 0; i < claims; i++) {
+        (void)send_claim(deposed, i);
+        rig_run(&play.rig, 5);
+    }
+    const uint64_t token = send_name(asked, "Anna");
+    await_successor(deposed);
+    play.rig.nodes[deposed].mute = false;
+    assert_int_equal(await_status(token), STATUS_OK);
+    assert_int_equal(count_logged(RECORD_NAME), 1);
+}
+
+static void a_name_that_the_next_leader_overwrites_is_retried(void **state)
+{
+    (void)state;
+    assert_unreplicated_name_is_retried(0);
+}
+
+static void a_name_beyond_the_next_leaders_log_is_retried(void **state)
+{
+    (void)state;
+    assert_unreplicated_name_is_retried(5);
+}
+
+static void a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again(void **state)
+{
+    (void)state;
+    const uint32_t deposed = leader();
+    const uint64_t first = send_name(deposed, "Rude");
+    play.rig.nodes[deposed].deaf_to = RANGE;
+    rig_run(&play.rig, SOON_MS);
+    assert_int_equal(play_count_records(&play, (deposed + 1) % REPLICAS, RANGE, 1, RECORD_NAME), 1);
+    await_successor(deposed);
+    assert_called("Rude");
+    assert_int_equal(await_status(send_name(leader(), "Kind")), STATUS_OK);
+    for (uint32_t i = 0; i < 500; i++) {
+        (void)send_claim(leader(), 1 + i % (PLAY_EACH - 1));
+        rig_run(&play.rig, 2);
+    }
+    const uint32_t chunks = play.rig.chunks;
+    play.rig.nodes[deposed].deaf_to = RIG_NO_GROUP;
+    for (uint32_t ms = 0; play.rig.answer_token != first; ms += SOON_MS) {
+        assert_true(ms < HELD_MS);
+        (void)play_now(&play, RANGE, 1, PLAY_OWN);
+    }
+    assert_true(play.rig.chunks > chunks);
+    assert_int_equal(await_status(first), STATUS_NOT_LEADER);
+    assert_called("Kind");
+}
+
+static void a_leader_does_not_disown_a_command_that_may_still_commit(void **state)
+{
+    (void)state;
+    count_messages(MESSAGE_PLAYER_COMMAND_RESULT);
+    const uint32_t asked = follower();
+    play.rig.silent_group = RANGE;
+    assert_int_equal(await_status(send_name(asked, "Anna")), STATUS_NOT_LEADER);
+    rig_run(&play.rig, SOON_MS);
+    assert_int_equal(net.count, 0);
+}
+
+static void a_name_that_finds_the_leaders_queue_full_is_retried(void **state)
+{
+    (void)state;
+    for (uint32_t node = 0; node < REPLICAS; node++)
+        play.rig.nodes[node].stuck = true;
+    for (uint32_t i = 0; i < QUEUE_FULL; i++)
+        (void)send_name(leader(), "Anna");
+    const uint64_t token = send_name(follower(), "Bea");
+    rig_run(&play.rig, SOON_MS);
+    for (uint32_t node = 0; node < REPLICAS; node++)
+        play.rig.nodes[node].stuck = false;
+    assert_int_equal(await_status(token), STATUS_OK);
+    assert_called("Bea");
+}
+
+static struct player_command renewal_to(uint8_t generation)
+{
+    return (struct player_command){.kind = RECORD_RENEW,
+                                   .hunt = PLAY_HUNT,
+                                   .player = *player(),
+                                   .bytes = RENEW_BYTES,
+                                   .body = {generation}};
+}
+
+/* The outsider's cached route still names the dead leader, and replies take several ticks. */
+static void a_command_is_sent_once_while_a_former_leader_is_down(void **state)
+{
+    (void)state;
+    rig_off(&play.rig, leader());
+    rig_run(&play.rig, DETECT_MS);
+    play.rig.trips_ms[leader()][OUTSIDER] = 100;
+    const struct player_command command = renewal_to(1);
+    assert_int_equal(await_status(send_command(OUTSIDER, &command)), STATUS_OK);
+    assert_int_equal(count_logged(RECORD_RENEW), 1);
+}
+
+static void a_renewal_whose_reply_is_lost_is_resent_and_replaces_one_token(void **state)
+{
+    (void)state;
+    withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
+    const struct player_command command = renewal_to(0);
+    assert_int_equal(await_status(send_command(follower(), &command)), STATUS_OK);
+    assert_int_equal(play.rig.answer.done.generation, 2);
+    assert_int_equal(engine_generation(play_leading(&play, RANGE), PLAY_HUNT, player()), 2);
+}
+
+/* The first copy could still erase the player once the claim is settled. */
+static void the_refusal_of_a_resent_command_is_not_passed_on(void **state)
+{
+    (void)state;
+    const struct player_command command = play_erasure(player(), &play.players[RANGE][59]);
+    assert_int_equal(play_now(&play, RANGE, 0, PLAY_RARE).outcome, OUTCOME_PENDING);
+    assert_int_equal(await_status(send_command(follower(), &command)), STATUS_CONFLICT);
+    withhold_first(MESSAGE_PLAYER_COMMAND);
+    assert_int_equal(await_status(send_command(follower(), &command)), STATUS_NOT_LEADER);
+    assert_int_equal(net.count, 2);
+}
+
+/* --- Claims ----------------------------------------------------------------------------------- */
+
+static void a_resent_claim_is_not_refused_while_a_copy_can_still_count(void **state)
+{
+    (void)state;
+    correct(CORRECTION_BAN);
+    assert_int_equal(await_outcome(send_claim(follower(), 0)), OUTCOME_ENDED);
+    withhold_first(MESSAGE_FORWARD);
+    const struct play_sent *sent = send_claim(follower(), 0);
+    assert_int_equal(await_outcome(sent), OUTCOME_UNAVAILABLE);
+    assert_int_equal(net.count, 2);
+    correct(CORRECTION_UNBAN);
+    deliver(follower(), leader(), &net.withheld.message);
+    rig_run(&play.rig, SOON_MS);
+    assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_ALREADY);
+}
+
+static void a_resent_claim_is_not_refused_for_a_pause(void **state)
+{
+    (void)state;
+    const struct hunt_command pause = {.kind = HUNT_PAUSE, .hunt = PLAY_HUNT};
+    assert_int_equal(play_ordered(&play, &pause)->status, STATUS_OK);
+    assert_int_equal(await_outcome(send_claim(follower(), 0)), OUTCOME_NOT_OPEN);
+    withhold_first(MESSAGE_FORWARD);
+    assert_int_equal(await_outcome(send_claim(follower(), 0)), OUTCOME_UNAVAILABLE);
+}
+
+static void a_resent_claim_gets_its_stored_result(void **state)
+{
+    (void)state;
+    withhold_first(MESSAGE_RESULTS);
+    const struct play_sent *sent = send_claim(follower(), 0);
+    assert_int_equal(await_outcome(sent), OUTCOME_ALREADY);
+    assert_true(play_answer(&play, sent)->replayed);
+}
+
+static void a_judged_claim_is_not_stale_because_it_was_resent(void **state)
+{
+    (void)state;
+    withhold_first(MESSAGE_RESULTS);
+    const struct play_sent *sent = send_claim(follower(), 0);
+    rig_run(&play.rig, SOON_MS);
+    for (uint32_t i = 0; i < KEPT_SEQS; i++)
+        assert_int_equal(await_outcome(send_claim(leader(), 0)), OUTCOME_ALREADY);
+    assert_int_equal(await_outcome(sent), OUTCOME_UNAVAILABLE);
+}
+
+/* Returns the outcome of a banned player's claim whose leader is deposed after proposing it. */
+static enum outcome claim_across_terms(uint32_t node)
+{
+    const uint32_t deposed = leader();
+    correct(CORRECTION_BAN);
+    const struct play_sent *sent = send_claim(node, 0);
+    while (cluster_in_flight(play.rig.nodes[deposed].core) == 0)
+        rig_run(&play.rig, 1);
+    depose(deposed);
+    return await_outcome(sent);
+}
+
+static void a_forwarded_claim_is_in_doubt_once_its_leader_is_deposed(void **state)
+{
+    (void)state;
+    assert_int_equal(claim_across_terms(OUTSIDER), OUTCOME_UNAVAILABLE);
+}
+
+static void a_local_claim_is_in_doubt_once_its_leader_is_deposed(void **state)
+{
+    (void)state;
+    assert_int_equal(claim_across_terms(leader()), OUTCOME_UNAVAILABLE);
+}
+
+static void a_redirected_claim_is_not_in_doubt(void **state)
+{
+    (void)state;
+    const uint32_t deposed = leader();
+    correct(CORRECTION_BAN);
+    depose(deposed);
+    count_messages(MESSAGE_FORWARD);
+    assert_int_equal(await_outcome(send_claim(OUTSIDER, 0)), OUTCOME_ENDED);
+    assert_true(net.count > 1);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(a_name_whose_reply_is_lost_does_not_undo_a_later_one),
+        TEST(a_name_whose_reply_is_late_is_acknowledged),
+        TEST(a_batch_of_bans_is_not_resent),
+        TEST(a_name_that_outlives_its_leaders_term_is_applied_once),
+        TEST(a_name_that_the_next_leader_overwrites_is_retried),
+        TEST(a_name_beyond_the_next_leaders_log_is_retried),
+        cmocka_unit_test_setup_teardown(
+            a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_with_snapshots,
+            tear_down),
+        TEST(a_leader_does_not_disown_a_command_that_may_still_commit),
+        TEST(a_name_that_finds_the_leaders_queue_full_is_retried),
+        TEST(a_command_is_sent_once_while_a_former_leader_is_down),
+        TEST(a_renewal_whose_reply_is_lost_is_resent_and_replaces_one_token),
+        TEST(the_refusal_of_a_resent_command_is_not_passed_on),
+        TEST(a_resent_claim_is_not_refused_while_a_copy_can_still_count),
+        TEST(a_resent_claim_is_not_refused_for_a_pause),
+        TEST(a_resent_claim_gets_its_stored_result),
+        TEST(a_judged_claim_is_not_stale_because_it_was_resent),
+        TEST(a_forwarded_claim_is_in_doubt_once_its_leader_is_deposed),
+        TEST(a_local_claim_is_in_doubt_once_its_leader_is_deposed),
+        TEST(a_redirected_claim_is_not_in_doubt),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,162 @@
+/* tests/sim/cluster/step/requests/test_holders.c -- Request routing on a node without replicas: the
+ * last of four nodes, with three replicas per range. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/play.h"
+
+#define NODES    4
+#define RANGES   4
+#define EPOCH_MS 1000
+#define STRANGER (NODES - 1)
+
+#define GROWN_MS 30000
+#define HEARD_MS 3000 /* time to learn of a dead node and the new leader */
+#define AWAY_MS  1000 /* time to elect another leader */
+
+static struct play play;
+
+static const struct cluster *stranger(void)
+{
+    return play.rig.nodes[STRANGER].core;
+}
+
+static bool grown(void)
+{
+    for (uint32_t range = 0; range < RANGES; range++) {
+        for (uint32_t node = 0; node < STRANGER; node++) {
+            if (cluster_voters(play.rig.nodes[node].core, range) != 3)
+                return false;
+        }
+    }
+    return true;
+}
+
+/* From level 3 on, each node gets its share of replicas unless an operator drains it. */
+static void drain_stranger(void)
+{
+    const struct cluster_event event = {
+        .kind = EVENT_MEMBER_STATE,
+        .member_state = {.token = ++play.token,
+                         .node = play.rig.members[STRANGER].id,
+                         .member_state = MEMBER_STATE_DRAINING},
+    };
+    if (cluster_level(stranger()) < LEVEL_MOVES)
+        return;
+    rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &event);
+    rig_run(&play.rig, 1000);
+    for (uint32_t ms = 0; play.rig.nodes[STRANGER].disk.group_count > 0 || !grown(); ms += 10) {
+        assert_true(ms < GROWN_MS);
+        rig_run(&play.rig, 10);
+    }
+    rig_run(&play.rig, 3000); /* leaders spread */
+}
+
+typedef void init_fn(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,
+                     uint32_t epoch_ms);
+
+static void begin(init_fn *init)
+{
+    memset(&play, 0, sizeof play);
+    init(&play.rig, NODES, 3, RANGES, EPOCH_MS);
+    rig_settle(&play.rig);
+    play_find_players(&play);
+    for (uint32_t node = 1; node < STRANGER; node++)
+        rig_join(&play.rig, node, 0);
+    for (uint32_t ms = 0; !grown(); ms += 10) {
+        assert_true(ms < GROWN_MS);
+        rig_run(&play.rig, 10);
+    }
+    rig_join(&play.rig, STRANGER, 0);
+    rig_run(&play.rig, HEARD_MS);
+    drain_stranger();
+    rig_settle(&play.rig);
+    play_define(&play, play_hunt(3));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_null(cluster_range_state(stranger(), range));
+}
+
+static uint64_t id_of(uint32_t node)
+{
+    return play.rig.members[node].id;
+}
+
+/* A claim through this node reveals the leader. Leadership is then transferred, and no further
+ * claim is sent. */
+static void a_new_leader_is_found_without_a_claim(void **state)
+{
+    (void)state;
+    begin(rig_init_alone);
+    const uint32_t range = 1;
+    const uint32_t home = rig_leader(&play.rig, range);
+    rig_off(&play.rig, home);
+    rig_run(&play.rig, AWAY_MS);
+    struct play_sent *sent = play_next_claim(&play, range, 0, PLAY_OWN);
+    sent->token = ++play.token;
+    rig_send(&play.rig, STRANGER, sent->token, &sent->action, 1);
+    rig_run(&play.rig, AWAY_MS);
+    assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
+    const uint32_t deputy = rig_leader(&play.rig, range);
+    assert_int_not_equal(deputy, home);
+    assert_int_equal(cluster_range_holder(stranger(), range), id_of(deputy));
+
+    rig_restart(&play.rig, home);
+    for (uint32_t ms = 0; rig_leader(&play.rig, range) != home; ms += 10) {
+        assert_true(ms < GROWN_MS);
+        rig_run(&play.rig, 10);
+    }
+    rig_run(&play.rig, HEARD_MS);
+    assert_int_equal(cluster_range_holder(stranger(), range), id_of(home));
+    play_fini(&play);
+}
+
+/* Applies while the cluster's level allows nodes that do not support queries to single ranges. */
+static void queries_go_to_a_live_node_that_holds_every_range(void **state)
+{
+    (void)state;
+    begin(rig_init_alone_old);
+    for (uint32_t round = 0; round < STRANGER; round++) {
+        const uint64_t asked = cluster_scatter_node(stranger(), 0);
+        uint32_t node = 0;
+        while (node < STRANGER && id_of(node) != asked)
+            node++;
+        assert_true(node < STRANGER);
+        /* A node that has just failed to answer a query is tried last. */
+        const uint64_t another = cluster_scatter_node(stranger(), asked);
+        assert_int_not_equal(another, 0);
+        assert_int_not_equal(another, asked);
+        rig_off(&play.rig, node);
+        rig_run(&play.rig, HEARD_MS);
+        const uint64_t next = cluster_scatter_node(stranger(), 0);
+        assert_int_not_equal(next, 0);
+        assert_int_not_equal(next, asked);
+        assert_int_not_equal(next, id_of(STRANGER));
+        rig_restart(&play.rig, node);
+        rig_settle(&play.rig);
+        rig_run(&play.rig, HEARD_MS);
+    }
+    play_fini(&play);
+}
+
+static void a_node_without_replicas_learns_that_all_ranges_have_leaders(void **state)
+{
+    (void)state;
+    begin(rig_init_alone);
+    rig_run(&play.rig, 5000);
+    assert_true(cluster_all_behind_since_ms(stranger()) == 0);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_node_without_replicas_learns_that_all_ranges_have_leaders),
+        cmocka_unit_test(a_new_leader_is_found_without_a_claim),
+        cmocka_unit_test(queries_go_to_a_live_node_that_holds_every_range),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

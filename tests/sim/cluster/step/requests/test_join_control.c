@@ -1,0 +1,315 @@
+/* tests/sim/cluster/step/requests/test_join_control.c -- Released places of `join.max`, closed
+ * hunts and locked names, with several ranges and under failures. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/base/rng.h"
+#include "tests/sim/lib/asking.h"
+
+#define NODES    3
+#define RANGES   4
+#define EPOCH_MS 1000
+#define HELD_MS  3200 /* how long a command waits for a leader */
+
+static struct play play;
+
+static struct definition *hunt_with(struct entrance join)
+{
+    struct definition *definition = play_hunt(1);
+    definition->join = join;
+    assert_int_equal(code_set(&definition->join.code, "HAFEN", 5), STATUS_OK);
+    return definition;
+}
+
+static void begin(struct entrance join)
+{
+    rig_init_taking(&play.rig, NODES, RANGES, EPOCH_MS, 2048);
+    play_begin(&play, hunt_with(join));
+}
+
+static void change(struct entrance join)
+{
+    play_define(&play, hunt_with(join));
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch + 1);
+}
+
+static const struct query_reply *answered(void)
+{
+    for (uint32_t ms = 0; play.rig.answer_token != play.token; ms++) {
+        assert_true(ms <= HELD_MS);
+        rig_run(&play.rig, 1);
+    }
+    return &play.rig.answer;
+}
+
+static enum status command(uint32_t node, struct player_command what)
+{
+    play_ask_player_command(&play, node, &what);
+    assert_int_equal(answered()->status, STATUS_OK);
+    return play.rig.answer.done.status;
+}
+
+static struct player_command entry(uint32_t range, uint32_t number)
+{
+    return (struct player_command){
+        .kind = RECORD_ENTER, .player = play.players[range][number], .bytes = ENTER_NAME_AT};
+}
+
+static enum status join(uint32_t range, uint32_t number)
+{
+    return command(number % NODES, entry(range, number));
+}
+
+static void send_correction(enum correction_kind kind, uint32_t range, uint32_t number)
+{
+    const struct correction correction = {.kind = kind, .player = play.players[range][number]};
+    rig_event(
+        &play.rig, rig_leader(&play.rig, range),
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.token = ++play.token, .correction = &correction}});
+}
+
+static enum status correct(enum correction_kind kind, uint32_t range, uint32_t number)
+{
+    send_correction(kind, range, number);
+    assert_int_equal(answered()->status, STATUS_OK);
+    return play.rig.answer.corrected.status;
+}
+
+/* Takes all of a hunt's three places in range 0. */
+static void fill_three(void)
+{
+    for (uint32_t number = 0; number < 3; number++)
+        assert_int_equal(join(0, number), STATUS_OK);
+    assert_int_equal(join(1, 0), STATUS_TOO_LARGE);
+}
+
+static void a_ban_or_an_erasure_frees_one_place_for_any_range(void **state)
+{
+    (void)state;
+    begin((struct entrance){.max = 3, .reuse = true});
+    fill_three();
+    assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
+    assert_int_equal(join(1, 0), STATUS_OK);
+    assert_int_equal(join(2, 0), STATUS_TOO_LARGE);
+    assert_int_equal(command(0, play_erasure(&play.players[0][1], &play.players[0][50])),
+                     STATUS_OK);
+    assert_int_equal(join(0, 1), STATUS_CONFLICT); /* and it leaves the place to others */
+    assert_int_equal(join(2, 0), STATUS_OK);
+    assert_int_equal(join(0, 1), STATUS_CONFLICT);
+    /* A player who is both banned and erased has freed only one. */
+    assert_int_equal(command(1, play_erasure(&play.players[0][0], &play.players[0][51])),
+                     STATUS_OK);
+    assert_int_equal(correct(CORRECTION_BAN, 0, 50), STATUS_OK);
+    assert_int_equal(join(3, 0), STATUS_TOO_LARGE);
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static void expect_hunt_full(const struct query_reply *reply)
+{
+    assert_int_equal(reply->status, STATUS_OK);
+    assert_int_equal(reply->done.status, STATUS_TOO_LARGE);
+}
+
+static void at_most_32_joins_wait_for_a_place_to_be_released(void **state)
+{
+    (void)state;
+    enum { WAITING = 32, JOINS = 50 };
+    begin((struct entrance){.max = 3, .reuse = true});
+    fill_three();
+    const uint32_t before = play.rig.answer_count;
+    play.rig.answered = expect_hunt_full;
+    for (uint32_t number = 0; number < JOINS; number++) {
+        const struct player_command joining = entry(1, number);
+        play_ask_player_command(&play, rig_leader(&play.rig, 1), &joining);
+    }
+    rig_run(&play.rig, 100);
+    assert_int_equal(play.rig.answer_count - before, JOINS - WAITING);
+    rig_run(&play.rig, 1000);
+    assert_int_equal(play.rig.answer_count - before, JOINS);
+    play_fini(&play);
+}
+
+static void an_unban_takes_a_place_or_is_rejected(void **state)
+{
+    (void)state;
+    begin((struct entrance){.max = 3, .reuse = true});
+    fill_three();
+    assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
+    assert_int_equal(correct(CORRECTION_UNBAN, 0, 0), STATUS_OK);
+    assert_int_equal(join(1, 0), STATUS_TOO_LARGE);
+    assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
+    assert_int_equal(join(1, 0), STATUS_OK);
+    assert_int_equal(correct(CORRECTION_UNBAN, 0, 0), STATUS_TOO_LARGE);
+    assert_int_equal(correct(CORRECTION_UNBAN, 0, 1), STATUS_OK); /* not banned */
+    assert_int_equal(correct(CORRECTION_BAN, 1, 0), STATUS_OK);
+    assert_int_equal(correct(CORRECTION_UNBAN, 0, 0), STATUS_OK);
+    play_fini(&play);
+}
+
+static void an_unban_that_cannot_reach_the_system_group_fails_as_unavailable(void **state)
+{
+    (void)state;
+    begin((struct entrance){.max = 3, .reuse = true});
+    assert_int_equal(join(0, 0), STATUS_OK);
+    assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
+    play.rig.silent_group = GROUP_SYSTEM;
+    send_correction(CORRECTION_UNBAN, 0, 0);
+    assert_int_equal(answered()->status, STATUS_NOT_LEADER);
+    play_fini(&play);
+}
+
+static void enabling_reuse_frees_the_places_of_those_who_are_still_banned(void **state)
+{
+    (void)state;
+    begin((struct entrance){.max = 3});
+    fill_three();
+    for (uint32_t number = 0; number < 3; number++)
+        assert_int_equal(correct(CORRECTION_BAN, 0, number), STATUS_OK);
+    assert_int_equal(correct(CORRECTION_UNBAN, 0, 0), STATUS_OK);
+    assert_int_equal(join(1, 0), STATUS_TOO_LARGE);
+    change((struct entrance){.max = 3, .reuse = true});
+    assert_int_equal(join(1, 0), STATUS_OK);
+    assert_int_equal(join(0, 3), STATUS_OK);
+    assert_int_equal(join(2, 0), STATUS_TOO_LARGE);
+    play_fini(&play);
+}
+
+static void without_reuse_an_unban_takes_no_place(void **state)
+{
+    (void)state;
+    begin((struct entrance){.max = 2});
+    assert_int_equal(join(0, 0), STATUS_OK);
+    assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
+    assert_int_equal(correct(CORRECTION_UNBAN, 0, 0), STATUS_OK);
+    assert_int_equal(join(0, 1), STATUS_OK);
+    assert_int_equal(join(0, 2), STATUS_TOO_LARGE);
+    play_fini(&play);
+}
+
+static uint32_t count_on_boards(void)
+{
+    uint32_t count = 0;
+    struct board_entry place;
+    for (uint32_t i = 0; i < RANGES * PLAY_EACH; i++)
+        count += engine_place(play_leading(&play, i % RANGES), PLAY_HUNT,
+                              &play.players[i % RANGES][i / RANGES], &place);
+    return count;
+}
+
+static enum rig_fate quota_messages_are_unreliable(const struct message *message)
+{
+    static const enum rig_fate fates[] = {RIG_LOST, RIG_TWICE, RIG_LATE, RIG_ARRIVES};
+    return message->kind == MESSAGE_QUOTA_REQUEST ? fates[play.rig.now_us / 7000 % 4] : RIG_ARRIVES;
+}
+
+static void send_at_random(struct rng *rng)
+{
+    const uint32_t range = (uint32_t)rng_below(rng, RANGES), number = (uint32_t)rng_below(rng, 8);
+    const struct player_command joining = entry(range, number);
+    if (rng_chance(rng, 1, 2))
+        play_ask_player_command(&play, (uint32_t)rng_below(rng, NODES), &joining);
+    else
+        send_correction(rng_chance(rng, 1, 2) ? CORRECTION_BAN : CORRECTION_UNBAN, range, number);
+}
+
+static void joins_bans_and_restarts_in_any_order_keep_the_limit(void **state)
+{
+    (void)state;
+    enum { MAX = 7 };
+    for (uint64_t seed = 1; seed <= 4; seed++) {
+        struct rng rng;
+        rng_init(&rng, seed);
+        print_message("seed %u\n", (unsigned)seed);
+        begin((struct entrance){.max = MAX, .reuse = true});
+        play.rig.fate = quota_messages_are_unreliable;
+        for (uint32_t round = 0; round < 60; round++) {
+            for (uint32_t i = 0; i < 6; i++)
+                send_at_random(&rng);
+            rig_run(&play.rig, (uint32_t)rng_between(&rng, 1, 100));
+            if (rng_chance(&rng, 1, 10)) {
+                const uint32_t node = (uint32_t)rng_below(&rng, NODES);
+                rig_off(&play.rig, node);
+                rig_restart(&play.rig, node);
+                rig_run(&play.rig, 1000);
+                rig_settle(&play.rig);
+            }
+            assert_true(count_on_boards() <= MAX);
+        }
+        /* No place was lost either. */
+        rig_run(&play.rig, HELD_MS);
+        for (uint32_t i = 0; i < RANGES * MAX; i++)
+            (void)join(i % RANGES, 10 + i / RANGES);
+        assert_int_equal(count_on_boards(), MAX);
+        play_assert_replicas_agree(&play);
+        play_fini(&play);
+    }
+}
+
+static void a_closed_hunt_admits_only_those_who_have_joined(void **state)
+{
+    (void)state;
+    begin((struct entrance){0});
+    assert_int_equal(join(0, 0), STATUS_OK);
+    change((struct entrance){.closed = true});
+    for (uint32_t node = 0; node < NODES; node++) {
+        assert_int_equal(command(node, entry(0, 1)), STATUS_FORBIDDEN);
+        assert_int_equal(command(node, entry(0, 0)), STATUS_OK);
+    }
+    change((struct entrance){0});
+    assert_int_equal(join(0, 1), STATUS_OK);
+    play_fini(&play);
+}
+
+static void the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit(void **state)
+{
+    (void)state;
+    begin((struct entrance){.closed = true, .max = NODES});
+    for (uint32_t node = 0; node <= NODES; node++) {
+        struct player_command team = entry(0, node);
+        team.by_admin = true;
+        assert_int_equal(command(node % NODES, team), node < NODES ? STATUS_OK : STATUS_TOO_LARGE);
+    }
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static void a_rename_in_flight_does_not_undo_the_removal_of_a_name(void **state)
+{
+    (void)state;
+    begin((struct entrance){0});
+    const struct player_id *player = &play.players[0][0];
+    const struct player_command removal = play_naming(player, "");
+    struct player_command rename = play_naming(player, "Rude");
+    struct player_name name;
+    rename.generation = 1;
+    assert_int_equal(join(0, 0), STATUS_OK);
+    assert_int_equal(command(0, rename), STATUS_OK);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    play_ask_player_command(&play, leader, &removal);
+    assert_int_equal(command(leader, rename), STATUS_LOCKED);
+    assert_int_equal(command((leader + 1) % NODES, rename), STATUS_LOCKED);
+    assert_false(engine_name(play_leading(&play, 0), PLAY_HUNT, player, &name));
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_ban_or_an_erasure_frees_one_place_for_any_range),
+        cmocka_unit_test(at_most_32_joins_wait_for_a_place_to_be_released),
+        cmocka_unit_test(an_unban_takes_a_place_or_is_rejected),
+        cmocka_unit_test(an_unban_that_cannot_reach_the_system_group_fails_as_unavailable),
+        cmocka_unit_test(enabling_reuse_frees_the_places_of_those_who_are_still_banned),
+        cmocka_unit_test(without_reuse_an_unban_takes_no_place),
+        cmocka_unit_test(joins_bans_and_restarts_in_any_order_keep_the_limit),
+        cmocka_unit_test(a_closed_hunt_admits_only_those_who_have_joined),
+        cmocka_unit_test(the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit),
+        cmocka_unit_test(a_rename_in_flight_does_not_undo_the_removal_of_a_name),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,352 @@
+/* tests/sim/cluster/step/requests/test_join_limit.c -- Exactly `join.max` players join, whichever
+ * ranges they hash to: after the limit changes, during outages, and across an upgrade. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/roster.h"
+
+#define EPOCH_MS   1000
+#define HELD_MS    3200 /* how long a command waits */
+#define NOTICED_MS 5000 /* after which a range counts as lost */
+#define ANY_RANGE  UINT32_MAX
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+static uint32_t players_made;
+
+static struct definition *limited_to(uint32_t max)
+{
+    struct definition *definition = play_hunt(1);
+    definition->join.max = max;
+    assert_int_equal(code_set(&definition->join.code, "HAFEN", 5), STATUS_OK);
+    return definition;
+}
+
+static void set_max(uint32_t max)
+{
+    play_define(&play, limited_to(max));
+    rig_run(rig, 100);
+}
+
+/* `level` is the highest that the nodes support; 0: the newest. */
+static void begin_at(uint32_t level, uint32_t ranges, uint32_t max)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_at(rig, level, 3, ranges, EPOCH_MS);
+    rig_settle(rig);
+    set_max(max);
+}
+
+/* Each group is on three of the nodes. */
+static void begin_spread(uint32_t nodes, uint32_t ranges, uint32_t max)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(rig, nodes, 3, ranges, EPOCH_MS);
+    rig_settle(rig);
+    play_grow(&play, nodes);
+    roster_await_stable(&play);
+    set_max(max);
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    play_fini(&play);
+    return 0;
+}
+
+static void send_join(uint32_t node, uint16_t hunt, uint32_t range)
+{
+    struct player_command command = {.kind = RECORD_ENTER, .hunt = hunt, .bytes = ENTER_NAME_AT};
+    do {
+        players_made++;
+        memcpy(command.player.bytes, &players_made, sizeof players_made);
+    } while (range != ANY_RANGE &&
+             hash_range(hash_player(&command.player), rig->settings.ranges) != range);
+    play_ask_player_command(&play, node, &command);
+}
+
+/* Returns STATUS_TOO_LARGE if the hunt is full, and STATUS_NOT_LEADER for a 503. */
+static enum status join_hunt(uint16_t hunt, uint32_t range)
+{
+    uint32_t node = players_made % rig->count;
+    while (rig->nodes[node].off)
+        node = (node + 1) % rig->count;
+    send_join(node, hunt, range);
+    for (uint32_t ms = 0; rig->answer_token != play.token; ms++) {
+        assert_true(ms <= HELD_MS);
+        rig_run(rig, 1);
+    }
+    return rig->answer.status != STATUS_OK ? rig->answer.status : rig->answer.done.status;
+}
+
+/* Returns how many join before the first is turned away. */
+static uint32_t fill(uint32_t range)
+{
+    uint32_t joined = 0;
+    enum status status;
+    while ((status = join_hunt(PLAY_HUNT, range)) == STATUS_OK)
+        assert_true(++joined <= 1000);
+    assert_int_equal(status, STATUS_TOO_LARGE);
+    return joined;
+}
+
+static uint32_t fill_every_range(void)
+{
+    uint32_t joined = 0;
+    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+        joined += fill(range);
+    return joined;
+}
+
+static void join_some(uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        assert_int_equal(join_hunt(PLAY_HUNT, ANY_RANGE), STATUS_OK);
+}
+
+static void a_lowered_limit_admits_exactly_that_many(void **state)
+{
+    (void)state;
+    static const struct {
+        uint32_t ranges, first, lowered;
+    } cases[] = {{16, 200, 12}, {16, 200, 30}, {16, 200, 60},  {16, 200, 199},   {16, 500, 15},
+                 {1, 200, 12},  {3, 7, 1},     {64, 5000, 20}, {5, 100000000, 2}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        begin_at(0, cases[i].ranges, cases[i].first);
+        set_max(cases[i].lowered);
+        assert_int_equal(fill(ANY_RANGE), cases[i].lowered);
+        assert_int_equal(fill_every_range(), 0);
+        play_fini(&play);
+    }
+}
+
+static void one_range_can_take_every_place(void **state)
+{
+    (void)state;
+    begin_at(0, 16, 70);
+    assert_int_equal(fill(5), 70);
+    assert_int_equal(fill_every_range(), 0);
+}
+
+static void those_who_have_joined_count_whenever_the_limit_changes(void **state)
+{
+    (void)state;
+    begin_at(0, 8, 0);
+    join_some(20);
+    set_max(25);
+    assert_int_equal(fill(ANY_RANGE), 5);
+    set_max(400);
+    join_some(15);
+    set_max(10);
+    assert_int_equal(fill_every_range(), 0);
+    set_max(43);
+    assert_int_equal(fill(ANY_RANGE), 3);
+    play_assert_replicas_agree(&play);
+}
+
+static uint32_t admitted, turned_away;
+
+static void count_answer(const struct query_reply *reply)
+{
+    assert_int_equal(reply->status, STATUS_OK);
+    admitted += reply->done.status == STATUS_OK;
+    turned_away += reply->done.status == STATUS_TOO_LARGE;
+}
+
+static void a_rush_takes_every_place_and_no_more(void **state)
+{
+    (void)state;
+    enum { MAX = 100, JOINS = 180 };
+    begin_at(0, 16, MAX);
+    admitted = turned_away = 0;
+    rig->answered = count_answer;
+    for (uint32_t i = 0; i < JOINS; i++)
+        send_join(i % 3, PLAY_HUNT, i % 4);
+    rig_run(rig, HELD_MS);
+    assert_int_equal(admitted, MAX);
+    assert_int_equal(turned_away, JOINS - MAX);
+}
+
+/* Such a leader hears of each grant only when it next polls the system state. */
+static void a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group(void **state)
+{
+    (void)state;
+    enum { RANGES = 8, MAX = 50, JOINS = 60 };
+    begin_spread(6, RANGES, MAX);
+    uint32_t range = 0;
+    while (roster_holds(&play, rig_leader(rig, range), GROUP_SYSTEM))
+        assert_true(++range < RANGES);
+    admitted = turned_away = 0;
+    rig->answered = count_answer;
+    for (uint32_t i = 0; i < JOINS; i++)
+        send_join(i % 6, PLAY_HUNT, range);
+    rig_run(rig, HELD_MS / 2);
+    assert_int_equal(admitted, MAX);
+    assert_int_equal(turned_away, JOINS - MAX);
+}
+
+static void a_full_hunt_logs_nothing_for_those_that_it_turns_away(void **state)
+{
+    (void)state;
+    begin_at(0, 4, 40);
+    assert_int_equal(fill(0), 40);
+    rig_run(rig, 500);
+    const uint64_t system_end = play_log_end(&play, 0, GROUP_SYSTEM);
+    const uint32_t returns = play_count_records(&play, 0, 1, 1, RECORD_RETURN);
+    assert_int_equal(returns, 1);
+    for (uint32_t i = 0; i < 20; i++) {
+        assert_int_equal(fill_every_range(), 0);
+        rig_run(rig, 100);
+    }
+    assert_int_equal(play_log_end(&play, 0, GROUP_SYSTEM), system_end);
+    assert_int_equal(play_count_records(&play, 0, 1, 1, RECORD_RETURN), returns);
+}
+
+static void returned_places_survive_snapshots_and_a_restart(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_taking(rig, 3, 4, EPOCH_MS, 256);
+    rig_settle(rig);
+    set_max(200);
+    set_max(12);
+    join_some(5);
+    rig_run(rig, 10 * EPOCH_MS);
+    assert_true(disk_find(&rig->nodes[0].disk, 0)->snapshot_index > 0);
+    play_power_off(&play);
+    play_power_on(&play);
+    assert_int_equal(fill(ANY_RANGE), 7);
+    assert_int_equal(fill_every_range(), 0);
+}
+
+static void a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage(void **state)
+{
+    (void)state;
+    begin_at(0, 4, 16);
+    rig->silent_group = 3; /* it keeps its two places */
+    for (uint32_t i = 0; i < 14; i++)
+        assert_int_equal(join_hunt(PLAY_HUNT, 0), STATUS_OK);
+    assert_int_equal(join_hunt(PLAY_HUNT, 0), STATUS_NOT_LEADER);
+    rig_run(rig, HELD_MS); /* the leader's copy of that join expires too */
+    rig->silent_group = RIG_NO_GROUP;
+    rig_settle(rig);
+    assert_int_equal(fill(0), 2);
+}
+
+static void only_the_places_of_a_lost_range_stay_unused(void **state)
+{
+    (void)state;
+    enum { NODES = 6, RANGES = 8, HELD = 3, MAX = 2 * RANGES * HELD };
+    begin_spread(NODES, RANGES, MAX);
+    /* Two nodes that hold a range, and are no quorum of the system group. */
+    uint32_t lost = 0, healthy = 0, dead[2] = {0};
+    for (uint32_t pair = 0; lost == 0 || lost == RANGES; pair++) {
+        assert_true(pair < NODES * NODES);
+        dead[0] = pair / NODES;
+        dead[1] = pair % NODES;
+        lost = 0;
+        if (dead[0] == dead[1] || (roster_holds(&play, dead[0], GROUP_SYSTEM) &&
+                                   roster_holds(&play, dead[1], GROUP_SYSTEM)))
+            continue;
+        for (uint32_t range = 0; range < RANGES; range++) {
+            if (roster_holds(&play, dead[0], range) && roster_holds(&play, dead[1], range))
+                lost++;
+            else
+                healthy = range;
+        }
+    }
+    rig_off(rig, dead[0]);
+    rig_off(rig, dead[1]);
+    rig_run(rig, NOTICED_MS);
+    assert_int_equal(fill(healthy), MAX - lost * HELD);
+    rig_restart(rig, dead[0]);
+    rig_settle(rig);
+    rig_run(rig, NOTICED_MS);
+    assert_int_equal(fill(healthy), lost * HELD);
+}
+
+static enum rig_fate lose_requests_of_first_hunt(const struct message *message)
+{
+    return message->kind == MESSAGE_QUOTA_REQUEST && message->quota_request.hunt == PLAY_HUNT
+               ? RIG_LOST
+               : RIG_ARRIVES;
+}
+
+static void joins_that_wait_for_places_do_not_delay_those_of_another_hunt(void **state)
+{
+    (void)state;
+    enum { OTHER = 1 };
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, 3, 4, EPOCH_MS);
+    rig->spread_after_ms = 100;
+    rig_found(rig, 3);
+    rig_settle(rig);
+    set_max(3);
+    struct definition *other = limited_to(3);
+    assert_int_equal(name_set(&other->hunt, "other", 5), STATUS_OK);
+    play_define(&play, other);
+    rig_run(rig, 3 * EPOCH_MS);
+    uint32_t range = 0;
+    while (rig_leader(rig, range) == rig_leader(rig, GROUP_SYSTEM))
+        assert_true(++range < 4);
+    rig->fate = lose_requests_of_first_hunt;
+    send_join(rig_leader(rig, range), PLAY_HUNT, range);
+    send_join(rig_leader(rig, range), OTHER, range);
+    const uint64_t token = play.token;
+    send_join(rig_leader(rig, range), PLAY_HUNT, range);
+    rig_run(rig, 500);
+    assert_int_equal(rig->answer_token, token);
+    assert_int_equal(rig->answer.done.status, STATUS_OK);
+}
+
+static void without_returns_a_lowered_limit_is_divided_without_a_remainder(void **state)
+{
+    (void)state;
+    begin_at(LEVEL_RETURNED_PLACES - 1, 16, 200);
+    set_max(12);
+    assert_int_equal(fill_every_range(), 12);
+}
+
+static void a_limit_that_was_lowered_before_the_upgrade_becomes_exact(void **state)
+{
+    (void)state;
+    begin_at(LEVEL_RETURNED_PLACES - 1, 16, 200);
+    join_some(9);
+    set_max(12);
+    play_power_off(&play);
+    for (uint32_t node = 0; node < 3; node++)
+        rig->nodes[node].knows = 0;
+    play_power_on(&play);
+    for (uint32_t ms = 0; cluster_level(rig->nodes[0].core) < LEVEL_RETURNED_PLACES; ms += 10) {
+        assert_true(ms < 60000);
+        rig_run(rig, 10);
+    }
+    rig_run(rig, 100);
+    assert_int_equal(fill(ANY_RANGE), 3);
+    assert_int_equal(fill_every_range(), 0);
+}
+
+#define TEST(name) cmocka_unit_test_teardown(name, tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_lowered_limit_admits_exactly_that_many),
+        TEST(one_range_can_take_every_place),
+        TEST(those_who_have_joined_count_whenever_the_limit_changes),
+        TEST(a_rush_takes_every_place_and_no_more),
+        TEST(a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group),
+        TEST(a_full_hunt_logs_nothing_for_those_that_it_turns_away),
+        TEST(returned_places_survive_snapshots_and_a_restart),
+        TEST(a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage),
+        TEST(only_the_places_of_a_lost_range_stay_unused),
+        TEST(joins_that_wait_for_places_do_not_delay_those_of_another_hunt),
+        TEST(without_returns_a_lowered_limit_is_divided_without_a_remainder),
+        TEST(a_limit_that_was_lowered_before_the_upgrade_becomes_exact),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,340 @@
+/* tests/sim/cluster/step/requests/test_lost_range.c -- Requests while nodes are dead or cut off:
+ * none goes to a dead node, and those for a range without a quorum fail at once. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/step/requests/leaders.h"
+#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/roster.h"
+
+#define NODES    6
+#define RANGES   8
+#define EPOCH_MS 1000
+
+#define SOON_MS    100  /* a redirect, a round trip and two disk writes */
+#define HELD_MS    3100 /* how long a request waits for a leader */
+#define NOTICED_MS 5000 /* after a fault, as the manual promises */
+#define COMMANDS   300  /* more than a node holds */
+
+static struct play play;
+
+static const struct cluster *core_of(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+/* Sets of nodes are bit masks. */
+static bool has(uint32_t nodes, uint32_t node)
+{
+    return (nodes >> node & 1) != 0;
+}
+
+static uint32_t lowest(uint32_t nodes)
+{
+    uint32_t node = 0;
+    while (!has(nodes, node))
+        node++;
+    return node;
+}
+
+static uint32_t holders[RANGES], system_holders;
+
+static uint32_t find_holders(uint32_t group)
+{
+    uint32_t nodes = 0;
+    for (uint32_t node = 0; node < NODES; node++)
+        nodes |= (uint32_t)roster_holds(&play, node, group) << node;
+    return nodes;
+}
+
+static bool has_quorum_in(uint32_t range, uint32_t nodes)
+{
+    const uint32_t voters = holders[range] & nodes;
+    return (voters & (voters - 1)) != 0; /* two of three */
+}
+
+static int set_up(void **state)
+{
+    (void)state;
+    memset(&play, 0, sizeof play);
+    rig_init_empty(&play.rig, NODES, RANGES, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    play.rig.settings.replace_after_ms = 3600 * 1000;
+    rig_found(&play.rig, 1);
+    asking_begin(&play.rig);
+    rig_settle(&play.rig);
+    play_grow(&play, NODES);
+    roster_await_stable(&play);
+    play_begin(&play, play_hunt(1));
+    for (uint32_t range = 0; range < RANGES; range++)
+        holders[range] = find_holders(range);
+    system_holders = find_holders(GROUP_SYSTEM);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    play_fini(&play);
+    return 0;
+}
+
+/* --- Faults ----------------------------------------------------------------------------------- */
+
+static void switch_off(uint32_t nodes)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (has(nodes, node))
+            rig_off(&play.rig, node);
+    }
+}
+
+/* Their connections stay open, so only timeouts reveal it. */
+static void silence(uint32_t nodes, bool silent)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (has(nodes, node))
+            play.rig.nodes[node].mute = play.rig.nodes[node].deaf = silent;
+    }
+}
+
+static uint32_t two_of(uint32_t nodes)
+{
+    return nodes & (nodes - 1);
+}
+
+/* --- Requests --------------------------------------------------------------------------------- */
+
+static const struct play_sent *send_claim(uint32_t node, uint32_t range)
+{
+    struct play_sent *sent = play_next_claim(&play, range, node, PLAY_OWN);
+    sent->token = ++play.token;
+    rig_send(&play.rig, node, sent->token, &sent->action, 1);
+    return sent;
+}
+
+static void send_name(uint32_t node, uint32_t range)
+{
+    const struct player_command command = play_naming(&play.players[range][node], "Anna");
+    play_ask_player_command(&play, node, &command);
+}
+
+static void assert_fails_at_once(uint32_t node, uint32_t range)
+{
+    assert_int_equal(play_answer(&play, send_claim(node, range))->outcome, OUTCOME_UNAVAILABLE);
+    for (uint32_t i = 0; i < COMMANDS; i++) {
+        send_name(node, range);
+        assert_int_equal(play.rig.answer_token, play.token);
+        assert_int_equal(play.rig.answer.status, STATUS_NOT_LEADER);
+    }
+}
+
+static void assert_served(uint32_t node, uint32_t range, uint32_t within_ms)
+{
+    const struct play_sent *sent = send_claim(node, range);
+    send_name(node, range);
+    for (uint32_t ms = 0;
+         play.rig.answer_token != play.token || rig_result(&play.rig, sent->token, 0) == NULL;
+         ms++) {
+        assert_true(ms < within_ms);
+        rig_run(&play.rig, 1);
+    }
+    assert_int_not_equal(play_answer(&play, sent)->outcome, OUTCOME_UNAVAILABLE);
+    assert_int_equal(play.rig.answer.status, STATUS_OK);
+}
+
+/* On nodes that reach only each other, exactly the ranges without a quorum among them fail. */
+static void assert_contained(uint32_t nodes)
+{
+    for (uint32_t pass = 0; pass < 2; pass++) {
+        for (uint32_t at = 0; at < NODES * RANGES; at++) {
+            const uint32_t node = at / RANGES, range = at % RANGES;
+            if (has(nodes, node) && pass == 0 && !has_quorum_in(range, nodes))
+                assert_fails_at_once(node, range);
+            if (has(nodes, node) && pass == 1 && has_quorum_in(range, nodes))
+                assert_served(node, range, SOON_MS);
+        }
+    }
+}
+
+/* --- Lost ranges ------------------------------------------------------------------------------ */
+
+static void requests_for_a_range_whose_nodes_died_fail_at_once(void **state)
+{
+    (void)state;
+    const uint32_t dead = two_of(holders[0]);
+    switch_off(dead);
+    rig_run(&play.rig, NOTICED_MS);
+    assert_contained(~dead);
+}
+
+static void requests_for_a_range_behind_a_partition_fail_at_once(void **state)
+{
+    (void)state;
+    const uint32_t silent = two_of(holders[0]);
+    silence(silent, true);
+    rig_run(&play.rig, NOTICED_MS);
+    assert_contained(~silent);
+}
+
+static void requests_fail_at_once_on_a_node_that_is_cut_off(void **state)
+{
+    (void)state;
+    for (uint32_t node = 0; node < NODES; node++) {
+        silence(1U << node, true);
+        rig_run(&play.rig, NOTICED_MS);
+        assert_contained(1U << node);
+        silence(1U << node, false);
+        rig_run(&play.rig, NOTICED_MS);
+        assert_contained(UINT32_MAX);
+    }
+}
+
+static void requests_fail_at_once_in_a_minority(void **state)
+{
+    (void)state;
+    for (uint32_t node = 0; node < NODES; node++) {
+        const uint32_t minority = 1U << node | 1U << (node + 1) % NODES;
+        silence(~minority, true);
+        rig_run(&play.rig, NOTICED_MS);
+        assert_contained(minority);
+        silence(~minority, false);
+        rig_run(&play.rig, NOTICED_MS);
+        assert_contained(UINT32_MAX);
+    }
+}
+
+static void a_query_of_all_ranges_fails_at_once_without_a_replica_of_one(void **state)
+{
+    (void)state;
+    const struct query awards = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 10};
+    const uint32_t node = lowest(~holders[0]);
+    switch_off(two_of(holders[0]));
+    rig_run(&play.rig, NOTICED_MS);
+    assert_true(asking_ask(&play.rig, node, &awards) < SOON_MS);
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_int_not_equal(heard.reply.behind_since_ms, 0);
+    switch_off(1U << lowest(holders[0]));
+    rig_run(&play.rig, NOTICED_MS);
+    assert_true(asking_ask(&play.rig, node, &awards) < SOON_MS);
+    assert_int_equal(heard.reply.status, STATUS_NOT_LEADER);
+    uint32_t without_replica = 0;
+    for (uint32_t range = 0; range < RANGES; range++)
+        without_replica += holders[range] == holders[0];
+    assert_int_equal(heard.reply.missing.count, without_replica);
+}
+
+static void a_failover_never_makes_a_range_lost(void **state)
+{
+    (void)state;
+    const uint32_t silent = 1U << rig_leader(&play.rig, 0);
+    silence(silent, true);
+    for (uint32_t ms = 0; ms < 2 * NOTICED_MS; ms += 10) {
+        for (uint32_t at = 0; at < NODES * RANGES; at++)
+            assert_true(has(silent, at / RANGES) ||
+                        !cluster_range_lost(core_of(at / RANGES), at % RANGES));
+        rig_run(&play.rig, 10);
+    }
+    assert_contained(~silent);
+}
+
+static void requests_ride_out_a_brief_loss_of_the_quorum(void **state)
+{
+    (void)state;
+    const uint32_t dead = two_of(holders[0]);
+    switch_off(dead);
+    rig_run(&play.rig, 700);
+    const struct play_sent *sent = send_claim(lowest(~holders[0]), 0);
+    rig_restart(&play.rig, lowest(dead));
+    assert_served(lowest(holders[0]), 0, HELD_MS);
+    rig_run(&play.rig, SOON_MS);
+    assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_FOUND);
+}
+
+/* --- Dead peers ------------------------------------------------------------------------------- */
+
+static bool is_among(uint64_t id, uint32_t nodes)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (has(nodes, node) && play.rig.members[node].id == id)
+            return true;
+    }
+    return false;
+}
+
+/* The choices rotate, so they are watched for a while. */
+static void assert_never_chosen(uint32_t dead)
+{
+    for (uint32_t ms = 0; ms < 2000; ms += LEADERS_TURN_MS) {
+        for (uint32_t node = 0; node < NODES; node++) {
+            if (has(dead, node))
+                continue;
+            const uint64_t system = cluster_system_leader(core_of(node));
+            assert_true((system_holders & ~dead & ~(1U << node)) == 0 ||
+                        is_among(system, system_holders & ~dead));
+            assert_false(is_among(system, dead));
+            for (uint32_t range = 0; range < RANGES; range++) {
+                assert_false(is_among(cluster_range_holder(core_of(node), range), dead));
+                assert_false(is_among(leaders_to_ask(core_of(node), range), dead));
+            }
+        }
+        rig_run(&play.rig, LEADERS_TURN_MS);
+    }
+}
+
+static void no_request_goes_to_a_dead_replica_of_the_system_group(void **state)
+{
+    (void)state;
+    for (uint32_t dead = 0; dead != system_holders;) {
+        const uint32_t next = 1U << lowest(system_holders & ~dead);
+        dead |= next;
+        switch_off(next);
+        rig_run(&play.rig, 1500);
+        assert_never_chosen(dead);
+    }
+    /* Its copy may be stale, so it must not deny that a hunt or a token exists. */
+    assert_false(cluster_system_caught_up(core_of(lowest(~system_holders))));
+}
+
+static void no_request_goes_to_a_dead_replica_of_a_range(void **state)
+{
+    (void)state;
+    switch_off(holders[0]);
+    rig_run(&play.rig, 1500);
+    assert_never_chosen(holders[0]);
+}
+
+static void no_summary_is_pulled_from_a_dead_node(void **state)
+{
+    (void)state;
+    const uint32_t dead = lowest(holders[0]);
+    rig_off(&play.rig, dead);
+    rig_run(&play.rig, 1500);
+    play.rig.pushes_lost = true;
+    memset(play.rig.pulls, 0, sizeof play.rig.pulls);
+    rig_run(&play.rig, 5 * EPOCH_MS);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_int_equal(play.rig.pulls[dead][node], 0);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(requests_for_a_range_whose_nodes_died_fail_at_once),
+        TEST(requests_for_a_range_behind_a_partition_fail_at_once),
+        TEST(requests_fail_at_once_on_a_node_that_is_cut_off),
+        TEST(requests_fail_at_once_in_a_minority),
+        TEST(a_query_of_all_ranges_fails_at_once_without_a_replica_of_one),
+        TEST(a_failover_never_makes_a_range_lost),
+        TEST(requests_ride_out_a_brief_loss_of_the_quorum),
+        TEST(no_request_goes_to_a_dead_replica_of_the_system_group),
+        TEST(no_request_goes_to_a_dead_replica_of_a_range),
+        TEST(no_summary_is_pulled_from_a_dead_node),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,493 @@
+/* tests/sim/cluster/step/requests/test_organiser_limits.c -- The limits on an organiser's requests
+ * to the system group: each is exceeded, other hunts go on, and an honest event reaches none. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/ranges/range_state_internal.h"
+#include "cluster/step/hunts/rollout.h"
+#include "tests/lib/sample_files.h"
+#include "tests/lib/sample_organiser.h"
+#include "tests/sim/lib/play.h"
+
+#define QUOTA 200
+
+/* Hunt n is called "hn". */
+enum { GREEDY, HONEST, ADMINS };
+
+/* With hints of the maximum length, this many treasures are just within an organiser's limit. */
+#define LARGEST 230
+
+static struct play play;
+static struct rig *const rig = &play.rig;
+static uint32_t serial; /* makes each version, message and file differ from all earlier ones */
+
+static uint32_t leader(void)
+{
+    const uint32_t node = rig_leader(rig, GROUP_SYSTEM);
+    assert_true(node != RIG_NO_NODE);
+    return node;
+}
+
+static const struct hunt *hunt_of(uint32_t number)
+{
+    char name[8];
+    (void)snprintf(name, sizeof name, "h%u", (unsigned)number);
+    return system_state_find_hunt(cluster_system(rig->nodes[leader()].core), name);
+}
+
+static uint64_t log_end(void)
+{
+    rig_run(rig, 5);
+    return play_log_end(&play, leader(), GROUP_SYSTEM);
+}
+
+static const struct rig_defined *await_reply(void)
+{
+    for (uint32_t ms = 0; rig->defined.token != play.token; ms++) {
+        assert_true(ms < 30000);
+        rig_run(rig, 1);
+    }
+    return &rig->defined;
+}
+
+static void submit(uint32_t number, bool by_organiser, struct hunt_command command)
+{
+    command.token = ++play.token;
+    command.hunt = hunt_of(number)->number;
+    command.by_organiser = by_organiser;
+    rig_event(rig, leader(), &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
+}
+
+/* Every hunt but ADMINS is changed by its organiser. */
+static const struct rig_defined *request(uint32_t number, struct hunt_command command)
+{
+    submit(number, number != ADMINS, command);
+    return await_reply();
+}
+
+static struct hunt_command message(uint32_t number)
+{
+    static char text[16];
+    const int length = snprintf(text, sizeof text, "%u", (unsigned)number);
+    return (struct hunt_command){
+        .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = (size_t)length};
+}
+
+static struct hunt_command picture(uint32_t number, uint32_t bytes)
+{
+    const struct file_info info = sample_file(number, bytes);
+    return (struct hunt_command){
+        .kind = HUNT_PUT_FILE, .file = info, .content = sample_content(&info)};
+}
+
+static const struct hunt_command PAUSE = {.kind = HUNT_PAUSE}, RESUME = {.kind = HUNT_RESUME};
+
+static struct definition *hunt_new(uint32_t number, uint16_t treasures)
+{
+    char hint[HINT_BYTES_MAX];
+    memset(hint, 'h', sizeof hint);
+    struct definition *hunt = definition_new(treasures);
+    assert_non_null(hunt);
+    (void)snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "h%u", (unsigned)number);
+    hunt->join = (struct entrance){.code = {"A"}, .max = QUOTA};
+    for (uint16_t i = 0; i < treasures; i++) {
+        struct treasure *treasure = &hunt->treasures[i];
+        *treasure = (struct treasure){.x = 100 * i, .radius = 10, .points = 1 + serial};
+        (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)i);
+        treasure->hint = definition_text(hunt, hint, sizeof hint);
+    }
+    return hunt;
+}
+
+/* Frees the definition. */
+static const struct rig_defined *define(struct definition *definition, bool by_organiser)
+{
+    const struct define_command command = {
+        .token = ++play.token, .definition = definition, .by_organiser = by_organiser};
+    rig_event(rig, leader(), &(struct cluster_event){.kind = EVENT_DEFINE, .define = command});
+    definition_free(definition);
+    return await_reply();
+}
+
+static const struct rig_defined *publish(uint32_t number, uint16_t treasures)
+{
+    serial++;
+    return define(hunt_new(number, treasures), number != ADMINS);
+}
+
+static void assert_ok(const struct rig_defined *reply)
+{
+    assert_int_equal(reply->limit, ORGANISER_LIMIT_NONE);
+    assert_int_equal(reply->status, STATUS_OK);
+}
+
+static void assert_limit(const struct rig_defined *reply, enum organiser_limit limit)
+{
+    assert_int_equal(reply->status, STATUS_FULL);
+    assert_int_equal(reply->limit, limit);
+}
+
+static void issue_link(uint32_t number, uint8_t token)
+{
+    submit(number, false,
+           (struct hunt_command){.kind = HUNT_SET_ORGANISER,
+                                 .organiser = sample_organiser(token, QUOTA)});
+    assert_ok(await_reply());
+}
+
+static void create_hunts(uint32_t count)
+{
+    rig_settle(rig);
+    for (uint32_t number = 0; number < count; number++) {
+        assert_ok(define(hunt_new(number, 1), false));
+        if (number != ADMINS)
+            issue_link(number, 1);
+    }
+}
+
+static int end(void **state)
+{
+    (void)state;
+    rig_fini(rig);
+    memset(&play, 0, sizeof play);
+    return 0;
+}
+
+/* Returns the number of messages that were accepted. */
+static uint32_t use_up_changes(uint32_t number)
+{
+    uint32_t count = 0;
+    while (request(number, message(++serial))->status == STATUS_OK)
+        assert_true(++count < 2 * ORGANISER_CHANGES_BURST);
+    assert_limit(&rig->defined, ORGANISER_LIMIT_CHANGES);
+    return count;
+}
+
+static uint64_t throttled(uint32_t number)
+{
+    return cluster_throttled_changes(rig->nodes[leader()].core, hunt_of(number));
+}
+
+/* --- Rates ------------------------------------------------------------------------------------ */
+
+static void changes_run_out_for_one_link_and_come_back_when_the_reply_says(void **state)
+{
+    (void)state;
+    rig_init(rig, 3, 2, 1000);
+    create_hunts(3);
+    assert_in_range(use_up_changes(GREEDY), ORGANISER_CHANGES_BURST, ORGANISER_CHANGES_BURST + 5);
+    const uint32_t wait_ms = rig->defined.retry_after_ms;
+    assert_in_range(wait_ms, 2, 1000 / ORGANISER_CHANGES_PER_S);
+    const uint64_t before = play_log_end(&play, leader(), GROUP_SYSTEM);
+    assert_limit(publish(GREEDY, 1), ORGANISER_LIMIT_CHANGES);
+    assert_limit(request(GREEDY, picture(1, 100)), ORGANISER_LIMIT_CHANGES);
+    rig_run(rig, wait_ms - 1);
+    assert_limit(request(GREEDY, message(++serial)), ORGANISER_LIMIT_CHANGES);
+    assert_int_equal(play_log_end(&play, leader(), GROUP_SYSTEM), before);
+    rig_run(rig, 1);
+    assert_ok(request(GREEDY, message(++serial)));
+
+    assert_ok(request(GREEDY, PAUSE));
+    assert_ok(request(HONEST, message(++serial)));
+    submit(GREEDY, false, message(++serial));
+    assert_ok(await_reply());
+    assert_int_equal(throttled(GREEDY), 4);
+    assert_int_equal(throttled(HONEST), 0);
+    issue_link(GREEDY, 2);
+    assert_int_equal(throttled(GREEDY), 0);
+    assert_true(use_up_changes(GREEDY) >= ORGANISER_CHANGES_BURST);
+}
+
+/* Returns the bytes that the system group and the ranges have logged. */
+static uint64_t use_up_bytes(uint32_t number)
+{
+    uint64_t count = 0;
+    while (publish(number, LARGEST)->status == STATUS_OK)
+        assert_true(++count < ORGANISER_CHANGES_BURST);
+    assert_limit(&rig->defined, ORGANISER_LIMIT_BYTES);
+    return count * definition_bytes(hunt_newest_active(hunt_of(number))->definition) *
+           (1 + rig->settings.ranges);
+}
+
+static void a_debt_of_bytes_stops_only_definitions_and_pictures(void **state)
+{
+    (void)state;
+    rig_init(rig, 1, 8, 1000);
+    create_hunts(3);
+    const uint64_t burst = ORGANISER_BYTES_BURST(8);
+    assert_in_range(use_up_bytes(GREEDY), burst, burst + 10 * ORGANISER_HUNT_BYTES_MAX);
+    const uint64_t due_us = rig->now_us + UINT64_C(1000) * rig->defined.retry_after_ms;
+
+    struct definition *closed = definition_copy(hunt_newest_active(hunt_of(GREEDY))->definition);
+    closed->join.closed = true;
+    assert_ok(define(closed, true));
+    assert_ok(request(GREEDY, PAUSE));
+    assert_ok(request(GREEDY, RESUME));
+    assert_ok(request(GREEDY, message(++serial)));
+    assert_ok(publish(HONEST, LARGEST));
+    assert_limit(request(GREEDY, picture(1, 100)), ORGANISER_LIMIT_BYTES);
+    assert_limit(
+        request(GREEDY, (struct hunt_command){.kind = HUNT_RERUN, .base = hunt_of(GREEDY)->newest}),
+        ORGANISER_LIMIT_BYTES);
+    rig_run(rig, (uint32_t)((due_us - rig->now_us) / 1000));
+    assert_ok(publish(GREEDY, LARGEST));
+}
+
+static void replacing_pictures_uses_up_the_bytes(void **state)
+{
+    (void)state;
+    rig_init(rig, 1, 1, 1000);
+    create_hunts(1);
+    uint32_t count = 0;
+    for (; request(GREEDY, picture(count, FILE_BYTES_MAX))->status == STATUS_OK; count++) {
+        const struct file_info info = sample_file(count, FILE_BYTES_MAX);
+        assert_ok(request(GREEDY, (struct hunt_command){.kind = HUNT_DELETE_FILE, .file = info}));
+    }
+    assert_limit(&rig->defined, ORGANISER_LIMIT_BYTES);
+    const uint32_t fitting = ORGANISER_BYTES_BURST(1) / FILE_BYTES_MAX;
+    assert_in_range(count, fitting, fitting + 1);
+}
+
+static void running_a_hunt_again_does_not_refill_its_balances(void **state)
+{
+    (void)state;
+    rig_init(rig, 1, 1, 1000);
+    create_hunts(1);
+    (void)use_up_changes(GREEDY);
+    rig_run(rig, rig->defined.retry_after_ms);
+    assert_ok(request(GREEDY,
+                      (struct hunt_command){.kind = HUNT_RERUN, .base = hunt_of(GREEDY)->newest}));
+    assert_int_equal(hunt_of(GREEDY)->number, 1);
+    assert_true(use_up_changes(GREEDY) < 3);
+}
+
+/* The event has no pauses between its changes, so nothing is refilled to speak of. */
+static void hold_a_busy_event(uint32_t ranges, uint16_t treasures)
+{
+    rig_init(rig, 1, ranges, 1000);
+    create_hunts(2);
+    for (uint32_t i = 0; i < 30; i++)
+        assert_ok(request(HONEST, picture(i, HUNT_FILES_BYTES_MAX / 30)));
+    for (uint32_t i = 0; i < 20; i++) {
+        assert_ok(publish(HONEST, treasures));
+        assert_ok(request(HONEST, message(i)));
+    }
+}
+
+static void the_largest_hunt_is_published_twenty_times_with_thirty_pictures(void **state)
+{
+    (void)state;
+    hold_a_busy_event(16, LARGEST);
+    assert_true(definition_bytes(hunt_newest_active(hunt_of(HONEST))->definition) >
+                ORGANISER_HUNT_BYTES_MAX / 10 * 9);
+}
+
+static void a_busy_event_fits_with_many_ranges(void **state)
+{
+    (void)state;
+    hold_a_busy_event(256, 60);
+}
+
+/* --- Repeats ---------------------------------------------------------------------------------- */
+
+static void a_repeated_pause_message_or_picture_logs_nothing(void **state)
+{
+    (void)state;
+    rig_init(rig, 3, 2, 1000);
+    create_hunts(3);
+    const uint32_t hunts[] = {GREEDY, ADMINS};
+    for (uint32_t i = 0; i < 2; i++) {
+        const struct hunt_command commands[] = {PAUSE, message(1), picture(1, 100)};
+        for (uint32_t j = 0; j < 3; j++) {
+            const uint64_t before = log_end();
+            assert_ok(request(hunts[i], commands[j]));
+            for (uint32_t time = 0; time < (i == 0 && j == 1 ? 2 * ORGANISER_CHANGES_BURST : 2);
+                 time++) {
+                assert_ok(request(hunts[i], commands[j]));
+                assert_int_equal(rig->defined.missing_count, 0);
+            }
+            assert_int_equal(log_end(), before + 1);
+        }
+    }
+}
+
+static void a_leader_without_a_quorum_confirms_no_repeat(void **state)
+{
+    (void)state;
+    rig_init(rig, 3, 1, 1000);
+    create_hunts(1);
+    assert_ok(request(GREEDY, message(1)));
+    rig->nodes[leader()].deaf = true;
+    assert_int_equal(request(GREEDY, message(1))->status, STATUS_NOT_LEADER);
+}
+
+static void a_message_that_undoes_a_pending_one_is_logged(void **state)
+{
+    (void)state;
+    rig_init(rig, 3, 1, 1000);
+    create_hunts(1);
+    assert_ok(request(GREEDY, message(1)));
+    submit(GREEDY, true, message(2));
+    assert_ok(request(GREEDY, message(1)));
+    rig_run(rig, 100);
+    assert_string_equal(hunt_of(GREEDY)->message, "1");
+}
+
+static void a_new_leader_confirms_a_repeated_pause_for_all_ranges(void **state)
+{
+    (void)state;
+    rig_init(rig, 3, 2, 1000);
+    create_hunts(1);
+    assert_ok(request(GREEDY, PAUSE));
+    rig_run(rig, 11000);
+    rig_off(rig, leader());
+    rig_settle(rig);
+    assert_ok(request(GREEDY, PAUSE));
+    assert_int_equal(rig->defined.missing_count, 0);
+}
+
+/* Pausing is free, so it must not be possible to log pauses that have no effect. */
+static void a_pause_during_a_resume_is_refused_without_an_entry(void **state)
+{
+    (void)state;
+    rig_init(rig, 1, 1, 1000);
+    create_hunts(1);
+    assert_ok(request(GREEDY, PAUSE));
+    const uint64_t first = log_end() + 1;
+    submit(GREEDY, true, RESUME);
+    while (hunt_undecided(hunt_of(GREEDY)) == NULL)
+        rig_run(rig, 1);
+    assert_int_equal(request(GREEDY, PAUSE)->status, STATUS_CONFLICT);
+    rig_run(rig, 100);
+    assert_int_equal(play_count_records(&play, 0, GROUP_SYSTEM, first, RECORD_PAUSE), 0);
+}
+
+/* --- Shared tables ---------------------------------------------------------------------------- */
+
+/* Returns how many were accepted. They stay pending until the rig runs. */
+static uint32_t submit_until_refused(uint32_t number, bool by_organiser)
+{
+    for (uint32_t count = 0;; count++) {
+        submit(number, by_organiser, message(++serial));
+        if (rig->defined.token == play.token)
+            return count;
+    }
+}
+
+static void organisers_leave_pending_requests_for_each_other_and_the_administrator(void **state)
+{
+    (void)state;
+    enum { GREEDY_ONES = SYSTEM_REQUESTS_MAX / 2 / ORGANISER_REQUESTS_MAX };
+    enum { SERVED = GREEDY_ONES + SYSTEM_REQUESTS_MAX / 4 };
+    rig_init(rig, 1, 1, 1000);
+    create_hunts(ADMINS + 1 + SERVED + 1);
+    for (uint32_t i = 0; i <= SERVED; i++) {
+        const uint32_t share = i < GREEDY_ONES ? ORGANISER_REQUESTS_MAX : i < SERVED;
+        assert_int_equal(submit_until_refused(ADMINS + 1 + i, true), share);
+        assert_limit(&rig->defined, ORGANISER_LIMIT_REQUESTS);
+    }
+    assert_int_equal(submit_until_refused(ADMINS, false), SYSTEM_REQUESTS_MAX / 4);
+    rig_run(rig, 100);
+    assert_ok(request(HONEST, message(++serial)));
+}
+
+static void organisers_leave_a_quarter_of_the_space_for_pictures(void **state)
+{
+    (void)state;
+    enum { EACH = HUNT_FILES_BYTES_MAX / FILE_BYTES_MAX };
+    enum { FULL_HUNTS = ORGANISERS_FILES_BYTES_MAX / HUNT_FILES_BYTES_MAX };
+    rig_init(rig, 1, 1, 1000);
+    create_hunts(ADMINS + 1 + FULL_HUNTS);
+    for (uint32_t i = 0; i < EACH * FULL_HUNTS; i++)
+        assert_ok(request(ADMINS + 1 + i / EACH, picture(i, FILE_BYTES_MAX)));
+    assert_limit(request(GREEDY, picture(0, 100)), ORGANISER_LIMIT_FILES);
+    assert_ok(request(ADMINS + 1, picture(0, FILE_BYTES_MAX)));
+    for (uint32_t i = 0; i < EACH; i++)
+        assert_ok(request(ADMINS, picture(i, FILE_BYTES_MAX)));
+}
+
+static uint32_t versions_waiting_in_range(void)
+{
+    return cluster_range_state(rig->nodes[0].core, 0)->coming_count;
+}
+
+/* Tries more versions than a range can hold, all in one epoch. Returns how many were accepted. */
+static uint32_t publish_in_a_loop_beside_other_hunts(uint32_t level)
+{
+    uint32_t accepted = 0;
+    rig_init_at(rig, level, 3, 2, EPOCH_MS_MAX);
+    create_hunts(3);
+    assert_ok(request(ADMINS, PAUSE));
+    const uint64_t epoch = rig_epoch(rig);
+    for (uint32_t i = 0; i < COMING_MAX + 10; i++)
+        accepted += publish(GREEDY, 1)->status == STATUS_OK;
+    const struct rig_defined last = rig->defined;
+    assert_ok(publish(HONEST, 1));
+    assert_ok(request(ADMINS, RESUME));
+    assert_int_equal(rig->defined.missing_count, 0);
+    submit(GREEDY, false, (struct hunt_command){.kind = HUNT_DELETE});
+    assert_ok(await_reply());
+    assert_int_equal(rig->defined.missing_count, 0);
+    assert_int_equal(rig_epoch(rig), epoch);
+    rig->defined = last;
+    return accepted;
+}
+
+static void a_publishing_loop_blocks_no_other_hunt(void **state)
+{
+    (void)state;
+    assert_int_equal(publish_in_a_loop_beside_other_hunts(0), COMING_MAX + 10);
+    rig_run(rig, 200);
+    assert_int_equal(versions_waiting_in_range(), 4); /* one each, and the tombstone */
+}
+
+static void a_publishing_loop_is_stopped_in_time_with_two_phase_rollouts(void **state)
+{
+    (void)state;
+    assert_int_equal(publish_in_a_loop_beside_other_hunts(RIG_TWO_PHASE),
+                     ORGANISER_VERSIONS_MAX - 1);
+    assert_limit(&rig->defined, ORGANISER_LIMIT_VERSIONS);
+}
+
+static void with_two_phase_rollouts_a_resume_costs_the_definition(void **state)
+{
+    (void)state;
+    rig_init_empty(rig, 1, 2, 1000);
+    rig->nodes[0].knows = RIG_TWO_PHASE;
+    rig->caps.organiser_bytes = 3 * ORGANISER_HUNT_BYTES_MAX;
+    rig_found(rig, 1);
+    create_hunts(1);
+    assert_ok(publish(GREEDY, LARGEST));
+    assert_ok(request(GREEDY, PAUSE));
+    assert_ok(request(GREEDY, RESUME));
+    assert_ok(request(GREEDY, PAUSE));
+    assert_limit(request(GREEDY, RESUME), ORGANISER_LIMIT_BYTES);
+}
+
+#define TEST(name) cmocka_unit_test_teardown(name, end)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(changes_run_out_for_one_link_and_come_back_when_the_reply_says),
+        TEST(a_debt_of_bytes_stops_only_definitions_and_pictures),
+        TEST(replacing_pictures_uses_up_the_bytes),
+        TEST(running_a_hunt_again_does_not_refill_its_balances),
+        TEST(the_largest_hunt_is_published_twenty_times_with_thirty_pictures),
+        TEST(a_busy_event_fits_with_many_ranges),
+        TEST(a_repeated_pause_message_or_picture_logs_nothing),
+        TEST(a_leader_without_a_quorum_confirms_no_repeat),
+        TEST(a_message_that_undoes_a_pending_one_is_logged),
+        TEST(a_new_leader_confirms_a_repeated_pause_for_all_ranges),
+        TEST(a_pause_during_a_resume_is_refused_without_an_entry),
+        TEST(organisers_leave_pending_requests_for_each_other_and_the_administrator),
+        TEST(organisers_leave_a_quarter_of_the_space_for_pictures),
+        TEST(a_publishing_loop_blocks_no_other_hunt),
+        TEST(a_publishing_loop_is_stopped_in_time_with_two_phase_rollouts),
+        TEST(with_two_phase_rollouts_a_resume_costs_the_definition),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,375 @@
+/* tests/sim/cluster/step/requests/test_player_commands.c -- Player commands: they reach the
+ * player's range from any node, despite leader changes and lost messages, and show on boards from
+ * their epoch on. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/asking.h"
+
+#define NODES    3
+#define RANGES   4
+#define EPOCH_MS 2000
+#define SUPPLY   3
+
+#define SOON_MS 50   /* a round trip and two disk writes */
+#define HELD_MS 3100 /* how long a command waits for a leader */
+#define LOST_MS 2000 /* and for a quorum */
+
+static struct play play;
+
+/* A node that does not lead the range. */
+static uint32_t another(uint32_t range)
+{
+    return (rig_leader(&play.rig, range) + 1) % NODES;
+}
+
+static void send_name(uint32_t node, uint32_t range, uint32_t number, const char *name)
+{
+    const struct player_command command = play_naming(&play.players[range][number], name);
+    play_ask_player_command(&play, node, &command);
+}
+
+/* Returns another player id that hashes to the same range. */
+static struct player_id other_of(const struct player_id *player, uint8_t first)
+{
+    const uint32_t range = hash_range(hash_player(player), RANGES);
+    struct player_id other = {.bytes = {first}};
+    while (hash_range(hash_player(&other), RANGES) != range)
+        other.bytes[15]++;
+    return other;
+}
+
+/* Runs until the command is answered, and returns the time taken. */
+static uint32_t answered(uint32_t ms_max)
+{
+    uint32_t ms = 0;
+    for (; play.rig.answer_token != play.token; ms++) {
+        assert_true(ms <= ms_max);
+        rig_run(&play.rig, 1);
+    }
+    return ms;
+}
+
+static void name(uint32_t node, uint32_t range, uint32_t number, const char *text)
+{
+    send_name(node, range, number, text);
+    (void)answered(SOON_MS);
+    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    assert_int_equal(play.rig.answer.done.status, STATUS_OK);
+}
+
+static void assert_called(uint32_t range, uint32_t number, const char *expected)
+{
+    const struct query query = {
+        .kind = QUERY_PLAYER, .hunt = PLAY_HUNT, .player = play.players[range][number]};
+    rig_ask(&play.rig, rig_leader(&play.rig, range), &query);
+    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    assert_string_equal(play.rig.answer.name.text, expected);
+}
+
+/* The name beside the player's entry on the board of an epoch, on every node. */
+static void assert_on_board(uint64_t epoch, const struct player_id *player, const char *expected)
+{
+    for (uint32_t node = 0; node < NODES; node++) {
+        struct global_board *board = cluster_board(play.rig.nodes[node].core, epoch);
+        assert_non_null(board);
+        assert_true(board->complete);
+        const struct global_hunt *hunt = global_board_hunt(board, PLAY_HUNT);
+        const struct global_entry *entry = global_hunt_entry(hunt, player);
+        assert_non_null(entry);
+        const char *shown = global_entry_name(hunt, entry);
+        assert_string_equal(shown != NULL ? shown : "", expected);
+        global_board_release(board);
+    }
+}
+
+static void any_node_names_a_player_of_any_range(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    for (uint32_t range = 0; range < RANGES; range++) {
+        for (uint32_t node = 0; node < NODES; node++) {
+            name(node, range, node, "Anna");
+            assert_called(range, node, "Anna");
+        }
+    }
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_false(cluster_busy(play.rig.nodes[node].core));
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static void boards_show_a_name_as_of_the_end_of_their_epoch(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const struct player_id *player = &play.players[1][0];
+    (void)play_now(&play, 1, 0, PLAY_OWN);
+    const uint64_t first = rig_epoch(&play.rig);
+    play_run_to_epoch(&play, first + 1);
+    name(another(1), 1, 0, "Anna");
+    play_run_to_epoch(&play, first + 2);
+    name(another(1), 1, 0, "Bea");
+    play_run_to_epoch(&play, first + 3);
+    name(another(1), 1, 0, "");
+    play_run_to_epoch(&play, first + 4);
+    rig_run(&play.rig, 1000);
+    assert_on_board(first, player, "");
+    assert_on_board(first + 1, player, "Anna");
+    assert_on_board(first + 2, player, "Bea");
+    assert_on_board(first + 3, player, "");
+    play_fini(&play);
+}
+
+static void setting_a_name_creates_the_player(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    name(0, 2, 5, "");
+    assert_int_equal(engine_players(play_leading(&play, 2)), 0);
+    name(0, 2, 5, "Anna");
+    assert_int_equal(engine_players(play_leading(&play, 2)), 1);
+    assert_int_equal(play_page(&play, 2, 5)->score, 0);
+    const struct result result = play_now(&play, 2, 5, PLAY_OWN);
+    assert_int_equal(result.outcome, OUTCOME_FOUND);
+    assert_int_equal(engine_players(play_leading(&play, 2)), 1);
+    assert_called(2, 5, "Anna");
+    play_fini(&play);
+}
+
+static void winners_and_receipts_have_names(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    asking_begin(&play.rig);
+    const struct play_sent *sent = play_claim(&play, 3, 0, PLAY_RARE);
+    const uint64_t epoch = rig_epoch(&play.rig);
+    rig_run(&play.rig, SOON_MS);
+    name(another(3), 3, 0, "Anna");
+    play_settle(&play, epoch);
+    const struct query awards = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 10};
+    (void)asking_ask(&play.rig, another(3), &awards);
+    assert_int_equal(heard.reply.awards.winner_count, 1);
+    assert_string_equal(heard.winners[0].name.text, "Anna");
+    const struct query receipt = {.kind = QUERY_RECEIPT,
+                                  .hunt = PLAY_HUNT,
+                                  .player = sent->action.player,
+                                  .seq = sent->action.seq};
+    (void)asking_ask(&play.rig, rig_leader(&play.rig, 3), &receipt);
+    assert_int_equal(heard.reply.receipt.outcome, OUTCOME_WON);
+    assert_string_equal(heard.reply.name.text, "Anna");
+    play_fini(&play);
+}
+
+static void a_command_waits_while_the_range_has_no_leader(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const uint32_t node = another(2);
+    rig_off(&play.rig, rig_leader(&play.rig, 2));
+    rig_run(&play.rig, 1); /* the link breaks */
+    send_name(node, 2, 0, "Anna");
+    (void)answered(HELD_MS);
+    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    assert_int_equal(play.rig.answer.done.status, STATUS_OK);
+    assert_called(2, 0, "Anna");
+    play_fini(&play);
+}
+
+/* Unlike a plain name, a join may be sent twice. */
+static void send_join(uint32_t node, uint32_t range, const char *name)
+{
+    struct player_command command = {.kind = RECORD_ENTER,
+                                     .hunt = PLAY_HUNT,
+                                     .player = play.players[range][0],
+                                     .bytes = ENTER_NAME_AT + (uint32_t)strlen(name)};
+    memcpy(command.body + ENTER_NAME_AT, name, command.bytes - ENTER_NAME_AT);
+    play_ask_player_command(&play, node, &command);
+}
+
+static void a_join_lost_with_its_leader_is_applied_by_the_next(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const uint32_t leader = rig_leader(&play.rig, 1), node = another(1);
+    send_join(node, 1, "Anna");
+    rig_run(&play.rig, 1); /* it is only in the leader's log */
+    rig_off(&play.rig, leader);
+    (void)answered(HELD_MS);
+    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    assert_called(1, 0, "Anna");
+    play_fini(&play);
+}
+
+static uint32_t answers_lost;
+
+static enum rig_fate lose_an_answer(const struct message *message)
+{
+    if (message->kind != MESSAGE_PLAYER_COMMAND_RESULT || answers_lost > 0)
+        return RIG_ARRIVES;
+    answers_lost++;
+    return RIG_LOST;
+}
+
+static void a_join_is_retried_when_its_reply_is_lost(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    answers_lost = 0;
+    play.rig.fate = lose_an_answer;
+    send_join(another(0), 0, "Anna");
+    assert_true(answered(HELD_MS) > SOON_MS);
+    assert_int_equal(answers_lost, 1);
+    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    assert_called(0, 0, "Anna");
+    play.rig.fate = NULL;
+    play_fini(&play);
+}
+
+static void without_a_quorum_the_result_of_a_command_is_unknown(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    rig_off(&play.rig, 1);
+    rig_off(&play.rig, 2);
+    send_name(0, 0, 0, "Anna");
+    assert_true(answered(HELD_MS) >= LOST_MS);
+    assert_int_equal(play.rig.answer.status, STATUS_NOT_LEADER);
+    play_fini(&play);
+}
+
+static enum status erase(const struct player_id *player, const struct player_id *other)
+{
+    const struct player_command command = play_erasure(player, other);
+    play_ask_player_command(&play, another(0), &command);
+    (void)answered(SOON_MS);
+    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    return play.rig.answer.done.status;
+}
+
+/* Returns the award of a place of PLAY_RARE. */
+static struct engine_award award_of(uint32_t place)
+{
+    struct engine_award award = {0};
+    assert_true(play_award(&play, 0, PLAY_RARE, place, &award));
+    return award;
+}
+
+static void an_erased_players_results_stay_under_the_new_id(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const struct player_id *player = &play.players[2][0];
+    const struct player_id other = other_of(player, 0xee);
+    for (uint32_t range = 0; range < RANGES; range++)
+        (void)play_now(&play, range, 0, PLAY_RARE);
+    const struct play_sent *own = play_claim(&play, 2, 0, PLAY_OWN);
+    const uint64_t epoch = rig_epoch(&play.rig);
+    rig_run(&play.rig, SOON_MS);
+    name(0, 2, 0, "Anna");
+    assert_int_equal(erase(player, &other), STATUS_CONFLICT); /* the player has a pending claim */
+    assert_called(2, 0, "Anna");
+    play_settle(&play, epoch);
+
+    struct engine_award before[SUPPLY];
+    for (uint32_t i = 0; i < SUPPLY; i++)
+        before[i] = award_of(i + 1);
+    assert_int_equal(erase(player, &other), STATUS_OK);
+    assert_int_equal(erase(player, &other), STATUS_OK); /* the same again */
+    const uint64_t erased = rig_epoch(&play.rig);
+    for (uint32_t i = 0; i < SUPPLY; i++) {
+        const struct engine_award now = award_of(i + 1);
+        const bool belongs_to = player_id_equal(&before[i].player, player);
+        assert_true(player_id_equal(&now.player, belongs_to ? &other : &before[i].player));
+        assert_true(now.hlc == before[i].hlc);
+        assert_true(now.log_index == before[i].log_index);
+    }
+    struct result receipt;
+    assert_int_equal(
+        engine_receipt(play_leading(&play, 2), PLAY_HUNT, &other, own->action.seq, &receipt),
+        STATUS_OK);
+    assert_int_equal(receipt.outcome, OUTCOME_FOUND);
+    assert_called(2, 0, "");
+
+    /* The old id now belongs to a new player. */
+    assert_false(play_page(&play, 2, 0)->known);
+    play.seqs[2][0] = 0;
+    assert_int_equal(play_now(&play, 2, 0, PLAY_OWN).score, PLAY_OWN_POINTS);
+    play_run_to_epoch(&play, erased + 1);
+    rig_run(&play.rig, 1000);
+    assert_on_board(erased, &other, "");
+    assert_on_board(erased, player, "");
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static void a_retried_erasure_spares_a_new_player_with_the_same_id(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const struct player_id *player = &play.players[1][0];
+    const struct player_id other = other_of(player, 0xee);
+    assert_int_equal(erase(player, &other), STATUS_NOT_FOUND);
+    (void)play_now(&play, 1, 0, PLAY_OWN);
+    assert_int_equal(erase(player, &play.players[2][1]), STATUS_INVALID); /* of another range */
+    assert_int_equal(erase(player, &other), STATUS_OK);
+    play.seqs[1][0] = 0;
+    (void)play_now(&play, 1, 0, PLAY_OWN);
+    assert_int_equal(erase(player, &other), STATUS_OK);
+    assert_true(play_page(&play, 1, 0)->known);
+    assert_int_equal(engine_players(play_leading(&play, 1)), 2);
+    play_fini(&play);
+}
+
+static void player_commands_are_rejected_at_an_older_level(void **state)
+{
+    (void)state;
+    rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(SUPPLY));
+    const uint64_t digest = engine_digest(play_leading(&play, 0));
+    for (uint32_t node = 0; node < NODES; node++) {
+        send_name(node, 0, 0, "Anna");
+        (void)answered(0);
+        assert_int_equal(play.rig.answer.status, STATUS_UNSUPPORTED);
+    }
+    rig_run(&play.rig, SOON_MS);
+    assert_true(engine_digest(play_leading(&play, 0)) == digest);
+    play_fini(&play);
+}
+
+static void commands_beyond_the_cap_are_rejected(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    rig_off(&play.rig, 1);
+    rig_off(&play.rig, 2);
+    for (int i = 0; i < 256; i++)
+        send_name(0, 0, 0, "Anna");
+    assert_int_not_equal(play.rig.answer_token, play.token);
+    send_name(0, 0, 0, "Anna");
+    (void)answered(0);
+    assert_int_equal(play.rig.answer.status, STATUS_FULL);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(any_node_names_a_player_of_any_range),
+        cmocka_unit_test(boards_show_a_name_as_of_the_end_of_their_epoch),
+        cmocka_unit_test(setting_a_name_creates_the_player),
+        cmocka_unit_test(winners_and_receipts_have_names),
+        cmocka_unit_test(a_command_waits_while_the_range_has_no_leader),
+        cmocka_unit_test(a_join_lost_with_its_leader_is_applied_by_the_next),
+        cmocka_unit_test(a_join_is_retried_when_its_reply_is_lost),
+        cmocka_unit_test(without_a_quorum_the_result_of_a_command_is_unknown),
+        cmocka_unit_test(an_erased_players_results_stay_under_the_new_id),
+        cmocka_unit_test(a_retried_erasure_spares_a_new_player_with_the_same_id),
+        cmocka_unit_test(player_commands_are_rejected_at_an_older_level),
+        cmocka_unit_test(commands_beyond_the_cap_are_rejected),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,450 @@
+/* tests/sim/cluster/step/requests/test_tokens.c -- Player tokens: players join at any node, never
+ * beyond the limit, and a replaced token is rejected under any leader. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/raft/group_internal.h"
+#include "tests/sim/lib/asking.h"
+
+#define NODES    3
+#define RANGES   4
+#define EPOCH_MS 2000
+
+#define SOON_MS 50   /* a round trip and two disk writes */
+#define HELD_MS 3100 /* how long a command waits for a leader */
+
+static struct play play;
+
+static uint32_t another(uint32_t range)
+{
+    return (rig_leader(&play.rig, range) + 1) % NODES;
+}
+
+static void begin(uint32_t max)
+{
+    struct definition *definition = play_hunt(1);
+    assert_int_equal(code_set(&definition->join.code, "HAFEN", 5), STATUS_OK);
+    definition->join.max = max;
+    play_init_with(&play, NODES, RANGES, EPOCH_MS, definition);
+}
+
+/* Runs until the latest request is answered. */
+static const struct query_reply *answered(uint32_t ms_max)
+{
+    for (uint32_t ms = 0; play.rig.answer_token != play.token; ms++) {
+        assert_true(ms <= ms_max);
+        rig_run(&play.rig, 1);
+    }
+    return &play.rig.answer;
+}
+
+static void send_entry(uint32_t node, const struct player_id *player, const char *name)
+{
+    struct player_command command = {.kind = RECORD_ENTER, .hunt = PLAY_HUNT, .player = *player};
+    command.bytes = ENTER_NAME_AT + (uint32_t)strlen(name);
+    memcpy(command.body + ENTER_NAME_AT, name, strlen(name));
+    play_ask_player_command(&play, node, &command);
+}
+
+static struct player_command_result enter(uint32_t node, uint32_t range, uint32_t number,
+                                          const char *name)
+{
+    send_entry(node, &play.players[range][number], name);
+    assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
+    return play.rig.answer.done;
+}
+
+static void send_renewal(uint32_t node, uint32_t range, uint32_t number)
+{
+    const struct player_command command = {.kind = RECORD_RENEW,
+                                           .hunt = PLAY_HUNT,
+                                           .player = play.players[range][number],
+                                           .bytes = RENEW_BYTES};
+    play_ask_player_command(&play, node, &command);
+}
+
+static uint16_t renew(uint32_t node, uint32_t range, uint32_t number)
+{
+    send_renewal(node, range, number);
+    assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
+    assert_int_equal(play.rig.answer.done.status, STATUS_OK);
+    return play.rig.answer.done.generation;
+}
+
+/* Sends a claim to this node with a token of this generation. */
+static struct result claim(uint32_t node, uint32_t range, uint32_t number, uint16_t generation)
+{
+    struct play_sent *sent =
+        play_next_claim(&play, range, number, (uint16_t)(PLAY_OWN + play.seqs[range][number]));
+    sent->action.generation = generation;
+    sent->token = ++play.token;
+    rig_send(&play.rig, node, sent->token, &sent->action, 1);
+    for (uint32_t ms = 0; rig_result(&play.rig, sent->token, 0) == NULL; ms++) {
+        assert_true(ms <= HELD_MS);
+        rig_run(&play.rig, 1);
+    }
+    return *rig_result(&play.rig, sent->token, 0);
+}
+
+static void assert_refused(const struct result *result)
+{
+    assert_int_equal(result->outcome, OUTCOME_INVALID);
+    assert_int_equal(result->why, WHY_TOKEN);
+}
+
+static void any_node_lets_a_player_into_any_range_once(void **state)
+{
+    (void)state;
+    begin(0);
+    for (uint32_t range = 0; range < RANGES; range++) {
+        for (uint32_t node = 0; node < NODES; node++) {
+            const struct player_command_result done = enter(node, range, 0, "Anna");
+            assert_int_equal(done.status, STATUS_OK);
+            assert_int_equal(done.generation, 1);
+            assert_string_equal(done.name.text, "Anna");
+        }
+        assert_int_equal(engine_players(play_leading(&play, range)), 1);
+        assert_int_equal(engine_join_counts(play_leading(&play, range), PLAY_HUNT).entered, 1);
+    }
+    /* The player may have been renamed since, and resumes where they left off. */
+    (void)claim(0, 1, 0, 1);
+    const struct player_command_result again = enter(another(1), 1, 0, "Berta");
+    assert_string_equal(again.name.text, "Anna");
+    assert_int_equal(again.last_seq, 1);
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static void claims_need_the_present_token(void **state)
+{
+    (void)state;
+    begin(0);
+    for (uint32_t node = 0; node < NODES; node++) {
+        const struct result stranger = claim(node, 2, 1, 1);
+        assert_refused(&stranger);
+    }
+    assert_int_equal(enter(0, 2, 1, "").status, STATUS_OK);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_int_equal(claim(node, 2, 1, 1).outcome, OUTCOME_FOUND);
+    assert_int_equal(renew(another(2), 2, 1), 2);
+    for (uint32_t node = 0; node < NODES; node++) {
+        const struct result old = claim(node, 2, 1, 1);
+        assert_refused(&old);
+        assert_int_equal(claim(node, 2, 1, 2).outcome, OUTCOME_FOUND);
+    }
+    /* A back end may act for any player. */
+    assert_int_equal(claim(0, 2, 1, 0).outcome, OUTCOME_FOUND);
+    play_fini(&play);
+}
+
+static void replacing_a_token_revokes_the_key_and_always_gives_a_new_token(void **state)
+{
+    (void)state;
+    begin(0);
+    send_renewal(0, 3, 0);
+    assert_int_equal(answered(HELD_MS)->done.status, STATUS_NOT_FOUND);
+    assert_int_equal(enter(0, 3, 0, "").generation, 1);
+    assert_int_equal(renew(0, 3, 0), 2);
+    assert_int_equal(renew(1, 3, 0), 3);
+    assert_int_equal(enter(2, 3, 0, "").status, STATUS_CONFLICT);
+    /* A player created by a back end gets a token that no key yields. */
+    const struct player_command named = play_naming(&play.players[3][1], "Bo");
+    play_ask_player_command(&play, 0, &named);
+    assert_int_equal(answered(SOON_MS)->done.status, STATUS_OK);
+    assert_int_equal(renew(2, 3, 1), 2);
+    play_fini(&play);
+}
+
+static void a_token_replacement_survives_the_death_of_its_leader(void **state)
+{
+    (void)state;
+    begin(0);
+    assert_int_equal(enter(0, 1, 0, "").status, STATUS_OK);
+    const uint32_t leader = rig_leader(&play.rig, 1), node = another(1);
+    send_renewal(node, 1, 0);
+    rig_run(&play.rig, 3); /* the first of its two steps is under way */
+    rig_off(&play.rig, leader);
+    assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
+    const uint16_t given = play.rig.answer.done.generation;
+    assert_true(given >= 2);
+    const struct result old = claim(node, 1, 0, (uint16_t)(given - 1));
+    assert_refused(&old);
+    assert_int_equal(claim(node, 1, 0, given).outcome, OUTCOME_FOUND);
+    rig_restart(&play.rig, leader);
+    rig_settle(&play.rig);
+    const struct result again = claim(leader, 1, 0, 1);
+    assert_refused(&again);
+    assert_int_equal(claim(leader, 1, 0, given).outcome, OUTCOME_FOUND);
+    play_fini(&play);
+}
+
+/* Has the other nodes replace the leader of range 1 before it notices. Returns the old leader. */
+static uint32_t depose(void)
+{
+    const uint32_t old = rig_leader(&play.rig, 1);
+    play.rig.nodes[old].off = true; /* without rig_off it keeps its memory, like a paused process */
+    rig_run(&play.rig, 2000);
+    assert_int_not_equal(rig_leader(&play.rig, 1), old);
+    return old;
+}
+
+/* Returns a node that still believes it leads, and has missed the issue of this generation. */
+static uint32_t begin_with_deposed_leader(uint16_t generation)
+{
+    begin(0);
+    if (generation > 1)
+        assert_int_equal(enter(0, 1, 0, "").generation, 1);
+    const uint32_t old = depose(), other = (old + 1) % NODES;
+    assert_int_equal(generation > 1 ? renew(other, 1, 0) : enter(other, 1, 0, "").generation,
+                     generation);
+    play.rig.nodes[old].off = false;
+    assert_true(cluster_serves(play.rig.nodes[old].core, 1));
+    return old;
+}
+
+static void send_read(uint32_t node, uint16_t generation)
+{
+    rig_ask(&play.rig, node,
+            &(struct query){.kind = QUERY_PLAYER,
+                            .token = ++play.token,
+                            .hunt = PLAY_HUNT,
+                            .player = play.players[1][0],
+                            .generation = generation});
+}
+
+static enum status read_page(uint32_t node, uint16_t generation)
+{
+    send_read(node, generation);
+    return answered(HELD_MS)->status;
+}
+
+static enum status rename_self(uint32_t node, uint16_t generation)
+{
+    struct player_command command = play_naming(&play.players[1][0], "Bo");
+    command.generation = generation;
+    play_ask_player_command(&play, node, &command);
+    assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
+    return play.rig.answer.done.status;
+}
+
+static void a_deposed_leader_does_not_reject_a_claim_with_a_new_token(void **state)
+{
+    (void)state;
+    for (uint16_t generation = 1; generation <= 2; generation++) {
+        const enum outcome outcome =
+            claim(begin_with_deposed_leader(generation), 1, 0, generation).outcome;
+        assert_true(outcome == OUTCOME_FOUND || outcome == OUTCOME_UNAVAILABLE);
+        play_fini(&play);
+    }
+}
+
+static void a_deposed_leader_does_not_reject_a_read_with_a_new_token(void **state)
+{
+    (void)state;
+    for (uint16_t generation = 1; generation <= 2; generation++) {
+        assert_int_equal(read_page(begin_with_deposed_leader(generation), generation),
+                         STATUS_NOT_LEADER);
+        play_fini(&play);
+    }
+}
+
+static void a_deposed_leader_does_not_reject_a_rename_with_a_new_token(void **state)
+{
+    (void)state;
+    for (uint16_t generation = 1; generation <= 2; generation++) {
+        assert_int_equal(rename_self(begin_with_deposed_leader(generation), generation), STATUS_OK);
+        play_fini(&play);
+    }
+}
+
+static uint32_t rejections;
+
+static void count_rejection(const struct reply *reply)
+{
+    assert_refused(&reply->result);
+    rejections++;
+}
+
+static void unknown_tokens_are_rejected_in_batches_and_change_nothing(void **state)
+{
+    (void)state;
+    enum { REQUESTS = ENTRY_ACTIONS_MAX / ACTIONS_PER_REQUEST_MAX + 1 };
+    static struct action actions[ACTIONS_PER_REQUEST_MAX];
+    struct cluster_event events[REQUESTS];
+    begin(0);
+    const uint32_t leader = rig_leader(&play.rig, 1);
+    assert_int_equal(read_page(leader, 1), STATUS_CONFLICT);
+    assert_int_equal(rename_self(another(1), 1), STATUS_CONFLICT);
+
+    struct action action = play_next_claim(&play, 1, 0, PLAY_OWN)->action;
+    action.generation = 1;
+    for (uint32_t i = 0; i < ACTIONS_PER_REQUEST_MAX; i++)
+        actions[i] = action;
+    for (uint32_t i = 0; i < REQUESTS; i++)
+        events[i] = (struct cluster_event){
+            .kind = EVENT_ACTIONS,
+            .actions = {.token = ++play.token, .list = actions, .count = ACTIONS_PER_REQUEST_MAX}};
+    const uint64_t before = cluster_applied(play.rig.nodes[leader].core, 1);
+    play.rig.replied = count_rejection;
+    rig_turn(&play.rig, leader, events, REQUESTS);
+    rig_run(&play.rig, SOON_MS);
+    assert_int_equal(rejections, REQUESTS * ACTIONS_PER_REQUEST_MAX);
+    assert_in_range(cluster_applied(play.rig.nodes[leader].core, 1) - before, 2, 4);
+    assert_int_equal(engine_players(play_leading(&play, 1)), 0);
+    play_fini(&play);
+}
+
+static void count_rejected_read(const struct query_reply *reply)
+{
+    assert_true(reply->status == STATUS_CONFLICT || reply->status == STATUS_NOT_LEADER);
+    rejections += reply->status == STATUS_CONFLICT;
+}
+
+/* Sends more reads than the log takes at once. Returns for how many the token was rejected. */
+static uint32_t flood_with_reads(uint32_t node)
+{
+    enum { READS = GROUP_PENDING_ENTRIES_MAX + 100 };
+    rejections = play.rig.answer_count = 0;
+    play.rig.answered = count_rejected_read;
+    for (uint32_t i = 0; i < READS; i++)
+        send_read(node, 1);
+    rig_run(&play.rig, HELD_MS);
+    assert_int_equal(play.rig.answer_count, READS);
+    return rejections;
+}
+
+static void every_read_of_a_flood_with_an_unknown_token_is_answered(void **state)
+{
+    (void)state;
+    begin(0);
+    assert_int_equal(flood_with_reads(rig_leader(&play.rig, 1)), GROUP_PENDING_ENTRIES_MAX);
+    play_fini(&play);
+
+    assert_int_equal(flood_with_reads(begin_with_deposed_leader(1)), 0);
+    play_fini(&play);
+}
+
+static enum rig_fate answers_come_twice(const struct message *message)
+{
+    return message->kind == MESSAGE_PLAYER_COMMAND ? RIG_TWICE : RIG_ARRIVES;
+}
+
+static void a_token_that_was_given_is_not_replaced_by_its_own_request(void **state)
+{
+    (void)state;
+    begin(0);
+    assert_int_equal(enter(0, 0, 0, "").status, STATUS_OK);
+    play.rig.fate = answers_come_twice;
+    const uint16_t given = renew(another(0), 0, 0);
+    rig_run(&play.rig, 1000);
+    assert_int_equal(engine_generation(play_leading(&play, 0), PLAY_HUNT, &play.players[0][0]),
+                     given);
+    play.rig.fate = NULL;
+    play_fini(&play);
+}
+
+static uint32_t count_entered(void)
+{
+    uint32_t entered = 0;
+    for (uint32_t range = 0; range < RANGES; range++)
+        entered += engine_join_counts(play_leading(&play, range), PLAY_HUNT).entered;
+    return entered;
+}
+
+static void players_can_join_up_to_the_limit(void **state)
+{
+    (void)state;
+    enum { MAX = 50 };
+    begin(MAX);
+    uint32_t in = 0;
+    for (uint32_t number = 0; number < 30; number++) {
+        for (uint32_t range = 0; range < RANGES; range++) {
+            const enum status status = enter(number % NODES, range, number, "").status;
+            assert_true(status == STATUS_OK || status == STATUS_TOO_LARGE);
+            in += status == STATUS_OK;
+        }
+    }
+    assert_int_equal(in, count_entered());
+    assert_int_equal(in, MAX);
+    /* A player who has already joined can join again. */
+    assert_int_equal(enter(1, 0, 0, "").status, STATUS_OK);
+    play_fini(&play);
+}
+
+static void concurrent_joins_do_not_exceed_the_limit(void **state)
+{
+    (void)state;
+    enum { MAX = 20 };
+    begin(MAX);
+    for (uint32_t number = 0; number < 15; number++) {
+        for (uint32_t range = 0; range < RANGES; range++)
+            send_entry((number + range) % NODES, &play.players[range][number], "");
+    }
+    rig_run(&play.rig, 100);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    rig_off(&play.rig, leader);
+    rig_run(&play.rig, HELD_MS);
+    rig_restart(&play.rig, leader);
+    rig_settle(&play.rig);
+    assert_true(count_entered() <= MAX);
+    assert_true(count_entered() > MAX - RANGES);
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static void the_cluster_secret_is_shared_and_stable(void **state)
+{
+    (void)state;
+    uint8_t secret[SECRET_BYTES];
+    begin(0);
+    const uint8_t *first = system_state_secret(cluster_system(play.rig.nodes[0].core));
+    assert_non_null(first);
+    memcpy(secret, first, sizeof secret);
+    rig_off(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM));
+    rig_run(&play.rig, 2000);
+    for (uint32_t node = 0; node < NODES; node++) {
+        if (play.rig.nodes[node].off)
+            rig_restart(&play.rig, node);
+    }
+    rig_settle(&play.rig);
+    rig_run(&play.rig, 100);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_memory_equal(system_state_secret(cluster_system(play.rig.nodes[node].core)), secret,
+                            sizeof secret);
+    play_fini(&play);
+}
+
+static void joins_are_rejected_at_an_older_level(void **state)
+{
+    (void)state;
+    rig_init_old(&play.rig, NODES, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(1));
+    send_entry(0, &play.players[0][0], "");
+    assert_int_equal(answered(0)->status, STATUS_UNSUPPORTED);
+    assert_null(system_state_secret(cluster_system(play.rig.nodes[0].core)));
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(any_node_lets_a_player_into_any_range_once),
+        cmocka_unit_test(claims_need_the_present_token),
+        cmocka_unit_test(replacing_a_token_revokes_the_key_and_always_gives_a_new_token),
+        cmocka_unit_test(a_token_replacement_survives_the_death_of_its_leader),
+        cmocka_unit_test(a_deposed_leader_does_not_reject_a_claim_with_a_new_token),
+        cmocka_unit_test(a_deposed_leader_does_not_reject_a_read_with_a_new_token),
+        cmocka_unit_test(a_deposed_leader_does_not_reject_a_rename_with_a_new_token),
+        cmocka_unit_test(unknown_tokens_are_rejected_in_batches_and_change_nothing),
+        cmocka_unit_test(every_read_of_a_flood_with_an_unknown_token_is_answered),
+        cmocka_unit_test(a_token_that_was_given_is_not_replaced_by_its_own_request),
+        cmocka_unit_test(players_can_join_up_to_the_limit),
+        cmocka_unit_test(concurrent_joins_do_not_exceed_the_limit),
+        cmocka_unit_test(the_cluster_secret_is_shared_and_stable),
+        cmocka_unit_test(joins_are_rejected_at_an_older_level),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

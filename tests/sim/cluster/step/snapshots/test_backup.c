@@ -1,0 +1,265 @@
+/* tests/sim/cluster/step/snapshots/test_backup.c -- Backups at the end of an epoch: what nodes
+ * report, what they retain on disk during a backup, and the state of a restored cluster. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/recover_disks.h"
+
+#define NODES    3
+#define RANGES   4
+#define EPOCH_MS 1000
+#define SUPPLY   3
+
+#define OLD_CLUSTER UINT64_C(1)
+#define NEW_CLUSTER UINT64_C(77)
+
+static struct play play;
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+/* Gets each range's boards at the end of the epoch, on which all replicas must agree. */
+static void note_boards(uint64_t epoch, uint64_t boards[RANGES])
+{
+    for (uint32_t range = 0; range < RANGES; range++) {
+        for (uint32_t node = 0; node < NODES; node++) {
+            struct cluster_backup backup;
+            assert_true(cluster_backup(core(node), range, epoch, &backup));
+            assert_true(backup.boards_known);
+            assert_true(node == 0 || backup.boards == boards[range]);
+            boards[range] = backup.boards;
+        }
+    }
+}
+
+/* Restores the first node from its disk's state at the end of the epoch. */
+static void restore(uint64_t epoch, uint64_t boards[RANGES])
+{
+    const struct recover_disk left = {
+        .disk = &play.rig.nodes[0].disk, .cluster = OLD_CLUSTER, .node = play.rig.members[0].id};
+    const struct recovery_config config = {
+        .cluster = NEW_CLUSTER,
+        .self = play.rig.members[0],
+        .index_secret = 5,
+        .last_epoch = epoch,
+        .first_epoch = rig_epoch(&play.rig),
+    };
+    uint64_t restored[RANGES_MAX];
+    struct disk disk;
+    for (uint32_t node = 0; node < NODES; node++)
+        rig_off(&play.rig, node);
+    recover_boards(&left, &config, restored);
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_true(restored[range] == boards[range]);
+    disk_init(&disk);
+    assert_int_equal(RECOVERY_POSSIBLE, recover_disks(&left, 1, &config, &disk));
+    rig_put_back(&play.rig, 0, &disk);
+    disk_fini(&disk);
+    rig_restart(&play.rig, 0);
+    rig_settle(&play.rig);
+    assert_true(cluster_settings(core(0))->first_epoch >= config.first_epoch);
+    assert_true(system_state_backed_up(cluster_system(core(0))) == epoch);
+}
+
+static void a_restore_has_all_of_the_epoch_and_nothing_later(void **state)
+{
+    (void)state;
+    struct engine_award before[SUPPLY], after;
+    uint64_t boards[RANGES];
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    play_claim_everywhere(&play, 0, 4, PLAY_OWN);
+    play_run_before_end(&play, 100);
+    play_claim_everywhere(&play, 4, 2, PLAY_RARE);
+    rig_run(&play.rig, 70);
+    const uint32_t early = play.sent_count;
+    const uint64_t epoch = rig_epoch(&play.rig);
+    play_run_to_epoch(&play, epoch + 1);
+    play_claim_everywhere(&play, 6, 4, PLAY_OWN);
+    play_claim_everywhere(&play, 10, 2, PLAY_RARE);
+    rig_run(&play.rig, 100);
+    play_settle(&play, epoch);
+    note_boards(epoch, boards);
+    for (uint32_t i = 0; i < SUPPLY; i++)
+        assert_true(play_award(&play, 0, PLAY_RARE, i + 1, &before[i]));
+
+    restore(epoch, boards);
+    for (uint32_t i = 0; i < early; i++) {
+        const struct play_sent *sent = &play.sent[i];
+        const struct result *result = rig_result(&play.rig, sent->token, sent->place);
+        assert_non_null(result);
+        assert_true(play_receipt(&play, sent).hlc == result->hlc);
+    }
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_int_equal(6, engine_players(play_engine(&play, 0, range)));
+    for (uint32_t i = 0; i < SUPPLY; i++) {
+        assert_true(play_award(&play, 0, PLAY_RARE, i + 1, &after));
+        assert_true(player_id_equal(&before[i].player, &after.player));
+        assert_true(before[i].hlc == after.hlc && before[i].epoch == after.epoch);
+    }
+    assert_int_equal(SUPPLY, play_awards(&play, 0, PLAY_RARE));
+    assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 40, PLAY_OWN).outcome);
+    play_fini(&play);
+}
+
+static const char *called(uint32_t number, struct player_name *ret_name)
+{
+    (void)engine_name(play_engine(&play, 0, 1), PLAY_HUNT, &play.players[1][number], ret_name);
+    return ret_name->text;
+}
+
+static void a_restore_keeps_names_and_erasures(void **state)
+{
+    (void)state;
+    struct player_name name;
+    uint64_t boards[RANGES];
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    play_claim_everywhere(&play, 0, 4, PLAY_OWN);
+    rig_run(&play.rig, 50);
+    const struct player_command commands[] = {
+        play_naming(&play.players[1][0], "Anna"),
+        play_naming(&play.players[1][1], "Bea"),
+        play_erasure(&play.players[1][1], &play.players[1][50]),
+    };
+    for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        play_ask_player_command(&play, 0, &commands[i]);
+        rig_run(&play.rig, 50);
+        assert_int_equal(play.rig.answer_token, play.token);
+        assert_int_equal(play.rig.answer.done.status, STATUS_OK);
+    }
+    const uint64_t epoch = rig_epoch(&play.rig);
+    play_run_to_epoch(&play, epoch + 1);
+    play_ask_player_command(
+        &play, 0, &(struct player_command){.kind = RECORD_NAME, .player = play.players[1][0]});
+    rig_run(&play.rig, 100);
+    play_settle(&play, epoch);
+    note_boards(epoch, boards);
+    restore(epoch, boards);
+    assert_string_equal(called(0, &name), "Anna");
+    assert_string_equal(called(1, &name), "");
+    assert_false(play_page(&play, 1, 1)->known);
+    assert_int_equal(play_page(&play, 1, 50)->score, PLAY_OWN_POINTS);
+    play_fini(&play);
+}
+
+/* A player who joined before the backup can still play. */
+static void tokens_stay_valid_after_a_restore(void **state)
+{
+    (void)state;
+    uint8_t secret[SECRET_BYTES];
+    uint64_t boards[RANGES];
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const struct player_command entry = {
+        .kind = RECORD_ENTER, .player = play.players[1][0], .bytes = ENTER_NAME_AT};
+    play_ask_player_command(&play, 0, &entry);
+    rig_run(&play.rig, 50);
+    assert_int_equal(play.rig.answer.done.generation, 1);
+    memcpy(secret, system_state_secret(cluster_system(core(0))), sizeof secret);
+    const uint64_t epoch = rig_epoch(&play.rig);
+    play_run_to_epoch(&play, epoch + 1);
+    rig_run(&play.rig, 100);
+    play_settle(&play, epoch);
+    note_boards(epoch, boards);
+    restore(epoch, boards);
+    assert_memory_equal(system_state_secret(cluster_system(core(0))), secret, sizeof secret);
+    assert_int_equal(engine_generation(play_engine(&play, 0, 1), PLAY_HUNT, &play.players[1][0]),
+                     1);
+    play_fini(&play);
+}
+
+static void a_range_is_reported_once_its_epoch_has_ended(void **state)
+{
+    (void)state;
+    struct cluster_backup backup;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const uint64_t epoch = rig_epoch(&play.rig);
+    assert_false(cluster_backup(core(0), 0, epoch, &backup));
+    assert_true(cluster_backup(core(0), 0, 0, &backup));
+    assert_true(cluster_backup(core(0), GROUP_SYSTEM, epoch, &backup));
+    assert_false(cluster_backup(core(0), RANGES, 0, &backup));
+    play_run_to_epoch(&play, epoch + 1);
+    rig_run(&play.rig, 200);
+    assert_true(cluster_backup(core(0), 0, epoch, &backup));
+    assert_int_equal(cluster_applied(core(0), 0), backup.through);
+    play_fini(&play);
+}
+
+/* Sends enough claims to make a snapshot due, and returns the latest snapshot's index. */
+static uint64_t snapshot_after_claims(uint32_t first)
+{
+    struct cluster_snapshot snapshot;
+    for (uint32_t i = 0; i < 8; i++) {
+        play_claim_everywhere(&play, first, 4, PLAY_OWN + (uint16_t)i);
+        rig_run(&play.rig, 50);
+    }
+    assert_true(cluster_snapshot(core(0), 0, &snapshot));
+    return snapshot.index;
+}
+
+static void stored_data_is_retained_while_a_backup_reads(void **state)
+{
+    (void)state;
+    const struct cluster_event reads = {.kind = EVENT_BACKUP};
+    play_init(&play, 1, RANGES, EPOCH_MS, SUPPLY);
+    rig_restart_taking(&play.rig, 0, 1000);
+    rig_settle(&play.rig);
+    const uint64_t first = snapshot_after_claims(0);
+    assert_true(first > 0);
+    rig_event(&play.rig, 0, &reads);
+    rig_run(&play.rig, 100);
+    const uint64_t held = snapshot_after_claims(4);
+    assert_int_equal(held, snapshot_after_claims(8));
+    /* The backup client has disappeared. */
+    rig_run(&play.rig, 61000);
+    assert_true(snapshot_after_claims(12) > held);
+    play_fini(&play);
+}
+
+/* Notes a backup at the system group's leader, and returns the status. */
+static enum status note(uint64_t epoch)
+{
+    const uint32_t before = play.rig.defined_count;
+    const struct cluster_event taken = {.kind = EVENT_BACKED_UP,
+                                        .backed_up = {.token = ++play.token, .epoch = epoch}};
+    rig_event(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM), &taken);
+    for (uint32_t ms = 0; play.rig.defined_count == before; ms++) {
+        assert_true(ms < 1000);
+        rig_run(&play.rig, 1);
+    }
+    return play.rig.defined.status;
+}
+
+static void all_nodes_know_of_the_newest_backup_after_a_restart_too(void **state)
+{
+    (void)state;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const uint64_t epoch = rig_epoch(&play.rig);
+    assert_int_equal(STATUS_INVALID, note(epoch + 1)); /* would mask all backups until then */
+    play_run_to_epoch(&play, epoch + 1);
+    assert_int_equal(STATUS_OK, note(epoch));
+    assert_int_equal(STATUS_OK, note(epoch - 1));
+    rig_run(&play.rig, 200);
+    rig_restart(&play.rig, 0);
+    rig_settle(&play.rig);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_true(system_state_backed_up(cluster_system(core(node))) == epoch);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_restore_has_all_of_the_epoch_and_nothing_later),
+        cmocka_unit_test(a_restore_keeps_names_and_erasures),
+        cmocka_unit_test(tokens_stay_valid_after_a_restore),
+        cmocka_unit_test(a_range_is_reported_once_its_epoch_has_ended),
+        cmocka_unit_test(all_nodes_know_of_the_newest_backup_after_a_restart_too),
+        cmocka_unit_test(stored_data_is_retained_while_a_backup_reads),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,506 @@
+/* tests/sim/cluster/step/snapshots/test_purge.c -- Erased players and deleted hunts leave every
+ * replica's snapshot and log in time, despite crashes, backups, transfers and lagging replicas. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/hunt/route_starts.h"
+#include "cluster/purge.h"
+#include "cluster/step/snapshots/purge.h"
+#include "tests/sim/lib/disk_snapshot.h"
+#include "tests/sim/lib/play.h"
+
+#define NODES    3
+#define RANGES   2
+#define EPOCH_MS 100
+#define NAME     "Erasmus Forgotten"
+
+#define RETAINED_MS ((BOARDS_KEPT + 2) * EPOCH_MS)
+#define PERIOD_MS   (PURGE_PERIOD_EPOCHS * EPOCH_MS)
+#define WORK_MS     300 /* for elections and writes */
+
+#define ONLY_PURGES UINT32_MAX /* a snapshot threshold that no log reaches */
+#define OFTEN       1500
+
+static struct play play;
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static const struct disk_group *stored(uint32_t node, uint32_t group)
+{
+    return disk_find(&play.rig.nodes[node].disk, group);
+}
+
+/* --- Searching the disks ---------------------------------------------------------------------- */
+
+static bool log_holds(uint32_t node, uint32_t group, const void *needle, size_t bytes)
+{
+    const struct disk_group *log = stored(node, group);
+    for (uint64_t at = log->compacted; at < log->count; at++) {
+        const struct log_entry *entry = &log->entries[at];
+        if (entry->bytes > 0 && memmem(entry->data, entry->bytes, needle, bytes) != NULL)
+            return true;
+    }
+    return false;
+}
+
+static bool snapshots_hold(uint32_t node, const void *needle, size_t bytes)
+{
+    const struct disk_snapshot *file = play.rig.nodes[node].disk.snapshots;
+    for (; file != NULL; file = file->next) {
+        for (uint32_t i = 0; i < file->count; i++) {
+            if (memmem(file->chunks[i].data, file->chunks[i].bytes, needle, bytes) != NULL)
+                return true;
+        }
+    }
+    return false;
+}
+
+static bool holds(uint32_t node, const void *needle, size_t bytes)
+{
+    bool found =
+        snapshots_hold(node, needle, bytes) || log_holds(node, GROUP_SYSTEM, needle, bytes);
+    for (uint32_t range = 0; range < RANGES; range++)
+        found |= log_holds(node, range, needle, bytes);
+    return found;
+}
+
+static bool holds_id(uint32_t node, uint32_t number)
+{
+    return holds(node, &play.players[0][number], sizeof(struct player_id));
+}
+
+static bool holds_player(uint32_t node)
+{
+    return holds(node, NAME, strlen(NAME)) || holds_id(node, 0);
+}
+
+static void assert_purged(uint32_t node)
+{
+    assert_false(holds_player(node));
+    assert_int_equal(0, cluster_purge(core(node)).replicas);
+}
+
+static void assert_all_purged(void)
+{
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_purged(node);
+}
+
+/* --- Playing ---------------------------------------------------------------------------------- */
+
+static void command(const struct player_command *what)
+{
+    play_ask_player_command(&play, rig_leader(&play.rig, 0), what);
+    for (uint32_t ms = 0; play.rig.answer_token != play.token; ms++) {
+        assert_true(ms < 1000);
+        rig_run(&play.rig, 1);
+    }
+    assert_int_equal(STATUS_OK, play.rig.answer.done.status);
+}
+
+/* The replacement ids are the second half of the range's players. */
+static void erase(uint32_t number)
+{
+    const struct player_command erasure =
+        play_erasure(&play.players[0][number], &play.players[0][PLAY_EACH / 2 + number]);
+    command(&erasure);
+}
+
+/* The first player of range 0 has a name, and is on boards and in a ledger. */
+static void begin(uint32_t snapshot_bytes)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_taking(&play.rig, NODES, RANGES, EPOCH_MS, snapshot_bytes);
+    play_begin(&play, play_hunt(3));
+    const struct player_command naming = play_naming(&play.players[0][0], NAME);
+    command(&naming);
+    play_claim(&play, 0, 0, PLAY_RARE);
+    play_claim_everywhere(&play, 0, PLAY_EACH / 2, PLAY_OWN);
+    rig_run(&play.rig, 3 * EPOCH_MS);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_true(holds_player(node));
+}
+
+static uint32_t follower(void)
+{
+    return (rig_leader(&play.rig, 0) + 1) % NODES;
+}
+
+static void assert_nothing_lost(void)
+{
+    rig_settle(&play.rig);
+    play_assert_replicas_agree(&play);
+    assert_int_equal(PLAY_RARE_POINTS + PLAY_OWN_POINTS, play_page(&play, 0, PLAY_EACH / 2)->score);
+    assert_int_equal(PLAY_EACH / 2, engine_players(play_leading(&play, 0)));
+    play.seqs[0][PLAY_EACH / 2] = play.seqs[0][0];
+    assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, PLAY_EACH / 2, PLAY_OWN + 1).outcome);
+}
+
+static uint64_t purge_epoch(uint32_t node, uint32_t group)
+{
+    struct cluster_backup backup;
+    for (uint32_t ms = 0; !cluster_backup(core(node), group, 0, &backup); ms++) {
+        assert_true(ms < WORK_MS);
+        rig_run(&play.rig, 1);
+    }
+    return backup.purge_epoch;
+}
+
+/* --- Tests ------------------------------------------------------------------------------------ */
+
+static void an_erased_player_leaves_every_replica_with_one_snapshot(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    erase(0);
+    rig_run(&play.rig, RETAINED_MS / 2);
+    for (uint32_t node = 0; node < NODES; node++) {
+        assert_true(purge_epoch(node, 0) != 0);
+        assert_int_equal(0, stored(node, 0)->snapshot_index);
+    }
+    rig_run(&play.rig, RETAINED_MS / 2 + WORK_MS);
+    assert_all_purged();
+    for (uint32_t node = 0; node < NODES; node++) {
+        assert_int_equal(0, purge_epoch(node, 0));
+        assert_int_equal(1, cluster_purge(core(node)).deletions);
+        assert_int_equal(0, play.rig.nodes[node].disk.adopted);
+        assert_int_equal(0, stored(node, 1)->snapshot_index);
+    }
+    assert_nothing_lost();
+    play_fini(&play);
+}
+
+static void give_starts(uint16_t players)
+{
+    struct definition *definition = play_hunt(3);
+    struct hunt_route *route = &definition->route;
+    *route = (struct hunt_route){
+        .order = ROUTE_ORDER_ROTATE,
+        .ahead = 2,
+        .station_count = 2,
+        .stations = definition_array(definition, 2, sizeof *route->stations),
+        .start_count = players,
+        .starts = definition_array(definition, players, sizeof *route->starts),
+    };
+    for (uint16_t i = 0; i < 2; i++)
+        route->stations[i] = definition->treasures[PLAY_OWN + 1 + i].id;
+    for (uint16_t i = 0; i < players; i++)
+        route->starts[i] = (struct route_start){play.players[0][i], route->stations[0]};
+    route_starts_sort(route);
+    play_define(&play, definition);
+}
+
+static void an_id_leaves_the_starts_although_the_system_group_missed_the_erasure(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    give_starts(1);
+    give_starts(2);
+    play.rig.silent_group = GROUP_SYSTEM;
+    rig_run(&play.rig, 3000);
+    erase(0);
+    rig_run(&play.rig, RETAINED_MS + WORK_MS);
+    assert_true(holds_id(0, 0));
+    play_power_off(&play);
+    play.rig.silent_group = RIG_NO_GROUP;
+    play_power_on(&play);
+    rig_run(&play.rig, 2 * PERIOD_MS);
+    assert_all_purged();
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_true(snapshots_hold(node, &play.players[0][1], sizeof(struct player_id)));
+    assert_nothing_lost();
+    play_fini(&play);
+}
+
+static void erase_a_player_who_is_on_no_board(void)
+{
+    const struct player_command naming = play_naming(&play.players[0][PLAY_EACH - 2], "Nobody");
+    const struct player_command erasure =
+        play_erasure(&naming.player, &play.players[0][PLAY_EACH - 1]);
+    command(&naming);
+    command(&erasure);
+}
+
+static uint32_t count_nodes_with_that_player(void)
+{
+    uint32_t count = 0;
+    for (uint32_t node = 0; node < NODES; node++)
+        count += holds(node, "Nobody", strlen("Nobody"));
+    return count;
+}
+
+static void a_player_who_is_on_no_board_is_purged_at_once(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    erase_a_player_who_is_on_no_board();
+    rig_run(&play.rig, WORK_MS);
+    assert_int_equal(0, count_nodes_with_that_player());
+    play_fini(&play);
+}
+
+static void a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    for (uint32_t i = 0; i < PURGE_LEDGER_BYTES_MAX / 10; i++) {
+        struct player_id recipient = {.bytes = {0xee}};
+        memcpy(&recipient.bytes[4], &i, sizeof i);
+        play_react(&play, 0, 1 + i % 20, &recipient, &PLAY_FIRE);
+        if (i % 500 == 0)
+            rig_run(&play.rig, 1);
+    }
+    rig_run(&play.rig, 2 * EPOCH_MS);
+    erase_a_player_who_is_on_no_board();
+    rig_run(&play.rig, WORK_MS);
+    assert_int_equal(NODES, count_nodes_with_that_player());
+    rig_run(&play.rig, RETAINED_MS);
+    assert_int_equal(0, count_nodes_with_that_player());
+    play_fini(&play);
+}
+
+static void a_new_player_with_the_old_id_does_not_hide_the_old_boards(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    const struct player_command naming = play_naming(&play.players[0][0], "Successor");
+    erase(0);
+    command(&naming);
+    rig_run(&play.rig, RETAINED_MS + WORK_MS);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_false(holds(node, NAME, strlen(NAME)));
+    play_fini(&play);
+}
+
+/* With frequent snapshots, the log forgets the erasure before the boards forget the player. */
+static void a_power_failure_at_any_time_only_delays_a_purge(void **state)
+{
+    (void)state;
+    for (uint32_t ms = 0; ms < RETAINED_MS; ms += 433) {
+        begin(ms % 2 == 0 ? ONLY_PURGES : OFTEN);
+        erase(0);
+        for (uint16_t i = 0; i < 8; i++)
+            play_claim_everywhere(&play, 1, PLAY_EACH / 2 - 1, PLAY_OWN + 2 + i);
+        rig_run(&play.rig, ms);
+        play_power_off(&play);
+        play_power_on(&play);
+        rig_run(&play.rig, RETAINED_MS + PERIOD_MS + WORK_MS);
+        assert_all_purged();
+        assert_nothing_lost();
+        play_fini(&play);
+    }
+}
+
+static void a_crash_at_each_step_of_the_snapshot_loses_nothing(void **state)
+{
+    (void)state;
+    for (uint32_t ms = 0; ms < 30; ms += ms < 12 ? 2 : 8) {
+        begin(ONLY_PURGES);
+        erase(0);
+        for (uint32_t waited = 0; play.rig.nodes[0].disk.snapshots == NULL; waited++) {
+            assert_true(waited < RETAINED_MS + WORK_MS);
+            rig_run(&play.rig, 1);
+        }
+        rig_run(&play.rig, ms);
+        play_power_off(&play);
+        play_power_on(&play);
+        rig_run(&play.rig, WORK_MS);
+        assert_all_purged();
+        assert_nothing_lost();
+        play_fini(&play);
+    }
+}
+
+static void the_log_waits_one_period_for_a_replica_that_is_down(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    const uint32_t away = follower(), other = (away + 1) % NODES;
+    rig_off(&play.rig, away);
+    erase(0);
+    rig_run(&play.rig, RETAINED_MS + WORK_MS);
+    assert_true(stored(other, 0)->snapshot_index > 0);
+    assert_true(holds_player(other));
+    rig_restart(&play.rig, other); /* only the directory's mark tells it to trim */
+    rig_run(&play.rig, PERIOD_MS + 3 * WORK_MS);
+    assert_purged(other);
+    assert_purged((away + 2) % NODES);
+    rig_restart(&play.rig, away);
+    rig_run(&play.rig, PERIOD_MS + 3 * WORK_MS);
+    assert_int_equal(1, play.rig.nodes[away].disk.adopted);
+    assert_all_purged();
+    assert_nothing_lost();
+    play_fini(&play);
+}
+
+/* Erases the player while a node is down, and makes the others compact past the erasure. */
+static uint32_t strand_one(void)
+{
+    begin(OFTEN);
+    const uint32_t away = follower();
+    rig_off(&play.rig, away);
+    rig_settle(&play.rig);
+    rig_run(&play.rig, 10 * RETAINED_MS);
+    assert_true(stored(rig_leader(&play.rig, 0), 0)->compacted > stored(away, 0)->count);
+    return away;
+}
+
+static void a_replica_purges_a_snapshot_that_it_was_sent(void **state)
+{
+    (void)state;
+    const uint32_t away = strand_one();
+    erase(0);
+    play.rig.snapshot_bytes = ONLY_PURGES;
+    rig_restart(&play.rig, away);
+    rig_run(&play.rig, RETAINED_MS / 2);
+    assert_true(play.rig.nodes[away].disk.adopted > 0);
+    assert_false(log_holds(away, 0, &play.players[0][0], sizeof(struct player_id)));
+    assert_true(holds_player(away));
+    assert_true(cluster_purge(core(away)).deletions > 0);
+    rig_run(&play.rig, RETAINED_MS + PERIOD_MS);
+    assert_all_purged();
+    assert_nothing_lost();
+    play_fini(&play);
+}
+
+static void a_series_of_erasures_shares_snapshots(void **state)
+{
+    (void)state;
+    enum { STEP_MS = 3 * EPOCH_MS };
+    begin(ONLY_PURGES);
+    for (uint32_t number = 0; number < PLAY_EACH / 2; number++) {
+        erase(number);
+        rig_run(&play.rig, STEP_MS);
+        const uint32_t due = (RETAINED_MS + PERIOD_MS + WORK_MS) / STEP_MS;
+        for (uint32_t node = 0; node < NODES && number >= due; node++)
+            assert_false(holds_id(node, number - due));
+    }
+    rig_run(&play.rig, RETAINED_MS + PERIOD_MS);
+    assert_all_purged();
+    for (uint32_t node = 0; node < NODES; node++) {
+        assert_false(holds_id(node, PLAY_EACH / 2 - 1));
+        assert_in_range(cluster_purge(core(node)).deletions, 2,
+                        PLAY_EACH / 2 * STEP_MS / PERIOD_MS + 2);
+        assert_int_equal(0, play.rig.nodes[node].disk.adopted);
+    }
+    assert_nothing_lost();
+    play_fini(&play);
+}
+
+static void a_backup_defers_a_purge_for_a_limited_time_unless_it_awaits_it(void **state)
+{
+    (void)state;
+    begin(ONLY_PURGES);
+    erase(0);
+    rig_event(&play.rig, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
+    rig_event(&play.rig, 1,
+              &(struct cluster_event){.kind = EVENT_BACKUP, .purge_epoch = rig_epoch(&play.rig)});
+    rig_run(&play.rig, RETAINED_MS + WORK_MS);
+    assert_purged(1);
+    rig_run(&play.rig, PURGE_PATIENCE_MS / 2);
+    assert_int_equal(0, stored(0, 0)->snapshot_index);
+    rig_event(&play.rig, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
+    rig_run(&play.rig, PURGE_PATIENCE_MS / 2);
+    assert_purged(0);
+    play_fini(&play);
+}
+
+static uint64_t next_chunk_us;
+static uint32_t next_chunk;
+
+/* Lets one chunk of range 0 through at a time, just often enough to keep the transfer alive. */
+static enum rig_fate crawling(const struct message *message)
+{
+    if (message->kind != MESSAGE_SNAPSHOT || message->snapshot.group != 0 ||
+        message->snapshot.to == 0)
+        return RIG_ARRIVES;
+    if (message->snapshot.chunk > 0 &&
+        (message->snapshot.chunk != next_chunk || play.rig.now_us < next_chunk_us))
+        return RIG_LOST;
+    next_chunk = message->snapshot.chunk + 1;
+    next_chunk_us = play.rig.now_us + 2900000;
+    return RIG_ARRIVES;
+}
+
+static void a_purge_interrupts_a_slow_transfer_but_not_the_next(void **state)
+{
+    (void)state;
+    const uint32_t away = strand_one();
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    rig_restart_taking(&play.rig, leader, ONLY_PURGES);
+    rig_restart_taking(&play.rig, NODES - away - leader, ONLY_PURGES);
+    rig_settle(&play.rig);
+    play.rig.fate = crawling;
+    rig_restart(&play.rig, away);
+    rig_run(&play.rig, 2000);
+    const uint32_t sender = rig_leader(&play.rig, 0);
+    erase(0);
+    rig_run(&play.rig, PURGE_PATIENCE_MS);
+    assert_true(holds_player(sender));
+    rig_run(&play.rig, RETAINED_MS + PERIOD_MS + WORK_MS);
+    assert_purged(sender);
+    assert_true(holds_player(away) && stored(away, 0)->count < stored(sender, 0)->compacted);
+    const uint64_t purged = stored(sender, 0)->snapshot_index;
+    erase(1);
+    rig_run(&play.rig, RETAINED_MS + PURGE_PATIENCE_MS + WORK_MS);
+    assert_int_equal(purged, stored(sender, 0)->snapshot_index);
+    play.rig.fate = NULL;
+    rig_run(&play.rig, 3 * PERIOD_MS);
+    assert_all_purged();
+    assert_false(holds_id(sender, 1));
+    assert_nothing_lost();
+    play_fini(&play);
+}
+
+static void a_deleted_hunt_leaves_the_ranges_and_the_system_group(void **state)
+{
+    (void)state;
+    static const char message[] = "Meet at the crypt";
+    begin(ONLY_PURGES);
+    const struct hunt_command tell = {
+        .kind = HUNT_TELL, .text = (const uint8_t *)message, .text_bytes = strlen(message)};
+    assert_int_equal(STATUS_OK, play_ordered(&play, &tell)->status);
+    assert_int_equal(STATUS_OK,
+                     play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE})->status);
+    assert_true(purge_epoch(rig_leader(&play.rig, GROUP_SYSTEM), GROUP_SYSTEM) != 0);
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_true(holds(node, message, strlen(message)) && holds(node, "t22", 3));
+    rig_restart(&play.rig, follower());
+    rig_run(&play.rig, 2 * RETAINED_MS);
+    assert_all_purged();
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_false(holds(node, message, strlen(message)) || holds(node, "t22", 3));
+    /* The system group's logs are empty now, and it still elects leaders and commits. */
+    rig_restart(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM));
+    rig_settle(&play.rig);
+    play_define(&play, play_hunt(3));
+    for (uint32_t node = 0; node < NODES; node++)
+        assert_int_equal(0, play.rig.nodes[node].disk.adopted);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_erased_player_leaves_every_replica_with_one_snapshot),
+        cmocka_unit_test(an_id_leaves_the_starts_although_the_system_group_missed_the_erasure),
+        cmocka_unit_test(a_player_who_is_on_no_board_is_purged_at_once),
+        cmocka_unit_test(a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires),
+        cmocka_unit_test(a_new_player_with_the_old_id_does_not_hide_the_old_boards),
+        cmocka_unit_test(a_power_failure_at_any_time_only_delays_a_purge),
+        cmocka_unit_test(a_crash_at_each_step_of_the_snapshot_loses_nothing),
+        cmocka_unit_test(the_log_waits_one_period_for_a_replica_that_is_down),
+        cmocka_unit_test(a_replica_purges_a_snapshot_that_it_was_sent),
+        cmocka_unit_test(a_series_of_erasures_shares_snapshots),
+        cmocka_unit_test(a_backup_defers_a_purge_for_a_limited_time_unless_it_awaits_it),
+        cmocka_unit_test(a_purge_interrupts_a_slow_transfer_but_not_the_next),
+        cmocka_unit_test(a_deleted_hunt_leaves_the_ranges_and_the_system_group),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,495 @@
+/* tests/sim/cluster/step/test_batches.c -- Actions, queries, pulls and snapshots beyond the core's
+ * batch sizes and caps, at their default values. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/query_message.h"
+#include "tests/sim/lib/disk_snapshot.h"
+#include "tests/sim/lib/play.h"
+
+#define EPOCH_MS 1000
+
+/* The defaults that are private to the files that enforce them. */
+#define WAITING_MAX     (8 * ENTRY_ACTIONS_MAX)
+#define QUERIES_MAX     256
+#define LOOKS_MAX       65536
+#define PULL_MAX        64
+#define TURN_CHUNKS_MAX 2
+
+#define PLAYERS_MAX 70000
+
+static struct play play;
+static struct action claims[PLAYERS_MAX];
+
+/* Replies to `claims`, by index. */
+static enum outcome outcomes[PLAYERS_MAX];
+static uint32_t reply_count;
+
+/* A request's token is the index of its first claim, plus one. */
+static void note_reply(const struct reply *reply)
+{
+    const uint64_t index = reply->token - 1 + reply->place;
+    assert_true(index < PLAYERS_MAX);
+    assert_int_equal(outcomes[index], OUTCOME_NONE);
+    assert_memory_equal(&reply->result.player, &claims[index].player, sizeof claims[0].player);
+    outcomes[index] = reply->result.outcome;
+    reply_count++;
+}
+
+static void begin(uint32_t nodes, uint32_t ranges)
+{
+    rig_init_empty(&play.rig, nodes, ranges, EPOCH_MS);
+    play.rig.settings.players_max = ranges * PLAYERS_MAX;
+    play.rig.replied = note_reply;
+    rig_found(&play.rig, nodes);
+    play_begin(&play, play_hunt(1));
+}
+
+/* One claim on PLAY_OWN for each of `count` players, who all belong to the first `ranges` ranges.
+ */
+static void make_claims(uint32_t count, uint32_t ranges)
+{
+    for (uint32_t made = 0, tried = 0; made < count; tried++) {
+        struct action claim = {
+            .kind = ACTION_CLAIM, .seq = 1, .player = {.bytes = {1}}, .x = 100 * PLAY_OWN};
+        memcpy(&claim.player.bytes[8], &tried, sizeof tried);
+        if (hash_range(hash_player(&claim.player), play.rig.settings.ranges) < ranges)
+            claims[made++] = claim;
+    }
+}
+
+/* Sends the claims from `first` up to `end` in full requests, all in one turn. */
+static void send_claims(uint32_t node, uint32_t first, uint32_t end)
+{
+    static struct cluster_event requests[PLAYERS_MAX / ACTIONS_PER_REQUEST_MAX + 1];
+    uint32_t count = 0;
+    memset(&outcomes[first], 0, (end - first) * sizeof outcomes[0]);
+    reply_count = 0;
+    for (uint32_t at = first; at < end; at += ACTIONS_PER_REQUEST_MAX) {
+        const uint32_t size =
+            end - at < ACTIONS_PER_REQUEST_MAX ? end - at : ACTIONS_PER_REQUEST_MAX;
+        requests[count++] = (struct cluster_event){
+            .kind = EVENT_ACTIONS,
+            .actions = {.token = at + 1, .list = &claims[at], .count = size},
+        };
+    }
+    rig_turn(&play.rig, node, requests, count);
+}
+
+/* The wait is shorter than that of any retry. */
+static void await_outcome(uint32_t first, uint32_t end, enum outcome outcome)
+{
+    for (uint32_t i = first, ms = 0; i < end; i++) {
+        for (; outcomes[i] == OUTCOME_NONE; ms++) {
+            assert_true(ms < 200);
+            rig_run(&play.rig, 1);
+        }
+        assert_int_equal(outcomes[i], outcome);
+    }
+}
+
+static void claim_all(uint32_t node, uint32_t count)
+{
+    for (uint32_t first = 0; first < count; first += ENTRY_ACTIONS_MAX) {
+        const uint32_t end = count - first < ENTRY_ACTIONS_MAX ? count : first + ENTRY_ACTIONS_MAX;
+        send_claims(node, first, end);
+        await_outcome(first, end, OUTCOME_FOUND);
+    }
+}
+
+/* --- Actions ---------------------------------------------------------------------------------- */
+
+/* Returns the largest number of actions in one entry of range 0. */
+static uint32_t largest_entry(uint32_t node)
+{
+    const struct disk_group *group = disk_find(&play.rig.nodes[node].disk, 0);
+    uint32_t largest = 0;
+    for (uint64_t i = 0; i < group->count; i++) {
+        const struct log_entry *entry = &group->entries[i];
+        struct record record;
+        if (entry->type == ENTRY_COMMAND &&
+            record_decode(&record, entry->data, entry->bytes) == STATUS_OK &&
+            record.kind == RECORD_ACTIONS && record.count > largest)
+            largest = record.count;
+    }
+    return largest;
+}
+
+static void actions_beyond_one_entry_go_into_the_next(void **state)
+{
+    (void)state;
+    const uint32_t count = ENTRY_ACTIONS_MAX + 1;
+    begin(3, 1);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    make_claims(count, 1);
+    send_claims(leader, 0, count);
+    await_outcome(0, count, OUTCOME_FOUND);
+    assert_int_equal(largest_entry(leader), ENTRY_ACTIONS_MAX);
+    play_assert_replicas_agree(&play);
+    play_fini(&play);
+}
+
+static void actions_beyond_the_waiting_cap_are_rejected_and_can_be_retried(void **state)
+{
+    (void)state;
+    const uint32_t count = WAITING_MAX + 10;
+    begin(3, 1);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    make_claims(count, 1);
+    send_claims(leader, 0, count);
+    assert_int_equal(reply_count, count - WAITING_MAX);
+    await_outcome(WAITING_MAX, count, OUTCOME_UNAVAILABLE);
+    await_outcome(0, WAITING_MAX, OUTCOME_FOUND);
+    struct board_entry place;
+    assert_false(
+        engine_place(play_leading(&play, 0), PLAY_HUNT, &claims[WAITING_MAX].player, &place));
+
+    send_claims(leader, WAITING_MAX, count);
+    await_outcome(WAITING_MAX, count, OUTCOME_FOUND);
+    play_fini(&play);
+}
+
+static uint32_t largest_forward, largest_results;
+
+static enum rig_fate measure_forwarding(const struct message *message)
+{
+    if (message->kind == MESSAGE_FORWARD && message->forward.count > largest_forward)
+        largest_forward = message->forward.count;
+    if (message->kind == MESSAGE_RESULTS && message->results.count > largest_results)
+        largest_results = message->results.count;
+    return RIG_ARRIVES;
+}
+
+static void forwarded_actions_and_their_results_are_split_into_messages(void **state)
+{
+    (void)state;
+    const uint32_t count = 3 * FORWARD_ACTIONS_MAX + 1;
+    begin(3, 1);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    play.rig.fate = measure_forwarding;
+    make_claims(count, 1);
+    send_claims((leader + 1) % 3, 0, count);
+    await_outcome(0, count, OUTCOME_FOUND);
+    assert_true(largest_entry(leader) > FORWARD_ACTIONS_MAX);
+    assert_int_equal(largest_forward, FORWARD_ACTIONS_MAX);
+    assert_int_equal(largest_results, FORWARD_ACTIONS_MAX);
+    play_fini(&play);
+}
+
+/* --- Queries ---------------------------------------------------------------------------------- */
+
+static uint32_t answers_ok;
+
+static void count_ok(const struct query_reply *reply)
+{
+    answers_ok += reply->status == STATUS_OK;
+}
+
+static void a_query_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
+{
+    (void)state;
+    const struct query query = {.kind = QUERY_FINDERS, .limit = 10, .treasure = PLAY_OWN};
+    begin(3, 1);
+    const uint32_t follower = (rig_leader(&play.rig, 0) + 1) % 3;
+    play.rig.answered = count_ok;
+    for (uint32_t i = 0; i <= QUERIES_MAX; i++)
+        rig_ask(&play.rig, follower, &query);
+    assert_int_equal(play.rig.answer_count, 1);
+    assert_int_equal(play.rig.answer.status, STATUS_FULL);
+    rig_run(&play.rig, 50);
+    assert_int_equal(answers_ok, QUERIES_MAX);
+    rig_ask(&play.rig, follower, &query);
+    rig_run(&play.rig, 50);
+    assert_int_equal(answers_ok, QUERIES_MAX + 1);
+    play_fini(&play);
+}
+
+/* All pages of one query. */
+static struct listing {
+    struct query query; /* for the next page */
+    struct event_positions cursor;
+    bool more;
+    uint32_t first_page; /* its length */
+    uint32_t pages, count, treasures;
+    struct player_id players[2 * QUERY_LIMIT_MAX];
+} listing;
+
+static void list_player(const struct player_id *player)
+{
+    assert_true(listing.count < sizeof listing.players / sizeof listing.players[0]);
+    listing.players[listing.count++] = *player;
+}
+
+static void take_lines(const struct list_answer *page)
+{
+    for (uint32_t i = 0; i < page->count; i++) {
+        const struct list_line *line = &page->lines[i];
+        assert_true(list_place_before(&listing.query.beyond, &line->place));
+        listing.query.beyond = line->place;
+        list_player(&line->player);
+        for (uint32_t j = 0; j < line->found; j++)
+            assert_int_equal(line->treasures[j], PLAY_OWN + j);
+        listing.treasures += line->found;
+    }
+    listing.query.beyond = page->next;
+    listing.more = page->more;
+}
+
+static void take_events(const struct events_answer *page)
+{
+    for (uint32_t i = 0; i < page->count; i++)
+        list_player(&page->list[i].player);
+    listing.cursor = *page->cursor;
+    listing.query.cursor = &listing.cursor;
+    listing.more = page->more;
+}
+
+static void take_page(const struct query_reply *reply)
+{
+    assert_int_equal(reply->status, STATUS_OK);
+    if (listing.query.kind == QUERY_EVENTS)
+        take_events(&reply->events);
+    else
+        take_lines(&reply->list);
+    if (listing.pages++ == 0)
+        listing.first_page = listing.count;
+}
+
+static void list_all(struct query query)
+{
+    listing = (struct listing){.query = query, .more = true};
+    listing.query.limit = QUERY_LIMIT_MAX;
+    play.rig.answered = take_page;
+    for (uint32_t asked = 1; listing.more; asked++) {
+        assert_true(asked < 10);
+        const struct query next = listing.query;
+        rig_ask(&play.rig, 0, &next);
+        rig_run(&play.rig, 10);
+        assert_int_equal(listing.pages, asked);
+    }
+}
+
+/* Lists of players show what the newest board counts. */
+static void await_board(void)
+{
+    play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+    rig_run(&play.rig, 100);
+}
+
+/* The sparse hunt has one player in each block of records, so that no block is skipped. A node
+ * divides its scan budget between its ranges. */
+#define SPARSE_HUNT   1
+#define SPARSE_STEP   64
+#define SPARSE_RANGES 2
+#define SPARSE_COUNT  ((PLAYERS_MAX + SPARSE_STEP - 1) / SPARSE_STEP)
+#define SPARSE_PAGE   (LOOKS_MAX / SPARSE_RANGES / SPARSE_STEP)
+
+static int begin_sparse(void **state)
+{
+    (void)state;
+    begin(1, SPARSE_RANGES);
+    struct definition *definition = play_hunt(1);
+    assert_int_equal(name_set(&definition->hunt, "sparse", 6), STATUS_OK);
+    play_define(&play, definition);
+    play_run_to_epoch(&play, play.rig.defined.active_from_epoch);
+    make_claims(PLAYERS_MAX, 1);
+    for (uint32_t i = 0; i < PLAYERS_MAX; i += SPARSE_STEP)
+        claims[i].hunt = SPARSE_HUNT;
+    claim_all(0, PLAYERS_MAX);
+    await_board();
+    return 0;
+}
+
+static int end_sparse(void **state)
+{
+    (void)state;
+    play_fini(&play);
+    return 0;
+}
+
+/* The listing is the last `count` players of the sparse hunt, and its first page is short. */
+static void assert_sparse_listing(uint32_t count)
+{
+    assert_int_equal(listing.first_page, SPARSE_PAGE);
+    assert_int_equal(listing.count, count);
+    for (size_t i = 0; i < count; i++)
+        assert_memory_equal(&listing.players[i],
+                            &claims[(SPARSE_COUNT - count + i) * SPARSE_STEP].player,
+                            sizeof listing.players[i]);
+}
+
+static void players_beyond_the_scan_budget_come_on_later_pages(void **state)
+{
+    (void)state;
+    list_all((struct query){.kind = QUERY_PLAYERS, .hunt = SPARSE_HUNT});
+    assert_sparse_listing(SPARSE_COUNT);
+}
+
+static void finders_beyond_the_scan_budget_come_on_later_pages(void **state)
+{
+    (void)state;
+    list_all((struct query){.kind = QUERY_FINDERS, .hunt = SPARSE_HUNT, .treasure = PLAY_OWN});
+    assert_sparse_listing(SPARSE_COUNT);
+}
+
+static void events_beyond_the_scan_budget_come_on_later_pages(void **state)
+{
+    (void)state;
+    list_all((struct query){.kind = QUERY_EVENTS, .hunt = SPARSE_HUNT, .types = HUNT_EVENTS_ALL});
+    assert_sparse_listing(SPARSE_COUNT);
+}
+
+static void the_newest_events_reach_back_only_as_far_as_the_scan_budget(void **state)
+{
+    (void)state;
+    list_all((struct query){
+        .kind = QUERY_EVENTS, .hunt = SPARSE_HUNT, .types = HUNT_EVENTS_ALL, .newest = true});
+    assert_sparse_listing(SPARSE_PAGE);
+    assert_true(listing.cursor.through[0] ==
+                range_state_last_hlc(cluster_range_state(play.rig.nodes[0].core, 0)));
+}
+
+/* A full page of players who have each found all treasures. Rows must ascend, which rules out
+ * duplicates. */
+static void list_players_with_many_treasures(void)
+{
+    make_claims(QUERY_LIMIT_MAX, play.rig.settings.ranges);
+    for (uint32_t treasure = 0; treasure < PLAY_OWN_MAX; treasure++) {
+        claim_all(0, QUERY_LIMIT_MAX);
+        for (uint32_t i = 0; i < QUERY_LIMIT_MAX; i++) {
+            claims[i].seq++;
+            claims[i].x += 100;
+        }
+    }
+    await_board();
+    list_all((struct query){.kind = QUERY_PLAYERS});
+    assert_int_equal(listing.first_page, LIST_TREASURES_MAX / PLAY_OWN_MAX);
+    assert_int_equal(listing.count, QUERY_LIMIT_MAX);
+    assert_int_equal(listing.treasures, QUERY_LIMIT_MAX * PLAY_OWN_MAX);
+}
+
+static void a_page_ends_where_the_treasures_of_one_node_exceed_the_cap(void **state)
+{
+    (void)state;
+    begin(1, 3);
+    list_players_with_many_treasures();
+    play_fini(&play);
+}
+
+static void a_page_ends_where_the_treasures_of_several_nodes_exceed_the_cap(void **state)
+{
+    (void)state;
+    begin(3, 3);
+    assert_int_not_equal(rig_leader(&play.rig, 0), rig_leader(&play.rig, 1));
+    list_players_with_many_treasures();
+    play_fini(&play);
+}
+
+/* --- Summaries -------------------------------------------------------------------------------- */
+
+static uint64_t pull_round_us;
+static uint32_t round_pulls, most_pulls;
+
+static enum rig_fate count_pulls(const struct message *message)
+{
+    if (message->kind != MESSAGE_PULL)
+        return RIG_ARRIVES;
+    round_pulls = play.rig.now_us == pull_round_us ? round_pulls + 1 : 1;
+    pull_round_us = play.rig.now_us;
+    most_pulls = round_pulls > most_pulls ? round_pulls : most_pulls;
+    return RIG_ARRIVES;
+}
+
+static bool has_complete_board(uint32_t node, uint64_t epoch)
+{
+    struct global_board *board = cluster_board(play.rig.nodes[node].core, epoch);
+    const bool complete = board != NULL && board->complete;
+    if (board != NULL)
+        global_board_release(board);
+    return complete;
+}
+
+/* The node joins after the summaries were pushed. */
+static void summaries_beyond_one_round_of_pulls_come_in_the_next(void **state)
+{
+    (void)state;
+    rig_init_alone(&play.rig, 2, 1, PULL_MAX + 8, 5 * EPOCH_MS);
+    rig_settle(&play.rig);
+    const uint64_t epoch = rig_epoch(&play.rig);
+    await_board();
+    play.rig.fate = count_pulls;
+    rig_join(&play.rig, 1, 0);
+    rig_run(&play.rig, 1000);
+    assert_int_equal(most_pulls, PULL_MAX);
+    assert_true(has_complete_board(1, epoch));
+    play_fini(&play);
+}
+
+/* --- Snapshots -------------------------------------------------------------------------------- */
+
+/* Returns the snapshot of range 0 on node 0, or NULL if none has begun. */
+static const struct disk_snapshot *find_snapshot(void)
+{
+    const struct disk_snapshot *snapshot = play.rig.nodes[0].disk.snapshots;
+    while (snapshot != NULL && snapshot->group != 0)
+        snapshot = snapshot->next;
+    return snapshot;
+}
+
+static void a_busy_turn_writes_only_its_share_of_a_snapshot(void **state)
+{
+    (void)state;
+    const uint32_t count = 20000;
+    begin(1, 1);
+    make_claims(count, 1);
+    claim_all(0, count);
+    rig_restart_taking(&play.rig, 0, 100000);
+    for (uint32_t ms = 0; find_snapshot() == NULL; ms++) {
+        assert_true(ms < 1000);
+        rig_run(&play.rig, 1);
+    }
+
+    /* Every step of a turn may write a chunk. */
+    struct cluster_event steps[2 * TURN_CHUNKS_MAX];
+    for (uint32_t i = 0; i < 2 * TURN_CHUNKS_MAX; i++)
+        steps[i] = (struct cluster_event){.kind = EVENT_FLUSH};
+    const uint32_t before = find_snapshot()->count;
+    for (uint32_t turn = 1; turn <= 2; turn++) {
+        rig_turn(&play.rig, 0, steps, 2 * TURN_CHUNKS_MAX);
+        assert_int_equal(find_snapshot()->count, before + turn * TURN_CHUNKS_MAX);
+    }
+
+    rig_run(&play.rig, 100);
+    assert_true(disk_find(&play.rig.nodes[0].disk, 0)->snapshot_index > 0);
+    rig_restart(&play.rig, 0);
+    rig_settle(&play.rig);
+    struct board_entry place;
+    for (uint32_t i = 0; i < count; i++)
+        assert_true(engine_place(play_leading(&play, 0), PLAY_HUNT, &claims[i].player, &place));
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(actions_beyond_one_entry_go_into_the_next),
+        cmocka_unit_test(actions_beyond_the_waiting_cap_are_rejected_and_can_be_retried),
+        cmocka_unit_test(forwarded_actions_and_their_results_are_split_into_messages),
+        cmocka_unit_test(a_query_beyond_the_cap_is_rejected_and_can_be_retried),
+        cmocka_unit_test(a_page_ends_where_the_treasures_of_one_node_exceed_the_cap),
+        cmocka_unit_test(a_page_ends_where_the_treasures_of_several_nodes_exceed_the_cap),
+        cmocka_unit_test(summaries_beyond_one_round_of_pulls_come_in_the_next),
+        cmocka_unit_test(a_busy_turn_writes_only_its_share_of_a_snapshot),
+    };
+    const struct CMUnitTest sparse[] = {
+        cmocka_unit_test(players_beyond_the_scan_budget_come_on_later_pages),
+        cmocka_unit_test(finders_beyond_the_scan_budget_come_on_later_pages),
+        cmocka_unit_test(events_beyond_the_scan_budget_come_on_later_pages),
+        cmocka_unit_test(the_newest_events_reach_back_only_as_far_as_the_scan_budget),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL) +
+           cmocka_run_group_tests(sparse, begin_sparse, end_sparse);
+}

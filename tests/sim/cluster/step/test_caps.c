@@ -1,0 +1,146 @@
+/* tests/sim/cluster/step/test_caps.c -- Commands, versions, corrections and removed members beyond
+ * the core's caps. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/ranges/range_state_internal.h"
+#include "cluster/step/requests/corrections.h"
+#include "cluster/step/hunts/rollout.h"
+#include "cluster/system/system_state_internal.h"
+#include "tests/sim/lib/roster.h"
+
+#define EPOCH_MS 1000
+
+static struct play play;
+
+static void set_hunt_message(uint32_t node)
+{
+    const struct hunt_command command = {
+        .token = ++play.token, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
+    rig_event(&play.rig, node,
+              &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
+}
+
+static void a_command_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
+{
+    (void)state;
+    play_init(&play, 3, 1, EPOCH_MS, 2);
+    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
+    const uint32_t before = play.rig.defined_count;
+    for (uint32_t i = 0; i <= SYSTEM_REQUESTS_MAX; i++)
+        set_hunt_message(leader);
+    assert_int_equal(play.rig.defined_count, before + 1);
+    assert_int_equal(play.rig.defined.token, play.token);
+    assert_int_equal(play.rig.defined.status, STATUS_NOT_LEADER);
+    rig_run(&play.rig, 100);
+    assert_int_equal(play.rig.defined_count, before + SYSTEM_REQUESTS_MAX + 1);
+    set_hunt_message(leader);
+    rig_run(&play.rig, 100);
+    assert_int_equal(play.rig.defined.token, play.token);
+    assert_int_equal(play.rig.defined.status, STATUS_OK);
+    play_fini(&play);
+}
+
+static void ban(uint32_t node)
+{
+    const struct correction correction = {
+        .kind = CORRECTION_BAN, .hunt = PLAY_HUNT, .player = play.players[0][0]};
+    rig_event(
+        &play.rig, node,
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.token = ++play.token, .correction = &correction}});
+}
+
+static void a_correction_beyond_the_cap_is_rejected_and_can_be_retried(void **state)
+{
+    (void)state;
+    play_init(&play, 3, 1, EPOCH_MS, 2);
+    assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).outcome, OUTCOME_FOUND);
+    const uint32_t leader = rig_leader(&play.rig, 0);
+    const uint32_t before = play.rig.answer_count;
+    for (uint32_t i = 0; i <= CORRECTIONS_WAITING_MAX; i++)
+        ban(leader);
+    assert_int_equal(play.rig.answer_count, before + 1);
+    assert_int_equal(play.rig.answer.status, STATUS_FULL);
+    rig_run(&play.rig, 500);
+    assert_int_equal(play.rig.answer_count, before + CORRECTIONS_WAITING_MAX + 1);
+    ban(leader);
+    rig_run(&play.rig, 100);
+    assert_int_equal(play.rig.answer_token, play.token);
+    assert_int_equal(play.rig.answer.status, STATUS_OK);
+    assert_int_equal(play.rig.answer.corrected.status, STATUS_OK);
+    play_fini(&play);
+}
+
+static void a_version_beyond_the_cap_of_one_epoch_is_cancelled(void **state)
+{
+    (void)state;
+    rig_init_at(&play.rig, RIG_TWO_PHASE, 1, 1, 20000);
+    play_begin(&play, play_hunt(2));
+    for (uint32_t i = 0; i < COMING_MAX; i++)
+        play_define(&play, play_hunt(3 + i));
+    const uint64_t next = play.rig.defined.active_from_epoch;
+    const uint32_t newest = play.rig.defined.version;
+    struct definition *definition = play_hunt(1);
+    rig_define(&play.rig, 0, ++play.token, definition);
+    definition_free(definition);
+    rig_run(&play.rig, 6000);
+    assert_true(rig_epoch(&play.rig) < next);
+    assert_int_equal(play.rig.defined.token, play.token);
+    assert_int_equal(play.rig.defined.status, STATUS_NOT_FOUND);
+    assert_int_equal(play.rig.defined.missing_count, 1);
+
+    play_run_to_epoch(&play, next);
+    assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).definition_version, newest);
+    play_define(&play, play_hunt(1));
+    play_fini(&play);
+}
+
+/* It was a voter of every group, and still has those replicas. */
+static void a_removed_member_that_is_forgotten_does_no_harm_when_it_returns(void **state)
+{
+    (void)state;
+    enum { OLD = 2, SUCCESSOR, GUEST, NODES };
+    rig_init_empty(&play.rig, NODES, 1, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    rig_found(&play.rig, 3);
+    play_begin(&play, play_hunt(2));
+    roster_add(&play, SUCCESSOR, 0);
+    roster_remove(&play, OLD);
+    roster_await_stable(&play);
+    const struct play_sent *find = play_claim(&play, 0, 0, PLAY_OWN);
+    for (uint32_t i = 0; i < REMOVED_KEPT; i++) {
+        roster_add(&play, GUEST, 0);
+        roster_remove(&play, GUEST);
+        rig_replace_disk(&play.rig, GUEST);
+    }
+    rig_run(&play.rig, 500);
+    const uint64_t id = play.rig.members[OLD].id;
+    assert_false(system_state_removed(cluster_system(play.rig.nodes[0].core), id));
+
+    rig_restart(&play.rig, OLD);
+    roster_await_ready(&play, OLD);
+    assert_non_null(system_state_find_member(cluster_system(play.rig.nodes[0].core), id));
+    roster_await_stable(&play);
+    const uint64_t token = ++play.token;
+    rig_send(&play.rig, OLD, token, &find->action, 1);
+    rig_run(&play.rig, 1000);
+    assert_non_null(rig_result(&play.rig, token, 0));
+    assert_int_equal(rig_result(&play.rig, token, 0)->outcome, OUTCOME_FOUND);
+    assert_true(rig_result(&play.rig, token, 0)->replayed);
+    play_fini(&play);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_command_beyond_the_cap_is_rejected_and_can_be_retried),
+        cmocka_unit_test(a_correction_beyond_the_cap_is_rejected_and_can_be_retried),
+        cmocka_unit_test(a_version_beyond_the_cap_of_one_epoch_is_cancelled),
+        cmocka_unit_test(a_removed_member_that_is_forgotten_does_no_harm_when_it_returns),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,562 @@
+/* tests/sim/cluster/step/test_regions.c -- Clusters whose nodes are hundreds of milliseconds apart.
+ */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/members/ping_times.h"
+#include "node/turn/alarms.h"
+#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/play.h"
+#include "tests/sim/lib/roster.h"
+
+#define RANGES   8
+#define EPOCH_MS 4000
+#define WAIT_MS  60000
+
+/* Each range gets a claim this often, so some entry is always in flight. */
+#define LOAD_MS 25
+
+/* Two windows of ping times, and some more. */
+#define MEASURE_MS (3 * PING_TIMES_WINDOW_US / 1000)
+
+static struct play play;
+
+static struct load {
+    uint32_t node; /* receives the claims */
+    uint32_t rounds, judged, unavailable;
+    uint64_t first_token;  /* earlier claims do not count for `answered` */
+    bool answered[RANGES]; /* the range has judged a claim */
+} load;
+
+static const struct cluster *core(uint32_t node)
+{
+    return play.rig.nodes[node].core;
+}
+
+static void count_reply(const struct reply *reply)
+{
+    if (reply->result.outcome == OUTCOME_UNAVAILABLE) {
+        load.unavailable++;
+        return;
+    }
+    load.judged++;
+    if (reply->token >= load.first_token)
+        load.answered[reply->place] = true;
+}
+
+static void run_loaded(uint32_t ms)
+{
+    play.rig.replied = count_reply;
+    for (uint32_t passed = 0; passed < ms; passed += LOAD_MS) {
+        struct action actions[RANGES];
+        play.sent_count = 0;
+        for (uint32_t range = 0; range < RANGES; range++)
+            actions[range] =
+                play_next_claim(&play, range, load.rounds % PLAY_EACH, PLAY_OWN)->action;
+        load.rounds++;
+        rig_send(&play.rig, load.node, ++play.token, actions, RANGES);
+        rig_run(&play.rig, LOAD_MS);
+    }
+}
+
+/* Returns the time until every range has judged a claim that is sent from now on. */
+static uint32_t ms_until_all_answer(void)
+{
+    uint32_t ms = 0;
+    load.first_token = play.token + 1;
+    memset(load.answered, 0, sizeof load.answered);
+    for (; memchr(load.answered, false, sizeof load.answered) != NULL; ms += LOAD_MS) {
+        assert_true(ms < WAIT_MS);
+        run_loaded(LOAD_MS);
+    }
+    return ms;
+}
+
+static void set_trip(uint32_t a, uint32_t b, uint32_t ms)
+{
+    play.rig.trips_ms[a][b] = play.rig.trips_ms[b][a] = ms;
+}
+
+static void set_all_trips(uint32_t ms)
+{
+    for (uint32_t a = 0; a < RIG_NODES_MAX; a++) {
+        for (uint32_t b = 0; b < a; b++)
+            set_trip(a, b, ms);
+    }
+}
+
+static void lay_out(uint32_t nodes, uint32_t trip_ms, uint32_t setting_ms)
+{
+    memset(&play, 0, sizeof play);
+    load = (struct load){0};
+    rig_init_empty(&play.rig, nodes, RANGES, EPOCH_MS);
+    play.rig.settings.replicas = 3;
+    play.rig.settings.replace_after_ms = 10 * WAIT_MS;
+    play.rig.settings.players_max = 2 * PLAY_EACH * RANGES;
+    play.rig.spread_after_ms = SPREAD_AFTER_MS;
+    play.rig.round_trip_ms = setting_ms;
+    set_all_trips(trip_ms);
+}
+
+static bool leaders_are_as_planned(void)
+{
+    const struct placement *placement = system_state_placement(cluster_system(core(load.node)));
+    for (uint32_t range = 0; range < RANGES; range++) {
+        const struct placed_replica *planned = placement_leader(placement, range);
+        const uint32_t leader = rig_leader(&play.rig, range);
+        if (planned == NULL || leader == RIG_NO_NODE ||
+            play.rig.members[leader].id != planned->node)
+            return false;
+    }
+    return true;
+}
+
+static void await(bool (*holds)(void))
+{
+    for (uint32_t ms = 0; !holds(); ms += 4 * LOAD_MS) {
+        assert_true(ms < WAIT_MS);
+        run_loaded(4 * LOAD_MS);
+    }
+}
+
+/* Founds a cluster on the first three nodes, and waits until its leaders are spread. */
+static void found(void)
+{
+    rig_found(&play.rig, 3);
+    play_begin(&play, play_hunt(1));
+    await(leaders_are_as_planned);
+    run_loaded(3000);
+    load.unavailable = 0;
+}
+
+static void set_round_trip(uint32_t ms)
+{
+    const struct cluster_event event = {
+        .kind = EVENT_SETTINGS,
+        .settings_command = {.token = ++play.token,
+                             .change = {.which = SETTING_ROUND_TRIP, .values.round_trip_ms = ms}},
+    };
+    const uint32_t leader = rig_leader(&play.rig, GROUP_SYSTEM);
+    assert_true(leader != RIG_NO_NODE);
+    rig_event(&play.rig, leader, &event);
+    run_loaded(2000);
+    for (uint32_t node = 0; node < play.rig.count; node++)
+        assert_int_equal(cluster_timeouts(core(node))->round_trip_ms, ms);
+}
+
+static uint64_t sum_of_terms(void)
+{
+    uint64_t sum = 0;
+    for (uint32_t range = 0; range < RANGES; range++)
+        sum += cluster_range_term(core(load.node), range);
+    return sum;
+}
+
+static uint32_t suspicions(void)
+{
+    uint32_t count = 0;
+    for (uint32_t node = 0; node < play.rig.count; node++)
+        count += play.rig.nodes[node].suspicions;
+    return count;
+}
+
+static const struct alarms *alarms_of(uint32_t node)
+{
+    static struct alarms alarms;
+    struct cluster_stalls stalls;
+    cluster_stalls(core(node), &stalls);
+    memset(&alarms, 0, sizeof alarms);
+    alarms_add_stalls(&alarms, cluster_system(core(node)), &stalls);
+    return &alarms;
+}
+
+static void assert_healthy(void)
+{
+    for (uint32_t node = 0; node < play.rig.count; node++) {
+        const char *reason;
+        if (!cluster_ready(core(node), &reason))
+            fail_msg("node %u is not ready: %s", node, reason);
+        const struct alarms *alarms = alarms_of(node);
+        for (int kind = 0; kind < ALARM_COUNT; kind++)
+            assert_string_equal(alarms->text[kind], "");
+    }
+}
+
+static void assert_undisturbed_for(uint32_t ms)
+{
+    const uint64_t terms = sum_of_terms();
+    const uint32_t suspected = suspicions(), unavailable = load.unavailable;
+    for (uint32_t passed = 0; passed < ms; passed += 250) {
+        run_loaded(250);
+        assert_healthy();
+    }
+    assert_int_equal(sum_of_terms(), terms);
+    assert_int_equal(suspicions(), suspected);
+    assert_int_equal(load.unavailable, unavailable);
+}
+
+static int end(void **state)
+{
+    (void)state;
+    play_fini(&play);
+    return 0;
+}
+
+/* --- Steady state ----------------------------------------------------------------------------- */
+
+static void nobody_is_suspected_between_three_continents(void **state)
+{
+    (void)state;
+    lay_out(3, 300, 300);
+    set_trip(0, 1, 150);
+    set_trip(0, 2, 220);
+    found();
+    assert_undisturbed_for(MEASURE_MS);
+    assert_int_equal(suspicions(), 0);
+}
+
+static void a_cluster_is_healthy_at_the_longest_round_trip(void **state)
+{
+    (void)state;
+    lay_out(3, ROUND_TRIP_MS_MAX, ROUND_TRIP_MS_MAX);
+    found();
+    assert_undisturbed_for(MEASURE_MS);
+    assert_int_equal(suspicions(), 0);
+    for (uint32_t node = 0; node < 3; node++)
+        assert_int_equal(play.rig.nodes[node].clock_notes, 0);
+}
+
+static void a_wrong_clock_is_still_detected(void **state)
+{
+    (void)state;
+    lay_out(3, 400, 400);
+    found();
+    play.rig.nodes[2].offset_us = -(SKEW_OUT_US + 400 * 1000 / 2 + 50000);
+    rig_run(&play.rig, 10000);
+    for (uint32_t node = 0; node < 3; node++) {
+        struct cluster_membership membership;
+        cluster_membership(core(node), &membership);
+        assert_int_equal(membership.skew, node == 2 ? SKEW_BEHIND : SKEW_NONE);
+    }
+}
+
+/* --- Failover --------------------------------------------------------------------------------- */
+
+/* Kills each node in turn, and returns the longest time until all ranges answer. A silent node
+ * refuses no connections, as after a power cut. */
+static uint32_t longest_failover_ms(bool silent)
+{
+    uint32_t longest_ms = 0;
+    for (uint32_t node = 0; node < 3; node++) {
+        struct rig_node *victim = &play.rig.nodes[node];
+        load.node = (node + 1) % 3;
+        rig_off(&play.rig, node);
+        victim->deaf = silent;
+        const uint32_t ms = ms_until_all_answer();
+        longest_ms = ms > longest_ms ? ms : longest_ms;
+        victim->deaf = false;
+        rig_restart(&play.rig, node);
+        run_loaded(5000);
+        await(leaders_are_as_planned);
+        run_loaded(2000);
+    }
+    print_message("longest failover: %u ms\n", longest_ms);
+    return longest_ms;
+}
+
+static void all_ranges_answer_within_five_seconds_of_a_death_at_400_ms(void **state)
+{
+    (void)state;
+    lay_out(3, 400, 400);
+    found();
+    assert_in_range(longest_failover_ms(false), 1, 5000);
+    assert_in_range(longest_failover_ms(true), 1, 5000);
+}
+
+static void all_ranges_answer_within_six_seconds_of_a_death_at_500_ms(void **state)
+{
+    (void)state;
+    lay_out(3, 500, 500);
+    found();
+    assert_in_range(longest_failover_ms(false), 1, 6000);
+    assert_in_range(longest_failover_ms(true), 1, 6000);
+}
+
+/* Both survivors learn of the death at once, and campaign less than half a round trip apart. */
+static void simultaneous_candidates_do_not_split_the_vote(void **state)
+{
+    (void)state;
+    lay_out(3, 2, 400);
+    found();
+    rig_run(&play.rig, 1000);
+    const uint32_t victim = rig_leader(&play.rig, 0);
+    uint64_t expected = 0;
+    load.node = (victim + 1) % 3;
+    for (uint32_t range = 0; range < RANGES; range++)
+        expected += rig_leader(&play.rig, range) == victim;
+    expected += sum_of_terms();
+    set_trip(load.node, (victim + 2) % 3, 400);
+    rig_off(&play.rig, victim);
+    (void)ms_until_all_answer();
+    assert_int_equal(sum_of_terms(), expected);
+}
+
+static void a_stopping_node_hands_over_to_distant_ones(void **state)
+{
+    (void)state;
+    lay_out(3, 400, 400);
+    found();
+    rig_event(&play.rig, 2, &(struct cluster_event){.kind = EVENT_STOP});
+    for (uint32_t ms = 0; cluster_busy(core(2)); ms += LOAD_MS) {
+        assert_true(ms < 10000);
+        run_loaded(LOAD_MS);
+    }
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_false(cluster_serves(core(2), range));
+}
+
+/* --- Changing the setting --------------------------------------------------------------------- */
+
+static void the_setting_changes_under_load_in_both_directions(void **state)
+{
+    (void)state;
+    lay_out(3, 0, 0);
+    found();
+    const uint64_t terms = sum_of_terms();
+    set_round_trip(500);
+    for (uint32_t ms = 50; ms <= 500; ms += 50) {
+        set_all_trips(ms);
+        assert_undisturbed_for(250);
+    }
+    assert_undisturbed_for(3000);
+    assert_int_equal(sum_of_terms(), terms);
+    assert_in_range(longest_failover_ms(true), 1, 6000);
+
+    for (uint32_t ms = 500; ms-- > 0;) { /* slowly, so that messages stay in order */
+        set_all_trips(ms);
+        rig_run(&play.rig, 2);
+    }
+    const uint64_t later_terms = sum_of_terms();
+    set_round_trip(0);
+    assert_undisturbed_for(3000);
+    assert_int_equal(sum_of_terms(), later_terms);
+    assert_in_range(longest_failover_ms(true), 1, 1000);
+}
+
+/* --- Starting and joining --------------------------------------------------------------------- */
+
+static void restart_all(void)
+{
+    for (uint32_t node = 0; node < play.rig.count; node++)
+        rig_off(&play.rig, node);
+    rig_run(&play.rig, 1000);
+    for (uint32_t node = 0; node < play.rig.count; node++)
+        rig_restart(&play.rig, node);
+}
+
+static void a_full_restart_finds_the_founding_value_in_the_log(void **state)
+{
+    (void)state;
+    lay_out(3, 500, 500);
+    found();
+    play.rig.round_trip_ms = 0;
+    restart_all();
+    rig_settle(&play.rig);
+    (void)ms_until_all_answer();
+}
+
+static void a_full_restart_finds_a_changed_value_in_the_log(void **state)
+{
+    (void)state;
+    lay_out(3, 0, 0);
+    found();
+    set_round_trip(500);
+    set_all_trips(500);
+    restart_all();
+    rig_settle(&play.rig);
+    (void)ms_until_all_answer();
+}
+
+static void the_configured_value_rescues_a_cluster_whose_setting_is_too_low(void **state)
+{
+    (void)state;
+    lay_out(3, 0, 10);
+    found();
+    set_all_trips(500);
+    play.rig.round_trip_ms = 500;
+    restart_all();
+    for (uint32_t ms = 0; rig_leader(&play.rig, GROUP_SYSTEM) == RIG_NO_NODE; ms += 10) {
+        assert_true(ms < 10000);
+        rig_run(&play.rig, 10);
+    }
+    rig_run(&play.rig, 5000);
+    assert_int_equal(cluster_timeouts(core(0))->round_trip_ms, 10);
+    set_round_trip(500);
+    (void)ms_until_all_answer();
+}
+
+static void a_cluster_forms_at_the_longest_round_trip(void **state)
+{
+    (void)state;
+    lay_out(3, ROUND_TRIP_MS_MAX, ROUND_TRIP_MS_MAX);
+    for (uint32_t node = 0; node < 3; node++)
+        rig_start_founder(&play.rig, node);
+    for (uint32_t node = 0; node < 3; node++)
+        roster_await_ready(&play, node);
+    roster_await_stable(&play);
+    assert_int_equal(play.rig.founded, 1);
+    assert_int_equal(suspicions(), 0);
+}
+
+static bool is_stable(void)
+{
+    return roster_is_stable(&play);
+}
+
+static bool the_last_node_leads(void)
+{
+    for (uint32_t range = 0; range < RANGES; range++) {
+        if (rig_leader(&play.rig, range) == play.rig.count - 1)
+            return true;
+    }
+    return false;
+}
+
+/* The quorum is close by, so the new replicas never have the newest committed entry. */
+static void a_distant_node_joins_and_takes_its_share_under_load(void **state)
+{
+    (void)state;
+    lay_out(4, 0, 400);
+    for (uint32_t node = 0; node < 3; node++)
+        set_trip(node, 3, 400);
+    found();
+    play.rig.round_trip_ms = 0;
+    rig_join(&play.rig, 3, 1);
+    await(the_last_node_leads);
+    await(is_stable);
+    assert_int_equal(cluster_timeouts(core(3))->round_trip_ms, 400);
+}
+
+/* --- Queries ---------------------------------------------------------------------------------- */
+
+static void a_node_without_replicas_reads_the_events_of_distant_ranges(void **state)
+{
+    (void)state;
+    static const struct event_positions start;
+    lay_out(4, 500, 500);
+    found();
+    rig_join(&play.rig, 3, 0);
+    for (uint32_t ms = 0; cluster_settings(core(3)) == NULL; ms += 10) {
+        assert_true(ms < WAIT_MS);
+        rig_run(&play.rig, 10);
+    }
+    rig_run(&play.rig, 2000);
+    assert_null(cluster_range_state(core(3), RANGES - 1));
+    const struct query query = {.kind = QUERY_EVENTS,
+                                .hunt = PLAY_HUNT,
+                                .limit = 10,
+                                .types = HUNT_EVENTS_ALL,
+                                .cursor = &start};
+    asking_begin(&play.rig);
+    (void)asking_ask(&play.rig, 3, &query);
+    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_true(range_set_empty(&heard.reply.events.silent));
+}
+
+/* --- The warning ------------------------------------------------------------------------------ */
+
+static const char *slow_pings(uint32_t node)
+{
+    return alarms_of(node)->text[ALARM_SLOW_PINGS];
+}
+
+static void slow_pings_are_reported_with_a_remedy_that_works(void **state)
+{
+    (void)state;
+    lay_out(3, 0, 0);
+    found();
+    set_trip(0, 1, 148);
+    set_trip(0, 2, 348);
+    set_trip(1, 2, 198);
+    rig_run(&play.rig, 2 * MEASURE_MS);
+    assert_true(suspicions() > 0); /* the pings time out */
+    assert_string_equal(slow_pings(0),
+                        "pings to n3 take at least 350 ms, but timeouts allow for 80 ms, so "
+                        "failover may be slow or impossible: run `cairnctl settings set "
+                        "round_trip_ms 390`");
+    set_round_trip(390);
+    for (uint32_t node = 0; node < 3; node++)
+        assert_string_equal(slow_pings(node), "");
+}
+
+static void pings_beyond_the_limit_are_reported_as_such(void **state)
+{
+    (void)state;
+    lay_out(3, 0, 0);
+    found();
+    set_trip(0, 2, 1498);
+    set_trip(1, 2, 1498);
+    rig_run(&play.rig, 2 * MEASURE_MS);
+    assert_non_null(strstr(slow_pings(0), "pings to n3 take at least 1500 ms"));
+    assert_non_null(strstr(slow_pings(2), "round_trip_ms is at most 500"));
+    set_all_trips(0);
+    rig_run(&play.rig, 5000);
+    assert_string_equal(slow_pings(0), "");
+}
+
+static void an_older_cluster_is_told_to_configure_the_round_trip(void **state)
+{
+    (void)state;
+    lay_out(3, 148, 0);
+    for (uint32_t node = 0; node < 3; node++)
+        play.rig.nodes[node].knows = LEVEL_SETTINGS - 1;
+    rig_found(&play.rig, 3);
+    rig_run(&play.rig, MEASURE_MS);
+    assert_non_null(strstr(slow_pings(0), "set cluster.round_trip_ms to 170 on every node"));
+    play.rig.round_trip_ms = 170;
+    rig_restart(&play.rig, 0);
+    rig_run(&play.rig, MEASURE_MS);
+    assert_string_equal(slow_pings(0), "");
+}
+
+static void pings_that_are_mostly_slow_raise_no_warning(void **state)
+{
+    (void)state;
+    lay_out(3, 0, 0);
+    found();
+    for (uint32_t ms = 0; ms < 2 * MEASURE_MS; ms += 100) {
+        set_all_trips(ms % 8000 < 6000 ? 150 : 0);
+        rig_run(&play.rig, 100);
+        assert_string_equal(slow_pings(0), "");
+    }
+}
+
+#define TEST(name) cmocka_unit_test_teardown(name, end)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(nobody_is_suspected_between_three_continents),
+        TEST(a_cluster_is_healthy_at_the_longest_round_trip),
+        TEST(a_wrong_clock_is_still_detected),
+        TEST(all_ranges_answer_within_five_seconds_of_a_death_at_400_ms),
+        TEST(all_ranges_answer_within_six_seconds_of_a_death_at_500_ms),
+        TEST(simultaneous_candidates_do_not_split_the_vote),
+        TEST(a_stopping_node_hands_over_to_distant_ones),
+        TEST(the_setting_changes_under_load_in_both_directions),
+        TEST(a_full_restart_finds_the_founding_value_in_the_log),
+        TEST(a_full_restart_finds_a_changed_value_in_the_log),
+        TEST(the_configured_value_rescues_a_cluster_whose_setting_is_too_low),
+        TEST(a_cluster_forms_at_the_longest_round_trip),
+        TEST(a_distant_node_joins_and_takes_its_share_under_load),
+        TEST(a_node_without_replicas_reads_the_events_of_distant_ranges),
+        TEST(slow_pings_are_reported_with_a_remedy_that_works),
+        TEST(pings_beyond_the_limit_are_reported_as_such),
+        TEST(an_older_cluster_is_told_to_configure_the_round_trip),
+        TEST(pings_that_are_mostly_slow_raise_no_warning),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,576 @@
+#include "tests/sim/lib/history.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "cluster/base/hash.h"
+#include "cluster/base/hlc.h"
+#include "cluster/ranges/range_state.h"
+
+#define EPOCH_MS    100
+#define REPLICAS    3
+#define PATIENCE_MS 30000
+#define SPREAD_MS   20 /* time for an applied entry to reach all running replicas' disks */
+
+#define AWAIT(history, condition)                                                                  \
+    for (uint32_t waited_ms = 0; !(condition); waited_ms++) {                                      \
+        if (waited_ms == PATIENCE_MS)                                                              \
+            history_fail(history, __FILE__, __LINE__, "timeout: " #condition);                     \
+        history_run(history, 1);                                                                   \
+    }
+
+static const char *const ids[HISTORY_HUNTS] = {"park", "harbour", "museum"};
+
+void history_fail(const struct history *history, const char *file, int line, const char *what)
+{
+    (void)fprintf(stderr, "%s:%d: seed %" PRIu64 ", step %u: %s (last error: %s)\n", file, line,
+                  history->seed, (unsigned)history->step, what, history->rig.error);
+    abort();
+}
+
+/* --- The cluster ------------------------------------------------------------------------------ */
+
+void history_run(struct history *history, uint32_t ms)
+{
+    for (uint32_t i = 0; i < ms; i++) {
+        rig_run(&history->rig, 1);
+        if (history->each_ms != NULL)
+            history->each_ms(history->context);
+    }
+}
+
+static uint32_t leader_of(const struct history *history, uint32_t group)
+{
+    const uint32_t leader = rig_leader(&history->rig, group);
+    HISTORY_EXPECT(history, leader != RIG_NO_NODE);
+    return leader;
+}
+
+static struct range_state *state_of(const struct history *history, uint32_t range)
+{
+    return cluster_range_state(history->rig.nodes[leader_of(history, range)].core, range);
+}
+
+struct engine *history_engine(const struct history *history, uint32_t range)
+{
+    return range_state_engine(state_of(history, range));
+}
+
+static const struct system_state *system_of(const struct history *history)
+{
+    return cluster_system(history->rig.nodes[leader_of(history, GROUP_SYSTEM)].core);
+}
+
+const struct hunt *history_find(const struct history *history, uint32_t id)
+{
+    const struct hunt *hunt = system_state_find_hunt(system_of(history), ids[id]);
+    return hunt != NULL && hunt_newest_active(hunt) != NULL ? hunt : NULL;
+}
+
+static bool all_have_settled(const struct history *history, uint64_t epoch)
+{
+    for (uint32_t range = 0; range < history->rig.settings.ranges; range++) {
+        if (range_state_settle_next(state_of(history, range)) <= epoch)
+            return false;
+    }
+    return true;
+}
+
+void history_settle(struct history *history)
+{
+    const uint64_t epoch = rig_epoch(&history->rig);
+    AWAIT(history, all_have_settled(history, epoch));
+}
+
+/* Returns true if every group has exactly its voters, and every node holds a replica. */
+static bool is_balanced(const struct rig *rig)
+{
+    uint32_t replicas = 0;
+    for (uint32_t node = 0; node < rig->count; node++) {
+        if (rig->nodes[node].disk.group_count == 0)
+            return false;
+        replicas += rig->nodes[node].disk.group_count;
+    }
+    for (uint32_t i = 0; i <= rig->settings.ranges; i++) {
+        const uint32_t group = i < rig->settings.ranges ? i : GROUP_SYSTEM;
+        const uint32_t leader = rig_leader(rig, group);
+        if (leader == RIG_NO_NODE || cluster_voters(rig->nodes[leader].core, group) != REPLICAS)
+            return false;
+    }
+    return replicas == REPLICAS * (rig->settings.ranges + 1);
+}
+
+static uint64_t terms_and_holders(const struct rig *rig)
+{
+    uint64_t digest = cluster_applied(rig->nodes[rig_leader(rig, GROUP_SYSTEM)].core, GROUP_SYSTEM);
+    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+        digest = digest * RIG_NODES_MAX + rig_leader(rig, range);
+    return digest;
+}
+
+/* Returns true if no replica or leader moves for a while. */
+static bool stays_balanced(struct history *history)
+{
+    if (!is_balanced(&history->rig))
+        return false;
+    const uint64_t before = terms_and_holders(&history->rig);
+    history_run(history, 700);
+    return is_balanced(&history->rig) && terms_and_holders(&history->rig) == before;
+}
+
+void history_grow(struct history *history, uint32_t first)
+{
+    struct rig *rig = &history->rig;
+    for (uint32_t node = 0; node < rig->count; node++) {
+        if (node == first)
+            continue;
+        rig_replace_disk(rig, node);
+        rig_join(rig, node, first);
+    }
+    AWAIT(history, stays_balanced(history));
+    rig_settle(rig);
+}
+
+/* --- Players ---------------------------------------------------------------------------------- */
+
+static struct player_id new_player(struct history *history, uint32_t range)
+{
+    struct player_id player = {.bytes = {0x7e}};
+    do {
+        history->players++;
+        memcpy(&player.bytes[4], &history->players, sizeof history->players);
+    } while (hash_range(hash_player(&player), history->rig.settings.ranges) != range);
+    return player;
+}
+
+static uint32_t any_range(struct history *history)
+{
+    return (uint32_t)rng_below(&history->rng, history->rig.settings.ranges);
+}
+
+struct history_claim *history_claim_of(struct history *history, const struct player_id *player)
+{
+    for (uint32_t i = 0; i < history->claim_count; i++) {
+        if (player_id_equal(&history->claims[i].player, player))
+            return &history->claims[i];
+    }
+    return NULL;
+}
+
+/* A new player claims a treasure, and is rejected exactly if the hunt is paused. */
+static void claim(struct history *history, const struct history_hunt *hunt, uint32_t range,
+                  uint16_t treasure)
+{
+    struct rig *rig = &history->rig;
+    const struct action action = {
+        .kind = ACTION_CLAIM,
+        .hunt = hunt->number,
+        .seq = 1,
+        .player = new_player(history, range),
+        .time_ms = (int64_t)((RIG_START_US + rig->now_us) / 1000),
+        .x = 100 * treasure,
+    };
+    rig->reply_count = 0;
+    rig_send(rig, leader_of(history, range), ++history->token, &action, 1);
+    AWAIT(history, rig_result(rig, history->token, 0) != NULL);
+    const struct result *result = rig_result(rig, history->token, 0);
+    HISTORY_EXPECT(history, (result->outcome == OUTCOME_NOT_OPEN) == hunt->paused);
+    if (hunt->paused || result->outcome == OUTCOME_SOLD_OUT)
+        return;
+    HISTORY_EXPECT(history, outcome_accepted(result->outcome));
+    HISTORY_EXPECT(history, result->definition_version == hunt->version);
+    history->prize_claims[hunt->serial] += treasure == HISTORY_PRIZE;
+    CHECK(history->claim_count < HISTORY_CLAIMS_MAX);
+    history->claims[history->claim_count++] = (struct history_claim){
+        .player = action.player,
+        .hlc = result->hlc,
+        .step = history->step,
+        .serial = hunt->serial,
+        .range = range,
+        .hunt = hunt->number,
+        .treasure = treasure,
+    };
+}
+
+static void claim_everywhere(struct history *history, const struct history_hunt *hunt,
+                             uint16_t treasure)
+{
+    for (uint32_t range = 0; range < history->rig.settings.ranges; range++)
+        claim(history, hunt, range, treasure);
+}
+
+uint32_t history_winners(const struct history *history, const struct history_hunt *hunt,
+                         struct engine_award ret_list[HISTORY_AWARDS_MAX])
+{
+    bool taken[HISTORY_AWARDS_MAX] = {false};
+    uint32_t member_state = 0;
+    for (uint32_t range = 0; range < history->rig.settings.ranges; range++) {
+        struct engine_award list[HISTORY_AWARDS_MAX];
+        const uint32_t count =
+            engine_awards(history_engine(history, range), hunt->number,
+                          (struct engine_award_position){0}, list, HISTORY_AWARDS_MAX);
+        for (uint32_t i = 0; i < count; i++) {
+            HISTORY_EXPECT(history, list[i].place < HISTORY_AWARDS_MAX && !taken[list[i].place]);
+            taken[list[i].place] = true;
+            if (!list[i].voided)
+                ret_list[member_state++] = list[i];
+        }
+    }
+    return member_state;
+}
+
+static void check_supply(struct history *history, const struct history_hunt *hunt)
+{
+    struct engine_award winners[HISTORY_AWARDS_MAX];
+    history_settle(history);
+    HISTORY_EXPECT(history, history_winners(history, hunt, winners) <= hunt->supply + hunt->excess);
+    for (uint32_t range = 0; range < history->rig.settings.ranges; range++)
+        HISTORY_EXPECT(history,
+                       engine_awarded(history_engine(history, range), hunt->number,
+                                      HISTORY_PRIZE) <= history->prize_claims[hunt->serial]);
+}
+
+static void race(struct history *history, const struct history_hunt *hunt)
+{
+    for (uint64_t left = rng_between(&history->rng, 1, 3); left > 0; left--)
+        claim(history, hunt, any_range(history), HISTORY_PRIZE);
+    check_supply(history, hunt);
+}
+
+static void join(struct history *history, const struct history_hunt *hunt, uint32_t range)
+{
+    const struct player_command command = {.kind = RECORD_ENTER,
+                                           .hunt = hunt->number,
+                                           .player = new_player(history, range),
+                                           .bytes = ENTER_NAME_AT};
+    const struct cluster_event event = {.kind = EVENT_PLAYER_COMMAND,
+                                        .command = {.token = ++history->token, .what = &command}};
+    rig_event(&history->rig, leader_of(history, range), &event);
+    AWAIT(history, history->rig.answer_token == history->token);
+    uint32_t entered = 0;
+    for (uint32_t i = 0; i < history->rig.settings.ranges; i++)
+        entered += engine_join_counts(history_engine(history, i), hunt->number).entered;
+    HISTORY_EXPECT(history, entered <= hunt->join_max);
+}
+
+static void join_some(struct history *history, const struct history_hunt *hunt)
+{
+    for (uint32_t i = 0; i < hunt->join_max; i++)
+        join(history, hunt, any_range(history));
+}
+
+void history_exercise(struct history *history, const struct history_hunt *hunt)
+{
+    claim_everywhere(history, hunt, HISTORY_COIN);
+    claim_everywhere(history, hunt, HISTORY_PRIZE);
+    join_some(history, hunt);
+    check_supply(history, hunt);
+}
+
+/* --- The public ------------------------------------------------------------------------------- */
+
+static void check_frozen_board(struct history *history, const struct history_hunt *hunt,
+                               const struct global_hunt *shown)
+{
+    const uint64_t before = epoch_start((uint64_t)hunt->frozen_at_ms / EPOCH_MS, EPOCH_MS);
+    for (uint32_t i = 0; shown != NULL && i < shown->entry_count; i++)
+        HISTORY_EXPECT(history, shown->entries[i].entry.hlc < before);
+    for (uint32_t i = 0; i < history->claim_count; i++) {
+        const struct history_claim *claim = &history->claims[i];
+        if (claim->serial == hunt->serial && claim->treasure == HISTORY_COIN && claim->hlc < before)
+            HISTORY_EXPECT(history, shown != NULL && global_hunt_entry(shown, &claim->player));
+    }
+}
+
+/* Returns false if the node has no such board. */
+static bool check_frozen_on(struct history *history, const struct history_hunt *hunt,
+                            const struct cluster *core)
+{
+    const struct hunt *known = system_state_hunt(cluster_system(core), hunt->number);
+    uint64_t epoch;
+    struct global_board *board =
+        known != NULL ? cluster_public_board(core, known, rig_epoch(&history->rig), &epoch) : NULL;
+    if (board == NULL)
+        return false;
+    HISTORY_EXPECT(history, epoch < (uint64_t)hunt->frozen_at_ms / EPOCH_MS);
+    if (board->complete && epoch + 1 == (uint64_t)hunt->frozen_at_ms / EPOCH_MS)
+        check_frozen_board(history, hunt, global_board_hunt(board, hunt->number));
+    global_board_release(board);
+    return true;
+}
+
+void history_check_frozen(struct history *history)
+{
+    for (uint32_t id = 0; id < HISTORY_HUNTS; id++) {
+        const struct history_hunt *hunt = &history->now.hunts[id];
+        for (uint32_t node = 0; hunt->frozen_at_ms != 0 && node < history->rig.count; node++) {
+            const struct cluster *core = history->rig.nodes[node].core;
+            if (!history->rig.nodes[node].off && cluster_settings(core) != NULL)
+                history->frozen_boards += check_frozen_on(history, hunt, core);
+        }
+    }
+}
+
+/* --- The organiser ---------------------------------------------------------------------------- */
+
+void history_void(struct history *history, struct history_hunt *hunt,
+                  const struct engine_award *award)
+{
+    struct history_claim *claim = history_claim_of(history, &award->player);
+    HISTORY_EXPECT(history, claim != NULL);
+    const struct correction correction = {
+        .kind = CORRECTION_VOID, .hunt = hunt->number, .player = award->player, .seq = 1};
+    const struct cluster_event event = {
+        .kind = EVENT_CORRECT, .correct = {.token = ++history->token, .correction = &correction}};
+    claim->voided = true;
+    history->voided_places[hunt->serial][award->place] = true;
+    rig_event(&history->rig, leader_of(history, claim->range), &event);
+    AWAIT(history, history->rig.answer_token == history->token);
+    HISTORY_EXPECT(history, history->rig.answer.status == STATUS_OK);
+    hunt->excess -= hunt->excess > 0;
+}
+
+static void void_any(struct history *history, struct history_hunt *hunt)
+{
+    struct engine_award winners[HISTORY_AWARDS_MAX];
+    const uint32_t count = history_winners(history, hunt, winners);
+    if (count > 0) {
+        history_void(history, hunt, &winners[rng_below(&history->rng, count)]);
+        history_settle(history);
+    }
+    race(history, hunt);
+}
+
+static void send_definition(struct history *history, const char *id,
+                            const struct history_hunt *hunt)
+{
+    char third[32];
+    (void)snprintf(third, sizeof third, "t%" PRIu64, history->token);
+    const char *const names[] = {[HISTORY_PRIZE] = "prize", [HISTORY_COIN] = "coin", third};
+    struct definition *definition = definition_new(3);
+    CHECK(definition != NULL);
+    CHECK(name_set(&definition->hunt, id, strlen(id)) == STATUS_OK);
+    definition->treasure_count = 3;
+    for (int32_t i = 0; i < 3; i++) {
+        struct treasure *treasure = &definition->treasures[i];
+        CHECK(name_set(&treasure->id, names[i], strlen(names[i])) == STATUS_OK);
+        treasure->x = 100 * i;
+        treasure->radius = 10;
+        treasure->points = 10;
+    }
+    definition->treasures[HISTORY_PRIZE].supply = hunt->supply;
+    definition->has_frozen_at = hunt->frozen_at_ms != 0;
+    definition->frozen_at_ms = hunt->frozen_at_ms;
+    definition->join.max = hunt->join_max;
+    CHECK(hunt->join_max == 0 || code_set(&definition->join.code, "OPEN", 4) == STATUS_OK);
+    rig_define(&history->rig, leader_of(history, GROUP_SYSTEM), ++history->token, definition);
+    definition_free(definition);
+}
+
+static void send_order(struct history *history, struct hunt_command order)
+{
+    order.token = ++history->token;
+    rig_event(&history->rig, leader_of(history, GROUP_SYSTEM),
+              &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = order});
+}
+
+static void await_answer(struct history *history)
+{
+    const struct rig_defined *answer = &history->rig.defined;
+    AWAIT(history, answer->token == history->token);
+    HISTORY_EXPECT(history, answer->status == STATUS_OK && answer->missing_count == 0);
+}
+
+/* Waits until the version is active, and returns its number. */
+static uint32_t await_version(struct history *history)
+{
+    await_answer(history);
+    AWAIT(history, rig_epoch(&history->rig) >= history->rig.defined.active_from_epoch);
+    return history->rig.defined.version;
+}
+
+/* A freeze begins at once, and so has always passed when a later pause begins. */
+static void freeze_or_reveal(struct history *history, struct history_hunt *hunt)
+{
+    if (hunt->frozen_at_ms == 0 && !hunt->paused && rng_chance(&history->freezes, 1, 2))
+        hunt->frozen_at_ms = (int64_t)((RIG_START_US + history->rig.now_us) / 1000);
+    else if (rng_chance(&history->freezes, 1, 6))
+        hunt->frozen_at_ms = 0;
+}
+
+static void upload(struct history *history, uint32_t id)
+{
+    struct history_hunt *hunt = &history->now.hunts[id];
+    const bool can_join = system_state_level(system_of(history)) >= LEVEL_TOKENS;
+    if (hunt->serial == 0)
+        *hunt = (struct history_hunt){
+            .serial = ++history->serials,
+            .supply = (uint32_t)rng_between(&history->rng, 1, 2),
+            .join_max = can_join && rng_chance(&history->rng, 1, 2) ? 5 : 0,
+        };
+    if (hunt->version != 0 || rng_chance(&history->freezes, 1, 2))
+        freeze_or_reveal(history, hunt);
+    send_definition(history, ids[id], hunt);
+    hunt->version = await_version(history);
+    hunt->number = history_find(history, id)->number;
+}
+
+static void pause_or_resume(struct history *history, struct history_hunt *hunt)
+{
+    const bool may_extend =
+        hunt->frozen_at_ms == 0 || system_state_level(system_of(history)) >= LEVEL_FROZEN_FIXED;
+    send_order(history,
+               (struct hunt_command){.kind = hunt->paused ? HUNT_RESUME : HUNT_PAUSE,
+                                     .hunt = hunt->number,
+                                     .extends = rng_chance(&history->rng, 1, 2) && may_extend});
+    if (hunt->paused)
+        hunt->version = await_version(history);
+    else
+        await_answer(history);
+    hunt->paused = !hunt->paused;
+}
+
+static void delete_hunt(struct history *history, struct history_hunt *hunt)
+{
+    send_order(history, (struct hunt_command){.kind = HUNT_DELETE, .hunt = hunt->number});
+    (void)await_version(history);
+    /* The answer means only that the system group has decided. After other versions, the step's
+     * claims wait for the ranges to log the decision. */
+    for (uint32_t range = 0; range < history->rig.settings.ranges; range++)
+        AWAIT(history, range_state_hunt_ended(state_of(history, range), hunt->number));
+    /* Once all numbers have been used, the next hunt needs a freed one. */
+    if (rng_chance(&history->rng, 1, 3) || system_state_hunts(system_of(history)) == HUNTS_MAX)
+        AWAIT(history, system_state_hunt(system_of(history), hunt->number)->freed);
+    *hunt = (struct history_hunt){0};
+}
+
+enum change { RACE, VOID, JOIN, PAUSE, DELETE, UPLOAD, BURST, CHANGES };
+
+/* Percentages. Each seed has one theme, because a bug usually takes several related changes to
+ * trigger. */
+enum { MIXED, PRIZES, PAUSES, LIFETIMES, THEMES };
+static const uint8_t shares[THEMES][CHANGES] = {
+    [MIXED] = {[RACE] = 15,
+               [VOID] = 20,
+               [JOIN] = 15,
+               [PAUSE] = 15,
+               [DELETE] = 10,
+               [UPLOAD] = 20,
+               [BURST] = 5},
+    [PRIZES] = {[RACE] = 10, [VOID] = 80, [UPLOAD] = 10},
+    [PAUSES] = {[PAUSE] = 55, [DELETE] = 20, [UPLOAD] = 25},
+    [LIFETIMES] = {[VOID] = 45, [PAUSE] = 10, [DELETE] = 35, [UPLOAD] = 10},
+};
+
+static enum change draw_change(struct history *history)
+{
+    const uint8_t *share = shares[history->seed % THEMES];
+    uint64_t dice = rng_below(&history->rng, 100);
+    uint32_t change = 0;
+    for (; change + 1 < CHANGES && dice >= share[change]; change++)
+        dice -= share[change];
+    return (enum change)change;
+}
+
+static void change(struct history *history, uint32_t id)
+{
+    struct history_hunt *hunt = &history->now.hunts[id];
+    const enum change change = draw_change(history);
+    if (change == RACE)
+        race(history, hunt);
+    else if (change == VOID)
+        void_any(history, hunt);
+    else if (change == JOIN)
+        join_some(history, hunt);
+    else if (change == PAUSE)
+        pause_or_resume(history, hunt);
+    else if (change == DELETE)
+        delete_hunt(history, hunt);
+    else
+        upload(history, id);
+    if (change == BURST) {
+        history->bursts = HUNT_VERSIONS_KEPT;
+        history->burst_hunt = id;
+    }
+}
+
+void history_step(struct history *history)
+{
+    CHECK(history->step < HISTORY_STEPS_MAX);
+    /* Most steps concern one hunt, so that its history is long. */
+    uint32_t id =
+        rng_chance(&history->rng, 1, 2) ? 0 : (uint32_t)rng_below(&history->rng, HISTORY_HUNTS);
+    history->before[history->step] = history->now;
+    if (history->bursts > 0) {
+        history->bursts--;
+        id = history->burst_hunt;
+        upload(history, id);
+    } else if (history->now.hunts[id].serial == 0) {
+        upload(history, id);
+    } else {
+        change(history, id);
+    }
+    if (history->now.hunts[id].serial != 0)
+        claim_everywhere(history, &history->now.hunts[id], HISTORY_COIN);
+    history_run(history, SPREAD_MS);
+    history_check_frozen(history);
+    HISTORY_EXPECT(history, history->rig.error_count == 0);
+    history->before[++history->step] = history->now;
+}
+
+/* --- Setup ------------------------------------------------------------------------------------ */
+
+/* Creates and deletes enough hunts that every later one reuses a number. */
+static void use_all_numbers(struct history *history)
+{
+    for (uint16_t first = 0; first < HUNTS_MAX; first += 16) {
+        const uint32_t answers = history->rig.defined_count;
+        for (uint32_t i = 0; i < 16; i++) {
+            char id[16];
+            (void)snprintf(id, sizeof id, "old-%u", (unsigned)(first + i));
+            send_definition(history, id, &(struct history_hunt){0});
+        }
+        AWAIT(history, history->rig.defined_count == answers + 16);
+        for (uint16_t i = 0; i < 16; i++)
+            send_order(history,
+                       (struct hunt_command){.kind = HUNT_DELETE, .hunt = (uint16_t)(first + i)});
+        AWAIT(history, history->rig.defined_count == answers + 32);
+    }
+    AWAIT(history, system_state_hunt(system_of(history), HUNTS_MAX - 1)->freed);
+}
+
+struct history *history_new(uint64_t seed)
+{
+    struct history *history = calloc(1, sizeof *history);
+    CHECK(history != NULL);
+    struct rig *rig = &history->rig;
+    struct rng *rng = &history->rng;
+    history->seed = seed;
+    rng_init(rng, seed);
+    rng_init(&history->freezes, ~seed);
+    const uint32_t nodes = (uint32_t)rng_between(rng, 4, 5);
+    rig_init_empty(rig, nodes, (uint32_t)rng_between(rng, 3, 5), EPOCH_MS);
+    rig->settings.replicas = REPLICAS;
+    rig->settings.players_max = HISTORY_CLAIMS_MAX;
+    rig->settings.replace_after_ms = 3600 * 1000;
+    rig->snapshot_bytes = rng_chance(rng, 1, 2) ? 8000 : 0;
+    const uint32_t level =
+        rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, LEVEL_HUNT_COMMANDS, RULES_NEWEST) : 0;
+    for (uint32_t node = 0; node < nodes; node++)
+        rig->nodes[node].knows = level;
+    rig_found(rig, 1);
+    rig_settle(rig);
+    if (rng_chance(rng, seed % THEMES == LIFETIMES ? 6 : 1, 10))
+        use_all_numbers(history);
+    history_grow(history, 0);
+    return history;
+}
+
+void history_free(struct history *history)
+{
+    rig_fini(&history->rig);
+    free(history);
+}

@@ -1,0 +1,106 @@
+/* tests/sim/lib/history.h -- Random histories on the rig: an organiser and players, with a record
+ * of everything that the cluster has acknowledged.
+ *
+ * A history is a sequence of steps. Each step runs until it has taken effect on every running
+ * replica, and checks that effect in every range. A disk that is copied during step n therefore has
+ * all steps before n, and any part of n. A failure aborts the process. */
+#ifndef CAIRN_TESTS_SIM_LIB_HISTORY_H
+#define CAIRN_TESTS_SIM_LIB_HISTORY_H
+
+#include "cluster/base/rng.h"
+#include "cluster/hunt/engine.h"
+#include "tests/sim/lib/rig.h"
+
+#define HISTORY_HUNTS      3 /* hunt ids in use */
+#define HISTORY_STEPS_MAX  256
+#define HISTORY_CLAIMS_MAX 4096
+#define HISTORY_AWARDS_MAX 128 /* per hunt */
+
+/* Treasure numbers of every hunt. A third treasure differs from version to version. */
+enum { HISTORY_PRIZE, HISTORY_COIN };
+
+struct history_hunt {
+    uint32_t serial; /* counts the hunts that were created; 0: the id is not in use */
+    uint16_t number;
+    uint32_t version;
+    bool paused;
+    uint32_t supply;      /* of the prize */
+    uint32_t join_max;    /* 0: players cannot join by themselves */
+    int64_t frozen_at_ms; /* 0: not frozen */
+    uint32_t excess;      /* winners beyond the supply, as reported by a recovery */
+};
+
+struct history_state {
+    struct history_hunt hunts[HISTORY_HUNTS];
+};
+
+/* An accepted claim. Every claim is made by a new player, with seq 1. */
+struct history_claim {
+    struct player_id player;
+    uint64_t hlc;
+    uint32_t step, serial, range;
+    uint16_t hunt, treasure;
+    bool voided;
+};
+
+struct history {
+    struct rig rig;
+    struct rng rng;
+    struct rng freezes; /* a stream of its own, so that a seed's other draws are unaffected */
+    uint64_t seed;
+    uint64_t token;
+    uint32_t serials, players;
+    uint32_t step; /* the current or next step */
+    struct history_state now;
+    struct history_state before[HISTORY_STEPS_MAX + 1]; /* the state before each step */
+    uint32_t bursts, burst_hunt; /* versions of one hunt that the next steps upload */
+    struct history_claim claims[HISTORY_CLAIMS_MAX];
+    uint32_t claim_count;
+    uint32_t frozen_boards;                       /* checked so far */
+    uint32_t prize_claims[HISTORY_STEPS_MAX + 1]; /* ever accepted, by serial */
+    void (*each_ms)(void *context);               /* may be NULL */
+    void *context;
+    /* Of the prize, by serial, since the last recovery. */
+    bool voided_places[HISTORY_STEPS_MAX + 1][HISTORY_AWARDS_MAX];
+    uint32_t taken_places; /* voided places that another claim held after a recovery */
+};
+
+#define HISTORY_EXPECT(history, condition)                                                         \
+    ((condition) ? (void)0 : history_fail(history, __FILE__, __LINE__, #condition))
+_Noreturn void history_fail(const struct history *history, const char *file, int line,
+                            const char *what);
+
+/* Founds a cluster whose size and settings follow from the seed, and lets all nodes join. */
+struct history *history_new(uint64_t seed);
+void history_free(struct history *history);
+
+void history_run(struct history *history, uint32_t ms);
+/* Runs until all ranges have settled the current epoch. */
+void history_settle(struct history *history);
+/* Gives all nodes but `first`, which runs alone, an empty disk, and lets them join. */
+void history_grow(struct history *history, uint32_t first);
+
+void history_step(struct history *history);
+
+/* Checks that every running node's public board of a frozen hunt has all coins that were found in
+ * the epochs before the freeze, and nothing later. */
+void history_check_frozen(struct history *history);
+
+/* Returns the system group's hunt for one of the ids, or NULL if it has no active version. */
+const struct hunt *history_find(const struct history *history, uint32_t id);
+/* Returns the engine of a range's leader. */
+struct engine *history_engine(const struct history *history, uint32_t range);
+/* Returns NULL if the player has no accepted claim. */
+struct history_claim *history_claim_of(struct history *history, const struct player_id *player);
+
+/* Lists the prize's awards that are not voided. Checks that no place was awarded twice. */
+uint32_t history_winners(const struct history *history, const struct history_hunt *hunt,
+                         struct engine_award ret_list[HISTORY_AWARDS_MAX]);
+void history_void(struct history *history, struct history_hunt *hunt,
+                  const struct engine_award *award);
+
+/* Players claim both treasures and try to join, in every range. Checks the pause state, the supply
+ * and the limit on joins. */
+void history_exercise(struct history *history, const struct history_hunt *hunt);
+
+#endif

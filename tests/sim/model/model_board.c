@@ -1,0 +1,221 @@
+/* The model's read operations: receipts, player pages and boards. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "tests/sim/model/model_state.h"
+
+enum model_receipt model_receipt(const struct model *model, uint16_t hunt,
+                                 const struct player_id *player, uint32_t seq,
+                                 struct result *ret_receipt)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    if (record == NULL)
+        return MODEL_RECEIPT_NEVER;
+    const struct judged *judged = model_kept(record, seq);
+    if (judged == NULL && model_window_holds(record, seq))
+        return MODEL_RECEIPT_NEVER;
+    if (judged == NULL)
+        return model_judged_find(record, seq) != NULL ? MODEL_RECEIPT_GONE : MODEL_RECEIPT_GAP;
+    model_receipt_fill(model, record, judged, ret_receipt);
+    return MODEL_RECEIPT_KEPT;
+}
+
+static void set_add(struct model_set *set, uint16_t number)
+{
+    uint16_t at = 0;
+    while (at < set->count && set->numbers[at] < number)
+        at++;
+    if (at < set->count && set->numbers[at] == number)
+        return;
+    CHECK(set->count < TREASURE_NUMBERS_MAX);
+    memmove(&set->numbers[at + 1], &set->numbers[at],
+            (size_t)(set->count - at) * sizeof set->numbers[0]);
+    set->numbers[at] = number;
+    set->count++;
+}
+
+static void page_add(struct model_page *page, const struct judged *judged)
+{
+    if (judged->voided)
+        return;
+    if (judged->outcome == OUTCOME_FOUND)
+        set_add(&page->found, judged->treasure);
+    if (judged->outcome == OUTCOME_PENDING)
+        set_add(&page->pending, judged->treasure);
+    if (judged->outcome == OUTCOME_WON)
+        set_add(&page->won, judged->treasure);
+    if (judged->outcome == OUTCOME_LOST)
+        set_add(&page->lost, judged->treasure);
+}
+
+bool model_player(const struct model *model, uint16_t hunt, const struct player_id *player,
+                  struct model_page *ret_page)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    if (record == NULL)
+        return false;
+    *ret_page = (struct model_page){
+        .banned = model_score_current(record)->banned,
+        .score = model_score_current(record)->score,
+        .score_hlc = model_score_current(record)->score_hlc,
+        .range = record->range,
+    };
+    for (uint32_t i = 0; i < record->received_count; i++)
+        ret_page->reactions += record->received[i].count;
+    for (uint32_t i = 0; i < record->judged_count; i++)
+        page_add(ret_page, &record->judged[i]);
+    ret_page->last_seq = model_last_seq(model, record);
+    return true;
+}
+
+uint64_t model_reactions(const struct model *model, uint16_t hunt, const struct player_id *player,
+                         const struct emoji *emoji)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    if (record == NULL)
+        return 0;
+    for (uint32_t i = 0; i < record->received_count; i++)
+        if (strcmp(record->received[i].emoji.text, emoji->text) == 0)
+            return record->received[i].count;
+    return 0;
+}
+
+uint32_t model_records(const struct model *model)
+{
+    return model->record_count;
+}
+
+void model_record_at(const struct model *model, uint32_t at, uint16_t *ret_hunt,
+                     struct player_id *ret_player)
+{
+    CHECK(at < model->record_count);
+    *ret_hunt = model->records[at].hunt;
+    *ret_player = model->records[at].player;
+}
+
+/* Returns a player's score at the end of an epoch, or NULL if they had no record yet or were
+ * banned. */
+static const struct score_state *score_state_at(const struct record *record, uint64_t epoch)
+{
+    const struct score_state *state = NULL;
+    for (uint32_t i = 0; i < record->score_count; i++)
+        if (record->scores[i].epoch <= epoch)
+            state = &record->scores[i];
+    return state != NULL && state->banned ? NULL : state;
+}
+
+bool model_score_at(const struct model *model, uint32_t at, uint64_t epoch, int64_t *ret_score)
+{
+    CHECK(at < model->record_count);
+    const struct score_state *state = score_state_at(&model->records[at], epoch);
+    if (state != NULL)
+        *ret_score = state->score;
+    return state != NULL;
+}
+
+/* Lists all players of a hunt at the end of an epoch, unsorted. The caller frees the list. */
+static struct model_board_entry *board_entries(const struct model *model, uint16_t hunt,
+                                               uint64_t epoch, uint32_t *ret_count)
+{
+    struct model_board_entry *all = calloc((size_t)model->record_count + 1, sizeof *all);
+    CHECK(all != NULL);
+    *ret_count = 0;
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        const struct record *record = &model->records[i];
+        const struct score_state *state = score_state_at(record, epoch);
+        if (record->hunt != hunt || state == NULL)
+            continue;
+        all[(*ret_count)++] = (struct model_board_entry){
+            .player = epoch < record->erased_in ? record->former : record->player,
+            .range = record->range,
+            .score = state->score,
+            .hlc = state->score_hlc,
+            .name = model_called_at(record, epoch),
+        };
+    }
+    return all;
+}
+
+/* Orders by descending score, then by who reached it first, then by range, then by player id. */
+static int board_order(const void *left, const void *right)
+{
+    const struct model_board_entry *a = left;
+    const struct model_board_entry *b = right;
+    if (a->score != b->score)
+        return a->score > b->score ? -1 : 1;
+    if (a->hlc != b->hlc)
+        return a->hlc < b->hlc ? -1 : 1;
+    if (a->range != b->range)
+        return a->range < b->range ? -1 : 1;
+    return memcmp(a->player.bytes, b->player.bytes, sizeof a->player.bytes);
+}
+
+static bool first_is_ahead(const struct model *model, uint16_t hunt, uint64_t epoch)
+{
+    for (uint32_t range = 0; range < model->ranges; range++) {
+        const struct version *version = model_version_active(model, range, hunt, epoch);
+        if (version != NULL && version->definition.ties == TIES_SHARED)
+            return false;
+    }
+    return true;
+}
+
+void model_board(const struct model *model, uint16_t hunt, uint64_t epoch,
+                 struct model_board *ret_board)
+{
+    uint32_t count;
+    struct model_board_entry *all = board_entries(model, hunt, epoch, &count);
+    qsort(all, count, sizeof *all, board_order);
+
+    const bool first = first_is_ahead(model, hunt, epoch);
+    *ret_board = (struct model_board){.epoch = epoch, .players = count};
+    for (uint32_t i = 0; i < count && i < BOARD_TOP && all[i].score > 0; i++) {
+        const bool shares = !first && i > 0 && all[i].score == all[i - 1].score;
+        all[i].rank = shares ? all[i - 1].rank : i + UINT64_C(1);
+        ret_board->entries[ret_board->count++] = all[i];
+    }
+    free(all);
+}
+
+uint64_t model_rank_of_score(const struct model *model, uint16_t hunt, uint64_t epoch,
+                             int64_t score)
+{
+    uint64_t above = 0;
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        const struct score_state *state = score_state_at(&model->records[i], epoch);
+        above += model->records[i].hunt == hunt && state != NULL && state->score > score;
+    }
+    return above + 1;
+}
+
+uint64_t model_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
+                    const struct player_id *player)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    const struct score_state *then = record != NULL ? score_state_at(record, epoch) : NULL;
+    /* The id may have belonged to another player at that time, who has since been erased. */
+    if (then == NULL)
+        return 0;
+    /* That board lists the player under their former id, which cannot be linked to them. */
+    if (epoch < record->erased_in)
+        return model_rank_of_score(model, hunt, epoch, then->score);
+    uint32_t count;
+    struct model_board_entry *all = board_entries(model, hunt, epoch, &count);
+    const struct model_board_entry *own = NULL;
+    for (uint32_t i = 0; i < count && own == NULL; i++)
+        if (memcmp(all[i].player.bytes, player->bytes, sizeof player->bytes) == 0)
+            own = &all[i];
+
+    uint64_t rank = 0;
+    if (own != NULL) {
+        uint64_t place = 1;
+        for (uint32_t i = 0; i < count; i++)
+            place += board_order(&all[i], own) < 0;
+        const bool by_place =
+            first_is_ahead(model, hunt, epoch) && own->score > 0 && place <= BOARD_TOP;
+        rank = by_place ? place : model_rank_of_score(model, hunt, epoch, own->score);
+    }
+    free(all);
+    return rank;
+}

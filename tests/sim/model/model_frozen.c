@@ -1,0 +1,162 @@
+#include "tests/sim/model/model_frozen.h"
+
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "tests/sim/model/model_state.h"
+
+uint32_t model_version_in(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch)
+{
+    const struct version *version = model_version_active(model, range, hunt, epoch);
+    return version != NULL ? version->what.version : 0;
+}
+
+bool model_late_in(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch)
+{
+    const struct version *version = model_version_active(model, range, hunt, epoch);
+    return version != NULL && version->what.late && version->what.active_from_epoch == epoch;
+}
+
+static bool hides(const struct version *version, int64_t ms)
+{
+    return version != NULL && version->definition.has_frozen_at &&
+           version->definition.frozen_at_ms <= ms;
+}
+
+bool model_hides(const struct model *model, uint32_t range, uint16_t hunt, uint64_t from,
+                 uint64_t through, int64_t ms)
+{
+    const struct version *own = model_version_active(model, range, hunt, from);
+    if (!hides(own, ms))
+        return false;
+    for (uint32_t i = 0; i < model->version_count; i++) {
+        const struct model_version *what = &model->versions[i].what;
+        if (what->hunt == hunt && what->version > own->what.version &&
+            what->active_from_epoch <= through &&
+            !hides(model_version_active(model, what->range, hunt, what->active_from_epoch), ms))
+            return false;
+    }
+    return true;
+}
+
+bool model_replaced(const struct model *model, uint16_t hunt, uint32_t number, uint64_t epoch)
+{
+    for (uint32_t range = 0; range < model->ranges; range++) {
+        if (model_version_in(model, range, hunt, epoch) <= number ||
+            model_late_in(model, range, hunt, epoch))
+            return false;
+    }
+    return true;
+}
+
+uint64_t model_frozen_ranges(const struct model *model, uint16_t hunt, uint64_t ranges,
+                             uint64_t last, uint64_t epoch)
+{
+    uint64_t found = 0;
+    uint32_t highest_with = 0, highest_other = 0;
+    for (uint32_t range = 0; range < model->ranges; range++) {
+        const struct version *version = model_version_active(model, range, hunt, epoch);
+        if ((ranges >> range & 1) == 0 || version == NULL || !version->definition.has_frozen_at)
+            continue;
+        const bool same = (uint64_t)version->definition.frozen_at_ms / model->epoch_ms == last + 1;
+        uint32_t *highest = same ? &highest_with : &highest_other;
+        *highest = version->what.version > *highest ? version->what.version : *highest;
+        found |= (uint64_t)same << range;
+    }
+    return highest_with > highest_other ? found : 0;
+}
+
+/* Returns NULL if the player had no record yet. */
+static const struct score_state *state_at(const struct record *record, uint64_t epoch)
+{
+    const struct score_state *state = NULL;
+    for (uint32_t i = 0; i < record->score_count; i++) {
+        if (record->scores[i].epoch <= epoch)
+            state = &record->scores[i];
+    }
+    return state;
+}
+
+static int best_first(const void *left, const void *right)
+{
+    const struct model_board_entry *a = left, *b = right;
+    if (a->score != b->score)
+        return a->score > b->score ? -1 : 1;
+    if (a->hlc != b->hlc)
+        return a->hlc < b->hlc ? -1 : 1;
+    return (a->range > b->range) - (a->range < b->range);
+}
+
+static bool shares_ties(const struct model *model, uint16_t hunt, uint64_t ranges, uint64_t epoch)
+{
+    for (uint32_t range = 0; range < model->ranges; range++) {
+        const struct version *version = model_version_active(model, range, hunt, epoch);
+        if ((ranges >> range & 1) != 0 && version != NULL &&
+            version->definition.ties == TIES_SHARED)
+            return true;
+    }
+    return false;
+}
+
+void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t ranges, uint64_t last,
+                        uint64_t epoch, struct model_board *ret_board)
+{
+    struct model_board_entry *all = calloc((size_t)model->record_count + 1, sizeof *all);
+    CHECK(all != NULL);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        const struct record *record = &model->records[i];
+        const struct score_state *then = state_at(record, last);
+        if (record->hunt != hunt || (ranges >> record->range & 1) == 0 || then == NULL ||
+            state_at(record, epoch)->banned)
+            continue;
+        all[count++] = (struct model_board_entry){
+            .player = epoch < record->erased_in ? record->former : record->player,
+            .range = record->range,
+            .score = then->score,
+            .hlc = then->score_hlc,
+            .name = model_called_at(record, epoch),
+        };
+    }
+    qsort(all, count, sizeof *all, best_first);
+    const bool shared = shares_ties(model, hunt, ranges, epoch);
+    *ret_board = (struct model_board){.epoch = last, .players = count};
+    for (uint32_t i = 0; i < count && i < BOARD_TOP && all[i].score > 0; i++) {
+        const bool shares = shared && i > 0 && all[i].score == all[i - 1].score;
+        all[i].rank = shares ? all[i - 1].rank : i + UINT64_C(1);
+        ret_board->entries[ret_board->count++] = all[i];
+    }
+    free(all);
+}
+
+int64_t model_frozen_score(const struct model *model, uint16_t hunt, const struct player_id *player,
+                           uint64_t last)
+{
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        const struct record *record = &model->records[i];
+        if (record->hunt == hunt && record->erased_in > 0 &&
+            player_id_equal(&record->former, player))
+            return -1;
+    }
+    const struct record *record = model_record_find(model, hunt, player);
+    const struct score_state *then = record != NULL ? state_at(record, last) : NULL;
+    return then != NULL ? then->score : 0;
+}
+
+bool model_counts_after(const struct model *model, uint16_t hunt, uint32_t version, uint64_t epoch)
+{
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        const struct record *record = &model->records[i];
+        for (uint32_t n = 0; record->hunt == hunt && n < record->judged_count; n++) {
+            const struct judged *claim = &record->judged[n];
+            const bool later =
+                claim->outcome == OUTCOME_FOUND
+                    ? model_epoch_of(claim->place.hlc, model->epoch_ms) > epoch
+                    : claim->outcome == OUTCOME_PENDING ||
+                          (claim->outcome == OUTCOME_WON && claim->final_epoch > epoch);
+            if (later && claim->version <= version)
+                return true;
+        }
+    }
+    return false;
+}

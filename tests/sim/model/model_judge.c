@@ -1,0 +1,218 @@
+/* Judging in the model: an action's result and its state changes. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "tests/sim/model/model_trial.h"
+
+void model_receipt_fill(const struct model *model, const struct record *record,
+                        const struct judged *judged, struct result *ret_receipt)
+{
+    const struct range_log *log = &model->logs[record->range];
+    const uint64_t epoch = model_epoch_of(judged->place.hlc, model->epoch_ms);
+    const bool delivered = log->settled_any && epoch <= log->settled_through;
+    const bool accepted = outcome_accepted(judged->outcome);
+    *ret_receipt = (struct result){
+        .player = record->player,
+        .seq = judged->action.seq,
+        .outcome = judged->outcome,
+        .treasure = judged->treasure,
+        .final =
+            judged->outcome == OUTCOME_REACTED ? delivered : judged->outcome != OUTCOME_PENDING,
+        .replayed = true,
+        .voided = judged->voided,
+        .points = judged->voided ? 0 : judged->points,
+        .score = model_score_current(record)->score,
+        .epoch = epoch,
+        .hlc = judged->place.hlc,
+        .range = record->range,
+        .log_index = accepted ? judged->place.log_index : 0,
+        .definition_version = accepted ? judged->version : 0,
+        .final_epoch = judged->final_epoch,
+    };
+    if (judged->treasure != TREASURE_NONE)
+        ret_receipt->treasure_id = model_treasure_name(model, record->hunt, judged->treasure);
+}
+
+static void result_fill(const struct trial *trial, struct result *ret_result)
+{
+    if (trial->stored != NULL) {
+        model_receipt_fill(trial->model, trial->record, trial->stored, ret_result);
+        return;
+    }
+    const bool has_treasure = trial->treasure != NULL;
+    *ret_result = (struct result){
+        .player = trial->action->player,
+        .seq = trial->action->seq,
+        .outcome = trial->outcome,
+        .why = trial->banned   ? WHY_BANNED
+               : trial->paused ? WHY_PAUSED
+                               : WHY_NONE,
+        .treasure = has_treasure ? trial->treasure->number : TREASURE_NONE,
+        .treasure_id = has_treasure ? trial->treasure->id.text : NULL,
+        .final = trial->outcome != OUTCOME_PENDING && trial->outcome != OUTCOME_REACTED,
+        .points = trial->points,
+    };
+    if (trial->outcome == OUTCOME_FULL)
+        return;
+    ret_result->score =
+        model_score_with(trial->record, trial->outcome == OUTCOME_FOUND ? trial->points : 0);
+    ret_result->epoch = trial->epoch;
+    ret_result->hlc = trial->place->hlc;
+    ret_result->range = trial->place->range;
+    ret_result->log_index = trial->place->log_index;
+    ret_result->definition_version = trial->version == NULL ? 0 : trial->version->what.version;
+    model_remark_fill(trial, ret_result);
+}
+
+static void pattern_drop(struct record *record, uint32_t at)
+{
+    free(record->patterns[at].clicks_us);
+    record->patterns[at] = record->patterns[--record->pattern_count];
+    record->patterns[record->pattern_count] = (struct pattern){0};
+}
+
+static uint32_t pattern_oldest(const struct record *record)
+{
+    uint32_t oldest = 0;
+    for (uint32_t i = 1; i < record->pattern_count; i++) {
+        if (record->patterns[i].last_hlc < record->patterns[oldest].last_hlc)
+            oldest = i;
+    }
+    return oldest;
+}
+
+static void note_click(struct record *record, uint16_t treasure, uint64_t hlc)
+{
+    uint32_t at = 0;
+    while (at < record->pattern_count && record->patterns[at].treasure != treasure)
+        at++;
+    if (at == PATTERNS_MAX) {
+        pattern_drop(record, pattern_oldest(record));
+        at = record->pattern_count;
+    }
+    if (at == record->pattern_count)
+        record->patterns[record->pattern_count++] = (struct pattern){.treasure = treasure};
+    struct pattern *pattern = &record->patterns[at];
+    pattern->clicks_us =
+        model_list_grow(pattern->clicks_us, pattern->click_count, sizeof *pattern->clicks_us);
+    pattern->clicks_us[pattern->click_count++] = hlc >> 12;
+    pattern->last_hlc = hlc;
+}
+
+static void forget_clicks(struct record *record, uint16_t treasure)
+{
+    for (uint32_t i = record->pattern_count; i-- > 0;)
+        if (record->patterns[i].treasure == treasure)
+            pattern_drop(record, i);
+}
+
+static struct record *record_make(struct model *model, const struct trial *trial)
+{
+    struct record *record = model_record_find(model, trial->action->hunt, &trial->action->player);
+    if (record != NULL)
+        return record;
+    model->records = model_list_grow(model->records, model->record_count, sizeof *model->records);
+    record = &model->records[model->record_count++];
+    *record = (struct record){
+        .player = trial->action->player,
+        .hunt = trial->action->hunt,
+        .range = trial->place->range,
+        .joined = trial->place->hlc,
+    };
+    model_score_append(record, trial->epoch, false);
+    return record;
+}
+
+/* Returns true if the action takes a slot in the seq window. */
+static bool is_new(const struct trial *trial)
+{
+    return trial->line > 2;
+}
+
+static void write_down(struct model *model, const struct trial *trial)
+{
+    struct record *record = record_make(model, trial);
+    CHECK(record->range == trial->place->range);
+    CHECK(model_kept(record, trial->action->seq) == NULL);
+    model_paths_count(&model->paths, trial);
+
+    if (trial->line > 4 && trial->version->definition.rate_claims != 0) {
+        record->bucket_units =
+            model_wide_subtract(model_bucket_units(trial), model_bucket_token(trial));
+        record->bucket_us = model_made_us(trial, record->bucket_us);
+        record->bucket_used = true;
+    }
+    if (trial->outcome == OUTCOME_TAP)
+        note_click(record, trial->treasure->number, trial->place->hlc);
+    if (outcome_accepted(trial->outcome))
+        forget_clicks(record, trial->treasure->number);
+    if (trial->outcome == OUTCOME_NOTHING && model->logs[record->range].rules >= 7)
+        ++*(trial->action->code.text[0] != '\0' ? &record->wrong_codes : &record->misses);
+    const bool passed_speed = trial->line > 7;
+    const bool moves = !trial->action->placeless &&
+                       (outcome_accepted(trial->outcome) ||
+                        (passed_speed && trial->version->definition.max_speed_misses));
+    if (moves)
+        record->place_us = model_made_us(trial, record->place_us);
+    record->judged = model_list_grow(record->judged, record->judged_count, sizeof *record->judged);
+    record->judged[record->judged_count++] = (struct judged){
+        .action = *trial->action,
+        .place = *trial->place,
+        .outcome = trial->outcome,
+        .treasure = trial->treasure == NULL ? TREASURE_NONE : trial->treasure->number,
+        .points = trial->points,
+        .version = trial->version->what.version,
+        .wraps = trial->wraps,
+        .moves = moves,
+    };
+    if (trial->outcome == OUTCOME_FOUND)
+        model_score_append(record, trial->epoch, false);
+}
+
+static struct trial trial_of(const struct model *model, const struct model_place *place,
+                             const struct action *action)
+{
+    static const struct record no_record;
+    const struct record *record = model_record_find(model, action->hunt, &action->player);
+    const uint64_t epoch = model_epoch_of(place->hlc, model->epoch_ms);
+    return (struct trial){
+        .model = model,
+        .place = place,
+        .action = action,
+        .record = record == NULL ? &no_record : record,
+        .known = record != NULL,
+        .version = model_version_active(model, place->range, action->hunt, epoch),
+        .epoch = epoch,
+        .t_us = place->hlc >> 12,
+    };
+}
+
+bool model_judge(struct model *model, const struct model_place *place, const struct action *action,
+                 const struct result *actual, struct result *ret_expected)
+{
+    CHECK(place->range < model->ranges);
+    struct trial computed = trial_of(model, place, action);
+    model_try_action(&computed);
+    result_fill(&computed, ret_expected);
+    const bool either = computed.chooser.used > 0;
+
+    struct trial taken = computed;
+    char why[200];
+    for (uint32_t bits = 1; actual != NULL && bits < UINT32_C(1) << computed.chooser.used; bits++) {
+        if (model_compare_result(ret_expected, actual, why, sizeof why))
+            break;
+        struct trial other = trial_of(model, place, action);
+        other.chooser.bits = bits;
+        model_try_action(&other);
+        struct result result;
+        result_fill(&other, &result);
+        if (!model_compare_result(&result, actual, why, sizeof why))
+            continue;
+        *ret_expected = result;
+        taken = other;
+    }
+    if (is_new(&taken))
+        write_down(model, &taken);
+    return either;
+}

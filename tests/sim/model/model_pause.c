@@ -1,0 +1,80 @@
+/* Paused hunts in the model. Pauses are numbered. Once active, a version ends all pauses up to the
+ * one that it resumes from. */
+#include "cluster/base/check.h"
+#include "tests/sim/model/model_state.h"
+
+static uint32_t ended(const struct model *model, const struct model_version *at)
+{
+    uint32_t number = 0;
+    for (uint32_t i = 0; i < model->version_count; i++) {
+        const struct version *version = &model->versions[i];
+        if (version->what.range == at->range && version->what.hunt == at->hunt &&
+            version->what.active_from_epoch <= at->active_from_epoch &&
+            version->definition.resumes > number)
+            number = version->definition.resumes;
+    }
+    return number;
+}
+
+static uint32_t begun(const struct model *model, uint32_t range, uint16_t hunt)
+{
+    uint32_t number = 0;
+    for (uint32_t i = 0; i < model->pause_count; i++) {
+        const struct model_version *pause = &model->pauses[i];
+        if (pause->range == range && pause->hunt == hunt && pause->version > number)
+            number = pause->version;
+    }
+    return number;
+}
+
+bool model_pause(struct model *model, const struct model_version *pause)
+{
+    if (pause->version <= begun(model, pause->range, pause->hunt) ||
+        pause->version <= ended(model, pause))
+        return false;
+    model->pauses = model_list_grow(model->pauses, model->pause_count, sizeof *model->pauses);
+    model->pauses[model->pause_count++] = *pause;
+    return true;
+}
+
+bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch)
+{
+    const struct model_version at = {.range = range, .hunt = hunt, .active_from_epoch = epoch};
+    return begun(model, range, hunt) > ended(model, &at);
+}
+
+static void shift_times(struct definition *definition, int64_t paused_at_ms, int64_t by_ms)
+{
+    if (definition->has_opens_at)
+        definition->opens_at_ms += by_ms;
+    if (definition->has_closes_at)
+        definition->closes_at_ms += by_ms;
+    if (definition->has_frozen_at && definition->frozen_at_ms > paused_at_ms)
+        definition->frozen_at_ms += by_ms;
+    for (uint32_t i = 0; i < definition->treasure_count; i++) {
+        struct treasure *treasure = &definition->treasures[i];
+        if (treasure->has_window) {
+            treasure->window_from_ms += by_ms;
+            treasure->window_to_ms += by_ms;
+        } else if (treasure->decay_per_ms > 0 && !definition->has_opens_at) {
+            treasure->decay_delay_ms += by_ms;
+        }
+    }
+}
+
+void model_extend(struct definition *definition, int64_t paused_at_ms, int64_t resumed_ms)
+{
+    const int64_t by_ms = resumed_ms > paused_at_ms ? resumed_ms - paused_at_ms : 0;
+    const int64_t late_ms = definition->late_ms + by_ms;
+    if (!definition->has_closes_at || paused_at_ms < definition->closes_at_ms)
+        shift_times(definition, paused_at_ms, by_ms);
+    else if (paused_at_ms - definition->closes_at_ms < definition->late_ms)
+        definition->late_ms = late_ms > LATE_MS_MAX ? LATE_MS_MAX : (uint32_t)late_ms;
+}
+
+void model_resume(struct definition *definition, uint64_t active_from_epoch, uint32_t epoch_ms)
+{
+    const int64_t lasted_ms = (int64_t)(active_from_epoch * epoch_ms) - definition->paused_at_ms;
+    if (definition->paused_at_ms != 0 && lasted_ms > 0)
+        shift_times(definition, definition->paused_at_ms, lasted_ms);
+}

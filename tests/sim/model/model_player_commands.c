@@ -1,0 +1,210 @@
+/* Player commands in the model: set a name, join, replace a token, erase. */
+#include <string.h>
+
+#include "cluster/base/check.h"
+#include "tests/sim/model/model_state.h"
+
+static struct record *join(struct model *model, const struct model_player_command *command)
+{
+    model->records = model_list_grow(model->records, model->record_count, sizeof *model->records);
+    struct record *record = &model->records[model->record_count++];
+    *record = (struct record){.player = command->player,
+                              .hunt = command->hunt,
+                              .range = command->range,
+                              .joined = command->hlc};
+    model_score_append(record, command->epoch, false);
+    return record;
+}
+
+static bool has_rules_7(const struct model *model, const struct model_player_command *command)
+{
+    return model->logs[command->range].rules >= 7;
+}
+
+static void call(struct record *record, const struct model_player_command *command,
+                 const char *name, size_t bytes)
+{
+    record->called = model_list_grow(record->called, record->called_count, sizeof *record->called);
+    struct called *called = &record->called[record->called_count++];
+    *called = (struct called){.epoch = command->epoch};
+    CHECK(bytes < sizeof called->name);
+    if (bytes > 0)
+        memcpy(called->name, name, bytes);
+}
+
+void model_name(struct model *model, const struct model_player_command *command, const char *name,
+                size_t bytes)
+{
+    struct record *record = model_record_find(model, command->hunt, &command->player);
+    if (record == NULL && (bytes == 0 || model_forgotten(model, command->range, command->hunt)))
+        return;
+    if (record == NULL)
+        record = join(model, command);
+    call(record, command, name, bytes);
+    record->name_locked = bytes == 0 && has_rules_7(model, command);
+}
+
+static bool may_name_self(const struct record *record)
+{
+    return !record->name_locked && !model_score_current(record)->banned;
+}
+
+void model_name_self(struct model *model, const struct model_player_command *command,
+                     const char *name, size_t bytes)
+{
+    struct record *record = model_record_find(model, command->hunt, &command->player);
+    if (record != NULL && may_name_self(record))
+        call(record, command, name, bytes);
+}
+
+uint32_t model_ban_joined(struct model *model, const struct model_player_command *command,
+                          const struct ban_joined *ban)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        struct record *record = &model->records[i];
+        if (record->range != command->range || record->hunt != command->hunt ||
+            record->joined < ban->from || record->joined >= ban->before ||
+            model_score_current(record)->banned)
+            continue;
+        model_score_append(record, command->epoch, true);
+        count++;
+    }
+    CHECK(count <= BAN_JOINED_BATCH);
+    return count;
+}
+
+uint32_t model_misses(const struct model *model, uint16_t hunt, const struct player_id *player,
+                      bool with_code)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    if (record == NULL)
+        return 0;
+    return with_code ? record->wrong_codes : record->misses;
+}
+
+static uint32_t count_places(const struct model *model, uint32_t range, uint16_t hunt, bool unbans)
+{
+    uint32_t used = model->logs[range].returned_places[hunt];
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        const struct record *record = &model->records[i];
+        if (record->hunt == hunt && record->range == range)
+            used += (record->generation > 0) + (unbans ? record->unbans : 0);
+    }
+    return used;
+}
+
+void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t places)
+{
+    const uint32_t used = count_places(model, range, hunt, true);
+    model->logs[range].returned_places[hunt] += places > used ? places - used : 0;
+}
+
+void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
+                 const char *name, size_t bytes)
+{
+    struct record *record = model_record_find(model, command->hunt, &command->player);
+    const uint32_t entered =
+        count_places(model, command->range, command->hunt, has_rules_7(model, command));
+    bool revoked = false;
+    for (uint32_t i = 0; i < model->record_count; i++) {
+        const struct record *other = &model->records[i];
+        if (other->hunt != command->hunt || other->range != command->range)
+            continue;
+        revoked =
+            revoked || (other->key_revoked && player_id_equal(&other->former, &command->player));
+    }
+    const uint16_t generation = record != NULL ? record->generation : 0;
+    if (generation > 1 || (generation == 0 && (revoked || entered >= places)))
+        return;
+    if (record == NULL)
+        record = join(model, command);
+    record->generation = 1;
+    if (model_called_at(record, UINT64_MAX)[0] == '\0' && bytes > 0 &&
+        (may_name_self(record) || !has_rules_7(model, command)))
+        call(record, command, name, bytes);
+}
+
+void model_renew(struct model *model, const struct model_player_command *command,
+                 uint16_t generation)
+{
+    struct record *record = model_record_find(model, command->hunt, &command->player);
+    if (record != NULL && generation > record->generation)
+        record->generation = generation;
+}
+
+static bool is_player(const struct record *record, uint16_t hunt, const struct player_id *player)
+{
+    const struct player_id *then = record->erased_in > 0 ? &record->former : &record->player;
+    return record->hunt == hunt && memcmp(then->bytes, player->bytes, sizeof then->bytes) == 0;
+}
+
+bool model_had_token(const struct model *model, uint16_t hunt, const struct player_id *player,
+                     uint16_t generation)
+{
+    bool had = false;
+    for (uint32_t i = 0; i < model->record_count; i++)
+        had = had || (is_player(&model->records[i], hunt, player) &&
+                      model->records[i].generation >= generation);
+    return had;
+}
+
+static bool has_pending(const struct record *record)
+{
+    for (uint32_t i = 0; i < record->judged_count; i++) {
+        if (record->judged[i].outcome == OUTCOME_PENDING)
+            return true;
+    }
+    return false;
+}
+
+void model_erase(struct model *model, const struct model_player_command *command,
+                 const struct player_id *other)
+{
+    struct record *record = model_record_find(model, command->hunt, &command->player);
+    if (record == NULL || model_record_find(model, command->hunt, other) != NULL ||
+        has_pending(record))
+        return;
+    CHECK(record->erased_in == 0);
+    call(record, command, "", 0);
+    record->key_revoked = has_rules_7(model, command);
+    record->former = command->player;
+    record->erased_in = command->epoch;
+    record->player = *other;
+}
+
+const char *model_called_at(const struct record *record, uint64_t epoch)
+{
+    const char *name = "";
+    for (uint32_t i = 0; i < record->called_count; i++) {
+        if (record->called[i].epoch <= epoch)
+            name = record->called[i].name;
+    }
+    return name;
+}
+
+const char *model_called(const struct model *model, uint16_t hunt, const struct player_id *player)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    return record != NULL ? model_called_at(record, UINT64_MAX) : "";
+}
+
+bool model_was_called(const struct model *model, uint16_t hunt, const struct player_id *player,
+                      const char *name)
+{
+    bool was = name[0] == '\0';
+    for (uint32_t at = 0; at < model->record_count && !was; at++) {
+        const struct record *record = &model->records[at];
+        const bool subject = is_player(record, hunt, player);
+        for (uint32_t i = 0; subject && i < record->called_count; i++)
+            was = was || strcmp(record->called[i].name, name) == 0;
+    }
+    return was;
+}
+
+const char *model_name_at(const struct model *model, uint16_t hunt, const struct player_id *player,
+                          uint32_t index)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    return record != NULL && index < record->called_count ? record->called[index].name : NULL;
+}

@@ -1,0 +1,240 @@
+/* tests/sim/model/model_state.h -- The model's state, as plain lists. Private to the model. */
+#ifndef CAIRN_TESTS_SIM_MODEL_MODEL_STATE_H
+#define CAIRN_TESTS_SIM_MODEL_MODEL_STATE_H
+
+#include "tests/sim/model/model.h"
+#include "tests/sim/model/model_wide.h"
+
+/* An action that took a slot in its player's window, with its result. */
+struct judged {
+    struct action action;
+    struct model_place place;
+    enum outcome outcome;
+    uint16_t treasure;
+    uint32_t points;
+    uint32_t version;
+    uint64_t final_epoch;
+    bool wraps;  /* the seqs wrap around at this action */
+    bool voided; /* by a correction */
+    bool moves;  /* the speed of the next claim is measured from this one */
+};
+
+/* A score adjustment that is still in force. */
+struct adjustment {
+    struct name key;
+    int32_t points;
+    uint64_t hlc;
+};
+
+/* The score from an epoch on. The last entry of an epoch counts. */
+struct score_state {
+    uint64_t epoch;
+    bool banned;
+    int64_t score;
+    uint64_t score_hlc;
+};
+
+/* An unfinished tap pattern, with every tap since it began. */
+struct pattern {
+    uint16_t treasure;
+    uint64_t last_hlc; /* of the last tap; many can share a microsecond */
+    uint64_t *clicks_us;
+    uint32_t click_count;
+};
+#define PATTERNS_MAX 4
+
+/* The player's name from an epoch on. The last entry counts. */
+struct called {
+    uint64_t epoch;
+    char name[161];
+};
+
+struct received {
+    struct emoji emoji;
+    uint64_t count;
+};
+
+/* One player in one hunt. */
+struct record {
+    struct player_id player;
+    struct player_id former; /* the id before erasure; 0: not erased */
+    uint64_t erased_in;
+    uint16_t hunt;
+    uint32_t range;
+
+    struct judged *judged; /* in the order of judging */
+    uint32_t judged_count;
+    struct score_state *scores; /* in the order of the log */
+    uint32_t score_count;
+    struct adjustment adjustments[ADJUSTMENTS_MAX];
+    uint32_t adjustment_count;
+
+    bool bucket_used;
+    struct model_wide bucket_units;
+    uint64_t bucket_us; /* when it held those units */
+    uint64_t place_us;  /* time of the last claim that `moves` */
+
+    struct pattern patterns[PATTERNS_MAX];
+    uint32_t pattern_count;
+
+    struct received received[EMOJI_MAX * 4]; /* over all versions of the hunt */
+    uint32_t received_count;
+
+    struct called *called;
+    uint32_t called_count;
+
+    uint16_t generation; /* of the token; 0: none */
+    uint64_t joined;     /* the stamp that created the record */
+    bool key_revoked;    /* erased under rules 7: `former` cannot join again */
+    bool name_locked;
+    uint32_t unbans;
+    uint32_t misses, wrong_codes;
+};
+
+/* A version in one range, with a copy of the definition that has no texts but group names. */
+struct version {
+    struct model_version what;
+    struct definition definition;
+    struct name *groups; /* storage for each treasure's `one_of` */
+    uint64_t logged;     /* the range's last stamp before it had the version */
+    uint64_t purge_from; /* a tombstone: the epochs before this one must be settled first */
+};
+
+struct treasure_date {
+    uint16_t hunt, treasure;
+    uint64_t epoch;
+};
+
+struct awarded {
+    uint32_t range;
+    uint16_t hunt;
+    uint16_t treasure;
+    uint32_t count, returned;
+};
+
+struct range_log {
+    uint64_t last_hlc;
+    uint32_t rules;
+    bool settled_any;
+    uint64_t settled_through;
+    uint32_t returned_places[HUNTS_MAX];
+};
+
+struct model {
+    uint32_t ranges;
+    uint32_t epoch_ms;
+    uint32_t players_max;
+    struct range_log *logs;
+    struct version *versions;
+    uint32_t version_count;
+    struct treasure_date *dates; /* the last entry counts */
+    uint32_t date_count;
+    struct record *records;
+    uint32_t record_count;
+    struct awarded *awarded;
+    uint32_t awarded_count;
+    struct model_version *pauses; /* `version` is the pause's number */
+    uint32_t pause_count;
+    struct model_paths paths;
+};
+
+/* Grows a list of `count` elements of `size` bytes to hold one more. */
+void *model_list_grow(void *list, uint32_t count, size_t size);
+
+void model_record_fini(struct record *record);
+
+/* Returns NULL if there is no such record. */
+struct record *model_record_find(const struct model *model, uint16_t hunt,
+                                 const struct player_id *player);
+/* Returns the latest action with this seq, whether or not its receipt is kept. */
+const struct judged *model_judged_find(const struct record *record, uint32_t seq);
+const struct version *model_version_active(const struct model *model, uint32_t range, uint16_t hunt,
+                                           uint64_t epoch);
+
+/* Returns the epoch that model_date_treasures() gave, or UINT64_MAX. */
+uint64_t model_first_epoch(const struct model *model, uint16_t hunt, uint16_t treasure);
+
+/* Returns true if the range's log has the hunt paused in an epoch (model_pause.c). */
+bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch);
+
+/* Returns the name of a treasure from any version of its hunt. */
+const char *model_treasure_name(const struct model *model, uint16_t hunt, uint16_t number);
+
+/* Returns NULL if the treasure was never awarded. */
+const struct awarded *model_awarded_so_far(const struct model *model, uint32_t range, uint16_t hunt,
+                                           uint16_t treasure);
+
+/* Returns the name at the end of the epoch, or "" if there was none. */
+const char *model_called_at(const struct record *record, uint64_t epoch);
+
+/* Get the current score, and append one that is recomputed from the record. */
+const struct score_state *model_score_current(const struct record *record);
+void model_score_append(struct record *record, uint64_t epoch, bool banned);
+/* Returns the score with `points` added. */
+int64_t model_score_with(const struct record *record, uint32_t points);
+
+/* ---- The conditions of rule 7 (model_lines.c, model_route.c). */
+
+/* A player under one version of a hunt. */
+struct viewer {
+    const struct definition *hunt;
+    const struct player_id *player;
+    const struct record *record; /* empty for an unknown player */
+};
+
+/* A player holds what they have found or won, and awaits a treasure with a pending claim. */
+bool model_holds(const struct record *record, uint16_t treasure);
+bool model_holds_or_awaits(const struct record *record, uint16_t treasure);
+
+bool model_requires_met(const struct viewer *viewer, const struct treasure *treasure);
+bool model_unlocked(const struct record *record, const struct treasure *treasure);
+bool model_sold_out(const struct model *model, uint32_t range, uint16_t hunt,
+                    const struct treasure *treasure);
+
+/* Returns the reason for which a route or group bars a treasure that the player does not hold, or
+ * MODEL_PATH_NONE. */
+enum model_path model_route_bar(const struct viewer *viewer, const struct treasure *treasure);
+
+/* Returns true if the route lists the treasure or its group. */
+bool model_is_station(const struct definition *hunt, const struct treasure *treasure);
+
+/* Returns NULL if `starts` does not name the player. */
+const struct route_start *model_route_start(const struct hunt_route *route,
+                                            const struct player_id *player);
+
+/* ---- A player's seqs (model_seq.c).
+ *
+ * Seqs rise to the end of the sequence space. From rules 2 on they then wrap around, to above the
+ * range that any player may use at once. Only accepted actions are remembered from before the
+ * wraparound. */
+
+/* Returns true if fewer than 16 judged seqs are higher, so that `seq` is in the window. After a
+ * wraparound, seqs below the restart point or out of reach are never in it. */
+bool model_window_holds(const struct record *record, uint32_t seq);
+
+/* Returns the action with this seq if it was accepted or is in the window, or else NULL. */
+const struct judged *model_kept(const struct record *record, uint32_t seq);
+
+/* Returns the seq after which the player should continue. */
+uint32_t model_last_seq(const struct model *model, const struct record *record);
+
+/* Returns true if an unknown seq makes the player's seqs wrap around. */
+bool model_seq_wraps(const struct model *model, const struct record *record, uint32_t seq);
+
+/* Builds the current receipt of a stored action. */
+void model_receipt_fill(const struct model *model, const struct record *record,
+                        const struct judged *judged, struct result *ret_receipt);
+
+/* Converts milliseconds to microseconds, saturating at +/-2^53 ms, far beyond any stamp. */
+int64_t model_us_of_ms(int64_t time_ms);
+
+/* The distance between two positions. */
+struct distance {
+    enum plane plane;
+    struct model_wide squared; /* flat: exact */
+    long double metres;        /* geo */
+};
+struct distance model_distance_between(enum plane plane, int32_t x1, int32_t y1, int32_t x2,
+                                       int32_t y2);
+
+#endif

@@ -1,0 +1,63 @@
+/* tests/sim/model/model_trial.h -- The evaluation of one action. The rules only read state, and
+ * changes are applied afterwards in one place, so a borderline geo decision can be tried both ways.
+ * Private to the model. */
+#ifndef CAIRN_TESTS_SIM_MODEL_MODEL_TRIAL_H
+#define CAIRN_TESTS_SIM_MODEL_MODEL_TRIAL_H
+
+#include "tests/sim/model/model_state.h"
+
+/* Most borderline decisions per action. Further ones are taken as computed. */
+#define CHOICES_MAX 8
+
+/* Inverts the n-th borderline decision if bit n is set. */
+struct chooser {
+    uint32_t bits;
+    uint32_t used;
+};
+
+/* An action being judged, and the rules' findings. */
+struct trial {
+    const struct model *model;
+    const struct model_place *place;
+    const struct action *action;
+    const struct record *record; /* empty for an unknown player */
+    bool known;
+    const struct version *version; /* NULL: none is active */
+    uint64_t epoch;
+    uint64_t t_us;
+    struct chooser chooser;
+
+    unsigned line; /* the rule that decided */
+    enum outcome outcome;
+    bool paused;
+    const struct judged *stored; /* its receipt is the result */
+    bool wraps;                  /* the player's seqs wrap around here */
+    bool banned;                 /* rejected because of a ban */
+    bool late;                   /* it arrived during the grace period of `late_ms` */
+    enum model_path barred;      /* why a matching treasure was no candidate */
+    const struct treasure *treasure;
+    uint32_t points;
+};
+
+/* Evaluates the rules in order; the first that applies decides. Fills in `line` and the fields
+ * after it. */
+void model_try_action(struct trial *trial);
+
+/* Returns the action's time for the speed and rate limits: its arrival time, unless the hunt trusts
+ * client times within a claim's lifetime. Never earlier than `counted_us`. */
+uint64_t model_made_us(const struct trial *trial, uint64_t counted_us);
+
+/* Returns the cost of one action in the token bucket of rule 3. */
+struct model_wide model_bucket_token(const struct trial *trial);
+
+/* Returns the bucket's content at t. A bucket filled under an older version keeps its content, up
+ * to the current version's limit. */
+struct model_wide model_bucket_units(const struct trial *trial);
+
+/* Counts the paths of a judged action. */
+void model_paths_count(struct model_paths *paths, const struct trial *trial);
+
+/* Adds the remark that tells a client how to continue after its seq was not accepted. */
+void model_remark_fill(const struct trial *trial, struct result *result);
+
+#endif

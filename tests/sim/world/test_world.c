@@ -1,0 +1,399 @@
+/* tests/sim/world/test_world.c -- Tests of the simulator itself: it is deterministic, and its
+ * checks detect injected errors. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <string.h>
+#include <cmocka.h>
+
+#include "cluster/system/system_state.h"
+#include "cluster/values/record.h"
+#include "tests/sim/world/world.h"
+
+#define SEEDS 6
+
+static struct world_report run(uint64_t seed, uint32_t nodes, enum world_mutation mutation)
+{
+    /* Runs must be long enough: startup data can be mutated only after a crash, winners take some
+     * epochs, and early faults can delay all play for a long time. */
+    const bool long_run = mutation == WORLD_TRUE || mutation == WORLD_AWARD_TOO_MANY ||
+                          mutation == WORLD_FORGET_SYNC || mutation == WORLD_DROP_CHUNK ||
+                          mutation == WORLD_ALTER_CHUNK || mutation == WORLD_COMPACT_TOO_FAR;
+    const struct world_options options = {
+        .seed = seed, .nodes = nodes, .seconds = long_run ? 20 : 5, .mutation = mutation};
+    struct world_report report;
+    world_run(&options, &report);
+    return report;
+}
+
+static void a_world_without_mutations_passes(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
+            const struct world_report report = run(seed, nodes, WORLD_TRUE);
+            if (report.failed)
+                fail_msg("seed=%llu nodes=%u: %s", (unsigned long long)seed, nodes, report.failure);
+            assert_true(report.acknowledged > 0);
+            assert_true(report.entries > 0);
+        }
+    }
+}
+
+static void misnumbered_actions_lock_no_player_out(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        const struct world_options options = {
+            .seed = seed, .nodes = seed % 2 == 0 ? 1 : 3, .seconds = 10, .misnumbered = true};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        assert_true(report.outcomes[OUTCOME_STALE] > 0);
+    }
+}
+
+/* Some of these clusters start at an older level, where such players are locked out until the level
+ * rises. */
+static void a_player_who_reaches_the_last_seq_can_continue(void **state)
+{
+    (void)state;
+    uint64_t seqs_wrapped = 0;
+    /* In most worlds no player gets that far, and which worlds do changes with the core. */
+    for (uint64_t seed = 1; seed <= SEEDS || seqs_wrapped <= 5 * SEEDS; seed++) {
+        assert_true(seed <= 40);
+        const struct world_options options = {
+            .seed = seed, .nodes = seed % 2 == 0 ? 1 : 3, .seconds = 30, .high = true};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        seqs_wrapped += report.seqs_wrapped;
+    }
+}
+
+/* In these worlds a range learns of a hunt's first version before it has closed the epochs of an
+ * outage, and is sent a guarded seq in between. */
+static void a_guarded_seq_does_not_get_not_open_from_an_open_hunt(void **state)
+{
+    (void)state;
+    static const uint64_t seeds[] = {11, 36, 43, 45};
+    for (size_t i = 0; i < sizeof seeds / sizeof seeds[0]; i++) {
+        const struct world_options options = {
+            .seed = seeds[i], .nodes = 3, .seconds = 30, .high = true};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seeds[i], report.failure);
+    }
+}
+
+/* An organiser issues occasional corrections while faults are injected. */
+static void corrections_apply_once_and_are_durable(void **state)
+{
+    (void)state;
+    uint64_t corrected = 0, returned = 0, events = 0, frozen = 0, forgotten = 0;
+    /* Some of these events are rare. */
+    for (uint64_t seed = 1; seed <= (returned > 0 && frozen > 0 && forgotten > 0 ? 4 : 40) * SEEDS;
+         seed++) {
+        const struct world_options options = {
+            .seed = seed, .nodes = seed % 3 == 0 ? 1 : 3, .seconds = 10, .level = RULES_NEWEST};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        corrected += report.corrected;
+        returned += report.returned;
+        events += report.events;
+        frozen += report.frozen;
+        forgotten += report.forgotten;
+    }
+    assert_in_range(corrected, 50 * SEEDS, UINT64_MAX);
+    assert_in_range(returned, 1, UINT64_MAX);
+    assert_in_range(events, 100 * SEEDS, UINT64_MAX);
+    assert_in_range(frozen, 1, UINT64_MAX);
+    assert_in_range(forgotten, 1, UINT64_MAX);
+}
+
+static void requests_in_doubt_take_effect_once(void **state)
+{
+    (void)state;
+    uint64_t done = 0, refused = 0, in_doubt = 0;
+    for (uint64_t seed = 1; done < 100 || refused < 20 || in_doubt < 5; seed++) {
+        assert_true(seed <= 40);
+        const struct world_report report = run(seed, 3, WORLD_TRUE);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        done += report.once_done;
+        refused += report.once_refused;
+        in_doubt += report.once_in_doubt;
+    }
+}
+
+/* Some of these clusters start at an older level, which does not support codes. */
+static void codes_are_judged_alike_everywhere(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= 4; seed++) {
+        const struct world_options options = {
+            .seed = seed, .nodes = seed % 2 == 0 ? 1 : 3, .seconds = 6, .codes = true};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        assert_true(report.acknowledged > 0);
+    }
+}
+
+/* Every fault of a long-lived cluster occurs in some world, and the invariants hold there. */
+static void worlds_age_their_clusters(void **state)
+{
+    (void)state;
+    struct world_report sum = {0};
+    for (uint64_t seed = 1;
+         sum.recreated == 0 || sum.retired == 0 || sum.full_restarts == 0 || sum.outages == 0 ||
+         sum.small_caps == 0 || sum.stops == 0 || sum.backups == 0 || sum.organisers == 0 ||
+         sum.outdated_results == 0 || sum.rose_in_rollout == 0 || sum.outdated_events == 0 ||
+         sum.reruns == 0 || sum.versions_max <= HUNT_VERSIONS_KEPT;
+         seed++) {
+        assert_true(seed <= 100);
+        const struct world_options options = {.seed = seed, .nodes = 4, .seconds = 20};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        sum.recreated += report.recreated;
+        sum.retired += report.retired;
+        sum.full_restarts += report.full_restarts;
+        sum.outages += report.outages;
+        sum.small_caps += report.small_caps;
+        sum.stops += report.stops;
+        sum.backups += report.backups;
+        sum.reruns += report.reruns;
+        sum.organisers += report.organisers;
+        sum.outdated_results += report.outdated_results;
+        sum.rose_in_rollout += report.rose_in_rollout;
+        sum.outdated_events += report.outdated_events;
+        if (report.versions_max > sum.versions_max)
+            sum.versions_max = report.versions_max;
+    }
+}
+
+/* The placement may not allow an outage of the wanted kind, and the world then holds another. */
+static void the_availability_table_holds_in_every_kind_of_outage(void **state)
+{
+    (void)state;
+    for (enum world_outage kind = OUTAGE_R; kind < OUTAGE_KINDS; kind++) {
+        struct world_report report = {0};
+        for (uint64_t seed = 1; report.lasting[kind] == 0; seed++) {
+            assert_true(seed <= 20);
+            world_run(
+                &(struct world_options){.seed = seed, .nodes = 5, .seconds = 8, .outage = kind},
+                &report);
+            if (report.failed)
+                fail_msg("seed=%llu outage=%d: %s", (unsigned long long)seed, (int)kind,
+                         report.failure);
+        }
+        assert_true(report.probes > 0);
+    }
+}
+
+static void a_seed_is_reproducible(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= 3; seed++) {
+        const struct world_report once = run(seed, 3, WORLD_TRUE);
+        const struct world_report again = run(seed, 3, WORLD_TRUE);
+        assert_true(once.digest == again.digest);
+        assert_true(once.actions == again.actions);
+        assert_true(once.acknowledged == again.acknowledged);
+        assert_true(once.entries == again.entries);
+        assert_true(once.crashes == again.crashes);
+    }
+}
+
+static void different_seeds_are_different_worlds(void **state)
+{
+    (void)state;
+    uint64_t digests[SEEDS];
+    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+        digests[seed] = run(seed + 1, 1, WORLD_TRUE).digest;
+        for (uint64_t other = 0; other < seed; other++)
+            assert_true(digests[other] != digests[seed]);
+    }
+}
+
+/* Asserts that every seed fails in which the mutation was injected, and returns the number of such
+ * seeds. */
+static uint32_t count_noticed(uint32_t nodes, enum world_mutation mutation)
+{
+    uint32_t injected = 0;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        const struct world_report report = run(seed, nodes, mutation);
+        if (report.mutated && !report.failed)
+            fail_msg("seed=%llu nodes=%u: mutation %d was not detected", (unsigned long long)seed,
+                     nodes, (int)mutation);
+        if (!report.mutated && report.failed)
+            fail_msg("seed=%llu nodes=%u: %s", (unsigned long long)seed, nodes, report.failure);
+        injected += report.mutated;
+    }
+    return injected;
+}
+
+/* The mutation must be injected in at least half of the seeds. */
+static void assert_noticed(uint32_t nodes, enum world_mutation mutation)
+{
+    assert_true(count_noticed(nodes, mutation) >= SEEDS / 2);
+}
+
+/* Likewise for data read at startup: the node must stop and report a corrupt store. This occurs
+ * only in seeds with crashes and small snapshots. */
+static void assert_refused(enum world_mutation mutation)
+{
+    uint32_t injected = 0;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        const struct world_report report = run(seed, 1, mutation);
+        if (report.mutated && strstr(report.failure, "corrupt") == NULL)
+            fail_msg("seed=%llu: mutation %d was not rejected: %s", (unsigned long long)seed,
+                     (int)mutation, report.failure);
+        injected += report.mutated;
+    }
+    assert_true(injected > 0);
+}
+
+static void a_lost_acknowledged_claim_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(1, WORLD_DROP_ACKNOWLEDGED);
+    assert_noticed(3, WORLD_DROP_ACKNOWLEDGED);
+}
+
+static void a_claim_that_counts_twice_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(1, WORLD_DOUBLE_CLAIM);
+}
+
+static void a_receipt_with_another_ones_index_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(1, WORLD_SWAP_INDICES);
+}
+
+static void a_request_that_contradicts_its_answer_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(1, WORLD_REPEAT_NAME);
+    assert_noticed(1, WORLD_REFUSE_JUDGED);
+}
+
+static void a_wrong_score_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(1, WORLD_ALTER_SCORE);
+}
+
+static void one_winner_too_many_is_noticed(void **state)
+{
+    (void)state;
+    /* Not every seed's players win something. */
+    assert_true(count_noticed(1, WORLD_AWARD_TOO_MANY) > 0);
+    assert_true(count_noticed(3, WORLD_AWARD_TOO_MANY) > 0);
+}
+
+static void a_clock_that_goes_back_or_runs_ahead_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(1, WORLD_TURN_BACK);
+    /* Only worlds in which every node votes from the start are checked for this. */
+    assert_true(count_noticed(3, WORLD_RUN_AHEAD) > 0);
+}
+
+static void a_diverged_replica_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(3, WORLD_ALTER_STATE);
+}
+
+static void a_board_that_differs_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(3, WORLD_ALTER_BOARD);
+    assert_noticed(1, WORLD_ALTER_PLACE);
+    assert_noticed(1, WORLD_ALTER_RANK);
+}
+
+static void a_disk_that_forgets_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(1, WORLD_FORGET_SYNC);
+}
+
+static void a_damaged_snapshot_is_noticed(void **state)
+{
+    (void)state;
+    assert_refused(WORLD_DROP_CHUNK);
+    assert_refused(WORLD_ALTER_CHUNK);
+}
+
+static void a_log_that_does_not_reach_its_snapshot_is_noticed(void **state)
+{
+    (void)state;
+    assert_refused(WORLD_COMPACT_TOO_FAR);
+}
+
+static void a_snapshot_that_differs_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(3, WORLD_ALTER_SNAPSHOT);
+}
+
+static void an_undelivered_event_is_noticed(void **state)
+{
+    (void)state;
+    assert_noticed(3, WORLD_FORGET_EVENT);
+    assert_noticed(1, WORLD_ALTER_SUM);
+    assert_noticed(1, WORLD_ALTER_PLAYER);
+}
+
+static void a_leak_through_a_freeze_is_noticed(void **state)
+{
+    (void)state;
+    assert_true(count_noticed(1, WORLD_ALTER_FROZEN) > 0);
+    assert_true(count_noticed(1, WORLD_THAW) > 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_world_without_mutations_passes),
+        cmocka_unit_test(misnumbered_actions_lock_no_player_out),
+        cmocka_unit_test(a_player_who_reaches_the_last_seq_can_continue),
+        cmocka_unit_test(a_guarded_seq_does_not_get_not_open_from_an_open_hunt),
+        cmocka_unit_test(corrections_apply_once_and_are_durable),
+        cmocka_unit_test(requests_in_doubt_take_effect_once),
+        cmocka_unit_test(codes_are_judged_alike_everywhere),
+        cmocka_unit_test(worlds_age_their_clusters),
+        cmocka_unit_test(the_availability_table_holds_in_every_kind_of_outage),
+        cmocka_unit_test(a_seed_is_reproducible),
+        cmocka_unit_test(different_seeds_are_different_worlds),
+        cmocka_unit_test(a_lost_acknowledged_claim_is_noticed),
+        cmocka_unit_test(a_claim_that_counts_twice_is_noticed),
+        cmocka_unit_test(a_receipt_with_another_ones_index_is_noticed),
+        cmocka_unit_test(a_request_that_contradicts_its_answer_is_noticed),
+        cmocka_unit_test(a_wrong_score_is_noticed),
+        cmocka_unit_test(one_winner_too_many_is_noticed),
+        cmocka_unit_test(a_clock_that_goes_back_or_runs_ahead_is_noticed),
+        cmocka_unit_test(a_diverged_replica_is_noticed),
+        cmocka_unit_test(a_board_that_differs_is_noticed),
+        cmocka_unit_test(a_disk_that_forgets_is_noticed),
+        cmocka_unit_test(a_damaged_snapshot_is_noticed),
+        cmocka_unit_test(a_log_that_does_not_reach_its_snapshot_is_noticed),
+        cmocka_unit_test(a_snapshot_that_differs_is_noticed),
+        cmocka_unit_test(an_undelivered_event_is_noticed),
+        cmocka_unit_test(a_leak_through_a_freeze_is_noticed),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

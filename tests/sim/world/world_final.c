@@ -1,0 +1,120 @@
+/* Final results. An organiser ends hunts at any time, and the next upload reopens them. A board
+ * must not be final while it is partial or its hunt is held by a pause. No claim may count after a
+ * final board, unless a newer version allows it. Once the faults have ended, every hunt that has
+ * ended must become final on every node.
+ *
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "cluster/base/array.h"
+#include "cluster/base/check.h"
+#include "cluster/system/hunt_versions.h"
+#include "tests/sim/model/model_frozen.h"
+#include "tests/sim/world/world_internal.h"
+
+/* A final board, and the newest version that its node knew. */
+struct final_board {
+    const struct played_hunt *hunt;
+    uint32_t node, version;
+    uint64_t epoch;
+};
+
+void final_draw(struct world *world)
+{
+    rng_init(&world->final.rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 2323);
+    world->final.ends_hunts = rng_chance(&world->final.rng, 1, 4);
+}
+
+void final_free(struct world *world)
+{
+    free(world->final.boards);
+}
+
+void final_choose(struct world *world, struct played_hunt *hunt)
+{
+    struct rng *rng = &world->final.rng;
+    struct definition *wanted = hunt->wanted;
+    if (!world->final.ends_hunts || hunt->definition == NULL || !rng_chance(rng, 1, 2))
+        return;
+    wanted->has_opens_at = false;
+    wanted->has_closes_at = true;
+    wanted->closes_at_ms =
+        (int64_t)((WORLD_START_US + world->now_us) / 1000) - 2000 + (int64_t)rng_below(rng, 6000);
+}
+
+/* Returns the first epoch that begins after the hunt has ended, or UINT64_MAX. A pause that began
+ * before the end postpones it. */
+static uint64_t ended_from(const struct world *world, const struct hunt *hunt)
+{
+    const struct hunt_version *newest = hunt_newest_active(hunt);
+    if (newest == NULL || !newest->definition->has_closes_at)
+        return UINT64_MAX;
+    const uint64_t end_ms =
+        (uint64_t)newest->definition->closes_at_ms + newest->definition->late_ms;
+    const uint64_t epoch = (end_ms + world->settings.epoch_ms - 1) / world->settings.epoch_ms;
+    const bool held = hunt->pause.number != 0 && hunt->pause.since_us < 1000 * end_ms;
+    return held && hunt->pause.until_epoch > epoch ? hunt->pause.until_epoch : epoch;
+}
+
+static bool is_final(const struct world *world, const struct hunt *hunt,
+                     const struct global_board *board)
+{
+    return board != NULL && hunt_is_final(hunt, world->settings.epoch_ms, board->settled_next);
+}
+
+void final_look(struct world *world, const struct node *node, const struct played_hunt *played,
+                const struct hunt *hunt, const struct global_board *board)
+{
+    struct world_final *final = &world->final;
+    if (!is_final(world, hunt, board))
+        return;
+    if (!board->complete || board->through + 1 < ended_from(world, hunt))
+        world_fail(world, "G4: n%u calls the board of %s final, although %s", node->number + 1,
+                   played->name, board->complete ? "the hunt is paused or open" : "it is partial");
+    final->boards =
+        array_reserve(final->boards, sizeof *final->boards, final->count, &final->capacity, 64);
+    CHECK(final->boards != NULL);
+    final->boards[final->count++] =
+        (struct final_board){.hunt = played,
+                             .node = node->number,
+                             .version = hunt_newest_active(hunt)->version,
+                             .epoch = board->through};
+}
+
+/* With epochs shorter than a round trip, a node's newest board can be partial all the time. */
+static bool is_overdue(const struct world *world, const struct cluster *core,
+                       const struct hunt *hunt, uint64_t epoch)
+{
+    uint64_t complete;
+    struct global_board *board =
+        merge_complete(cluster_merge(core), &complete) ? cluster_board(core, complete) : NULL;
+    const bool overdue =
+        hunt->ended_from == 0 && ended_from(world, hunt) <= epoch && !is_final(world, hunt, board);
+    global_board_release(board);
+    return overdue;
+}
+
+bool final_reached(const struct world *world, uint64_t epoch)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const struct cluster *core = world->nodes[i].core;
+        for (uint32_t n = 0; core != NULL && n < system_state_hunts(cluster_system(core)); n++) {
+            if (is_overdue(world, core, system_state_hunt(cluster_system(core), n), epoch))
+                return false;
+        }
+    }
+    return true;
+}
+
+void final_check(struct world *world, const struct model *model)
+{
+    for (uint32_t i = 0; i < world->final.count && !world->report->failed; i++) {
+        const struct final_board *board = &world->final.boards[i];
+        if (model_counts_after(model, board->hunt->number, board->version, board->epoch))
+            world_fail(world,
+                       "G4: a claim of %s counted after epoch %" PRIu64
+                       ", whose board was final at n%u",
+                       board->hunt->name, board->epoch, board->node + 1);
+    }
+}

@@ -1,0 +1,117 @@
+/* Rolling upgrades. Nodes at an earlier level are upgraded one by one as they crash and restart,
+ * and some are downgraded while that is still possible. When the faults end, the rest are upgraded
+ * and the level must rise. From level 3 on, replicas move meanwhile. Hunts are published just as it
+ * rises to the newest.
+ *
+ * Uses its own random stream, so that a seed's other draws are unaffected. */
+#include "cluster/ranges/range_state.h"
+#include "tests/sim/world/world_internal.h"
+
+#define WAIT_MS_MAX 4000
+
+void levels_draw(struct world *world)
+{
+    struct world_levels *levels = &world->levels;
+    rng_init(&levels->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1313);
+    levels->upgrades = rng_chance(&levels->rng, 1, 3) && world->options.level == 0;
+    levels->wait_ms = (uint32_t)rng_below(&levels->rng, WAIT_MS_MAX);
+    const uint32_t later = (uint32_t)rng_between(&levels->rng, LEVEL_MOVES, RULES_NEWEST - 1);
+    const uint32_t choices[] = {RULES_FIRST, later, RULES_NEWEST - 1};
+    const uint32_t earlier = choices[rng_below(&levels->rng, 3)];
+    levels->founding = levels->upgrades ? earlier : world->options.level;
+    for (uint32_t i = 0; i < world->options.nodes; i++)
+        world->nodes[i].knows = levels->founding;
+}
+
+void levels_boot(struct world *world, struct node *node)
+{
+    struct world_levels *levels = &world->levels;
+    if (!levels->upgrades)
+        return;
+    /* Operators do not add a node with the release that they are upgrading from. */
+    const bool joins =
+        !node->links.in_cluster && (node->joins || node->number >= world->moves.founders);
+    const bool changes = rng_chance(&levels->rng, 2, 3), returns = rng_chance(&levels->rng, 1, 6);
+    const bool upgraded = node->boot > 1 && node->knows == levels->founding && changes;
+    if (world->quiet || joins || node->disk.level > levels->founding || upgraded)
+        node->knows = RULES_NEWEST;
+    else if (node->boot > 1 && node->knows == RULES_NEWEST && returns && !levels->raised)
+        node->knows = levels->founding;
+    world_trace(world, "n%u: supports level %u", node->number + 1, node->knows);
+}
+
+void levels_end(struct world *world)
+{
+    for (uint32_t i = 0; i < world->options.nodes && world->levels.upgrades; i++) {
+        struct node *node = &world->nodes[i];
+        if (node->core == NULL || node->knows != world->levels.founding)
+            continue;
+        node_crash(world, node);
+        node->restart_us = world->now_us + UINT64_C(1000000) * (i + 1);
+    }
+}
+
+bool levels_risen(const struct world *world)
+{
+    for (uint32_t i = 0; i < world->options.nodes && world->levels.upgrades; i++) {
+        const struct cluster *core = world->nodes[i].core;
+        if (core == NULL || cluster_level(core) != RULES_NEWEST)
+            return false;
+    }
+    return true;
+}
+
+static bool has_undecided(const struct system_state *system)
+{
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        if (hunt_undecided(system_state_hunt(system, i)) != NULL)
+            return true;
+    }
+    return false;
+}
+
+/* Another node's ranges then stay at the old level, while the rest log versions of the new one. */
+static void keep_one_behind(struct world *world, const struct node *risen)
+{
+    struct node *node = &world->nodes[rng_below(&world->levels.rng, world->options.nodes)];
+    if (node != risen && !world->quiet)
+        node->system_cut_until_us = world->now_us + rng_between(&world->levels.rng, 1, 15000000);
+}
+
+/* The level rises one round trip after its leader has asked for the marks. */
+static void publish_while_rising(struct world *world, const struct node *node)
+{
+    struct world_levels *levels = &world->levels;
+    uint64_t term;
+    if (cluster_level(node->core) == RULES_NEWEST) {
+        levels->risen = true;
+        world->report->rose_in_rollout = levels->undecided;
+        keep_one_behind(world, node);
+    } else if (cluster_level(node->core) == RULES_NEWEST - 1 &&
+               cluster_leads(node->core, GROUP_SYSTEM, &term)) {
+        struct cluster_level_view view;
+        cluster_level_view(node->core, &view);
+        levels->undecided = has_undecided(cluster_system(node->core));
+        if (view.waits == LEVEL_WAITS_FOR_MARKS && !levels->rising)
+            clients_redefine_all(world, world->climate.delay_us_max);
+        levels->rising |= view.waits == LEVEL_WAITS_FOR_MARKS;
+    }
+}
+
+/* An older release would skip newer records, and its state would diverge. */
+void levels_check(struct world *world, struct node *node)
+{
+    world->levels.raised |= cluster_level(node->core) > world->levels.founding;
+    if (world->levels.upgrades && !world->levels.risen)
+        publish_while_rising(world, node);
+    if (node->knows == 0 || node->knows == RULES_NEWEST)
+        return;
+    if (cluster_level(node->core) > node->knows)
+        world_fail(world, "node %u does not support the cluster's level", node->number);
+    for (uint32_t range = 0; range < world->settings.ranges; range++) {
+        const struct range_state *state = cluster_range_state(node->core, range);
+        if (state != NULL && range_state_rules(state) > node->knows)
+            world_fail(world, "node %u: range %u has records that the node does not support",
+                       node->number, range);
+    }
+}

@@ -1,0 +1,184 @@
+/* The network between simulated nodes. It delays messages and, while faults last, also reorders,
+ * drops and duplicates them. */
+#include <stdlib.h>
+
+#include "cluster/base/check.h"
+#include "tests/sim/world/world_internal.h"
+#include "tests/sim/world/world_once.h"
+
+/* A node that is not active yet uses a temporary id. */
+#define STRANGER_IDS (UINT64_C(1) << 40)
+
+/* More messages than this in one window indicate a storm, in which each message causes several
+ * others. */
+#define SENT_PER_NODE_MAX 8000
+#define WINDOW_US         100000
+
+static void envelope_free(struct envelope *envelope)
+{
+    mail_fini(&envelope->mail);
+    free(envelope);
+}
+
+static void put_in_order(struct world *world, struct envelope *envelope)
+{
+    struct envelope **link = &world->mail;
+    while (*link != NULL && (*link)->at_us <= envelope->at_us)
+        link = &(*link)->next;
+    envelope->next = *link;
+    *link = envelope;
+}
+
+/* Forwarded writes and their replies rely on the envelope (proto/envelope.h) to drop duplicates.
+ * All other messages must tolerate them. */
+static bool is_write_or_reply(const struct message *message)
+{
+    return message->kind == MESSAGE_FORWARD || message->kind == MESSAGE_FORWARD_TOKENS ||
+           message->kind == MESSAGE_RESULTS || message->kind == MESSAGE_PLAYER_COMMAND ||
+           message->kind == MESSAGE_PLAYER_COMMAND_RESULT;
+}
+
+static void post(struct world *world, const struct envelope *addressed,
+                 const struct message *message)
+{
+    struct envelope *envelope = malloc(sizeof *envelope);
+    CHECK(envelope != NULL);
+    uint64_t delay = rng_between(&world->rng, 50, world->climate.delay_us_max);
+    if (!world->quiet && rng_chance(&world->rng, 1, 200))
+        delay *= 50;
+    *envelope = *addressed;
+    envelope->at_us =
+        world->now_us + delay + regions_one_way_us(world, envelope->sender, envelope->to);
+    uint64_t *last_us = &world->arrives_us[envelope->sender][envelope->to];
+    if (world->quiet && envelope->at_us < *last_us)
+        envelope->at_us = *last_us;
+    *last_us = envelope->at_us;
+    envelope->at_us += system_reads_delay_us(world, envelope->sender, envelope->to, message);
+    if (is_write_or_reply(message))
+        envelope->at_us += once_delay_us(world, envelope->sender, envelope->to);
+    mail_init(&envelope->mail, message);
+    put_in_order(world, envelope);
+}
+
+static void count_sent(struct world *world)
+{
+    if (world->sent_window != world->now_us / WINDOW_US) {
+        world->sent_window = world->now_us / WINDOW_US;
+        world->sent = 0;
+    }
+    if (++world->sent > SENT_PER_NODE_MAX * world->options.nodes)
+        world_fail(world, "message storm: %u messages within %u ms", world->sent, WINDOW_US / 1000);
+}
+
+/* Returns false if the node has no link for the message. A message to a node id names the boot that
+ * the sender last heard from, unless the connection shows a later one. */
+static bool address_to(const struct world *world, const struct node *from,
+                       const struct effect *effect, struct envelope *envelope)
+{
+    if (effect->send.address != NULL) {
+        envelope->to = links_machine(world, effect->send.address);
+        return true;
+    }
+    const struct link *link = links_find(from, effect->send.node);
+    if (link == NULL)
+        return false;
+    envelope->to = link->to;
+    if (link->is_contact || link->to == WORLD_NO_NODE)
+        return true;
+    const struct heard_start *heard = &from->links.heard[link->to];
+    envelope->to_node = link->peer;
+    if (heard->id == link->peer && link->boot <= heard->boot)
+        envelope->to_boot = heard->boot;
+    return true;
+}
+
+void net_send(struct world *world, const struct node *from, const struct effect *effect)
+{
+    struct envelope envelope = {
+        .from = cluster_may_use_id(from->core) ? from->id : STRANGER_IDS + from->id,
+        .boot = from->boot,
+        .in_cluster = from->links.in_cluster,
+        .sender = from->number,
+        .stamp = world->effects.stamp,
+    };
+    CHECK(mail_fits(effect->send.message));
+    if (!address_to(world, from, effect, &envelope)) {
+        world->report->undialled++;
+        return;
+    }
+    if (envelope.to == WORLD_NO_NODE || faults_cut(world, from->number, envelope.to) ||
+        faults_system_cut(world, from->number, envelope.to, effect->send.message))
+        return;
+    count_sent(world);
+    const bool faults = !world->quiet;
+    if (faults && rng_chance(&world->rng, world->climate.loss_percent, 100))
+        return;
+    post(world, &envelope, effect->send.message);
+    if (faults && rng_chance(&world->rng, world->climate.duplicate_percent, 100) &&
+        !is_write_or_reply(effect->send.message))
+        post(world, &envelope, effect->send.message);
+}
+
+/* As in node/peers/, a message for another node or boot is rejected, and one that does not name
+ * this boot counts only as a first contact. */
+static void receive(struct world *world, struct node *node, const struct envelope *envelope)
+{
+    if (envelope->in_cluster && envelope->sender != node->number && cluster_listens(node->core)) {
+        const struct cluster_event event = {
+            .kind = EVENT_OVERHEARD,
+            .overheard = {.node = envelope->from, .cluster = world->settings.cluster_id},
+        };
+        node_event(world, node, &event);
+    }
+    if ((envelope->to_node != 0 && envelope->to_node != node->id) ||
+        (envelope->to_boot != 0 && envelope->to_boot != node->boot) || world->report->failed)
+        return;
+    struct heard_start *heard = &node->links.heard[envelope->sender];
+    if (envelope->from < STRANGER_IDS) {
+        if (envelope->boot < heard->boot)
+            return;
+        *heard = (struct heard_start){envelope->from, envelope->boot};
+    }
+    if (envelope->to_boot == 0 && !message_is_first_contact(envelope->mail.message.kind))
+        return;
+    const struct cluster_event event = {
+        .kind = EVENT_MESSAGE,
+        .received = {.node = envelope->from,
+                     .boot = envelope->boot,
+                     .stamp = envelope->stamp,
+                     .message = &envelope->mail.message},
+    };
+    node_event(world, node, &event);
+}
+
+uint64_t net_next_us(const struct world *world)
+{
+    return world->mail != NULL ? world->mail->at_us : UINT64_MAX;
+}
+
+void net_deliver(struct world *world)
+{
+    while (world->mail != NULL && world->mail->at_us <= world->now_us && !world->report->failed) {
+        struct envelope *envelope = world->mail;
+        world->mail = envelope->next;
+        struct node *node = &world->nodes[envelope->to];
+        const bool paused = node->core != NULL && faults_paused(world, node);
+        if (paused && !node->pause_loses) {
+            envelope->at_us = node->paused_until_us;
+            put_in_order(world, envelope);
+            continue;
+        }
+        if (node->core != NULL && !paused)
+            receive(world, node, envelope);
+        envelope_free(envelope);
+    }
+}
+
+void net_clear(struct world *world)
+{
+    while (world->mail != NULL) {
+        struct envelope *envelope = world->mail;
+        world->mail = envelope->next;
+        envelope_free(envelope);
+    }
+}

@@ -1,0 +1,455 @@
+/* tests/unit/cluster/hunt/test_definition_game.c -- Validation and encoding of titles, answers,
+ * routes, groups and late claims, at and beyond their limits. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/hunt/definition.h"
+#include "cluster/hunt/route_starts.h"
+#include "cluster/values/levels.h"
+
+#define FAULTS 8
+
+static struct definition *hunt;
+static struct treasure *treasures;
+
+static struct name name_of(const char *text)
+{
+    struct name name;
+    assert_int_equal(name_set(&name, text, strlen(text)), STATUS_OK);
+    return name;
+}
+
+/* Replaces the hunt with a valid one of treasures t0, t1, ... */
+static void begin(uint16_t count)
+{
+    definition_free(hunt);
+    hunt = definition_new(count);
+    assert_non_null(hunt);
+    hunt->hunt = name_of("harbour");
+    treasures = hunt->treasures;
+    for (uint16_t i = 0; i < count; i++) {
+        (void)snprintf(treasures[i].id.text, sizeof treasures[i].id.text, "t%u", (unsigned)i);
+        treasures[i].radius = 10;
+    }
+}
+
+static int end(void **state)
+{
+    (void)state;
+    definition_free(hunt);
+    return 0;
+}
+
+static const char *filler(size_t bytes)
+{
+    static char text[HUNT_DISPLAY_BYTES_MAX + 1];
+    memset(text, 'x', sizeof text);
+    return definition_text(hunt, text, bytes);
+}
+
+static void give_answers(uint16_t place, uint16_t count)
+{
+    struct treasure *treasure = &treasures[place];
+    treasure->answers = definition_array(hunt, count, sizeof treasure->answers[0]);
+    treasure->answer_count = count;
+    for (uint16_t i = 0; i < count; i++) {
+        treasure->answers[i].text = "éléphant";
+        (void)snprintf(treasure->answers[i].code.text, sizeof(struct code), "A%011uB%011u",
+                       (unsigned)place, (unsigned)i);
+    }
+}
+
+/* The first treasures become the stations. */
+static void give_route(uint16_t stations, uint16_t starts)
+{
+    hunt->route = (struct hunt_route){
+        .order = ROUTE_ORDER_ROTATE,
+        .ahead = 1,
+        .station_count = stations,
+        .stations = definition_array(hunt, stations, sizeof(struct name)),
+        .start_count = starts,
+        .starts = definition_array(hunt, starts, sizeof(struct route_start)),
+    };
+    for (uint16_t i = 0; i < stations; i++)
+        hunt->route.stations[i] = treasures[i].id;
+    for (uint16_t i = 0; i < starts; i++)
+        hunt->route.starts[i] =
+            (struct route_start){{{(uint8_t)(i >> 8), (uint8_t)i}}, treasures[i % stations].id};
+}
+
+/* Asserts that the hunt is valid and survives its encoding, and returns the encoding's size. */
+static size_t assert_valid(void)
+{
+    struct definition_fault list[FAULTS];
+    struct definition_faults faults = {.list = list, .capacity = FAULTS};
+    definition_check(hunt, &faults);
+    if (faults.count > 0)
+        fail_msg("%s %s", list[0].field, list[0].detail);
+    size_t bytes, again_bytes;
+    uint8_t *data = definition_encoded(hunt, &bytes);
+    struct definition *copy = NULL;
+    assert_int_equal(definition_decode(&copy, data, bytes), STATUS_OK);
+    uint8_t *again = definition_encoded(copy, &again_bytes);
+    assert_int_equal(again_bytes, bytes);
+    assert_memory_equal(again, data, bytes);
+    assert_int_equal(definition_rules(copy), definition_rules(hunt));
+    free(again);
+    free(data);
+    definition_free(copy);
+    return bytes;
+}
+
+static void assert_fault(const char *field, const char *words)
+{
+    struct definition_fault list[FAULTS];
+    struct definition_faults faults = {.list = list, .capacity = FAULTS};
+    definition_check(hunt, &faults);
+    assert_int_equal(faults.count, 1);
+    assert_string_equal(list[0].field, field);
+    if (strstr(list[0].detail, words) == NULL)
+        fail_msg("\"%s\" does not say \"%s\"", list[0].detail, words);
+}
+
+static void assert_requires_level_10(const char *what)
+{
+    assert_valid();
+    assert_int_equal(definition_rules(hunt), 10);
+    assert_non_null(strstr(definition_feature(hunt).what, what));
+    hunt->unlisted = true;
+    assert_int_equal(definition_rules(hunt), 10);
+    begin(3);
+}
+
+static void each_new_key_alone_requires_level_10(void **state)
+{
+    (void)state;
+    begin(3);
+    assert_int_equal(definition_rules(hunt), RULES_FIRST);
+    treasures[2].title = "Un año de café";
+    assert_requires_level_10("`title`");
+    treasures[2].display = "{}";
+    assert_requires_level_10("`question`");
+    give_answers(2, 1);
+    assert_requires_level_10("`answers`");
+    treasures[1].one_of = treasures[2].one_of = "trees";
+    assert_requires_level_10("`one_of`");
+    give_route(2, 0);
+    assert_requires_level_10("`route`");
+    hunt->display = "{}";
+    assert_requires_level_10("`look`");
+    hunt->has_closes_at = true;
+    hunt->late_ms = 1;
+    assert_requires_level_10("`late_ms`");
+    hunt->join = (struct entrance){.code = {"K7"}, .fixed_names = true};
+    assert_requires_level_10("`join.rename: false`");
+}
+
+static void texts_are_limited(void **state)
+{
+    (void)state;
+    begin(1);
+    give_answers(0, 1);
+    const struct {
+        const char **text;
+        size_t bytes_max;
+        const char *field;
+    } cases[] = {
+        {&treasures[0].title, TITLE_BYTES_MAX, "treasures[0].title"},
+        {&treasures[0].display, TREASURE_DISPLAY_BYTES_MAX, "treasures[0].question"},
+        {&treasures[0].answers[0].text, ANSWER_BYTES_MAX, "treasures[0].answers[0]"},
+        {&hunt->display, HUNT_DISPLAY_BYTES_MAX, "look"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        *cases[i].text = filler(cases[i].bytes_max + 1);
+        assert_fault(cases[i].field, "at most");
+        *cases[i].text = "caf\xe9";
+        assert_fault(cases[i].field, "UTF-8");
+        *cases[i].text = "";
+        assert_fault(cases[i].field, "empty");
+        *cases[i].text = filler(cases[i].bytes_max);
+        assert_valid();
+    }
+}
+
+static void answers_replace_the_code_and_may_repeat_within_a_treasure_only(void **state)
+{
+    (void)state;
+    begin(3);
+    give_answers(0, ANSWERS_MAX + 1);
+    assert_fault("treasures[0].answers", "at most 8");
+    give_answers(0, ANSWERS_MAX);
+    treasures[0].placeless = true;
+    treasures[0].radius = 0;
+    treasures[0].answers[7].code = treasures[0].answers[0].code;
+    assert_valid();
+    treasures[2].code = treasures[0].answers[5].code;
+    assert_fault("treasures[2].code", "same as treasures[0].answers");
+    treasures[2].code = (struct code){"CARD"};
+    give_answers(2, 1);
+    assert_fault("treasures[2].answers", "cannot be combined with `code`");
+    treasures[2].code = treasures[2].answers[0].code = (struct code){0};
+    assert_fault("treasures[2].answers[0]", "no valid code");
+}
+
+static void late_claims_need_an_end_and_last_at_most_a_day(void **state)
+{
+    (void)state;
+    begin(1);
+    hunt->late_ms = LATE_MS_MAX;
+    assert_fault("late_ms", "needs `closes_at`");
+    hunt->has_closes_at = true;
+    hunt->closes_at_ms = MOMENT_MS_MAX;
+    assert_valid();
+    hunt->late_ms++;
+    assert_fault("late_ms", "from 1 to 86400000");
+}
+
+static void a_route_is_limited(void **state)
+{
+    (void)state;
+    begin(STATIONS_MAX + 1);
+    give_route(STATIONS_MAX + 1, 0);
+    assert_fault("route.stations", "at most 64");
+    give_route(1, 0);
+    assert_fault("route.stations", "at least 2");
+    give_route(STATIONS_MAX, STARTS_MAX + 1);
+    assert_fault("route.starts", "at most 256");
+    give_route(STATIONS_MAX, STARTS_MAX);
+    hunt->route.ahead = STATIONS_MAX;
+    assert_valid();
+    hunt->route.ahead++;
+    assert_fault("route.ahead", "from 1 to 64");
+    hunt->route.ahead = 0;
+    assert_fault("route.ahead", "from 1 to 64");
+}
+
+static void stations_must_exist_once_and_be_unconditional(void **state)
+{
+    (void)state;
+    begin(5);
+    treasures[3].one_of = treasures[4].one_of = "trees";
+    give_route(2, 0);
+    hunt->route.stations[1] = name_of("nowhere");
+    assert_fault("route.stations[1]", "names no treasure or group");
+    hunt->route.stations[1] = name_of("t0");
+    assert_fault("route.stations[1]", "is listed twice");
+    hunt->route.stations[1] = name_of("t4");
+    assert_fault("route.stations[1]", "list its group trees");
+    hunt->route.stations[1] = name_of("trees");
+    assert_valid();
+
+    const struct treasure plain = treasures[4];
+    treasures[4].requires_count = 1;
+    assert_fault("treasures[4].requires", "a station cannot have");
+    treasures[4] = plain;
+    treasures[4].unlock_reactions = 1;
+    assert_fault("treasures[4].unlock", "a station cannot have");
+    treasures[4] = plain;
+    treasures[4].has_window = true;
+    treasures[4].window_to_ms = 1;
+    assert_fault("treasures[4].window", "a station cannot have");
+    treasures[4] = plain;
+    treasures[0].supply = 1;
+    assert_fault("treasures[0].supply", "a station cannot have");
+}
+
+static void the_last_treasure_is_outside_stations_and_groups(void **state)
+{
+    (void)state;
+    begin(5);
+    treasures[3].one_of = treasures[4].one_of = "trees";
+    give_route(2, 0);
+    const char *const wrong[] = {"t1", "t3", "trees", "nowhere"};
+    for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
+        hunt->route.last = name_of(wrong[i]);
+        assert_fault("route.last", "outside stations and groups");
+    }
+    hunt->route.last = name_of("t2");
+    treasures[2].supply = 1;
+    treasures[2].requires_count = 1;
+    assert_valid();
+}
+
+static void starts_are_distinct_sorted_and_name_stations(void **state)
+{
+    (void)state;
+    const char *const second = "route.starts.00010000-0000-0000-0000-000000000000";
+    begin(3);
+    give_route(2, 2);
+    hunt->route.starts[1].station = name_of("t2");
+    assert_fault(second, "names none");
+    give_route(2, 2);
+    hunt->route.starts[0].player.bytes[1] = 1;
+    assert_fault(second, "is listed twice");
+    hunt->route.starts[0].player.bytes[1] = 2;
+    assert_fault(second, "out of order");
+    hunt->route.order = ROUTE_ORDER_SHUFFLE;
+    assert_fault("route.starts", "needs `order: rotate`");
+}
+
+static void a_group_has_2_to_16_unlimited_members_that_nothing_requires(void **state)
+{
+    (void)state;
+    begin(ONE_OF_MAX + 2);
+    treasures[1].one_of = "trees";
+    assert_fault("treasures[1].one_of", "trees has 1");
+    for (uint16_t i = 1; i <= ONE_OF_MAX + 1; i++)
+        treasures[i].one_of = "trees";
+    assert_fault("treasures[1].one_of", "trees has 17");
+    treasures[5].one_of = NULL;
+    assert_valid();
+    treasures[2].supply = 1;
+    assert_fault("treasures[2].supply", "cannot have `supply` or be required");
+    treasures[2].supply = 0;
+    treasures[0].requires_count = 1;
+    treasures[0].requires[0] = 2;
+    assert_fault("treasures[0].requires[0]", "cannot have `supply` or be required");
+
+    begin(3);
+    treasures[1].one_of = "t0";
+    assert_fault("treasures[1].one_of", "a group cannot have a treasure's id");
+    treasures[1].one_of = "Big trees";
+    assert_fault("treasures[1].one_of", "a-z 0-9 -");
+}
+
+static void the_largest_definition_fits_into_a_log_entry(void **state)
+{
+    (void)state;
+    begin(TREASURES_MAX);
+    const size_t answers_bytes = ANSWERS_MAX * strlen("éléphant");
+    for (uint16_t i = 0; i < TREASURES_MAX; i++) {
+        (void)snprintf(treasures[i].id.text, sizeof treasures[i].id.text, "%063u", (unsigned)i);
+        give_answers(i, ANSWERS_MAX);
+        treasures[i].display = filler(HUNT_FILE_BYTES_MAX / TREASURES_MAX - answers_bytes);
+    }
+    give_route(STATIONS_MAX, STARTS_MAX);
+    hunt->display = filler(HUNT_DISPLAY_BYTES_MAX);
+    assert_in_range(assert_valid(), HUNT_FILE_BYTES_MAX, ENTRY_BYTES_MAX * 3 / 4);
+    treasures[0].title = "x";
+    assert_fault("treasures", "1048577 bytes in all");
+}
+
+static void begin_with_every_key(void)
+{
+    begin(5);
+    give_route(2, 2);
+    give_answers(0, 2);
+    treasures[0].title = "Le zoo";
+    treasures[1].display = hunt->display = "{}";
+    treasures[3].one_of = treasures[4].one_of = "trees";
+    hunt->route.last = name_of("t2");
+    hunt->has_closes_at = true;
+    hunt->late_ms = 9;
+    hunt->join = (struct entrance){.code = {"K7"}, .fixed_names = true};
+}
+
+static void decoding_restores_every_key(void **state)
+{
+    (void)state;
+    begin_with_every_key();
+    struct definition *copy = definition_copy(hunt);
+    assert_string_equal(copy->display, "{}");
+    assert_int_equal(copy->late_ms, 9);
+    assert_true(copy->join.fixed_names);
+    assert_int_equal(copy->route.order, ROUTE_ORDER_ROTATE);
+    assert_int_equal(copy->route.ahead, 1);
+    assert_string_equal(copy->route.last.text, "t2");
+    assert_memory_equal(copy->route.stations, hunt->route.stations, 2 * sizeof(struct name));
+    assert_memory_equal(copy->route.starts, hunt->route.starts, 2 * sizeof(struct route_start));
+    assert_string_equal(copy->treasures[0].title, "Le zoo");
+    assert_string_equal(copy->treasures[0].answers[1].text, "éléphant");
+    assert_string_equal(copy->treasures[0].answers[1].code.text, treasures[0].answers[1].code.text);
+    assert_string_equal(copy->treasures[1].display, "{}");
+    assert_string_equal(copy->treasures[4].one_of, "trees");
+    definition_free(copy);
+}
+
+/* Returns true if the bytes decode, in which case they must be the canonical encoding. */
+static bool decodes(const uint8_t *data, size_t bytes)
+{
+    struct definition *decoded = NULL;
+    if (definition_decode(&decoded, data, bytes) != STATUS_OK)
+        return false;
+    size_t again_bytes;
+    uint8_t *again = definition_encoded(decoded, &again_bytes);
+    assert_int_equal(again_bytes, bytes);
+    assert_memory_equal(again, data, bytes);
+    free(again);
+    definition_free(decoded);
+    return true;
+}
+
+static void hashed_starts_and_bound_tokens_need_level_12_and_are_encoded(void **state)
+{
+    (void)state;
+    begin(2);
+    give_route(2, STARTS_MAX);
+    hunt->route.hashed = true;
+    size_t bytes;
+    uint8_t *data = definition_encoded(hunt, &bytes);
+    assert_false(decodes(data, bytes)); /* it has only ids */
+    free(data);
+    route_starts_hash(&hunt->route, NULL);
+    struct definition *copy = definition_copy(hunt);
+    assert_int_equal(definition_rules(copy), 12);
+    for (uint16_t i = 0; i < STARTS_MAX; i++) {
+        const struct player_id player = {{0, (uint8_t)i}};
+        assert_string_equal(route_starts_find(&copy->route, &player)->station.text,
+                            treasures[i % 2].id.text);
+    }
+    assert_null(route_starts_find(&copy->route, &(struct player_id){{1}}));
+    definition_free(copy);
+
+    begin(1);
+    hunt->binds_tokens = true;
+    copy = definition_copy(hunt);
+    assert_true(copy->binds_tokens);
+    assert_int_equal(definition_rules(copy), 12);
+    definition_free(copy);
+}
+
+static void a_damaged_encoding_is_rejected_or_canonical(void **state)
+{
+    (void)state;
+    begin_with_every_key();
+    size_t bytes, accepted = 0;
+    uint8_t *data = definition_encoded(hunt, &bytes);
+    for (size_t at = 0; at < bytes; at++) {
+        const uint8_t kept = data[at];
+        assert_false(decodes(data, at));
+        for (unsigned bit = 0; bit <= 8; bit++) {
+            data[at] = (uint8_t)(bit < 8 ? kept ^ 1u << bit : 0);
+            accepted += decodes(data, bytes);
+        }
+        data[at] = kept;
+    }
+    assert_in_range(accepted, bytes, 8 * bytes);
+    free(data);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_new_key_alone_requires_level_10),
+        cmocka_unit_test(texts_are_limited),
+        cmocka_unit_test(answers_replace_the_code_and_may_repeat_within_a_treasure_only),
+        cmocka_unit_test(late_claims_need_an_end_and_last_at_most_a_day),
+        cmocka_unit_test(a_route_is_limited),
+        cmocka_unit_test(stations_must_exist_once_and_be_unconditional),
+        cmocka_unit_test(the_last_treasure_is_outside_stations_and_groups),
+        cmocka_unit_test(starts_are_distinct_sorted_and_name_stations),
+        cmocka_unit_test(a_group_has_2_to_16_unlimited_members_that_nothing_requires),
+        cmocka_unit_test(the_largest_definition_fits_into_a_log_entry),
+        cmocka_unit_test(decoding_restores_every_key),
+        cmocka_unit_test(hashed_starts_and_bound_tokens_need_level_12_and_are_encoded),
+        cmocka_unit_test(a_damaged_encoding_is_rejected_or_canonical),
+    };
+    return cmocka_run_group_tests(tests, NULL, end);
+}

@@ -1,0 +1,270 @@
+/* tests/unit/cluster/hunt/test_engine_events.c -- Events are returned in log order, and never
+ * change afterwards. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/hunt/engine_events.h"
+#include "tests/unit/cluster/hunt/stage.h"
+
+#define CAPACITY 64
+
+static struct engine_event_place places[CAPACITY];
+static struct hunt_event decoded[CAPACITY];
+static struct hunt_event_texts texts[CAPACITY];
+
+/* One limited treasure, t0, and two unlimited ones. */
+static void begin(struct stage *stage, uint32_t rules)
+{
+    stage_init(stage, 3);
+    stage->rules = rules;
+    stage->treasures[0].supply = 1;
+    (void)engine_raise(stage->engine, rules, 0, 0);
+    stage_activate(stage);
+}
+
+static struct moment next_moment(struct stage *stage)
+{
+    stage->us += 1000000;
+    stage->hlc = hlc_from_us(stage_us(stage));
+    return (struct moment){.hlc = stage->hlc,
+                           .epoch = epoch_of(stage->hlc, STAGE_EPOCH_MS),
+                           .log_index = ++stage->log_index,
+                           .rules = stage->rules};
+}
+
+static void correct(struct stage *stage, enum correction_kind kind, uint8_t player, uint32_t seq)
+{
+    struct correction correction = {
+        .kind = kind, .hunt = STAGE_HUNT, .player = stage_player(player), .seq = seq, .points = 20};
+    if (kind == CORRECTION_ADJUST || kind == CORRECTION_WITHDRAW)
+        assert_int_equal(name_set(&correction.key, "dog", 3), STATUS_OK);
+    assert_int_equal(reason_set(&correction.reason, "found it", "mia"), STATUS_OK);
+    const struct moment moment = next_moment(stage);
+    struct engine_corrected corrected;
+    engine_correct(stage->engine, &correction, &moment, &corrected);
+    assert_int_equal(corrected.status, STATUS_OK);
+}
+
+/* An epoch later, the player's claim on t0 wins and all others lose. */
+static void settle(struct stage *stage, uint8_t player, uint32_t seq)
+{
+    const uint64_t through = epoch_of(hlc_from_us(stage_us(stage)), STAGE_EPOCH_MS);
+    stage->us += STAGE_EPOCH_MS * 1000;
+    const struct moment moment = next_moment(stage);
+    const struct engine_winner winner = {.hunt = STAGE_HUNT,
+                                         .place = 1,
+                                         .player = stage_player(player),
+                                         .seq = seq,
+                                         .uncertainty_us = 7};
+    const struct engine_settlement settlement = {.through = through,
+                                                 .final_epoch = moment.epoch,
+                                                 .winner_count = 1,
+                                                 .winners = &winner,
+                                                 .hlc = moment.hlc,
+                                                 .log_index = moment.log_index};
+    assert_int_equal(engine_settle(stage->engine, &settlement), STATUS_OK);
+    stage->hlc += 10;
+}
+
+static struct engine_events request(uint64_t after, uint32_t capacity)
+{
+    return (struct engine_events){.hunt = STAGE_HUNT,
+                                  .types = HUNT_EVENTS_ALL,
+                                  .after = after,
+                                  .before = UINT64_MAX,
+                                  .looks = 1000,
+                                  .capacity = capacity,
+                                  .places = places};
+}
+
+static void read_all(const struct stage *stage, const struct engine_events *events)
+{
+    for (uint32_t i = 0; i < events->count; i++) {
+        engine_read_event(stage->engine, &places[i], &texts[i], &decoded[i]);
+        assert_true(decoded[i].hlc == places[i].hlc);
+        assert_int_equal(decoded[i].range, STAGE_RANGE);
+    }
+}
+
+/* As text: "found 1 +101, ...": type, player, points. */
+static const char *line_of(const struct engine_events *events)
+{
+    static char text[1000];
+    size_t used = 0;
+    text[0] = '\0';
+    for (uint32_t i = 0; i < events->count; i++)
+        used += (size_t)snprintf(text + used, sizeof text - used, "%s%s %u %+d", i > 0 ? ", " : "",
+                                 hunt_event_name(decoded[i].type),
+                                 (unsigned)decoded[i].player.bytes[1], (int)decoded[i].points);
+    return text;
+}
+
+static const char *first_events(const struct stage *stage, struct engine_events *events)
+{
+    engine_first_events(stage->engine, events);
+    read_all(stage, events);
+    return line_of(events);
+}
+
+/* Two players claim t0 and one finds t1; then every kind of correction follows. */
+static void play(struct stage *stage)
+{
+    stage_click(stage, 1, 1, 0);
+    stage_click(stage, 2, 1, 0);
+    stage_click(stage, 2, 2, 1000);
+    settle(stage, 1, 1);
+    correct(stage, CORRECTION_VOID, 2, 2);
+    correct(stage, CORRECTION_ADJUST, 1, 0);
+    correct(stage, CORRECTION_WITHDRAW, 1, 0);
+    correct(stage, CORRECTION_BAN, 2, 0);
+    correct(stage, CORRECTION_UNBAN, 2, 0);
+}
+
+#define ALL                                                                                        \
+    "pending 1 +0, pending 2 +0, found 2 +101, won 1 +100, lost 2 +0, voided 2 -101, "             \
+    "adjusted 1 +20, adjusted 1 -20, banned 2 +0, unbanned 2 +0"
+
+static void events_are_returned_as_they_happened(void **state)
+{
+    (void)state;
+    struct stage stage;
+    begin(&stage, 3);
+    play(&stage);
+    struct engine_events events = request(0, CAPACITY);
+    assert_string_equal(first_events(&stage, &events), ALL);
+    assert_true(events.through == UINT64_MAX);
+    assert_int_equal(decoded[0].seq, 1);
+    assert_int_equal(decoded[0].version, 1);
+    assert_int_equal(decoded[3].place, 1);
+    assert_int_equal(decoded[3].uncertainty_us, 7);
+    assert_true(decoded[3].claim_hlc == decoded[0].hlc);
+    assert_true(decoded[3].epoch == epoch_of(decoded[3].hlc, STAGE_EPOCH_MS));
+    assert_int_equal(decoded[5].seq, 2);
+    assert_int_equal(decoded[5].treasure, 1);
+    assert_string_equal(decoded[7].texts->key.text, "dog");
+    assert_string_equal(decoded[7].texts->reason.by, "mia");
+    assert_null(decoded[0].texts);
+    stage_fini(&stage);
+}
+
+static void pages_of_any_size_cover_all_events(void **state)
+{
+    (void)state;
+    struct stage stage;
+    begin(&stage, 3);
+    play(&stage);
+    for (uint32_t capacity = 1; capacity < 12; capacity++) {
+        for (uint32_t looks = 1; looks < 4; looks++) {
+            uint32_t count = 0;
+            uint64_t after = 0;
+            while (after != UINT64_MAX) {
+                struct engine_events events = request(after, capacity);
+                events.looks = looks;
+                engine_first_events(stage.engine, &events);
+                assert_true(events.count <= capacity);
+                for (uint32_t i = 0; i < events.count; i++)
+                    assert_true(places[i].hlc > after && places[i].hlc <= events.through);
+                assert_true(events.through > after);
+                count += events.count;
+                after = events.through;
+            }
+            assert_int_equal(count, 10);
+        }
+    }
+    stage_fini(&stage);
+}
+
+static void filters_select_the_events(void **state)
+{
+    (void)state;
+    struct stage stage;
+    begin(&stage, 3);
+    play(&stage);
+    struct engine_events events = request(0, CAPACITY);
+    events.types = UINT32_C(1) << HUNT_EVENT_WON | UINT32_C(1) << HUNT_EVENT_VOIDED;
+    assert_string_equal(first_events(&stage, &events), "won 1 +100, voided 2 -101");
+    const uint64_t won = decoded[0].hlc, voided = decoded[1].hlc;
+    events = request(won, CAPACITY);
+    events.before = voided;
+    assert_string_equal(first_events(&stage, &events), "lost 2 +0");
+    events = request(0, CAPACITY);
+    events.hunt = STAGE_HUNT + 1;
+    assert_string_equal(first_events(&stage, &events), "");
+    stage_fini(&stage);
+}
+
+static void the_last_ones_come_in_the_same_order(void **state)
+{
+    (void)state;
+    struct stage stage;
+    begin(&stage, 3);
+    play(&stage);
+    struct engine_events events = request(0, 3);
+    engine_last_events(stage.engine, &events);
+    read_all(&stage, &events);
+    assert_string_equal(line_of(&events), "adjusted 1 -20, banned 2 +0, unbanned 2 +0");
+    events = request(0, CAPACITY);
+    engine_last_events(stage.engine, &events);
+    read_all(&stage, &events);
+    assert_string_equal(line_of(&events), ALL);
+    stage_fini(&stage);
+}
+
+/* An award settled before LEVEL_DECISIONS has a later stamp, but keeps its original epoch. */
+static void old_wins_keep_the_epoch_that_counted_them(void **state)
+{
+    (void)state;
+    struct stage stage;
+    begin(&stage, 1);
+    stage_click(&stage, 1, 1, 0);
+    settle(&stage, 1, 1);
+    const uint64_t counted = epoch_of(stage.hlc, STAGE_EPOCH_MS);
+    stage.us += 5 * STAGE_EPOCH_MS * 1000;
+    const uint64_t raised = hlc_from_us(stage_us(&stage));
+    assert_true(engine_raise(stage.engine, 3, raised, 200) > raised);
+    struct engine_events events = request(0, CAPACITY);
+    assert_string_equal(first_events(&stage, &events), "pending 1 +0, won 1 +100");
+    assert_true(decoded[1].hlc > raised);
+    assert_true(decoded[1].epoch == counted);
+    stage_fini(&stage);
+}
+
+/* Skipping a block without receipts of the hunt costs one visit. */
+static void another_hunts_claims_cost_little(void **state)
+{
+    (void)state;
+    struct stage stage;
+    stage_init_for(&stage, 3, 3000);
+    stage.rules = 3;
+    (void)engine_raise(stage.engine, 3, 0, 0);
+    stage_activate(&stage);
+    const uint64_t epoch = epoch_of(hlc_from_us(stage_us(&stage)), STAGE_EPOCH_MS);
+    assert_int_equal(engine_activate(stage.engine, 7, 1, &stage.definition, epoch), STATUS_OK);
+    for (uint32_t i = 0; i < 2000; i++) {
+        struct action action = stage_claim(&stage, (uint8_t)i, 1, 1000, 0);
+        action.hunt = 7;
+        action.player.bytes[2] = (uint8_t)(i >> 8);
+        assert_int_equal(stage_judge(&stage, &action).outcome, OUTCOME_FOUND);
+    }
+    stage_click(&stage, 1, 1, 1000);
+    struct engine_events events = request(0, CAPACITY);
+    assert_string_equal(first_events(&stage, &events), "found 1 +101");
+    assert_in_range(events.looks, 1000 - 2000 % 512 - 10, 1000);
+    stage_fini(&stage);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(events_are_returned_as_they_happened),
+        cmocka_unit_test(pages_of_any_size_cover_all_events),
+        cmocka_unit_test(filters_select_the_events),
+        cmocka_unit_test(the_last_ones_come_in_the_same_order),
+        cmocka_unit_test(old_wins_keep_the_epoch_that_counted_them),
+        cmocka_unit_test(another_hunts_claims_cost_little),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,56 @@
+/* tests/unit/cluster/ranges/test_range_ended.c -- The lifetime of a retired engine, which was
+ * replaced when a hunt was deleted. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "cluster/ranges/range_ended.h"
+
+static struct engine *retire_one(struct range_ended *ended, bool snapshot_open)
+{
+    const struct engine_config config = {.players_max = 10, .receipts_max = 10, .epoch_ms = 1000};
+    struct engine *engine = engine_new(&config);
+    uint64_t gone = 0;
+    assert_non_null(engine);
+    *ended = (struct range_ended){.from = {5}};
+    assert_true(range_ended_settled(ended, 5, &engine, snapshot_open, &gone));
+    assert_int_equal(gone, 1);
+    return engine;
+}
+
+static void a_retired_engine_is_freed_after_a_bounded_number_of_epochs(void **state)
+{
+    (void)state;
+    struct range_ended ended;
+    struct engine *engine = retire_one(&ended, false);
+    for (uint32_t i = 0; i < RANGE_ENDED_CLOSES_MAX; i++) {
+        assert_non_null(ended.retired);
+        range_ended_closed(&ended, false);
+    }
+    assert_null(ended.retired);
+    engine_free(engine);
+}
+
+static void an_open_snapshot_keeps_a_retired_engine_alive(void **state)
+{
+    (void)state;
+    struct range_ended ended;
+    struct engine *engine = retire_one(&ended, true);
+    for (uint32_t i = 0; i < 2 * RANGE_ENDED_CLOSES_MAX; i++)
+        range_ended_closed(&ended, true);
+    assert_non_null(ended.retired);
+    range_ended_closed(&ended, false);
+    assert_null(ended.retired);
+    engine_free(engine);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_retired_engine_is_freed_after_a_bounded_number_of_epochs),
+        cmocka_unit_test(an_open_snapshot_keeps_a_retired_engine_alive),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

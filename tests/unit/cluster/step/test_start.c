@@ -1,0 +1,319 @@
+/* tests/unit/cluster/step/test_start.c -- Table-driven tests of the start-up decision. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <string.h>
+
+#include "cluster/step/nodes/start.h"
+
+#define US    UINT64_C(50)
+#define WRITE UINT64_C(1000) /* the directory's watermark */
+
+#define NOBODY UINT32_MAX /* waits for no particular peer */
+
+/* --- Peer responses --------------------------------------------------------------------------- */
+
+#define SILENT                                                                                     \
+    {                                                                                              \
+        .says = START_SAYS_NOTHING                                                                 \
+    }
+#define MUTE(who)                                                                                  \
+    {                                                                                              \
+        .says = START_SAYS_MUTE, .node = (who)                                                     \
+    }
+#define EMPTY(who)                                                                                 \
+    {                                                                                              \
+        .says = START_SAYS_EMPTY, .node = (who)                                                    \
+    }
+#define FOUNDS(who)                                                                                \
+    {                                                                                              \
+        .says = START_SAYS_EMPTY, .node = (who), .founds = true                                    \
+    }
+#define OURSELVES                                                                                  \
+    {                                                                                              \
+        .says = START_SAYS_OURSELVES, .node = US, .founds = true                                   \
+    }
+#define HEARD(who, write)                                                                          \
+    {                                                                                              \
+        .says = START_SAYS_MEMBER, .node = (who), .heard = (write)                                 \
+    }
+#define FORGOT(who)                                                                                \
+    {                                                                                              \
+        .says = START_SAYS_MEMBER, .node = (who), .forgot = true                                   \
+    }
+#define HEARS_US(who, write)                                                                       \
+    {                                                                                              \
+        .says = START_SAYS_MEMBER, .node = (who), .heard = (write), .hears_us = true               \
+    }
+
+#define VOTES(who, write)                                                                          \
+    {                                                                                              \
+        .says = START_SAYS_MEMBER, .node = (who), .heard = (write), .votes = true                  \
+    }
+
+struct story {
+    const char *name;
+    struct start_view view;
+    struct start_peer peers[3];
+    enum start_verdict verdict;
+    uint32_t waits_for;
+    uint64_t heard;
+};
+
+static void run_cases(const struct story *stories, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        const struct story *story = &stories[i];
+        struct start_view view = story->view;
+        view.node = US;
+        view.peers = story->peers;
+        const struct start_decision decision = start_decide(&view);
+        const uint32_t waits_for = story->waits_for == NOBODY ? view.count : story->waits_for;
+        if (decision.verdict != story->verdict || decision.heard != story->heard ||
+            (decision.verdict == START_WAITS && decision.waits_for != waits_for))
+            fail_msg("%s: verdict %d, waits for %u, heard %u", story->name, (int)decision.verdict,
+                     (unsigned)decision.waits_for, (unsigned)decision.heard);
+    }
+}
+
+#define RUN_CASES(stories) run_cases(stories, sizeof(stories) / sizeof(stories)[0])
+
+/* --- An empty directory ----------------------------------------------------------------------- */
+
+static void an_empty_node_founds_only_where_nobody_knows_better(void **state)
+{
+    (void)state;
+    static const struct story stories[] = {
+        {"nothing is configured", {.count = 0}, {SILENT}, START_WAITS, NOBODY, 0},
+        {"it is to join", {.joins = true, .count = 1}, {SILENT}, START_JOINS, 0, 0},
+        {"it listens before it founds",
+         {.founds = true, .waited_ms = START_LISTEN_MS - 1},
+         {SILENT},
+         START_WAITS,
+         NOBODY,
+         0},
+        {"it has heard nobody",
+         {.founds = true, .waited_ms = START_LISTEN_MS},
+         {SILENT},
+         START_FOUNDS,
+         0,
+         0},
+        {"nobody can know its port",
+         {.founds = true, .hidden = true},
+         {SILENT},
+         START_FOUNDS,
+         0,
+         0},
+        {"its old cluster speaks to it",
+         {.founds = true, .overheard = true, .waited_ms = START_LISTEN_MS},
+         {SILENT},
+         START_REFUSES,
+         0,
+         0},
+    };
+    RUN_CASES(stories);
+}
+
+static void of_several_empty_nodes_one_founds(void **state)
+{
+    (void)state;
+    const struct start_view both = {.founds = true, .joins = true, .count = 2};
+    const struct start_view three = {.founds = true, .joins = true, .count = 3};
+    struct start_view spoken_to = both;
+    spoken_to.overheard = true;
+    const struct story stories[] = {
+        {"one is silent", both, {EMPTY(60), SILENT}, START_WAITS, 1, 0},
+        {"one does not support probes", both, {MUTE(1), EMPTY(60)}, START_WAITS, 0, 0},
+        {"all are empty, and it is the only one to found",
+         both,
+         {EMPTY(10), EMPTY(60)},
+         START_FOUNDS,
+         0,
+         0},
+        {"its id is the smallest", both, {FOUNDS(51), FOUNDS(60)}, START_FOUNDS, 0, 0},
+        {"another one's is smaller", both, {FOUNDS(60), FOUNDS(49)}, START_WAITS, 1, 0},
+        {"its own address is in the list",
+         three,
+         {OURSELVES, FOUNDS(60), FOUNDS(70)},
+         START_FOUNDS,
+         0,
+         0},
+        {"one is a member", both, {SILENT, HEARD(10, 0)}, START_JOINS, 0, 0},
+        {"a cluster speaks to its address", spoken_to, {SILENT, SILENT}, START_JOINS, 0, 0},
+    };
+    RUN_CASES(stories);
+}
+
+static void a_name_founds_only_with_the_expected_nodes(void **state)
+{
+    (void)state;
+    const struct start_view named = {
+        .founds = true, .joins = true, .named = true, .waited_ms = START_LISTEN_MS, .count = 3};
+    struct start_view early = named, unresolved = named, one = named, two = named, three = named;
+    early.waited_ms--;
+    unresolved.unresolved = true;
+    one.expect = 1;
+    two.expect = 2;
+    three.expect = 3;
+    const struct start_peer unused = {.says = START_SAYS_NOTHING, .optional = true};
+    const struct story stories[] = {
+        {"it has heard only itself", named, {OURSELVES, OURSELVES, unused}, START_WAITS, NOBODY, 0},
+        {"it is to be alone", one, {OURSELVES, unused, unused}, START_FOUNDS, 0, 0},
+        {"it has heard another", named, {OURSELVES, FOUNDS(60), unused}, START_FOUNDS, 0, 0},
+        {"it listens first", early, {OURSELVES, FOUNDS(60), unused}, START_WAITS, NOBODY, 0},
+        {"a name has no address",
+         unresolved,
+         {OURSELVES, FOUNDS(60), unused},
+         START_WAITS,
+         NOBODY,
+         0},
+        {"all are there", three, {OURSELVES, FOUNDS(60), EMPTY(10)}, START_FOUNDS, 0, 0},
+        {"one has two addresses",
+         three,
+         {OURSELVES, FOUNDS(60), FOUNDS(60)},
+         START_WAITS,
+         NOBODY,
+         0},
+        {"there are too many", two, {OURSELVES, FOUNDS(60), FOUNDS(70)}, START_WAITS, NOBODY, 0},
+        {"enough, but an address is silent",
+         two,
+         {OURSELVES, FOUNDS(60), SILENT},
+         START_WAITS,
+         2,
+         0},
+        {"one is a member", three, {OURSELVES, SILENT, HEARD(10, 0)}, START_JOINS, 0, 0},
+    };
+    RUN_CASES(stories);
+}
+
+/* --- A used directory ------------------------------------------------------------------------- */
+
+static void a_used_directory_is_compared_with_what_others_heard(void **state)
+{
+    (void)state;
+    const struct start_view member = {.write = WRITE, .count = 2, .waited_ms = 60000};
+    struct start_view known_old = member;
+    known_old.old = true;
+    const struct story stories[] = {
+        {"nobody answers", member, {SILENT, SILENT}, START_WAITS, NOBODY, 0},
+        {"a peer saw the same watermark", member, {SILENT, HEARD(1, WRITE)}, START_GOES_ON, 0, 0},
+        {"a peer saw no watermark", member, {HEARD(1, 0), SILENT}, START_GOES_ON, 0, 0},
+        {"a peer saw a later watermark",
+         member,
+         {HEARD(1, WRITE), HEARD(2, WRITE + 1)},
+         START_IS_OLD,
+         0,
+         WRITE + 1},
+        {"a rollback was detected earlier", known_old, {SILENT, HEARD(1, 0)}, START_IS_OLD, 0, 0},
+        {"the peer was rolled back too", member, {FORGOT(1), SILENT}, START_WAITS, NOBODY, 0},
+        {"only older versions are there", member, {MUTE(1), MUTE(2)}, START_GOES_ON, 0, 0},
+        {"another process runs under its id",
+         member,
+         {HEARD(1, WRITE), HEARS_US(2, WRITE)},
+         START_WAITS,
+         1,
+         0},
+        {"that one has written more",
+         member,
+         {SILENT, HEARS_US(2, WRITE + 5)},
+         START_IS_OLD,
+         0,
+         WRITE + 5},
+    };
+    RUN_CASES(stories);
+}
+
+static void a_node_left_behind_by_a_recovery_stays_out(void **state)
+{
+    (void)state;
+    const struct start_view used = {.write = WRITE, .count = 1, .replaced = true};
+    struct start_view alone = used, runs = used;
+    alone.irreplaceable = true;
+    runs.write = 0;
+    const struct story stories[] = {
+        {"others would take it", used, {HEARD(1, WRITE)}, START_IS_REPLACED, 0, 0},
+        {"it has the only copy of a group", alone, {SILENT}, START_IS_REPLACED, 0, 0},
+        {"it has never been restarted", runs, {SILENT}, START_IS_REPLACED, 0, 0},
+    };
+    RUN_CASES(stories);
+}
+
+static void an_irreplaceable_node_resumes_and_reports_its_loss(void **state)
+{
+    (void)state;
+    const struct start_view alone = {.write = WRITE, .irreplaceable = true};
+    struct start_view asks = alone, asked = alone;
+    asks.count = asked.count = 1;
+    asked.waited_ms = START_PATIENCE_MS;
+    const struct story stories[] = {
+        {"it knows nobody", alone, {SILENT}, START_GOES_ON, 0, 0},
+        {"it gives others a moment", asks, {SILENT}, START_WAITS, NOBODY, 0},
+        {"they are away", asked, {SILENT}, START_GOES_ON, 0, 0},
+        {"a learner heard more", asks, {HEARD(1, WRITE + 9)}, START_GOES_ON, 0, WRITE + 9},
+        {"others vote by now", asks, {VOTES(1, WRITE + 9)}, START_IS_OLD, 0, WRITE + 9},
+        {"others vote, and heard no more", asks, {VOTES(1, WRITE)}, START_GOES_ON, 0, 0},
+        {"it is a copy of one that runs",
+         asks,
+         {HEARS_US(1, WRITE + 9)},
+         START_IS_OLD,
+         0,
+         WRITE + 9},
+    };
+    RUN_CASES(stories);
+}
+
+/* --- Groups ----------------------------------------------------------------------------------- */
+
+static bool takes_part(const char *roles, const struct start_peer *peers, uint32_t count)
+{
+    struct replica replicas[8];
+    const uint32_t replica_count = (uint32_t)strlen(roles);
+    for (uint32_t i = 0; i < replica_count; i++)
+        replicas[i] = (struct replica){
+            .number = i + 1,
+            .node = i == 0 ? US : i, /* ours is the first */
+            .role = roles[i] == 'v' ? REPLICA_VOTER : REPLICA_LEARNER,
+        };
+    const struct start_view view = {.node = US, .write = WRITE, .peers = peers, .count = count};
+    return start_takes_part(&view, replicas, replica_count);
+}
+
+static void a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered(void **state)
+{
+    (void)state;
+    const struct start_peer nobody[] = {SILENT, SILENT};
+    const struct start_peer one[] = {HEARD(1, 0), SILENT};
+    const struct start_peer two[] = {HEARD(1, 0), HEARD(2, WRITE)};
+    const struct start_peer twice[] = {HEARD(1, 0), HEARD(1, 0)};
+    const struct start_peer elsewhere[] = {HEARD(7, 0), FORGOT(1)};
+    assert_true(takes_part("v", nobody, 2));
+    assert_true(takes_part("vl", nobody, 2));
+    assert_false(takes_part("vv", nobody, 2));
+    assert_true(takes_part("vv", one, 2));
+    assert_false(takes_part("vvv", nobody, 2));
+    assert_true(takes_part("vvv", one, 2));
+    assert_false(takes_part("vvv", elsewhere, 2));
+    assert_false(takes_part("vvvvv", one, 2));
+    assert_false(takes_part("vvvvv", twice, 2));
+    assert_true(takes_part("vvvvv", two, 2));
+    /* A learner's acknowledgements count for its leader. */
+    assert_false(takes_part("lv", nobody, 2));
+    assert_true(takes_part("lv", one, 2));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_empty_node_founds_only_where_nobody_knows_better),
+        cmocka_unit_test(of_several_empty_nodes_one_founds),
+        cmocka_unit_test(a_name_founds_only_with_the_expected_nodes),
+        cmocka_unit_test(a_used_directory_is_compared_with_what_others_heard),
+        cmocka_unit_test(a_node_left_behind_by_a_recovery_stays_out),
+        cmocka_unit_test(an_irreplaceable_node_resumes_and_reports_its_loss),
+        cmocka_unit_test(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,381 @@
+/* tests/unit/cluster/system/test_hunt_files.c -- Files in the system state: their records, limits
+ * and snapshots. Every record is applied to a replica and to a copy, which must agree. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "cluster/system/system_snapshot.h"
+#include "tests/lib/sample_files.h"
+
+#define HUNTS      10
+#define FULL_HUNTS ((uint16_t)(CLUSTER_FILES_BYTES_MAX / HUNT_FILES_BYTES_MAX))
+#define FULL_FILES (HUNT_FILES_BYTES_MAX / FILE_BYTES_MAX)
+
+static struct system_state *replica, *copy;
+static uint8_t body[FILE_INFO_BYTES + FILE_BYTES_MAX + 8];
+
+static enum status apply(struct record record)
+{
+    static uint8_t data[sizeof body + 64];
+    uint8_t buffer[FILE_RECORD_BRIEF_BYTES];
+    struct system_change change, copied;
+    record.rules = record.rules != 0 ? record.rules : LEVEL_FILES;
+    assert_int_equal(record_encode(&record, data, sizeof data), STATUS_OK);
+    const struct log_entry entry = {.data = data, .bytes = (uint32_t)record_bytes(&record)};
+    const struct log_entry brief = system_files_entry_for_copy(&entry, buffer);
+    system_state_apply(replica, entry.data, entry.bytes, &change);
+    system_state_apply(copy, brief.data, brief.bytes, &copied);
+    assert_int_equal(change.status, copied.status);
+    assert_true(system_state_digest(replica) == system_state_digest(copy));
+    assert_int_equal(system_files_bytes(replica), system_files_bytes(copy));
+    return change.status;
+}
+
+/* The record has `bytes` of content, whatever the description says. */
+static enum status put_described(uint16_t hunt, const struct file_info *info, uint32_t bytes)
+{
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    file_info_encode(info, &writer);
+    put_bytes(&writer, sample_content(info), bytes);
+    return apply((struct record){
+        .kind = RECORD_FILE, .hunt = hunt, .body = body, .body_bytes = writer.used});
+}
+
+static enum status put(uint16_t hunt, uint32_t number, uint32_t bytes)
+{
+    const struct file_info info = sample_file(number, bytes);
+    return put_described(hunt, &info, bytes);
+}
+
+static enum status delete_file(uint16_t hunt, uint32_t number)
+{
+    const struct file_info info = sample_file(number, 1);
+    return apply((struct record){.kind = RECORD_FILE_DELETE,
+                                 .hunt = hunt,
+                                 .body = info.hash.bytes,
+                                 .body_bytes = FILE_HASH_BYTES});
+}
+
+static void fill(uint16_t hunt)
+{
+    for (uint32_t i = 0; i < FULL_FILES; i++)
+        assert_int_equal(put(hunt, i, FILE_BYTES_MAX), STATUS_OK);
+}
+
+static const struct hunt_files *files_of(const struct system_state *state, uint16_t hunt)
+{
+    return &system_state_hunt(state, hunt)->files;
+}
+
+static const struct stored_file *find(const struct system_state *state, uint16_t hunt,
+                                      uint32_t number)
+{
+    const struct file_info info = sample_file(number, 1);
+    return hunt_files_find(files_of(state, hunt), &info.hash);
+}
+
+static enum file_limit limit_for(uint16_t hunt, uint32_t bytes)
+{
+    const struct file_info info = sample_file(UINT32_MAX, bytes);
+    return hunt_files_limit(replica, files_of(replica, hunt), &info);
+}
+
+static void decide(enum record_kind kind, uint16_t hunt)
+{
+    const uint32_t version = system_state_hunt(replica, hunt)->newest;
+    assert_int_equal(
+        apply((struct record){.kind = kind, .hunt = hunt, .version = version, .epoch = 200}),
+        STATUS_OK);
+}
+
+static void add_hunt(uint16_t number)
+{
+    struct treasure treasure = {.id = {"gate"}, .radius = 1};
+    struct definition definition = {.treasure_count = 1, .treasures = &treasure};
+    struct writer writer;
+    (void)snprintf(definition.hunt.text, sizeof definition.hunt.text, "h%u", (unsigned)number);
+    writer_init(&writer, body, sizeof body);
+    definition_encode(&definition, &writer);
+    assert_int_equal(
+        apply((struct record){.kind = RECORD_DEFINE, .body = body, .body_bytes = writer.used}),
+        STATUS_OK);
+    decide(RECORD_ACTIVATE, number);
+}
+
+static int set_up(void **state)
+{
+    static const struct settings settings = {.cluster_id = 7,
+                                             .first_epoch = 100,
+                                             .ranges = 1,
+                                             .replicas = 3,
+                                             .epoch_ms = 1000,
+                                             .replace_after_ms = 30000,
+                                             .players_max = 10};
+    static const struct member member = {
+        .id = 1, .boot = 1, .name = {"n1"}, .http = "10.0.0.1:1", .peer = "tcp://10.0.0.1:2"};
+    struct writer writer;
+    (void)state;
+    replica = system_state_new();
+    copy = system_state_new();
+    system_files_drop_contents(copy);
+    writer_init(&writer, body, sizeof body);
+    found_encode(&settings, &member, 1, &writer);
+    assert_int_equal(
+        apply((struct record){.kind = RECORD_FOUND, .body = body, .body_bytes = writer.used}),
+        STATUS_OK);
+    for (uint16_t i = 0; i < HUNTS; i++)
+        add_hunt(i);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    system_state_free(replica);
+    system_state_free(copy);
+    return 0;
+}
+
+/* --- Records ---------------------------------------------------------------------------------- */
+
+static void putting_and_deleting_are_idempotent(void **state)
+{
+    (void)state;
+    for (uint32_t i = 0; i < 40; i++)
+        assert_int_equal(put(0, i % 20, 100 + i % 20), STATUS_OK);
+    for (uint32_t i = 0; i < 40; i += 2)
+        assert_int_equal(delete_file(0, i % 20), STATUS_OK);
+    assert_int_equal(files_of(replica, 0)->count, 10);
+    assert_int_equal(system_files_bytes(replica), 1100);
+    for (uint32_t i = 0; i < 20; i += 2) {
+        assert_null(find(replica, 0, i));
+        assert_true(sample_is_intact(find(replica, 0, i + 1)));
+        assert_null(find(copy, 0, i + 1)->content);
+        assert_null(find(replica, 1, i + 1));
+    }
+}
+
+static void a_malformed_record_changes_nothing(void **state)
+{
+    (void)state;
+    const uint64_t digest = system_state_digest(replica);
+    struct file_info info = sample_file(1, 100);
+    assert_int_equal(put(0, 1, FILE_BYTES_MAX + 1), STATUS_INVALID);
+    assert_int_equal(put(0, 1, 0), STATUS_INVALID);
+    assert_int_equal(put(HUNTS, 1, 100), STATUS_INVALID);
+    assert_int_equal(put_described(0, &info, 99), STATUS_INVALID);
+    assert_int_equal(put_described(0, &info, 101), STATUS_INVALID);
+    assert_int_equal(put_described(0, &info, 0), STATUS_INVALID); /* as a copy is sent it */
+    info.type = FILE_TYPE_NONE;
+    assert_int_equal(put_described(0, &info, 100), STATUS_INVALID);
+    info.type = FILE_TYPES;
+    assert_int_equal(put_described(0, &info, 100), STATUS_INVALID);
+    assert_int_equal(apply((struct record){.kind = RECORD_FILE}), STATUS_INVALID);
+    assert_int_equal(
+        apply((struct record){.kind = RECORD_FILE_DELETE, .body = body, .body_bytes = 31}),
+        STATUS_INVALID);
+    assert_true(system_state_digest(replica) == digest);
+}
+
+static void the_records_do_not_exist_below_their_level(void **state)
+{
+    (void)state;
+    for (enum record_kind kind = RECORD_FILE; kind <= RECORD_FILE_DELETE; kind++) {
+        uint8_t data[64];
+        struct record record = {.kind = kind, .rules = LEVEL_FILES};
+        const size_t bytes = record_bytes(&record);
+        assert_int_equal(record_encode(&record, data, sizeof data), STATUS_OK);
+        assert_int_equal(record_decode(&record, data, bytes), STATUS_OK);
+        data[0]--;
+        assert_int_equal(record_decode(&record, data, bytes), STATUS_INVALID);
+    }
+}
+
+static void a_hunt_has_at_most_256_files(void **state)
+{
+    (void)state;
+    for (uint32_t i = 0; i < HUNT_FILES_MAX; i++)
+        assert_int_equal(put(0, i, 1), STATUS_OK);
+    assert_int_equal(limit_for(0, 1), FILE_LIMIT_HUNT_FILES);
+    assert_int_equal(put(0, HUNT_FILES_MAX, 1), STATUS_FULL);
+    assert_int_equal(put(0, 5, 1), STATUS_OK);
+    assert_int_equal(put(1, HUNT_FILES_MAX, 1), STATUS_OK);
+    assert_int_equal(delete_file(0, 5), STATUS_OK);
+    assert_int_equal(put(0, HUNT_FILES_MAX, 1), STATUS_OK);
+}
+
+static void a_hunt_has_at_most_8_mib(void **state)
+{
+    (void)state;
+    fill(0);
+    assert_int_equal(limit_for(0, 1), FILE_LIMIT_HUNT_BYTES);
+    assert_int_equal(put(0, 100, 1), STATUS_FULL);
+    assert_null(find(replica, 0, 100));
+    assert_int_equal(put(0, 0, FILE_BYTES_MAX), STATUS_OK);
+    assert_int_equal(put(1, 100, 1), STATUS_OK);
+}
+
+static void a_cluster_has_at_most_64_mib_until_a_hunt_is_deleted(void **state)
+{
+    (void)state;
+    for (uint16_t hunt = 0; hunt < FULL_HUNTS; hunt++)
+        fill(hunt);
+    assert_int_equal(limit_for(HUNTS - 1, 1), FILE_LIMIT_CLUSTER_BYTES);
+    assert_int_equal(put(HUNTS - 1, 0, 1), STATUS_FULL);
+    assert_int_equal(apply((struct record){.kind = RECORD_DELETE}), STATUS_OK);
+    decide(RECORD_CANCEL, 0);
+    assert_true(sample_is_intact(find(replica, 0, 3)));
+    assert_int_equal(apply((struct record){.kind = RECORD_DELETE}), STATUS_OK);
+    decide(RECORD_ACTIVATE, 0);
+    assert_int_equal(files_of(replica, 0)->count, 0);
+    assert_int_equal(put(0, 0, 1), STATUS_INVALID);
+    fill(HUNTS - 1);
+}
+
+/* --- Snapshots -------------------------------------------------------------------------------- */
+
+struct transfer {
+    bool writes_copy, reads_copy;
+    bool loses_byte; /* of the contents */
+    void (*meanwhile)(void);
+    uint32_t chunks;
+    size_t bytes;
+    struct system_state *state; /* NULL: it was rejected */
+};
+
+static struct snapshot_writer *begin_snapshot(bool as_copy)
+{
+    static const struct group_base base = {
+        .index = 9,
+        .term = 2,
+        .replicas_index = 1,
+        .replicas = {.count = 1, .list = {{.number = 1, .node = 1, .role = REPLICA_VOTER}}}};
+    struct snapshot_writer *writer;
+    assert_int_equal(as_copy ? system_snapshot_begin_copy(replica, UINT32_MAX, &base, &writer)
+                             : system_snapshot_begin(replica, UINT32_MAX, &base, &writer),
+                     STATUS_OK);
+    return writer;
+}
+
+static struct transfer run(struct transfer transfer)
+{
+    static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
+    struct snapshot_writer *writer = begin_snapshot(transfer.writes_copy);
+    struct system_restore *restore = system_restore_new(UINT32_MAX);
+    struct snapshot_reader reader;
+    struct group_base base;
+    enum status status = STATUS_OK;
+    snapshot_reader_init(&reader);
+    if (transfer.reads_copy)
+        system_restore_expect_copy(restore);
+    if (transfer.meanwhile != NULL)
+        transfer.meanwhile();
+    for (uint32_t bytes; status == STATUS_OK && (bytes = snapshot_next(writer, chunk)) > 0;) {
+        struct snapshot_item item;
+        assert_int_equal(snapshot_take(&reader, chunk, bytes, &item), STATUS_OK);
+        item.size -= transfer.loses_byte && item.section == SECTION_FILES;
+        status = item.whole ? system_restore_item(restore, &item) : STATUS_OK;
+        transfer.chunks++;
+        transfer.bytes += bytes;
+    }
+    transfer.state = status == STATUS_OK ? system_restore_take(restore, &base) : NULL;
+    system_snapshot_end(replica, writer);
+    system_restore_free(restore);
+    snapshot_reader_fini(&reader);
+    return transfer;
+}
+
+/* Around the size of a chunk's payload. */
+static const uint32_t sizes[] = {1,
+                                 1000,
+                                 SNAPSHOT_CHUNK_BYTES_MAX - SNAPSHOT_HEADER_BYTES - 1,
+                                 SNAPSHOT_CHUNK_BYTES_MAX - SNAPSHOT_HEADER_BYTES,
+                                 SNAPSHOT_CHUNK_BYTES_MAX - SNAPSHOT_HEADER_BYTES + 1,
+                                 FILE_BYTES_MAX};
+#define SIZES (sizeof sizes / sizeof sizes[0])
+
+static void delete_all(void)
+{
+    for (uint32_t i = 0; i < 4 * SIZES; i++)
+        assert_int_equal(delete_file(i % 4 * 2, i), STATUS_OK);
+}
+
+static void a_snapshot_has_the_files_of_its_moment(void **state)
+{
+    (void)state;
+    for (uint32_t i = 0; i < 4 * SIZES; i++)
+        assert_int_equal(put(i % 4 * 2, i, sizes[i / 4]), STATUS_OK);
+    const uint32_t bytes = system_files_bytes(replica);
+    struct system_state *restored = run((struct transfer){.meanwhile = delete_all}).state;
+    assert_int_equal(system_files_bytes(replica), 0);
+    assert_int_equal(system_files_bytes(restored), bytes);
+    for (uint32_t i = 0; i < 4 * SIZES; i++) {
+        const struct stored_file *file = find(restored, i % 4 * 2, i);
+        assert_true(sample_is_intact(file));
+        assert_int_equal(file->info.type, sample_file(i, 1).type);
+    }
+    system_state_free(restored);
+}
+
+static void small_files_share_chunks(void **state)
+{
+    (void)state;
+    const struct transfer empty = run((struct transfer){0});
+    for (uint32_t i = 0; i < HUNT_FILES_MAX; i++)
+        assert_int_equal(put(3, i, 2000), STATUS_OK);
+    const struct transfer full = run((struct transfer){0});
+    assert_int_equal(full.chunks, empty.chunks + 2);
+    for (uint32_t i = 0; i < HUNT_FILES_MAX; i++)
+        assert_true(sample_is_intact(find(full.state, 3, i)));
+    system_state_free(empty.state);
+    system_state_free(full.state);
+}
+
+static void a_copy_lists_the_files_and_follows_the_log(void **state)
+{
+    (void)state;
+    fill(1);
+    const struct transfer transfer =
+        run((struct transfer){.writes_copy = true, .reads_copy = true});
+    assert_in_range(transfer.bytes, 1, 5000);
+    system_state_free(copy);
+    copy = transfer.state;
+    assert_int_equal(find(copy, 1, 3)->info.bytes, FILE_BYTES_MAX);
+    assert_null(find(copy, 1, 3)->content);
+    assert_int_equal(put(1, 100, 1), STATUS_FULL);
+    assert_int_equal(put(2, 100, 1), STATUS_OK);
+}
+
+static void a_snapshot_with_the_wrong_contents_is_corrupt(void **state)
+{
+    (void)state;
+    assert_int_equal(put(HUNTS - 1, 1, 100), STATUS_OK);
+    assert_null(run((struct transfer){.writes_copy = true}).state);
+    assert_null(run((struct transfer){.reads_copy = true}).state);
+    assert_null(run((struct transfer){.loses_byte = true}).state);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(putting_and_deleting_are_idempotent),
+        TEST(a_malformed_record_changes_nothing),
+        TEST(the_records_do_not_exist_below_their_level),
+        TEST(a_hunt_has_at_most_256_files),
+        TEST(a_hunt_has_at_most_8_mib),
+        TEST(a_cluster_has_at_most_64_mib_until_a_hunt_is_deleted),
+        TEST(a_snapshot_has_the_files_of_its_moment),
+        TEST(small_files_share_chunks),
+        TEST(a_copy_lists_the_files_and_follows_the_log),
+        TEST(a_snapshot_with_the_wrong_contents_is_corrupt),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

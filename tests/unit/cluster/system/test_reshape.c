@@ -1,0 +1,213 @@
+/* tests/unit/cluster/system/test_reshape.c -- The choice of a group's next configuration change.
+ *
+ * A group is written as its replicas, numbered from 1: V is a voter and L a learner, with the
+ * suffixes - (leaving), ! (dead), ~ (lagging or silent), * (leader) and ^ (preferred leader).
+ * Replicas after a plus sign are placed but not in the group. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cluster/system/reshape.h"
+
+static void read_group(const char *text, struct reshape *group, struct placed *placed)
+{
+    bool missing = false;
+    *placed = (struct placed){0};
+    *group = (struct reshape){.voters = 3, .placed = placed};
+    for (; *text != '\0'; text++) {
+        struct reshape_replica *last = group->count > 0 ? &group->list[group->count - 1] : NULL;
+        struct placed_replica *plan = placed->count > 0 ? &placed->list[placed->count - 1] : NULL;
+        switch (*text) {
+        case 'V':
+        case 'L':
+            placed->list[placed->count] = (struct placed_replica){.number = placed->count + 1};
+            placed->count++;
+            if (!missing)
+                group->list[group->count++] = (struct reshape_replica){
+                    .number = placed->count,
+                    .role = *text == 'V' ? REPLICA_VOTER : REPLICA_LEARNER,
+                    .stays = true,
+                    .current = true,
+                    .can_lead = true,
+                };
+            group->last = missing ? group->last : placed->count;
+            break;
+        case '+':
+            missing = true;
+            break;
+        case '-':
+            plan->leaving = true;
+            last->stays = missing && last->stays;
+            break;
+        case '!':
+            last->dead = true;
+            last->current = last->can_lead = false;
+            break;
+        case '~':
+            last->current = last->can_lead = false;
+            break;
+        case '^':
+            placed->leader = plan->number;
+            break;
+        case '*':
+            last->leads = true;
+            last->can_lead = false;
+            break;
+        default:
+            fail_msg("%c", *text);
+        }
+    }
+}
+
+static void assert_next(const char *group, const char *wanted)
+{
+    static const char *const words[] = {
+        [RESHAPE_DONE] = "done",       [RESHAPE_WAIT] = "wait",     [RESHAPE_ADD] = "add",
+        [RESHAPE_PROMOTE] = "promote", [RESHAPE_REMOVE] = "remove", [RESHAPE_HAND_OVER] = "hand to",
+    };
+    struct reshape reshape;
+    struct placed placed;
+    char said[32];
+    read_group(group, &reshape, &placed);
+    const struct reshape_step step = reshape_next(&reshape);
+    if (step.replica != 0)
+        (void)snprintf(said, sizeof said, "%s %u", words[step.kind], (unsigned)step.replica);
+    else
+        (void)snprintf(said, sizeof said, "%s", words[step.kind]);
+    if (strcmp(said, wanted) != 0)
+        fail_msg("%s: %s, not %s", group, said, wanted);
+}
+
+static void a_group_that_is_as_planned_stays(void **state)
+{
+    (void)state;
+    assert_next("V*VV", "done");
+    assert_next("V*VV!", "done");
+    assert_next("V*VV~L", "done");
+}
+
+static void a_leaving_leader_hands_over_to_the_preferred_one_if_it_can(void **state)
+{
+    (void)state;
+    assert_next("V-*VVV^", "hand to 4");
+    assert_next("V-*VVV^~", "hand to 2");
+}
+
+static void one_voter_becomes_three_when_two_can_follow(void **state)
+{
+    (void)state;
+    assert_next("V*+LL", "add 2");
+    assert_next("V*L+L", "add 3");
+    assert_next("V*L~L", "wait");
+    assert_next("V*LL", "promote 3");
+    assert_next("V*LV", "promote 2");
+    assert_next("V*VL~", "wait");
+}
+
+static void a_planned_move_never_has_fewer_voters(void **state)
+{
+    (void)state;
+    assert_next("V*VV-+L", "add 4");
+    assert_next("V*VV-L~", "done");
+    assert_next("V*VV-L", "promote 4");
+    assert_next("V*VV-V", "remove 3");
+}
+
+static void a_dead_voter_goes_before_another_one_comes(void **state)
+{
+    (void)state;
+    assert_next("V*VV-!+L", "add 4");
+    assert_next("V*VV-!L~", "done");
+    assert_next("V*VV-!L", "remove 3");
+    assert_next("V*VL", "promote 3");
+}
+
+/* Otherwise the change could not commit, or would leave the group without a quorum. */
+static void voters_change_only_where_a_majority_is_there_afterwards(void **state)
+{
+    (void)state;
+    assert_next("V*V~V-!L", "done");
+    assert_next("V*V!V-!V", "remove 3");
+    assert_next("V*V!V-!V!", "done");
+    assert_next("V*V~V-VV", "remove 3");
+    assert_next("V*V-!L", "promote 3");
+}
+
+static void a_leaving_leader_transfers_leadership_first(void **state)
+{
+    (void)state;
+    assert_next("V-*VVV", "hand to 2");
+    assert_next("V-*V~VV", "hand to 3");
+    assert_next("V-V*VV", "remove 1");
+}
+
+static void a_leaving_learner_is_removed_last(void **state)
+{
+    (void)state;
+    assert_next("V*VVL-+L", "add 5");
+    assert_next("V*VVL-L", "remove 4");
+}
+
+/* Otherwise nothing would prove that its number is unusable. */
+static void a_leaving_replica_that_never_joined_is_added_briefly(void **state)
+{
+    (void)state;
+    assert_next("V*VV+L-", "add 4");
+    assert_next("V*VVL-", "remove 4");
+    /* Adding a higher number proves it too. */
+    assert_next("V*VV+L-L", "add 5");
+}
+
+static void a_surplus_replica_is_removed_without_replacement(void **state)
+{
+    (void)state;
+    assert_next("V*VVL-", "remove 4");
+    assert_next("V*VVV-", "remove 4");
+    assert_next("V*VV-V-V", "remove 3");
+}
+
+static void a_removed_replica_never_returns(void **state)
+{
+    (void)state;
+    const struct group_view view = {
+        .replica_count = 3,
+        .replicas = {{.number = 1}, {.number = 4}, {.number = 6}},
+        .last_replica = 8,
+    };
+    assert_false(reshape_is_out(&view, 1));
+    assert_false(reshape_is_out(&view, 6));
+    assert_true(reshape_is_out(&view, 2));
+    assert_true(reshape_is_out(&view, 8));
+    assert_false(reshape_is_out(&view, 9));
+
+    /* A stale plan still places it, but it is not added again. */
+    struct reshape group;
+    struct placed placed;
+    read_group("V*VV+L", &group, &placed);
+    assert_int_equal(RESHAPE_ADD, reshape_next(&group).kind);
+    group.last = 4;
+    assert_int_equal(RESHAPE_DONE, reshape_next(&group).kind);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_group_that_is_as_planned_stays),
+        cmocka_unit_test(a_leaving_leader_hands_over_to_the_preferred_one_if_it_can),
+        cmocka_unit_test(one_voter_becomes_three_when_two_can_follow),
+        cmocka_unit_test(a_planned_move_never_has_fewer_voters),
+        cmocka_unit_test(a_dead_voter_goes_before_another_one_comes),
+        cmocka_unit_test(voters_change_only_where_a_majority_is_there_afterwards),
+        cmocka_unit_test(a_leaving_leader_transfers_leadership_first),
+        cmocka_unit_test(a_leaving_learner_is_removed_last),
+        cmocka_unit_test(a_leaving_replica_that_never_joined_is_added_briefly),
+        cmocka_unit_test(a_surplus_replica_is_removed_without_replacement),
+        cmocka_unit_test(a_removed_replica_never_returns),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

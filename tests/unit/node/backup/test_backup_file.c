@@ -1,0 +1,249 @@
+/* tests/unit/node/backup/test_backup_file.c -- Backup files round-trip, and any damage is detected
+ * and described. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "cluster/base/bounds.h"
+#include "cluster/base/hash.h"
+#include "cluster/raft/group.h"
+#include "node/backup/backup_file.h"
+
+static const struct backup_head head = {
+    .level = 3, .cluster = 7, .epoch = 900, .epoch_ms = 1000, .ranges = 2, .made_us = 5};
+
+static const uint8_t payload[24] = {1, 2, 3};
+
+static const struct store_entry entries[] = {
+    {.term = 1, .type = ENTRY_CHANGE, .data = payload, .bytes = sizeof payload},
+    {.term = 1, .type = ENTRY_BARRIER},
+    {.term = 2, .type = ENTRY_COMMAND, .data = payload, .bytes = 8},
+};
+
+#define ENTRIES (sizeof entries / sizeof entries[0])
+
+/* Writes a snapshot in the format of a node's snapshot file. */
+static void write_snapshot(struct backup_writer *writer)
+{
+    const struct snapshot_id id = {
+        .cluster = head.cluster, .node = 11, .group = 1, .index = 40, .term = 3};
+    struct snapshot_file_writer file;
+    struct snapshot_sum sum;
+    uint8_t data[512];
+    const int fd = memfd_create("snapshot", MFD_CLOEXEC);
+    assert_int_equal(STATUS_OK, snapshot_file_writer_init(&file, fd, &id));
+    assert_int_equal(STATUS_OK, snapshot_file_writer_chunk(&file, payload, sizeof payload));
+    assert_int_equal(STATUS_OK, snapshot_file_writer_end(&file, &sum));
+    snapshot_file_writer_fini(&file);
+    assert_int_equal(sum.file_bytes, pread(fd, data, sizeof data, 0));
+    assert_int_equal(0, close(fd));
+    const struct backup_part part = {.kind = BACKUP_SNAPSHOT,
+                                     .group = 1,
+                                     .bytes = sum.file_bytes,
+                                     .node = 11,
+                                     .index = 40,
+                                     .term = 3};
+    assert_int_equal(STATUS_OK, backup_writer_part(writer, &part));
+    assert_int_equal(STATUS_OK, backup_writer_bytes(writer, data, (size_t)sum.file_bytes));
+}
+
+static void write_log(struct backup_writer *writer)
+{
+    uint8_t *frame;
+    size_t bytes;
+    assert_int_equal(STATUS_OK, backup_log_encode(entries, ENTRIES, &frame, &bytes));
+    const struct backup_part part = {.kind = BACKUP_LOG,
+                                     .group = 1,
+                                     .bytes = bytes,
+                                     .index = 41,
+                                     .digest = hash_bytes(frame, bytes)};
+    assert_int_equal(STATUS_OK, backup_writer_part(writer, &part));
+    assert_int_equal(STATUS_OK, backup_writer_bytes(writer, frame, bytes));
+    free(frame);
+}
+
+/* *ret_bytes is the file's size. */
+static int write_all(uint64_t *ret_bytes)
+{
+    struct backup_writer writer;
+    const int fd = memfd_create("backup", MFD_CLOEXEC);
+    assert_int_equal(STATUS_OK, backup_writer_init(&writer, fd, &head));
+    write_snapshot(&writer);
+    write_log(&writer);
+    assert_int_equal(STATUS_OK,
+                     backup_writer_part(&writer, &(struct backup_part){.kind = BACKUP_END}));
+    *ret_bytes = writer.bytes;
+    return fd;
+}
+
+static enum status take_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
+                              uint32_t bytes)
+{
+    uint32_t *seen = context;
+    assert_int_equal(0, chunk);
+    assert_true(last);
+    assert_int_equal(sizeof payload, bytes);
+    assert_memory_equal(payload, data, bytes);
+    (*seen)++;
+    return STATUS_OK;
+}
+
+static enum status take_entry(void *context, const struct log_entry *entry)
+{
+    uint32_t *seen = context;
+    const struct store_entry *written = &entries[*seen - 1];
+    assert_int_equal(written->term, entry->term);
+    assert_int_equal(written->type, entry->type);
+    assert_int_equal(written->bytes, entry->bytes);
+    if (entry->bytes > 0)
+        assert_memory_equal(written->data, entry->data, entry->bytes);
+    (*seen)++;
+    return STATUS_OK;
+}
+
+/* Reads to the end or to the first error. */
+static enum status read_all(int fd, struct backup_reader *reader, uint32_t *seen)
+{
+    struct backup_part part = {0};
+    enum status status = backup_reader_init(reader, fd);
+    *seen = 0;
+    while (status == STATUS_OK) {
+        status = backup_reader_next(reader, &part);
+        if (status != STATUS_OK || part.kind == BACKUP_END)
+            break;
+        status = part.kind == BACKUP_SNAPSHOT
+                     ? backup_reader_snapshot(reader, &part, take_chunk, seen)
+                     : backup_reader_log(reader, &part, take_entry, seen);
+    }
+    return status;
+}
+
+static void what_is_written_is_read(void **state)
+{
+    (void)state;
+    struct backup_reader reader;
+    uint64_t bytes;
+    uint32_t seen;
+    const int fd = write_all(&bytes);
+    assert_int_equal(STATUS_OK, read_all(fd, &reader, &seen));
+    assert_int_equal(1 + ENTRIES, seen);
+    assert_memory_equal(&head, &reader.head, sizeof head);
+    assert_int_equal(0, close(fd));
+}
+
+static void every_changed_byte_is_detected(void **state)
+{
+    (void)state;
+    struct backup_reader reader;
+    uint64_t bytes;
+    uint32_t seen;
+    const int fd = write_all(&bytes);
+    for (uint64_t at = 0; at < bytes; at++) {
+        uint8_t byte;
+        assert_int_equal(1, pread(fd, &byte, 1, (off_t)at));
+        byte ^= 0x10;
+        assert_int_equal(1, pwrite(fd, &byte, 1, (off_t)at));
+        const enum status status = read_all(fd, &reader, &seen);
+        assert_int_equal(at < 8                ? STATUS_INVALID
+                         : at >= 8 && at <= 11 ? STATUS_UNSUPPORTED /* the version */
+                                               : STATUS_CORRUPT,
+                         status);
+        assert_non_null(reader.fault);
+        byte ^= 0x10;
+        assert_int_equal(1, pwrite(fd, &byte, 1, (off_t)at));
+    }
+    assert_int_equal(STATUS_OK, read_all(fd, &reader, &seen));
+    assert_int_equal(0, close(fd));
+}
+
+static void every_truncation_is_detected(void **state)
+{
+    (void)state;
+    struct backup_reader reader;
+    uint64_t bytes;
+    uint32_t seen;
+    const int fd = write_all(&bytes);
+    while (bytes-- > 8) {
+        assert_int_equal(0, ftruncate(fd, (off_t)bytes));
+        assert_int_equal(STATUS_CORRUPT, read_all(fd, &reader, &seen));
+        assert_non_null(strstr(reader.fault, "is truncated"));
+    }
+    assert_int_equal(0, close(fd));
+}
+
+/* Reads the first `bytes` bytes of the file through a pipe. */
+static enum status read_piped(int fd, uint64_t bytes, struct backup_reader *reader, uint32_t *seen)
+{
+    int ends[2];
+    uint8_t data[1024] = {0};
+    assert_in_range(pread(fd, data, sizeof data, 0), 1, sizeof data - 1);
+    assert_int_equal(0, pipe(ends));
+    assert_int_equal(bytes, write(ends[1], data, (size_t)bytes));
+    assert_int_equal(0, close(ends[1]));
+    const enum status status = read_all(ends[0], reader, seen);
+    assert_int_equal(0, close(ends[0]));
+    return status;
+}
+
+static void a_pipe_is_accepted_only_at_its_exact_length(void **state)
+{
+    (void)state;
+    struct backup_reader reader;
+    uint64_t bytes;
+    uint32_t seen;
+    const int fd = write_all(&bytes);
+    assert_int_equal(STATUS_OK, read_piped(fd, bytes, &reader, &seen));
+    assert_int_equal(1 + ENTRIES, seen);
+    assert_int_equal(STATUS_CORRUPT, read_piped(fd, bytes + 1, &reader, &seen));
+    while (bytes-- > 8) {
+        assert_int_equal(STATUS_CORRUPT, read_piped(fd, bytes, &reader, &seen));
+        assert_non_null(strstr(reader.fault, "the stream is truncated"));
+    }
+    assert_int_equal(0, close(fd));
+}
+
+static enum status count_one(void *context, const struct log_entry *entry)
+{
+    uint32_t *count = context;
+    assert_int_equal(ENTRY_BYTES_MAX, entry->bytes);
+    (*count)++;
+    return STATUS_OK;
+}
+
+/* A node returns as many entries as fit, and the rest is requested separately. */
+static void the_largest_entry_fits_and_two_do_not(void **state)
+{
+    (void)state;
+    uint8_t *data = calloc(1, ENTRY_BYTES_MAX);
+    uint8_t *frame;
+    size_t bytes;
+    uint32_t count = 0;
+    assert_non_null(data);
+    const struct store_entry one = {
+        .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = ENTRY_BYTES_MAX};
+    const struct store_entry both[] = {one, one};
+    assert_int_equal(STATUS_OK, backup_log_encode(both, 2, &frame, &bytes));
+    assert_int_equal(STATUS_OK, backup_log_decode(frame, bytes, count_one, &count));
+    assert_int_equal(1, count);
+    free(frame);
+    free(data);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(what_is_written_is_read),
+        cmocka_unit_test(every_changed_byte_is_detected),
+        cmocka_unit_test(every_truncation_is_detected),
+        cmocka_unit_test(a_pipe_is_accepted_only_at_its_exact_length),
+        cmocka_unit_test(the_largest_entry_fits_and_two_do_not),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,100 @@
+/* tests/unit/node/http/test_http_last.c -- The cache of the last head. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <string.h>
+
+#include "node/http/http_last.h"
+
+#define LENGTH "Content-Length: "
+
+static struct http_last last_of(const char *head)
+{
+    struct http_last last = {0};
+    const char *length = strstr(head, LENGTH);
+    if (length != NULL)
+        length += strlen(LENGTH);
+    http_last_keep(&last, head, strlen(head), length, length != NULL ? strcspn(length, "\r") : 0);
+    return last;
+}
+
+static bool matches(const struct http_last *last, const char *data)
+{
+    return http_last_matches(last, data, strlen(data));
+}
+
+static void only_the_digits_of_the_length_may_differ(void **state)
+{
+    (void)state;
+    const struct http_last last = last_of("POST / HTTP/1.1\r\n" LENGTH "57\r\nHost: h\r\n\r\n");
+
+    assert_true(matches(&last, "POST / HTTP/1.1\r\n" LENGTH "57\r\nHost: h\r\n\r\n"));
+    assert_true(matches(&last, "POST / HTTP/1.1\r\n" LENGTH "98\r\nHost: h\r\n\r\nbody"));
+    assert_false(matches(&last, "PUT  / HTTP/1.1\r\n" LENGTH "57\r\nHost: h\r\n\r\n"));
+    assert_false(matches(&last, "POST / HTTP/1.1\r\n" LENGTH "57\r\nHost: i\r\n\r\n"));
+    assert_false(matches(&last, "POST / HTTP/1.1\r\n" LENGTH "100\r\nHost: h\r\n\r\n"));
+    assert_false(matches(&last, "POST / HTTP/1.1\r\n" LENGTH "+7\r\nHost: h\r\n\r\n"));
+    assert_false(matches(&last, "POST / HTTP/1.1\r\n" LENGTH "57\r\nHost: h\r\n\r"));
+    assert_false(matches(&last, ""));
+}
+
+/* A client would take such an answer for an empty one. */
+static void none_is_known_whose_length_is_no_plain_number(void **state)
+{
+    (void)state;
+    static const char *const heads[] = {
+        "HTTP/1.1 200 OK\r\n" LENGTH "5 \r\n\r\n",
+        "HTTP/1.1 200 OK\r\n" LENGTH "0000000000000000005\r\n\r\n",
+    };
+    for (size_t i = 0; i < sizeof heads / sizeof heads[0]; i++) {
+        const struct http_last last = last_of(heads[i]);
+        assert_false(matches(&last, heads[i]));
+    }
+}
+
+static void it_says_the_new_length(void **state)
+{
+    (void)state;
+    const struct http_last last = last_of("HTTP/1.1 200 OK\r\n" LENGTH "57\r\n\r\n");
+    assert_int_equal(http_last_length(&last, "HTTP/1.1 200 OK\r\n" LENGTH "08\r\n\r\n"), 8);
+}
+
+static void without_a_length_all_is_the_same(void **state)
+{
+    (void)state;
+    const struct http_last last = last_of("GET /1 HTTP/1.1\r\n\r\n");
+    assert_true(matches(&last, "GET /1 HTTP/1.1\r\n\r\n"));
+    assert_false(matches(&last, "GET /2 HTTP/1.1\r\n\r\n"));
+    assert_int_equal(http_last_length(&last, "GET /1 HTTP/1.1\r\n\r\n"), 0);
+}
+
+static void none_is_known_at_first_and_a_long_one_never(void **state)
+{
+    (void)state;
+    char head[HTTP_LAST_BYTES + 1];
+    struct http_last last = {0};
+    memset(head, 'a', sizeof head);
+    assert_false(http_last_matches(&last, head, sizeof head));
+    http_last_keep(&last, head, HTTP_LAST_BYTES, NULL, 0);
+    assert_true(http_last_matches(&last, head, sizeof head));
+    http_last_keep(&last, head, HTTP_LAST_BYTES + 1, NULL, 0);
+    assert_false(http_last_matches(&last, head, sizeof head));
+    http_last_keep(&last, head, 10, NULL, 0);
+    http_last_forget(&last);
+    assert_false(http_last_matches(&last, head, sizeof head));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(only_the_digits_of_the_length_may_differ),
+        cmocka_unit_test(none_is_known_whose_length_is_no_plain_number),
+        cmocka_unit_test(it_says_the_new_length),
+        cmocka_unit_test(without_a_length_all_is_the_same),
+        cmocka_unit_test(none_is_known_at_first_and_a_long_one_never),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

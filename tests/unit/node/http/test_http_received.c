@@ -1,0 +1,76 @@
+/* tests/unit/node/http/test_http_received.c -- A connection's input buffer. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <string.h>
+
+#include "node/http/http_received.h"
+
+#define assert_there(received, text)                                                               \
+    do {                                                                                           \
+        assert_int_equal((received).to - (received).from, strlen(text));                           \
+        assert_memory_equal((received).data + (received).from, (text), strlen(text));              \
+    } while (0)
+
+static void what_comes_later_is_behind_what_was_there(void **state)
+{
+    (void)state;
+    struct http_received received = {0};
+    assert_true(http_received_add(&received, "one", 3));
+    assert_true(http_received_add(&received, "two", 3));
+    assert_there(received, "onetwo");
+    http_received_drop(&received, 2);
+    assert_true(http_received_add(&received, "three", 5));
+    assert_there(received, "etwothree");
+    http_received_fini(&received);
+}
+
+/* For any split of the input, whether the buffer has to compact or grow. */
+static void nothing_is_lost_on_the_way(void **state)
+{
+    (void)state;
+    struct http_received received = {0};
+    uint8_t chunk[700];
+    uint8_t in = 0;
+    uint8_t out = 0;
+    for (size_t round = 0; round < 400; round++) {
+        const size_t bytes = 1 + round * 37 % sizeof chunk;
+        for (size_t i = 0; i < bytes; i++)
+            chunk[i] = in++;
+        assert_true(http_received_add(&received, chunk, bytes));
+        size_t taken = (received.to - received.from) * (round % 3) / 2;
+        for (size_t i = 0; i < taken; i++)
+            assert_int_equal((uint8_t)received.data[received.from + i], out++);
+        http_received_drop(&received, taken);
+    }
+    http_received_fini(&received);
+}
+
+static void only_little_memory_is_kept_for_nothing(void **state)
+{
+    (void)state;
+    static const char many[100000];
+    struct http_received received = {0};
+    assert_true(http_received_add(&received, "few", 3));
+    http_received_drop(&received, 3);
+    assert_non_null(received.data);
+    assert_true(http_received_add(&received, many, sizeof many));
+    http_received_drop(&received, sizeof many);
+    assert_null(received.data);
+    assert_true(http_received_add(&received, "few", 3));
+    assert_there(received, "few");
+    http_received_fini(&received);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(what_comes_later_is_behind_what_was_there),
+        cmocka_unit_test(nothing_is_lost_on_the_way),
+        cmocka_unit_test(only_little_memory_is_kept_for_nothing),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

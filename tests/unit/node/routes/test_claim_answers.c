@@ -1,0 +1,254 @@
+/* tests/unit/node/routes/test_claim_answers.c -- Claims with `treasure` and `answer`, in both JSON
+ * parsers and in protobuf. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/base/bounds.h"
+#include "node/routes/codec/json_actions.h"
+#include "proto/actions.h"
+#include "proto/cairn.pb-c.h"
+
+#define ELEPHANT "L5ZYQDQE3PL5TV7D26VENA65"
+#define HEAD     "{\"player\":\"4be0643f-1d98-573b-97cd-%012x\",\"seq\":1,\"time_ms\":5,"
+
+/* The last claim of a request, or its fault. */
+struct decoded_claim {
+    enum status status;
+    struct action action;
+    uint32_t answered_plus_1;
+    struct request_fault fault;
+};
+
+static void keep_last(struct decoded_claim *decoded, struct request_actions *actions)
+{
+    if (decoded->status != STATUS_OK)
+        return;
+    decoded->action = actions->list[actions->count - 1];
+    decoded->answered_plus_1 = actions->answered_plus_1;
+    free(actions->list);
+}
+
+static struct decoded_claim decode_json(const char *body, bool fast)
+{
+    struct decoded_claim decoded = {0};
+    struct json_request request;
+    struct request_actions actions;
+    assert_int_equal((fast ? json_request_read : json_request_read_slow)(
+                         &request, body, strlen(body), false, &decoded.fault),
+                     STATUS_OK);
+    decoded.status = json_actions_read(&actions, &request, 1, PLANE_FLAT, &decoded.fault);
+    assert_int_equal(request.root == NULL, fast && decoded.status == STATUS_OK);
+    json_request_fini(&request);
+    keep_last(&decoded, &actions);
+    return decoded;
+}
+
+/* Decodes a plain claim and one with these members, with both parsers, which must agree. */
+static struct decoded_claim from_json(const char *members)
+{
+    char body[1024];
+    (void)snprintf(body, sizeof body, "{\"claims\":[" HEAD "\"x\":1,\"y\":2}," HEAD "%s}]}", 1U, 2U,
+                   members);
+    const struct decoded_claim fast = decode_json(body, true), slow = decode_json(body, false);
+    assert_int_equal(fast.status, slow.status);
+    assert_int_equal(fast.answered_plus_1, slow.answered_plus_1);
+    assert_string_equal(fast.action.code.text, slow.action.code.text);
+    assert_int_equal(fast.action.placeless, slow.action.placeless);
+    assert_string_equal(fast.fault.detail, slow.fault.detail);
+    return fast;
+}
+
+static char *writable(const char *text)
+{
+    return (char *)(uintptr_t)text;
+}
+
+static Cairn__V1__Claim claim_with(const char *treasure, const char *answer)
+{
+    static uint8_t player[16] = {1};
+    Cairn__V1__Claim claim;
+    cairn__v1__claim__init(&claim);
+    claim.player = (ProtobufCBinaryData){sizeof player, player};
+    claim.seq = 1;
+    claim.treasure = writable(treasure);
+    claim.answer = writable(answer);
+    return claim;
+}
+
+/* Decodes a plain claim and this one. */
+static struct decoded_claim from_protobuf(Cairn__V1__Claim claim)
+{
+    uint8_t body[1024];
+    Cairn__V1__Claim plain = claim_with("", "");
+    Cairn__V1__HuntRequest message;
+    cairn__v1__hunt_request__init(&message);
+    message.n_claims = 2;
+    message.claims = (Cairn__V1__Claim *[]){&plain, &claim};
+    const struct actions_bytes bytes = {body, cairn__v1__hunt_request__pack(&message, body)};
+    struct decoded_claim decoded = {0};
+    struct actions_request request;
+    struct request_actions actions;
+    struct arena arena;
+    arena_init(&arena);
+    decoded.status = actions_request_read(&request, &arena, bytes, false, &decoded.fault);
+    if (decoded.status == STATUS_OK)
+        decoded.status = actions_read(&actions, &request, 1, PLANE_FLAT, &decoded.fault);
+    keep_last(&decoded, &actions);
+    arena_fini(&arena);
+    return decoded;
+}
+
+static void assert_elephant(struct decoded_claim decoded, bool placeless)
+{
+    assert_int_equal(decoded.status, STATUS_OK);
+    assert_string_equal(decoded.action.code.text, ELEPHANT);
+    assert_int_equal(decoded.action.placeless, placeless);
+    assert_int_equal(decoded.answered_plus_1, 2);
+}
+
+static void assert_rejected(struct decoded_claim decoded, int status, const char *code,
+                            const char *member)
+{
+    char field[64];
+    (void)snprintf(field, sizeof field, "claims[1].%s", member);
+    assert_int_equal(decoded.status, STATUS_INVALID);
+    assert_int_equal(decoded.fault.status, status);
+    assert_string_equal(decoded.fault.code, code);
+    assert_string_equal(decoded.fault.field, field);
+}
+
+static void an_answer_becomes_the_same_code_in_every_encoding(void **state)
+{
+    (void)state;
+    assert_elephant(from_json("\"treasure\":\"zoo\",\"answer\":\"L’Éléphant !\""), true);
+    assert_elephant(from_json("\"answer\":\"l'e\\u0301l\\u00e9phant\",\"treasure\":\"zoo\""), true);
+    assert_elephant(from_protobuf(claim_with("zoo", "L’Éléphant !")), true);
+}
+
+static void an_answer_may_have_a_position(void **state)
+{
+    (void)state;
+    Cairn__V1__Claim claim = claim_with("zoo", "lelephant");
+    claim.placed = true;
+    assert_elephant(from_protobuf(claim), false);
+    assert_elephant(from_json("\"treasure\":\"zoo\",\"answer\":\"lelephant\",\"x\":0,\"y\":0"),
+                    false);
+    assert_rejected(from_json("\"treasure\":\"zoo\",\"answer\":\"a\",\"x\":0"), 400,
+                    "missing_field", "y");
+}
+
+static void a_code_is_not_noted_as_an_answer(void **state)
+{
+    (void)state;
+    Cairn__V1__Claim claim = claim_with("", "");
+    claim.code = writable(ELEPHANT);
+    const struct decoded_claim both[] = {from_protobuf(claim),
+                                         from_json("\"code\":\"" ELEPHANT "\"")};
+    for (size_t i = 0; i < 2; i++) {
+        assert_int_equal(both[i].status, STATUS_OK);
+        assert_int_equal(both[i].answered_plus_1, 0);
+    }
+}
+
+static void an_integer_counts_as_its_digits_and_other_types_are_rejected(void **state)
+{
+    (void)state;
+    const struct decoded_claim number = from_json("\"treasure\":\"a\",\"answer\":1889");
+    const struct decoded_claim text = from_json("\"treasure\":\"a\",\"answer\":\"١٨٨٩\"");
+    assert_int_equal(number.status, STATUS_OK);
+    assert_string_equal(number.action.code.text, text.action.code.text);
+    assert_int_equal(from_json("\"treasure\":\"a\",\"answer\":-9223372036854775808").status,
+                     STATUS_OK);
+    assert_rejected(from_json("\"treasure\":\"a\",\"answer\":3.10"), 400, "wrong_type", "answer");
+    assert_rejected(from_json("\"treasure\":\"a\",\"answer\":null"), 400, "wrong_type", "answer");
+    assert_rejected(from_json("\"treasure\":\"a\",\"answer\":[]"), 400, "wrong_type", "answer");
+    assert_rejected(from_json("\"treasure\":7,\"answer\":\"a\""), 400, "wrong_type", "treasure");
+}
+
+static void half_of_the_pair_is_a_missing_field(void **state)
+{
+    (void)state;
+    assert_rejected(from_json("\"answer\":\"a\""), 400, "missing_field", "treasure");
+    assert_rejected(from_json("\"treasure\":\"a\",\"x\":0,\"y\":0"), 400, "missing_field",
+                    "answer");
+    assert_rejected(from_protobuf(claim_with("", "a")), 400, "missing_field", "treasure");
+    assert_rejected(from_protobuf(claim_with("a", "")), 400, "missing_field", "answer");
+}
+
+static void an_answer_with_a_code_is_malformed(void **state)
+{
+    (void)state;
+    Cairn__V1__Claim claim = claim_with("a", "a");
+    claim.code = writable("A");
+    assert_rejected(from_protobuf(claim), 400, "malformed", "answer");
+    assert_rejected(from_json("\"treasure\":\"a\",\"answer\":\"a\",\"code\":\"A\""), 400,
+                    "malformed", "answer");
+}
+
+static void impossible_values_are_out_of_range(void **state)
+{
+    (void)state;
+    assert_rejected(from_json("\"treasure\":\"a\",\"answer\":\"\""), 422, "out_of_range", "answer");
+    assert_rejected(from_json("\"treasure\":\"a\",\"answer\":\" ?! \""), 422, "out_of_range",
+                    "answer");
+    assert_rejected(from_protobuf(claim_with("a", "…")), 422, "out_of_range", "answer");
+    assert_rejected(from_json("\"treasure\":\"Zoo\",\"answer\":\"a\""), 422, "out_of_range",
+                    "treasure");
+    assert_rejected(from_protobuf(claim_with("a\nb", "a")), 422, "out_of_range", "treasure");
+}
+
+static void an_answer_has_at_most_200_bytes(void **state)
+{
+    (void)state;
+    char text[ANSWER_BYTES_MAX + 2] = "", members[512];
+    memset(text, 'a', ANSWER_BYTES_MAX + 1);
+    assert_int_equal(from_protobuf(claim_with("a", text + 1)).status, STATUS_OK);
+    assert_rejected(from_protobuf(claim_with("a", text)), 422, "out_of_range", "answer");
+    (void)snprintf(members, sizeof members, "\"treasure\":\"a\",\"answer\":\"%s\"", text);
+    assert_rejected(from_json(members), 422, "out_of_range", "answer");
+}
+
+static void the_protobuf_scanner_rejects_text_that_is_not_utf8(void **state)
+{
+    (void)state;
+    assert_rejected(from_protobuf(claim_with("a", "\xe9l\xe9phant")), 400, "malformed", "answer");
+    assert_rejected(from_protobuf(claim_with("\xff", "a")), 400, "malformed", "treasure");
+}
+
+static void the_largest_request_of_placed_answers_takes_the_fast_path(void **state)
+{
+    (void)state;
+    static char body[ACTIONS_PER_REQUEST_MAX * 140];
+    int used = snprintf(body, sizeof body, "{\"claims\":[");
+    for (unsigned i = 0; i < ACTIONS_PER_REQUEST_MAX; i++)
+        used += snprintf(body + used, sizeof body - (size_t)used,
+                         HEAD "\"x\":1,\"y\":2,\"treasure\":\"zoo\",\"answer\":\"lelephant\"}%s", i,
+                         i + 1 < ACTIONS_PER_REQUEST_MAX ? "," : "]}");
+    const struct decoded_claim decoded = decode_json(body, true);
+    assert_string_equal(decoded.action.code.text, ELEPHANT);
+    assert_int_equal(decoded.answered_plus_1, 1);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_answer_becomes_the_same_code_in_every_encoding),
+        cmocka_unit_test(an_answer_may_have_a_position),
+        cmocka_unit_test(a_code_is_not_noted_as_an_answer),
+        cmocka_unit_test(an_integer_counts_as_its_digits_and_other_types_are_rejected),
+        cmocka_unit_test(half_of_the_pair_is_a_missing_field),
+        cmocka_unit_test(an_answer_with_a_code_is_malformed),
+        cmocka_unit_test(impossible_values_are_out_of_range),
+        cmocka_unit_test(an_answer_has_at_most_200_bytes),
+        cmocka_unit_test(the_protobuf_scanner_rejects_text_that_is_not_utf8),
+        cmocka_unit_test(the_largest_request_of_placed_answers_takes_the_fast_path),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

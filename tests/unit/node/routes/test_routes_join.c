@@ -1,0 +1,583 @@
+/* tests/unit/node/routes/test_routes_join.c -- A player who joins plays with their token, and
+ * cannot be impersonated. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/unit/node/routes/routes_stage.h"
+#include "tests/unit/node/routes/routes_talk.h"
+
+#define PATH "/v1/hunts/harbour"
+#define KEY  "kX1vR0uPzq3m8yW2bT6nAg"
+#define KEY2 "0000000000000000000000"
+
+#define HARBOUR                                                                                    \
+    "hunt: harbour\n"                                                                              \
+    "plane: flat\n"                                                                                \
+    "treasures:\n"                                                                                 \
+    "  - { id: gate, at: { x: 0, y: 0 }, radius: 5, points: 1 }\n"                                 \
+    "  - { id: mast, at: { x: 100, y: 0 }, radius: 5, points: 10 }\n"
+#define JOINED "join: { code: HAFEN, max: 3 }\n" HARBOUR
+
+/* Makes a request look proxied, so that it is not trusted as local. */
+#define PUBLICLY "X-Forwarded-For: 192.0.2.7\r\n"
+
+struct phone {
+    char player[37], token[PLAYER_TOKEN_BYTES];
+    char headers[200];
+};
+
+static void ask(struct stage *stage, const char *method, const char *path, const char *headers,
+                const char *body)
+{
+    const struct asking asking = {.method = method,
+                                  .path = path,
+                                  .headers = headers,
+                                  .type = body != NULL ? "application/json" : NULL,
+                                  .body = body};
+    stage_call(stage, &asking, &reply);
+}
+
+static void join(struct stage *stage, const char *key, const char *name, const char *code)
+{
+    char body[400];
+    (void)snprintf(body, sizeof body, "{\"key\":\"%s\",\"name\":\"%s\",\"code\":\"%s\"}", key, name,
+                   code);
+    ask(stage, "POST", PATH "/join", PUBLICLY, body);
+}
+
+static void take_token(struct phone *phone)
+{
+    assert_status(200);
+    json_t *root = parsed();
+    const char *player = json_string_value(json_object_get(root, "player"));
+    const char *token = json_string_value(json_object_get(root, "token"));
+    assert_non_null(player);
+    assert_non_null(token);
+    (void)snprintf(phone->player, sizeof phone->player, "%s", player);
+    (void)snprintf(phone->token, sizeof phone->token, "%s", token);
+    (void)snprintf(phone->headers, sizeof phone->headers, PUBLICLY "Authorization: Bearer %s\r\n",
+                   token);
+    json_decref(root);
+}
+
+static struct phone enter(struct stage *stage, const char *key)
+{
+    struct phone phone;
+    join(stage, key, "Anna", "hafen");
+    take_token(&phone);
+    return phone;
+}
+
+static void claim(struct stage *stage, const char *headers, const char *player, unsigned seq, int x)
+{
+    char body[400];
+    (void)snprintf(body, sizeof body,
+                   "{\"claims\":[{\"player\":\"%s\",\"seq\":%u,\"x\":%d,\"y\":0,\"time_ms\":0}]}",
+                   player, seq, x);
+    ask(stage, "POST", PATH "/claims", headers, body);
+}
+
+static bool tells(const char *text)
+{
+    return strstr(reply.body, text) != NULL;
+}
+
+static int open_joined(void **state)
+{
+    return open_harbour_as(state, JOINED);
+}
+
+static void the_same_key_is_the_same_player_and_token(void **state)
+{
+    struct stage *stage = *state;
+    const struct phone first = enter(stage, KEY);
+    assert_true(tells("\"hunt\":\"harbour\""));
+    assert_true(tells("\"name\":\"Anna\""));
+    assert_true(tells("\"last_seq\":\"0\""));
+    assert_true(has("no-store"));
+    claim(stage, first.headers, first.player, 3, 0);
+    assert_true(tells("found"));
+    const struct phone again = enter(stage, KEY);
+    assert_true(tells("\"last_seq\":\"3\""));
+    assert_string_equal(again.player, first.player);
+    assert_string_equal(again.token, first.token);
+    const struct phone other = enter(stage, KEY2);
+    assert_string_not_equal(other.player, first.player);
+}
+
+static void only_the_code_opens(void **state)
+{
+    struct stage *stage = *state;
+    join(stage, KEY, "Anna", "HAFEM");
+    assert_problem(403, "wrong_code", "code");
+    join(stage, KEY, "Anna", "");
+    assert_problem(403, "wrong_code", "code");
+    join(stage, "short", "Anna", "HAFEN");
+    assert_problem(422, "invalid_key", "key");
+    join(stage, KEY, "\\u0007", "HAFEN");
+    assert_problem(422, "invalid_name", "name");
+    ask(stage, "POST", PATH "/join", PUBLICLY, "{\"key\":\"" KEY "\"}");
+    assert_problem(400, "missing_field", "code");
+    ask(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":7}");
+    assert_problem(400, "wrong_type", "code");
+    ask(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":\"HAFEN\",\"x\":7}");
+    assert_problem(400, "unknown_field", "x");
+    ask(stage, "POST", PATH "/join", "", "{\"key\":\"" KEY "\",\"code\":\"HAFEN\"}");
+    assert_status(200);
+}
+
+static void an_id_alone_can_do_nothing(void **state)
+{
+    struct stage *stage = *state;
+    const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
+    char path[200];
+    claim(stage, PUBLICLY, anna.player, 1, 0);
+    assert_problem(401, "unauthorized", "");
+    claim(stage, bo.headers, anna.player, 1, 0);
+    assert_problem(403, "other_player", "claims[0].player");
+    claim(stage, PUBLICLY "Authorization: Bearer p1.AAAA\r\n", anna.player, 1, 0);
+    assert_problem(401, "unauthorized", "");
+    claim(stage, anna.headers, anna.player, 1, 0);
+    assert_true(tells("found"));
+
+    (void)snprintf(path, sizeof path, PATH "/players/%s/name", anna.player);
+    ask(stage, "PUT", path, PUBLICLY, "{\"name\":\"Bo\"}");
+    assert_int_equal(reply.status, 403);
+    ask(stage, "PUT", path, bo.headers, "{\"name\":\"Bo\"}");
+    assert_problem(403, "other_player", "player");
+    ask(stage, "PUT", path, anna.headers, "{\"name\":\"Anne\"}");
+    assert_status(200);
+    (void)snprintf(path, sizeof path, PATH "/players/%s/ban", bo.player);
+    ask(stage, "PUT", path, anna.headers, "{}");
+    assert_problem(403, "admin_only", "");
+    ask(stage, "GET", PATH "/players", anna.headers, NULL);
+    assert_problem(401, "unauthorized", "");
+}
+
+static void others_see_what_the_board_shows(void **state)
+{
+    struct stage *stage = *state;
+    const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
+    char page[200], receipt[200];
+    claim(stage, anna.headers, anna.player, 1, 0);
+    pass_epochs(stage, 3);
+    (void)snprintf(page, sizeof page, PATH "/players/%s", anna.player);
+    (void)snprintf(receipt, sizeof receipt, PATH "/players/%s/actions/1", anna.player);
+    const char *const strangers[] = {PUBLICLY, bo.headers};
+    for (size_t i = 0; i < 2; i++) {
+        ask(stage, "GET", page, strangers[i], NULL);
+        assert_status(200);
+        assert_true(tells("\"score\":\"1\"") && tells("\"rank\":1") && tells("Anna"));
+        assert_false(tells("gate") || tells("open") || tells("last_seq"));
+        ask(stage, "GET", receipt, strangers[i], NULL);
+        assert_problem(401, "unauthorized", "");
+    }
+    ask(stage, "GET", page, anna.headers, NULL);
+    assert_true(tells("\"found\":[\"gate\"]") && tells("last_seq"));
+    ask(stage, "GET", receipt, anna.headers, NULL);
+    assert_true(tells("found"));
+    get(stage, page); /* the organiser, at this machine */
+    assert_true(tells("\"found\":[\"gate\"]"));
+}
+
+static void a_new_token_ends_the_old_one_and_its_key(void **state)
+{
+    struct stage *stage = *state;
+    struct phone anna = enter(stage, KEY);
+    const struct phone before = anna;
+    char path[200];
+    (void)snprintf(path, sizeof path, PATH "/players/%s/token", anna.player);
+    ask(stage, "PUT", path, anna.headers, "");
+    assert_problem(403, "admin_only", "");
+    ask(stage, "PUT", PATH "/players/" PLAYER "/token", NULL, "");
+    assert_problem(404, "unknown_player", "player");
+    ask(stage, "PUT", path, NULL, "");
+    take_token(&anna);
+    assert_string_equal(anna.player, before.player);
+    assert_string_not_equal(anna.token, before.token);
+
+    claim(stage, before.headers, anna.player, 1, 0);
+    assert_problem(401, "unauthorized", "");
+    (void)snprintf(path, sizeof path, PATH "/players/%s", anna.player);
+    ask(stage, "GET", path, before.headers, NULL);
+    assert_problem(401, "unauthorized", "");
+    (void)snprintf(path, sizeof path, PATH "/players/%s/name", anna.player);
+    ask(stage, "PUT", path, before.headers, "{\"name\":\"Thief\"}");
+    assert_problem(401, "unauthorized", "");
+    join(stage, KEY, "Anna", "HAFEN");
+    assert_problem(401, "unauthorized", "");
+    claim(stage, anna.headers, anna.player, 1, 0);
+    assert_true(tells("found"));
+}
+
+static void joins_stop_at_the_limit(void **state)
+{
+    struct stage *stage = *state;
+    char key[23] = KEY2;
+    unsigned in = 0;
+    for (char i = 0; i < 9; i++) {
+        key[21] = (char)('0' + i);
+        join(stage, key, "Anna", "HAFEN");
+        in += reply.status == 200;
+        if (reply.status != 200)
+            assert_problem(422, "full", "");
+    }
+    assert_int_equal(in, 3);
+    join(stage, KEY2, "Anna", "HAFEN");
+    assert_status(200); /* an existing player can rejoin */
+}
+
+static void a_limit_that_comes_later_counts_who_is_in(void **state)
+{
+    struct stage *stage = *state;
+    char key[23];
+    play_harbour(stage, "join: { code: HAFEN }\n" HARBOUR);
+    for (unsigned i = 0; i < 60; i++) {
+        (void)snprintf(key, sizeof key, "%022u", i);
+        join(stage, key, "Anna", "HAFEN");
+        assert_status(200);
+    }
+    play_harbour(stage, JOINED);
+    join(stage, KEY, "Anna", "HAFEN");
+    assert_problem(422, "full", "");
+}
+
+static void the_code_is_the_organisers(void **state)
+{
+    struct stage *stage = *state;
+    ask(stage, "GET", "/v1/hunts", PUBLICLY, NULL);
+    assert_status(200);
+    assert_false(tells("HAFEN"));
+    assert_true(tells("\"join\":true"));
+    ask(stage, "GET", PATH, PUBLICLY, NULL);
+    assert_int_equal(reply.status, 403);
+    get(stage, PATH);
+    assert_true(tells("\"join\":{\"code\":\"HAFEN\",\"max\":3}"));
+    const struct hunt *hunt =
+        system_state_find_hunt(cluster_system(node_cluster(&stage->node)), "harbour");
+    assert_false(hunt_finds_public(hunt, UINT64_MAX));
+    play_harbour(stage, "public: [finds]\n" JOINED);
+    assert_true(hunt_finds_public(hunt, UINT64_MAX));
+}
+
+static int open_trusted(void **state)
+{
+    return open_harbour_as(state, HARBOUR);
+}
+
+static void without_an_entrance_a_back_end_is_trusted_as_ever(void **state)
+{
+    struct stage *stage = *state;
+    join(stage, KEY, "Anna", "HAFEN");
+    assert_problem(403, "no_join", "hunt");
+    claim(stage, PUBLICLY, PLAYER, 1, 0);
+    assert_true(tells("found"));
+    ask(stage, "GET", PATH "/players/" PLAYER, PUBLICLY, NULL);
+    assert_true(tells("\"found\":[\"gate\"]"));
+    ask(stage, "GET", PATH "/players/" PLAYER "/actions/1", PUBLICLY, NULL);
+    assert_status(200);
+}
+
+/* Leaves the upload undecided, as a node sees it that has yet to hear of its activation. Returns
+ * its connection. */
+static int begin_upload(struct stage *stage, const char *text)
+{
+    const int fd = stage_connect(stage);
+    const struct hunt *hunt = NULL;
+    stage->node.frozen = true;
+    stage_send(fd, &(struct asking){
+                       .method = "PUT", .path = PATH, .type = "application/yaml", .body = text});
+    for (unsigned i = 0; hunt == NULL || hunt_undecided(hunt) == NULL; i++) {
+        assert_true(i < PATIENCE);
+        stage_turn(stage);
+        hunt = system_state_find_hunt(cluster_system(node_cluster(&stage->node)), "harbour");
+    }
+    return fd;
+}
+
+static void finish_upload(struct stage *stage, int fd)
+{
+    stage->node.frozen = false;
+    stage_receive(stage, fd, &reply);
+    assert_status(200);
+    assert_int_equal(close(fd), 0);
+    pass_epochs(stage, 3);
+}
+
+static void a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active(void **state)
+{
+    struct stage *stage = *state;
+    const int upload = begin_upload(stage, JOINED);
+    join(stage, KEY, "Anna", "HAFEN");
+    assert_problem(503, "unavailable", "");
+    claim(stage, PUBLICLY, PLAYER, 1, 0);
+    assert_int_equal(reply.status, 401);
+    ask(stage, "GET", PATH "/players/" PLAYER "/actions/1", PUBLICLY, NULL);
+    assert_int_equal(reply.status, 401);
+    ask(stage, "GET", PATH "/info", PUBLICLY, NULL);
+    assert_problem(503, "not_ready", "");
+    finish_upload(stage, upload);
+    (void)enter(stage, KEY);
+}
+
+static bool is_public_in(struct stage *stage, const char *path)
+{
+    ask(stage, "GET", path, PUBLICLY, NULL);
+    assert_status(200);
+    return tells("harbour");
+}
+
+static void a_hunt_is_unlisted_while_any_current_version_says_so(void **state)
+{
+    struct stage *stage = *state;
+    (void)enter(stage, KEY);
+    pass_epochs(stage, 3);
+    assert_true(is_public_in(stage, "/v1/hunts") && is_public_in(stage, "/v1/epochs/latest"));
+    const int upload = begin_upload(stage, "listed: false\n" JOINED);
+    assert_false(is_public_in(stage, "/v1/hunts") || is_public_in(stage, "/v1/epochs/latest"));
+    finish_upload(stage, upload);
+    assert_false(is_public_in(stage, "/v1/hunts") || is_public_in(stage, "/v1/epochs/latest"));
+
+    put_hunt(stage, PATH, "listed: true\n" JOINED);
+    assert_status(200);
+    assert_false(is_public_in(stage, "/v1/hunts"));
+    pass_epochs(stage, 3);
+    assert_true(is_public_in(stage, "/v1/hunts"));
+}
+
+static void a_deleted_hunt_stays_unlisted(void **state)
+{
+    struct stage *stage = *state;
+    play_harbour(stage, "listed: false\n" JOINED);
+    (void)enter(stage, KEY);
+    pass_epochs(stage, 2);
+    json_t *latest = get_json(stage, "/v1/epochs/latest");
+    assert_true(tells("harbour"));
+    char path[64];
+    (void)snprintf(path, sizeof path, "/v1/epochs/%s", text_of(latest, "epoch"));
+    json_decref(latest);
+    call(stage, "DELETE", PATH);
+    assert_status(200);
+    for (unsigned i = 0; i < 2 * BOARDS_KEPT; i++) {
+        ask(stage, "GET", path, PUBLICLY, NULL);
+        assert_false(tells("harbour") || is_public_in(stage, "/v1/epochs/latest"));
+        pass_epochs(stage, 1);
+    }
+}
+
+static void an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id(void **state)
+{
+    struct stage *stage = *state;
+    (void)enter(stage, KEY);
+    pass_epochs(stage, 2);
+    json_t *latest = get_json(stage, "/v1/epochs/latest");
+    assert_true(tells("harbour"));
+    char path[64];
+    (void)snprintf(path, sizeof path, "/v1/epochs/%s", text_of(latest, "epoch"));
+    json_decref(latest);
+    call(stage, "DELETE", PATH);
+    assert_status(200);
+    put_hunt(stage, PATH, JOINED);
+    assert_status(200);
+    get(stage, path);
+    assert_true(tells("\"hunts\":[{\"players\":1,"));
+    assert_false(is_public_in(stage, path));
+}
+
+static void a_new_code_is_not_called_wrong_before_it_is_active(void **state)
+{
+    struct stage *stage = *state;
+    const int upload = begin_upload(stage, "join: { code: MOLE }\n" HARBOUR);
+    join(stage, KEY, "Anna", "MOLE");
+    assert_problem(503, "unavailable", "");
+    join(stage, KEY, "Anna", "QUAY");
+    assert_problem(403, "wrong_code", "code");
+    finish_upload(stage, upload);
+    join(stage, KEY, "Anna", "MOLE");
+    assert_status(200);
+}
+
+/* Expects a 401 from every read of the player. `why` is "" if it must not give a reason. */
+static void assert_rejected(struct stage *stage, const struct phone *phone, const char *why)
+{
+    static const char *const reads[] = {"", "?consistent=true", "/actions/1"};
+    for (size_t i = 0; i < sizeof reads / sizeof reads[0]; i++) {
+        char path[200];
+        (void)snprintf(path, sizeof path, PATH "/players/%s%s", phone->player, reads[i]);
+        ask(stage, "GET", path, phone->headers, NULL);
+        assert_problem(401, "unauthorized", "");
+        json_t *root = parsed();
+        assert_string_equal(json_object_get(root, "why") != NULL ? text_of(root, "why") : "", why);
+        json_decref(root);
+    }
+}
+
+/* Sends an organiser's request about the player. */
+static void order(struct stage *stage, const char *method, const struct phone *phone,
+                  const char *what, const char *body)
+{
+    char path[200];
+    (void)snprintf(path, sizeof path, PATH "/players/%s%s", phone->player, what);
+    ask(stage, method, path, NULL, body);
+    assert_status(200);
+}
+
+static void a_rejected_token_is_told_why(void **state)
+{
+    struct stage *stage = *state;
+    const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
+    struct phone forged = bo;
+    char *last = strstr(forged.headers, forged.token) + PLAYER_TOKEN_BYTES - 2;
+    *last = *last == 'A' ? 'B' : 'A';
+    assert_rejected(stage, &forged, "");
+
+    order(stage, "PUT", &anna, "/token", "");
+    assert_rejected(stage, &anna, "replaced");
+    order(stage, "DELETE", &bo, "", NULL);
+    assert_rejected(stage, &bo, "unknown_player");
+
+    call(stage, "DELETE", PATH);
+    assert_status(200);
+    play_harbour(stage, JOINED);
+    assert_rejected(stage, &anna, "other_hunt");
+    assert_rejected(stage, &forged, "");
+    claim(stage, anna.headers, anna.player, 1, 0);
+    assert_true(tells("\"why\":\"other_hunt\""));
+}
+
+/* Creates the hunt again under the same number, and lets the key join it. */
+static struct phone enter_next_creation(struct stage *stage)
+{
+    call(stage, "DELETE", PATH);
+    assert_status(200);
+    pass_epochs(stage, 2 * BOARDS_KEPT);
+    play_harbour(stage, JOINED);
+    const struct system_state *system = cluster_system(stage->node.cluster);
+    assert_int_equal(system_state_find_hunt(system, "harbour")->number, 0);
+    const struct phone phone = enter(stage, KEY);
+    claim(stage, phone.headers, phone.player, 1, 0);
+    assert_true(tells("found"));
+    return phone;
+}
+
+static void assert_opens_another_hunt(struct stage *stage, const struct phone *phone)
+{
+    assert_rejected(stage, phone, "other_hunt");
+    claim(stage, phone->headers, phone->player, 2, 100);
+    assert_problem(401, "unauthorized", "");
+}
+
+static void a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_12(void **state)
+{
+    stage_level = LEVEL_TOKEN_INSTANCE - 1;
+    (void)open_stage(state);
+    stage_level = 0;
+    struct stage *stage = *state;
+    post(stage, "/v1/cluster/level/hold", "");
+    play_harbour(stage, JOINED);
+    const struct phone first = enter(stage, KEY);
+    assert_int_equal(cluster_level(stage->node.cluster), LEVEL_TOKEN_INSTANCE - 1);
+    post(stage, "/v1/cluster/level/release", "");
+    for (unsigned i = 1; i < HUNTS_MAX; i++) {
+        char path[32], text[400];
+        (void)snprintf(path, sizeof path, "/v1/hunts/h%u", i);
+        (void)snprintf(text, sizeof text, "hunt: h%u%s", i, strchr(HARBOUR, '\n'));
+        put_hunt(stage, path, text);
+        assert_status(200);
+    }
+    assert_int_equal(cluster_level(stage->node.cluster), RULES_NEWEST);
+    play_harbour(stage, "title: Edited\n" JOINED);
+    claim(stage, first.headers, first.player, 1, 0);
+    assert_true(tells("found"));
+
+    const struct phone second = enter_next_creation(stage);
+    assert_opens_another_hunt(stage, &first);
+    play_harbour(stage, "title: Edited\n" JOINED);
+    claim(stage, second.headers, second.player, 2, 100);
+    assert_true(tells("found"));
+
+    (void)enter_next_creation(stage);
+    assert_opens_another_hunt(stage, &second);
+}
+
+static void get_around(struct stage *stage, const struct phone *phone)
+{
+    char path[200];
+    (void)snprintf(path, sizeof path, PATH "/leaderboard/around/%s", phone->player);
+    ask(stage, "GET", path, PUBLICLY, NULL);
+    assert_status(200);
+}
+
+static void neighbours_have_the_names_that_the_board_may_show(void **state)
+{
+    static const char *const names[] = {"Anna", "Removed", "Banned", "Erased"};
+    struct stage *stage = *state;
+    struct phone phones[4];
+    for (size_t i = 0; i < 4; i++) {
+        char key[] = KEY;
+        key[0] = (char)('a' + i);
+        join(stage, key, names[i], "HAFEN");
+        take_token(&phones[i]);
+        claim(stage, phones[i].headers, phones[i].player, 1, 0);
+    }
+    pass_epochs(stage, 3);
+    get_around(stage, &phones[0]);
+    for (size_t i = 0; i < 4; i++)
+        assert_true(tells(names[i]));
+
+    order(stage, "PUT", &phones[1], "/name", "{\"name\":\"\"}");
+    order(stage, "PUT", &phones[2], "/ban", "{\"reason\":\"bot\"}");
+    order(stage, "DELETE", &phones[3], "", NULL);
+    pass_epochs(stage, 3);
+    get_around(stage, &phones[0]);
+    for (size_t i = 0; i < 4; i++)
+        assert_int_equal(tells(names[i]), i == 0);
+}
+
+static int open_unlimited(void **state)
+{
+    return open_harbour_as(state, "join: { code: HAFEN }\n" HARBOUR);
+}
+
+static int open_unlimited_at_level_7(void **state)
+{
+    stage_level = 7;
+    const int status = open_unlimited(state);
+    stage_level = 0;
+    return status;
+}
+
+#define JOINS(test) cmocka_unit_test_setup_teardown(test, open_joined, close_stage)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        JOINS(the_same_key_is_the_same_player_and_token),
+        JOINS(only_the_code_opens),
+        JOINS(an_id_alone_can_do_nothing),
+        JOINS(others_see_what_the_board_shows),
+        JOINS(a_new_token_ends_the_old_one_and_its_key),
+        JOINS(a_rejected_token_is_told_why),
+        cmocka_unit_test_teardown(
+            a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_12, close_stage),
+        cmocka_unit_test_setup_teardown(neighbours_have_the_names_that_the_board_may_show,
+                                        open_unlimited, close_stage),
+        cmocka_unit_test_setup_teardown(neighbours_have_the_names_that_the_board_may_show,
+                                        open_unlimited_at_level_7, close_stage),
+        JOINS(joins_stop_at_the_limit),
+        JOINS(a_limit_that_comes_later_counts_who_is_in),
+        JOINS(a_hunt_is_unlisted_while_any_current_version_says_so),
+        JOINS(a_deleted_hunt_stays_unlisted),
+        JOINS(an_epoch_does_not_show_a_deleted_hunt_under_its_successors_id),
+        JOINS(the_code_is_the_organisers),
+        JOINS(a_new_code_is_not_called_wrong_before_it_is_active),
+        cmocka_unit_test_setup_teardown(
+            a_new_hunt_is_neither_open_nor_unjoinable_before_it_is_active, open_stage, close_stage),
+        cmocka_unit_test_setup_teardown(without_an_entrance_a_back_end_is_trusted_as_ever,
+                                        open_trusted, close_stage),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,230 @@
+/* tests/unit/node/routes/test_routes_site.c -- Serving of the web pages, and their security policy.
+ */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "tests/unit/node/routes/routes_stage.h"
+#include "tests/unit/node/routes/routes_talk.h"
+
+#include "node/routes/handlers/site_files.h"
+
+#define HOME   "https://n1.example.org"
+#define ABROAD "Origin: https://n2.example.org\r\n"
+
+static void ask(struct stage *stage, const char *path, const char *headers)
+{
+    stage_call(stage, &(struct asking){.method = "GET", .path = path, .headers = headers}, &reply);
+}
+
+static int open_public(void **state)
+{
+    stage_public = HOME;
+    const int opened = open_stage(state);
+    stage_public = "";
+    pass_epochs(*state, 3);
+    return opened;
+}
+
+static int open_public_with_path(void **state)
+{
+    stage_public = HOME "/Games/cairn";
+    const int opened = open_stage(state);
+    stage_public = "";
+    pass_epochs(*state, 3);
+    return opened;
+}
+
+static void a_page_comes_with_a_strict_policy(void **state)
+{
+    get(*state, "/play/harbour");
+    assert_true(has("\r\nContent-Type: text/html; charset=utf-8\r\n"));
+    assert_true(has("\r\nContent-Security-Policy: default-src 'none'; script-src 'self'; "));
+    assert_true(has("; connect-src 'self'\r\n"));
+    assert_true(has("\r\nX-Content-Type-Options: nosniff\r\n"));
+    assert_true(has("\r\nReferrer-Policy: no-referrer\r\n"));
+    assert_true(has("\r\nCache-Control: no-cache\r\n"));
+    assert_non_null(strstr(reply.body, "<!doctype html>"));
+}
+
+static void every_file_is_served_as_it_was_embedded(void **state)
+{
+    char path[128];
+    assert_true(site_files_count > 0);
+    for (size_t i = 0; i < site_files_count; i++) {
+        (void)snprintf(path, sizeof path, "/pages/%s", site_files[i].path);
+        get(*state, path);
+        assert_int_equal(reply.body_bytes, site_files[i].bytes);
+        assert_memory_equal(reply.body, site_files[i].data, reply.body_bytes);
+    }
+}
+
+static void types_are_those_that_browsers_insist_on(void **state)
+{
+    get(*state, "/pages/vendor/preact.js");
+    assert_true(has("\r\nContent-Type: text/javascript; charset=utf-8\r\n"));
+    get(*state, "/pages/style.css");
+    assert_true(has("\r\nContent-Type: text/css; charset=utf-8\r\n"));
+    get(*state, "/pages/icon.svg");
+    assert_true(has("\r\nContent-Type: image/svg+xml\r\n"));
+}
+
+static void what_is_no_page_is_not_found(void **state)
+{
+    static const char *const paths[] = {
+        "/play",
+        "/play/",
+        "/play/a/b",
+        "/pages",
+        "/pages/",
+        "/pages/vendor",
+        "/pages/vendor/",
+        "/pages/preact.js",
+        "/pages/a.css",
+        "/pages/style.css/",
+        "/vendor/preact.js",
+        "/pages/vendor/preact.d.ts",
+    };
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
+        assert_get_refused(*state, paths[i], 404, "unknown_path", "");
+    call(*state, "POST", "/play/harbour");
+    assert_status(405);
+    call(*state, "DELETE", "/play/harbour");
+    assert_problem(405, "method_not_allowed", "");
+    assert_true(has("\r\nAllow: GET, HEAD, OPTIONS"));
+}
+
+static void links_may_carry_what_others_append(void **state)
+{
+    get(*state, "/play/harbour?utm_source=poster");
+}
+
+/* This lets a page that is cached on a phone check that its files belong together. */
+static void all_files_of_a_release_have_one_tag(void **state)
+{
+    char page[64];
+    char file[64];
+    get(*state, "/play/harbour");
+    take_tag(page);
+    get(*state, "/pages/cluster.js");
+    take_tag(file);
+    assert_string_equal(page, file);
+    get_unless(*state, "/play/harbour", file);
+    assert_status(304);
+    assert_true(has("\r\nContent-Security-Policy: "));
+}
+
+static void only_documents_and_the_worker_carry_the_policy(void **state)
+{
+    static const char *const with[] = {"/pages/play.html", "/pages/icon.svg",
+                                       "/pages/play-worker.js"};
+    static const char *const without[] = {"/pages/play.js", "/pages/play.css"};
+    for (size_t i = 0; i < sizeof with / sizeof with[0]; i++) {
+        get(*state, with[i]);
+        assert_true(has("\r\nContent-Security-Policy: "));
+    }
+    for (size_t i = 0; i < sizeof without / sizeof without[0]; i++) {
+        get(*state, without[i]);
+        assert_false(has("Content-Security-Policy"));
+        assert_true(has("\r\nX-Content-Type-Options: nosniff\r\n"));
+    }
+}
+
+static void a_page_is_gzipped_once_and_small(void **state)
+{
+    ask(*state, "/pages/play.css", "Accept-Encoding: gzip\r\n");
+    assert_status(200);
+    assert_true(has("\r\nContent-Encoding: gzip"));
+    const size_t bytes = reply.body_bytes;
+    get(*state, "/pages/play.css");
+    assert_true(bytes * 2 < reply.body_bytes);
+}
+
+static void only_the_worker_may_look_after_pages(void **state)
+{
+    get(*state, "/pages/play-worker.js");
+    assert_true(has("\r\nService-Worker-Allowed: ../play/"));
+    get(*state, "/pages/play.js");
+    assert_false(has("Service-Worker-Allowed"));
+}
+
+static void pages_may_ask_the_nodes_that_say_where_they_are(void **state)
+{
+    get(*state, "/play/harbour");
+    assert_true(has("; connect-src 'self' " HOME "\r\n"));
+    json_t *cluster = get_json(*state, "/v1/cluster");
+    const json_t *member = json_array_get(json_object_get(cluster, "members"), 0);
+    assert_string_equal(text_of(member, "public"), HOME);
+    json_decref(cluster);
+}
+
+static void pages_of_members_may_read_answers_and_others_not(void **state)
+{
+    ask(*state, "/healthz", "Origin: " HOME "\r\n");
+    assert_true(has("\r\nAccess-Control-Allow-Origin: " HOME "\r\n"));
+    ask(*state, "/healthz", ABROAD);
+    assert_false(has("Access-Control-"));
+    assert_true(has("\r\nVary: Origin"));
+    call(*state, "GET", "/healthz"); /* a cache must not serve this to another node's page */
+    assert_true(has("\r\nVary: Origin"));
+}
+
+/* Permission to read responses does not imply admin access, even where loopback is trusted. */
+static void pages_of_members_are_trusted_no_more(void **state)
+{
+    ask(*state, "/v1/hunts/harbour", "Origin: " HOME "\r\n");
+    assert_problem(403, "foreign_origin", "");
+}
+
+static void a_public_url_with_a_path_allows_exactly_its_origin(void **state)
+{
+    static const char *const others[] = {"Origin: " HOME "/Games/cairn\r\n",
+                                         "Origin: " HOME ".example\r\n",
+                                         "Origin: https://n1.example\r\n"};
+    ask(*state, "/play/harbour", "Origin: " HOME "\r\n");
+    assert_true(has("; connect-src 'self' " HOME "\r\n"));
+    assert_true(has("\r\nAccess-Control-Allow-Origin: " HOME "\r\n"));
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        ask(*state, "/healthz", others[i]);
+        assert_false(has("Access-Control-"));
+    }
+}
+
+static void only_images_may_come_from_the_tile_server(void **state)
+{
+    static char tiles[] = "https://tile.example.org:8443/{z}/{x}/{y}.png?key=1";
+    struct stage *stage = *state;
+    get(stage, "/play/harbour");
+    assert_true(has("; img-src 'self' data: blob:; "));
+    stage->node.config.http.map_tiles = tiles;
+    get(stage, "/play/harbour");
+    assert_true(has("; img-src 'self' data: blob: https://tile.example.org:8443; "));
+    assert_true(has("; connect-src 'self'\r\n"));
+}
+
+#define TEST(name)   cmocka_unit_test_setup_teardown(name, open_stage, close_stage)
+#define PUBLIC(name) cmocka_unit_test_setup_teardown(name, open_public, close_stage)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(a_page_comes_with_a_strict_policy),
+        TEST(only_documents_and_the_worker_carry_the_policy),
+        TEST(every_file_is_served_as_it_was_embedded),
+        TEST(types_are_those_that_browsers_insist_on),
+        TEST(what_is_no_page_is_not_found),
+        TEST(links_may_carry_what_others_append),
+        TEST(all_files_of_a_release_have_one_tag),
+        TEST(a_page_is_gzipped_once_and_small),
+        TEST(only_images_may_come_from_the_tile_server),
+        TEST(only_the_worker_may_look_after_pages),
+        PUBLIC(pages_may_ask_the_nodes_that_say_where_they_are),
+        PUBLIC(pages_of_members_may_read_answers_and_others_not),
+        PUBLIC(pages_of_members_are_trusted_no_more),
+        cmocka_unit_test_setup_teardown(a_public_url_with_a_path_allows_exactly_its_origin,
+                                        open_public_with_path, close_stage),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,175 @@
+/* tests/unit/node/turn/test_contacts.c -- Persistence of the other members' addresses. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <string.h>
+
+#include "node/turn/contacts.h"
+#include "tests/lib/scratch.h"
+
+static int setup(void **state)
+{
+    static struct scratch scratch;
+    scratch_init(&scratch, "contacts");
+    scratch_open(&scratch);
+    *state = &scratch;
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    return scratch_fini(*state);
+}
+
+/* Stores the contacts and loads them again. */
+static void put_and_load(struct scratch *scratch, struct contacts *contacts)
+{
+    contacts_put(contacts, scratch->store);
+    assert_false(contacts->changed);
+    scratch_submit(scratch);
+    scratch_open(scratch);
+    assert_int_equal(contacts_load(contacts, scratch->store), STATUS_OK);
+    assert_false(contacts->changed);
+}
+
+static void an_empty_directory_remembers_nobody(void **state)
+{
+    struct scratch *scratch = *state;
+    struct contacts contacts = {.count = 7};
+    assert_int_equal(contacts_load(&contacts, scratch->store), STATUS_OK);
+    assert_int_equal(contacts.count, 0);
+}
+
+static void whoever_moved_last_comes_first_after_a_restart(void **state)
+{
+    struct scratch *scratch = *state;
+    struct contacts contacts = {.count = 0};
+    contacts_note(&contacts, 1, "tcp://10.0.0.1:7901");
+    contacts_note(&contacts, 2, "tcp://10.0.0.2:7901");
+    contacts_note(&contacts, 1, "tcp://10.0.0.9:7901");
+    put_and_load(scratch, &contacts);
+    assert_int_equal(contacts.count, 2);
+    assert_int_equal(contacts.list[0].node, 1);
+    assert_string_equal(contacts.list[0].address, "tcp://10.0.0.9:7901");
+    assert_int_equal(contacts.list[1].node, 2);
+    assert_string_equal(contacts.list[1].address, "tcp://10.0.0.2:7901");
+}
+
+/* Links are re-established often, and each time would cost a write. */
+static void the_same_address_again_changes_nothing(void **state)
+{
+    struct scratch *scratch = *state;
+    struct contacts contacts = {.count = 0};
+    contacts_note(&contacts, 1, "tcp://10.0.0.1:7901");
+    contacts_note(&contacts, 2, "tcp://10.0.0.2:7901");
+    assert_true(contacts.changed);
+    put_and_load(scratch, &contacts);
+    contacts_note(&contacts, 1, "tcp://10.0.0.1:7901");
+    contacts_note(&contacts, 2, "tcp://10.0.0.2:7901");
+    assert_false(contacts.changed);
+}
+
+static void the_oldest_are_forgotten_when_there_are_too_many(void **state)
+{
+    struct scratch *scratch = *state;
+    struct contacts contacts = {.count = 0};
+    for (uint64_t node = 1; node <= CONTACTS_REMEMBERED + 2; node++)
+        contacts_note(&contacts, node, "tcp://10.0.0.1:7901");
+    put_and_load(scratch, &contacts);
+    assert_int_equal(contacts.count, CONTACTS_REMEMBERED);
+    assert_int_equal(contacts.list[0].node, CONTACTS_REMEMBERED + 2);
+    assert_int_equal(contacts.list[CONTACTS_REMEMBERED - 1].node, 3);
+}
+
+/* A metadata value holds at most 1024 bytes. */
+static void all_of_the_longest_addresses_are_kept(void **state)
+{
+    struct scratch *scratch = *state;
+    struct contacts contacts = {.count = 0};
+    char address[ADDRESS_LENGTH_MAX + 1];
+    memset(address, 'a', sizeof address - 1);
+    address[sizeof address - 1] = '\0';
+    for (uint64_t node = 1; node <= CONTACTS_REMEMBERED; node++)
+        contacts_note(&contacts, node, address);
+    put_and_load(scratch, &contacts);
+    assert_int_equal(contacts.count, CONTACTS_REMEMBERED);
+    assert_int_equal(contacts.list[0].node, CONTACTS_REMEMBERED);
+    assert_string_equal(contacts.list[CONTACTS_REMEMBERED - 1].address, address);
+}
+
+static void what_is_malformed_is_corruption(void **state)
+{
+    struct scratch *scratch = *state;
+    static const uint8_t lengths[][10] = {
+        {1, 0, 0, 0, 0, 0, 0, 0, 2, 'a'}, /* truncated */
+        {1, 0, 0, 0, 0, 0, 0, 0, 1, 0},   /* a zero inside */
+        {0, 0, 0, 0, 0, 0, 0, 0, 1, 'a'}, /* node id 0 */
+    };
+    for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
+        struct contacts contacts = {.count = 0};
+        store_put_meta(scratch->store, "contacts", lengths[i], sizeof lengths[i]);
+        assert_int_equal(store_submit(scratch->store, ++scratch->ticket), STATUS_OK);
+        assert_int_equal(store_drain(scratch->store), STATUS_OK);
+        assert_int_equal(contacts_load(&contacts, scratch->store), STATUS_CORRUPT);
+    }
+}
+
+static void note_many(struct contacts *contacts)
+{
+    for (uint64_t node = 1; node <= CONTACTS_REMEMBERED; node++)
+        contacts_note(contacts, node, "a");
+}
+
+static void forgotten_contacts_do_not_come_back_from_later_pages(void **state)
+{
+    struct scratch *scratch = *state;
+    struct contacts contacts = {.count = 0};
+    note_many(&contacts);
+    put_and_load(scratch, &contacts);
+    for (uint64_t node = 2; node <= CONTACTS_REMEMBERED + 1; node++)
+        contacts_forget(&contacts, node);
+    assert_true(contacts.changed);
+    put_and_load(scratch, &contacts);
+    assert_int_equal(contacts.count, 1);
+    assert_int_equal(contacts.list[0].node, 1);
+}
+
+static void a_program_before_level_6_can_read_and_rewrite_the_first_page(void **state)
+{
+    struct scratch *scratch = *state;
+    static const uint8_t moved[] = {1, 0, 0, 0, 0, 0, 0, 0, 1, 'b'};
+    struct contacts contacts = {.count = 0};
+    uint8_t page[STORE_META_BYTES_MAX];
+    size_t bytes = 0;
+    note_many(&contacts);
+    put_and_load(scratch, &contacts);
+    assert_int_equal(store_get_meta(scratch->store, "contacts", page, sizeof page, &bytes),
+                     STATUS_OK);
+    assert_int_equal(bytes, 16 * sizeof moved);
+
+    store_put_meta(scratch->store, "contacts", moved, sizeof moved);
+    scratch_submit(scratch);
+    assert_int_equal(contacts_load(&contacts, scratch->store), STATUS_OK);
+    assert_int_equal(contacts.count, CONTACTS_REMEMBERED - 16);
+    assert_string_equal(contacts.list[0].address, "b");
+}
+
+#define CONTACTS_TEST(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        CONTACTS_TEST(an_empty_directory_remembers_nobody),
+        CONTACTS_TEST(whoever_moved_last_comes_first_after_a_restart),
+        CONTACTS_TEST(the_same_address_again_changes_nothing),
+        CONTACTS_TEST(the_oldest_are_forgotten_when_there_are_too_many),
+        CONTACTS_TEST(all_of_the_longest_addresses_are_kept),
+        CONTACTS_TEST(what_is_malformed_is_corruption),
+        CONTACTS_TEST(forgotten_contacts_do_not_come_back_from_later_pages),
+        CONTACTS_TEST(a_program_before_level_6_can_read_and_rewrite_the_first_page),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,155 @@
+/* tests/unit/node/turn/test_identity.c -- Boot numbers, and the state that a directory keeps across
+ * restarts. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <string.h>
+
+#include "node/turn/identity.h"
+#include "tests/lib/scratch.h"
+
+#define NOW_US UINT64_C(1790000000000000)
+
+/* --- Numbers ---------------------------------------------------------------------------------- */
+
+static void a_start_has_a_number_above_the_time_and_the_last_one(void **state)
+{
+    (void)state;
+    const uint64_t first = identity_next_boot(0, NOW_US, 5);
+    assert_int_equal(((NOW_US / 1000) << 20) + 6, first);
+    assert_true(identity_next_boot(first, NOW_US + 1000, 0) > first);
+    /* The clock was set back, or was ahead at the previous boot. */
+    assert_int_equal(first + 1, identity_next_boot(first, NOW_US - 5000000, 0));
+    /* Older releases counted from 1. */
+    assert_true(identity_next_boot(3, NOW_US, 0) > UINT64_C(1) << 60);
+}
+
+/* A rolled-back directory has the number of an earlier boot. */
+static void starts_from_one_directory_differ(void **state)
+{
+    (void)state;
+    const uint64_t old = identity_next_boot(0, NOW_US, 0);
+    const uint64_t once = identity_next_boot(old, NOW_US - 1000000, 1234);
+    const uint64_t again = identity_next_boot(old, NOW_US - 1000000, 4321);
+    assert_true(once != again);
+    assert_true(identity_next_boot(old, NOW_US + 60000000, 0) > once);
+}
+
+static void boot_numbers_do_not_overflow(void **state)
+{
+    (void)state;
+    assert_int_equal(0, identity_next_boot(UINT64_MAX, NOW_US, 0));
+    assert_int_equal(UINT64_MAX, identity_next_boot(UINT64_MAX - 1, NOW_US, 0));
+    assert_true(identity_next_boot(1, UINT64_MAX, 0) > UINT64_MAX >> 1);
+}
+
+/* --- Persistent state ------------------------------------------------------------------------- */
+
+static void open_again(struct scratch *scratch, struct identity *identity)
+{
+    scratch_open(scratch);
+    assert_int_equal(STATUS_OK, identity_load(identity, scratch->store, false, NOW_US));
+}
+
+static void remember(struct scratch *scratch, const struct effect *effect)
+{
+    identity_remember(scratch->store, effect);
+    scratch_submit(scratch);
+}
+
+static int begin(void **state)
+{
+    static struct scratch scratch;
+    scratch_init(&scratch, "identity");
+    *state = &scratch;
+    return 0;
+}
+
+static int end(void **state)
+{
+    return scratch_fini(*state);
+}
+
+static void belong_to_a_cluster(struct scratch *scratch)
+{
+    struct identity identity;
+    open_again(scratch, &identity);
+    assert_int_equal(0, identity.directory.write); /* no cluster depends on it yet */
+    identity_put_cluster(scratch->store, 7);
+    scratch_submit(scratch);
+}
+
+static void unchecked_boots_keep_the_first_watermark(void **state)
+{
+    struct scratch *scratch = *state;
+    struct identity first, second, third;
+    belong_to_a_cluster(scratch);
+    open_again(scratch, &first);
+    assert_true(first.directory.write > 0);
+    open_again(scratch, &second);
+    assert_int_equal(first.directory.write, second.directory.write);
+    remember(scratch, &(struct effect){.remember = {.what = REMEMBER_CHECKED}});
+    const uint64_t last = identity_last_write(scratch->store);
+    open_again(scratch, &third);
+    assert_int_equal(last, third.directory.write);
+    assert_true(last > first.directory.write);
+}
+
+static void what_was_heard_and_found_old_is_there_at_the_next_start(void **state)
+{
+    struct scratch *scratch = *state;
+    struct identity identity;
+    struct heard_write heard[NODES_MAX - 1];
+    for (uint32_t i = 0; i < NODES_MAX - 1; i++)
+        heard[i] = (struct heard_write){.node = UINT64_MAX - i, .write = 100 + i};
+    belong_to_a_cluster(scratch);
+    remember(scratch,
+             &(struct effect){
+                 .remember = {.what = REMEMBER_HEARD, .heard = heard, .count = NODES_MAX - 1}});
+    open_again(scratch, &identity);
+    assert_false(identity.directory.old);
+    assert_int_equal(NODES_MAX - 1, identity.directory.heard_count);
+    assert_memory_equal(heard, identity.directory.heard, sizeof heard);
+    remember(scratch, &(struct effect){.remember = {.what = REMEMBER_OLD}});
+    open_again(scratch, &identity);
+    assert_true(identity.directory.old);
+}
+
+/* State about the old cluster does not carry over to the new one. */
+static void a_recovered_directory_is_another_clusters(void **state)
+{
+    struct scratch *scratch = *state;
+    struct identity before, after;
+    const struct heard_write heard = {.node = 5, .write = 9};
+    belong_to_a_cluster(scratch);
+    remember(scratch,
+             &(struct effect){.remember = {.what = REMEMBER_HEARD, .heard = &heard, .count = 1}});
+    remember(scratch, &(struct effect){.remember = {.what = REMEMBER_OLD}});
+    remember(scratch, &(struct effect){.remember = {.what = REMEMBER_REPLACED, .cluster = 78}});
+    open_again(scratch, &before);
+    assert_true(before.directory.replaced_by == 78);
+    identity_put_recovered(scratch->store, 77, before.cluster);
+    scratch_submit(scratch);
+    open_again(scratch, &after);
+    assert_true(after.cluster == 77 && after.made_of == before.cluster);
+    assert_true(after.node == before.node && after.boot > before.boot);
+    assert_true(after.directory.replaced_by == 0 && !after.directory.old);
+    assert_int_equal(0, after.directory.heard_count);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_start_has_a_number_above_the_time_and_the_last_one),
+        cmocka_unit_test(starts_from_one_directory_differ),
+        cmocka_unit_test(boot_numbers_do_not_overflow),
+        cmocka_unit_test_setup_teardown(unchecked_boots_keep_the_first_watermark, begin, end),
+        cmocka_unit_test_setup_teardown(a_recovered_directory_is_another_clusters, begin, end),
+        cmocka_unit_test_setup_teardown(what_was_heard_and_found_old_is_there_at_the_next_start,
+                                        begin, end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,283 @@
+/* tests/unit/proto/test_peer_query.c -- Query replies are bounded: the longest fits into one
+ * message, and a longer one is rejected before allocating. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/values/effects.h"
+#include "proto/peer_query.h"
+
+static struct treasure_report treasures[TREASURE_NUMBERS_MAX];
+static struct award_winner winners[ASK_LIMIT_MAX];
+static struct neighbour neighbours[ASK_LIMIT_MAX];
+
+static const struct query_reply_message awards = {.kind = ASK_AWARDS,
+                                                  .treasures = treasures,
+                                                  .treasure_count = TREASURE_NUMBERS_MAX,
+                                                  .winners = winners,
+                                                  .winner_count = ASK_LIMIT_MAX};
+static const struct query_reply_message around = {.kind = ASK_AROUND,
+                                                  .above = neighbours,
+                                                  .above_count = ASK_LIMIT_MAX,
+                                                  .below = neighbours,
+                                                  .below_count = ASK_LIMIT_MAX};
+
+static uint16_t numbers[LIST_TREASURES_MAX];
+static struct list_line lines[ASK_LIMIT_MAX];
+static struct query_reply_message players = {.kind = ASK_PLAYERS, .lines = lines};
+static const struct query_reply_message finders = {
+    .kind = ASK_FINDERS, .lines = lines, .line_count = ASK_LIMIT_MAX};
+
+static struct hunt_event events[QUERY_LIMIT_MAX];
+static const struct event_positions positions;
+static struct query_reply_message happened = {
+    .kind = ASK_EVENTS, .events = events, .event_count = QUERY_LIMIT_MAX, .reached = &positions};
+
+/* Enough players to reach a reply's limit of treasures. */
+static int fill_lines(void **state)
+{
+    (void)state;
+    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++)
+        lines[i] = (struct list_line){
+            .place = {.hlc = i}, .outcome = OUTCOME_WON, .treasures = numbers, .counted = true};
+    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++)
+        memset(lines[i].name.text, 'n', PLAYER_NAME_BYTES_MAX);
+    for (uint32_t i = 0; i < LIST_TREASURES_MAX / TREASURE_NUMBERS_MAX; i++)
+        lines[i].won = TREASURE_NUMBERS_MAX;
+    players.line_count = ASK_LIMIT_MAX;
+    /* All ranges, and as many names as fit into a reply. */
+    memset(&happened.ranges, 0xff, sizeof happened.ranges);
+    for (uint32_t i = 0; i < QUERY_LIMIT_MAX; i++) {
+        events[i] = (struct hunt_event){.type = HUNT_EVENT_WON, .hlc = i};
+        memset(events[i].name.text, 'n', HUNT_EVENT_TEXTS_MAX / QUERY_LIMIT_MAX);
+    }
+    return 0;
+}
+
+static const struct query_reply_message *const longest_of[] = {&awards, &around, &players, &finders,
+                                                               &happened};
+#define KINDS (sizeof longest_of / sizeof longest_of[0])
+
+/* The caller owns the bytes. */
+static struct writer write_answer(const struct query_reply_message *told)
+{
+    const size_t capacity = peer_query_reply_bytes(told);
+    uint8_t *data = malloc(capacity);
+    assert_non_null(data);
+    struct writer writer;
+    writer_init(&writer, data, capacity);
+    peer_query_reply_write(told, &writer);
+    assert_true(writer_ok(&writer));
+    return writer;
+}
+
+static bool read_answer(const struct writer *written, struct query_reply_message *told,
+                        struct arena *arena)
+{
+    struct reader reader;
+    reader_init(&reader, written->data, written->used);
+    return peer_query_reply_read(told, arena, &reader) && reader_ok(&reader) &&
+           reader_left(&reader) == 0;
+}
+
+static void the_longest_answers_are_shorter_than_a_chunk(void **state)
+{
+    (void)state;
+    for (uint32_t i = 0; i < KINDS; i++) {
+        const struct query_reply_message *longest = longest_of[i];
+        struct writer written = write_answer(longest);
+        struct query_reply_message read;
+        struct arena arena;
+        arena_init(&arena);
+        assert_true(written.used < SNAPSHOT_CHUNK_BYTES_MAX);
+        assert_true(read_answer(&written, &read, &arena));
+        assert_int_equal(read.treasure_count, longest->treasure_count);
+        assert_int_equal(read.winner_count, longest->winner_count);
+        assert_int_equal(read.above_count, longest->above_count);
+        assert_int_equal(read.below_count, longest->below_count);
+        assert_int_equal(read.line_count, longest->line_count);
+        assert_int_equal(read.event_count, longest->event_count);
+        arena_fini(&arena);
+        free(written.data);
+    }
+}
+
+/* The first count follows u64 number, u8 kind, 128 bytes of ranges and a timestamp. In lists, a
+ * place and a flag precede it too. */
+#define COUNT_AT       145
+#define LINES_COUNT_AT (COUNT_AT + 13)
+/* Events follow a flag and one stamp per range. */
+#define EVENTS_COUNT_AT (COUNT_AT + 1 + RANGES_MAX * 8)
+
+static void a_count_beyond_the_bounds_is_refused(void **state)
+{
+    (void)state;
+    for (uint32_t i = 0; i < KINDS; i++) {
+        const size_t at = i < 2 ? COUNT_AT : i < 4 ? LINES_COUNT_AT : EVENTS_COUNT_AT;
+        struct writer written = write_answer(longest_of[i]);
+        struct query_reply_message read;
+        struct arena arena;
+        arena_init(&arena);
+        written.data[at]++;
+        assert_false(read_answer(&written, &read, &arena));
+        written.data[at + 3] = 0xff;
+        assert_false(read_answer(&written, &read, &arena));
+        assert_true(arena_bytes(&arena) == 0 || longest_of[i] == &happened);
+        arena_fini(&arena);
+        free(written.data);
+    }
+}
+
+/* Paging from the last row must make progress. */
+static void lines_that_do_not_rise_are_refused(void **state)
+{
+    (void)state;
+    struct query_reply_message read;
+    struct arena arena;
+    arena_init(&arena);
+    lines[1].place.hlc = 0;
+    struct writer written = write_answer(&finders);
+    lines[1].place.hlc = 1;
+    assert_false(read_answer(&written, &read, &arena));
+    arena_fini(&arena);
+    free(written.data);
+}
+
+/* Replaces the query by what a peer reads. Returns its size, or 0 if the peer rejects it. */
+static size_t pass_query(struct query_message *ask, struct arena *arena)
+{
+    static uint8_t data[16384];
+    struct writer writer;
+    struct reader reader;
+    assert_true(peer_query_bytes(ask) <= sizeof data);
+    writer_init(&writer, data, peer_query_bytes(ask));
+    peer_query_write(ask, &writer);
+    assert_true(writer_ok(&writer));
+    *ask = (struct query_message){0};
+    reader_init(&reader, data, writer.used);
+    return peer_query_read(ask, arena, &reader) && reader_done(&reader) ? writer.used : 0;
+}
+
+/* Without a cutoff, the query has the bytes that every release reads. */
+static void the_cutoff_of_awards_is_optional(void **state)
+{
+    (void)state;
+    size_t sizes[2];
+    for (uint64_t before = 0; before < 2; before++) {
+        struct query_message ask = {.kind = ASK_AWARDS, .limit = 1, .before = before};
+        sizes[before] = pass_query(&ask, NULL);
+        assert_int_equal(ask.before, before);
+    }
+    assert_int_equal(sizes[1], sizes[0] + sizeof(uint64_t));
+}
+
+static void the_order_of_players_is_optional(void **state)
+{
+    (void)state;
+    struct query_message ask = {.kind = ASK_PLAYERS, .limit = 1};
+    const size_t plain = pass_query(&ask, NULL);
+    assert_int_equal(ask.order, PLAYERS_PLAIN);
+    for (enum players_order order = PLAYERS_JOINED; order <= PLAYERS_WRONG_CODES; order++) {
+        ask.order = order;
+        assert_int_equal(pass_query(&ask, NULL), plain + 1);
+        assert_int_equal(ask.order, order);
+    }
+    ask.order++;
+    assert_int_equal(pass_query(&ask, NULL), 0);
+}
+
+static void a_player_has_counts_only_if_they_were_requested(void **state)
+{
+    (void)state;
+    for (unsigned flags = 0; flags < 8; flags++) {
+        const struct list_line line = {.banned = flags % 2 == 1,
+                                       .counted = flags % 4 >= 2,
+                                       .own_name = flags >= 4,
+                                       .joined = UINT64_MAX,
+                                       .misses = 2,
+                                       .wrong_codes = UINT32_MAX};
+        struct query_reply_message reply = {.kind = ASK_PLAYERS, .lines = &line, .line_count = 1};
+        struct writer written = write_answer(&reply);
+        struct arena arena;
+        arena_init(&arena);
+        assert_true(read_answer(&written, &reply, &arena));
+        assert_int_equal(reply.lines->banned, line.banned);
+        assert_int_equal(reply.lines->counted, line.counted);
+        assert_int_equal(reply.lines->own_name, line.own_name);
+        assert_int_equal(reply.lines->joined, line.counted ? line.joined : 0);
+        assert_int_equal(reply.lines->misses, line.counted ? line.misses : 0);
+        assert_int_equal(reply.lines->wrong_codes, line.counted ? line.wrong_codes : 0);
+        arena_fini(&arena);
+        free(written.data);
+    }
+}
+
+static void events_keep_their_options_marks_and_hashes(void **state)
+{
+    (void)state;
+    static const struct hunt_event_texts hash = {.key = {"0123456789abcdef0123456789abcdef"}};
+    static const struct hunt_event sent[] = {{.type = HUNT_EVENT_FOUND, .hlc = 1, .banned = true},
+                                             {.type = HUNT_EVENT_ERASED, .hlc = 2, .texts = &hash}};
+    const uint32_t types = HUNT_EVENTS_ALL | HUNT_EVENTS_SKIP_BANNED | HUNT_EVENTS_MARK_BANNED;
+    struct query_message ask = {
+        .kind = ASK_EVENTS, .limit = 1, .types = types, .until = 1, .cursor = &positions};
+    struct query_reply_message reply = {.kind = ASK_EVENTS,
+                                        .ranges = {{1}},
+                                        .events = sent,
+                                        .event_count = 2,
+                                        .reached = &positions};
+    struct writer written = write_answer(&reply);
+    struct arena arena;
+    arena_init(&arena);
+    assert_true(pass_query(&ask, &arena) > 0);
+    assert_int_equal(ask.types, types);
+    assert_true(read_answer(&written, &reply, &arena));
+    for (size_t i = 0; i < 2; i++) {
+        assert_int_equal(reply.events[i].type, sent[i].type);
+        assert_int_equal(reply.events[i].banned, sent[i].banned);
+    }
+    assert_string_equal(reply.events[1].texts->key.text, hash.key.text);
+    arena_fini(&arena);
+    free(written.data);
+}
+
+static void usage_is_bounded_by_the_number_of_hunts(void **state)
+{
+    (void)state;
+    const struct hunt_usage usage[HUNTS_MAX] = {[HUNTS_MAX - 1] = {1, 2, 3, UINT64_MAX}};
+    struct query_reply_message reply = {
+        .kind = ASK_USAGE, .usage = usage, .usage_count = HUNTS_MAX, .has_throttled = true};
+    struct writer written = write_answer(&reply);
+    struct arena arena;
+    arena_init(&arena);
+    assert_true(read_answer(&written, &reply, &arena));
+    assert_true(reply.has_throttled);
+    assert_int_equal(reply.usage_count, HUNTS_MAX);
+    assert_memory_equal(reply.usage, usage, sizeof usage);
+    written.data[COUNT_AT + 1]++;
+    put_bytes(&written, usage, sizeof usage[0]);
+    assert_true(writer_ok(&written));
+    assert_false(read_answer(&written, &reply, &arena));
+    arena_fini(&arena);
+    free(written.data);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_longest_answers_are_shorter_than_a_chunk),
+        cmocka_unit_test(a_count_beyond_the_bounds_is_refused),
+        cmocka_unit_test(lines_that_do_not_rise_are_refused),
+        cmocka_unit_test(the_cutoff_of_awards_is_optional),
+        cmocka_unit_test(the_order_of_players_is_optional),
+        cmocka_unit_test(a_player_has_counts_only_if_they_were_requested),
+        cmocka_unit_test(events_keep_their_options_marks_and_hashes),
+        cmocka_unit_test(usage_is_bounded_by_the_number_of_hunts),
+    };
+    return cmocka_run_group_tests(tests, fill_lines, NULL);
+}
